@@ -22,6 +22,23 @@ export interface SliceSample extends SampleSize {
   readonly bytes: number;
 }
 
+const BYTES_PER_LIST = 150;
+
+export function sliceSample(size: SampleSize, values: Pick<SliceSample, 'kinds' | 'durations' | 'calls'>): SliceSample {
+  const { kinds, durations, calls } = values;
+  const ofCalls = calls.values().reduce((sum, { length }) => sum + BYTES_PER_LIST + 8 * length, 0);
+  return { ...size, ...values, bytes: 8 * (kinds.length + durations.length) + ofCalls };
+}
+
+export const hasSize = (sample: SliceSample | null, size: SampleSize): sample is SliceSample =>
+  sample?.every === size.every && sample.everyWithBlock === size.everyWithBlock;
+
+/**
+ * A trace is one of `every` if the first 48 bits of its trace ID are below this number. IDs are hashes, so the choice is random, and the same
+ * in any store and order of arrival.
+ */
+export const sampleBound = (every: number): number => 2 ** 48 / every;
+
 /** Durations of some traces and of their stages. */
 export class StageDurations {
   readonly #columns: readonly number[][] = COLUMNS.map(() => []);

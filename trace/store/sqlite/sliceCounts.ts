@@ -1,4 +1,5 @@
 import type { SQLInputValue } from 'node:sqlite';
+import { addCall, type CountedSlice, increase } from '../sliceTotals.ts';
 import type { Call, CallCount, TraceKind } from '../traceKind.ts';
 import type { Database } from './database.ts';
 import { countStarts, type TimeSlice } from './timeSlices.ts';
@@ -63,7 +64,7 @@ export class SliceCounts {
     }
   }
 
-  result(): Pick<TimeSlice, 'kinds' | 'calls' | 'blockCalls'> {
+  result(): CountedSlice {
     return { kinds: this.#kinds, calls: this.#calls, blockCalls: this.#blockCalls };
   }
 
@@ -74,20 +75,6 @@ export class SliceCounts {
       }
     }
   }
-}
-
-export function addCall<Key>(calls: Map<Key, CallCount>, key: Key, { count, errors }: CallCount): void {
-  const known = calls.get(key);
-  if (known === undefined) {
-    calls.set(key, { count, errors });
-  } else {
-    known.count += count;
-    known.errors += errors;
-  }
-}
-
-export function increase<Key>(counts: Map<Key, number>, key: Key, count: number): void {
-  counts.set(key, (counts.get(key) ?? 0) + count);
 }
 
 function countEach(keys: readonly number[]): Map<number, number> {

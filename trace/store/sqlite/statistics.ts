@@ -1,22 +1,15 @@
-import { BreakdownCounts } from '../breakdownCounts.ts';
-import { DurationSample, type SampleSize } from '../durationSample.ts';
+import { hasSize } from '../durationSample.ts';
 import { timeBounds } from '../searchQuery.ts';
+import { SAMPLE, SliceTotals } from '../sliceTotals.ts';
 import { bucketWidth } from '../throughputBuckets.ts';
 import { formatTime } from '../time.ts';
-import { findingsOf, TraceCounts } from '../traceCounts.ts';
-import type { Call, CallCount, TraceKind } from '../traceKind.ts';
 import type { Statistics, StatisticsQuery } from '../traceStore.ts';
 import type { Parts } from './parts.ts';
 import { readSample } from './readSample.ts';
 import type { ShapeTable } from './shapeViews.ts';
-import { ALL_TRACES, increase, readSlice, type Selection, SliceCounts } from './sliceCounts.ts';
+import { ALL_TRACES, readSlice, type Selection, SliceCounts } from './sliceCounts.ts';
 import type { TimeSlice } from './timeSlices.ts';
 import { isAnyUnsettled } from './unsettled.ts';
-
-/** Percentiles and medians are exact for up to this many traces. For more, they come from a sample of about this size. */
-const SAMPLE = 20_000;
-/** Medians of deliveries and commits come from fewer traces if these have more of them. */
-const BLOCK_SAMPLE = 500_000;
 
 /** Traces per step, which takes some 10 ms. */
 const STEP = 20_000;
@@ -29,10 +22,6 @@ const BEFORE_ALL = Number.MIN_SAFE_INTEGER;
 const AFTER_ALL = Number.MAX_SAFE_INTEGER;
 
 /**
- * Counts (outcomes, states, throughput, findings, edges) are exact. Latency percentiles and edge medians are exact for up to 20,000 traces.
- * For more traces, they come from a sample of about that size, and medians of deliveries and commits in networks with many peers from a
- * smaller one. Traces without a start time are not counted in any bucket.
- *
  * Reads a slice of time after the other, at most one bucket wide, and keeps them for the next question (timeSlices.ts). Computed in steps,
  * so that millions of traces don't block other requests for long. Changes written between two steps may or may not be included.
  */
@@ -40,7 +29,6 @@ export class StatisticsRun {
   readonly #parts: Parts;
   readonly #query: StatisticsQuery;
   readonly #most: number;
-  readonly #sampleSize: number;
   readonly #selection: Selection;
   readonly #shapes: ShapeTable;
   /** Null for all channels. */
@@ -58,16 +46,9 @@ export class StatisticsRun {
   readonly #slices: TimeSlice[] = [];
   /** Number of slices whose durations have been added. */
   #sampled = 0;
-  #total = 0;
-  /** Number of calls of their blocks that all traces have together. */
-  #blockCalls = 0;
   /** The time as of which the traces are counted. */
   readonly #now: number;
-  readonly #kinds = new Map<TraceKind, number>();
-  readonly #buckets = new Map<number, TraceCounts>();
-  readonly #calls = new Map<string, Call & CallCount>();
-  readonly #sample = new DurationSample();
-  readonly #breakdown: BreakdownCounts;
+  readonly #totals: SliceTotals;
 
   /**
    * @param most maximum number of traces per step
@@ -78,9 +59,7 @@ export class StatisticsRun {
     this.#parts = parts;
     this.#now = parts.now();
     this.#most = most;
-    this.#sampleSize = sampleSize;
     this.#query = query;
-    this.#breakdown = new BreakdownCounts(query.by ?? []);
     const { from, to } = timeBounds(query);
     // Without a time range, traces without a start time count too.
     this.#begin = from === undefined && to === undefined ? BEFORE_ALL : Math.max(0, from ?? 0);
@@ -98,6 +77,7 @@ export class StatisticsRun {
     this.#first = this.#extreme('ASC');
     this.#last = this.#extreme('DESC');
     this.#bucketUs = bucketWidth(query, this.#first, this.#last);
+    this.#totals = new SliceTotals(query.by ?? [], this.#bucketUs, sampleSize);
     this.#key = JSON.stringify([this.#bucketUs, this.#selection.where, this.#selection.values, last]);
   }
 
@@ -118,27 +98,10 @@ export class StatisticsRun {
 
   /** Returns the result after the last step. */
   result(): Statistics {
-    const weight = this.#sizeOfSample().every === 1 ? 1 : this.#total / Math.max(1, this.#sample.traces);
-    const all = new TraceCounts();
-    for (const [kind, count] of this.#kinds) {
-      all.add(kind, count);
-      this.#breakdown.count(kind, count);
-    }
-    const calls = [...this.#calls.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
     return {
       from: this.#query.from ?? (this.#first === null ? null : formatTime(this.#first)),
       to: this.#query.to ?? (this.#last === null ? null : formatTime(this.#last)),
-      bucketUs: this.#bucketUs,
-      throughput: [...this.#buckets]
-        .toSorted(([a], [b]) => a - b)
-        .map(([bucket, counts]) => Object.assign({ at: formatTime(bucket * this.#bucketUs) }, counts.result()))
-        // A limited view must not tell when others were active.
-        .filter(({ states }) => Object.keys(states).length > 0),
-      ...all.result(),
-      latency: this.#sample.latency(weight),
-      findings: findingsOf(this.#kinds),
-      edges: calls.map(({ name, ...call }) => Object.assign(call, { medianUs: this.#sample.callMedian(name) })),
-      ...this.#breakdown.result(this.#bucketUs, calls, this.#sample, weight),
+      ...this.#totals.result(),
     };
   }
 
@@ -168,7 +131,7 @@ export class StatisticsRun {
       }
       const { slice, isNew } = this.#sliceWith(next);
       this.#slices.push(slice);
-      this.#add(slice, next < 0 ? null : Math.floor(next / this.#bucketUs));
+      this.#totals.add(slice, next < 0 ? null : Math.floor(next / this.#bucketUs));
       work += isNew ? slice.stored : (slice.kinds.size + slice.calls.size) / COUNTS_PER_TRACE;
       this.#from = slice.to;
     }
@@ -206,29 +169,6 @@ export class StatisticsRun {
     return (this.#parts.db.get(sql, from, to, skipped)?.[0] as number | undefined) ?? null;
   }
 
-  #add({ kinds, calls, blockCalls }: Pick<TimeSlice, 'kinds' | 'calls' | 'blockCalls'>, bucket: number | null): void {
-    this.#blockCalls += blockCalls;
-    let counts = bucket === null ? undefined : this.#buckets.get(bucket);
-    if (bucket !== null && counts === undefined) {
-      this.#buckets.set(bucket, (counts = new TraceCounts()));
-    }
-    for (const [kind, count] of kinds) {
-      this.#total += count;
-      increase(this.#kinds, kind, count);
-      counts?.add(kind, count);
-      this.#breakdown.countFindings(kind, count, bucket);
-    }
-    for (const [call, { count, errors }] of calls) {
-      const known = this.#calls.get(call.name);
-      if (known === undefined) {
-        this.#calls.set(call.name, { ...call, count, errors });
-      } else {
-        known.count += count;
-        known.errors += errors;
-      }
-    }
-  }
-
   /** Slices have the later state of these traces. Replaces it with the current one. */
   #countUnsettled(from: number, to: number): void {
     const { db } = this.#parts;
@@ -255,37 +195,28 @@ export class StatisticsRun {
       for (const [, shape, edges, count] of own) {
         counts.add(new Map([[shape, count]]), new Map([[edges, count]]));
       }
-      this.#add(counts.result(), bucket);
+      this.#totals.add(counts.result(), bucket);
     }
-  }
-
-  #sizeOfSample(): SampleSize {
-    const every = this.#total <= this.#sampleSize ? 1 : powerOfTwo(this.#total / this.#sampleSize);
-    const calls = this.#blockCalls / every;
-    return { every, everyWithBlock: calls <= BLOCK_SAMPLE ? every : every * powerOfTwo(calls / BLOCK_SAMPLE) };
   }
 
   /** Adds the durations of slices until as many traces have been read as a step may have. */
   #look(): void {
     const { slices } = this.#parts;
-    const size = this.#sizeOfSample();
+    const size = this.#totals.sizeOfSample();
     for (let work = 0; work < this.#most; this.#sampled++) {
       const slice = this.#slices[this.#sampled];
       if (slice === undefined) {
         break;
       }
       let { sample } = slice;
-      if (sample?.every !== size.every || sample.everyWithBlock !== size.everyWithBlock) {
+      if (!hasSize(sample, size)) {
         sample = readSample(this.#parts, this.#selection, slice, size);
         slice.sample = sample;
         slices.measure(slice);
         work += sample.kinds.length * TRACES_PER_SAMPLED;
       }
       work += sample.kinds.length;
-      this.#sample.add(sample, (kind) => this.#breakdown.durationsOf(kind));
+      this.#totals.addSample(sample);
     }
   }
 }
-
-/** The power of two that is closest to `factor`, but at least 2. */
-const powerOfTwo = (factor: number): number => 2 ** Math.max(1, Math.round(Math.log2(factor)));

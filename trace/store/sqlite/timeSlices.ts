@@ -1,10 +1,10 @@
 import type { SliceSample } from '../durationSample.ts';
-import type { Call, CallCount, TraceKind } from '../traceKind.ts';
+import { bytesOfSlice, type CountedSlice } from '../sliceTotals.ts';
 import { readCounter } from './counters.ts';
 import type { Database } from './database.ts';
 
 /** Figures of the traces that began in a short time, for statistics. */
-export interface TimeSlice {
+export interface TimeSlice extends CountedSlice {
   /** Identifies the query and the start of the slice. */
   readonly key: string;
   /** Start times in microseconds: [from, to). */
@@ -14,10 +14,6 @@ export interface TimeSlice {
   readonly stored: number;
   /** Number of traces that the query asks for. */
   readonly traces: number;
-  readonly kinds: ReadonlyMap<TraceKind, number>;
-  readonly calls: ReadonlyMap<Call, CallCount>;
-  /** Number of calls of their blocks that all traces have together. */
-  readonly blockCalls: number;
   sample: SliceSample | null;
 }
 
@@ -30,7 +26,6 @@ interface Kept {
 
 /** Estimated bytes of all kept slices together. */
 const MOST_BYTES = 32 * 2 ** 20;
-const BYTES_PER_COUNT = 60;
 /** If more summaries have changed since the last question, reading them costs more than reading the slices again. */
 const MOST_CHANGES = 20_000;
 
@@ -114,8 +109,7 @@ export class TimeSlices {
     if (kept?.slice !== slice) {
       return;
     }
-    const { kinds, calls, sample } = slice;
-    const size = BYTES_PER_COUNT * (1 + kinds.size + calls.size) + (sample?.bytes ?? 0);
+    const size = bytesOfSlice(slice, slice.sample);
     this.#bytes += size - kept.size;
     kept.size = size;
     for (const oldest of this.#kept.keys()) {
