@@ -8,7 +8,13 @@ import { openElasticsearchStore } from '#trace/store/elasticsearch/elasticsearch
 import { openStore } from '#trace/store/openStore.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import { Parts } from '#trace/store/elasticsearch/parts.ts';
+import { sliceStatistics } from '#trace/store/elasticsearch/sliceStatistics.ts';
 import { statistics } from '#trace/store/elasticsearch/statistics.ts';
+import { Appender } from '#trace/store/sqlite/append.ts';
+import { openDatabase } from '#trace/store/sqlite/openDatabase.ts';
+import { Parts as SqliteParts } from '#trace/store/sqlite/parts.ts';
+import { refreshChunk } from '#trace/store/sqlite/refresh.ts';
+import { StatisticsRun } from '#trace/store/sqlite/statistics.ts';
 import { BREAKDOWNS, type Statistics, type TraceStore } from '#trace/store/traceStore.ts';
 import { generateRecords } from '../perf/generateRecords.ts';
 import { largeNetworkRecords } from '../perf/largeNetwork.ts';
@@ -153,6 +159,32 @@ test('statistics of a network with many peers are the same', async () => {
     }
   }
   await connection.close();
+});
+
+test('both stores choose the same sample, also after more transactions have made it thinner', async () => {
+  const db = openDatabase(':memory:');
+  const ofSqlite = new SqliteParts(db);
+  const connection = new Connection(parseElasticsearchUrl(place.url));
+  const parts = new Parts(connection);
+  // Commits that take different times, so that another sample would have other medians.
+  const records = [...largeNetworkRecords(8, false)].map(({ id, record: one }, n) => ({
+    id,
+    record: one.ftl.duration_us === undefined ? one : { ...one, ftl: { ...one.ftl, duration_us: 1000 + (n % 997) } },
+  }));
+  const query = { by: BREAKDOWNS, bucketUs: 4_000_000 };
+  for (const some of [records.slice(0, records.length / 2), records.slice(records.length / 2)]) {
+    new Appender(ofSqlite).append(some);
+    while (refreshChunk(ofSqlite, 500).remaining > 0) {}
+    await both(some);
+    const run = new StatisticsRun(ofSqlite, query, undefined, 40);
+    while (db.read(() => run.step())) {}
+    const expected = run.result();
+    expect(expected).not.toEqual(await sqlite.statistics(query));
+    expect(expected.breakdown?.node?.every(({ commit }) => commit.p50 !== null)).toBe(true);
+    expect(await sliceStatistics(parts, query, 40)).toEqual(expected);
+  }
+  await connection.close();
+  db.close();
 });
 
 const countsOf = ({ edges }: Statistics) => edges.map(({ medianUs: _medianUs, ...edge }) => edge);

@@ -1,23 +1,21 @@
 import { formatTime } from '../time.ts';
 import type { Activity, ActivityFigures } from '../traceStore.ts';
 import { shownClient, type View } from '../visible/view.ts';
+import { askAbout, selectionOf } from './askAbout.ts';
 import type { Clause } from './clause.ts';
+import { type Combination, combinations, termsOf, termsOrNone } from './combinations.ts';
+import { EXTENT } from './extent.ts';
 import { runtimeFields } from './namedClauses.ts';
 import type { Parts } from './parts.ts';
-import { holdsAt } from './validity.ts';
-import { all, not, seenClauses, wholeClause } from './viewClauses.ts';
+import { not, wholeClause } from './viewClauses.ts';
 
-/** Maximum number of groups per request. */
-const AT_ONCE = 5000;
+type Key = Record<string, string | null>;
 
-interface Bucket {
-  readonly key: Readonly<Record<string, string | null>>;
-  readonly doc_count: number;
-  readonly timed: {
-    readonly first: { readonly value: number | null };
-    readonly last: { readonly value: number | null };
-  };
+interface Timed {
+  readonly timed: Readonly<Record<'first' | 'last', { readonly value: number | null }>>;
 }
+
+type Bucket = Combination<Key, Timed>;
 
 export async function readActivity(parts: Parts, view?: View): Promise<Activity> {
   await parts.cluster.show(parts.cluster.names.traces);
@@ -28,7 +26,7 @@ export async function readActivity(parts: Parts, view?: View): Promise<Activity>
   const [own, others, creators] = [
     await activityIn(parts, { view, clauses: [whole] }),
     await activityIn(parts, { view, clauses: [not(whole)] }),
-    await bucketsOf(parts, { view, clauses: [not(whole)] }, [{ id: { terms: { field: 'creator' } } }]),
+    await bucketsOf(parts, { view, clauses: [not(whole)] }, { id: termsOf('creator') }),
   ];
   const clients = new Set(creators.map(({ key }) => key['id']).filter((id) => !view.orderers.includes(id ?? '')));
   return {
@@ -73,11 +71,11 @@ interface Selection {
 }
 
 async function activityIn(parts: Parts, selection: Selection): Promise<Activity> {
-  const participants = await bucketsOf(parts, selection, [{ id: { terms: { field: 'participants' } } }]);
-  const functions = await bucketsOf(parts, selection, [
-    { chaincode: { terms: { field: 'chaincode' } } },
-    { function: { terms: { field: 'function', missing_bucket: true } } },
-  ]);
+  const participants = await bucketsOf(parts, selection, { id: termsOf('participants') });
+  const functions = await bucketsOf(parts, selection, {
+    chaincode: termsOf('chaincode'),
+    function: termsOrNone('function'),
+  });
   return {
     participants: participants.map((bucket) => Object.assign({ id: bucket.key['id'] as string }, figuresOf(bucket))),
     functions: functions.map((bucket) =>
@@ -93,37 +91,11 @@ async function activityIn(parts: Parts, selection: Selection): Promise<Activity>
 async function bucketsOf(
   parts: Parts,
   { view, clauses = [] }: Selection,
-  sources: readonly object[],
+  sources: Readonly<Record<string, object>>,
 ): Promise<readonly Bucket[]> {
-  const { cluster } = parts;
-  const buckets: Bucket[] = [];
-  for (let after: object | undefined; ; ) {
-    const answer = await cluster.search(cluster.names.traces, {
-      size: 0,
-      query: all(holdsAt(parts.now()), ...seenClauses(view), ...clauses),
-      ...runtimeFields(view === undefined ? {} : { view }),
-      aggs: {
-        groups: {
-          composite: { size: AT_ONCE, sources, ...(after !== undefined && { after }) },
-          aggs: {
-            timed: {
-              filter: { range: { started: { gte: 0 } } },
-              aggs: { first: { min: { field: 'started' } }, last: { max: { field: 'started' } } },
-            },
-          },
-        },
-      },
-    });
-    const groups = answer.aggregations['groups'] as {
-      readonly after_key?: object;
-      readonly buckets: readonly Bucket[];
-    };
-    buckets.push(...groups.buckets);
-    after = groups.after_key;
-    if (after === undefined || groups.buckets.length < AT_ONCE) {
-      return buckets;
-    }
-  }
+  const seen = view === undefined ? {} : { view };
+  const ask = askAbout(parts.cluster, [...selectionOf(seen, parts.now()), ...clauses], { fields: runtimeFields(seen) });
+  return combinations<Key, Timed>(ask, { sources, aggs: { timed: EXTENT.started } });
 }
 
 function figuresOf({ doc_count: count, timed: { first, last } }: Bucket): ActivityFigures {

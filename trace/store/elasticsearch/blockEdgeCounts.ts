@@ -1,10 +1,9 @@
 import type { BlockEdgeReader, BlockEdges } from './blockEdgeReader.ts';
 import type { Call } from './blockEdges.ts';
 import type { Clause } from './clause.ts';
-import type { Ask, Counted } from './edgePercentiles.ts';
+import { combinations, termsOf } from './combinations.ts';
+import type { Ask } from './edgePercentiles.ts';
 
-/** Maximum number of groups of traces per request. */
-const AT_ONCE = 5000;
 /** For more different edges of blocks, durations come from a sample of them. */
 const MOST_TIMED = 5000;
 /** How often to count again if summaries have changed in the meantime. */
@@ -112,7 +111,7 @@ export async function countBlockEdges(
 }
 
 /** Reads the edges that `count` returns the IDs of. Counts again if a refresh has replaced some of them before they were read. */
-async function readAll(
+export async function readAll(
   reader: BlockEdgeReader,
   count: () => Promise<TracesById>,
 ): Promise<(readonly [edges: BlockEdges, traces: number])[]> {
@@ -125,37 +124,20 @@ async function readAll(
   }
 }
 
-const tracesById = async (ask: Ask): Promise<TracesById> =>
-  tracesBy(ask, 'blockEdges.id', (bucket) => bucket.key.value);
-
-/** Edges with the same shape differ only in their durations, so the ID of any of them stands for all. */
-const tracesByShape = async (ask: Ask): Promise<TracesById> =>
-  tracesBy(ask, 'blockEdges.shape', ({ example }) => example!.buckets[0]!.key, {
-    example: { terms: { field: 'blockEdges.id', size: 1 } },
-  });
-
-interface Bucket extends Counted {
-  readonly key: { readonly value: string };
-  readonly example?: { readonly buckets: readonly { readonly key: string }[] };
+export async function tracesById(ask: Ask): Promise<TracesById> {
+  const found = await combinations<{ id: string }>(ask, { sources: { id: termsOf('blockEdges.id') } });
+  return new Map(found.map(({ key, doc_count: count }) => [key.id, count]));
 }
 
-async function tracesBy(ask: Ask, field: string, idOf: (bucket: Bucket) => string, aggs?: object): Promise<TracesById> {
-  const traces = new Map<string, number>();
-  for (let after: object | undefined; ; ) {
-    const composite = {
-      size: AT_ONCE,
-      sources: [{ value: { terms: { field } } }],
-      ...(after !== undefined && { after }),
-    };
-    const { edges } = (await ask({ edges: { composite, ...(aggs !== undefined && { aggs }) } })) as {
-      readonly edges: { readonly after_key?: object; readonly buckets: readonly Bucket[] };
-    };
-    for (const bucket of edges.buckets) {
-      traces.set(idOf(bucket), bucket.doc_count);
-    }
-    after = edges.after_key;
-    if (after === undefined || edges.buckets.length < AT_ONCE) {
-      return traces;
-    }
-  }
+interface WithExample {
+  readonly example: { readonly buckets: readonly [{ readonly key: string }] };
+}
+
+/** Edges with the same shape differ only in their durations, so the ID of any of them stands for all. */
+export async function tracesByShape(ask: Ask): Promise<TracesById> {
+  const found = await combinations<object, WithExample>(ask, {
+    sources: { shape: termsOf('blockEdges.shape') },
+    aggs: { example: { terms: { field: 'blockEdges.id', size: 1 } } },
+  });
+  return new Map(found.map(({ example, doc_count: count }) => [example.buckets[0].key, count]));
 }

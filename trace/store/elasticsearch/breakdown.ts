@@ -10,6 +10,7 @@ import {
 import { mspIdOf } from '../organizationOf.ts';
 import type { GroupFigures, NodeFigures, Statistics, StatisticsQuery } from '../traceStore.ts';
 import type { Clause } from './clause.ts';
+import { combinations, termsOrNone } from './combinations.ts';
 import { byFinding } from './findingBreakdown.ts';
 import type { EdgeFigures } from './edgeFigures.ts';
 import type { Ask } from './edgePercentiles.ts';
@@ -105,7 +106,7 @@ const startedByGroup = (msp: string | null): GroupKey => ({
   filter: msp === null ? OF_UNKNOWN_ORGANIZATION : startedBy([msp]),
 });
 
-export async function byNode(figures: EdgeFigures): Promise<NodeFigures[]> {
+async function byNode(figures: EdgeFigures): Promise<NodeFigures[]> {
   const nodes = callsByNode(figures.edges);
   const ranks = await figures.percentiles(
     nodes.flatMap(({ endorse, commit }) => [endorse.edges, commit.edges]),
@@ -129,33 +130,18 @@ async function groupsOf(
   groupOf: (values: Values) => GroupKey,
   groups = new Map<string, Group>(),
 ): Promise<Map<string, Group>> {
-  for (let after: object | undefined; ; ) {
-    const { groups: found } = (await ask({
-      groups: {
-        composite: {
-          size: AT_ONCE,
-          sources: fields.map((field) => ({ [field]: { terms: { field, missing_bucket: true } } })),
-          ...(after !== undefined && { after }),
-        },
-        aggs: { ...STATE_COUNTS, ...timedTraces() },
-      },
-    })) as { readonly groups: Buckets };
-    for (const bucket of found.buckets) {
-      addTo(groups, groupOf(bucket.key), bucket);
-    }
-    after = found.after_key;
-    if (after === undefined || found.buckets.length < AT_ONCE) {
-      return groups;
-    }
+  const found = await combinations<Values, Figures>(ask, {
+    sources: Object.fromEntries(fields.map((field) => [field, termsOrNone(field)])),
+    aggs: { ...STATE_COUNTS, ...timedTraces() },
+    size: AT_ONCE,
+  });
+  for (const bucket of found) {
+    addTo(groups, groupOf(bucket.key), bucket);
   }
+  return groups;
 }
 
 type Figures = CountedStates & TimedTraces;
-
-interface Buckets {
-  readonly after_key?: object;
-  readonly buckets: readonly (Figures & { readonly key: Values })[];
-}
 
 interface GroupKey {
   readonly key: string;

@@ -5,12 +5,6 @@ import { type Ask, type EdgeCount, edgePercentiles } from './edgePercentiles.ts'
 import { type OwnEdge, readOwnEdges } from './ownEdges.ts';
 import type { Parts } from './parts.ts';
 
-/** Percentiles of the durations of each group of edges, in the order of `fractions`; null without durations. */
-type Percentiles = (
-  groups: readonly (readonly EdgeCount[])[],
-  fractions: readonly number[],
-) => Promise<(number | null)[][]>;
-
 /**
  * Edges of the traces of a query: their own, and those that they share with their blocks. Both have durations of the same call only while the
  * summaries of an older format are being replaced. In that case, the more frequent ones count.
@@ -20,12 +14,12 @@ export class EdgeFigures {
   readonly edges: readonly EdgeCount[];
   readonly #own: ReadonlyMap<string, OwnEdge>;
   readonly #ofBlocks: BlockEdgeCounts;
-  readonly #percentilesOfOwn: Percentiles;
+  readonly #ask: Ask;
 
-  constructor(own: readonly OwnEdge[], ofBlocks: BlockEdgeCounts, percentilesOfOwn: Percentiles) {
+  constructor(own: readonly OwnEdge[], ofBlocks: BlockEdgeCounts, ask: Ask) {
     this.#own = new Map(own.map((edge) => [edge.key, edge]));
     this.#ofBlocks = ofBlocks;
-    this.#percentilesOfOwn = percentilesOfOwn;
+    this.#ask = ask;
     const others = [...ofBlocks.calls.values()].filter(({ call }) => !this.#own.has(call.key));
     this.edges = [
       ...own.map((edge) => {
@@ -52,7 +46,7 @@ export class EdgeFigures {
     fractions: readonly number[],
   ): Promise<(number | null)[][]> {
     const own = groups.map((group) => (this.#isOwn(keysOf(group)) ? group : []));
-    const found = await this.#percentilesOfOwn(own, fractions);
+    const found = await edgePercentiles(own, fractions, this.#ask);
     return groups.map((group, n) =>
       own[n] === group ? (found[n] ?? []) : this.#ofBlocks.percentiles(keysOf(group), fractions),
     );
@@ -72,5 +66,5 @@ export async function readEdges(parts: Parts, ask: Ask, sample: Clause | null): 
     readOwnEdges(ask, sample),
     countBlockEdges(parts.blockEdges, ask, sample),
   ]);
-  return new EdgeFigures(own, ofBlocks, async (groups, fractions) => edgePercentiles(groups, fractions, ask));
+  return new EdgeFigures(own, ofBlocks, ask);
 }

@@ -1,15 +1,12 @@
 import { FindingTotals } from '../findingTotals.ts';
 import { mspIdOf } from '../organizationOf.ts';
 import type { FindingFigures } from '../traceStore.ts';
+import { combinations, termsOf, termsOrNone } from './combinations.ts';
 import type { Ask, Counted } from './edgePercentiles.ts';
 import { byUnnamedClient, type UnnamedClients } from './unnamedClients.ts';
 
 /** More than the number of existing kinds of findings. */
 const MOST_KINDS = 1000;
-/** Maximum number of combinations of values per request. */
-const AT_ONCE = 1000;
-
-type Key = Readonly<Record<string, string | null>>;
 
 interface Kinds {
   readonly buckets: readonly (Counted & {
@@ -20,11 +17,6 @@ interface Kinds {
 
 interface CountedKinds {
   readonly buckets: readonly (Counted & { readonly key: string })[];
-}
-
-interface Combinations {
-  readonly after_key?: object;
-  readonly buckets: readonly (Counted & { readonly key: Key })[];
 }
 
 export async function byFinding(bucketUs: number, ask: Ask): Promise<FindingFigures[]> {
@@ -45,9 +37,12 @@ export async function byFinding(bucketUs: number, ask: Ask): Promise<FindingFigu
   if (kinds.buckets.length === 0) {
     return [];
   }
-  await eachCombination(ask, ['findingKinds', 'creator'], ({ findingKinds: kind, creator }, count) => {
-    totals.addOrganization(kind ?? '', mspIdOf(creator ?? ''), count);
+  const byCreator = await combinations<{ kind: string; creator: string | null }>(ask, {
+    sources: { kind: termsOf('findingKinds'), creator: termsOrNone('creator') },
   });
+  for (const { key, doc_count: count } of byCreator) {
+    totals.addOrganization(key.kind, mspIdOf(key.creator ?? ''), count);
+  }
   const { unnamed } = (await ask({
     unnamed: byUnnamedClient({ kinds: { terms: { field: 'findingKinds', size: MOST_KINDS } } }),
   })) as { readonly unnamed: UnnamedClients<{ readonly kinds: CountedKinds }> };
@@ -58,29 +53,10 @@ export async function byFinding(bucketUs: number, ask: Ask): Promise<FindingFigu
       totals.addOrganization(kind, mspIdOf(client), count);
     }
   }
-  await eachCombination(ask, ['findingIdentities'], ({ findingIdentities }, count) => {
-    const [kind = '', id = ''] = findingIdentities?.split('\0') ?? [];
+  const identities = await combinations<{ named: string }>(ask, { sources: { named: termsOf('findingIdentities') } });
+  for (const { key, doc_count: count } of identities) {
+    const [kind = '', id = ''] = key.named.split('\0');
     totals.addIdentity(kind, id, count);
-  });
-  return totals.result(bucketUs);
-}
-
-/** Counts the traces of each combination of the fields' values. The first field must have one. */
-async function eachCombination(
-  ask: Ask,
-  fields: readonly string[],
-  add: (key: Key, count: number) => void,
-): Promise<void> {
-  const sources = fields.map((field, n) => ({ [field]: { terms: { field, ...(n > 0 && { missing_bucket: true }) } } }));
-  for (let after: object | undefined; ; ) {
-    const composite = { size: AT_ONCE, sources, ...(after !== undefined && { after }) };
-    const { found } = (await ask({ found: { composite } })) as { readonly found: Combinations };
-    for (const { key, doc_count: count } of found.buckets) {
-      add(key, count);
-    }
-    after = found.after_key;
-    if (after === undefined || found.buckets.length < AT_ONCE) {
-      return;
-    }
   }
+  return totals.result(bucketUs);
 }

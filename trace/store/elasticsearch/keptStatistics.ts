@@ -46,7 +46,7 @@ export class KeptStatistics {
   }
 
   async #compute(query: StatisticsQuery): Promise<Statistics> {
-    return (await sliceStatistics(this.#parts, query)) ?? statistics(this.#parts, query);
+    return query.view === undefined ? sliceStatistics(this.#parts, query) : statistics(this.#parts, query);
   }
 
   /** Differs whenever a summary has changed. */

@@ -1,23 +1,23 @@
 import type { Clause } from './clause.ts';
+import { combinations, termsOf } from './combinations.ts';
 import type { Ask, Counted, EdgeCount } from './edgePercentiles.ts';
 import { medianIn, medianOf, type RankAnswer } from './nearestRank.ts';
-
-/** Maximum number of edges per request. */
-const AT_ONCE = 10_000;
 
 export interface OwnEdge extends EdgeCount {
   readonly medianUs: number | null;
 }
 
-interface EdgeBuckets {
-  readonly after_key?: object;
-  readonly buckets: readonly (Counted & {
-    readonly key: { readonly key: string };
-    readonly failed: Counted;
-    readonly timed: { readonly value: number };
-    readonly median?: RankAnswer;
-  })[];
+interface EdgeFigures {
+  readonly failed: Counted;
+  readonly timed: { readonly value: number };
+  readonly median?: RankAnswer;
 }
+
+/** Applies aggregations to the edges of the traces instead of the traces. */
+export const ofEdges =
+  (ask: Ask): Ask =>
+  async (aggs, clauses) =>
+    (await ask({ edges: { nested: { path: 'edges' }, aggs } }, clauses))['edges'] as Readonly<Record<string, unknown>>;
 
 /**
  * Counts the edges that summaries contain themselves.
@@ -34,35 +34,17 @@ export async function readOwnEdges(ask: Ask, sample: Clause | null): Promise<Own
 }
 
 async function edgesOf(ask: Ask, { timed: isTimed }: { readonly timed: boolean }): Promise<OwnEdge[]> {
-  const found: OwnEdge[] = [];
-  for (let after: object | undefined; ; ) {
-    const { edges } = (await ask({
-      edges: {
-        nested: { path: 'edges' },
-        aggs: {
-          keys: {
-            composite: {
-              size: AT_ONCE,
-              sources: [{ key: { terms: { field: 'edges.key' } } }],
-              ...(after !== undefined && { after }),
-            },
-            aggs: {
-              failed: { filter: { term: { 'edges.failed': true } } },
-              timed: { value_count: { field: 'edges.us' } },
-              ...(isTimed && { median: medianOf('edges.us') }),
-            },
-          },
-        },
-      },
-    })) as { readonly edges: { readonly keys: EdgeBuckets } };
-    for (const { key, doc_count: count, failed, timed, median } of edges.keys.buckets) {
-      const [point = '', from = '', to = ''] = key.key.split('\0');
-      const medianUs = median === undefined ? null : medianIn(median, timed.value);
-      found.push({ key: key.key, point, from, to, count, errors: failed.doc_count, timed: timed.value, medianUs });
-    }
-    after = edges.keys.after_key;
-    if (after === undefined || edges.keys.buckets.length < AT_ONCE) {
-      return found;
-    }
-  }
+  const found = await combinations<{ call: string }, EdgeFigures>(ofEdges(ask), {
+    sources: { call: termsOf('edges.key') },
+    aggs: {
+      failed: { filter: { term: { 'edges.failed': true } } },
+      timed: { value_count: { field: 'edges.us' } },
+      ...(isTimed && { median: medianOf('edges.us') }),
+    },
+  });
+  return found.map(({ key: { call: key }, doc_count: count, failed, timed, median }) => {
+    const [point = '', from = '', to = ''] = key.split('\0');
+    const medianUs = median === undefined ? null : medianIn(median, timed.value);
+    return { key, point, from, to, count, errors: failed.doc_count, timed: timed.value, medianUs };
+  });
 }

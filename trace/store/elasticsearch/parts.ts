@@ -20,7 +20,7 @@ export class Parts {
     this.cluster = new Cluster(connection, indexNames(connection.prefix));
     this.facts = new Facts(this.cluster);
     this.blockEdges = new BlockEdgeReader(this.cluster);
-    this.slices = new TraceSlices(this.cluster);
+    this.slices = new TraceSlices(this.cluster, this.blockEdges);
   }
 
   /** Microseconds since 1970. */

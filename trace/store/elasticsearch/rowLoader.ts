@@ -1,10 +1,11 @@
 import type { StoredRecord, TraceRecord } from '../../record.ts';
 import { normalId } from '../normalId.ts';
-import type { Cluster, Hit, SearchAnswer } from './cluster.ts';
+import type { Cluster, Hit } from './cluster.ts';
 import { unwrap } from './recordDocument.ts';
 import { isTxId, kindOf, TX_POINTS } from './recordKind.ts';
 import { Resolution } from './resolution.ts';
 import { allHits, bodyOf, complete, partsOfPages, type Search } from './searchPages.ts';
+import { gathering, type SearchTogether } from './searchTogether.ts';
 import { listedWith } from './txLists.ts';
 
 /** Maximum number of rows to read that begin with the shortened IDs of one call. With so many, further rows change nothing. */
@@ -25,9 +26,6 @@ export interface LoadedRows {
 export function rowName(kind: 'full' | 'shortened', channel: string, txId: string): string {
   return `${kind} ${txId}\0${channel}`;
 }
-
-/** Sends searches in one request, possibly together with those of other callers. */
-export type SearchTogether = (searches: readonly Search[]) => Promise<readonly SearchAnswer[]>;
 
 /**
  * @param ids full or shortened IDs
@@ -69,25 +67,6 @@ export async function loadRows(
     await addAlike(cluster, rows, prefixes, gathering(cluster));
   }
   return rows;
-}
-
-/** Combines searches that are started in the same turn of the event loop into one request. */
-function gathering(cluster: Cluster): SearchTogether {
-  let waiting: { readonly all: Search[]; readonly answers: Promise<readonly SearchAnswer[]> } | null = null;
-  return async (searches) => {
-    if (waiting === null) {
-      const all: Search[] = [];
-      const answers = Promise.resolve().then(async () => {
-        waiting = null;
-        return cluster.searches(all);
-      });
-      waiting = { all, answers };
-    }
-    const { all, answers } = waiting;
-    const from = all.length;
-    all.push(...searches);
-    return (await answers).slice(from, from + searches.length);
-  };
 }
 
 /** Returns at most `limit` IDs that begin with `prefix`, without their records. */

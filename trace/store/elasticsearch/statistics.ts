@@ -1,57 +1,40 @@
-import type { FindingCode } from '../../findings/codes.ts';
+import { SAMPLE } from '../sliceTotals.ts';
 import { formatTime } from '../time.ts';
-import { bucketWidth } from '../throughputBuckets.ts';
 import type { StateCounts, Statistics, StatisticsQuery } from '../traceStore.ts';
+import { askAbout, selectionOf } from './askAbout.ts';
 import { breakdownOf } from './breakdown.ts';
 import type { Clause } from './clause.ts';
 import { readEdges } from './edgeFigures.ts';
 import type { Counted } from './edgePercentiles.ts';
+import { EXTENT, extentOf, STARTED } from './extent.ts';
 import { latencyOf, ranksOfLatencies, timedTraces, type TimedTraces } from './latencies.ts';
 import type { Parts } from './parts.ts';
 import { runtimeFields } from './namedClauses.ts';
-import { timeClauses } from './searchTraces.ts';
-import { type CountedStates, holdsAt, STATE_COUNTS, statesOf } from './validity.ts';
-import { seenClauses } from './viewClauses.ts';
+import { type CountedStates, STATE_COUNTS, statesOf } from './validity.ts';
 
-/** More than the number of existing codes or kinds of findings. */
+/** More than the number of existing codes. */
 const MOST_TERMS = 1000;
-/** Medians of calls are exact for up to this many traces. For more, they come from a sample of about this size. */
-const SAMPLE = 20_000;
 
 interface Terms {
   readonly buckets: readonly (Counted & { readonly key: string })[];
 }
-interface Extreme {
-  readonly value: number | null;
-}
 interface Overview extends CountedStates, TimedTraces {
   readonly outcomes: Terms;
-  readonly findings: Terms;
-  readonly started: { readonly first: Extreme; readonly last: Extreme };
 }
 
 /**
- * The cluster counts in rounds. The first determines the counts, and the others the values that depend on them. Counts (outcomes, throughput,
- * findings, edges) are exact. Percentiles use the nearest rank and are exact for up to 20,000 values each. For more values, they come from a
+ * Statistics for a limited view. The cluster counts in rounds: first the counts, then the values that depend on them. Counts (outcomes,
+ * throughput, findings, edges) are exact. Percentiles use the nearest rank and are exact for up to 20,000 values each. For more values, they come from a
  * t-digest, whose rank error is far below one in a thousand, and the medians of edges from a sample of the traces. Traces without a start time
  * are not counted in any bucket. A refresh between the rounds may shift a percentile by one rank.
  * @param sampleSize number of traces up to which the medians of edges are exact
  */
 export async function statistics(parts: Parts, query: StatisticsQuery, sampleSize = SAMPLE): Promise<Statistics> {
-  const filter = [holdsAt(parts.now()), ...timeClauses(query), ...seenClauses(query.view)] as object[];
-  if (query.channel !== undefined) {
-    filter.push({ term: { channel: query.channel } });
-  }
-  const { cluster } = parts;
-  await cluster.show(cluster.names.traces);
-  const ask = async (aggs: object, more: readonly object[] = []) => {
-    const selected = { bool: { filter: [...filter, ...more] } };
-    const body = { size: 0, track_total_hits: false, query: selected, ...runtimeFields(query), aggs };
-    return (await cluster.search(cluster.names.traces, body)).aggregations;
-  };
-  const overview = (await ask(overviewOf())) as unknown as Overview;
-  const { first, last } = overview.started;
-  const bucketUs = bucketWidth(query, first.value, last.value);
+  await parts.cluster.show(parts.cluster.names.traces);
+  const ask = askAbout(parts.cluster, selectionOf(query, parts.now()), { fields: runtimeFields(query) });
+  const answer = await ask({ ...COUNTS, ...EXTENT, ...timedTraces() });
+  const overview = answer as unknown as Overview;
+  const { from, to, bucketUs, findings } = extentOf(query, answer);
   const [edges, figures] = await Promise.all([
     readEdges(parts, ask, sampleOf(overview.outcomes, sampleSize)),
     ask({
@@ -68,14 +51,14 @@ export async function statistics(parts: Parts, query: StatisticsQuery, sampleSiz
     }),
   ]);
   return {
-    from: query.from ?? (first.value === null ? null : formatTime(first.value)),
-    to: query.to ?? (last.value === null ? null : formatTime(last.value)),
+    from,
+    to,
     bucketUs,
     throughput: throughputOf(figures['throughput']),
     outcomes: countsOf(overview.outcomes),
     states: statesOf(overview),
     latency: latencyOf(figures, overview),
-    findings: findingsOf(overview.findings),
+    findings,
     edges: edges.withMedians(),
     ...(await breakdownOf(query, { edges, bucketUs, ask })),
   };
@@ -95,27 +78,15 @@ export async function countStates(
   parts: Parts,
   query: Pick<StatisticsQuery, 'from' | 'to' | 'view'>,
 ): Promise<StateCounts> {
-  const { cluster } = parts;
-  await cluster.show(cluster.names.traces);
-  const selected = { bool: { filter: [holdsAt(parts.now()), ...timeClauses(query), ...seenClauses(query.view)] } };
-  const body = { size: 0, track_total_hits: false, query: selected, ...runtimeFields(query), aggs: STATE_COUNTS };
-  return statesOf((await cluster.search(cluster.names.traces, body)).aggregations as unknown as CountedStates);
+  await parts.cluster.show(parts.cluster.names.traces);
+  const ask = askAbout(parts.cluster, selectionOf(query, parts.now()), { fields: runtimeFields(query) });
+  return statesOf((await ask(STATE_COUNTS)) as unknown as CountedStates);
 }
 
 const COUNTS = {
   outcomes: { terms: { field: 'code', size: MOST_TERMS } },
   ...STATE_COUNTS,
 };
-const STARTED = { range: { started: { gte: 0 } } };
-
-function overviewOf(): object {
-  return {
-    ...COUNTS,
-    findings: { terms: { field: 'findingKinds', size: MOST_TERMS } },
-    started: { filter: STARTED, aggs: { first: { min: { field: 'started' } }, last: { max: { field: 'started' } } } },
-    ...timedTraces(),
-  };
-}
 
 function countsOf({ buckets }: Terms): Record<string, number> {
   const counts = buckets.map(({ key, doc_count: count }): [string, number] => [key, count]);
@@ -133,13 +104,4 @@ function throughputOf(answer: unknown): Statistics['throughput'] {
     outcomes: countsOf(outcomes),
     states: statesOf(counted),
   }));
-}
-
-function findingsOf({ buckets }: Terms): Statistics['findings'] {
-  return buckets
-    .map(({ key, doc_count: count }) => {
-      const [code = '', severity = ''] = key.split(' ');
-      return { code: code as FindingCode, severity, count };
-    })
-    .toSorted((a, b) => b.count - a.count || (a.code < b.code ? -1 : 1));
 }
