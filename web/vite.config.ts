@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
+import { UNUSED_MODULES, unusedGraphParts } from './unusedGraphParts.ts';
 
 const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -33,7 +34,7 @@ const firstRequests: Plugin = {
  */
 export default defineConfig({
   root: here('.'),
-  plugins: [react(), firstRequests],
+  plugins: [react(), firstRequests, unusedGraphParts],
   build: {
     outDir: here('../dist/web'),
     emptyOutDir: true,
@@ -43,6 +44,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: { index: here('index.html'), [FIRST_REQUESTS]: here(`src/${FIRST_REQUESTS}.ts`) },
+      treeshake: { moduleSideEffects: [{ test: UNUSED_MODULES, sideEffects: false }] },
       output: {
         // The first page comes in 3 files. By default it would be 30 small ones, because other pages need parts of them too.
         codeSplitting: {
