@@ -14,7 +14,7 @@ export function loadedLater<Props extends object>(
     const [Loaded, setLoaded] = useState(() => loaded);
     const [failure, setFailure] = useState<{ readonly error: unknown } | null>(null);
     useEffect(() => {
-      if (loaded !== null) {
+      if (Loaded !== null) {
         return undefined;
       }
       let isGone = false;
@@ -35,7 +35,7 @@ export function loadedLater<Props extends object>(
       return () => {
         isGone = true;
       };
-    }, []);
+    }, [Loaded]);
     if (failure !== null) {
       throw failure.error;
     }
