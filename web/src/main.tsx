@@ -7,15 +7,10 @@ import './shared/metrics/metrics.css';
 import { App } from './app.tsx';
 import { startLanguage } from './shared/i18n/i18n.ts';
 import { startTimeZone } from './shared/model/timeZone.ts';
-import { networkAddress } from './shared/networks/networkAddress.ts';
 
 const root = document.getElementById('root');
 if (root === null) {
   throw new Error('the page has no #root');
-}
-if (window.location.pathname.slice(networkAddress().length).length <= 1) {
-  // The files of the first page load while the rest of the page is drawn. A failure is reported when the page is drawn.
-  void import('./overview/overviewPage.tsx').catch(() => {});
 }
 startLanguage();
 startTimeZone(window.location.search);

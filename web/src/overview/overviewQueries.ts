@@ -1,14 +1,13 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { type ApiError, getJson } from '../shared/api/client.ts';
 import type { Statistics } from '../shared/api/types.ts';
-import { isoOf } from '../shared/model/time.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
+import { figuresPath } from './figuresPath.ts';
 
 const MOST_OFTEN = 5000;
 const SETTLED = 60_000;
 /** The delay between two requests is this multiple of the response time, so that the server has time for other clients. */
 const EASE = 20;
-const BY = ['function', 'organization', 'node'] as const;
 
 export interface RangeStatistics {
   readonly statistics: Statistics;
@@ -23,9 +22,8 @@ export function useRangeStatistics(range: PageRange | null) {
     queryKey: ['statistics', 'overview', range?.from ?? null, range?.to ?? null],
     queryFn: async ({ signal }) => {
       const began = performance.now();
-      const { from, to, bucketMs } = range!;
-      const path = paths.statistics({ from: isoOf(from), to: isoOf(to), bucketUs: bucketMs * 1000, by: [...BY] });
-      return { statistics: await getJson<Statistics>(path, signal), range: range!, took: performance.now() - began };
+      const statistics = await getJson<Statistics>(figuresPath(range!), signal);
+      return { statistics, range: range!, took: performance.now() - began };
     },
     enabled: range !== null,
     placeholderData: keepPreviousData,

@@ -2,14 +2,15 @@
 const responses = new Map<string, Promise<Response>>();
 const USABLE_MS = 10_000;
 
-export function requestEarly(paths: readonly string[]): void {
-  for (const path of paths) {
-    const response = fetch(path, { headers: { accept: 'application/json' } });
-    // Whoever takes the response handles the failure.
-    response.catch(() => {});
-    responses.set(path, response);
-  }
-  setTimeout(() => responses.clear(), USABLE_MS);
+/** Returns a copy of the response. */
+export function requestEarly(path: string): Promise<Response> {
+  const response = fetch(path, { headers: { accept: 'application/json' } });
+  const copy = response.then((one) => one.clone());
+  // Whoever takes the response handles the failure.
+  copy.catch(() => {});
+  responses.set(path, response);
+  setTimeout(() => responses.delete(path), USABLE_MS);
+  return copy;
 }
 
 export function takeEarlyResponse(path: string): Promise<Response> | undefined {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { earlier, rangeOf, readAgainst, readChoice, searchTimes } from './pageRange.ts';
+import { earlier, rangeOf } from './pageRange.ts';
+import { readAgainst, readChoice, searchTimes } from './rangeAddress.ts';
 import { columnsOf, totalsOf } from '../../overview/model/throughput.ts';
 
 const NOW = Date.parse('2026-11-21T12:00:30Z');

@@ -1,6 +1,4 @@
 import type { TimeWindow } from '../model/range.ts';
-import { isoOf } from '../model/time.ts';
-import { readTime } from '../model/timeZone.ts';
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
@@ -37,21 +35,6 @@ export interface PageRange extends TimeWindow {
   readonly span: SpanKey | null;
   /** Width of a bar in the chart. */
   readonly bucketMs: number;
-}
-
-type Params = { get(name: string): string | null };
-
-export function readChoice(params: Params): RangeChoice {
-  const [from, to] = [readTime(params.get('from') ?? '', 'start'), readTime(params.get('to') ?? '', 'end')];
-  if (from !== null && to !== null && from < to) {
-    return { span: null, own: { from, to } };
-  }
-  return { span: SPANS.find(({ key }) => key === params.get('range'))?.key ?? null, own: null };
-}
-
-/** Which earlier time to compare with. A week overlaps with the week that began a day before. */
-export function readAgainst(params: Params, { from, to }: TimeWindow): Against {
-  return params.get('against') === 'week' || to - from > DAY ? 'week' : 'day';
 }
 
 /** Start times of the oldest and the newest transaction in milliseconds since 1970; null if there are none. */
@@ -91,9 +74,3 @@ export const earlier = (range: PageRange, against: Against): PageRange => ({
   from: range.from - AGAINST[against],
   to: range.to - AGAINST[against],
 });
-
-/** The range as tokens of a search. */
-export function searchTimes({ kind, span, from, to }: PageRange): Readonly<Record<string, string>> {
-  const since = SPANS.find(({ key }) => key === span)?.since;
-  return kind === 'live' && since !== undefined ? { since } : { since: isoOf(from), until: isoOf(to) };
-}

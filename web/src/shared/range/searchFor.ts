@@ -1,6 +1,7 @@
 import { searchPath } from '../model/paths.ts';
 import { withToken } from '../model/query.ts';
-import { type PageRange, searchTimes } from './pageRange.ts';
+import type { PageRange } from './pageRange.ts';
+import { searchTimes } from './rangeAddress.ts';
 
 /** States that count as failed. */
 export const FAILED = ['invalid', 'rejected'] as const;
