@@ -10,6 +10,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { CDPSession, Page } from 'playwright-core';
 import pino from 'pino';
@@ -19,6 +20,7 @@ import type { StoredRecord } from '#trace/record.ts';
 import { openStore } from '#trace/store/openStore.ts';
 import { launchChromium } from '../browser/chromium.ts';
 import { LARGE_CHANNEL, largeNetworkRecords, largeTxId } from './largeNetwork.ts';
+import { untilShown } from './untilShown.ts';
 
 declare const window: {
   __ftlGraph?: object;
@@ -35,6 +37,7 @@ const BLOCKS = 60;
 const TXS_PER_BLOCK = 20;
 const BATCH = 5000;
 const FRAMES = 120;
+const REST_MS = 1000;
 
 const { values } = parseArgs({
   options: { runs: { type: 'string', default: '5' }, traces: { type: 'string', default: '200' } },
@@ -67,30 +70,33 @@ try {
   const at = (path: string) => `${server.url.replace(/\/$/, '')}${path}`;
   const traceAt = (number: number) =>
     `/trace/${LARGE_CHANNEL}/${largeTxId(1 + (Math.floor(number / TXS_PER_BLOCK) % BLOCKS), number % TXS_PER_BLOCK)}`;
+  // Each measurement begins on a list that is complete and at rest, with the scripts of the other pages not yet run.
+  const openList = async () => {
+    await page.goto(at('/transactions'));
+    await untilShown(page, 'main a.mono[title]');
+    await delay(REST_MS);
+  };
   print(`load of the machine: ${loadavg()[0]?.toFixed(1)}`);
 
   // The first visit also reads and compiles the scripts.
   await page.goto(at('/network'));
   await drawn(page);
   await measure('network of 100 peers, drawn', async () => {
-    await page.goto(at('/transactions'));
-    await page.getByRole('link', { name: 'Network' }).waitFor();
+    await openList();
     return timed(session, async () => {
-      await page.getByRole('link', { name: 'Network' }).click();
+      await visit(page, '/network');
       await drawn(page);
     });
   });
   await measure('trace of 1,000 records, shown', async (run) => {
-    await page.goto(at('/transactions'));
-    await page.getByRole('link', { name: 'Network' }).waitFor();
+    await openList();
     return timed(session, async () => {
       await visit(page, traceAt(run * 7));
-      await page.locator('.sentence').first().waitFor();
+      await untilShown(page, '.sentence');
     });
   });
   await measure('the same, with its graph', async (run) => {
-    await page.goto(at('/transactions'));
-    await page.getByRole('link', { name: 'Network' }).waitFor();
+    await openList();
     return timed(session, async () => {
       await visit(page, traceAt(run * 7 + 3));
       await drawn(page);
@@ -149,7 +155,7 @@ try {
 }
 
 async function drawn(page: Page): Promise<void> {
-  await page.locator('.graph[data-fitted="true"]').waitFor({ timeout: 120_000 });
+  await untilShown(page, '.graph[data-fitted="true"]');
 }
 
 /** Goes to another page as a link does, without loading the scripts again. */

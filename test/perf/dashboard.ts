@@ -2,23 +2,27 @@
  * How long the pages' questions take with many transactions of a large network, and how long the first page takes to load:
  *
  *     node test/perf/dashboard.ts [--traces 250000] [--folder DIR]
- *     node test/perf/dashboard.ts --elasticsearch [--traces 20000]
+ *     node test/perf/dashboard.ts --elasticsearch [--traces 250000]
  *
- * The folder keeps an SQLite store for the next run. Elasticsearch has fewer transactions, because it takes minutes to summarise them. The
- * figures are of a real `ftl serve`, asked one request at a time. `/healthz` is the baseline: what a request costs without a question to
- * the store's tables.
+ * Filling a store takes long, so the folder keeps an SQLite store for the next run, and the cluster of ELASTICSEARCH_URL keeps its indices
+ * `dashboard-*`. Without that variable, a node is started and removed. The figures are of a real `ftl serve`, asked one request at a time.
+ * The baselines are `/healthz`, which asks the store's tables nothing, and a page without data.
  */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import type { Browser } from 'playwright-core';
 import type { StoredRecord } from '#trace/record.ts';
 import { openStore } from '#trace/store/openStore.ts';
 import { launchChromium } from '../browser/chromium.ts';
 import { openPage } from '../browser/watchedPage.ts';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
+import { elasticsearchPlace } from '../kit/elasticsearch/elasticsearchDistribution.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
 import { LARGE_CHANNEL, largeNetworkRecords, largeTxId, TXS_PER_BLOCK } from './largeNetwork.ts';
+import { untilShown } from './untilShown.ts';
 
 declare const performance: {
   now(): number;
@@ -33,17 +37,21 @@ const { values } = parseArgs({
   },
 });
 const TIMES = 20;
-const traces = Number(values.traces ?? (values.elasticsearch ? 20_000 : 250_000));
+const LOADS = 5;
+const REST_MS = 1000;
+const traces = Number(values.traces ?? 250_000);
 const folder = values.folder ?? mkdtempSync(join(tmpdir(), 'ftl-perf-dashboard-'));
-const elasticsearch = values.elasticsearch ? await ElasticsearchNode.start({ optimising: true }) : null;
-const location =
-  elasticsearch === null ? `sqlite:${join(folder, 'store.db')}` : `elasticsearch:${elasticsearch.url}/dashboard`;
+const place = values.elasticsearch ? elasticsearchPlace() : null;
+const elasticsearch =
+  place === null || 'url' in place ? null : await ElasticsearchNode.start({ optimising: true, heapMiB: 4096 });
+const cluster = place !== null && 'url' in place ? place.url : elasticsearch?.url;
+const location = cluster === undefined ? `sqlite:${join(folder, 'store.db')}` : `elasticsearch:${cluster}/dashboard`;
 
 const seconds = (from: number, to: number): string => ((to - from) / 1000).toFixed(0);
 
 async function fill(): Promise<string> {
-  const isFilled = elasticsearch === null && existsSync(join(folder, 'store.db'));
   const store = await openStore(location);
+  const isFilled = (await store.info()).records > 0;
   const begin = performance.now();
   let batch: StoredRecord[] = [];
   for (const record of isFilled ? [] : largeNetworkRecords(traces / TXS_PER_BLOCK, false)) {
@@ -102,32 +110,42 @@ async function ask(url: string, question: string | ((n: number) => string)): Pro
     }
     times.push(performance.now() - begin);
   }
-  const first = times[0] ?? Number.NaN;
-  times.sort((a, b) => a - b);
-  const [median = Number.NaN, longest = Number.NaN] = [times[Math.floor(TIMES / 2)], times.at(-1)];
-  return [first, median, longest].map((ms) => ms.toFixed(1).padStart(8)).join('  ');
+  return columns(times);
 }
 
-/** With an empty cache, until what it is about is shown. */
-async function load(url: string, path: string, shown: string): Promise<string> {
-  const browser = await launchChromium();
-  try {
+/** With an empty cache each time, until what it is about is shown. */
+async function load(browser: Browser, url: string, [path, shown]: readonly [string, string]): Promise<string> {
+  const times: number[] = [];
+  let bytes = 0;
+  for (let n = 0; n < LOADS; n++) {
     await using opened = await openPage(browser, url);
-    const begin = performance.now();
-    await opened.page.goto(url + path);
-    await opened.page.locator(shown).first().waitFor();
-    const ms = performance.now() - begin;
-    const bytes = await opened.page.evaluate(() =>
+    await delay(REST_MS);
+    await opened.page.goto(url + path, { waitUntil: 'commit' });
+    times.push(await untilShown(opened.page, shown));
+    bytes = await opened.page.evaluate(() =>
       [...performance.getEntriesByType('resource'), ...performance.getEntriesByType('navigation')].reduce(
         (sum, { encodedBodySize }) => sum + encodedBodySize,
         0,
       ),
     );
-    return `${ms.toFixed(0).padStart(8)} ms, ${(bytes / 1000).toFixed(0)} kB compressed`;
-  } finally {
-    await browser.close();
   }
+  return `${columns(times)}  ${(bytes / 1000).toFixed(0)} kB compressed`;
 }
+
+/** The first time, the median and the longest. */
+function columns(times: readonly number[]): string {
+  const sorted = times.toSorted((a, b) => a - b);
+  return [times[0], sorted[Math.floor(times.length / 2)], sorted.at(-1)]
+    .map((ms = Number.NaN) => ms.toFixed(1).padStart(8))
+    .join('  ');
+}
+
+const PAGES: Readonly<Record<string, readonly [path: string, shown: string]>> = {
+  'baseline: page that has nothing to show': ['/no/such/page', 'main h1, main h2'],
+  overview: ['/', 'main canvas'],
+  search: ['/transactions', 'main a.mono[title]'],
+  'network of 100 peers': ['/network', '.graph[data-fitted="true"]'],
+};
 
 try {
   console.log(await fill());
@@ -139,10 +157,14 @@ try {
       console.log(name.padEnd(40) + (await ask(url, path)));
     }
     console.log('\nin a browser with an empty cache');
-    console.log(`${'page that has nothing to show'.padEnd(40)}${await load(url, '/no/such/page', 'main h1, main h2')}`);
-    console.log(`${'overview'.padEnd(40)}${await load(url, '/', 'main canvas')}`);
-    console.log(`${'search'.padEnd(40)}${await load(url, '/transactions', 'main a.mono[title]')}`);
-    console.log(`${'network of 100 peers'.padEnd(40)}${await load(url, '/network', '.graph[data-fitted="true"]')}`);
+    const browser = await launchChromium();
+    try {
+      for (const [name, page] of Object.entries(PAGES)) {
+        console.log(name.padEnd(40) + (await load(browser, url, page)));
+      }
+    } finally {
+      await browser.close();
+    }
   } finally {
     await ftl.end();
   }
