@@ -290,6 +290,8 @@ export const FtlFields = z.looseObject({
   signers: z.array(PartialIdentity).optional(),
   /** Of a `block.header`. */
   signatures: BlockSignatures.optional(),
+  /** Of a `block.header`: the size of the block's transactions, without its header and metadata. */
+  data_bytes: z.int().min(0).optional(),
   consensus: z
     .looseObject({ node: z.int().optional(), leader: z.int().optional(), view: z.int().optional() })
     .optional(),

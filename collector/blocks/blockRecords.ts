@@ -145,9 +145,10 @@ class Writer {
     const signatures = this.#part(() => block.signatures.map(({ creator, consenterId }) => creator ?? consenterId));
     const origin = hash('sha256', JSON.stringify([fields, signatures?.map(rawSigner)]), 'hex');
     const checked = signaturesOf(block, this.#memory.bundles.of(this.#channel, block));
+    const bytes = block.data.reduce((sum, { length }) => sum + length, 0);
     return this.#stored(
       'block.header',
-      { ...fields, signers, signatures: checked, ...(error === undefined ? {} : { error }) },
+      { ...fields, signers, signatures: checked, data_bytes: bytes, ...(error === undefined ? {} : { error }) },
       origin,
     );
   }

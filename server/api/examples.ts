@@ -172,6 +172,7 @@ export const BLOCK_EXAMPLE: BlockOverview = {
   firstSeenAt: '2026-11-21T00:20:43.520100Z',
   hashes: [{ hash: BLOCK_HASH, nodes: ['OrdererMSP/orderer1.example.com'] }],
   createdBy: ORDERER,
+  dataBytes: 4312,
   spreadUs: null,
   settlesAt: null,
   missing: [OTHER],

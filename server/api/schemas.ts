@@ -165,6 +165,10 @@ export const Block = z.object({
       'Present if the block also contains transactions that the user may not see. `txCount` does not count them',
     )
     .optional(),
+  dataBytes: z
+    .int()
+    .nullable()
+    .describe('Size of its transactions; null if the block itself was not collected, or if some are hidden'),
   createdBy: z.string().nullable().describe('The consensus leader that created the block'),
   spreadUs: Micros.nullable().describe('From the first to the last commit, without peers that were catching up'),
   settlesAt: z

@@ -18,6 +18,7 @@ export function describeBlock(number: number, records: readonly StoredRecord[], 
     ...summary,
     ...path,
     commits,
+    dataBytes: dataBytesOf(records, summary.hash),
     createdBy: creators.size === 1 ? [...creators][0]! : null,
     spreadUs: spreadOf(commits),
     settlesAt: settlesAt(summary.firstSeenAt, context.now),
@@ -44,13 +45,19 @@ function spreadOf(commits: BlockDetails['commits']): number | null {
 
 export function overviewOf(block: BlockDetails): BlockOverview {
   const { channel, number, hash, previousHash, dataHash, txCount, txs, commits, firstSeenAt, hashes } = block;
-  const { createdBy, spreadUs, settlesAt: settles, missing, unobserved } = block;
+  const { dataBytes, createdBy, spreadUs, settlesAt: settles, missing, unobserved } = block;
   const summary = { channel, number, hash, previousHash, dataHash, txCount, txs, firstSeenAt, hashes };
   const simple = commits.map(({ peer, at, commitHash }) => ({ peer, at, commitHash }));
-  return { ...summary, commits: simple, createdBy, spreadUs, settlesAt: settles, missing, unobserved };
+  return { ...summary, commits: simple, dataBytes, createdBy, spreadUs, settlesAt: settles, missing, unobserved };
 }
 
 const isCollected = ({ record: { ftl } }: StoredRecord) => ftl.point === 'block.header' && ftl.source === 'block';
+
+/** @param hash after a fork, there are several blocks with the number */
+function dataBytesOf(records: readonly StoredRecord[], hash: string | null): number | null {
+  const copies = records.filter((one) => isCollected(one) && one.record.ftl.block?.hash === hash);
+  return copies.flatMap(({ record }) => record.ftl.data_bytes ?? [])[0] ?? null;
+}
 
 /** Copies of a block can differ in their signatures. One that was found invalid counts most. */
 function signaturesOf(records: readonly StoredRecord[]): BlockSignatures | null {

@@ -140,6 +140,8 @@ export interface CommitTiming {
 
 /** A row of a list of blocks. */
 export interface BlockOverview extends BlockSummary {
+  /** Size of its transactions; null if no copy was collected, or by an earlier release, or if some of them are hidden. */
+  readonly dataBytes: number | null;
   /** The consensus leader that created the block; null if unknown or ambiguous. */
   readonly createdBy: string | null;
   /** Microseconds from the first to the last commit, without peers that were catching up; null if unknown. */

@@ -81,7 +81,9 @@ export class VisibleBlocks {
     const seen =
       txCount === 0 || block.txs.every(({ type }) => type === 'CONFIG') ? null : await this.#idsIn(channel, number);
     const txs = block.txs.filter(({ id, type }) => type === 'CONFIG' || seen?.has(id) === true);
-    return txs.length === (txCount ?? txs.length) ? block : { ...block, txs, txCount: txs.length, hidden: ['txs'] };
+    return txs.length === (txCount ?? txs.length)
+      ? block
+      : { ...block, txs, txCount: txs.length, dataBytes: null, hidden: ['txs'] };
   }
 
   async #idsIn(channel: string, block: number): Promise<ReadonlySet<string>> {

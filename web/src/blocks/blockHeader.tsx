@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { Link, useNavigate } from 'react-router';
 import { useChannels } from '../shared/api/channels.ts';
 import type { BlockDetails } from '../shared/api/types.ts';
+import { formatValue } from '../shared/metrics/panel.ts';
 import { hiddenTexts } from '../shared/model/hidden.ts';
 import { displayNames } from '../shared/model/names.ts';
 import { blockPath, blocksPath, channelPath } from '../shared/model/paths.ts';
@@ -31,6 +32,7 @@ export function BlockHeader({ block }: { readonly block: BlockDetails }) {
               ? text('transactions', { count: txCount })
               : hiddenTexts.text('ownTransactions', { count: txCount })}
         </span>
+        {block.dataBytes !== null && <span title={text('sizeHint')}>{formatValue(block.dataBytes, 'bytes')}</span>}
         <OutcomeCountsView counts={outcomeCounts(block)} />
         <BlockNavigation channel={channel} number={number} />
       </div>

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { Link, Navigate, useNavigate, useParams, useSearchParams } from 'react-router';
 import { useChannels } from '../shared/api/channels.ts';
 import type { Block } from '../shared/api/types.ts';
+import { formatValue } from '../shared/metrics/panel.ts';
 import { hiddenTexts } from '../shared/model/hidden.ts';
 import { displayNames } from '../shared/model/names.ts';
 import { blockPath, blocksPath, channelPath } from '../shared/model/paths.ts';
@@ -113,6 +114,7 @@ function BlockTable({ blocks }: { readonly blocks: readonly Block[] }) {
             <th>{text('number')}</th>
             <th>{text('time')}</th>
             <th>{text('transactionCounts')}</th>
+            <th title={text('sizeHint')}>{text('size')}</th>
             <th>{text('committedOn')}</th>
             <th>{text('spread')}</th>
             <th>{text('createdBy')}</th>
@@ -134,6 +136,13 @@ function BlockTable({ blocks }: { readonly blocks: readonly Block[] }) {
               </td>
               <td>
                 <Transactions block={block} />
+              </td>
+              <td>
+                {block.dataBytes === null ? (
+                  <span className="muted">{'–'}</span>
+                ) : (
+                  formatValue(block.dataBytes, 'bytes')
+                )}
               </td>
               <td>
                 <Peers block={block} />
