@@ -74,6 +74,22 @@ test('a peer that is behind limits what is known to be equal', async () => {
   expect((await compareLedgers(store))[0]?.peers).toContainEqual({ ...behind, reason: null, progress: 'behind' });
 });
 
+test('a peer whose log ends before those of the others begin is not up to date', async () => {
+  await commit(30, (number) => (number <= 4 ? [P3] : number >= 20 ? [P1, P2] : []));
+  const ofP3 = async () => (await compareLedgers(store))[0]?.peers.find(({ id }) => id === idOf(P3));
+  expect(await ofP3()).toMatchObject({ lastBlock: 4, progress: 'unknown', reason: 'no_common_block' });
+  await store.append([seen(P3, 60_000)]);
+  expect(await ofP3()).toMatchObject({ progress: 'behind', lacksSince: at(30_150) });
+});
+
+test('peers are up to date only for a moment while they lack a block of the ordering service', async () => {
+  await commit(5, (number) => (number < 5 ? ALL : []));
+  const progress = async (ms: number) =>
+    (await compareLedgers(store, undefined, Date.parse(at(ms))))[0]?.peers.map((one) => one.progress);
+  expect(await progress(6000)).toEqual(['current', 'current', 'current']);
+  expect(await progress(70_000)).toEqual(['unknown', 'unknown', 'unknown']);
+});
+
 test('the first block with another commit hash, as in the finding', async () => {
   await commit(30, undefined, (name, block) => (name === P2 && block >= 12 ? `other ${block}` : false));
   const channel = (await compareLedgers(store))[0];

@@ -75,11 +75,11 @@ class ChannelLedgers {
     for (const one of known) {
       const { id, lastBlock } = one;
       const match = matches.get(id);
-      const progress = await this.#progress(one);
+      const progress = await this.#progress(one, known[0]!.lastBlock);
       if (match === undefined && conflicting.has(id)) {
         peers.push({ id, lastBlock, ledger: 'different', reason: null, ...progress });
       } else if (match === undefined) {
-        const reason = known.length < 2 ? 'no_other_peer' : 'no_commit_hash';
+        const reason = known.length < 2 ? 'no_other_peer' : await this.#whyUnmatched(one);
         peers.push({ id, lastBlock, ledger: 'unknown', reason, ...progress });
       } else {
         peers.push({ id, lastBlock, ledger: match.isSame ? 'same' : 'different', reason: null, ...progress });
@@ -156,6 +156,10 @@ class ChannelLedgers {
     return null;
   }
 
+  async #whyUnmatched(peer: Known): Promise<'no_commit_hash' | 'no_common_block'> {
+    return (await this.#match(peer, peer)) === null ? 'no_commit_hash' : 'no_common_block';
+  }
+
   async #readHashes(number: number): Promise<ReadonlyMap<string, string>> {
     const commits = (await this.#block(number))?.commits ?? [];
     const hashes = new Map(
@@ -167,20 +171,35 @@ class ChannelLedgers {
     return hashes;
   }
 
-  async #progress({ lastBlock, lastSeenAt }: Known): Promise<Pick<LedgerPeer, 'progress' | 'lacksSince'>> {
+  /** @param highest the last block that any peer is known to have committed */
+  async #progress(
+    { lastBlock, lastSeenAt }: Known,
+    highest: number,
+  ): Promise<Pick<LedgerPeer, 'progress' | 'lacksSince'>> {
     if (lastBlock >= this.#height - 1) {
       return { progress: 'current', lacksSince: null };
     }
-    const lacksSince = (await this.#block(lastBlock + 1))?.commits[0]?.at ?? null;
+    const next = await this.#block(lastBlock + 1);
+    if (lastBlock === highest) {
+      // Only the ordering service or a file has the next block, which may still be on its way to the peers.
+      const isNew = next?.firstSeenAt != null && this.#nowUs - approximateTime(next.firstSeenAt) <= STOPPED_AFTER_US;
+      return { progress: isNew ? 'current' : 'unknown', lacksSince: null };
+    }
+    // The logs of the others may begin after the next block.
+    const [ofNext] = next?.commits ?? [];
+    const lacksSince = (ofNext ?? (await this.#block(highest))?.commits[0])?.at ?? null;
     if (lacksSince === null) {
-      return { progress: 'current', lacksSince };
+      return { progress: 'unknown', lacksSince };
     }
     const heardLater = lastSeenAt === null ? -1 : approximateTime(lastSeenAt) - approximateTime(lacksSince);
     const isSilent = heardLater <= USUAL_COMMIT_TIME_US && this.#nowUs - approximateTime(lacksSince) > STOPPED_AFTER_US;
     if (heardLater < 0 || isSilent) {
       return { progress: 'unknown', lacksSince };
     }
-    return { progress: heardLater > USUAL_COMMIT_TIME_US ? 'behind' : 'current', lacksSince };
+    if (heardLater > USUAL_COMMIT_TIME_US) {
+      return { progress: 'behind', lacksSince };
+    }
+    return { progress: ofNext === undefined ? 'unknown' : 'current', lacksSince };
   }
 
   /** Peers of the channel without known commits, as the trace of a recent transaction names them. */

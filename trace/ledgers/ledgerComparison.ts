@@ -2,7 +2,7 @@ import type { FindingCode } from '../findings/codes.ts';
 
 export const LEDGER_STATES = ['same', 'partly_known', 'different', 'unknown'] as const;
 export const PEER_LEDGERS = ['same', 'different', 'unknown'] as const;
-export const UNKNOWN_REASONS = ['commits_not_collected', 'no_commit_hash', 'no_other_peer'] as const;
+export const UNKNOWN_REASONS = ['commits_not_collected', 'no_commit_hash', 'no_other_peer', 'no_common_block'] as const;
 export const PROGRESS = ['current', 'behind', 'unknown'] as const;
 
 /**
@@ -55,6 +55,6 @@ export interface LedgerPeer {
   readonly reason: (typeof UNKNOWN_REASONS)[number] | null;
   /** `behind`: it lacks a block that another peer committed. `unknown`: its records end before that commit. */
   readonly progress: (typeof PROGRESS)[number];
-  /** When another peer committed the first block that it lacks; null if it lacks none. */
+  /** When another peer committed the first block that it lacks, or the newest if that is unknown; null if no peer has such a block. */
   readonly lacksSince: string | null;
 }

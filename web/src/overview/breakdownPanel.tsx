@@ -56,7 +56,12 @@ export function BreakdownPanel({ current: { statistics, range } }: { readonly cu
           <GroupTable kind={kind} groups={breakdown[kind] ?? []} most={most} range={range} />
         )}
       </div>
-      <p className="muted rule">{text('rule')}</p>
+      {kind === 'node' && (
+        <p className="muted rule">
+          {text('knownCalls')} <Link to="/nodes">{text('allPeers')}</Link>
+        </p>
+      )}
+      {rows.length > 0 && <p className="muted rule">{text('rule')}</p>}
     </section>
   );
 }

@@ -4,7 +4,7 @@ import { formatDuration } from '../shared/model/time.ts';
 import { FAILED, searchFor } from '../shared/range/searchFor.ts';
 import type { Against } from '../shared/range/pageRange.ts';
 import { formatCount, formatShare } from '../shared/model/countWords.ts';
-import { totalsOf } from './model/throughput.ts';
+import { type Totals, totalsOf } from './model/throughput.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
 import { overviewTexts } from './texts.ts';
 
@@ -20,12 +20,17 @@ export const formatRate = (rate: number): string => formatValue(rate, 'perSecond
 /** Finds transactions that took at least as long, rounded down to milliseconds. */
 export const longerThan = (us: number): string => `>${Math.floor(us / 1000)}ms`;
 
+/** Without any known outcome, 0 % would claim that nothing has failed. */
+const failedShare = (totals: Totals | null): string =>
+  totals === null || totals.open === totals.count ? '–' : formatShare(totals.failed, totals.count);
+
 /** The most important figures of the time range. Each is a link to its transactions. */
 export function FigureTiles({ current: { statistics, range }, before, against, now }: Props) {
   const text = overviewTexts.useText();
   const totals = totalsOf(statistics, range, now);
   const earlier = before === undefined ? null : totalsOf(before.statistics, before.range, now);
   const { total } = statistics.latency;
+  const { unknown = 0 } = statistics.states;
   const than = (value: string) => {
     if (earlier === null) {
       // Keeps the line free while the earlier figures are loading.
@@ -48,17 +53,26 @@ export function FigureTiles({ current: { statistics, range }, before, against, n
       <section className={`panel tile${totals.failed > 0 ? ' has-failed' : ''}`} aria-label={text('failed')}>
         <h2>{text('failed')}</h2>
         <Link className="figure" to={searchFor(range, { state: FAILED })}>
-          {formatShare(totals.failed, totals.count)}
+          {failedShare(totals)}
         </Link>
-        <p>{text('ofAll', { count: formatCount(totals.failed), all: formatCount(totals.count) })}</p>
-        <p className="muted before">{than(formatShare(earlier?.failed ?? 0, earlier?.count ?? 0))}</p>
+        <p>
+          {text(unknown > 0 ? 'ofAllUnknown' : 'ofAll', {
+            count: formatCount(totals.failed),
+            all: formatCount(totals.count),
+            unknown: formatCount(unknown),
+          })}
+        </p>
+        <p className="muted before">{than(failedShare(earlier))}</p>
       </section>
       <section className="panel tile" aria-label={text('duration')}>
         <h2>{text('duration')}</h2>
         <Link className="figure" to={searchFor(range, total.p50 === null ? {} : { duration: longerThan(total.p50) })}>
           {total.p50 === null ? '–' : formatDuration(total.p50)}
         </Link>
-        <p>{total.p95 !== null && text('p95', { time: formatDuration(total.p95) })}</p>
+        <p>
+          {total.p95 !== null &&
+            (totals.open === totals.count ? text('knownSteps') : text('p95', { time: formatDuration(total.p95) }))}
+        </p>
         <p className="muted before">{than(formatDuration(before?.statistics.latency.total.p50))}</p>
       </section>
     </>

@@ -52,6 +52,8 @@ export const totalOf = ({ failed, valid, other }: Column): number => failed + va
 export interface Totals {
   readonly count: number;
   readonly failed: number;
+  /** Those that are in progress, or whose outcome is unknown. They may have failed too. */
+  readonly open: number;
   /** Transactions a second. */
   readonly rate: number;
 }
@@ -59,5 +61,6 @@ export interface Totals {
 export function totalsOf({ states }: Pick<Statistics, 'states'>, { from, to }: PageRange, nowMillis: number): Totals {
   const count = Object.values(states).reduce((sum, one) => sum + one, 0);
   const seconds = Math.max(1, (Math.min(to, nowMillis) - from) / 1000);
-  return { count, failed: (states.invalid ?? 0) + (states.rejected ?? 0), rate: count / seconds };
+  const { invalid = 0, rejected = 0, in_progress: inProgress = 0, unknown = 0 } = states;
+  return { count, failed: invalid + rejected, open: inProgress + unknown, rate: count / seconds };
 }

@@ -61,6 +61,7 @@ test('rates of the current bar refer to the time since its start', () => {
   expect(totalsOf({ states: { valid: 90, rejected: 10 } }, range, range.to)).toEqual({
     count: 100,
     failed: 10,
+    open: 0,
     rate: 100 / 3600,
   });
 });
