@@ -1,6 +1,6 @@
 import { useFindingCatalogue } from '../shared/api/findings.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
-import { codeLook, SEVERITIES, severityWord, stateLook, TX_STATES } from '../shared/model/outcome.ts';
+import { codeLook, isDisputed, SEVERITIES, severityWord, stateLook, TX_STATES } from '../shared/model/outcome.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { ReportPart } from '../shared/report/reportHead.tsx';
@@ -19,6 +19,9 @@ export function FiguresPart({ figures, msp }: Props) {
   const { total, states, codes, latency, endorsed } = figures;
   const found = TX_STATES.filter((state) => (states[state] ?? 0) > 0);
   const failures = codes.filter(([code, { count }]) => code !== 'VALID' && count > 0);
+  // What a state means for the ledger does not hold on all peers then.
+  const explained = (plain: string) =>
+    isDisputed(figures.findings.filter(({ count }) => count.count > 0)) ? '' : plain;
   return (
     <>
       <ReportPart title={text('figures')}>
@@ -29,12 +32,12 @@ export function FiguresPart({ figures, msp }: Props) {
             {endorsed !== null && endorsed.count > 0 && <Fact name={text('endorsed')} value={countText(endorsed)} />}
             {found.map((state) => (
               <Fact key={state} name={stateLook(state).label} value={String(states[state])}>
-                {stateLook(state).plain}
+                {explained(stateLook(state).plain)}
               </Fact>
             ))}
             {failures.map(([code, count]) => (
               <Fact key={code} name={code} value={countText(count)}>
-                {codeLook(code).plain}
+                {explained(codeLook(code).plain)}
               </Fact>
             ))}
             {latency.p50 !== null && (

@@ -8,7 +8,7 @@ import { type ServerText, serverText } from '../shared/model/serverText.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
 import { shortTxId } from '../shared/model/names.ts';
 import { isHidden } from '../shared/model/hidden.ts';
-import { severityWord } from '../shared/model/outcome.ts';
+import { gravestFirst, severityWord } from '../shared/model/outcome.ts';
 import { transactionsIn } from './model/transactionsIn.ts';
 import { traceTexts } from './texts.ts';
 
@@ -20,7 +20,7 @@ export function Findings({ trace }: { readonly trace: Trace }) {
   }
   return (
     <ul className="findings">
-      {trace.findings.map((finding) => {
+      {gravestFirst(trace.findings).map((finding) => {
         const { code, severity } = finding;
         const message = serverText(finding.message, finding.translations);
         const title = message.lang === undefined ? message.text : findingTitle(code, message.text);

@@ -21,3 +21,13 @@ test('an unknown outcome names what to fetch', () => {
   expect(outcomeOf({ ...unknown, block: null }).plain).toContain('Fetch the blocks that followed it from a peer.');
   expect(outcomeOf({ ...unknown, block }).plain).toContain('Fetch block 42 from a peer.');
 });
+
+test('nothing is said to be written or not if the peers disagree', () => {
+  const invalid = { state: 'invalid', code: 'MVCC_READ_CONFLICT', block: null } as const;
+  expect(outcomeOf({ ...invalid, findings: [{ code: 'mvcc_conflict' }] }).plain).toContain('Nothing was written.');
+  expect(outcomeOf({ ...invalid, findings: [{ code: 'codes_diverge' }] })).toMatchObject({
+    label: 'invalid (MVCC_READ_CONFLICT)',
+    plain:
+      'The peers disagree: not all marked it MVCC_READ_CONFLICT. Whether its changes were written depends on the peer.',
+  });
+});

@@ -50,8 +50,19 @@ export function codeLook(code: string): Outcome {
   };
 }
 
+/** Whether the peers gave the transaction different validation codes, so that some wrote its changes and others did not. */
+export const isDisputed = (findings: readonly { readonly code: string }[]): boolean =>
+  findings.some(({ code }) => code === 'codes_diverge');
+
+type Judged = Pick<TraceSummary, 'state' | 'code' | 'block'> & {
+  readonly findings?: readonly { readonly code: string }[];
+};
+
 /** The outcome of a transaction. Only this function puts it into words. */
-export function outcomeOf({ state, code, block }: Pick<TraceSummary, 'state' | 'code' | 'block'>): Outcome {
+export function outcomeOf({ state, code, block, findings = [] }: Judged): Outcome {
+  if (code !== null && isDisputed(findings)) {
+    return { ...codeLook(code), plain: text('disputed', { code }) };
+  }
   if (state === 'invalid' && code !== null) {
     return codeLook(code);
   }
@@ -86,5 +97,8 @@ export function toneOfEdge(edge: Pick<Edge, 'point' | 'status' | 'error' | 'sour
 /** Mildest first. */
 export const SEVERITIES = ['info', 'warning', 'error', 'critical'] as const;
 export type Severity = (typeof SEVERITIES)[number];
+/** Findings of the same severity keep their order. */
+export const gravestFirst = <Found extends { readonly severity: Severity }>(findings: readonly Found[]): Found[] =>
+  findings.toSorted((a, b) => SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity));
 export const severityWord = (severity: Severity): string => text(`severity_${severity}`);
 export const SEVERITY_SYMBOLS = { info: 'ⓘ', warning: '⚠', error: '✘', critical: '‼' } as const;

@@ -2,7 +2,7 @@ import { Alert } from 'antd';
 import type { Trace } from '../../shared/api/types.ts';
 import { serverText } from '../../shared/model/serverText.ts';
 import { findingTitle } from '../../shared/model/findingTitles.ts';
-import { severityWord } from '../../shared/model/outcome.ts';
+import { gravestFirst, severityWord } from '../../shared/model/outcome.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { traceTexts } from '../texts.ts';
 
@@ -16,7 +16,7 @@ export function FileFindings({ trace }: { readonly trace: Trace }) {
   }
   return (
     <ul className="findings">
-      {trace.findings.map((finding) => {
+      {gravestFirst(trace.findings).map((finding) => {
         const { code, severity } = finding;
         const message = serverText(finding.message, finding.translations);
         const title = message.lang === undefined ? message.text : findingTitle(code, message.text);

@@ -6,7 +6,7 @@ import { useNodes } from '../../shared/api/monitoring.ts';
 import type { BlockDetails, CertificateList, Trace } from '../../shared/api/types.ts';
 import { calledText, hiddenTexts, isHidden } from '../../shared/model/hidden.ts';
 import { EvidenceButton } from '../../shared/evidence/evidenceButton.tsx';
-import { outcomeOf } from '../../shared/model/outcome.ts';
+import { gravestFirst, outcomeOf } from '../../shared/model/outcome.ts';
 import { formatDate, formatDuration, formatExact } from '../../shared/model/time.ts';
 import { serverText } from '../../shared/model/serverText.ts';
 import { userText } from '../../shared/model/userText.ts';
@@ -73,7 +73,7 @@ function Report({ trace }: { readonly trace: Trace }) {
           <p>{text('noFindings')}</p>
         ) : (
           <ul>
-            {trace.findings.map((finding) => (
+            {gravestFirst(trace.findings).map((finding) => (
               <ReportedFinding key={`${finding.code} ${finding.message}`} finding={finding} />
             ))}
           </ul>
