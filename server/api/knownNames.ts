@@ -98,8 +98,9 @@ async function explainOrganization(store: Store, mspId: string, query: TraceQuer
       );
 }
 
+/** The function of a transaction that is in no block can be unknown. */
 const noCall = (what: Bilingual, name: string) =>
-  bilingual('no transaction calls the {what} {name}', '没有交易调用 {what} {name}', { what, name });
+  bilingual('no transaction is known to call the {what} {name}', '没有已知调用 {what} {name} 的交易', { what, name });
 
 interface Called {
   readonly what: Bilingual;

@@ -54,7 +54,12 @@ test('an invisible transaction is not denied', async () => {
 });
 
 test.each([
-  ['traces?function=', 'Secret', 'NoFunction', 'function: of what you may see, no transaction calls the function …'],
+  [
+    'traces?function=',
+    'Secret',
+    'NoFunction',
+    'function: of what you may see, no transaction is known to call the function …',
+  ],
   ['traces?startedBy=', 'Org2MSQ', 'Org8MSP', 'startedBy: of what you may see, no record contains the organisation …'],
   ['traces?participant=', 'Bob', 'Eve', 'participant: of what you may see, no participant has the name …'],
 ])('%s%s is not denied', async (path, hidden, none, text) => {

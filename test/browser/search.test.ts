@@ -68,6 +68,15 @@ test('everything that went wrong today takes one action, and a file of it anothe
   await page.getByRole('link', { name: 'Download CSV' }).click();
   const table = await readFile(await (await download).path(), 'utf8');
   expect(table.trimEnd().split('\r\n')).toHaveLength(count + 1);
+  const forPrograms = page.waitForEvent('download');
+  await page.getByRole('link', { name: 'NDJSON' }).click();
+  const lines = await readFile(await (await forPrograms).path(), 'utf8');
+  expect(
+    lines
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line) as unknown),
+  ).toHaveLength(count);
 });
 
 test('a log line opens its transaction, a number offers blocks, a misspelt name the known ones', async () => {
@@ -76,6 +85,9 @@ test('a log line opens its transaction, a number offers blocks, a misspelt name 
   await box.fill('block 3');
   await box.press('Enter');
   await page.getByRole('link', { name: 'block 3 of mychannel' }).waitFor();
+  await box.fill('org2 failed');
+  await box.press('Enter');
+  await page.getByRole('link', { name: 'the search org:Org2MSP state:failed' }).waitFor();
   await box.fill('org:Org9');
   await box.press('Enter');
   await page.getByRole('alert').filter({ hasText: 'Org1MSP, Org2MSP' }).waitFor();

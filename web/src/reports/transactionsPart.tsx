@@ -161,7 +161,7 @@ function Rest({ conditions, listed, total }: RestProps) {
           ),
           file: (
             <a
-              href={paths.tracesCsv({ ...conditions, sort: 'startedAt', order: 'asc', timeZone: timeZone() })}
+              href={paths.tracesFile('csv', { ...conditions, sort: 'startedAt', order: 'asc', timeZone: timeZone() })}
               download
             >
               {text('csv')}

@@ -9,6 +9,8 @@ import { shortTxId } from '../shared/model/names.ts';
 import { parseQuery } from '../shared/model/parseQuery.ts';
 import { blockPath, searchPath } from '../shared/model/paths.ts';
 import { choicesOf, statesNamed } from './model/choices.ts';
+import { filtersFor } from './model/plainWords.ts';
+import { userText } from '../shared/model/userText.ts';
 import { readPasted, shortIdText } from '../shared/model/pasted.ts';
 import { findBlocks, SEARCHED_BLOCKS, useTotal } from './searchQueries.ts';
 import { searchTexts } from './texts.ts';
@@ -42,7 +44,9 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
   });
   const states = statesNamed(text);
   const { blocks, nodes: fitting, organizations } = choicesOf(text, pasted, { channels, nodes });
+  const meant = filtersFor(text, [...new Set(nodes.flatMap(({ msp }) => msp ?? []))]);
   const links: readonly Choice[] = [
+    ...(meant === null ? [] : [{ to: searchPath(meant), label: words('choiceSearch', { search: userText(meant) }) }]),
     // A list of IDs is a search for them already.
     ...(pasted.blockHash === null && isText ? txIds : []).map((id) => ({
       to: tracePath(undefined, id),
@@ -79,7 +83,7 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
   }
   return (
     <nav className="choices" aria-label={words('choices')}>
-      {links.length > 0 && <span className="muted">{words('choices')}</span>}
+      {links.length > 0 && <span className="muted">{words(isEmpty ? 'onlyChoices' : 'choices')}</span>}
       {links.map(({ to, label, counted }) => (
         <Link key={to} to={to}>
           {label}

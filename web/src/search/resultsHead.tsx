@@ -30,13 +30,18 @@ export function ResultsHead({ conditions, sorting, added }: Props) {
             : text('totalOver', { number: total.count.toLocaleString('en') })}
       </output>
       <StageLegend />
-      <Button
-        href={paths.tracesCsv({ ...conditions, ...sorting, timeZone: timeZone() })}
-        download
-        title={text('csvHint')}
-      >
-        {text('csv')}
-      </Button>
+      <span className="downloads">
+        {(['csv', 'ndjson'] as const).map((format) => (
+          <Button
+            key={format}
+            href={paths.tracesFile(format, { ...conditions, ...sorting, timeZone: timeZone() })}
+            download
+            title={text(`${format}Hint`)}
+          >
+            {text(format)}
+          </Button>
+        ))}
+      </span>
     </div>
   );
 }

@@ -25,7 +25,7 @@ interface Props {
 export function SearchFilters({ text, onChange, organizations, channels, findings }: Props) {
   const words = searchTexts.useText();
   const { filter, since, until } = parseQuery(text, { organizations });
-  const span = absolute(since) === null && until === null ? tokenValue(text, 'since') : undefined;
+  const span = since !== null && absolute(since) === null && until === null ? tokenValue(text, 'since') : undefined;
   const spans = Object.entries(SPANS).map(([value, label]) => ({ value, label: words(label) }));
   const titleOf = (code: string) => {
     const item = findings.find((one) => one.code === code);

@@ -52,6 +52,8 @@ export const searchTexts = defineTexts('search', {
     total_other: '{{count}} transactions',
     totalOver: 'more than {{number}} transactions',
     csv: 'Download CSV',
+    ndjson: 'NDJSON',
+    ndjsonHint: 'All matching transactions for programs, one JSON object per line',
     csvHint: 'All matching transactions as a table, with times in UTC',
 
     none: 'No transactions found',
@@ -71,6 +73,8 @@ export const searchTexts = defineTexts('search', {
     missingIds: 'Not among the matches: {{ids}}',
 
     choices: 'This could also be',
+    onlyChoices: 'This could be',
+    choiceSearch: 'the search {{search}}',
     choiceTransaction: 'transaction {{id}}',
     choiceIds: 'transactions {{id}}',
     choiceBlock: 'block {{number}} of {{channel}}',
@@ -114,7 +118,8 @@ export const searchTexts = defineTexts('search', {
     problem_value: '{{token}} needs a value.',
     problem_time: '{{token}} is not a time. Try since:1h, since:today or since:2026-11-21T00:20:00Z.',
     problem_duration: '{{token}} is not a duration. Try duration:>2s, duration:<500ms or duration:1s..2s.',
-    problem_block: '{{token}} is not a block number.',
+    problem_reversed: '{{token}} is an empty range. Put the lower or earlier value first.',
+    problem_block: '{{token}} is not a block number. Search for one block at a time.',
     problem_txId: 'A transaction ID needs at least 4 characters.',
     problem_finding: '{{token}}: this finding does not exist. Choose one from the list below.',
     problem_state:
@@ -173,6 +178,8 @@ export const searchTexts = defineTexts('search', {
     total_other: '{{count}} 笔交易',
     totalOver: '超过 {{number}} 笔交易',
     csv: '下载 CSV',
+    ndjson: 'NDJSON',
+    ndjsonHint: '下载所有匹配的交易供程序使用，每行一个 JSON 对象',
     csvHint: '以表格形式下载所有匹配的交易，时间为 UTC',
 
     none: '未找到交易',
@@ -189,6 +196,8 @@ export const searchTexts = defineTexts('search', {
     missingIds: '不在匹配结果中：{{ids}}',
 
     choices: '也可能是',
+    onlyChoices: '可能是',
+    choiceSearch: '搜索 {{search}}',
     choiceTransaction: '交易 {{id}}',
     choiceIds: '交易 {{id}}',
     choiceBlock: '{{channel}} 的区块 {{number}}',
@@ -230,7 +239,8 @@ export const searchTexts = defineTexts('search', {
     problem_value: '{{token}} 缺少值。',
     problem_time: '{{token}} 不是时间。例如 since:1h、since:today 或 since:2026-11-21T00:20:00Z。',
     problem_duration: '{{token}} 不是时长。例如 duration:>2s、duration:<500ms 或 duration:1s..2s。',
-    problem_block: '{{token}} 不是区块号。',
+    problem_reversed: '{{token}} 是空范围。请将较小或较早的值放在前面。',
+    problem_block: '{{token}} 不是区块号。每次只能搜索一个区块。',
     problem_txId: '交易 ID 至少需要 4 个字符。',
     problem_finding: '{{token}}：没有这种问题。请从下面的列表中选择。',
     problem_state: '{{token}}：没有这种状态。可用：failed、in progress、valid、invalid、rejected、query、unknown。',

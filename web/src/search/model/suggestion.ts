@@ -20,10 +20,18 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   after: 'since',
   before: 'until',
   severities: 'severity',
+  组织: 'org',
+  背书者: 'endorsedby',
+  通道: 'channel',
+  状态: 'state',
+  节点: 'peer',
+  链码: 'chaincode',
+  函数: 'function',
+  区块: 'block',
 };
 const LEAST_LETTERS = 3;
 /** `state=failed`, `!state:failed`, `not.state=failed`, `NOT state:failed` */
-const CONDITION = /(?<!\S)(NOT\s+|not\.|[-!])?([A-Za-z]+)(!?==?|:)(?=[^\s=:])/g;
+const CONDITION = /(?<!\S)(NOT\s+|not\.|[-!])?([A-Za-z]+|\p{Script=Han}+)(!?==?|[:：])(?=[^\s=:])/gu;
 
 /** The search that somebody probably meant who used other signs or names for filters; null if nothing is to be changed. */
 export function suggestion(text: string): string | null {
@@ -32,7 +40,11 @@ export function suggestion(text: string): string | null {
       const key = keyFor(name.toLowerCase());
       return key === null ? written : `${not !== undefined || sign.startsWith('!') ? '-' : ''}${key}:`;
     })
-    .replaceAll(/(?<!\S)AND\s+(?=-?[a-z]+:)/g, '');
+    .replaceAll(/(?<!\S)AND\s+(?=-?[a-z]+:)/g, '')
+    // Keys are searched as plain words.
+    .replaceAll(/(?<!\S)key:(?=\S)/gi, '')
+    // A transaction has the code of its first copy, and a finding for further ones.
+    .replaceAll(/(?<!\S)code:DUPLICATE_TXID(?!\S)/gi, 'finding:duplicate_txid');
   return meant === text || parseQuery(meant).problems.length > 0 ? null : meant;
 }
 

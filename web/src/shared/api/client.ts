@@ -131,7 +131,8 @@ export const paths = {
   firstTrace: (order: 'asc' | 'desc', conditions: TraceListQuery = {}) =>
     paths.traces({ from: '1970-01-01T00:00:00.000Z', ...conditions, sort: 'startedAt', order, limit: 1 }),
   /** @param query `timeZone` is that of the file's name */
-  tracesCsv: (query: TraceListQuery & { readonly timeZone: string }) => `${api()}/traces.csv${search(query)}`,
+  tracesFile: (format: 'csv' | 'ndjson', query: TraceListQuery & { readonly timeZone: string }) =>
+    `${api()}/traces.${format}${search(query)}`,
   trace: (txId: string, channel?: string, exact = false) =>
     `${api()}/traces/${encodeURIComponent(txId)}${search({ channel: channel === '' ? '-' : channel, exact: exact ? 'true' : null })}`,
   /** The trace with its records, to save as a file. */

@@ -1,6 +1,6 @@
 import type { TraceListQuery, TxState } from '../api/types.ts';
 import { SEVERITIES, TX_STATES } from './outcome.ts';
-import { ALIASES, type Token, tokenise, valuesOf } from './query.ts';
+import { ALIASES, type Token, tokenise, tokenValue, tokenValues, valuesOf } from './query.ts';
 import { isoOf, startOfDay } from './time.ts';
 import { readTime } from './timeZone.ts';
 
@@ -9,6 +9,7 @@ export interface QueryProblem {
     | 'value'
     | 'time'
     | 'duration'
+    | 'reversed'
     | 'block'
     | 'txId'
     | 'finding'
@@ -140,7 +141,21 @@ export function parseQuery(text: string, known: KnownNames = {}): ParsedQuery {
     found['text'] = words.join(' ').slice(0, 256);
   }
   const { since = null, until = null, ...filter } = found;
+  if (endsBeforeStart(since, until)) {
+    problems.push({ kind: 'reversed', token: `since:${tokenValue(text, 'since')} until:${tokenValue(text, 'until')}` });
+  }
+  if (Number(filter['minDurationUs']) > Number(filter['maxDurationUs'])) {
+    problems.push({ kind: 'reversed', token: `duration:${tokenValues(text, 'duration').join(' duration:')}` });
+  }
   return { tokens, filter, since: since as ParsedQuery['since'], until: until as ParsedQuery['until'], problems };
+}
+
+/** A relative time and an absolute one can be in either order, depending on when the search is made. */
+function endsBeforeStart(since: unknown, until: unknown): boolean {
+  if (typeof since === 'number' && typeof until === 'number') {
+    return until > since;
+  }
+  return typeof since === 'string' && typeof until === 'string' && Date.parse(until) <= Date.parse(since);
 }
 
 function readFilter(name: string, token: Token, known: KnownNames): Read {

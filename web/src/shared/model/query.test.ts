@@ -195,3 +195,15 @@ test('filters are set and taken out without touching the rest', () => {
     { key: null, value: 'c' },
   ]);
 });
+
+test.each([
+  ['duration:2s..1s', 'duration:2s..1s'],
+  ['duration:>2s took:<1s', 'duration:>2s duration:<1s'],
+  ['since:2026-11-22 until:2026-11-21', 'since:2026-11-22 until:2026-11-21'],
+  ['since:1h until:2h', 'since:1h until:2h'],
+  ['since:2026-11-21 until:2026-11-21', null],
+  ['since:2h until:1h', null],
+  ['since:today until:today', null],
+])('%s is an empty range: %s', (text, token) => {
+  expect(parseQuery(text).problems).toEqual(token === null ? [] : [{ kind: 'reversed', token }]);
+});

@@ -57,7 +57,8 @@ export function Elsewhere({ wanted }: { readonly wanted: string | null }) {
   const networks = useNetworks();
   const { data } = useNetworkSearch((networks.data?.items.length ?? 0) > 1 ? wanted : null);
   const others = data?.items.filter(({ path }) => path !== networkAddress()) ?? [];
-  if (others.length === 0) {
+  // If this network has it too, the rest of the search is why nothing was found.
+  if (others.length === 0 || others.length < (data?.items.length ?? 0)) {
     return null;
   }
   return (
