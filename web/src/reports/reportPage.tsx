@@ -8,6 +8,7 @@ import { organizationPath } from '../shared/model/paths.ts';
 import type { TimeWindow } from '../shared/model/range.ts';
 import { formatExact, isoOf } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
+import { useNetworkFindings } from '../shared/networkFindings/useNetworkFindings.ts';
 import { ErrorNotice, NothingYet } from '../shared/parts/states.tsx';
 import type { Recorded } from '../shared/range/pageRange.ts';
 import { useRecorded } from '../shared/range/useRecorded.ts';
@@ -20,6 +21,7 @@ import { IntegrityPart } from './integrityPart.tsx';
 import { LedgersPart } from './ledgersPart.tsx';
 import { gapsIn } from './model/limits.ts';
 import { daysOf, readPeriod, usualPeriod } from './model/reportPeriod.ts';
+import { NetworkPart } from './networkPart.tsx';
 import { PeriodForm } from './periodForm.tsx';
 import { useFigures, useLastBlocks } from './reportQueries.ts';
 import { reportsTexts } from './texts.ts';
@@ -72,15 +74,18 @@ function Report({ msp, period, recorded }: ReportProps) {
     period,
   );
   const certificates = useCertificates(msp === null ? {} : { organization: msp });
-  const failed = [figures, nodes, ledgers, blocks].find(({ error, data }) => error !== null && data === undefined);
+  const ofNetwork = useNetworkFindings();
+  const failed = [figures, nodes, ledgers, blocks, ofNetwork].find(
+    ({ error, data }) => error !== null && data === undefined,
+  );
   if (failed?.error) {
     return <ErrorNotice error={failed.error} onRetry={() => void failed.refetch()} />;
   }
-  if (!figures.data || !nodes.data || !own || !blocks.data || certificates.isPending) {
+  if (!figures.data || !nodes.data || !own || !blocks.data || !ofNetwork.data || certificates.isPending) {
     return <Loading />;
   }
   const { from, to } = daysOf(period);
-  const { invalid, rejected } = figures.data.states;
+  const { invalid, rejected, unknown = 0 } = figures.data.states;
   const days = from === to ? from : `${from} ${to}`;
   // Some of them may be the organisation's own.
   const unattributed = msp === null ? 0 : (figures.data.organizations.find((one) => one.msp === null)?.count ?? 0);
@@ -113,23 +118,19 @@ function Report({ msp, period, recorded }: ReportProps) {
         </p>
         <p className="report-verdict">
           {text('summary', { count: figures.data.total.count, failed: (invalid ?? 0) + (rejected ?? 0) })}{' '}
+          {unknown > 0 && `${text('someUnknown', { count: unknown })} `}
           {period.to <= recorded.oldest && `${text('nothingCollected')} `}
           {unattributed > 0 && `${text('unattributed', { count: unattributed })} `}
           {text(`all_${worstOf(own)}`)} {gapsIn(nodes.data.items, period).length > 0 && text('someGaps')}
         </p>
       </ReportHead>
       <FiguresPart figures={figures.data} msp={msp} />
+      <NetworkPart findings={ofNetwork.data.items} nodes={nodes.data.items} period={period} msp={msp} />
       <FailuresPart period={period} msp={msp} />
       <LedgersPart ledgers={own} blocks={blocks.data} />
       <ConfigurationPart channels={ledgers.data?.items.map(({ channel }) => channel) ?? []} period={period} msp={msp} />
       <CertificatesPart certificates={certificates.data} nodes={nodes.data.items} msp={msp} period={period} />
-      <IntegrityPart
-        nodes={nodes.data.items}
-        ledgers={own}
-        period={period}
-        recorded={recorded}
-        unknown={figures.data.states.unknown ?? 0}
-      />
+      <IntegrityPart nodes={nodes.data.items} ledgers={own} period={period} recorded={recorded} unknown={unknown} />
       <TransactionsPart period={period} msp={msp} />
     </article>
   );
