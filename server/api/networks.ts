@@ -18,8 +18,13 @@ const Figures = z.object({
   from: z.string().nullable(),
   transactions: z.int(),
   failed: z.int(),
+  unknown: z.int().describe('Transactions whose outcome is unknown'),
   newestAt: z.string().nullable(),
   ledgers: z.object({ state: z.enum(LEDGER_STATES), channels: z.array(z.string()) }).nullable(),
+  peersBehind: z.int().describe('Peers that are known to lack blocks of any channel'),
+  networkFindings: z
+    .int()
+    .describe('Findings about the network itself in the time range, without those of severity `info`'),
   alerts: z.object({ critical: z.int(), warning: z.int(), info: z.int() }).nullable(),
 });
 const Network = z.object({
@@ -47,8 +52,11 @@ const FIGURES_EXAMPLE: NetworkFigures = {
   from: '2026-11-20T23:30:00.000Z',
   transactions: 1204,
   failed: 3,
+  unknown: 0,
   newestAt: '2026-11-21T00:29:58.541Z',
   ledgers: { state: 'same', channels: ['mychannel'] },
+  peersBehind: 0,
+  networkFindings: 0,
   alerts: { critical: 0, warning: 1, info: 0 },
 };
 

@@ -2,6 +2,7 @@ import { compareLedgers } from '#trace/ledgers/compareLedgers.ts';
 import type { LedgerComparison } from '#trace/ledgers/ledgerComparison.ts';
 import type { TraceStore } from '#trace/store/traceStore.ts';
 import type { ApiContext } from '../api/operation.ts';
+import { networkFindings } from '../register/networkFindings.ts';
 
 const MINUTE = 60_000;
 /** Milliseconds until now; null for everything that was collected. */
@@ -24,10 +25,16 @@ export interface NetworkFigures {
   readonly transactions: number;
   /** Invalid and rejected ones among them. */
   readonly failed: number;
+  /** Those among them whose outcome is unknown. */
+  readonly unknown: number;
   /** Time of the newest record, in whatever time range; null if there are none. */
   readonly newestAt: string | null;
   /** The gravest state of the channels' ledgers, with the channels that have it; null if no blocks were collected. */
   readonly ledgers: { readonly state: LedgerComparison['state']; readonly channels: readonly string[] } | null;
+  /** Peers that are known to lack blocks of any channel. */
+  readonly peersBehind: number;
+  /** Findings about the network itself that were seen in the time range, apart from those of severity `info`. */
+  readonly networkFindings: number;
   /** Null if no alerts are known, because no nodes are monitored or the source of alerts fails. */
   readonly alerts: { readonly critical: number; readonly warning: number; readonly info: number } | null;
 }
@@ -36,25 +43,32 @@ const GRAVEST_FIRST = ['different', 'unknown', 'partly_known', 'same'] as const;
 const MOST_CHANNELS = 10;
 
 export async function readFigures(
-  { store, monitoring }: Pick<ApiContext, 'store' | 'monitoring'>,
+  { store, journal, monitoring }: Pick<ApiContext, 'store' | 'journal' | 'monitoring'>,
   range: RangeName,
 ): Promise<NetworkFigures> {
   const now = Date.now();
   const ms = RANGES[range];
   const from = ms === null ? null : new Date(now - ms).toISOString();
-  const [states, newestAt, ledgers, alerts] = await Promise.all([
+  const [states, newestAt, ledgers, alerts, findings] = await Promise.all([
     store.countStates(from === null ? {} : { from }),
     newestTime(store),
     compareLedgers(store),
     alertsOf(monitoring),
+    networkFindings(store, journal),
   ]);
+  const behind = ledgers.flatMap(({ peers }) => peers.filter(({ progress }) => progress === 'behind'));
   return {
     at: new Date(now).toISOString(),
     from,
     transactions: Object.values(states).reduce((sum, count) => sum + count, 0),
     failed: (states.invalid ?? 0) + (states.rejected ?? 0),
+    unknown: states.unknown ?? 0,
     newestAt,
     ledgers: gravest(ledgers),
+    peersBehind: new Set(behind.map(({ id }) => id)).size,
+    networkFindings: findings.filter(
+      ({ severity, lastSeenAt }) => severity !== 'info' && (from === null || lastSeenAt === null || lastSeenAt >= from),
+    ).length,
     alerts,
   };
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -109,4 +109,50 @@ test('the wall screen turns through the networks, and says that data are old', a
   await page.keyboard.press('ArrowRight');
   await page.getByRole('heading', { name: '贸易联盟' }).waitFor();
   expect(complaints).toEqual([]);
+});
+
+test('the wall screen has room for what needs attention, also below its warnings', async () => {
+  await using opened = await openPage(browser, url, { viewport: { width: 1920, height: 1080 } });
+  const { page } = opened;
+  await page.goto(`${url}/networks/trade/?wall=1&every=0`);
+  await page.getByText(/^Old data: newest record/).waitFor();
+  const edgesOf = async (selector: string) => {
+    const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator(selector).first().boundingBox()) ?? {};
+    return { right: x + width, bottom: y + height };
+  };
+  // What does not fit continues to the right of the panel, out of sight.
+  const [finding, panel] = [await edgesOf('.attention-list li'), await edgesOf('.attention')];
+  expect(finding.right).toBeLessThanOrEqual(panel.right);
+  expect(finding.bottom).toBeLessThanOrEqual(Math.min(panel.bottom, 1080));
+});
+
+test('a peer that is behind and expired certificates need attention, and are in the report', async () => {
+  const cases = { stuck: 'peer-stuck-behind', expired: 'expired-certificates' };
+  const stores = await Promise.all(
+    Object.entries(cases).map(async ([name, vectors]) => {
+      const logs = globSync(join(RECORDING, '../field-cases', vectors, '*.log'));
+      await runFtl(['import', '--quiet', '--store', `sqlite:${folder}/${name}.db`, ...logs]);
+      return `${name}=sqlite:${folder}/${name}.db`;
+    }),
+  );
+  const troubled = spawnServing(['serve', '--networks', ...stores]);
+  try {
+    const own = new URL(await troubled.url).origin;
+    await using opened = await openPage(browser, own);
+    const { page } = opened;
+    await page.goto(`${own}/networks?range=all`);
+    await page.getByText('2 need attention').waitFor();
+    await page.getByRole('row', { name: /^stuck.*1 peer behind/ }).waitFor();
+    await page.getByRole('row', { name: /^expired.*unknown.*3 findings about the network/ }).waitFor();
+    await page.goto(`${own}/networks/expired/reports/period`);
+    await page.getByText('1 transaction, 0 failed. The outcome of 1 is unknown.').waitFor();
+    await page
+      .getByRole('row', { name: /peer0-nordfracht reported .*The server TLS certificate has expired/ })
+      .waitFor();
+    await page.goto(`${own}/networks/expired/`);
+    await page.getByText('0 of 1, 1 unknown').waitFor();
+    expect(await page.getByRole('region', { name: 'Failed' }).getByRole('link').textContent()).toBe('–');
+  } finally {
+    await troubled.end();
+  }
 });

@@ -101,7 +101,7 @@ interface FigureProps extends Omit<Props, 'networks'> {
 
 function Figures({ figures, path, range, now }: FigureProps) {
   const text = networkTexts.useText();
-  const { transactions, failed, ledgers, newestAt } = figures;
+  const { transactions, failed, unknown, ledgers, peersBehind, networkFindings, newestAt } = figures;
   const search = (state: readonly string[] | null) =>
     path + searchPath(withToken(withToken('', 'state', state), 'since', SINCE[range]));
   return (
@@ -117,9 +117,11 @@ function Figures({ figures, path, range, now }: FigureProps) {
             </>
           )}
         </a>
+        {peersBehind > 0 && <Warning href={`${path}/channels`}>{text('behind', { count: peersBehind })}</Warning>}
       </Cell>
       <Cell label={text('failed')} isNumber>
-        {transactions > 0 && (
+        {transactions > 0 && transactions === unknown && <span className="muted">{text('unknown')}</span>}
+        {transactions > unknown && (
           <a href={search(['invalid', 'rejected'])} className={failed > 0 ? 'bad-text' : undefined}>
             {formatShare(failed, transactions)}
           </a>
@@ -132,6 +134,9 @@ function Figures({ figures, path, range, now }: FigureProps) {
         <a href={`${path}/alerts`}>
           <Alerts alerts={figures.alerts} />
         </a>
+        {networkFindings > 0 && (
+          <Warning href={`${path}/findings`}>{text('networkFindings', { count: networkFindings })}</Warning>
+        )}
       </Cell>
       <Cell label={text('newest')}>
         {newestAt === null ? (
@@ -143,6 +148,16 @@ function Figures({ figures, path, range, now }: FigureProps) {
         )}
       </Cell>
     </>
+  );
+}
+
+function Warning({ href, children }: { readonly href: string; readonly children: string }) {
+  return (
+    <p>
+      <a href={href} className="alert-badge warning">
+        <span aria-hidden="true">{ALERT_SYMBOLS.warning}</span> {children}
+      </a>
+    </p>
   );
 }
 

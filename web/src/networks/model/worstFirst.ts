@@ -8,7 +8,7 @@ function troublesOf({ state, figures }: ListedNetwork): readonly boolean[] {
     state === 'failed' || state === 'unhealthy',
     figures?.ledgers?.state === 'different',
     (figures?.alerts?.critical ?? 0) > 0,
-    (figures?.alerts?.warning ?? 0) > 0,
+    figures !== null && (figures.alerts?.warning ?? 0) + figures.peersBehind + figures.networkFindings > 0,
   ];
 }
 
@@ -27,7 +27,7 @@ export function toneOf(network: ListedNetwork): Tone {
 const shareOf = ({ figures }: ListedNetwork): number =>
   figures === null || figures.transactions === 0 ? 0 : figures.failed / figures.transactions;
 
-/** The networks that need attention first: the broken ones, then by ledgers, alerts and the share of failed transactions. */
+/** The networks that need attention first: the broken ones, then by ledgers, alerts, other troubles and the share of failed transactions. */
 export function worstFirst(networks: readonly ListedNetwork[]): ListedNetwork[] {
   return networks.toSorted((a, b) => {
     const [own, other] = [troublesOf(a), troublesOf(b)];
