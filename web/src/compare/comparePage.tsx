@@ -4,6 +4,9 @@ import { type FormEvent, useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { type ApiError, getJson, paths, tracePath } from '../shared/api/client.ts';
 import type { Statistics, Trace, TraceList } from '../shared/api/types.ts';
+import { useFindingTitles } from '../shared/decisions/useFindingTitles.ts';
+import { findingTitle } from '../shared/model/findingTitles.ts';
+import { outcomeOf } from '../shared/model/outcome.ts';
 import { readPasted } from '../shared/model/pasted.ts';
 import { displayNames, shortTxId } from '../shared/model/names.ts';
 import { formatDateTime, formatDuration, isoOf } from '../shared/model/time.ts';
@@ -14,6 +17,7 @@ import {
   calledOf,
   differs,
   durationOf,
+  endedEarly,
   firstDifference,
   isStage,
   isTimed,
@@ -159,6 +163,7 @@ function Similar({ to, onAdd }: { readonly to: Trace; readonly onAdd: (ref: stri
 
 function Difference({ traces }: { readonly traces: readonly Trace[] }) {
   const text = compareTexts.useText();
+  const titles = useFindingTitles();
   if (traces.length < 2) {
     return null;
   }
@@ -166,7 +171,7 @@ function Difference({ traces }: { readonly traces: readonly Trace[] }) {
   if (row === null) {
     return <p className="panel pad compare-difference">{text('same')}</p>;
   }
-  const values = [...new Set(traces.map((trace) => wordOf(trace, row)))].join(text('versus'));
+  const values = [...new Set(traces.map((trace) => wordOf(trace, row, titles)))].join(text('versus'));
   return (
     <p className="panel pad compare-difference">
       {text('firstDifference', { what: text('differs', { name: text(row), values }) })}
@@ -174,18 +179,27 @@ function Difference({ traces }: { readonly traces: readonly Trace[] }) {
   );
 }
 
-function wordOf(trace: Trace, row: RowName): string {
+/** @param titles of the findings, in English */
+function wordOf(trace: Trace, row: RowName, titles?: ReadonlyMap<string, string>): string {
   const { text } = compareTexts;
   if (isStage(row)) {
     const us = durationOf(trace, row);
-    return us === null ? text('unknown') : formatDuration(us);
+    const isSkipped = endedEarly(trace) && row !== 'endorse' && row !== 'total';
+    return us === null ? text(isSkipped ? 'skipped' : 'unknown') : formatDuration(us);
+  }
+  if (row === 'outcome') {
+    return outcomeOf(trace).label;
+  }
+  if (row === 'findings') {
+    const codes = [...new Set(trace.findings.map(({ code }) => code))].toSorted();
+    return codes.map((code) => findingTitle(code, titles?.get(code) ?? code)).join('; ') || text('none');
   }
   if (row === 'endorsers') {
     const names = displayNames(trace.endorsers);
     return trace.endorsers.map((id) => names.get(id) ?? id).join(', ') || text('unknown');
   }
   const value = valueOf(trace, row);
-  return value === '' ? text(row === 'findings' || row === 'block' ? 'none' : 'unknown') : userText(value);
+  return value === '' ? text(row === 'block' ? 'none' : 'unknown') : userText(value);
 }
 
 interface TableProps {
@@ -195,6 +209,7 @@ interface TableProps {
 
 function Table({ traces, onRemove }: TableProps) {
   const text = compareTexts.useText();
+  const titles = useFindingTitles();
   const longest = Math.max(1, ...traces.map(({ durationUs }) => durationUs ?? 0));
   return (
     <section className="panel compare-table" aria-label={text('title')}>
@@ -215,7 +230,7 @@ function Table({ traces, onRemove }: TableProps) {
                   aria-label={text('remove', { id: shortTxId(trace.txId) })}
                   onClick={() => onRemove(trace)}
                 >
-                  ✘
+                  ×
                 </button>
                 <div className="muted">{formatDateTime(trace.startedAt)}</div>
               </th>
@@ -228,7 +243,7 @@ function Table({ traces, onRemove }: TableProps) {
               <th scope="row">{text(row)}</th>
               {traces.map((trace) => (
                 <td key={`${trace.channel} ${trace.txId}`}>
-                  {row === 'outcome' ? <OutcomeTag of={trace} /> : wordOf(trace, row)}
+                  {row === 'outcome' ? <OutcomeTag of={trace} /> : wordOf(trace, row, titles)}
                   {isStage(row) && (
                     <span
                       className={`compare-bar ${row}`}

@@ -21,6 +21,12 @@ test('the first difference is the earliest step that differs, blocks and small d
   expect(firstDifference([validMissingPeer, { ...validMissingPeer, creator: 'Org9MSP/somebody' }])).toBe('creator');
 });
 
+test('a rejection is the first difference, not the time that it saved', () => {
+  const rejected: Trace = { ...validMissingPeer, txId: 'ab', state: 'rejected', code: null, durationUs: 3000 };
+  expect(differs([validMissingPeer, rejected], 'total')).toBe(true);
+  expect(firstDifference([validMissingPeer, rejected])).toBe('outcome');
+});
+
 test('what no record tells is no difference', () => {
   const unknown: Trace = { ...validMissingPeer, txId: 'ab', function: null, creator: null, endorsers: [] };
   expect(firstDifference([validMissingPeer, unknown])).toBeNull();

@@ -63,9 +63,15 @@ export function differs(traces: readonly Trace[], row: RowName): boolean {
 const isKnown = (trace: Trace, row: Exclude<RowName, StageName>): boolean =>
   valueOf(trace, row) !== '' && (row !== 'called' || trace.function !== null);
 
+/** Whether the transaction was never ordered, so that its later stages did not happen. */
+export const endedEarly = ({ state }: Pick<Trace, 'state'>): boolean => state === 'rejected' || state === 'query';
+
 /** In the order of a transaction's steps; null if nothing differs that matters. */
 export function firstDifference(traces: readonly Trace[]): RowName | null {
-  return traces.length < 2 ? null : (ROWS.find((row) => !INCIDENTAL.has(row) && differs(traces, row)) ?? null);
+  // The outcome is decided when the first of them ends, and explains their total durations.
+  const decided = ROWS.indexOf(traces.some(endedEarly) ? 'endorse' : 'total');
+  const steps: readonly RowName[] = [...ROWS.slice(0, decided), 'outcome', ...ROWS.slice(decided)];
+  return traces.length < 2 ? null : (steps.find((row) => !INCIDENTAL.has(row) && differs(traces, row)) ?? null);
 }
 
 type FunctionFigures = NonNullable<NonNullable<Statistics['breakdown']>['function']>[number];
