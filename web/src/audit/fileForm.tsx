@@ -1,5 +1,6 @@
 import { useId, useState } from 'react';
 import { Input } from 'antd';
+import { useNodes } from '../shared/api/monitoring.ts';
 import { userText } from '../shared/model/userText.ts';
 import type { FormProps } from './addForm.tsx';
 import { DecisionForm } from './decisionFields.tsx';
@@ -68,9 +69,22 @@ export function FileForm({ register, onClose }: FormProps) {
           {file.items.length > MOST_SHOWN && <li>…</li>}
         </ul>
       )}
+      {file !== null && <Unseen items={file.items} />}
       {already > 0 && <p>{text('already', { count: already })}</p>}
     </DecisionForm>
   );
+}
+
+/** They may join later, but a misspelt name or the footer of a table is more likely. */
+function Unseen({ items }: Pick<RegisterFile, 'items'>) {
+  const text = auditTexts.useText();
+  const known = new Set(useNodes().data?.items.flatMap(({ msp }) => msp ?? []));
+  const named = items.flatMap(({ kind, name }) =>
+    kind === 'organization' || kind === 'identity' ? name.split('/', 1) : [],
+  );
+  const unseen = known.size === 0 ? [] : [...new Set(named)].filter((msp) => !known.has(msp));
+  const names = unseen.slice(0, MOST_SHOWN).map((msp) => userText(msp));
+  return names.length > 0 && <p>{text('unseen', { names: names.join(', ') })}</p>;
 }
 
 function Problems({ problems }: { readonly problems: readonly FileProblem[] }) {

@@ -2,6 +2,8 @@ export interface CsvRow {
   /** Of its beginning, from 1. */
   readonly line: number;
   readonly cells: readonly string[];
+  /** A quotation mark is not closed, so the last cell contains the rest of the text. */
+  readonly isUnclosed?: true;
 }
 
 export const SEPARATORS = [',', ';', '\t'] as const;
@@ -19,7 +21,7 @@ export function readCsv(text: string, supposed = separatorOf(text)): CsvRow[] {
   const endRow = () => {
     cells.push(cell.trim());
     if (cells.some((one) => one !== '')) {
-      rows.push({ line: startedAt, cells });
+      rows.push({ line: startedAt, cells, ...(isQuoted && { isUnclosed: true }) });
     }
     [cells, cell, startedAt] = [[], '', line];
   };

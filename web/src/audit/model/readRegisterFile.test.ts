@@ -128,7 +128,7 @@ describe('YAML and JSON', () => {
 });
 
 test.for<[string, Uint8Array, string]>([
-  ['an open quote', utf8('kind,name\nidentity,"a/b\nidentity,c/d\n'), 'line 2: lineBreak a/b\nidentity,c/d'],
+  ['an open quote', utf8('kind,name\nidentity,"a/b\nidentity,c/d\n'), 'line 2: unclosed'],
   ['an alias', utf8('items: &a []\nidentities: *a\n'), 'line 2: alias'],
   ['only comments', utf8('# ours\n'), 'line null: nothing'],
   ['an empty file', utf8('\r\n'), 'line null: nothing'],
@@ -172,4 +172,12 @@ test('an identity of a wallet has its MSP ID', () => {
     version: 1,
   };
   expect(read(utf8(JSON.stringify(wallet)))).toEqual([`identity | Org1MSP/${USER}`]);
+});
+
+test('a quotation mark that is not closed is reported instead of swallowing the next lines', () => {
+  const text = 'kind,name,note\nchaincode,first,\nchaincode,basic,"unclosed\nchaincode,other,\n';
+  expect(readRegisterFile(utf8(text))).toEqual({
+    items: [{ kind: 'chaincode', name: 'first' }],
+    problems: [{ line: 3, kind: 'unclosed', found: '' }],
+  });
 });

@@ -17,6 +17,7 @@ export interface FileProblem {
     | 'alias'
     | 'nothing'
     | 'headingsUnknown'
+    | 'unclosed'
     | 'certificate';
   /** What the file contains there, or the message of the parser. */
   readonly found: string;
@@ -113,7 +114,11 @@ class FoundItems {
 }
 
 function readTable({ columns, rows }: TableColumns, found: FoundItems): void {
-  for (const { line, cells } of rows) {
+  for (const { line, cells, isUnclosed } of rows) {
+    if (isUnclosed === true) {
+      found.report(line, 'unclosed');
+      continue;
+    }
     if (cells[0]?.startsWith('#') === true) {
       continue;
     }
