@@ -111,7 +111,7 @@ function edgeData({ way, route }: PictureLine, look: LineLook, palette: Palette)
     labelFontWeight: look.tone === 'none' ? 400 : 600,
     labelOffsetX: route.labelShift[0],
     labelOffsetY: route.labelShift[1],
-    zIndex: look.quiet ? 1 : 2,
+    zIndex: (look.quiet ? 1 : 2) + route.height,
   };
   return {
     id: way.key,

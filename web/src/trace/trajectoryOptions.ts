@@ -100,7 +100,7 @@ function edgeData({ id, edge, route, tone, label }: ModelEdge, palette: Palette)
     badgeBackgroundFill: colour,
     badgePadding: [2, 6, 2, 6],
     badgeCursor: 'pointer',
-    zIndex: dock ? 4 : 2,
+    zIndex: dock ? 4 : 2 + route.height,
   };
   return {
     id,

@@ -1,4 +1,5 @@
 import type { Edge } from '../api/types.ts';
+import { drawingOrder } from './drawingOrder.ts';
 import { NODE_HEIGHT, NODE_WIDTH } from './nodeSize.ts';
 import { lettersIn } from './textWidth.ts';
 
@@ -20,6 +21,8 @@ export interface Route extends Curve {
   readonly labelRatio: number;
   /** Offset of the label from the line, so that short lines stay visible: right and down, pixels. */
   readonly labelShift: Point;
+  /** From 0 to less than 1. Lines with a higher one are drawn later, so that their labels are not crossed out by the others. */
+  readonly height: number;
 }
 
 /** A node with a fixed position. Edges lead to it or around it. */
@@ -67,6 +70,8 @@ export function routeEdges(
   const taken: Box[] = [];
   const titles = hullTitles(nodes);
   const lines: Line[] = [];
+  /** One for each of `lines`. */
+  const placed: { readonly route: Route; readonly box: Box }[] = [];
   // With hundreds of edges, a tidy graph is impossible, so do not try for seconds.
   const tidy = edges.length <= 160;
   const bends = new Map<string, Set<number>>();
@@ -96,6 +101,7 @@ export function routeEdges(
       end: [to.x + half, y],
       labelRatio: 0.5,
       labelShift: [0, 0],
+      height: 0,
     });
   }
   for (const edge of edges) {
@@ -106,7 +112,9 @@ export function routeEdges(
     }
     routes.push(lineOf(edge, from, to));
   }
-  return routes.toSorted((a, b) => a.seq - b.seq);
+  const crossed = lines.map((line, own) => placed.flatMap(({ box }, n) => (n !== own && touches(line, box) ? n : [])));
+  const heights = new Map(drawingOrder(crossed).map((n, place) => [placed[n]!.route, place / placed.length]));
+  return routes.map((route) => ({ ...route, height: heights.get(route) ?? 0 })).toSorted((a, b) => a.seq - b.seq);
 
   function lineOf(edge: RoutedEdge, from: RoutedNode, to: RoutedNode): Route {
     const pair = [from.id, to.id].toSorted().join('|');
@@ -133,7 +141,7 @@ export function routeEdges(
       const covers = count(taken, (box) => touches(line, box));
       const titled = count(titles, (box) => touches(line, box));
       const crossed = count(obstacles, (box) => touches(line, box));
-      const base = crossed * 1000 + covers * 90 + titled * 20 + bent;
+      const base = crossed * 1000 + (covers + titled) * 90 + bent;
       if (best !== undefined && base >= best.cost) {
         continue;
       }
@@ -150,7 +158,14 @@ export function routeEdges(
           if (best !== undefined && cost >= best.cost) {
             continue;
           }
-          const route: Route = { seq: edge.seq, shape: 'line', ...way, labelRatio: ratio, labelShift: [right, down] };
+          const route: Route = {
+            seq: edge.seq,
+            shape: 'line',
+            ...way,
+            labelRatio: ratio,
+            labelShift: [right, down],
+            height: 0,
+          };
           best = { cost, bend, box, line, route };
         }
       }
@@ -168,11 +183,13 @@ export function routeEdges(
         end,
         labelRatio: 0.5,
         labelShift: [0, 0],
+        height: 0,
       };
     }
     bends.set(pair, used.add(keyOf(best.bend, turn)));
     taken.push(best.box);
     lines.push(best.line);
+    placed.push(best);
     return best.route;
   }
 
