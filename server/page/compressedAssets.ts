@@ -19,7 +19,8 @@ export function compressedAssets(root: string, headers: Readonly<Record<string, 
     response.type(type).set({ ...headers, 'Content-Encoding': 'br' });
     response.vary('Accept-Encoding');
     response.sendFile(`${path}.br`, { root, cacheControl: false }, (error) => {
-      if (error && !response.headersSent) {
+      // A browser that leaves the page no longer wants the file.
+      if (error && !response.headersSent && (error as NodeJS.ErrnoException).code !== 'ECONNABORTED') {
         next(error);
       }
     });
