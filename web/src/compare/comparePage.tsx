@@ -230,7 +230,7 @@ function Table({ traces, onRemove }: TableProps) {
                   aria-label={text('remove', { id: shortTxId(trace.txId) })}
                   onClick={() => onRemove(trace)}
                 >
-                  ×
+                  {'×'}
                 </button>
                 <div className="muted">{formatDateTime(trace.startedAt)}</div>
               </th>

@@ -112,9 +112,11 @@ export function routeEdges(
     }
     routes.push(lineOf(edge, from, to));
   }
-  const crossed = lines.map((line, own) => placed.flatMap(({ box }, n) => (n !== own && touches(line, box) ? n : [])));
-  const heights = new Map(drawingOrder(crossed).map((n, place) => [placed[n]!.route, place / placed.length]));
-  return routes.map((route) => ({ ...route, height: heights.get(route) ?? 0 })).toSorted((a, b) => a.seq - b.seq);
+  const struck = lines.map((line, own) => placed.flatMap(({ box }, n) => (n !== own && touches(line, box) ? n : [])));
+  const heights = new Map(drawingOrder(struck).map((n, place) => [placed[n]!.route, place / placed.length]));
+  return routes
+    .map((route) => Object.assign(route, { height: heights.get(route) ?? 0 }))
+    .toSorted((a, b) => a.seq - b.seq);
 
   function lineOf(edge: RoutedEdge, from: RoutedNode, to: RoutedNode): Route {
     const pair = [from.id, to.id].toSorted().join('|');
@@ -205,9 +207,9 @@ export function routeEdges(
     if (covered * 150 >= limit) {
       return covered * 150;
     }
-    const struck = count(lines, (other) => touches(other, box));
+    const crossing = count(lines, (other) => touches(other, box));
     const buried = pointsInside(own, box) / SAMPLES;
-    return covered * 150 + struck * 90 + (buried > 0.4 ? buried * 150 : 0);
+    return covered * 150 + crossing * 90 + (buried > 0.4 ? buried * 150 : 0);
   }
 }
 
