@@ -82,12 +82,13 @@ test('a peer whose log ends before those of the others begin is not up to date',
   expect(await ofP3()).toMatchObject({ progress: 'behind', lacksSince: at(30_150) });
 });
 
+const progressAt = async (ms: number) =>
+  (await compareLedgers(store, undefined, Date.parse(at(ms))))[0]?.peers.map((one) => one.progress);
+
 test('peers are up to date only for a moment while they lack a block of the ordering service', async () => {
   await commit(5, (number) => (number < 5 ? ALL : []));
-  const progress = async (ms: number) =>
-    (await compareLedgers(store, undefined, Date.parse(at(ms))))[0]?.peers.map((one) => one.progress);
-  expect(await progress(6000)).toEqual(['current', 'current', 'current']);
-  expect(await progress(70_000)).toEqual(['unknown', 'unknown', 'unknown']);
+  expect(await progressAt(6000)).toEqual(['current', 'current', 'current']);
+  expect(await progressAt(70_000)).toEqual(['unknown', 'unknown', 'unknown']);
 });
 
 test('the first block with another commit hash, as in the finding', async () => {

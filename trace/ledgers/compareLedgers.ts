@@ -133,7 +133,8 @@ class ChannelLedgers {
       if (countSame(matches) > countSame(most)) {
         most = matches;
       }
-      if (countSame(most) === known.length) {
+      // Without any commit hash, another reference would find none either.
+      if (countSame(most) === known.length || this.#hashes.values().every(({ size }) => size === 0)) {
         break;
       }
     }

@@ -4,7 +4,7 @@ import { shownClient, type View } from '../visible/view.ts';
 import { askAbout, selectionOf } from './askAbout.ts';
 import type { Clause } from './clause.ts';
 import { type Combination, combinations, termsOf, termsOrNone } from './combinations.ts';
-import { EXTENT } from './extent.ts';
+import { STARTED } from './extent.ts';
 import { runtimeFields } from './namedClauses.ts';
 import type { Parts } from './parts.ts';
 import { not, wholeClause } from './viewClauses.ts';
@@ -95,7 +95,8 @@ async function bucketsOf(
 ): Promise<readonly Bucket[]> {
   const seen = view === undefined ? {} : { view };
   const ask = askAbout(parts.cluster, [...selectionOf(seen, parts.now()), ...clauses], { fields: runtimeFields(seen) });
-  return combinations<Key, Timed>(ask, { sources, aggs: { timed: EXTENT.started } });
+  const ends = { first: { min: { field: 'started' } }, last: { max: { field: 'started' } } };
+  return combinations<Key, Timed>(ask, { sources, aggs: { timed: { filter: STARTED, aggs: ends } } });
 }
 
 function figuresOf({ doc_count: count, timed: { first, last } }: Bucket): ActivityFigures {

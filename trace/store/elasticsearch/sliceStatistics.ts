@@ -2,7 +2,7 @@ import { timeBounds } from '../searchQuery.ts';
 import { SAMPLE, SliceTotals } from '../sliceTotals.ts';
 import type { Statistics, StatisticsQuery } from '../traceStore.ts';
 import { askAbout, selectionOf } from './askAbout.ts';
-import { EXTENT, extentOf } from './extent.ts';
+import { readExtent } from './extent.ts';
 import { byFinding } from './findingBreakdown.ts';
 import type { Parts } from './parts.ts';
 
@@ -20,7 +20,7 @@ export async function sliceStatistics(
   const { by = [], channel = null } = query;
   const filter = selectionOf(query, parts.now());
   const ask = askAbout(parts.cluster, filter);
-  const extent = extentOf(query, await ask(EXTENT));
+  const extent = await readExtent(parts.cluster, query, filter);
   const { bucketUs } = extent;
   const { from = Number.MIN_SAFE_INTEGER, to = Number.MAX_SAFE_INTEGER } = timeBounds(query);
   const slices = await parts.slices.read({ filter, name: JSON.stringify(channel), from, to, bucketUs });

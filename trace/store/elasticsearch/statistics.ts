@@ -6,7 +6,7 @@ import { breakdownOf } from './breakdown.ts';
 import type { Clause } from './clause.ts';
 import { readEdges } from './edgeFigures.ts';
 import type { Counted } from './edgePercentiles.ts';
-import { EXTENT, extentOf, STARTED } from './extent.ts';
+import { readExtent, STARTED } from './extent.ts';
 import { latencyOf, ranksOfLatencies, timedTraces, type TimedTraces } from './latencies.ts';
 import type { Parts } from './parts.ts';
 import { runtimeFields } from './namedClauses.ts';
@@ -31,10 +31,10 @@ interface Overview extends CountedStates, TimedTraces {
  */
 export async function statistics(parts: Parts, query: StatisticsQuery, sampleSize = SAMPLE): Promise<Statistics> {
   await parts.cluster.show(parts.cluster.names.traces);
-  const ask = askAbout(parts.cluster, selectionOf(query, parts.now()), { fields: runtimeFields(query) });
-  const answer = await ask({ ...COUNTS, ...EXTENT, ...timedTraces() });
-  const overview = answer as unknown as Overview;
-  const { from, to, bucketUs, findings } = extentOf(query, answer);
+  const filter = selectionOf(query, parts.now());
+  const ask = askAbout(parts.cluster, filter, { fields: runtimeFields(query) });
+  const { from, to, bucketUs, findings } = await readExtent(parts.cluster, query, filter);
+  const overview = (await ask({ ...COUNTS, ...timedTraces() })) as unknown as Overview;
   const [edges, figures] = await Promise.all([
     readEdges(parts, ask, sampleOf(overview.outcomes, sampleSize)),
     ask({
