@@ -157,6 +157,7 @@ test('statistics of a network with many peers are the same', async () => {
       expect(await elasticsearch.statistics(query)).toEqual(expected);
       expect(await statistics(parts, query)).toEqual(expected);
     }
+    expect(await elasticsearch.activity()).toEqual(await sqlite.activity());
   }
   await connection.close();
 });

@@ -81,7 +81,7 @@ function questions(): readonly (readonly [name: string, path: string | ((n: numb
     ['search: a peer', '/api/v1/traces?limit=50&participant=peer3.org9.example.com'],
     ['search: the slowest', '/api/v1/traces?limit=50&sort=durationUs&order=desc'],
     ['search: text', '/api/v1/traces?limit=50&text=User7'],
-    ['search: text that is nowhere', '/api/v1/traces?limit=50&text=f0f0f0f0f0'],
+    ['search: text that is nowhere', (n) => `/api/v1/traces?limit=50&text=f0f0f0f0${10 + n}`],
     ['search: number of matches', '/api/v1/traces?limit=1&count=true&code=MVCC_READ_CONFLICT'],
     ['a trace', `/api/v1/traces/${largeTxId(Math.ceil(blocks / 2), 7)}`],
     ['a block', `/api/v1/blocks/${LARGE_CHANNEL}/${Math.ceil(blocks / 2)}`],
@@ -94,6 +94,7 @@ function questions(): readonly (readonly [name: string, path: string | ((n: numb
     ['overview: ledgers', '/api/v1/ledgers'],
     ['network: calls', `/api/v1/statistics?${range}`],
     ['network: nodes', '/api/v1/nodes'],
+    ['audit: who took part', '/api/v1/register'],
     ['findings about the network', '/api/v1/network-findings'],
   ];
 }

@@ -92,10 +92,8 @@ export class DurationSample {
 
   /** Durations of several calls together. */
   callPercentiles(names: readonly string[], weight: number): Percentiles {
-    return percentilesOf(
-      names.flatMap((name) => this.#calls.get(name) ?? []),
-      weight,
-    );
+    // `flatMap` takes several times as long.
+    return percentilesOf(([] as number[]).concat(...names.map((name) => this.#calls.get(name) ?? [])), weight);
   }
 
   /** Microseconds, or null if unknown. */

@@ -37,7 +37,6 @@ import type { Connection } from './connection.ts';
 import { exportRecords } from './exportRecords.ts';
 import { readInfo } from './info.ts';
 import { addToJournal, readJournal } from './journal.ts';
-import { KeptStatistics } from './keptStatistics.ts';
 import { findKeys, recordsOf, traceOf } from './lookup.ts';
 import { listCertificates, listChannels, listLeaders, listNodes } from './networkListing.ts';
 import { Parts } from './parts.ts';
@@ -47,7 +46,8 @@ import { dropBefore } from './retention.ts';
 import { type Rollover, ROLLOVER_DEFAULTS } from './rollover.ts';
 import { countTraces, searchTraces } from './searchTraces.ts';
 import { spansOf } from './spans.ts';
-import { countStates } from './statistics.ts';
+import { sliceStatistics } from './sliceStatistics.ts';
+import { countStates, statistics } from './statistics.ts';
 
 export interface ElasticsearchStoreOptions {
   /** Rejects writes. */
@@ -92,14 +92,12 @@ export async function openElasticsearchStore(
 class ElasticsearchStore implements TraceStore {
   readonly #parts: Parts;
   readonly #appender: Appender;
-  readonly #statistics: KeptStatistics;
   readonly #refresher: Refresher;
   readonly #readOnly: boolean;
 
   constructor(parts: Parts, options: ElasticsearchStoreOptions) {
     this.#parts = parts;
     this.#appender = new Appender(parts);
-    this.#statistics = new KeptStatistics(parts);
     this.#refresher = new Refresher(parts, options.rollover ?? ROLLOVER_DEFAULTS);
     this.#readOnly = options.readOnly === true;
   }
@@ -181,8 +179,9 @@ class ElasticsearchStore implements TraceStore {
   }
 
   async statistics(query: StatisticsQuery): Promise<Statistics> {
-    this.#open();
-    return this.#statistics.read(query);
+    const parts = this.#open();
+    const compute = query.view === undefined ? sliceStatistics : statistics;
+    return parts.keptStatistics.read(query, async () => compute(parts, query));
   }
 
   async changes(revision: number, options: { readonly limit?: number } = {}): Promise<Changes> {

@@ -2,7 +2,7 @@ import { endedTerms } from '../../network/endedTerms.ts';
 import { type Certificate, certificatesOf } from '../../network/certificates.ts';
 import { type HeightSeen, heightsByPeer, nodeSummaries, type StreamSeen } from '../nodeSummaries.ts';
 import type { ChannelSummary, LeaderTerm, NodeSummary } from '../traceStore.ts';
-import { formatTime } from '../time.ts';
+import { readActivity } from './activity.ts';
 import type { StateDocument } from './documents.ts';
 import type { Parts } from './parts.ts';
 import { holdsAt } from './validity.ts';
@@ -52,27 +52,13 @@ export async function listLeaders(parts: Parts, channel: string | undefined): Pr
   return channels.flatMap((name) => endedTerms(network, name));
 }
 
-/** The last transactions are returned for at most this many participants. */
-const MOST_PARTICIPANTS = 10_000;
-
 export async function listCertificates(parts: Parts): Promise<readonly Certificate[]> {
-  const { cluster, facts } = parts;
-  const records = await facts.certificates();
-  await cluster.show(cluster.names.traces);
-  const answer = await cluster.search(cluster.names.traces, {
-    size: 0,
-    query: { bool: { filter: [holdsAt(parts.now()), { range: { started: { gte: 0 } } }] } },
-    aggs: {
-      participants: {
-        terms: { field: 'participants', size: MOST_PARTICIPANTS },
-        aggs: { last: { max: { field: 'started' } } },
-      },
-    },
-  });
-  const { buckets } = answer.aggregations['participants'] as {
-    readonly buckets: readonly { readonly key: string; readonly last: { readonly value: number } }[];
-  };
-  return certificatesOf(records, new Map(buckets.map(({ key, last }) => [key, formatTime(last.value)])));
+  const records = await parts.facts.certificates();
+  const { participants = [] } = records.length === 0 ? {} : await readActivity(parts);
+  return certificatesOf(
+    records,
+    new Map(participants.flatMap(({ id, lastAt }) => (lastAt === null ? [] : [[id, lastAt]]))),
+  );
 }
 
 interface Bucket {

@@ -1,8 +1,11 @@
+import type { Activity, Statistics } from '../traceStore.ts';
+import { ActivitySlices } from './activitySlices.ts';
 import { BlockEdgeReader } from './blockEdgeReader.ts';
 import { Cluster } from './cluster.ts';
 import type { Connection } from './connection.ts';
 import { Facts } from './facts.ts';
 import { indexNames } from './indices.ts';
+import { KeptAnswers } from './keptAnswers.ts';
 import { TraceSlices } from './traceSlices.ts';
 
 /** Shared by all operations of the store. */
@@ -11,6 +14,9 @@ export class Parts {
   readonly facts: Facts;
   readonly blockEdges: BlockEdgeReader;
   readonly slices: TraceSlices;
+  readonly activitySlices: ActivitySlices;
+  readonly keptStatistics: KeptAnswers<Statistics>;
+  readonly keptActivity: KeptAnswers<Activity>;
 
   readonly #clock: () => number;
 
@@ -21,6 +27,9 @@ export class Parts {
     this.facts = new Facts(this.cluster);
     this.blockEdges = new BlockEdgeReader(this.cluster);
     this.slices = new TraceSlices(this.cluster, this.blockEdges);
+    this.activitySlices = new ActivitySlices(this.cluster);
+    this.keptStatistics = new KeptAnswers(this.cluster, () => this.now());
+    this.keptActivity = new KeptAnswers(this.cluster, () => this.now());
   }
 
   /** Microseconds since 1970. */

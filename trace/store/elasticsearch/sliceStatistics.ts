@@ -23,7 +23,7 @@ export async function sliceStatistics(
   const extent = await readExtent(parts.cluster, query, filter);
   const { bucketUs } = extent;
   const { from = Number.MIN_SAFE_INTEGER, to = Number.MAX_SAFE_INTEGER } = timeBounds(query);
-  const slices = await parts.slices.read({ filter, name: JSON.stringify(channel), from, to, bucketUs });
+  const slices = await parts.slices.read(filter, { name: JSON.stringify(channel), from, to, bucketUs });
   const totals = new SliceTotals(by, bucketUs, sampleSize);
   for (const { figures, bucket } of slices) {
     totals.add(figures.counts, bucket);
