@@ -22,6 +22,7 @@ import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { elasticsearchPlace } from '../kit/elasticsearch/elasticsearchDistribution.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
 import { LARGE_CHANNEL, largeNetworkRecords, largeTxId, TXS_PER_BLOCK } from './largeNetwork.ts';
+import { processUse, totalOf } from './processUse.ts';
 import { untilShown } from './untilShown.ts';
 
 declare const performance: {
@@ -67,6 +68,15 @@ async function fill(): Promise<string> {
   const { records, traces: summaries, bytes } = await store.info();
   await store.close();
   return `${records} records written in ${seconds(begin, written)} s, ${summaries} traces summarised in ${seconds(written, performance.now())} s, ${(bytes / 1e6).toFixed(0)} MB`;
+}
+
+/** After its start, the server reads recent traces for its metrics, which would slow the first questions down. @returns seconds */
+async function untilAtRest(pid: number): Promise<string> {
+  const begin = performance.now();
+  for (let before = -Infinity; totalOf(processUse(pid)) - before > REST_MS / 10; await delay(REST_MS)) {
+    before = totalOf(processUse(pid));
+  }
+  return seconds(begin, performance.now());
 }
 
 /** @returns paths, or functions of the number of the request where the same question would be answered from memory */
@@ -153,6 +163,7 @@ try {
   const ftl = spawnServing(['serve', '--store', location]);
   try {
     const url = await ftl.url;
+    console.log(`the server was at rest after ${await untilAtRest(ftl.pid)} s`);
     console.log(`\n${'milliseconds'.padEnd(42)}   first    median   longest`);
     for (const [name, path] of questions()) {
       console.log(name.padEnd(40) + (await ask(url, path)));
