@@ -20,8 +20,7 @@ export async function sliceStatistics(
   const { by = [], channel = null } = query;
   const filter = selectionOf(query, parts.now());
   const ask = askAbout(parts.cluster, filter);
-  const extent = await readExtent(parts.cluster, query, filter);
-  const { bucketUs } = extent;
+  const { bucketUs, findings, ...covered } = await readExtent(parts.cluster, query, filter);
   const { from = Number.MIN_SAFE_INTEGER, to = Number.MAX_SAFE_INTEGER } = timeBounds(query);
   const slices = await parts.slices.read(filter, { name: JSON.stringify(channel), from, to, bucketUs });
   const totals = new SliceTotals(by, bucketUs, sampleSize);
@@ -33,8 +32,9 @@ export async function sliceStatistics(
   }
   const figures = totals.result();
   return {
+    ...covered,
     ...figures,
-    ...extent,
+    findings,
     ...(by.includes('finding') && { breakdown: { ...figures.breakdown, finding: await byFinding(bucketUs, ask) } }),
   };
 }
