@@ -1,5 +1,5 @@
-import { formatTime } from '../time.ts';
-import type { Activity, ActivityFigures } from '../traceStore.ts';
+import { ActivityTotals, type Tally } from '../activityTotals.ts';
+import type { Activity } from '../traceStore.ts';
 import type { View } from '../visible/view.ts';
 import { askAbout, selectionOf } from './askAbout.ts';
 import type { Cluster } from './cluster.ts';
@@ -24,18 +24,10 @@ interface Selection {
 
 type Ends = Readonly<Record<keyof typeof ENDS, { readonly value: number }>>;
 
-/** Start times are in microseconds, and negative if unknown. */
-interface Tally {
-  count: number;
-  first: number;
-  last: number;
-}
-
 interface Figures {
   readonly state: string;
-  readonly participants: ReadonlyMap<string, Tally>;
-  /** By chaincode and function, as JSON. */
-  readonly functions: ReadonlyMap<string, Tally>;
+  readonly participants: readonly (readonly [id: string, Tally])[];
+  readonly functions: readonly (readonly [chaincode: string, name: string | null, Tally])[];
 }
 
 /**
@@ -53,18 +45,12 @@ export class ActivitySlices {
 
   /** Sorted by name. @param now microseconds */
   async read(selection: Selection, now: number): Promise<Activity> {
-    const slices = [...(await this.#slices(selection, now)).values()];
-    return {
-      participants: totalsOf(slices.map((one) => one.participants)).map(([id, figures]) =>
-        Object.assign({ id }, figures),
-      ),
-      functions: totalsOf(slices.map((one) => one.functions))
-        .map(([key, figures]) => {
-          const [chaincode, name] = JSON.parse(key) as [string, string | null];
-          return Object.assign({ chaincode, function: name }, figures);
-        })
-        .toSorted((a, b) => compare(a.chaincode, b.chaincode) || compare(a.function ?? '', b.function ?? '')),
-    };
+    const totals = new ActivityTotals();
+    for (const { participants, functions } of (await this.#slices(selection, now)).values()) {
+      participants.forEach((one) => totals.addParticipant(...one));
+      functions.forEach((one) => totals.addFunction(...one));
+    }
+    return totals.result();
   }
 
   async #slices({ view, clauses }: Selection, now: number): Promise<ReadonlyMap<string, Figures>> {
@@ -105,46 +91,24 @@ export class ActivitySlices {
   }
 }
 
-const tallyOf = ({ doc_count: count, first, last }: Counted & Ends): Tally => ({
-  count,
-  first: first.value,
-  last: last.value,
-});
+/** Traces without a start time have a negative one, and a slice of their own. */
+const tallyOf = ({ doc_count: count, first, last }: Counted & Ends): Tally =>
+  first.value < 0 ? { count, first: null, last: null } : { count, first: first.value, last: last.value };
 
-async function participantsOf(ask: Ask): Promise<Map<string, Tally>> {
+async function participantsOf(ask: Ask): Promise<Figures['participants']> {
   const { ids } = await ask({ ids: { terms: { field: 'participants', size: MOST_TERMS }, aggs: ENDS } });
   const { buckets } = ids as { readonly buckets: readonly (Counted & Ends & { readonly key: string })[] };
   if (buckets.length < MOST_TERMS) {
-    return new Map(buckets.map((bucket) => [bucket.key, tallyOf(bucket)]));
+    return buckets.map((bucket) => [bucket.key, tallyOf(bucket)]);
   }
   const all = await combinations<{ id: string }, Ends>(ask, { sources: { id: termsOf('participants') }, aggs: ENDS });
-  return new Map(all.map((bucket) => [bucket.key.id, tallyOf(bucket)]));
+  return all.map((bucket) => [bucket.key.id, tallyOf(bucket)]);
 }
 
-async function functionsOf(ask: Ask): Promise<Map<string, Tally>> {
+async function functionsOf(ask: Ask): Promise<Figures['functions']> {
   const found = await combinations<{ chaincode: string; name: string | null }, Ends>(ask, {
     sources: { chaincode: termsOf('chaincode'), name: termsOrNone('function') },
     aggs: ENDS,
   });
-  return new Map(found.map((bucket) => [JSON.stringify([bucket.key.chaincode, bucket.key.name]), tallyOf(bucket)]));
+  return found.map((bucket) => [bucket.key.chaincode, bucket.key.name, tallyOf(bucket)]);
 }
-
-/** Sorted by key. Traces without a start time have a slice of their own. */
-function totalsOf(slices: readonly ReadonlyMap<string, Tally>[]): (readonly [string, ActivityFigures])[] {
-  const totals = new Map<string, Tally>();
-  for (const slice of slices) {
-    for (const [key, { count, first, last }] of slice) {
-      const total = totals.get(key) ?? { count: 0, first: Infinity, last: -1 };
-      totals.set(key, total);
-      total.count += count;
-      total.first = first < 0 ? total.first : Math.min(total.first, first);
-      total.last = Math.max(total.last, last);
-    }
-  }
-  return Array.from(totals, ([key, { count, first, last }]) => {
-    const times = last < 0 ? { firstAt: null, lastAt: null } : { firstAt: formatTime(first), lastAt: formatTime(last) };
-    return [key, { count, ...times }] as const;
-  }).toSorted(([a], [b]) => compare(a, b));
-}
-
-const compare = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
