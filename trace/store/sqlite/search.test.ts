@@ -54,6 +54,14 @@ test.each<TraceQuery>([
   } while (cursor !== undefined);
 });
 
+test('a match of a new shape is found if it is written between two steps', () => {
+  const made = new SearchRun(parts, { code: 'PHANTOM_READ_CONFLICT' });
+  new Appender(parts).append(blockRecords({ number: 60, txs: { [txIdOf('60a')]: 'PHANTOM_READ_CONFLICT' } }));
+  while (refreshChunk(parts, 500).remaining > 0) {}
+  while (db.read(() => made.step())) {}
+  expect(made.result().items.map(({ txId }) => txId)).toEqual([txIdOf('60a')]);
+});
+
 const starts = (query: TraceQuery) => run({ channel: 'z', ...query }).result.items.map(({ startedAt }) => startedAt);
 
 test('a trace without a known start is in no time range', () => {

@@ -44,14 +44,12 @@ export class SearchRun {
     const { limit, sort, order } = this.#query;
     const columns = most === undefined ? SUMMARY_COLUMNS : 'summary.started, summary.tie';
     const conditions = conditionsOf(parts, query);
-    const { where, values, shape } = conditions;
-    const isFiltered = where.length > timeConditions(query).where.length || shape !== null;
+    const { where, values, shapes } = conditions;
+    const isFiltered = where.length > timeConditions(query).where.length || shapes !== null;
     const index = indexFor(parts, query, conditions, sort);
-    if (shape !== null) {
-      where.push(
-        `${index === 'INDEXED BY summary_shape' ? '' : '+'}shape IN (SELECT key FROM ${parts.views.of(query.view).from} WHERE ${shape.where})`,
-      );
-      values.push(...shape.values);
+    if (shapes !== null) {
+      where.push(`${index === 'INDEXED BY summary_shape' ? '' : '+'}shape IN (${shapes.sql})`);
+      values.push(...shapes.values);
     }
     const column = COLUMNS[sort];
     const after = `(summary.${column}, summary.tie) ${order === 'asc' ? '>' : '<'} (?, ?)`;

@@ -2,7 +2,7 @@ import type { SQLInputValue } from 'node:sqlite';
 import { idStarts, timeBounds, type TraceSort } from '../searchQuery.ts';
 import type { TraceQuery } from '../traceStore.ts';
 import type { Parts } from './parts.ts';
-import { shapeConditions } from './shapeConditions.ts';
+import { type ShapeCondition, shapeConditions } from './shapeConditions.ts';
 import { textCondition } from './textSearch.ts';
 
 export const COLUMNS: Readonly<Record<TraceSort, string>> = {
@@ -16,8 +16,8 @@ const FEW = 3000;
 export interface Conditions {
   readonly where: string[];
   readonly values: SQLInputValue[];
-  /** Condition and values for `shape` alone, or null if every shape matches. */
-  readonly shape: { readonly where: string; readonly values: readonly SQLInputValue[] } | null;
+  /** Query for the keys of the matching shapes, or null if every shape matches. */
+  readonly shapes: { readonly sql: string; readonly values: readonly SQLInputValue[] } | null;
   /** Whether the conditions select a few transactions by their keys. */
   readonly isNarrow: boolean;
 }
@@ -71,26 +71,38 @@ export function conditionsOf(parts: Parts, query: TraceQuery): Conditions {
     where.push(text.where);
     values.push(...text.values);
   }
-  const shape =
-    onShape.length === 0
-      ? query.view === undefined
-        ? null
-        : { where: 'TRUE', values: [] }
-      : { where: onShape.map((one) => one.where).join(' AND '), values: onShape.flatMap((one) => one.values) };
-  return { where, values, shape, isNarrow: query.txId !== undefined || text?.isNarrow === true };
+  const shapes = onShape.length === 0 && query.view === undefined ? null : matchingShapes(parts, query, onShape);
+  return { where, values, shapes, isNarrow: query.txId !== undefined || text?.isNarrow === true };
+}
+
+/** Checks the existing shapes once, because a search runs in many steps and shapes never change. Each step checks only those added since. */
+function matchingShapes(
+  { db, views }: Parts,
+  { view }: TraceQuery,
+  conditions: readonly ShapeCondition[],
+): Conditions['shapes'] {
+  const { from } = views.of(view);
+  const where = conditions.map((one) => one.where).join(' AND ') || 'TRUE';
+  const values = conditions.flatMap((one) => one.values);
+  const last = db.number(`SELECT coalesce(max(key), 0) FROM ${from}`);
+  const [keys] = db.get(`SELECT json_group_array(key) FROM ${from} WHERE ${where}`, ...values) as [string];
+  return {
+    sql: `SELECT value FROM json_each(?) UNION ALL SELECT key FROM ${from} WHERE key > ? AND ${where}`,
+    values: [keys, last, ...values],
+  };
 }
 
 /** Chooses the index to scan. A selective one if few rows are certain to match, otherwise the one in the requested order. */
-export function indexFor(parts: Parts, query: TraceQuery, { shape, isNarrow }: Conditions, sort: TraceSort): string {
+export function indexFor(parts: Parts, query: TraceQuery, { shapes, isNarrow }: Conditions, sort: TraceSort): string {
   if (isNarrow) {
     return 'NOT INDEXED';
   }
   if (query.block !== undefined) {
     return 'INDEXED BY summary_block';
   }
-  if (shape !== null) {
-    const sql = `SELECT count(*) FROM (SELECT 1 FROM summary INDEXED BY summary_shape WHERE shape IN (SELECT key FROM ${parts.views.of(query.view).from} WHERE ${shape.where}) LIMIT ?)`;
-    if (parts.db.number(sql, ...shape.values, FEW + 1) <= FEW) {
+  if (shapes !== null) {
+    const sql = `SELECT count(*) FROM (SELECT 1 FROM summary INDEXED BY summary_shape WHERE shape IN (${shapes.sql}) LIMIT ?)`;
+    if (parts.db.number(sql, ...shapes.values, FEW + 1) <= FEW) {
       return 'INDEXED BY summary_shape';
     }
   }
