@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { useDeferredValue, useEffect, useMemo, useRef } from 'react';
 import type { Trace } from '../shared/api/types.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
@@ -10,6 +10,9 @@ import { traceTexts } from './texts.ts';
 
 /** For sentences that no call proves. */
 const ENDING_SYMBOLS = { good: '✔', bad: '✘', calm: '–', unknown: '?' } as const;
+
+/** Of a longer list, only this many sentences are drawn at first. They are more than its panel shows without scrolling. */
+const FIRST = 50;
 
 interface Props {
   readonly trace: Trace;
@@ -25,6 +28,7 @@ interface Props {
 export function SentenceList({ trace, selected, until, playing, onSelect }: Props) {
   const text = traceTexts.useText();
   const sentences = useMemo(() => sentencesOf(trace), [trace]);
+  const isWhole = useDeferredValue(true, selected !== null || sentences.length <= FIRST);
   const mentions = useMemo(() => {
     const all = namesOf(trace);
     return mentionFinder(new Map(nodesOf(trace).map((id) => [id, all.get(id) ?? id])));
@@ -60,7 +64,7 @@ export function SentenceList({ trace, selected, until, playing, onSelect }: Prop
   }
   return (
     <ol className="sentences" ref={list} aria-label={text('whatHappened')}>
-      {sentences.map(({ seq, tone, text: sentence, afterUs }) => {
+      {(isWhole ? sentences : sentences.slice(0, FIRST)).map(({ seq, tone, text: sentence, afterUs }) => {
         if (seq === null) {
           return (
             <li key={sentence} className={`sentence ending ${tone}`}>
@@ -72,8 +76,8 @@ export function SentenceList({ trace, selected, until, playing, onSelect }: Prop
             </li>
           );
         }
-        const edge = trace.edges.find((one) => one.seq === seq);
         const open = seq === selected;
+        const edge = open ? trace.edges.find((one) => one.seq === seq) : undefined;
         return (
           <li
             key={seq}
@@ -103,7 +107,7 @@ export function SentenceList({ trace, selected, until, playing, onSelect }: Prop
               </span>
               <span className="after">{afterUs === null ? '' : `+${formatDuration(afterUs)}`}</span>
             </div>
-            {open && edge && !playing && <EdgeDetails trace={trace} edge={edge} />}
+            {edge && !playing && <EdgeDetails trace={trace} edge={edge} />}
           </li>
         );
       })}

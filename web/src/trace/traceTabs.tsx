@@ -1,26 +1,21 @@
-import { Skeleton } from 'antd';
-import { useContext, useState } from 'react';
+import { useContext } from 'react';
 import { Link } from 'react-router';
 import { hiddenTexts, isHidden } from '../shared/model/hidden.ts';
 import { tracePath } from '../shared/api/client.ts';
-import type { StoredRecord, Trace } from '../shared/api/types.ts';
+import type { Trace } from '../shared/api/types.ts';
 import { completenessOf } from '../shared/model/completeness.ts';
 import { commonName, shortTxId } from '../shared/model/names.ts';
 import { codeLook, type Outcome } from '../shared/model/outcome.ts';
-import { formatClock, formatDateTime, formatDuration } from '../shared/model/time.ts';
+import { formatDateTime, formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { AreLinked, NodeLink } from '../shared/parts/nodeLink.tsx';
-import { ErrorNotice } from '../shared/parts/states.tsx';
 import { Tabs } from '../shared/parts/tabs.tsx';
 import { OpenedFile } from './file/openedFile.ts';
 import { type Arrival, arrivalsOf, methodWords } from './model/blockPath.ts';
-import { recordLine } from './model/recordLine.ts';
-import { edgesOfRecord, nextEdgeOfRecord } from './model/selection.ts';
 import { namesOf } from './model/sentences.ts';
+import { Records } from './records.tsx';
 import { traceTexts } from './texts.ts';
 import { TraceMetrics } from './traceMetrics.tsx';
-import { useRecords } from './traceQueries.ts';
-import { WholeRecord } from './wholeRecord.tsx';
 
 export const TABS = ['commits', 'rwset', 'records', 'metrics'] as const;
 export type TabName = (typeof TABS)[number];
@@ -271,60 +266,4 @@ interface KeyWritersProps {
   readonly trace: Trace;
   readonly namespace: string;
   readonly name: string;
-}
-
-function Records({ trace, selected, onSelect }: Part) {
-  const text = traceTexts.useText();
-  const file = useContext(OpenedFile);
-  const records = useRecords(trace, true);
-  if (records.isPending) {
-    return <Skeleton active className="pad" paragraph={{ rows: 8 }} />;
-  }
-  if (records.isError) {
-    return <ErrorNotice error={records.error} onRetry={() => void records.refetch()} />;
-  }
-  if (records.data.items.length === 0) {
-    return <p className="muted pad">{text(file === null ? 'noRecords' : 'noRecordsInFile')}</p>;
-  }
-  return (
-    <ol className="records">
-      {records.data.items.map((item) => (
-        <RecordRow key={item.id} item={item} trace={trace} selected={selected} onSelect={onSelect} />
-      ))}
-    </ol>
-  );
-}
-
-function RecordRow({ item, trace, selected, onSelect }: Part & { readonly item: StoredRecord }) {
-  const text = traceTexts.useText();
-  const [open, setOpen] = useState(false);
-  const { record } = item;
-  const line = recordLine(item);
-  const edges = edgesOfRecord(trace, item.id);
-  const on = selected !== null && edges.includes(selected);
-  return (
-    <li className={`record${on ? ' selected' : ''}`}>
-      <div className="record-line">
-        <button type="button" aria-expanded={open} aria-label={text('showRecord')} onClick={() => setOpen(!open)}>
-          {open ? '▾' : '▸'}
-        </button>
-        <button
-          type="button"
-          className="record-main"
-          aria-pressed={on}
-          disabled={edges.length === 0}
-          onClick={() => onSelect(nextEdgeOfRecord(trace, item.id, selected))}
-        >
-          <span className="seq">{edges.join(', ') || '–'}</span>
-          <time title={line.at}>{formatClock(line.at)}</time>
-          <span title={line.writer}>{line.writer}</span>
-          <b>{line.point}</b>
-          <span className="muted message" title={line.says}>
-            {line.says}
-          </span>
-        </button>
-      </div>
-      {open && <WholeRecord record={record} />}
-    </li>
-  );
 }
