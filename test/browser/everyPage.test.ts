@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -171,5 +171,37 @@ test('each page shows that there is nothing', async () => {
     expect(problems).toEqual([]);
   } finally {
     await empty.stop();
+  }
+});
+
+/** These pages show their whole content without the API's data. */
+const WITHOUT_DATA = new Set([...WITHOUT_SERVER, '/account', '/accounts', '/audit-trail']);
+
+test('each page shows that it waits for a slow server, and then what a single log tells', async () => {
+  const partial = await startFtl({ imports: globSync(inRepository('test/vectors/fabric-v3.1.5/logs/peer0.org1.*')) });
+  try {
+    const problems: string[] = [];
+    await visitAll(partial.url, async (page, path, route) => {
+      const slow = Promise.withResolvers<void>();
+      await page.route('**/api/**', async (request) => {
+        await slow.promise;
+        await request.continue();
+      });
+      await page.goto(new URL(path, partial.url).href);
+      const placeholder = page.locator('main .ant-skeleton').first();
+      if (!WITHOUT_DATA.has(route)) {
+        await placeholder.waitFor({ timeout: 60_000 }).catch(() => problems.push(`${path} shows no placeholder`));
+      }
+      slow.resolve();
+      await page.locator('main :is(h1, h2)').first().waitFor();
+      await placeholder.waitFor({ state: 'detached' });
+      if ((await crashed(page)) > 0) {
+        problems.push(`${path} fails`);
+      }
+      await page.unrouteAll({ behavior: 'ignoreErrors' });
+    });
+    expect(problems).toEqual([]);
+  } finally {
+    await partial.stop();
   }
 });
