@@ -155,8 +155,8 @@ test('a session that ends leads to the sign-in page, which returns to the same p
   await page.getByRole('button', { name: /^Signed in as ben/ }).waitFor();
   const asked = await administrator.page.request.delete(addressOf('/api/v1/sessions/ben'));
   expect(asked.status()).toBe(200);
-  // Asks for other data.
-  await page.getByRole('link', { name: 'Blocks' }).click();
+  // Asks for other data, as a link does. The menu may be gone already, because any request can notice the end.
+  await page.evaluate("history.pushState({ idx: 1 }, '', '/blocks'); dispatchEvent(new PopStateEvent('popstate'))");
   await fillIn(page, READER);
   await page.getByRole('button', { name: 'Sign in' }).click();
   await page.getByRole('button', { name: /^Signed in as ben/ }).waitFor();
