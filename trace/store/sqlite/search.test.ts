@@ -4,6 +4,7 @@ import { blocksOnPage } from '../pages.ts';
 import type { BlockSummary, TraceQuery } from '../traceStore.ts';
 import { Appender } from './append.ts';
 import type { Database } from './database.ts';
+import { IdScan } from './idScan.ts';
 import { openDatabase } from './openDatabase.ts';
 import { Parts } from './parts.ts';
 import { refreshChunk } from './refresh.ts';
@@ -55,12 +56,39 @@ test.each<TraceQuery>([
 });
 
 test('a match of a new shape is found if it is written between two steps', () => {
-  const made = new SearchRun(parts, { code: 'PHANTOM_READ_CONFLICT' });
-  new Appender(parts).append(blockRecords({ number: 60, txs: { [txIdOf('60a')]: 'PHANTOM_READ_CONFLICT' } }));
+  const made = new SearchRun(parts, { code: 'BAD_RWSET' });
+  new Appender(parts).append(blockRecords({ number: 60, txs: { [txIdOf('60a')]: 'BAD_RWSET' } }));
   while (refreshChunk(parts, 500).remaining > 0) {}
   while (db.read(() => made.step())) {}
   expect(made.result().items.map(({ txId }) => txId)).toEqual([txIdOf('60a')]);
 });
+
+test.each([1, 7, 1000])(
+  'digits in IDs are found as without a scan, with steps of %i and later transactions',
+  (step) => {
+    const digits = txIdOf('60a').slice(1, 8);
+    const add = (number: number, txId: string) => {
+      new Appender(parts).append(blockRecords({ number, txs: { [txId]: 'VALID' } }));
+      while (refreshChunk(parts, 500).remaining > 0) {}
+    };
+    add(60, `${'c'.repeat(20)}${digits}`.padEnd(64, 'c'));
+    add(61, `${'d'.repeat(21)}${digits}`.padEnd(64, 'd'));
+    const query = { text: digits.toUpperCase(), code: 'VALID' };
+    const scan = new IdScan(db, query, step);
+    while (db.read(() => scan.step())) {}
+    expect(scan.result?.keys.length).toBeGreaterThanOrEqual(2);
+    add(62, txIdOf('60a'));
+    const made = new SearchRun(parts, query, { ids: scan.result });
+    expect(db.read(() => made.step())).toBe(false);
+    expect(
+      made
+        .result()
+        .items.slice(0, 3)
+        .map(({ block }) => block?.number),
+    ).toEqual([62, 61, 60]);
+    expect(made.result()).toEqual(run(query).result);
+  },
+);
 
 const starts = (query: TraceQuery) => run({ channel: 'z', ...query }).result.items.map(({ startedAt }) => startedAt);
 

@@ -4,6 +4,7 @@ import { foreignCursor, writeCursor } from '../cursor.ts';
 import { readSearchCursor, searchPage } from '../searchQuery.ts';
 import type { Page, TraceQuery } from '../traceStore.ts';
 import type { Row } from './database.ts';
+import type { FoundIds } from './idScan.ts';
 import type { Parts } from './parts.ts';
 import { COLUMNS, conditionsOf, indexFor, timeConditions } from './searchConditions.ts';
 import { fromStoredId, type StoredTxId } from './txId.ts';
@@ -19,6 +20,8 @@ export interface SearchRunOptions {
   readonly window?: number;
   /** Only counts the matches, up to this number. */
   readonly count?: number;
+  /** The result of an `IdScan` for the query. */
+  readonly ids?: FoundIds | null;
 }
 
 /**
@@ -36,17 +39,20 @@ export class SearchRun {
   /** Scans the next part of the index. Null once the scan is complete. */
   #next: (() => void) | null = null;
 
-  constructor(parts: Parts, query: TraceQuery, { window = WINDOW, count: most }: SearchRunOptions = {}) {
+  constructor(parts: Parts, query: TraceQuery, { window = WINDOW, count: most, ids = null }: SearchRunOptions = {}) {
     this.#parts = parts;
     this.#window = window;
     const page = searchPage(query);
     this.#query = most === undefined ? page : { ...page, limit: most - 1 };
     const { limit, sort, order } = this.#query;
     const columns = most === undefined ? SUMMARY_COLUMNS : 'summary.started, summary.tie';
-    const conditions = conditionsOf(parts, query);
+    const conditions = conditionsOf(parts, query, ids);
     const { where, values, shapes } = conditions;
-    const isFiltered = where.length > timeConditions(query).where.length || shapes !== null;
-    const index = indexFor(parts, query, conditions, sort);
+    const isByTime = where.length === timeConditions(query).where.length;
+    const isFiltered = !isByTime || shapes !== null;
+    // A count needs no order, and the index of shapes has the matches without any others between them.
+    const isUnordered = most !== undefined && shapes !== null && isByTime;
+    const index = isUnordered ? 'INDEXED BY summary_shape' : indexFor(parts, query, conditions, sort);
     if (shapes !== null) {
       where.push(`${index === 'INDEXED BY summary_shape' ? '' : '+'}shape IN (${shapes.sql})`);
       values.push(...shapes.values);
@@ -63,10 +69,11 @@ export class SearchRun {
       place = [value, tie as number];
     }
     const now = parts.now();
+    const ordering = isUnordered ? '' : `ORDER BY summary.${column} ${order}, summary.tie ${order}`;
     const find = (from: string, holds: string, more: readonly SQLInputValue[], count: number, untilColumn = 'NULL') =>
       parts.db.all(
         `SELECT ${columns}, ${untilColumn} FROM ${from} CROSS JOIN tx ON tx.key = summary.tx
-         WHERE ${[...where, holds].join(' AND ')} ORDER BY summary.${column} ${order}, summary.tie ${order} LIMIT ?`,
+         WHERE ${[...where, holds].join(' AND ')} ${ordering} LIMIT ?`,
         ...values,
         ...more,
         count,

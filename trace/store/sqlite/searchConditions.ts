@@ -1,6 +1,7 @@
 import type { SQLInputValue } from 'node:sqlite';
 import { idStarts, timeBounds, type TraceSort } from '../searchQuery.ts';
 import type { TraceQuery } from '../traceStore.ts';
+import type { FoundIds } from './idScan.ts';
 import type { Parts } from './parts.ts';
 import { type ShapeCondition, shapeConditions } from './shapeConditions.ts';
 import { textCondition } from './textSearch.ts';
@@ -44,7 +45,7 @@ export function timeConditions(query: { readonly from?: string; readonly to?: st
   return { where, values };
 }
 
-export function conditionsOf(parts: Parts, query: TraceQuery): Conditions {
+export function conditionsOf(parts: Parts, query: TraceQuery, ids: FoundIds | null): Conditions {
   const time = timeConditions(query);
   const where = time.where;
   const values: SQLInputValue[] = time.values;
@@ -66,7 +67,7 @@ export function conditionsOf(parts: Parts, query: TraceQuery): Conditions {
     where.push(`summary.tx IN (${keys.map(({ sql }) => sql).join(' UNION ALL ')})`);
     values.push(...keys.flatMap((one) => one.values));
   }
-  const text = textCondition(parts, query);
+  const text = textCondition(parts, query, ids);
   if (text !== null) {
     where.push(text.where);
     values.push(...text.values);

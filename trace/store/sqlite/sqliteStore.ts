@@ -42,10 +42,11 @@ import { addToJournal, readJournal } from './journal.ts';
 import { findKeys, recordsOf, traceOf } from './lookup.ts';
 import { FollowedFile } from './followedFile.ts';
 import { listCertificates, listChannels, listLeaders, listNodes } from './networkListing.ts';
+import { IdScan } from './idScan.ts';
 import { Parts } from './parts.ts';
 import { dueInMs, refreshChunk, settleChunk } from './refresh.ts';
 import { Retention } from './retention.ts';
-import { SearchRun } from './search.ts';
+import { SearchRun, type SearchRunOptions } from './search.ts';
 import { spansOf } from './spans.ts';
 import { StatisticsRun } from './statistics.ts';
 
@@ -152,21 +153,26 @@ class SqliteStore implements TraceStore {
   }
 
   async traces(query: TraceQuery): Promise<Page<TraceSummary>> {
-    await this.#prepare(query.view);
-    const run = this.#read(() => new SearchRun(this.#parts, query));
-    while (this.#read(() => run.step())) {
-      await setImmediate();
-    }
+    const run = await this.#search(query);
     return this.#read(() => run.result());
   }
 
   async countTraces({ cursor: _cursor, sort: _sort, ...query }: TraceQuery, limit: number): Promise<number> {
+    return (await this.#search(query, { count: limit })).count();
+  }
+
+  /** Returns the search after its last step. */
+  async #search(query: TraceQuery, options: SearchRunOptions = {}): Promise<SearchRun> {
     await this.#prepare(query.view);
-    const run = this.#read(() => new SearchRun(this.#parts, query, { count: limit }));
+    const scan = new IdScan(this.#parts.db, query);
+    while (this.#read(() => scan.step())) {
+      await setImmediate();
+    }
+    const run = this.#read(() => new SearchRun(this.#parts, query, { ...options, ids: scan.result }));
     while (this.#read(() => run.step())) {
       await setImmediate();
     }
-    return run.count();
+    return run;
   }
 
   async countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {

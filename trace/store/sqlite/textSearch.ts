@@ -2,6 +2,7 @@ import type { SQLInputValue } from 'node:sqlite';
 import { writtenWords } from '../searchQuery.ts';
 import { textHash } from './dictionary.ts';
 import type { TraceQuery } from '../traceStore.ts';
+import { digitsCondition, type FoundIds } from './idScan.ts';
 import type { Parts } from './parts.ts';
 import type { ShapeTable } from './shapeViews.ts';
 
@@ -17,13 +18,17 @@ interface Condition {
 }
 
 /** Returns the condition for a query's `text`, or null if there is no text. */
-export function textCondition(parts: Parts, { text, view }: Pick<TraceQuery, 'text' | 'view'>): Condition | null {
+export function textCondition(
+  parts: Parts,
+  { text, view }: Pick<TraceQuery, 'text' | 'view'>,
+  ids: FoundIds | null,
+): Condition | null {
   const shapes = parts.views.of(view);
   const words = writtenWords(text);
   if (words.length === 0) {
     return null;
   }
-  const conditions = words.map((word) => wordCondition(parts, word, shapes));
+  const conditions = words.map((word) => wordCondition(parts, word, shapes, ids));
   const all: Condition = {
     where: conditions.map(({ where }) => `(${where})`).join(' AND '),
     values: conditions.flatMap(({ values }) => values),
@@ -45,7 +50,7 @@ export function textCondition(parts: Parts, { text, view }: Pick<TraceQuery, 'te
  * Matches traces whose ID or shape contains the word, or that used a key with this name. Alternatives without any match are left out, which
  * makes the query faster.
  */
-function wordCondition(parts: Parts, written: string, shapes: ShapeTable): Condition {
+function wordCondition(parts: Parts, written: string, shapes: ShapeTable, ids: FoundIds | null): Condition {
   const { db } = parts;
   const word = written.toLowerCase();
   const inShape = `SELECT key FROM ${shapes.from} WHERE instr(search, ?) > 0`;
@@ -65,6 +70,12 @@ function wordCondition(parts: Parts, written: string, shapes: ShapeTable): Condi
   }
   if (/^[0-9a-f]+$/.test(word)) {
     const inId = digitsCondition(word);
+    if (alternatives.length === 0 && ids?.digits === word) {
+      // Also those that were added since. The key of a deleted transaction may have been used again, so each is checked.
+      const keys = 'SELECT value FROM json_each(?) UNION ALL SELECT key FROM tx WHERE key > ?';
+      const where = `summary.tx IN (${keys}) AND ${inId.where}`;
+      return { where, values: [JSON.stringify(ids.keys), ids.last, ...inId.values], isNarrow: true };
+    }
     alternatives.push(inId.where);
     values.push(...inId.values);
   }
@@ -75,24 +86,6 @@ function wordCondition(parts: Parts, written: string, shapes: ShapeTable): Condi
     where: alternatives.join(' OR '),
     values,
     isNarrow: alternatives.length === 1 && key.isUsed && key.isNarrow,
-  };
-}
-
-/**
- * Matches IDs in Fabric's format that contain these hex digits. Comparing bytes first, which may begin with the first or the second digit,
- * takes less than half the time of converting each ID to text.
- */
-function digitsCondition(digits: string): Pick<Condition, 'where' | 'values'> {
-  const text = digits.toUpperCase();
-  if (digits.length < 3) {
-    return { where: "(typeof(tx.id) = 'blob' AND instr(hex(tx.id), ?) > 0)", values: [text] };
-  }
-  const [aligned, shifted] = [digits, digits.slice(1)].map((part) =>
-    Buffer.from(part.slice(0, part.length - (part.length % 2)), 'hex'),
-  ) as [Buffer, Buffer];
-  return {
-    where: "(typeof(tx.id) = 'blob' AND (instr(tx.id, ?) > 0 OR instr(tx.id, ?) > 0) AND instr(hex(tx.id), ?) > 0)",
-    values: [aligned, shifted, text],
   };
 }
 
