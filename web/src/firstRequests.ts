@@ -9,7 +9,7 @@ import type { TraceList } from './shared/api/types.ts';
 import { isComparisonShown, networkAddress } from './shared/networks/networkAddress.ts';
 import { rangeOf } from './shared/range/pageRange.ts';
 
-/** NaN if there is no transaction, or if the request was refused. */
+/** NaN if there is no transaction, or if the server rejected the request. */
 async function startOf(order: 'asc' | 'desc'): Promise<number> {
   const { items = [] } = (await (await requestEarly(paths.firstTrace(order))).json()) as Partial<TraceList>;
   return Date.parse(items[0]?.startedAt ?? '');

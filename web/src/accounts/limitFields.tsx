@@ -7,6 +7,7 @@ import { networkTitle } from '../shared/networks/networkTitle.ts';
 import { useNetworks } from '../shared/networks/useNetworks.ts';
 import { fromChoice, toChoice } from './model/networkChoice.ts';
 import { accountTexts } from './texts.ts';
+import { mspIdsOf } from '../shared/model/mspIds.ts';
 
 export type Limits = Pick<Account, 'organizations' | 'channels' | 'networks'>;
 
@@ -21,7 +22,7 @@ export function LimitFields({ limits, onChange }: Props) {
   const nodes = useNodes();
   const channels = useChannels();
   const networks = useNetworks().data?.items ?? [];
-  const organizations = [...new Set(nodes.data?.items.flatMap(({ msp }) => msp ?? []))].toSorted();
+  const organizations = mspIdsOf(nodes.data?.items).toSorted();
   const hasNetworks = limits.networks !== null || networks.some(({ name }) => name !== null);
   return (
     <>

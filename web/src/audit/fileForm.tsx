@@ -6,6 +6,7 @@ import type { FormProps } from './addForm.tsx';
 import { DecisionForm } from './decisionFields.tsx';
 import type { FileProblem, RegisterFile } from './model/readRegisterFile.ts';
 import { auditTexts } from './texts.ts';
+import { mspIdsOf } from '../shared/model/mspIds.ts';
 
 const MOST_BYTES = 4 * 1024 * 1024;
 const MOST_SHOWN = 50;
@@ -78,7 +79,7 @@ export function FileForm({ register, onClose }: FormProps) {
 /** They may join later, but a misspelt name or the footer of a table is more likely. */
 function Unseen({ items }: Pick<RegisterFile, 'items'>) {
   const text = auditTexts.useText();
-  const known = new Set(useNodes().data?.items.flatMap(({ msp }) => msp ?? []));
+  const known = new Set(mspIdsOf(useNodes().data?.items));
   const named = items.flatMap(({ kind, name }) =>
     kind === 'organization' || kind === 'identity' ? name.split('/', 1) : [],
   );

@@ -1,6 +1,6 @@
 import { useFindingCatalogue } from '../shared/api/findings.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
-import { codeLook, isDisputed, SEVERITIES, severityWord, stateLook, TX_STATES } from '../shared/model/outcome.ts';
+import { codeLook, gravestFirst, isDisputed, severityWord, stateLook, TX_STATES } from '../shared/model/outcome.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { ReportPart } from '../shared/report/reportHead.tsx';
@@ -19,9 +19,9 @@ export function FiguresPart({ figures, msp }: Props) {
   const { total, states, codes, latency, endorsed } = figures;
   const found = TX_STATES.filter((state) => (states[state] ?? 0) > 0);
   const failures = codes.filter(([code, { count }]) => code !== 'VALID' && count > 0);
+  const hasDispute = isDisputed(figures.findings.filter(({ count }) => count.count > 0));
   // What a state means for the ledger does not hold on all peers then.
-  const explained = (plain: string) =>
-    isDisputed(figures.findings.filter(({ count }) => count.count > 0)) ? '' : plain;
+  const explained = (plain: string) => (hasDispute ? '' : plain);
   return (
     <>
       <ReportPart title={text('figures')}>
@@ -106,11 +106,9 @@ function Findings({ findings }: Pick<Figures, 'findings'>) {
   const text = reportsTexts.useText();
   const catalogue = useFindingCatalogue();
   const titles = new Map(catalogue.data?.items.map(({ code, title }) => [code, title]));
-  const found = findings
-    .filter(({ count }) => count.count > 0)
-    .toSorted(
-      (a, b) => SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity) || b.count.count - a.count.count,
-    );
+  const found = gravestFirst(
+    findings.filter(({ count }) => count.count > 0).toSorted((a, b) => b.count.count - a.count.count),
+  );
   return (
     <ReportPart title={text('findings')}>
       {found.length === 0 ? (

@@ -14,6 +14,7 @@ import { userText } from '../shared/model/userText.ts';
 import { readPasted, shortIdText } from '../shared/model/pasted.ts';
 import { findBlocks, SEARCHED_BLOCKS, useTotal } from './searchQueries.ts';
 import { searchTexts } from './texts.ts';
+import { mspIdsOf } from '../shared/model/mspIds.ts';
 
 interface Choice {
   readonly to: string;
@@ -44,7 +45,7 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
   });
   const states = statesNamed(text);
   const { blocks, nodes: fitting, organizations } = choicesOf(text, pasted, { channels, nodes });
-  const meant = filtersFor(text, [...new Set(nodes.flatMap(({ msp }) => msp ?? []))]);
+  const meant = filtersFor(text, mspIdsOf(nodes));
   const links: readonly Choice[] = [
     ...(meant === null ? [] : [{ to: searchPath(meant), label: words('choiceSearch', { search: userText(meant) }) }]),
     // A list of IDs is a search for them already.

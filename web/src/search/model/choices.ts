@@ -2,6 +2,7 @@ import type { ChannelList, NodeList, TxState } from '../../shared/api/types.ts';
 import { parseQuery } from '../../shared/model/parseQuery.ts';
 import { stateLook, TX_STATES } from '../../shared/model/outcome.ts';
 import type { Pasted } from '../../shared/model/pasted.ts';
+import { mspIdsOf } from '../../shared/model/mspIds.ts';
 
 interface Known {
   readonly channels: readonly Pick<ChannelList['items'][number], 'channel' | 'height'>[];
@@ -23,7 +24,6 @@ const LEAST_LETTERS = 3;
 export function choicesOf(text: string, { blocks }: Pick<Pasted, 'blocks'>, { channels, nodes }: Known): Choices {
   const word = text.trim().toLowerCase();
   const isName = word.length >= LEAST_LETTERS && !/[\s:]/.test(word);
-  const mspIds = new Set(nodes.flatMap(({ msp }) => msp ?? []));
   return {
     blocks: blocks.flatMap((block) =>
       channels
@@ -37,7 +37,9 @@ export function choicesOf(text: string, { blocks }: Pick<Pasted, 'blocks'>, { ch
       .filter(({ id, kind }) => isName && (kind === 'peer' || kind === 'orderer') && id.toLowerCase().includes(word))
       .map(({ id }) => id)
       .slice(0, MOST),
-    organizations: [...mspIds].filter((mspId) => isName && mspId.toLowerCase().startsWith(word)).slice(0, MOST),
+    organizations: mspIdsOf(nodes)
+      .filter((mspId) => isName && mspId.toLowerCase().startsWith(word))
+      .slice(0, MOST),
   };
 }
 
