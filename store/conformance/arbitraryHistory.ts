@@ -99,10 +99,8 @@ const ofBlock = fc
     const kinds: Given[] = [
       { ...about, point: 'gossip.commit', commit_hash: 'd'.repeat(64) },
       { ...about, point: 'gossip.duplicates', duplicates: 2 },
-      // Never expires, because SQLite does not refresh the summaries that lose a range to retention, while Elasticsearch does.
       {
         ...about,
-        ms: HISTORY_MS,
         point: 'gossip.transfer',
         stage: 'requested',
         sender: peer(P1),
@@ -114,6 +112,7 @@ const ofBlock = fc
     return [{ ...created, point: 'order.block', block: { number } }, kinds[kind]!];
   });
 
+const REPORTS = ['began', 'lasts', 'ended'];
 const factChannel = fc.oneof(channel, channel, fc.constant('idle'));
 /** Facts about the network, which change the summaries of transactions that arrived before them. */
 const fact = fc
@@ -135,8 +134,7 @@ const fact = fc
         block: { number: 1 },
       },
       { ms: when.ms, channel: name, point: 'chaincode.definition', source: 'block', block: { number: 0 }, definition },
-      // Comes last, because a problem does not refresh the summaries of transactions that started after it (factEffects.ts).
-      { ...own, ms: HISTORY_MS, point: 'node.event', event: 'disk_full', stage: 'began' },
+      { ...own, point: 'node.event', event: when.ms % 2 === 0 ? 'disk_full' : 'behind', stage: REPORTS[when.ms % 3]! },
       { ...own, channel: name, point: 'member.change', stage: 'offline', receiver: peer(P3) },
       { ...own, channel: name, point: 'config.update' },
     ];
@@ -154,28 +152,6 @@ export const arbitraryHistory: fc.Arbitrary<StoredRecord[]> = fc
     fc.array(fc.oneof(ofTransaction, ofTransaction, ofTransaction, ofBlock, fact), { maxLength: 40, size: 'max' }),
     fc.array(span, { maxLength: 2 }),
   )
-  .map(([blocks, others, spans]) => {
-    const all = blocks.flatMap(({ records }) => records).concat(others.flat().map(record), spans);
-    return distinct(all).map((one) => (isDisputed(one, all) ? withoutWrites(one) : one));
-  });
-
-/**
- * Whether records place a transaction in several blocks, or give it several codes. SQLite takes a write's place and validity from its record
- * and Elasticsearch from the summary, so they may then name different winners of a conflict.
- */
-function isDisputed({ record: { ftl: own } }: StoredRecord, all: readonly StoredRecord[]): boolean {
-  return (
-    own.point === 'block.tx' &&
-    all.some(({ record: { ftl } }) => {
-      const claim = ftl.txs?.find(({ id }) => id === own.tx_id) ?? (ftl.tx_id === own.tx_id ? ftl : undefined);
-      const isElsewhere = ftl.block?.number !== own.block?.number;
-      const isClaimed = ftl.channel === own.channel && ftl.block !== undefined && claim !== undefined;
-      return isClaimed && (isElsewhere || claim.code !== own.code || ftl.block?.hash === FORK);
-    })
+  .map(([blocks, others, spans]) =>
+    distinct(blocks.flatMap(({ records }) => records).concat(others.flat().map(record), spans)),
   );
-}
-
-function withoutWrites({ id, record: { ftl, ...rest } }: StoredRecord): StoredRecord {
-  const sets = ftl.rw_sets?.map((set) => Object.assign({}, set, { writes: [] })) ?? [];
-  return { id, record: { ...rest, ftl: { ...ftl, rw_sets: sets } } };
-}

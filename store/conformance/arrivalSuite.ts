@@ -23,6 +23,21 @@ export function arrivalSuite(newStore: NewStore): void {
       expect([await store.blockSince(channel, at(1500)), await store.blockSince(channel, at(3500))]).toEqual([2, null]);
     });
 
+    it('dates a block by the earliest record that names it, including those of its transactions', async () => {
+      const { store } = await newStore();
+      const about = { channel, node: P1 };
+      await store.append([
+        record({ ...about, ms: 500, point: 'tx.seen', tx_id: IDS.plain }),
+        record({ ...about, ms: 1000, point: 'validate.tx', tx_id: IDS.plain, block: { number: 1 }, code: 'VALID' }),
+        record({ ...about, ms: 1500, point: 'gossip.commit', block: { number: 1 } }),
+        record({ ...about, ms: 9000, point: 'gossip.duplicates', block: { number: 2 }, duplicates: 1 }),
+        record({ ...about, ms: 3000, point: 'gossip.commit', block: { number: 3 } }),
+      ]);
+      await refreshAll(store);
+      const found = await Promise.all([1000, 1001, 3001].map(async (ms) => store.blockSince(channel, at(ms))));
+      expect(found).toEqual([1, 3, null]);
+    });
+
     it('lists a refused proposal as rejected when later blocks show that it was not ordered', async () => {
       const { store } = await newStore();
       const refused = { channel, node: P1, tx_id: IDS.plain, receiver: peer(P1), status: 500 };

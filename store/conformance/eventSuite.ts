@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '#trace/record.ts';
 import type { NewStore } from './storeUnderTest.ts';
-import { IDS, record } from './exampleRecords.ts';
+import { at as timeAt, blockRecords, IDS, P1, P2, peer, record } from './exampleRecords.ts';
 import { refreshAll } from './readEverything.ts';
 
 const AT = '2026-11-21T00:20';
@@ -39,6 +39,26 @@ export function eventSuite(newStore: NewStore): void {
         [expect.stringContaining('peer0'), []],
         [expect.stringContaining('peer1'), ['panic']],
       ]);
+    });
+
+    it('counts a block as missing on a peer while its report of a standstill is valid and not deleted', async () => {
+      const { store } = await newStore();
+      const missingAfter = async (change: Promise<unknown>) => {
+        await change;
+        await refreshAll(store);
+        return (await store.traces({})).items.map(({ missing }) => missing);
+      };
+      const report = (ms: number, stage: string) =>
+        record({ ms, node: P2, point: 'node.event', event: 'disk_full', stage, sender: peer(P2) });
+      const blocks = [
+        ...blockRecords({ number: 1, txs: {}, peers: [P1, P2] }),
+        ...blockRecords({ number: 2, ms: 60_000, txs: { [IDS.plain]: 'VALID' }, peers: [P1] }),
+        ...blockRecords({ number: 3, ms: 120_000, txs: { [IDS.invalid]: 'VALID' }, peers: [P1] }),
+      ];
+      expect(await missingAfter(store.append(blocks))).toEqual([0, 0]);
+      expect(await missingAfter(store.append([report(2000, 'began')]))).toEqual([0, 1]);
+      expect(await missingAfter(store.append([report(55_000, 'lasts')]))).toEqual([1, 1]);
+      expect(await missingAfter(store.dropBefore(timeAt(56_000)))).toEqual([0, 0]);
     });
   });
 }

@@ -161,6 +161,25 @@ export function keySuite(newStore: NewStore): void {
       expect(await winner(store)).toEqual([C]);
     });
 
+    it('ignores the writes of an invalid duplicate of a valid transaction', async () => {
+      const { store } = await newStore();
+      await store.append([
+        ...block(2, [{ id: A, sets: [writes('k')] }]),
+        ...block(3, [{ id: B, sets: [writes('x')] }]),
+        ...block(4, [{ id: B, code: 'DUPLICATE_TXID', sets: [writes('k')] }]),
+        ...block(5, [lost(reads('k', '1:0'))]),
+      ]);
+      expect(await winner(store)).toEqual([A]);
+    });
+
+    it('names no winner when the branches of a fork have different writers at one position', async () => {
+      const { store } = await newStore();
+      await store.append([...block(2, [{ id: A, sets: [writes('k')] }]), ...block(3, [lost(reads('k', '1:0'))])]);
+      expect(await winner(store)).toEqual([A]);
+      await store.append(block(2, [{ id: B, sets: [writes('k')] }]));
+      expect(await winner(store)).toEqual([]);
+    });
+
     it('finds the winner behind more than 100 other invalid writers', async () => {
       const { store } = await newStore();
       const losers = Array.from({ length: 101 }, (_, index) => ({

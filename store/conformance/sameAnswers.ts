@@ -24,6 +24,9 @@ const RUNS = process.env['TEST_RUNS'];
 /** For a test that calls `compareAnswers`. */
 export const TEST_OPTIONS = RUNS === undefined ? {} : { timeout: Number(RUNS) * 60_000 };
 
+/** Times among the records of a block, and between two blocks. */
+const NEAR_BLOCK_MS = [0, 1, 20, 60, BLOCK_MS / 2];
+
 const time = fc.noBias(fc.nat(HISTORY_MS)).map(at);
 const anyOf = <const T>(...values: readonly T[]) =>
   fc.oneof(fc.constantFrom(...values), fc.subarray([...values], { minLength: 1, maxLength: 2 }));
@@ -155,8 +158,9 @@ async function answersOf(store: TraceStore, asked: Questions): Promise<Map<strin
   );
   for (const channel of HISTORY_CHANNELS) {
     ask('block', channel, 3);
-    // Between two blocks, because the stores may disagree about a time among the first records of one.
-    ask('blockSince', channel, at((asked.block + 0.5) * BLOCK_MS));
+    for (const ms of NEAR_BLOCK_MS) {
+      ask('blockSince', channel, at(asked.block * BLOCK_MS + ms));
+    }
     ask('channelHistory', channel);
     add(`blockRecords ${channel}`, recordIdsOfBlocks(store, channel));
   }

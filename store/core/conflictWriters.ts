@@ -31,12 +31,13 @@ export function* conflictWriters(
   if (before === null || reported.some((writer) => writer !== null)) {
     return distinctWriters(reported);
   }
-  return distinctWriters(
+  const writers = distinctWriters(
     yield* together([
       ...reads.map((read) => written.changeOf(read, before)),
       ...ranges.map((one) => written.lastInRanges(one.namespace, one.ranges, before)),
     ]),
   );
+  return yield* written.undisputed(writers);
 }
 
 /** Finds the transactions that wrote a key in a channel. */
@@ -52,8 +53,16 @@ export class WrittenKeys {
   /** Null if no record lists the block's transactions, or if the lists differ there, as after a fork. */
   *transactionAt(block: number, index: number): Task<string | null> {
     const records = (yield* load(this.#rows.blockRecords(this.#channel, [block]))).get(block) ?? [];
-    const [txId = null, other] = new Set(records.flatMap(({ record }) => record.ftl.txs?.[index]?.id ?? []));
+    const [txId = null, other] = listedAt(records, index);
     return other === undefined ? txId : null;
+  }
+
+  /** Leaves out the writers at whose position a record lists another transaction, as after a fork. */
+  *undisputed(writers: readonly KeyWriter[]): Task<KeyWriter[]> {
+    const blocks = yield* load(this.#rows.blockRecords(this.#channel, [...new Set(writers.map(({ block }) => block))]));
+    return writers.filter(({ txId, block, index }) =>
+      listedAt(blocks.get(block) ?? [], index).every((id) => id === txId),
+    );
   }
 
   /** Returns the transaction that changed a key after it was read, or null if the last known write may be older than the read. */
@@ -91,6 +100,11 @@ export class WrittenKeys {
     const blocks = yield* load(this.#rows.blockRecords(this.#channel, numbers));
     return numbers.every((number) => blocks.get(number)?.some(({ record }) => record.ftl.point === 'block.header'));
   }
+}
+
+/** The distinct IDs that the records of a block list at a position. */
+function listedAt(records: readonly StoredRecord[], index: number): string[] {
+  return [...new Set(records.flatMap(({ record }) => record.ftl.txs?.[index]?.id ?? []))];
 }
 
 function writerOf({ namespace, key, txId, block, index }: KeyWrite): KeyWriter {

@@ -1,6 +1,7 @@
 import { STANDSTILLS, REPORT_VALIDITY_US } from '#trace/nodeEvents.ts';
 import type { Point } from '#trace/points.ts';
 import type { TraceRecord } from '#trace/record.ts';
+import { SILENCE_MS } from '#trace/topology/nodeEventsOf.ts';
 import { approximateTime } from '#base/timestamps.ts';
 
 /** The summaries that a new fact about the network may change. */
@@ -46,12 +47,7 @@ export function effectOf(record: TraceRecord, known: KnownFacts): FactEffect | n
     return null;
   }
   if (point === 'node.event') {
-    // A node with a problem may lack blocks from that time. Repeated reports do not change the summaries.
-    if (event === undefined || !STANDSTILLS.has(event) || stage !== 'began') {
-      return null;
-    }
-    const time = approximateTime(record['@timestamp']);
-    return { what: 'times', first: time - REPORT_VALIDITY_US, until: time };
+    return event !== undefined && STANDSTILLS.has(event) ? effectOfStandstill(record, known.before()) : null;
   }
   if (point === 'gateway.forward') {
     const time = approximateTime(record['@timestamp']);
@@ -87,6 +83,33 @@ export function effectOf(record: TraceRecord, known: KnownFacts): FactEffect | n
   return TIMED.has(point) ? { what: 'since', channel: channel ?? null, first: time } : null;
 }
 
+/** A peer that stands still lacks the blocks from shortly before its first report until the last one expires (`completenessOf`). */
+function effectOfStandstill(record: TraceRecord, before: ReturnType<KnownFacts['before']>): FactEffect {
+  const time = approximateTime(record['@timestamp']);
+  const around = (first: number, last: number): FactEffect => ({
+    what: 'times',
+    first: first - REPORT_VALIDITY_US,
+    until: last + REPORT_VALIDITY_US,
+  });
+  if (before === null) {
+    return around(time, time);
+  }
+  // A report among the known ones may join or split their events.
+  if (time <= before.last) {
+    return around(Math.min(time, before.first), before.last);
+  }
+  if (record.ftl.stage === 'began') {
+    return around(time - before.last > SILENCE_MS * 1000 ? time : before.last, time);
+  }
+  // The previous report covers the transactions until it expires.
+  return { what: 'times', first: Math.min(time, before.last + REPORT_VALIDITY_US), until: time + REPORT_VALIDITY_US };
+}
+
+/** The summaries that change when retention deletes the problems that nodes reported before a time. */
+export function effectOfDroppedEvents(before: number): FactEffect & { readonly what: 'times' } {
+  return { what: 'times', first: 0, until: before + REPORT_VALIDITY_US };
+}
+
 /**
  * Returns the content of a fact without its timestamp. For points that apply from their time on, the details that apply from then on are
  * left out too.
@@ -96,6 +119,10 @@ export function contentOfFact(record: TraceRecord): string {
   if (ftl.point === 'member.change') {
     // Every peer of a channel reports the same members.
     return JSON.stringify([ftl.point, ftl.receiver]);
+  }
+  if (ftl.point === 'node.event') {
+    // All reports of a problem have the same content.
+    return JSON.stringify([ftl.point, record['service.node.name'], ftl.event, ftl.channel]);
   }
   const { seq: _seq, chain: _chain, stream: _stream, previous: _previous, block, stage, consensus, ...who } = ftl;
   return JSON.stringify([rest, who, TIMED.has(ftl.point) ? null : [block, stage, consensus]]);

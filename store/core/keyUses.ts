@@ -51,6 +51,31 @@ export function keyUsesOf({ ftl }: TraceRecord): readonly KeyUse[] {
   return uses;
 }
 
+/** Where a trace or a record places a transaction, and with which validation code. */
+export interface Placement {
+  readonly code: string | null;
+  readonly block: { readonly number: number; readonly index: number | null } | null;
+}
+
+export function placementOf({ ftl: { code, block, tx_index: index } }: TraceRecord): Placement {
+  return { code: code ?? null, block: block === undefined ? null : { number: block.number, index: index ?? null } };
+}
+
+/**
+ * The writes in a record that changed the ledger. The trace decides about the transaction, because a record from an orderer has no code,
+ * and another may be about a duplicate or the other branch of a fork.
+ */
+export function appliedWrites(record: TraceRecord, trace: Placement): KeyUse[] {
+  const { code, block, tx_index: index } = record.ftl;
+  const isApplied =
+    trace.code === 'VALID' &&
+    (code ?? 'VALID') === 'VALID' &&
+    trace.block !== null &&
+    trace.block.number === block?.number &&
+    trace.block.index === index;
+  return isApplied ? keyUsesOf(record).filter(({ isWrite }) => isWrite) : [];
+}
+
 /** Number of positions in a block that `placeOf` distinguishes. */
 const POSITIONS = 2 ** 16;
 

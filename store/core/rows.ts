@@ -63,7 +63,10 @@ export interface BlockRows {
   blockKeys(channel: string | undefined, after: BlockKey | null, limit: number): Loaded<readonly BlockKey[]>;
   /** Numbers of blocks from `first` on, ascending. */
   blockNumbers(channel: string, first: number, limit: number): Loaded<readonly number[]>;
-  /** The first block whose earliest record is at or after `time`. */
+  /**
+   * The first block whose time is at or after `time`. A block's time is that of the earliest record that names it, whether about the block
+   * or about one of its transactions. Ranges and records that do not change summaries (`changesSummaries`) do not count.
+   */
   firstBlockSince(channel: string, time: number): Loaded<number | null>;
   /** The records about blocks, including those about ranges that contain them. */
   blockRecords(channel: string, numbers: readonly number[]): Loaded<ReadonlyMap<number, readonly StoredRecord[]>>;
@@ -73,7 +76,7 @@ export interface KeyWrite extends KeyWriter {
   readonly isDelete: boolean;
 }
 
-/** Only valid transactions count, because the others have changed nothing. */
+/** Only `appliedWrites` count. */
 export interface KeyRows {
   lastWrite(channel: string, namespace: string, key: string, before: Position): Loaded<KeyWrite | null>;
   /** The writes into a namespace from `firstBlock` on, of at most `limit` transactions, the latest transaction first. */

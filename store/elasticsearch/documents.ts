@@ -97,7 +97,7 @@ export interface SummaryDocument {
   readonly '@timestamp'?: string | undefined;
   /** Keys that the transaction read or wrote, as the trace shows them. */
   readonly keys: readonly string[];
-  /** Keys that the transaction wrote, as chaincode and key separated by NUL. */
+  /** Keys that the transaction changed in the ledger, as chaincode and key separated by NUL. */
   readonly written: readonly string[];
   /** Keys in `written` that the transaction deleted. Not indexed. */
   readonly removed: readonly string[];

@@ -1,8 +1,8 @@
+import { effectOfDroppedEvents } from '../core/factEffects.ts';
 import { needsFull, needsShortened, retentionTime } from '../core/retention.ts';
 import { readFollower } from './changes.ts';
 import { itemError } from './clientErrors.ts';
 import type { Cluster, Hit } from './cluster.ts';
-import type { Mark } from './documents.ts';
 import {
   aboutBlocks,
   type Expiring,
@@ -52,7 +52,8 @@ export async function dropBefore(
     if (plan === null) {
       return NOTHING;
     }
-    const mark: Mark = { what: 'times', first: 0, until: plan.before };
+    // It also covers all traces with old records.
+    const mark = effectOfDroppedEvents(plan.before);
     await writeMarks(cluster, [mark]);
     const dropper = new Dropper(cluster, plan.before, (await readFollower(cluster))?.prefixLengths ?? []);
     dropper.records += await dropWholeIndices(cluster, plan, dropper.lengths);

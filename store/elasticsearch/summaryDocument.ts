@@ -6,7 +6,7 @@ import { SHAPE_ATTRIBUTES } from '#trace/search/attributes.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { isUndecided } from '../core/undecided.ts';
 import { callKey, findingKind } from '../core/statistics/traceCounts.ts';
-import { type KeyUse, keyUsesOf, placeOf } from '../core/keyUses.ts';
+import { appliedWrites, type KeyUse, keyUsesOf, placeOf } from '../core/keyUses.ts';
 import { memoised } from '#base/memoised.ts';
 import { approximateTime, parseTime } from '#base/timestamps.ts';
 import { blockEdgesOf } from './blockEdges.ts';
@@ -30,7 +30,7 @@ export function summaryOf(outline: Outline, evidence: Evidence): SummaryContent 
   const findings = distinct(summary.findings.map((finding) => finding.code));
   const times = timeRangeOf(evidence.own).concat(...evidence.ofBlocks.map(blockTimeRangeOf));
   const started = timeOf(summary.startedAt);
-  const { keys, written, removed } = keysOf(evidence);
+  const { keys, written, removed } = keysOf(evidence, summary);
   // No spreads, which would make the literal several times slower. JSON leaves out what is undefined.
   return {
     traceId: summary.traceId,
@@ -84,9 +84,9 @@ function timeRangeOf(records: readonly StoredRecord[]): number[] {
 
 const nameOf = ({ namespace, key }: KeyUse) => `${namespace}\0${key}`;
 
-function keysOf({ own }: Evidence): Pick<SummaryContent, 'keys' | 'written' | 'removed'> {
+function keysOf({ own }: Evidence, summary: TraceSummary): Pick<SummaryContent, 'keys' | 'written' | 'removed'> {
   const uses = own.flatMap(({ record }) => keyUsesOf(record));
-  const writes = uses.filter(({ isWrite }) => isWrite);
+  const writes = own.flatMap(({ record }) => appliedWrites(record, summary));
   return {
     keys: distinct(uses.map(({ key }) => key)),
     written: distinct(writes.map(nameOf)),

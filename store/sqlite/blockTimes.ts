@@ -1,57 +1,115 @@
-import type { Database } from './database.ts';
-import { timeOf } from './recordDecoder.ts';
+import { changesSummaries } from '#trace/points.ts';
+import type { Parts } from './parts.ts';
+import { type RowContext, timeOf } from './recordDecoder.ts';
 
-type BlockRow = [key: number, base: number, number: number, last: number];
+interface Block {
+  readonly key: number;
+  readonly number: number;
+  /** Of the earliest record about the block itself, if there is one. It costs less than the block's time, and is never earlier. */
+  readonly roughTime: number;
+}
+
+type Encoded = readonly [data: Uint8Array, base: number, key: number];
 
 /**
- * The number of the first block at or after a time in microseconds. A binary search, because block times increase with block numbers.
- * @param known times of blocks by key, which several searches within one snapshot can share
+ * The times of blocks (`BlockRows.firstBlockSince`) in microseconds, within one snapshot. The column `base` is no substitute, because it is
+ * the time of whichever record arrived first, such as the commit of a peer that joined a day later.
  */
-export function firstBlockSince(
-  db: Database,
-  channel: number,
-  time: number,
-  known = new Map<number, number>(),
-): number | null {
-  const isBefore = (row: BlockRow) => {
-    const [key, , , last] = row;
-    return last < time || known.set(key, known.get(key) ?? earliestTime(db, row)).get(key)! < time;
-  };
-  const highest = neighbour(db, channel, Infinity, '<')?.[2] ?? -1;
-  let low = 0;
-  let high = highest + 1;
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    const row = neighbour(db, channel, middle - 1, '>');
-    if (row !== undefined && isBefore(row)) {
-      low = row[2] + 1;
-    } else {
-      high = middle;
+export class BlockTimes {
+  readonly #parts: Parts;
+  /** By key. Infinity if there is no such record. */
+  readonly #ofOwnRecords = new Map<number, number>();
+  readonly #ofAllRecords = new Map<number, number>();
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** The number of the first block at or after a time. A binary search, because block times increase with block numbers. */
+  firstSince(channel: number, time: number): number | null {
+    let low = 0;
+    let high = (this.#neighbour(channel, Infinity, '<')?.number ?? -1) + 1;
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2);
+      const block = this.#neighbour(channel, middle - 1, '>');
+      if (block !== null && block.roughTime < time) {
+        low = block.number + 1;
+      } else {
+        high = middle;
+      }
+    }
+    let first = this.#neighbour(channel, low - 1, '>');
+    while (first !== null && this.#time(first.key, first.number) < time) {
+      first = this.#neighbour(channel, first.number, '>');
+    }
+    return first?.number ?? null;
+  }
+
+  /** The time of the nearest block before or after a number; null if there is none. */
+  ofNeighbour(channel: number, number: number, side: '<' | '>'): number | null {
+    const block = this.#neighbour(channel, number, side);
+    return block === null ? null : this.#time(block.key, block.number);
+  }
+
+  /** Skips blocks without a time. */
+  #neighbour(channel: number, of: number, side: '<' | '>'): Block | null {
+    const sql = `SELECT key, number FROM block WHERE number ${side} ? AND channel = ?
+      ORDER BY number ${side === '<' ? 'DESC' : ''} LIMIT 1`;
+    for (let from = of; ; ) {
+      const row = this.#parts.db.get(sql, from, channel) as [key: number, number: number] | undefined;
+      if (row === undefined) {
+        return null;
+      }
+      const [key, number] = row;
+      const own = this.#ownTime(key, number);
+      const roughTime = own < Infinity ? own : this.#time(key, number);
+      if (roughTime < Infinity) {
+        return { key, number, roughTime };
+      }
+      from = number;
     }
   }
-  return neighbour(db, channel, low - 1, '>')?.[2] ?? null;
-}
 
-/** The time of the nearest block before or after a number; null if there is none. */
-export function timeOfNeighbour(db: Database, channel: number, number: number, side: '<' | '>'): number | null {
-  const row = neighbour(db, channel, number, side);
-  return row === undefined ? null : earliestTime(db, row);
-}
+  #ownTime(key: number, number: number): number {
+    let time = this.#ofOwnRecords.get(key);
+    if (time === undefined) {
+      const { db, blocks } = this.#parts;
+      const sql = 'SELECT data, base, key FROM block CROSS JOIN block_record ON block_record.block = key WHERE key = ?';
+      time = this.#earliest(db.all(sql, key) as unknown as Encoded[], number, Infinity, () => blocks.byKey(key));
+      this.#ofOwnRecords.set(key, time);
+    }
+    return time;
+  }
 
-function neighbour(db: Database, channel: number, number: number, side: '<' | '>'): BlockRow | undefined {
-  const sql = `SELECT key, base, number, last FROM block WHERE number ${side} ? AND channel = ?
-    ORDER BY number ${side === '<' ? 'DESC' : ''} LIMIT 1`;
-  return db.get(sql, number, channel) as BlockRow | undefined;
-}
+  #time(key: number, number: number): number {
+    let time = this.#ofAllRecords.get(key);
+    if (time === undefined) {
+      const { db, transactions } = this.#parts;
+      const sql = `SELECT record.data, tx.base, tx.key FROM member CROSS JOIN tx ON tx.key = member.tx
+        CROSS JOIN record ON record.tx = member.tx WHERE member.block = ?`;
+      const records = db.all(sql, key) as unknown as Encoded[];
+      time = this.#earliest(records, number, this.#ownTime(key, number), (tx) => transactions.byKey(tx));
+      this.#ofAllRecords.set(key, time);
+    }
+    return time;
+  }
 
-/**
- * The time of the earliest record about a block, or else about its transactions. The column `base` is no substitute, because it is the time
- * of whichever record arrived first, such as the commit of a peer that joined a day later.
- */
-function earliestTime(db: Database, [key, base]: BlockRow): number {
-  const ofMembers = `SELECT record.data, tx.base FROM member CROSS JOIN tx ON tx.key = member.tx CROSS JOIN record ON record.tx = member.tx
-    WHERE member.block = ?`;
-  const own = db.all('SELECT data, ? FROM block_record WHERE block = ?', base, key);
-  const rows = (own.length > 0 ? own : db.all(ofMembers, key)) as [data: Uint8Array, base: number][];
-  return rows.length === 0 ? base : rows.reduce((first, row) => Math.min(first, timeOf(...row)), Infinity);
+  /** The time of the earliest record that names the block, or `limit` if that is earlier. */
+  #earliest(
+    records: readonly Encoded[],
+    number: number,
+    limit: number,
+    rowOf: (key: number) => RowContext | null,
+  ): number {
+    const { decoder } = this.#parts;
+    const earliest = records
+      .map(([data, base, key]) => ({ data, key, time: timeOf(data, base) }))
+      .filter(({ data, time }) => time < limit && decoder.mayHold(data, ['block']))
+      .toSorted((a, b) => a.time - b.time)
+      .find(({ data, key }) => {
+        const { block, point } = decoder.decode('', data, rowOf(key)!).record.ftl;
+        return block?.number === number && changesSummaries(point);
+      });
+    return earliest?.time ?? limit;
+  }
 }

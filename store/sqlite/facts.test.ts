@@ -51,7 +51,8 @@ test('keeps few facts, and one event, for an event reported every minute for day
 const start = { point: 'node.start', node: P1, sender: { kind: 'peer', name: P1, address: '10.0.0.1:7051' } } as const;
 const otherStart = { ...start, node: P2, sender: { ...start.sender, name: P2 } } as const;
 const config = { point: 'channel.config', channel: 'b', node: P1, block: { number: 0 } } as const;
-const stopped = { point: 'node.event', event: 'disk_full', node: P1, receiver: peer(P1) } as const;
+const began = { point: 'node.event', event: 'disk_full', stage: 'began', node: P1, receiver: peer(P1) } as const;
+const lasts = (ms: number) => ({ ...began, ms, stage: 'lasts' });
 const check = { stream: '0123456789abcdef', since: at(0), until: at(1000), from: 3, to: 4 } as const;
 const missing = { point: 'stream.check', stage: 'missing', node: P1, check } as const;
 const read = { ...missing, stage: 'read' } as const;
@@ -79,8 +80,11 @@ test.each<[what: string, before: readonly Given[], fact: Given, marks: readonly 
   ],
   ['a configuration', [], config, [[3, 2, 0, 0]]],
   ['a known configuration', [config], { ...config, ms: 5 }, []],
-  ['a node whose disk becomes full', [], { ...stopped, stage: 'began' }, [[4, 0, us(-75_000), us(0)]]],
-  ['a node whose disk is still full', [], { ...stopped, stage: 'lasts' }, []],
+  ['a node whose disk becomes full', [], began, [[4, 0, us(-75_000), us(75_000)]]],
+  ['a disk that is still full a minute later', [began], lasts(MINUTE), [[4, 0, us(MINUTE), us(MINUTE + 75_000)]]],
+  ['a disk that is still full after a silence', [began], lasts(600_000), [[4, 0, us(75_000), us(675_000)]]],
+  ['a full disk whose first report arrives last', [lasts(600_000)], began, [[4, 0, us(-75_000), us(675_000)]]],
+  ['a disk that is full again much later', [began], { ...began, ms: 600_000 }, [[4, 0, us(525_000), us(675_000)]]],
   ['missing records', [], missing, [[4, 0, us(-10 * MINUTE), us(1000 + 10 * MINUTE)]]],
   ['records that are all there', [], read, []],
   ['records that are found', [missing], read, [[4, 0, us(-10 * MINUTE), us(1000 + 10 * MINUTE)]]],

@@ -2,7 +2,7 @@ import type { Network } from '#trace/topology/network.ts';
 import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import { redundantReports } from '#trace/topology/nodeEventsOf.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record.ts';
-import { contentOfFact, effectOf, type FactEffect } from '../core/factEffects.ts';
+import { contentOfFact, effectOf, effectOfDroppedEvents, type FactEffect } from '../core/factEffects.ts';
 import { normalId } from '../core/normalId.ts';
 import type { Channels } from './channels.ts';
 import { readCounter, writeCounter } from './counters.ts';
@@ -80,6 +80,7 @@ export class Facts {
     // The counter notifies other handles of new facts, so it never decreases.
     if (dropped > 0) {
       writeCounter(this.#db, 'facts', readCounter(this.#db, 'facts') + 1);
+      this.#mark(effectOfDroppedEvents(before));
     }
     return dropped;
   }

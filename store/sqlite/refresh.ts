@@ -27,7 +27,7 @@ export function refreshChunk(
     return { refreshed: 0, remaining: dirty.count() };
   }
   if (isAnyStale(parts)) {
-    db.write(() => expandStale(db, parts.now()));
+    parts.write(() => expandStale(parts));
   }
   const summariser = new Summariser(parts);
   db.read(() => {

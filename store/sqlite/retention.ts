@@ -4,7 +4,7 @@ import { IN_LIST } from './database.ts';
 import { markSelected, NORMAL } from './dirty.ts';
 import { Expiry } from './expiry.ts';
 import type { Parts } from './parts.ts';
-import { markStale, STALE_TIMES } from './stale.ts';
+import { markStale, STALE_BLOCKS } from './stale.ts';
 import { TransactionBatch } from './transactionBatch.ts';
 import type { Transaction } from './transactions.ts';
 
@@ -187,13 +187,13 @@ export class Retention {
 
   #rest(): void {
     const { db } = this.#parts;
-    this.records += db.run('DELETE FROM range_record WHERE time < ?', this.#before);
-    this.records += db.run('DELETE FROM loose WHERE time < ?', this.#before);
-    const events = this.#parts.facts.dropEvents(this.#before);
-    this.records += events;
-    if (events > 0) {
-      markStale(db, STALE_TIMES, 0, 0, this.#before);
+    const ranges = db.all('DELETE FROM range_record WHERE time < ? RETURNING channel, first, last', this.#before);
+    this.records += ranges.length;
+    for (const [channel, first, last] of ranges as [number, number, number][]) {
+      markStale(db, STALE_BLOCKS, channel, first, last);
     }
+    this.records += db.run('DELETE FROM loose WHERE time < ?', this.#before);
+    this.records += this.#parts.facts.dropEvents(this.#before);
     db.run(`DELETE FROM shape WHERE key NOT IN (${used('shape')})`);
     db.run(
       `DELETE FROM edges WHERE key NOT IN (${used('edges')}) AND key NOT IN (${BLOCK_EDGES} WHERE key IN (${used('edges')}))`,

@@ -4,7 +4,7 @@ import type { StoredRecord } from '#trace/record.ts';
 import { evidenceOf } from '../core/evidence.ts';
 import { compareTerms } from '../core/order.ts';
 import type { BlockKey, Rows } from '../core/rows.ts';
-import { firstBlockSince } from './blockTimes.ts';
+import { BlockTimes } from './blockTimes.ts';
 import { EvidenceReader } from './evidence.ts';
 import type { Parts } from './parts.ts';
 import { earliestSpans } from './spans.ts';
@@ -16,7 +16,7 @@ export function rowsOf(parts: Parts, reader = new EvidenceReader(parts)): Rows {
   const { db, channels, facts, transactions } = parts;
   const keyOf = (channel: string) => channels.keyOf(channel) ?? -1;
   const { resolution } = reader;
-  const blockTimes = new Map<number, number>();
+  const blockTimes = new BlockTimes(parts);
   return {
     ...keyRows(parts),
     now: () => parts.now(),
@@ -53,7 +53,7 @@ export function rowsOf(parts: Parts, reader = new EvidenceReader(parts)): Rows {
       const sql = 'SELECT number FROM block WHERE number >= ? AND channel = ? ORDER BY number LIMIT ?';
       return db.all(sql, first, keyOf(channel), limit).map(([number]) => number as number);
     },
-    firstBlockSince: (channel, time) => firstBlockSince(db, keyOf(channel), time, blockTimes),
+    firstBlockSince: (channel, time) => blockTimes.firstSince(keyOf(channel), time),
     blockRecords(channel, numbers) {
       const found = new Map<number, readonly StoredRecord[]>();
       for (const number of numbers) {

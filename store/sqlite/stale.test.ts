@@ -32,7 +32,7 @@ it.each<
 ])('a stale mark for %s makes the matching transactions dirty', (_what, mark, ids) => {
   db.exec('DELETE FROM dirty; DELETE FROM stale');
   db.run('INSERT INTO stale (what, channel, first, until) VALUES (?, ?, ?, ?)', ...mark);
-  db.write(() => expandStale(db));
+  db.write(() => expandStale(new Parts(db)));
   expect(db.all('SELECT id FROM dirty JOIN tx ON tx.key = dirty.tx ORDER BY id').flat().join(' ')).toBe(ids);
   expect(db.number('SELECT count(*) FROM stale')).toBe(0);
 });

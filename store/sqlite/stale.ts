@@ -1,7 +1,8 @@
 import { LONGEST_CALL_US, LONGEST_HOLD_US } from '../core/undecided.ts';
-import { firstBlockSince, timeOfNeighbour } from './blockTimes.ts';
+import { BlockTimes } from './blockTimes.ts';
 import type { Database } from './database.ts';
 import { markSelected, NORMAL } from './dirty.ts';
+import type { Parts } from './parts.ts';
 
 /**
  * Marks in the table `stale` represent many dirty transactions at once. A new record about a block or the network therefore costs only one
@@ -14,7 +15,7 @@ export const STALE_BLOCKS = 1;
 export const STALE_SINCE = 2;
 /** All transactions of the channel. */
 export const STALE_CHANNEL = 3;
-/** Transactions in any channel whose base time is between `first` and `until`. */
+/** Transactions in any channel whose base time, or whose block's records, are between `first` and `until`. */
 export const STALE_TIMES = 4;
 /** Undecided transactions (undecided.ts) that blocks `first` to `until` of the channel concern. */
 export const STALE_UNDECIDED = 5;
@@ -46,25 +47,52 @@ const UNDECIDED = `SELECT summary.tx FROM shape CROSS JOIN summary INDEXED BY su
       AND EXISTS (SELECT 1 FROM edges, json_each(edges.json) AS edge WHERE edges.key = summary.edges
         AND (edge.value ->> 0 = 'broadcast' OR edge.value ->> 0 = 'endorse' AND edge.value ->> 3 = 1))`;
 
-function timesAround(db: Database, channel: number, first: number, last: number): [from: number, until: number] {
-  const previous = timeOfNeighbour(db, channel, first, '<');
-  const held = previous === null ? null : firstBlockSince(db, channel, previous - LONGEST_HOLD_US);
-  const from = held === null ? null : timeOfNeighbour(db, channel, held, '<');
-  return [(from ?? 0) - LONGEST_CALL_US, timeOfNeighbour(db, channel, last, '>') ?? Number.MAX_SAFE_INTEGER];
+/** Transactions in the blocks below a number that have a record at or after a time. */
+const OF_BLOCKS_BETWEEN = `SELECT member.tx FROM block CROSS JOIN member ON member.block = block.key
+    WHERE block.channel = ?1 AND block.last >= ?2 AND block.number < ?3`;
+
+function timesAround(times: BlockTimes, channel: number, first: number, last: number): [from: number, until: number] {
+  const previous = times.ofNeighbour(channel, first, '<');
+  const held = previous === null ? null : times.firstSince(channel, previous - LONGEST_HOLD_US);
+  const from = held === null ? null : times.ofNeighbour(channel, held, '<');
+  return [(from ?? 0) - LONGEST_CALL_US, times.ofNeighbour(channel, last, '>') ?? Number.MAX_SAFE_INTEGER];
 }
 
-/** Converts all marks to dirty transactions. Requires a write transaction. @param now microseconds */
-export function expandStale(db: Database, now = 0): void {
-  const rows = db.all('SELECT what, channel, first, until FROM stale') as [number, number, number, number][];
-  for (const [what, channel, first, until] of rows) {
+type Mark = [what: number, channel: number, first: number, until: number];
+
+/** Joins overlapping time ranges, because each costs a scan of all transactions. */
+function readMarks(db: Database): Mark[] {
+  const marks: Mark[] = [];
+  for (const mark of db.all('SELECT what, channel, first, until FROM stale ORDER BY 1, 2, 3') as Mark[]) {
+    const [what, , first, until] = mark;
+    const previous = marks.at(-1);
+    if (what === STALE_TIMES && previous?.[0] === what && first <= previous[3]) {
+      previous[3] = Math.max(previous[3], until);
+    } else {
+      marks.push(mark);
+    }
+  }
+  return marks;
+}
+
+/** Converts all marks to dirty transactions. Requires a write transaction. */
+export function expandStale(parts: Parts): void {
+  const { db, channels } = parts;
+  const now = parts.now();
+  const times = new BlockTimes(parts);
+  for (const [what, channel, first, until] of readMarks(db)) {
     const sql = EXPANSIONS[what];
-    if (what === STALE_UNDECIDED) {
-      // Finding the times reads the records of several blocks.
-      if (db.get(`SELECT 1 FROM shape WHERE ${IS_UNKNOWN}`, channel) !== undefined) {
-        markSelected(db, now, NORMAL, UNDECIDED, channel, ...timesAround(db, channel, first, until));
-      }
-    } else if (sql !== undefined) {
+    if (sql !== undefined) {
       markSelected(db, now, NORMAL, sql, channel, first, until);
+    }
+    // Finding the times reads the records of several blocks.
+    if (what === STALE_UNDECIDED && db.get(`SELECT 1 FROM shape WHERE ${IS_UNKNOWN}`, channel) !== undefined) {
+      markSelected(db, now, NORMAL, UNDECIDED, channel, ...timesAround(times, channel, first, until));
+    }
+    // A base time is that of whichever record arrived first, which may be far from the time of the block.
+    for (const { key } of what === STALE_TIMES ? channels.all() : []) {
+      const end = times.firstSince(key, until + 1) ?? Number.MAX_SAFE_INTEGER;
+      markSelected(db, now, NORMAL, OF_BLOCKS_BETWEEN, key, first, end);
     }
   }
   db.run('DELETE FROM stale');

@@ -1,8 +1,10 @@
-import { keyUsesOf, placeOf } from '../core/keyUses.ts';
+import { appliedWrites, type Placement, placementOf, placeOf } from '../core/keyUses.ts';
 import type { KeyRows, KeyWrite } from '../core/rows.ts';
 import { readCounter } from './counters.ts';
 import { textHash } from './dictionary.ts';
 import type { Parts } from './parts.ts';
+import type { SummaryRow } from './summaryCodec.ts';
+import type { Transaction } from './transactions.ts';
 
 /** Maximum number of writes to check per key. */
 const MAX_WRITES = 100;
@@ -46,22 +48,33 @@ export function keyRows(parts: Parts): KeyRows {
   };
 }
 
-/** The writes of a row of `tx` into a namespace, if it is valid and in this channel. */
-function writesOf({ db, decoder, transactions }: Parts, key: number, channel: string, namespace: string): KeyWrite[] {
+/** The applied writes of a row of `tx` into a namespace, if it is in this channel. */
+function writesOf(parts: Parts, key: number, channel: string, namespace: string): KeyWrite[] {
+  const { db, decoder, transactions } = parts;
   const tx = transactions.byKey(key);
   if (tx?.channel !== channel) {
     return [];
   }
-  // Blocks from orderers contain no validation codes, so the code is taken from the summary.
-  const sql = 'SELECT shape.code FROM summary JOIN shape ON shape.key = summary.shape WHERE tx = ?';
+  const isWaiting = db.get('SELECT 1 FROM dirty WHERE tx = ?', key) !== undefined;
   return (db.all('SELECT data FROM record WHERE tx = ?', key) as [Uint8Array][]).flatMap(([data]) => {
     const record = decoder.mayHold(data, ['rw_sets']) ? decoder.decode('', data, tx).record : undefined;
     const { block, tx_index: index, code } = record?.ftl ?? {};
-    if (!record || block === undefined || index === undefined || (code ?? db.get(sql, key)?.[0]) !== 'VALID') {
+    if (!record || block === undefined || index === undefined) {
       return [];
     }
-    return keyUsesOf(record)
-      .filter((use) => use.isWrite && use.namespace === namespace)
+    // A lookup does not wait for the summary if the record has a code.
+    const trace = isWaiting && code !== undefined ? placementOf(record) : summaryOf(parts, tx);
+    return (trace === null ? [] : appliedWrites(record, trace))
+      .filter((use) => use.namespace === namespace)
       .map((use) => ({ namespace, key: use.key, isDelete: use.isDelete, txId: tx.txId, block: block.number, index }));
   });
+}
+
+function summaryOf({ db, summaries }: Parts, { key, txId }: Transaction): Placement | null {
+  const row = db.get('SELECT started, tie, duration, block, shape, edges, data FROM summary WHERE tx = ?', key);
+  if (row === undefined) {
+    return null;
+  }
+  const [started, tie, duration, block, shape, edges, data] = row;
+  return summaries.decode({ started, tie, duration, block, shape, edges, data } as SummaryRow, txId, null);
 }

@@ -3,7 +3,7 @@ import { eventKey, EXITS, type NodeEvent } from '../nodeEvents.ts';
 import type { StoredRecord } from '../record.ts';
 
 /** Continuing problems are reported every minute. After a longer pause, a new report begins a new event. */
-const SILENCE_MS = 5 * 60_000;
+export const SILENCE_MS = 5 * 60_000;
 
 /** For long events, only the first and the latest reports are kept. */
 const MOST_RECORDS = 20;
