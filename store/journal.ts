@@ -23,9 +23,10 @@ export type NewJournalEntry = Omit<JournalEntry, 'seq'>;
 
 const MOST = 5000;
 
-/** @throws StoreError `invalid_query` */
-export function checkJournalQuery(after: number, limit: number): void {
+/** Returns the number of entries on a page. @throws StoreError `invalid_query` */
+export function journalLimit(after: number, limit = 1000): number {
   if (!Number.isSafeInteger(after) || after < 0 || !Number.isInteger(limit) || limit < 1 || limit > MOST) {
     throw new StoreError('invalid_query', `The entry must be 0 or more, and the limit 1 to ${MOST}.`);
   }
+  return limit;
 }

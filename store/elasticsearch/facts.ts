@@ -1,7 +1,7 @@
 import { buildNetwork } from '#trace/topology/buildNetwork.ts';
-import { redundantReports } from '#trace/topology/nodeEventsOf.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { StoredRecord } from '#trace/record.ts';
+import { FACTS_BETWEEN_CLEANUPS, redundantFacts } from '../core/redundantFacts.ts';
 import type { Cluster } from './cluster.ts';
 import { unwrap } from './recordDocument.ts';
 
@@ -10,9 +10,6 @@ const FORMER_SEALS = { term: { 'ftl.point': 'seal' } };
 /** A network may have thousands of certificates, and it is built without them. */
 const CERTIFICATES = { term: { 'ftl.point': 'certificate.seen' } };
 const OTHERS = [FORMER_SEALS, CERTIFICATES];
-
-/** Number of new facts after which redundant ones are removed. */
-const LOOK_EVERY = 500;
 
 /**
  * The network that all facts describe. Facts never change, so their number shows whether there are new ones. It can also decrease, because
@@ -24,7 +21,7 @@ export class Facts {
   /** Number of facts that were read but dropped as redundant. */
   #left = 0;
   /** Number of kept facts above which redundant ones are removed again. */
-  #most = LOOK_EVERY;
+  #most = FACTS_BETWEEN_CLEANUPS;
   /** Highest sequence number of the facts. */
   #newest = -1;
   #network: Network | null = null;
@@ -67,7 +64,7 @@ export class Facts {
         [this.#facts, this.#left] = [all, 0];
       }
       if (this.#facts.size > this.#most) {
-        this.#dropSurplus();
+        this.#dropRedundant();
       }
     }
     return [...this.#facts.values()];
@@ -85,18 +82,14 @@ export class Facts {
     return this.#facts.size + this.#left;
   }
 
-  /** Removes redundant reports of continuing problems. */
-  #dropSurplus(): void {
-    const events = [...this.#facts.values()]
-      .filter(({ record }) => record.ftl.point === 'node.event')
-      .toSorted((a, b) => (a.record['@timestamp'] < b.record['@timestamp'] ? -1 : 1));
-    const network = (this.#network ??= buildNetwork([...this.#facts.values()]));
-    for (const id of redundantReports(events, (partial) => network.resolve(partial))) {
+  #dropRedundant(): void {
+    const facts = [...this.#facts.values()];
+    for (const id of redundantFacts(facts, (this.#network ??= buildNetwork(facts)))) {
       if (this.#facts.delete(id)) {
         this.#left++;
       }
     }
-    this.#most = this.#facts.size + LOOK_EVERY;
+    this.#most = this.#facts.size + FACTS_BETWEEN_CLEANUPS;
   }
 
   async #add(query: object, facts = this.#facts): Promise<void> {

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { StoreError } from '../errors.ts';
-import { checkJournalQuery, type JournalEntry, type NewJournalEntry } from '../journal.ts';
+import { type JournalEntry, journalLimit, type NewJournalEntry } from '../journal.ts';
 import type { Cluster } from './cluster.ts';
 import type { JournalDocument } from './documents.ts';
 
@@ -30,8 +30,8 @@ export async function addToJournal(cluster: Cluster, entry: NewJournalEntry): Pr
 }
 
 /** Reads by ID, because a search would not find the latest entries. */
-export async function readJournal(cluster: Cluster, after: number, limit = 1000): Promise<readonly JournalEntry[]> {
-  checkJournalQuery(after, limit);
+export async function readJournal(cluster: Cluster, after: number, asked?: number): Promise<readonly JournalEntry[]> {
+  const limit = journalLimit(after, asked);
   const entries: JournalEntry[] = [];
   while (entries.length < limit) {
     const count = Math.min(limit - entries.length, entries.length === 0 ? FIRST_PAGE : PAGE);

@@ -1,18 +1,15 @@
 import type { Network } from '#trace/topology/network.ts';
 import { buildNetwork } from '#trace/topology/buildNetwork.ts';
-import { redundantReports } from '#trace/topology/nodeEventsOf.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record.ts';
 import { contentOfFact, effectOf, effectOfDroppedEvents, type FactEffect } from '../core/factEffects.ts';
 import { normalId } from '../core/normalId.ts';
+import { FACTS_BETWEEN_CLEANUPS, redundantFacts } from '../core/redundantFacts.ts';
 import type { Channels } from './channels.ts';
 import { readCounter, writeCounter } from './counters.ts';
 import type { Database } from './database.ts';
 import { textHash } from './dictionary.ts';
 import { markStale, STALE_ALL, STALE_CHANNEL, STALE_SINCE, STALE_TIMES } from './stale.ts';
 import { approximateTime } from '#base/timestamps.ts';
-
-/** Number of new facts after which redundant ones are removed. */
-const LOOK_EVERY = 500;
 
 /** Certificates are facts too, but a network has thousands of them, and it is built without them. */
 const IS_CERTIFICATE = `json ->> '$.ftl.point' = 'certificate.seen'`;
@@ -60,8 +57,8 @@ export class Facts {
     }
     const facts = readCounter(this.#db, 'facts') + 1;
     writeCounter(this.#db, 'facts', facts);
-    if (facts % LOOK_EVERY === 0) {
-      this.#takeOutSurplus();
+    if (facts % FACTS_BETWEEN_CLEANUPS === 0) {
+      this.#moveRedundant();
     }
     const effect = effectOf(record, {
       before: () => (first === null ? null : { first, last }),
@@ -101,11 +98,9 @@ export class Facts {
     return this.#read(`WHERE ${IS_CERTIFICATE}`);
   }
 
-  /** Removes redundant reports of continuing problems, because all facts are read again after each new one. */
-  #takeOutSurplus(): void {
-    const network = this.network();
+  #moveRedundant(): void {
     const events = this.#read(`WHERE json ->> '$.ftl.point' = 'node.event'`);
-    for (const id of redundantReports(events, (partial) => network.resolve(partial))) {
+    for (const id of redundantFacts(events, this.network())) {
       const bytes = Buffer.from(id, 'hex');
       this.#db.run('INSERT OR IGNORE INTO loose (id, time, json) SELECT id, time, json FROM fact WHERE id = ?', bytes);
       this.#db.run('DELETE FROM fact WHERE id = ?', bytes);

@@ -1,5 +1,5 @@
 import { StoreError } from '../errors.ts';
-import { checkJournalQuery, type JournalEntry, type NewJournalEntry } from '../journal.ts';
+import { type JournalEntry, journalLimit, type NewJournalEntry } from '../journal.ts';
 import type { Database } from './database.ts';
 
 export function addToJournal(db: Database, entry: NewJournalEntry): JournalEntry {
@@ -13,8 +13,8 @@ export function addToJournal(db: Database, entry: NewJournalEntry): JournalEntry
   return toEntry(row ?? []);
 }
 
-export function readJournal(db: Database, after: number, limit = 1000): readonly JournalEntry[] {
-  checkJournalQuery(after, limit);
+export function readJournal(db: Database, after: number, asked?: number): readonly JournalEntry[] {
+  const limit = journalLimit(after, asked);
   return db.all('SELECT seq, json FROM journal WHERE seq > ? ORDER BY seq LIMIT ?', after, limit).map(toEntry);
 }
 

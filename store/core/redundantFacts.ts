@@ -1,0 +1,13 @@
+import type { StoredRecord } from '#trace/record.ts';
+import { inTimeOrder } from '#trace/recordLists.ts';
+import type { Network } from '#trace/topology/network.ts';
+import { redundantReports } from '#trace/topology/nodeEventsOf.ts';
+
+/** Number of new facts after which redundant ones are set aside, because the network is built from all facts after each new one. */
+export const FACTS_BETWEEN_CLEANUPS = 500;
+
+/** The IDs of the facts without which the network stays the same. @param facts in any order; at least all node events */
+export function redundantFacts(facts: readonly StoredRecord[], network: Network): string[] {
+  const reports = inTimeOrder(facts.filter(({ record }) => record.ftl.point === 'node.event'));
+  return redundantReports(reports, (partial) => network.resolve(partial));
+}
