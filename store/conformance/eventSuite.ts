@@ -17,6 +17,9 @@ const committed = (name: string, id: string, at: string, number: number) =>
 const panic = (id: string, at: string) =>
   byPeer('peer1', id, at, { point: 'node.event', event: 'panic', stage: 'began', error: 'no space left' });
 
+const report = (ms: number, stage: string) =>
+  record({ ms, node: P2, point: 'node.event', event: 'disk_full', stage, sender: peer(P2) });
+
 export function eventSuite(newStore: NewStore): void {
   describe('node events', () => {
     it('lists a panic under its node, and then counts the block as missing on that peer', async () => {
@@ -48,8 +51,6 @@ export function eventSuite(newStore: NewStore): void {
         await refreshAll(store);
         return (await store.traces({})).items.map(({ missing }) => missing);
       };
-      const report = (ms: number, stage: string) =>
-        record({ ms, node: P2, point: 'node.event', event: 'disk_full', stage, sender: peer(P2) });
       const blocks = [
         ...blockRecords({ number: 1, txs: {}, peers: [P1, P2] }),
         ...blockRecords({ number: 2, ms: 60_000, txs: { [IDS.plain]: 'VALID' }, peers: [P1] }),

@@ -86,11 +86,6 @@ export function effectOf(record: TraceRecord, known: KnownFacts): FactEffect | n
 /** A peer that stands still lacks the blocks from shortly before its first report until the last one expires (`completenessOf`). */
 function effectOfStandstill(record: TraceRecord, before: ReturnType<KnownFacts['before']>): FactEffect {
   const time = approximateTime(record['@timestamp']);
-  const around = (first: number, last: number): FactEffect => ({
-    what: 'times',
-    first: first - REPORT_VALIDITY_US,
-    until: last + REPORT_VALIDITY_US,
-  });
   if (before === null) {
     return around(time, time);
   }
@@ -103,6 +98,10 @@ function effectOfStandstill(record: TraceRecord, before: ReturnType<KnownFacts['
   }
   // The previous report covers the transactions until it expires.
   return { what: 'times', first: Math.min(time, before.last + REPORT_VALIDITY_US), until: time + REPORT_VALIDITY_US };
+}
+
+function around(first: number, last: number): FactEffect {
+  return { what: 'times', first: first - REPORT_VALIDITY_US, until: last + REPORT_VALIDITY_US };
 }
 
 /** The summaries that change when retention deletes the problems that nodes reported before a time. */

@@ -4,7 +4,7 @@ import type { Backlog } from '../traceStore.ts';
 import { readCounter, writeCounter } from './counters.ts';
 import type { Parts } from './parts.ts';
 import { hasQueue } from './schema.ts';
-import { expandStale } from './stale.ts';
+import { expandStale } from './expandStale.ts';
 import { Summariser } from './summariser.ts';
 import { nextToSettle, settle } from './unsettled.ts';
 

@@ -4,7 +4,7 @@ import { Appender } from './append.ts';
 import type { Database } from './database.ts';
 import { openDatabase } from './openDatabase.ts';
 import { Parts } from './parts.ts';
-import { expandStale } from './stale.ts';
+import { expandStale } from './expandStale.ts';
 
 const seen = (channel: string, number: number) =>
   record({ channel, ms: number * 1000, point: 'tx.seen', tx_id: `${channel}${number}`, block: { number } });
