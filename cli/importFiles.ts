@@ -1,5 +1,5 @@
 import { Registry } from 'prom-client';
-import { importAll, type ImportResult } from '#collector/collector.ts';
+import { importAll, type ImportResult } from '#collector/importAll.ts';
 import type { CommonOptions } from '#collector/options.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { linesOfReports } from './fileReports.ts';

@@ -1,4 +1,4 @@
-import type { ImportResult } from '#collector/collector.ts';
+import type { ImportResult } from '#collector/importAll.ts';
 import type { Options } from '#config/options.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';

@@ -1,36 +1,24 @@
 import { hash } from 'node:crypto';
 import { hostname } from 'node:os';
-import { basename, dirname, resolve } from 'node:path';
-import type { PartialIdentity } from '#trace/identity.ts';
-import { refreshPass, type Summaries, SummaryLoop } from '#store/summaryLoop.ts';
+import { SummaryLoop } from '#store/summaryLoop.ts';
 import type { BeatsStatus } from './beats/beatsSource.ts';
-import { BlockSource } from './blocks/blockSource.ts';
+import { type CollectorContext, createContext, type ModulesWithSummaries } from './context.ts';
 import { DELIVER_DEFAULTS, DELIVER_KEY_PREFIX, DeliverSource, type DeliverStatus } from './deliver/deliverSource.ts';
-import { createStreamDecoder } from './decoders/registry.ts';
-import { codeOf } from './errors.ts';
 import { type Inputs, startInputs, stopInputs } from './inputs.ts';
-import { type CollectorMetrics, createCollectorMetrics, type FileLag, removeCollectorMetrics } from './metrics.ts';
-import { type NodeEntry, nodeRecords, parseNodes, selfOf } from './nodesFile.ts';
-import type { CollectorModules, CollectorOptions, CommonOptions, ImportOptions } from './options.ts';
+import { type FileLag, removeCollectorMetrics } from './metrics.ts';
+import { type NodeEntry, nodeRecords, selfOf } from './nodesFile.ts';
+import { type CollectorModules, type CollectorOptions, pick } from './options.ts';
 import type { OtlpStatus } from './otlp/otlpSource.ts';
-import { DEAD_LETTER_DEFAULTS, DeadLetters } from './pipeline/deadLetters.ts';
-import { LOG_END_PREFIX, logEndKey, readLogEnds } from '#trace/checkpoints/logEnds.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import { UnreadMarker } from './pipeline/unreadMarker.ts';
 import { HeartbeatWriter } from './pipeline/heartbeatWriter.ts';
 import { ReadMarker } from './pipeline/readMark.ts';
-import { PIPELINE_DEFAULTS, type PipelineOptions, RecordPipeline } from './pipeline/recordPipeline.ts';
-import { storeFailure } from './pipeline/storeFailure.ts';
-import type { RecordStore } from './pipeline/storeWriter.ts';
 import { BLOCK_KEY_PREFIX, BlockFiles } from './sources/blockFiles.ts';
 import { FILE_TAIL_DEFAULTS, FileTail, type FollowRequest, TAIL_KEY_PREFIX } from './sources/fileTail.ts';
-import { type ImportedFiles, importFiles } from './sources/importFiles.ts';
-import { listFiles } from './sources/listFiles.ts';
-import { streamPathOf } from './sources/rotation.ts';
 import { ReadableStreamPosition, readStream, STDIN_NAME } from './sources/stdin.ts';
 import { type UnmatchedPattern, findUnmatched } from './sources/unmatched.ts';
 
-export type { CollectorModules, CollectorOptions, ImportOptions } from './options.ts';
+export type { CollectorModules, CollectorOptions } from './options.ts';
 
 export interface CollectorStatus {
   /** Followed log files. */
@@ -68,27 +56,7 @@ export interface RunningCollector {
   stop(options?: { readonly signal?: AbortSignal }): Promise<void>;
 }
 
-export interface ImportResult extends ImportedFiles {
-  readonly added: number;
-  /** Records that were already in the store. */
-  readonly known: number;
-  readonly deadLetters: number;
-}
-
-/** The modules that `startCollector` and `importAll` share. */
-interface CollectorContext {
-  readonly nodes: readonly NodeEntry[];
-  readonly metrics: CollectorMetrics;
-  readonly deadLetters: DeadLetters;
-  readonly pipeline: RecordPipeline;
-  readonly blocks: BlockSource;
-  readonly ignore: (path: string) => boolean;
-  readonly clock: () => number;
-}
-
 const CAUGHT_UP_POLL_MS = 20;
-/** How long an import waits for a failing store. A collector that follows files waits forever. */
-const IMPORT_GIVE_UP_MS = 60_000;
 
 /**
  * Collects from log files, block folders, Deliver services, the Beats input, the inbox and the OTLP input until it is stopped. It resumes where the
@@ -109,9 +77,7 @@ export async function startCollector(options: CollectorOptions, modules: Collect
   }
 }
 
-type Modules = CollectorModules & { readonly summaries: Summaries };
-
-async function startSources(options: CollectorOptions, modules: Modules): Promise<RunningCollector> {
+async function startSources(options: CollectorOptions, modules: ModulesWithSummaries): Promise<RunningCollector> {
   const tails: FileTail[] = [];
   const context = createContext(options, modules, () => tails[0]?.lags() ?? []);
   const { pipeline, metrics, deadLetters, clock, nodes } = context;
@@ -220,7 +186,7 @@ async function startSources(options: CollectorOptions, modules: Modules): Promis
     id,
     heartbeats,
     isRelief: modules.followedSince !== undefined,
-    lags: () => [...tail.lags(), { bytes: 0, seconds: blockFiles.readingSeconds }],
+    lags: () => [...tail.lags(), blockFiles.lag()],
     hasOldBlocks: () =>
       ((options.blocks ?? []).length > 0 && !blockFiles.hasReadOldFiles) ||
       deliver.status().some(({ block, newest, fault }) => fault === null && (block ?? -1) < (newest ?? -1)),
@@ -278,110 +244,6 @@ async function startSources(options: CollectorOptions, modules: Modules): Promis
   };
 }
 
-/**
- * Reads files once, to the end. Importing a file again, or a file that is also followed, adds no records.
- * @throws CollectorError `no_such_file`, `bad_nodes_file`, `store_failed`, `aborted`
- */
-export async function importAll(options: ImportOptions, modules: CollectorModules): Promise<ImportResult> {
-  // Update the summaries once at the end, because the records of a trace come from several files.
-  const summaries = { wake: () => {}, idle: true };
-  const context = createContext(options, { ...modules, summaries }, () => [], {
-    giveUpMs: options.giveUpMs ?? IMPORT_GIVE_UP_MS,
-  });
-  const { pipeline, deadLetters, nodes } = context;
-  const abort = () => pipeline.abort();
-  options.signal?.addEventListener('abort', abort, { once: true });
-  try {
-    if (nodes.length > 0) {
-      pipeline.addRecords(nodeRecords(nodes, context.clock()));
-    }
-    const owners = await ownersOf(nodes);
-    const ends = readLogEnds(await modules.store.checkpoints(LOG_END_PREFIX));
-    const files = await importFiles(
-      {
-        ...FILE_TAIL_DEFAULTS,
-        ...pick(options, ['maxLineBytes', 'readBytes', 'onProgress', 'signal']),
-        paths: options.paths,
-        ignore: context.ignore,
-        selfOf: (path) => owners.get(path),
-        onLogEnd: (writer, at) => {
-          ends.set(writer, Math.max(at, ends.get(writer) ?? at));
-          pipeline.mark({ checkpoint: () => [logEndKey(writer), new Date(ends.get(writer)!).toISOString()] });
-        },
-      },
-      context,
-    );
-    await pipeline.drain();
-    await summarise(modules.store);
-    return { ...files, ...pipeline.totals, deadLetters: deadLetters.count };
-  } catch (error) {
-    pipeline.abort();
-    throw error;
-  } finally {
-    options.signal?.removeEventListener('abort', abort);
-    removeCollectorMetrics(modules.registry);
-  }
-}
-
-async function summarise(store: RecordStore): Promise<void> {
-  try {
-    for (let remaining = 1; remaining > 0; ) {
-      ({ remaining } = await refreshPass(store));
-    }
-  } catch (error) {
-    if (codeOf(error) === 'not_assembled') {
-      throw error;
-    }
-    throw storeFailure('All records are stored, but not all traces are summarised', error);
-  }
-}
-
-function createContext(
-  options: CommonOptions,
-  modules: Modules,
-  lags: () => Iterable<FileLag>,
-  writer: Partial<PipelineOptions> = {},
-): CollectorContext {
-  const nodes = parseNodes(options.nodes);
-  const clock = modules.clock ?? Date.now;
-  const { logger, store } = modules;
-  const gauges = { queued: () => 0, lags };
-  const metrics = createCollectorMetrics(modules.registry, gauges);
-  const letters = options.deadLetters;
-  const deadLetters = new DeadLetters(letters === undefined ? null : { ...DEAD_LETTER_DEFAULTS, ...letters }, {
-    metrics,
-    logger,
-    clock,
-  });
-  const pipeline = new RecordPipeline(
-    {
-      ...PIPELINE_DEFAULTS,
-      ...writer,
-      ...(options.batchRecords === undefined ? {} : { maxRecords: options.batchRecords }),
-      ...(options.batchMs === undefined ? {} : { maxDelayMs: options.batchMs }),
-      ...(options.retryMs === undefined ? {} : { backoffMs: options.retryMs }),
-      ...(options.queueBatches === undefined ? {} : { maxQueued: options.queueBatches }),
-    },
-    {
-      store,
-      summaries: modules.summaries,
-      createDecoder: (stream, snapshot) =>
-        createStreamDecoder(
-          options.format ?? 'auto',
-          { ...stream, checkRecords: options.checkRecords ?? true },
-          snapshot,
-        ),
-      deadLetters,
-      metrics,
-      logger,
-      clock,
-    },
-  );
-  gauges.queued = () => pipeline.queued;
-  const blocks = new BlockSource(options.blockChannel === undefined ? {} : { channel: options.blockChannel });
-  return { nodes, metrics, deadLetters, pipeline, blocks, ignore: ownFiles(letters?.path), clock };
-}
-
 /** Nodes come first, so that their files are assigned to them even if a general pattern also matches. */
 function followRequests(logs: readonly string[], nodes: readonly NodeEntry[]): FollowRequest[] {
   return [
@@ -396,17 +258,6 @@ function isStdinAlone(
 ): boolean {
   const isOther = blocks.length > 0 || deliver.length > 0 || beats !== undefined || otlp !== undefined;
   return logs.includes('-') && !isOther && follow.every(({ patterns }) => patterns.length === 0);
-}
-
-async function ownersOf(nodes: readonly NodeEntry[]): Promise<ReadonlyMap<string, PartialIdentity>> {
-  const owners = new Map<string, PartialIdentity>();
-  for (const node of nodes) {
-    for (const file of await listFiles(node.logs)) {
-      owners.set(file, selfOf(node));
-      owners.set(streamPathOf(file), selfOf(node));
-    }
-  }
-  return owners;
 }
 
 async function readStdin(
@@ -425,28 +276,4 @@ async function readStdin(
   });
   const maxLineBytes = options.maxLineBytes ?? FILE_TAIL_DEFAULTS.maxLineBytes;
   await readStream({ input: modules.stdin ?? process.stdin, maxLineBytes, signal }, intake, position);
-}
-
-/** Excludes the collector's own dead-letter files. */
-function ownFiles(deadLetterPath: string | undefined): (path: string) => boolean {
-  if (deadLetterPath === undefined) {
-    return () => false;
-  }
-  const own = resolve(deadLetterPath);
-  return (path) => dirname(path) === dirname(own) && basename(path).startsWith(basename(own));
-}
-
-/** Returns the options of these names that are set. */
-function pick<T extends object, K extends keyof T>(
-  options: T,
-  keys: readonly K[],
-): { [P in K]?: Exclude<T[P], undefined> } {
-  const picked: { [P in K]?: Exclude<T[P], undefined> } = {};
-  for (const key of keys) {
-    const value = options[key];
-    if (value !== undefined) {
-      picked[key] = value as Exclude<T[K], undefined>;
-    }
-  }
-  return picked;
 }

@@ -91,3 +91,18 @@ export interface CollectorModules {
   /** Input for `-` in `logs` (default: `process.stdin`). */
   readonly stdin?: Readable;
 }
+
+/** Returns the options of these names that are set. */
+export function pick<T extends object, K extends keyof T>(
+  options: T,
+  keys: readonly K[],
+): { [P in K]?: Exclude<T[P], undefined> } {
+  const picked: { [P in K]?: Exclude<T[P], undefined> } = {};
+  for (const key of keys) {
+    const value = options[key];
+    if (value !== undefined) {
+      picked[key] = value as Exclude<T[K], undefined>;
+    }
+  }
+  return picked;
+}

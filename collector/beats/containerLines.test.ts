@@ -3,7 +3,7 @@ import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { filebeatEvent } from '#test/kit/collector/lumberjackClient.ts';
-import { importAll } from '../collector.ts';
+import { importAll } from '../importAll.ts';
 import { BeatsRig } from '#test/kit/collector/beatsRig.ts';
 import { ownLine } from '#test/kit/collector/collectorRig.ts';
 import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';

@@ -5,7 +5,7 @@ import { Registry } from 'prom-client';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { filebeatEvent, filebeatEvents, lumberjack } from '#test/kit/collector/lumberjackClient.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
-import { importAll } from '../collector.ts';
+import { importAll } from '../importAll.ts';
 import { BeatsRig, events, LOG, turns } from '#test/kit/collector/beatsRig.ts';
 import { ownLine, ownLines, range } from '#test/kit/collector/collectorRig.ts';
 import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';

@@ -6,7 +6,7 @@ import type { StoredRecord } from '#trace/record.ts';
 import { blockFileKind } from '../blocks/blockFile.ts';
 import type { BlockSource } from '../blocks/blockSource.ts';
 import { ledgerBlockAt } from '../blocks/ledgerFile.ts';
-import type { CollectorMetrics } from '../metrics.ts';
+import type { CollectorMetrics, FileLag } from '../metrics.ts';
 import type { DeadLetters } from '../pipeline/deadLetters.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import { sleep } from '../pipeline/storeWriter.ts';
@@ -77,9 +77,9 @@ export class BlockFiles {
     return this.#settled || this.#looks >= 2;
   }
 
-  /** For how long it has been reading the files that it found in one look; 0 between looks. */
-  get readingSeconds(): number {
-    return this.#readingSince === null ? 0 : (performance.now() - this.#readingSince) / 1000;
+  /** For how long it has been reading the files that it found in one look; 0 between looks. Bytes are not counted. */
+  lag(): Pick<FileLag, 'bytes' | 'seconds'> {
+    return { bytes: 0, seconds: this.#readingSince === null ? 0 : (performance.now() - this.#readingSince) / 1000 };
   }
 
   async stop(): Promise<void> {

@@ -5,7 +5,7 @@ import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { pack } from 'tar-stream';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { importAll, type ImportResult } from '../collector.ts';
+import { importAll, type ImportResult } from '../importAll.ts';
 import { CollectorRig } from '#test/kit/collector/collectorRig.ts';
 import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';
 import { needs } from '#test/kit/setup/needs.ts';

@@ -9,7 +9,7 @@ import { pack } from 'tar-stream';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { encodeRecord } from '#node/ledger/blocks/blockRecord.ts';
 import { BlockView } from '#node/protos/blockView.ts';
-import { importAll } from '../collector.ts';
+import { importAll } from '../importAll.ts';
 import { inspectFiles } from '../report/inspectFiles.ts';
 import { changedBlock, changedHeader, ordererCopy } from '#test/kit/blocks/changedBlock.ts';
 import { CollectorRig } from '#test/kit/collector/collectorRig.ts';

@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { importAll } from '../collector.ts';
+import { importAll } from '../importAll.ts';
 import { CollectorRig, range } from '#test/kit/collector/collectorRig.ts';
 import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { importAll } from '#collector/collector.ts';
+import { importAll } from '#collector/importAll.ts';
 import { openStore } from '#store/openStore.ts';
 import type { Trace } from '#trace/trace.ts';
 import { pino } from 'pino';

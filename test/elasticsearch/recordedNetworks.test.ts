@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { expect, inject, test } from 'vitest';
-import { importAll } from '#collector/collector.ts';
+import { importAll } from '#collector/importAll.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { apiAnswers } from './apiAnswers.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { importAll } from '#collector/collector.ts';
+import { importAll } from '#collector/importAll.ts';
 import { openStore } from '#store/openStore.ts';
 import type { LeaderTerm } from '#trace/topology/summaries.ts';
 import type { TraceStore } from '#store/traceStore.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
-import { importAll } from '#collector/collector.ts';
+import { importAll } from '#collector/importAll.ts';
 import { allTraces } from '#test/truth/measure.ts';
 import { assemble } from '#trace/assemble/assemble.ts';
 import { compareLedgers } from '#trace/ledgers/compareLedgers.ts';

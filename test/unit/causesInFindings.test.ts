@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { importAll } from '#collector/collector.ts';
+import { importAll } from '#collector/importAll.ts';
 import { allTraces } from '#test/truth/measure.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { describe, expect, test } from 'vitest';
-import { importAll } from '#collector/collector.ts';
+import { importAll } from '#collector/importAll.ts';
 import { INCIDENT_RECORDINGS } from '#test/truth/cuts/recording.ts';
 import { incidentsOf, settle } from '#test/truth/incidents/incidentsOf.ts';
 import type { Incident, IncidentReport } from '#trace/incidents/incident.ts';

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { drawTrace } from '../../../cli/traceDrawing.ts';
-import { type ImportResult, importAll } from '#collector/collector.ts';
+import { type ImportResult, importAll } from '#collector/importAll.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { Trace, TraceSummary } from '#trace/trace.ts';

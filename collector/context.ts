@@ -1,0 +1,77 @@
+import { basename, dirname, resolve } from 'node:path';
+import type { Summaries } from '#store/summaryLoop.ts';
+import { BlockSource } from './blocks/blockSource.ts';
+import { createStreamDecoder } from './decoders/registry.ts';
+import { type CollectorMetrics, createCollectorMetrics, type FileLag } from './metrics.ts';
+import { type NodeEntry, parseNodes } from './nodesFile.ts';
+import type { CollectorModules, CommonOptions } from './options.ts';
+import { DEAD_LETTER_DEFAULTS, DeadLetters } from './pipeline/deadLetters.ts';
+import { PIPELINE_DEFAULTS, type PipelineOptions, RecordPipeline } from './pipeline/recordPipeline.ts';
+
+/** The modules that `startCollector` and `importAll` share. */
+export interface CollectorContext {
+  readonly nodes: readonly NodeEntry[];
+  readonly metrics: CollectorMetrics;
+  readonly deadLetters: DeadLetters;
+  readonly pipeline: RecordPipeline;
+  readonly blocks: BlockSource;
+  readonly ignore: (path: string) => boolean;
+  readonly clock: () => number;
+}
+
+export type ModulesWithSummaries = CollectorModules & { readonly summaries: Summaries };
+
+export function createContext(
+  options: CommonOptions,
+  modules: ModulesWithSummaries,
+  lags: () => Iterable<FileLag>,
+  writer: Partial<PipelineOptions> = {},
+): CollectorContext {
+  const nodes = parseNodes(options.nodes);
+  const clock = modules.clock ?? Date.now;
+  const { logger, store } = modules;
+  const gauges = { queued: () => 0, lags };
+  const metrics = createCollectorMetrics(modules.registry, gauges);
+  const letters = options.deadLetters;
+  const deadLetters = new DeadLetters(letters === undefined ? null : { ...DEAD_LETTER_DEFAULTS, ...letters }, {
+    metrics,
+    logger,
+    clock,
+  });
+  const pipeline = new RecordPipeline(
+    {
+      ...PIPELINE_DEFAULTS,
+      ...writer,
+      ...(options.batchRecords === undefined ? {} : { maxRecords: options.batchRecords }),
+      ...(options.batchMs === undefined ? {} : { maxDelayMs: options.batchMs }),
+      ...(options.retryMs === undefined ? {} : { backoffMs: options.retryMs }),
+      ...(options.queueBatches === undefined ? {} : { maxQueued: options.queueBatches }),
+    },
+    {
+      store,
+      summaries: modules.summaries,
+      createDecoder: (stream, snapshot) =>
+        createStreamDecoder(
+          options.format ?? 'auto',
+          { ...stream, checkRecords: options.checkRecords ?? true },
+          snapshot,
+        ),
+      deadLetters,
+      metrics,
+      logger,
+      clock,
+    },
+  );
+  gauges.queued = () => pipeline.queued;
+  const blocks = new BlockSource(options.blockChannel === undefined ? {} : { channel: options.blockChannel });
+  return { nodes, metrics, deadLetters, pipeline, blocks, ignore: ownFiles(letters?.path), clock };
+}
+
+/** Excludes the collector's own dead-letter files. */
+function ownFiles(deadLetterPath: string | undefined): (path: string) => boolean {
+  if (deadLetterPath === undefined) {
+    return () => false;
+  }
+  const own = resolve(deadLetterPath);
+  return (path) => dirname(path) === dirname(own) && basename(path).startsWith(basename(own));
+}

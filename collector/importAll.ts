@@ -1,0 +1,93 @@
+import type { PartialIdentity } from '#trace/identity.ts';
+import { refreshPass } from '#store/summaryLoop.ts';
+import { createContext } from './context.ts';
+import { codeOf } from './errors.ts';
+import { removeCollectorMetrics } from './metrics.ts';
+import { type NodeEntry, nodeRecords, selfOf } from './nodesFile.ts';
+import { type CollectorModules, type ImportOptions, pick } from './options.ts';
+import { LOG_END_PREFIX, logEndKey, readLogEnds } from '#trace/checkpoints/logEnds.ts';
+import { storeFailure } from './pipeline/storeFailure.ts';
+import type { RecordStore } from './pipeline/storeWriter.ts';
+import { FILE_TAIL_DEFAULTS } from './sources/fileTail.ts';
+import { type ImportedFiles, importFiles } from './sources/importFiles.ts';
+import { listFiles } from './sources/listFiles.ts';
+import { streamPathOf } from './sources/rotation.ts';
+
+export interface ImportResult extends ImportedFiles {
+  readonly added: number;
+  /** Records that were already in the store. */
+  readonly known: number;
+  readonly deadLetters: number;
+}
+
+/** How long an import waits for a failing store. A collector that follows files waits forever. */
+const IMPORT_GIVE_UP_MS = 60_000;
+
+/**
+ * Reads files once, to the end. Importing a file again, or a file that is also followed, adds no records.
+ * @throws CollectorError `no_such_file`, `bad_nodes_file`, `store_failed`, `aborted`
+ */
+export async function importAll(options: ImportOptions, modules: CollectorModules): Promise<ImportResult> {
+  // Update the summaries once at the end, because the records of a trace come from several files.
+  const summaries = { wake: () => {}, idle: true };
+  const context = createContext(options, { ...modules, summaries }, () => [], {
+    giveUpMs: options.giveUpMs ?? IMPORT_GIVE_UP_MS,
+  });
+  const { pipeline, deadLetters, nodes } = context;
+  const abort = () => pipeline.abort();
+  options.signal?.addEventListener('abort', abort, { once: true });
+  try {
+    if (nodes.length > 0) {
+      pipeline.addRecords(nodeRecords(nodes, context.clock()));
+    }
+    const owners = await ownersOf(nodes);
+    const ends = readLogEnds(await modules.store.checkpoints(LOG_END_PREFIX));
+    const files = await importFiles(
+      {
+        ...FILE_TAIL_DEFAULTS,
+        ...pick(options, ['maxLineBytes', 'readBytes', 'onProgress', 'signal']),
+        paths: options.paths,
+        ignore: context.ignore,
+        selfOf: (path) => owners.get(path),
+        onLogEnd: (writer, at) => {
+          ends.set(writer, Math.max(at, ends.get(writer) ?? at));
+          pipeline.mark({ checkpoint: () => [logEndKey(writer), new Date(ends.get(writer)!).toISOString()] });
+        },
+      },
+      context,
+    );
+    await pipeline.drain();
+    await summarise(modules.store);
+    return { ...files, ...pipeline.totals, deadLetters: deadLetters.count };
+  } catch (error) {
+    pipeline.abort();
+    throw error;
+  } finally {
+    options.signal?.removeEventListener('abort', abort);
+    removeCollectorMetrics(modules.registry);
+  }
+}
+
+async function summarise(store: RecordStore): Promise<void> {
+  try {
+    for (let remaining = 1; remaining > 0; ) {
+      ({ remaining } = await refreshPass(store));
+    }
+  } catch (error) {
+    if (codeOf(error) === 'not_assembled') {
+      throw error;
+    }
+    throw storeFailure('All records are stored, but not all traces are summarised', error);
+  }
+}
+
+async function ownersOf(nodes: readonly NodeEntry[]): Promise<ReadonlyMap<string, PartialIdentity>> {
+  const owners = new Map<string, PartialIdentity>();
+  for (const node of nodes) {
+    for (const file of await listFiles(node.logs)) {
+      owners.set(file, selfOf(node));
+      owners.set(streamPathOf(file), selfOf(node));
+    }
+  }
+  return owners;
+}
