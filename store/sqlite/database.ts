@@ -76,7 +76,7 @@ export class Database {
       if (this.#statements.size >= 500) {
         this.#statements.clear();
       }
-      statement = this.#db.prepare(sql);
+      statement = this.#db.prepare(hideLimit(sql));
       this.#statements.set(sql, statement);
     }
     return statement;
@@ -201,6 +201,9 @@ export class Database {
     }
   }
 }
+
+/** SQLite plans with the value of `LIMIT ?`, so it compiles the statement again at each call. It does not look into an expression. */
+const hideLimit = (sql: string): string => sql.replaceAll('LIMIT ?', 'LIMIT +?');
 
 /**
  * Whether a store can be read only as an immutable file. SQLite needs to create the index of its write-ahead log beside the file, which a

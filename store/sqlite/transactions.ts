@@ -100,9 +100,8 @@ export class Transactions {
    * @param limit for IDs in Fabric's format, and again for the others; -1 for none
    */
   beginningWith(prefix: string, channel: number | null, limit: number): Transaction[] {
-    // `+` hides the channel from the query planner, because the prefix is far more selective. It also hides the limit, for
-    // which SQLite would compile the statement again at each call.
-    const rest = `AND +channel = coalesce(?, channel) ORDER BY ${ID_HEAD} LIMIT +?`;
+    // `+` hides the channel from the query planner, because the prefix is far more selective.
+    const rest = `AND +channel = coalesce(?, channel) ORDER BY ${ID_HEAD} LIMIT ?`;
     const text = normalId(prefix);
     const others = this.#select(`tx WHERE ${ID_HEAD} BETWEEN ? AND ? ${rest}`, text, afterText(text), channel, limit);
     const range = hexRange(prefix);
