@@ -10,6 +10,17 @@ import { stateByCode, type TxState } from '#trace/states.ts';
  */
 export type SummaryShape = Shape;
 
+type ShapeOutline = Omit<Shape, 'channel' | 'type' | 'endorsers'>;
+type OutlineFields = readonly [
+  code: string | null,
+  state: TxState | null,
+  findings: Shape['findings'],
+  chaincode: string | null,
+  name: string | null,
+  creator: string | null,
+  participants: Shape['participants'] | null,
+];
+
 /** SQL equivalent of `stateByCode` for a row of `shape`. */
 export const STATE_OF_SHAPE = `coalesce(shape.json ->> '$.state',
   CASE WHEN shape.code IS NULL THEN 'unknown' WHEN shape.code = 'VALID' THEN 'valid' ELSE 'invalid' END)`;
@@ -67,6 +78,27 @@ export class Shapes {
     return shape;
   }
 
+  /**
+   * What statistics need of a shape. `participants` is empty if the creator is known. In a large network they are most of a shape, and
+   * parsing and keeping them for thousands of shapes takes long.
+   */
+  outline(key: number): ShapeOutline {
+    const fields = `json_extract(json, '$.code', '$.state', '$.findings', '$.chaincode', '$.function', '$.creator',
+      iif(creator IS NULL, '$.participants', '$.none'))`;
+    const [code, state, findings, chaincode, name, creator, participants] = JSON.parse(
+      this.#json('shape', key, fields),
+    ) as OutlineFields;
+    return {
+      code,
+      state: state ?? stateByCode(code),
+      findings,
+      chaincode,
+      function: name,
+      creator,
+      participants: participants ?? [],
+    };
+  }
+
   /** @param block key of the edges that the transaction shares with the others of its block */
   keyOfEdges(own: EdgeShape, block: number | null = null): number {
     return this.#internEdges(JSON.stringify(block === null ? own : [block, ...own]));
@@ -106,12 +138,12 @@ export class Shapes {
     return key;
   }
 
-  #json(table: 'shape' | 'edges', key: number): string {
-    const json = this.#db.get(`SELECT json FROM ${table} WHERE key = ?`, key)?.[0];
-    if (typeof json !== 'string') {
+  #json(table: 'shape' | 'edges', key: number, json = 'json'): string {
+    const text = this.#db.get(`SELECT ${json} FROM ${table} WHERE key = ?`, key)?.[0];
+    if (typeof text !== 'string') {
       throw new RangeError(`no row ${key} in ${table}`);
     }
-    return json;
+    return text;
   }
 
   #intern(shape: SummaryShape, json: string): number {

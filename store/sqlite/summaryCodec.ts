@@ -238,10 +238,10 @@ export class SummaryCodec {
       reader.uint();
     }
     reader.uint();
-    const durations: Micros[] = [];
+    const durations = Array<Micros>(edges);
     for (let n = 0; n < edges; n++) {
       const written = reader.uint();
-      durations.push(written === 0 ? null : written - 1);
+      durations[n] = written === 0 ? null : written - 1;
     }
     return { stages, edges: durations };
   }

@@ -1,7 +1,8 @@
-import quickselect from 'quickselect';
 import { TX_STATES, type TxState } from '#trace/states.ts';
 import type { Percentiles, Statistics } from '#trace/statistics.ts';
 import { STAGE_NAMES } from '#trace/trace.ts';
+import { GroupedValues } from './groupedValues.ts';
+import { quickselect } from './quickselect.ts';
 import { TIMED_STATES } from './timedStates.ts';
 import type { TraceCounts } from './traceCounts.ts';
 
@@ -9,7 +10,6 @@ import type { TraceCounts } from './traceCounts.ts';
 export const SAMPLE = 20_000;
 /** Deliveries and commits that a full sample may have for each trace. If there are more, their medians come from fewer traces. */
 const BLOCK_CALLS_PER_TRACE = 25;
-const BYTES_PER_LIST = 150;
 
 /** The durations of the stages of a trace, then its own. */
 const COLUMNS = [...STAGE_NAMES, 'total'] as const;
@@ -39,78 +39,85 @@ const thinning = (excess: number): number => (excess <= 1 ? 1 : 2 ** Math.max(1,
  */
 export const sampleBound = (every: number): number => 2 ** 48 / every;
 
-/** Lists of microseconds, one for each of `COLUMNS`. */
-export type StageDurations = readonly number[][];
-
-/** Durations of the chosen traces. A back end fills them for a slice of time. */
+/** Durations of the chosen traces, in microseconds. A back end fills them for a slice of time. */
 export class DurationSample {
-  /** By `originKey`. */
-  readonly stages = new Map<string, StageDurations>();
-  readonly calls = new Map<string, number[]>();
+  /** One for each of `COLUMNS`, by `originKey`. */
+  readonly stages = COLUMNS.map(() => new GroupedValues());
+  /** By `callKey`. */
+  readonly calls = new GroupedValues();
   traces = 0;
+  /** The group of an origin in each of `stages`. */
+  readonly #groups = new Map<string, readonly number[]>();
 
   /** @param durations those of `STAGE_NAMES`, then the total; null or negative if unknown */
   addTrace(origin: string, state: TxState, durations: readonly (number | null)[]): void {
-    let lists = this.stages.get(origin);
-    if (lists === undefined) {
-      this.stages.set(origin, (lists = COLUMNS.map(() => [])));
-    }
-    for (const n of TIMED_COLUMNS.get(state) ?? []) {
+    const groups = this.#groups.get(origin) ?? this.#addOrigin(origin);
+    const columns = TIMED_COLUMNS.get(state) ?? [];
+    for (let at = 0; at < columns.length; at++) {
+      const n = columns[at]!;
       const us = durations[n] ?? -1;
       if (us >= 0) {
-        lists[n]!.push(us);
+        this.stages[n]!.add(groups[n]!, us);
       }
     }
     this.traces++;
   }
 
-  /** The list to add durations to. @param key as `callKey` returns it */
-  ofCall(key: string): number[] {
-    let list = this.calls.get(key);
-    if (list === undefined) {
-      this.calls.set(key, (list = []));
-    }
-    return list;
-  }
-
   /** Estimated. */
   get bytes(): number {
-    const lists = [...[...this.stages.values()].flat(), ...this.calls.values()];
-    return lists.reduce((sum, { length }) => sum + BYTES_PER_LIST + 8 * length, 1);
+    return this.stages.reduce((sum, { bytes }) => sum + bytes, this.calls.bytes);
+  }
+
+  #addOrigin(origin: string): readonly number[] {
+    const groups = this.stages.map((stage) => stage.groupOf(origin));
+    this.#groups.set(origin, groups);
+    return groups;
   }
 }
 
-/** @param weight how many traces each sampled trace represents */
-export function latencyOf(durations: readonly StageDurations[], weight: number): Statistics['latency'] {
-  const [endorse, order, deliver, commit, total] = COLUMNS.map((_, n) =>
-    percentilesOf(
-      durations.map((lists) => lists[n]!),
-      weight,
-    ),
+/** The durations of several samples together, with the keys of `DurationSample`. */
+export interface Durations {
+  readonly stages: readonly ReadonlyMap<string, Float64Array>[];
+  readonly calls: ReadonlyMap<string, Float64Array>;
+  /** How many traces each sampled trace represents. */
+  readonly weight: number;
+}
+
+export function durationsOf(samples: readonly DurationSample[], weight: number): Durations {
+  return {
+    stages: COLUMNS.map((_, n) => GroupedValues.merge(samples.map(({ stages }) => stages[n]!))),
+    calls: GroupedValues.merge(samples.map(({ calls }) => calls)),
+    weight,
+  };
+}
+
+/** Without `origins`, of all traces. */
+export function latencyOf({ stages, weight }: Durations, origins?: readonly string[]): Statistics['latency'] {
+  const [endorse, order, deliver, commit, total] = stages.map((stage) =>
+    percentilesOf(origins?.map((origin) => stage.get(origin) ?? []) ?? [...stage.values()], weight),
   ) as [Percentiles, Percentiles, Percentiles, Percentiles, Percentiles];
   return { endorse, order, deliver, commit, total };
 }
 
 /** Of the values of all lists together. */
-export function percentilesOf(lists: readonly (readonly number[])[], weight = 1): Percentiles {
-  const count = lists.reduce((sum, { length }) => sum + length, 0);
-  const [p50 = null, p95 = null, p99 = null] = nearestRanks(lists, [0.5, 0.95, 0.99]);
-  return { count: Math.round(count * weight), p50, p95, p99 };
-}
-
-/** For each of the ascending fractions, the lowest value that so many don't exceed. Empty without values. */
-export function nearestRanks(lists: readonly (readonly number[])[], fractions: readonly number[]): number[] {
+export function percentilesOf(lists: readonly ArrayLike<number>[], weight = 1): Percentiles {
   const values = new Float64Array(lists.reduce((sum, { length }) => sum + length, 0));
   let end = 0;
   for (const list of lists) {
     values.set(list, end);
     end += list.length;
   }
+  const [p50 = null, p95 = null, p99 = null] = nearestRanks(values, [0.5, 0.95, 0.99]);
+  return { count: Math.round(end * weight), p50, p95, p99 };
+}
+
+/** For each of the ascending fractions, the lowest value that so many don't exceed. Empty without values. Reorders the values. */
+export function nearestRanks(values: Float64Array, fractions: readonly number[]): number[] {
   let below = 0;
-  return (end === 0 ? [] : fractions).map((fraction) => {
-    const rank = Math.ceil(end * fraction) - 1;
+  return (values.length === 0 ? [] : fractions).map((fraction) => {
+    const rank = Math.ceil(values.length * fraction) - 1;
     // The selection before has moved all lower values to the front.
-    quickselect(values as unknown as number[], rank, below);
+    quickselect(values, rank, below);
     below = rank;
     return values[rank]!;
   });

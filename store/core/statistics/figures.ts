@@ -4,23 +4,23 @@ import { isOwn } from '#trace/search/view.ts';
 import { countFailed, countSubmitted, type TxState } from '#trace/states.ts';
 import { type FindingFigures, MOST_GROUPS, type Statistics, type StatisticsQuery } from '#trace/statistics.ts';
 import type { Finding } from '#trace/trace.ts';
-import { type DurationSample, latencyOf, nearestRanks, percentilesOf, type StageDurations } from './durationSample.ts';
-import { type Bucket, CountTable, type Origin, recordOf, sumOf, type TraceCounts } from './traceCounts.ts';
+import { type Durations, latencyOf, nearestRanks, percentilesOf } from './durationSample.ts';
+import { type Bucket, callKey, CountTable, type Origin, recordOf, sumOf, type TraceCounts } from './traceCounts.ts';
 
-type Call = Omit<Statistics['edges'][number], 'medianUs'> & { readonly durations: readonly (readonly number[])[] };
+type Call = Statistics['edges'][number];
+
+const NO_VALUES = new Float64Array(0);
 
 /** What a back end has loaded for a query. */
 interface Loaded {
   readonly bucketUs: number;
   readonly counts: TraceCounts;
-  readonly samples: readonly DurationSample[];
-  /** How many traces each sampled trace represents. */
-  readonly weight: number;
+  readonly durations: Durations;
 }
 
 /** Traces without a start time count in everything except the buckets. */
 export function figuresOf({ by = [], view }: StatisticsQuery, loaded: Loaded): Omit<Statistics, 'from' | 'to'> {
-  const { bucketUs, counts, samples, weight } = loaded;
+  const { bucketUs, counts, durations } = loaded;
   const calls = callsOf(loaded);
   const findings = findingsOf(loaded);
   const functionOf = ([chaincode, name, starter]: Origin) => ({
@@ -30,7 +30,7 @@ export function figuresOf({ by = [], view }: StatisticsQuery, loaded: Loaded): O
   const breakdown = {
     ...(by.includes('function') && { function: groupsOf(loaded, functionOf) }),
     ...(by.includes('organization') && { organization: groupsOf(loaded, ([, , msp]) => ({ msp })) }),
-    ...(by.includes('node') && { node: nodesOf(calls, weight) }),
+    ...(by.includes('node') && { node: nodesOf(calls, durations) }),
     ...(by.includes('finding') && { finding: findings }),
   };
   return {
@@ -42,56 +42,44 @@ export function figuresOf({ by = [], view }: StatisticsQuery, loaded: Loaded): O
     })),
     outcomes: recordOf(counts.outcomes.totals()),
     states: recordOf(counts.states.totals()),
-    latency: latencyOf(
-      samples.flatMap(({ stages }) => stages.values().toArray()),
-      weight,
-    ),
+    latency: latencyOf(durations),
     findings: findings.map(({ code, severity, count }) => ({ code, severity, count })),
-    edges: calls.map(({ durations, ...call }) =>
-      Object.assign(call, { medianUs: nearestRanks(durations, [0.5])[0] ?? null }),
-    ),
+    edges: calls,
     ...(by.length > 0 && { breakdown }),
   };
 }
 
 /** Sorted by point, caller and callee. */
-function callsOf({ counts, samples }: Loaded): Call[] {
+function callsOf({ counts, durations }: Loaded): Call[] {
   const failed = counts.calls.row(true);
-  return [...counts.calls.totals()]
-    .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, count]) => {
-      const [point = '', from = '', to = ''] = key.split('\0');
-      const durations = samples.map(({ calls }) => calls.get(key) ?? []);
-      return { point, from, to, count, errors: failed.get(key) ?? 0, durations };
-    });
+  const totals = counts.calls.totals();
+  return [...totals.keys()].toSorted().map((key) => {
+    const [point = '', from = '', to = ''] = key.split('\0');
+    const medianUs = nearestRanks(durations.calls.get(key) ?? NO_VALUES, [0.5])[0] ?? null;
+    return { point, from, to, count: totals.get(key)!, errors: failed.get(key) ?? 0, medianUs };
+  });
 }
 
 /** @param groupOf the names that the traces of a group share */
-function groupsOf<Names extends object>({ counts, samples, weight }: Loaded, groupOf: (origin: Origin) => Names) {
+function groupsOf<Names extends object>({ counts, durations }: Loaded, groupOf: (origin: Origin) => Names) {
   const keyOf = (origin: string) => JSON.stringify(groupOf(JSON.parse(origin) as Origin));
   const groups = new CountTable<string, TxState>().addAll(counts.origins, keyOf);
-  const sampled = Map.groupBy(
-    samples.flatMap(({ stages }) => [...stages]),
-    ([origin]) => keyOf(origin),
-  );
+  const origins = Map.groupBy(counts.origins.rows.keys(), keyOf);
   return largest(sizesOf(groups)).map(([key, count]) => {
     const states = recordOf(groups.row(key));
-    const durations: StageDurations[] = sampled.get(key)?.map(([, lists]) => lists) ?? [];
     const figures = { count, submitted: countSubmitted(states), failed: countFailed(states), states };
-    return Object.assign(JSON.parse(key) as Names, figures, { latency: latencyOf(durations, weight) });
+    return Object.assign(JSON.parse(key) as Names, figures, { latency: latencyOf(durations, origins.get(key)) });
   });
 }
 
 /** The nodes that endorsed or committed, those with the most transactions first. */
-function nodesOf(calls: readonly Call[], weight: number) {
+function nodesOf(calls: readonly Call[], durations: Durations) {
   const byNode = Map.groupBy(calls, ({ to }) => to);
   const callsTo = (node: string, point: string) => byNode.get(node)?.filter((call) => call.point === point) ?? [];
   const sum = (own: readonly Call[], name: 'count' | 'errors') => own.reduce((total, call) => total + call[name], 0);
   const percentiles = (own: readonly Call[]) => {
-    const { p50, p95, p99 } = percentilesOf(
-      own.flatMap(({ durations }) => durations),
-      weight,
-    );
+    const lists = own.map(({ point, from, to }) => durations.calls.get(callKey(point, from, to)) ?? NO_VALUES);
+    const { p50, p95, p99 } = percentilesOf(lists);
     return { p50, p95, p99 };
   };
   const sizeOf = (node: string) => Math.max(...['endorse', 'commit'].map((at) => sum(callsTo(node, at), 'count')));

@@ -4,7 +4,7 @@ import { formatTime } from '#base/timestamps.ts';
 import type { View } from '#trace/search/view.ts';
 import type { Activity, Statistics, StatisticsQuery } from '#trace/statistics.ts';
 import { ActivityTotals } from './activityTotals.ts';
-import { SAMPLE, sampleSizeFor } from './durationSample.ts';
+import { durationsOf, SAMPLE, sampleSizeFor } from './durationSample.ts';
 import { figuresOf } from './figures.ts';
 import { bucketWidth, rangeOf, type Slice, slicesOf } from './slices.ts';
 import { TraceCounts } from './traceCounts.ts';
@@ -56,7 +56,7 @@ export class TraceStatistics {
       return {
         from: query.from ?? (first === null ? null : formatTime(first)),
         to: query.to ?? (last === null ? null : formatTime(last)),
-        ...figuresOf(query, { bucketUs, counts, samples, weight }),
+        ...figuresOf(query, { bucketUs, counts, durations: durationsOf(samples, weight) }),
       };
     });
   }

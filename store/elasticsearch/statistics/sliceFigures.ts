@@ -68,9 +68,9 @@ export async function sampleOf(all: TraceSet, blockEdges: BlockEdgeReader, size:
     }
   }
   const add = (call: string, us: number, count: number) => {
-    const list = sample.ofCall(call);
+    const group = sample.calls.groupOf(call);
     for (let n = us < 0 ? 0 : count; n > 0; n--) {
-      list.push(us);
+      sample.calls.add(group, us);
     }
   };
   calls.forEach(({ key: [call, us], doc_count: count }) => add(call, us ?? -1, count));

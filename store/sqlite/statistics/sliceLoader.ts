@@ -1,11 +1,12 @@
-import { BoundedMap } from '#base/boundedMap.ts';
 import { seenBy, type View } from '#trace/search/view.ts';
 import { ActivityTotals } from '../../core/statistics/activityTotals.ts';
-import { DurationSample, sampleBound, type SampleSize } from '../../core/statistics/durationSample.ts';
+import type { DurationSample, SampleSize } from '../../core/statistics/durationSample.ts';
 import { bucketAt, type TimeRange } from '../../core/statistics/slices.ts';
-import { callKey, increase, kindOf, TraceCounts, type TraceKind } from '../../core/statistics/traceCounts.ts';
+import { increase, TraceCounts } from '../../core/statistics/traceCounts.ts';
 import type { Parts } from '../parts.ts';
 import type { Sql } from '../shapeSql.ts';
+import { type Calls, Meanings } from './meanings.ts';
+import { SampleLoading } from './sampleLoading.ts';
 
 /** Loads the figures of a slice, one interval after the other. */
 export interface Loading<Figures> {
@@ -14,44 +15,20 @@ export interface Loading<Figures> {
   result(): Figures;
 }
 
-/** A row of `edges`. */
-interface Calls {
-  /** `key` is null if the caller is unknown. */
-  readonly own: readonly { readonly key: string | null; readonly hasFailed: boolean }[];
-  readonly block: Calls | null;
-}
-
-/** Reads rows of summaries, and keeps what their shapes and edges stand for. */
+/** Reads rows of summaries. */
 export class SliceLoader {
   readonly #parts: Parts;
-  readonly #kindOf: (shape: number) => TraceKind;
-  readonly #callsOf: (edges: number) => Calls;
+  readonly #meanings: Meanings;
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    // Many shapes share a kind, and many edges a call.
-    const sharedKind = memoize((json: string) => JSON.parse(json) as TraceKind, new BoundedMap(50_000));
-    const sharedKey = memoize((key: string) => key, new BoundedMap(50_000));
-    this.#kindOf = memoize(
-      (key) => sharedKind(JSON.stringify(kindOf(parts.shapes.shape(key)))),
-      new BoundedMap(50_000),
-    );
-    this.#callsOf = memoize((key): Calls => {
-      const { own, block } = parts.shapes.edgeParts(key);
-      return {
-        own: own.map(([point, from, to, failed]) => ({
-          key: from === null ? null : sharedKey(callKey(point, from, to)),
-          hasFailed: failed === 1,
-        })),
-        block: block === null ? null : this.#callsOf(block),
-      };
-    }, new BoundedMap(10_000));
+    this.#meanings = new Meanings(parts.shapes);
   }
 
   counts(bucketUs: number): Loading<TraceCounts> {
     const counts = new TraceCounts();
-    const kinds = new Counters(this.#kindOf);
-    const edges = new Counters(this.#callsOf);
+    const kinds = new Counters((shape) => this.#meanings.kindOf(shape));
+    const edges = new Counters((key) => this.#meanings.callsOf(key));
     const addCalls = ({ own }: Calls, count: number) =>
       own.forEach(({ key, hasFailed }) => key !== null && counts.calls.add(hasFailed, key, count));
     return {
@@ -79,32 +56,7 @@ export class SliceLoader {
   }
 
   sample(size: SampleSize): Loading<DurationSample> {
-    const { db, summaries } = this.#parts;
-    const sample = new DurationSample();
-    const listsOf = memoize(
-      ({ own }: Calls) => own.map(({ key }) => (key === null ? null : sample.ofCall(key))),
-      new Map(),
-    );
-    const addRow = (row: readonly unknown[]) => {
-      const calls = this.#callsOf(row[1] as number);
-      const lists = row[4] === 1 && calls.block !== null ? listsOf(calls).concat(listsOf(calls.block)) : listsOf(calls);
-      const { stages, edges } = summaries.durations(row[2] as Uint8Array, lists.length);
-      const { origin, state } = this.#kindOf(row[0] as number);
-      stages.push(row[3] as number);
-      sample.addTrace(origin, state, stages);
-      for (let n = 0; n < lists.length; n++) {
-        if (edges[n] !== null) {
-          lists[n]?.push(edges[n]!);
-        }
-      }
-    };
-    return {
-      add({ sql, values }) {
-        const select = `SELECT shape, edges, data, duration, tie < ? FROM ${sql} WHERE tie < ?`;
-        db.all(select, sampleBound(size.everyWithBlock), ...values, sampleBound(size.every)).forEach(addRow);
-      },
-      result: () => sample,
-    };
+    return new SampleLoading(this.#parts, this.#meanings, size);
   }
 
   activity(view: View | undefined): Loading<ActivityTotals> {
@@ -114,12 +66,14 @@ export class SliceLoader {
       return { shape, count: 0, first: Infinity, last: -Infinity };
     };
     const tallies = new Map<number, ReturnType<typeof tallyOf>>();
-    const sharedTally = memoize(tallyOf, tallies);
     return {
       add: (rows) => {
         const [keys, times] = this.#columns(rows, 'shape', 'started');
         keys.forEach((key, n) => {
-          const tally = sharedTally(key);
+          let tally = tallies.get(key);
+          if (tally === undefined) {
+            tallies.set(key, (tally = tallyOf(key)));
+          }
           tally.count++;
           tally.first = Math.min(tally.first, times[n]!);
           tally.last = Math.max(tally.last, times[n]!);
@@ -149,7 +103,8 @@ export class SliceLoader {
 /** Counts keys by what they stand for, with one lookup for each. */
 class Counters<Value> {
   readonly #byValue = new Map<Value, { count: number }>();
-  readonly #byKey = new Map<number, { count: number }>();
+  /** Sparse. Keys are mostly dense, and then an array is several times faster than a map. */
+  readonly #byKey: { count: number }[] = [];
   readonly #valueOf: (key: number) => Value;
 
   constructor(valueOf: (key: number) => Value) {
@@ -158,7 +113,7 @@ class Counters<Value> {
 
   add(keys: readonly number[]): void {
     for (let n = 0; n < keys.length; n++) {
-      (this.#byKey.get(keys[n]!) ?? this.#create(keys[n]!)).count++;
+      (this.#byKey[keys[n]!] ?? this.#create(keys[n]!)).count++;
     }
   }
 
@@ -176,17 +131,7 @@ class Counters<Value> {
     const value = this.#valueOf(key);
     const counter = this.#byValue.get(value) ?? { count: 0 };
     this.#byValue.set(value, counter);
-    this.#byKey.set(key, counter);
+    this.#byKey[key] = counter;
     return counter;
   }
-}
-
-function memoize<Key, Value>(make: (key: Key) => Value, known: Pick<BoundedMap<Key, Value>, 'get' | 'set'>) {
-  return (key: Key): Value => {
-    let value = known.get(key);
-    if (value === undefined) {
-      known.set(key, (value = make(key)));
-    }
-    return value;
-  };
 }

@@ -101,13 +101,16 @@ export class SqliteTraceSource implements TraceSource {
   }
 
   async #shapesOf({ channel, view }: Selection): Promise<ShapeKeys> {
+    if (channel === undefined && view === undefined) {
+      return { sql: 'SELECT key FROM shape', values: [], isAll: true };
+    }
     const set = this.#parts.shapeSets.of(
       conditionOf({ ...(channel !== undefined && { channel }), ...(view && { view }) }),
     );
     while (this.#read(() => set.step())) {
       await setImmediate();
     }
-    return { ...this.#read(() => set.select()), isAll: channel === undefined && view === undefined };
+    return { ...this.#read(() => set.select()), isAll: false };
   }
 
   /** The summaries that hold now (unsettled.ts). */
