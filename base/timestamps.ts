@@ -4,21 +4,16 @@ import { DAY_MS, DAY_US } from './timeUnits.ts';
  * Times in the store are integer microseconds since 1970. A timestamp is stored as microseconds and its number of fraction digits, so that
  * it can be restored exactly. Timestamps for which this is not possible (more than six digits, a month 13) are stored as text by the codec.
  */
-const dayStarts = new Map<string, number>();
+let parsed = { day: '-', us: Number.NaN };
 
-/** Returns midnight of a day in microseconds, or NaN unless `day` is a valid `YYYY-MM-DD`. */
-function dayStart(day: string): number {
-  const known = dayStarts.get(day);
-  if (known !== undefined) {
-    return known;
+/** Returns midnight of a timestamp's day in microseconds, or NaN unless it begins with a valid `YYYY-MM-DD`. */
+function dayStart(timestamp: string): number {
+  if (!timestamp.startsWith(parsed.day)) {
+    const day = timestamp.slice(0, 10);
+    const ms = Date.parse(`${day}T00:00:00.000Z`);
+    parsed = { day, us: Number.isNaN(ms) || new Date(ms).toISOString().slice(0, 10) !== day ? Number.NaN : ms * 1000 };
   }
-  const ms = Date.parse(`${day}T00:00:00.000Z`);
-  const us = Number.isNaN(ms) || new Date(ms).toISOString().slice(0, 10) !== day ? Number.NaN : ms * 1000;
-  if (dayStarts.size > 1000) {
-    dayStarts.clear();
-  }
-  dayStarts.set(day, us);
-  return us;
+  return parsed.us;
 }
 
 const SCALES = [1_000_000, 100_000, 10_000, 1_000, 100, 10, 1];
@@ -52,15 +47,15 @@ export function parseTime(timestamp: string): number {
       return Number.NaN;
     }
     for (let at = 20; at < length - 1; at++) {
-      const digit = timestamp.charCodeAt(at) - 48;
-      if (digit < 0 || digit > 9) {
+      const value = timestamp.charCodeAt(at) - 48;
+      if (value < 0 || value > 9) {
         return Number.NaN;
       }
-      fraction = fraction * 10 + digit;
+      fraction = fraction * 10 + value;
     }
     fraction *= SCALES[length - 21] ?? Number.NaN;
   }
-  const us = dayStart(timestamp.slice(0, 10)) + (hours * 3600 + minutes * 60 + seconds) * 1_000_000 + fraction;
+  const us = dayStart(timestamp) + (hours * 3600 + minutes * 60 + seconds) * 1_000_000 + fraction;
   return us >= 0 && us <= LATEST_TIME ? us : Number.NaN;
 }
 
@@ -85,25 +80,33 @@ export function approximateTime(timestamp: string): number {
   return Number.isNaN(ms) ? 0 : Math.min(Math.max(ms * 1000 + rest, 0), LATEST_TIME);
 }
 
-const PAIRS = Array.from({ length: 100 }, (_, n) => String(n).padStart(2, '0'));
 let lastDay = Number.NaN;
-let lastDayText = '';
+/** The character codes of `YYYY-MM-DD`. */
+let date: readonly number[] = [];
+
+/** The character code of a decimal digit of a number below 2^31. */
+const digit = (value: number, unit: number): number => 48 + (((value / unit) | 0) % 10);
 
 /** ISO 8601 UTC with `digits` (0 to 6) fraction digits. */
 export function formatTime(us: number, digits = 6): string {
   const day = Math.floor(us / DAY_US);
   if (day !== lastDay) {
+    date = Array.from(new Date(day * DAY_MS).toISOString(), (character) => character.charCodeAt(0));
     lastDay = day;
-    lastDayText = new Date(day * DAY_MS).toISOString().slice(0, 11);
   }
   const rest = us - day * DAY_US;
-  const seconds = Math.floor(rest / 1_000_000);
-  const minutes = Math.floor(seconds / 60);
-  const hours = Math.floor(minutes / 60);
-  const head = `${lastDayText}${PAIRS[hours]}:${PAIRS[minutes - hours * 60]}:${PAIRS[seconds - minutes * 60]}`;
-  if (digits === 0) {
-    return `${head}Z`;
-  }
-  const fraction = String(rest - seconds * 1_000_000 + 1_000_000);
-  return `${head}.${fraction.slice(1, 1 + digits)}Z`;
+  const ofDay = Math.floor(rest / 1_000_000) | 0;
+  const fraction = (rest - ofDay * 1_000_000) | 0;
+  const hours = (ofDay / 3600) | 0;
+  const minutes = ((ofDay / 60) | 0) % 60;
+  const seconds = ofDay % 60;
+  // One call makes one flat string. Concatenation makes ten, and this runs some 25 times for each transaction.
+  // biome-ignore format: one line for each part of the time
+  const text = String.fromCharCode(
+    date[0]!, date[1]!, date[2]!, date[3]!, 45, date[5]!, date[6]!, 45, date[8]!, date[9]!, 84,
+    digit(hours, 10), digit(hours, 1), 58, digit(minutes, 10), digit(minutes, 1), 58, digit(seconds, 10), digit(seconds, 1), 46,
+    digit(fraction, 100_000), digit(fraction, 10_000), digit(fraction, 1000), digit(fraction, 100), digit(fraction, 10), digit(fraction, 1),
+    90,
+  );
+  return digits === 6 ? text : `${text.slice(0, digits === 0 ? 19 : 20 + digits)}Z`;
 }

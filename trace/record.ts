@@ -402,9 +402,17 @@ export function recordJsonSchema(): object {
   return z.toJSONSchema(TraceRecord, { target: 'draft-2020-12', io: 'input' });
 }
 
+/** The steps that handle one transaction ask for its trace ID in turn. */
+const hashed = { channel: '', txId: '', traceId: '' };
+
 /** W3C trace ID of a transaction: the first 16 bytes of SHA-256(channel, 0x00, transaction ID), hex. */
 export function traceIdOf(channel: string, txId: string): string {
-  return hash('sha256', `${channel}\0${txId}`).slice(0, 32);
+  if (txId !== hashed.txId || channel !== hashed.channel || hashed.traceId === '') {
+    hashed.channel = channel;
+    hashed.txId = txId;
+    hashed.traceId = hash('sha256', `${channel}\0${txId}`).slice(0, 32);
+  }
+  return hashed.traceId;
 }
 
 /** A stored record. Its ID consists of 16 hex digits of a hash of content and origin, so that duplicates are recognised. */

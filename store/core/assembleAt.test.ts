@@ -1,12 +1,13 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { formatTime } from '#base/timestamps.ts';
 import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { evidenceOfAll } from '#test/kit/trace/evidenceOfAll.ts';
 import { record } from '#test/kit/trace/senselessRecords.ts';
 import { LARGE_CHANNEL, largeNetworkRecords } from '#test/perf/largeNetwork.ts';
 import { recordsOf } from '#test/unit/assembleRecorded.ts';
 import { type Outline, outlineOf } from '#trace/assemble/outline.ts';
-import { formatMicros, parseMicros } from '#trace/assemble/time.ts';
+import { parseMicros } from '#trace/assemble/time.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import { type NeedingBlocks, outlinesAt, traceAt } from './assembleAt.ts';
 import { allRecords, type Evidence } from './evidence.ts';
@@ -33,7 +34,7 @@ function differences(all: readonly Evidence[]): unknown[] {
     const alone = (time: number) => outlineOf(withoutLaterBlocks(traceAt(evidence, time, read)));
     const expected = alone(now);
     return [
-      [until === null ? null : formatMicros(until), expected.summary.settlesAt],
+      [until === null ? null : formatTime(until), expected.summary.settlesAt],
       [textOf(current), textOf(expected)],
       [textOf(settled), textOf(until === null ? expected : alone(until))],
     ].filter(([shared, whole]) => shared !== whole);
@@ -45,7 +46,7 @@ const recorded = recordsOf(vectorPath('fabric-v3.1.5'), 'all', true);
 function withClockOff(records: readonly StoredRecord[], node: string, us: number): StoredRecord[] {
   return records.map((stored) =>
     stored.record['service.node.name']?.startsWith(node) === true
-      ? { id: stored.id, record: { ...stored.record, '@timestamp': formatMicros(timeOf(stored) + us) } }
+      ? { id: stored.id, record: { ...stored.record, '@timestamp': formatTime(timeOf(stored) + us) } }
       : stored,
   );
 }

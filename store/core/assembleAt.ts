@@ -59,8 +59,9 @@ const isSame = (a: TraceSummary, b: TraceSummary): boolean =>
   a.unobserved === b.unobserved &&
   (a.findings.length + b.findings.length === 0 || isDeepStrictEqual(a.findings, b.findings));
 
+/** The new fields come first, because V8 is slow to add a field to a copy. */
 const contextAt = ({ context }: Evidence, now: number, read: ReadMark | null): AssembleContext =>
-  read === null ? { ...context, now } : { ...context, now, read };
+  read === null ? { now, ...context } : { now, read, ...context };
 
 function* completed<T>(context: AssembleContext, at: (context: AssembleContext) => Provisional<T>): NeedingBlocks<T> {
   const { result, wanted } = at(context);

@@ -1,3 +1,4 @@
+import { sortInPlace } from '#base/sortInPlace.ts';
 import type { AssembleContext } from '#trace/assemble/context.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import { distinct } from '#trace/recordLists.ts';
@@ -46,7 +47,7 @@ export function evidenceOf(rows: EvidenceRows, row: Row): Evidence {
     return { own: rows.recordsOf(kind, channel, txId), ofBlocks: [], context, blocks: [] };
   }
   const shortened = rows.resolution.shortenedFor(row);
-  const blocks = kind === 'full' ? [...rows.blocksOf(channel, txId)].toSorted((a, b) => a - b) : [];
+  const blocks = kind === 'full' ? sortInPlace([...rows.blocksOf(channel, txId)], (a, b) => a - b) : [];
   const own = rows
     .recordsOf('full', '', txId)
     .concat(

@@ -65,19 +65,24 @@ export class Resolution {
 
   /** Returns the shortened IDs whose records are shown in a trace. `ambiguous` means that the records may belong to another trace. */
   shortenedFor({ channel, txId }: TraceKey): (TraceKey & { readonly ambiguous: boolean })[] {
-    return this.#ids.shortenedOf(txId).flatMap((shortened) => {
+    const shown = [];
+    for (const shortened of this.#ids.shortenedOf(txId)) {
       const candidates = channel === '' || shortened.channel === channel ? this.candidates(shortened) : [];
-      return candidates.includes(txId)
-        ? [{ channel: shortened.channel, txId: shortened.txId, ambiguous: candidates.length > 1 }]
-        : [];
-    });
+      if (candidates.includes(txId)) {
+        shown.push({ channel: shortened.channel, txId: shortened.txId, ambiguous: candidates.length > 1 });
+      }
+    }
+    return shown;
   }
 
   /** Returns the other IDs whose traces can change when records of this full or shortened ID are added or deleted. */
   related(txId: string): string[] {
     const prefixes = this.#ids.shortenedOf(txId).map((shortened) => shortened.txId);
-    const alike = [txId, ...prefixes].flatMap((prefix) => this.#ids.fullBeginningWith(prefix));
-    return [...new Set([...prefixes, ...alike])].filter((other) => other !== txId);
+    // The IDs that begin with the shortest prefix include those that begin with any other.
+    const shortest = prefixes.reduce((a, b) => (b.length < a.length ? b : a), txId);
+    return prefixes
+      .concat(this.#ids.fullBeginningWith(shortest))
+      .filter((other, at, all) => other !== txId && all.indexOf(other) === at);
   }
 
   /** The channels in which shortened IDs place a full ID. */
@@ -94,7 +99,11 @@ export class Resolution {
   /** The full IDs that a shortened ID may stand for. */
   candidates({ channel, txId: prefix }: TraceKey): readonly string[] {
     const alike = this.#ids.fullBeginningWith(prefix);
-    const own = alike.filter((txId) => this.#ids.channelsOf(txId).includes(channel));
+    const isOwn = (txId: string) => this.#ids.channelsOf(txId).includes(channel);
+    if (alike.every(isOwn)) {
+      return alike;
+    }
+    const own = alike.filter(isOwn);
     return own.length > 0 ? own : alike.filter((txId) => this.hasNoChannel(txId));
   }
 

@@ -148,9 +148,9 @@ export class ByteReader {
   }
 }
 
-const HEX = /^(?:[0-9a-f]{2})+$/;
+const HEX = /^[0-9a-f]+$/;
 
 /** Whether `text` consists of whole bytes in lower-case hex, so that it can be restored exactly from its bytes. */
 export function isHex(text: string): boolean {
-  return HEX.test(text);
+  return text.length % 2 === 0 && HEX.test(text);
 }

@@ -1,11 +1,13 @@
 import type { Changes } from '#trace/reader.ts';
 import { checkChangesQuery, MAX_CHANGED_BLOCKS, pageOfChanges } from '../core/changes.ts';
 import { readCounter } from './counters.ts';
-import type { Row } from './database.ts';
 import type { Parts } from './parts.ts';
-import { SUMMARY_COLUMNS, toSummary } from './search.ts';
-import { fromStoredId, type StoredTxId } from './txId.ts';
-import { isAnyUnsettled, readUnsettled } from './unsettled.ts';
+import { toSummary } from './search.ts';
+import { ID_TEXT } from './txId.ts';
+import { SUMMARY_FIELDS } from './unsettled.ts';
+
+/** The columns of the summary that is valid now (unsettled.ts). */
+const SHOWN = SUMMARY_FIELDS.map((column) => `coalesce(unsettled.${column}, summary.${column})`).join();
 
 /**
  * Summaries and blocks in the order of their last change. Revisions are stored in the file, so that a process sees the changes of other
@@ -13,30 +15,24 @@ import { isAnyUnsettled, readUnsettled } from './unsettled.ts';
  */
 export function changesAfter(parts: Parts, revision: number, limit: number): Changes {
   checkChangesQuery(revision, limit);
-  const { db, channels, summaries } = parts;
+  const { db, channels } = parts;
+  const now = parts.now();
   const traces = db.all(
-    `SELECT ${SUMMARY_COLUMNS}, NULL, summary.tx, revision FROM summary INDEXED BY summary_revision CROSS JOIN tx ON tx.key = summary.tx
-     WHERE revision > ? ORDER BY revision LIMIT ?`,
+    `SELECT ${SHOWN}, ${ID_TEXT}, until, revision FROM summary INDEXED BY summary_revision CROSS JOIN tx ON tx.key = summary.tx
+     LEFT JOIN unsettled ON unsettled.tx = summary.tx AND until > ? WHERE revision > ? ORDER BY revision LIMIT +?`,
+    now,
     revision,
     limit,
   );
   const blocks = db.all(
-    'SELECT channel, number, revision FROM block WHERE revision > ? ORDER BY revision LIMIT ?',
+    'SELECT channel, number, revision FROM block WHERE revision > ? ORDER BY revision LIMIT +?',
     revision,
     MAX_CHANGED_BLOCKS,
   );
-  const now = parts.now();
-  const isAny = isAnyUnsettled(db, now);
-  const summaryOf = (row: Row) => {
-    const unsettled = isAny ? readUnsettled(db, row.at(-2) as number) : null;
-    return unsettled === null || unsettled.until <= now
-      ? toSummary(parts, row)
-      : summaries.decode(unsettled.row, fromStoredId(row[7] as StoredTxId), unsettled.until);
-  };
   return pageOfChanges(
     Math.max(revision, readCounter(db, 'revision')),
     limit,
-    traces.map((row) => [row.at(-1) as number, summaryOf(row)]),
+    traces.map((row) => [row.at(-1) as number, toSummary(parts, row)]),
     (blocks as [number, number, number][]).map(([key, number, at]) => [at, { channel: channels.nameOf(key), number }]),
   );
 }

@@ -72,13 +72,13 @@ export class Dictionary {
     return key;
   }
 
-  /** Returns the object whose JSON was interned. The object is shared and must not be changed. */
+  /** Returns the object whose JSON was interned. It is frozen, because records share it. */
   objectOf(key: number): object {
     const known = this.#objects.get(key);
     if (known !== undefined) {
       return known;
     }
-    const value = JSON.parse(this.textOf(key)) as object;
+    const value = Object.freeze(JSON.parse(this.textOf(key)) as object);
     this.#objects.set(key, value);
     return value;
   }
@@ -124,7 +124,7 @@ function isFlat(value: Flat): boolean {
 
 function sameFlat(value: Flat, known: Flat, size: number): boolean {
   let count = 0;
-  for (const field of Object.keys(value)) {
+  for (const field in value) {
     const text = value[field];
     if (text === undefined || text !== known[field]) {
       return false;

@@ -76,10 +76,12 @@ export class RecordEncoder {
     if (candidates === undefined || Number.isNaN(exact)) {
       return null;
     }
+    const topKeys = Object.keys(record);
+    const ftlKeys = Object.keys(record.ftl);
     for (let n = 0; n < candidates.length; n++) {
       const candidate = candidates[n] as Recent;
       this.#values.reset();
-      if (!this.#fits(candidate.items, record, row)) {
+      if (!this.#fits(candidate.items, record, row, topKeys, ftlKeys)) {
         continue;
       }
       if (n > 0) {
@@ -114,11 +116,15 @@ export class RecordEncoder {
   }
 
   /** Whether the record has exactly these items, in this order. If so, `#values` contains their values. */
-  #fits(items: readonly TemplateItem[], record: TraceRecord, row: RowContext): boolean {
+  #fits(
+    items: readonly TemplateItem[],
+    record: TraceRecord,
+    row: RowContext,
+    topKeys: readonly string[],
+    ftlKeys: readonly string[],
+  ): boolean {
     const top = record as Fields;
     const ftl = record.ftl as Fields;
-    const topKeys = Object.keys(top);
-    const ftlKeys = Object.keys(ftl);
     let keys = topKeys;
     let fields = top;
     let at = 0;
@@ -176,6 +182,16 @@ export class RecordEncoder {
         this.#values.uint(key);
         return true;
       }
+      case 'h':
+        if (typeof value !== 'string' || value.length !== 2 * (item.value as number) || !isHex(value)) {
+          return false;
+        }
+        // The row's own trace ID takes no bytes.
+        if (item.key === 'trace.id' && value === ownTraceId(row)) {
+          return false;
+        }
+        this.#values.hex(value);
+        return true;
       default:
         return this.#fitsByText(item, value, row);
     }
@@ -187,9 +203,6 @@ export class RecordEncoder {
     const known = FTL.get(key) ?? TOP.get(key);
     const text = value === undefined ? '' : this.#item(known, key, value, row, this.time);
     const head = `${key.length}:${key}`;
-    if (kind === 'h') {
-      return text === `${head}h${String(item.value)};`;
-    }
     if (kind === 'b') {
       return text === `${head}b${String(item.value)};`;
     }

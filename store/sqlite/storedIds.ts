@@ -17,7 +17,7 @@ export class StoredIds implements IdIndex {
   readonly resolution = new Resolution(this);
   readonly #transactions: Transactions;
   /** All rows of each ID that was read. */
-  readonly #rows = new Map<string, Transaction[]>();
+  readonly #rows = new Map<string, readonly Transaction[]>();
   /** Prefixes under which all rows were read. */
   readonly #covered = new Set<string>();
   /** The IDs that have rows, by the length of a prefix and then by the prefix. */
@@ -44,7 +44,7 @@ export class StoredIds implements IdIndex {
       }
       if (!isByHead && HEX_ID.test(id)) {
         whole.push(id);
-        this.#rows.set(id, []);
+        this.#rows.set(id, NONE);
       } else if (HEX_HEAD.test(id) && !this.#covered.has(id.slice(0, HEAD))) {
         heads.push(id.slice(0, HEAD));
         this.#covered.add(id.slice(0, HEAD));
@@ -75,7 +75,7 @@ export class StoredIds implements IdIndex {
     if (known !== undefined || this.#covered.has(id.slice(0, HEAD))) {
       return known ?? NONE;
     }
-    this.#rows.set(id, []);
+    this.#rows.set(id, NONE);
     for (const row of this.#transactions.rowsOf(id)) {
       this.add(row);
     }
@@ -84,17 +84,13 @@ export class StoredIds implements IdIndex {
 
   /** A full and a placed ID share a row. */
   row(kind: Row['kind'], channel: string, id: string): Transaction | undefined {
-    const isShortened = kind === 'shortened';
-    return this.rowsOf(id).find((row) => row.channel === channel && (row.kind === SHORTENED) === isShortened);
+    return this.rowsOf(id).find((row) => row.channel === channel && isShortened(row) === (kind === 'shortened'));
   }
 
   /** Adds a row that was read or created. Replaces the row with the same key if that one is placed. */
   add(tx: Transaction): void {
     const { txId, key, kind } = tx;
-    let rows = this.#rows.get(txId);
-    if (rows === undefined) {
-      this.#rows.set(txId, (rows = []));
-    }
+    const rows: readonly Transaction[] = this.#rows.get(txId) ?? NONE;
     const at = rows.findIndex((row) => row.key === key);
     if (at >= 0 && rows[at]?.kind !== PLACED) {
       return;
@@ -107,7 +103,8 @@ export class StoredIds implements IdIndex {
     if (kind === SHORTENED && !this.lengths.includes(txId.length)) {
       this.#lengths?.push(txId.length);
     }
-    rows[at >= 0 ? at : rows.length] = tx;
+    // An array that grows takes room for 17 elements, and nearly all of these keep one.
+    this.#rows.set(txId, at >= 0 ? rows.with(at, tx) : rows.length === 0 ? [tx] : [...rows, tx]);
   }
 
   /** Returns the trace that a row stands for, or null if its records belong to another trace. */
@@ -129,29 +126,20 @@ export class StoredIds implements IdIndex {
   }
 
   channelsOf(txId: string): readonly string[] {
-    const channels: string[] = [];
-    for (const row of this.rowsOf(txId)) {
-      if (isFull(row)) {
-        channels.push(row.channel);
-      }
-    }
-    return channels;
+    return only(this.rowsOf(txId), isFull).map(({ channel }) => channel);
   }
 
   shortenedOf(txId: string): readonly TraceKey[] {
-    const found: TraceKey[] = [];
+    let found: readonly TraceKey[] = NONE;
     for (const length of this.lengths) {
-      for (const row of length <= txId.length ? this.rowsOf(txId.slice(0, length)) : NONE) {
-        if (row.kind === SHORTENED) {
-          found.push(row);
-        }
-      }
+      const rows = length <= txId.length ? only(this.rowsOf(txId.slice(0, length)), isShortened) : NONE;
+      found = found.length === 0 ? rows : found.concat(rows);
     }
     return found;
   }
 
   fullBeginningWith(prefix: string): readonly string[] {
-    return this.beginningWith(prefix).filter((id) => this.rowsOf(id).some(isFull));
+    return only(this.beginningWith(prefix), (id) => this.rowsOf(id).some(isFull));
   }
 
   /** Returns the full and shortened IDs that begin with `prefix`. */
@@ -179,12 +167,16 @@ function isFull(row: Transaction): boolean {
   return row.kind === FULL;
 }
 
+function isShortened(row: Transaction): boolean {
+  return row.kind === SHORTENED;
+}
+
+/** Like `filter`, without a copy if all match. */
+function only<T>(list: readonly T[], matches: (one: T) => boolean): readonly T[] {
+  return list.every(matches) ? list : list.filter(matches);
+}
+
 function addTo(groups: Map<string, string[]>, id: string, length: number): void {
   const prefix = id.slice(0, length);
-  const group = groups.get(prefix);
-  if (group === undefined) {
-    groups.set(prefix, [id]);
-  } else {
-    group.push(id);
-  }
+  groups.set(prefix, groups.get(prefix)?.concat(id) ?? [id]);
 }

@@ -11,8 +11,9 @@ import { RowBuffer } from './rowBuffer.ts';
 import { readMarkOf, rowsOf } from './rows.ts';
 import type { SummaryRow } from './summaryCodec.ts';
 import { SHORTENED, type Transaction } from './transactions.ts';
+import { SUMMARY_FIELDS } from './unsettled.ts';
 
-const COLUMNS = 'started, tie, duration, block, shape, edges, data';
+const COLUMNS = SUMMARY_FIELDS.join(', ');
 
 /** A row of `summary` with its revision, or of `unsettled` with its end. */
 type Stored = SummaryRow & { readonly stamp: number };

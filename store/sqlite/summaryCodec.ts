@@ -1,3 +1,4 @@
+import { sortInPlace } from '#base/sortInPlace.ts';
 import type { EdgeOutcome } from '#trace/assemble/edgeOutcome.ts';
 import type { Outline } from '#trace/assemble/outline.ts';
 import { traceIdOf } from '#trace/record.ts';
@@ -42,11 +43,12 @@ interface EncodedEdges {
 /** Converts trace summaries to rows and back. */
 export class SummaryCodec {
   readonly #shapes: Shapes;
-  readonly #writer = new ByteWriter();
+  readonly #writer = new ByteWriter(65_536);
   /** Outlines share the edges of their block. The keys are valid as long as `Shapes.epoch` stays the same. */
   #blocks = new WeakMap<readonly EdgeOutcome[], EncodedEdges>();
   #last: { readonly outline: Outline; readonly row: SummaryRow } | null = null;
   #epoch = 0;
+  #lastHash: string | null = null;
 
   constructor(shapes: Shapes) {
     this.#shapes = shapes;
@@ -81,7 +83,7 @@ export class SummaryCodec {
       ended === undefined ||
       !isCount(durationUs) ||
       STAGE_NAMES.some((stage) => !isCount(stages[stage])) ||
-      (hash !== null && (hash.length !== 64 || !isHex(hash))) ||
+      (hash !== null && !this.#isHash(hash)) ||
       summary.traceId !== traceId ||
       Object.keys(summary).length !== FIELD_COUNT + (summary.txIdPrefix === undefined ? 0 : 1);
     const writer = this.#writer;
@@ -135,8 +137,16 @@ export class SummaryCodec {
       block: block?.number ?? -1,
       shape,
       edges: own.key,
-      data: new Uint8Array(writer.take()),
+      data: writer.cut(),
     };
+  }
+
+  #isHash(hash: string): boolean {
+    // The transactions of a block come in turn.
+    if (hash !== this.#lastHash && hash.length === 64 && isHex(hash)) {
+      this.#lastHash = hash;
+    }
+    return hash === this.#lastHash;
   }
 
   #encodeBlock(edges: readonly EdgeOutcome[]): EncodedEdges {
@@ -150,14 +160,14 @@ export class SummaryCodec {
 
   /** @param block key of the block's edges, if these are a trace's own */
   #encodeEdges(edges: readonly EdgeOutcome[], block: number | null): EncodedEdges {
-    const sorted = edges.toSorted(byContent);
+    const sorted = sortInPlace([...edges], byContent);
     const writer = this.#writer;
     writer.reset();
     // The duration in whole microseconds plus one, or 0 if there is none.
     for (const { durationUs: us } of sorted) {
       writer.uint(us === null ? 0 : Math.max(0, Math.round(us)) + 1);
     }
-    return { key: this.#shapes.keyOfEdges(sorted.map(edgeShape), block), durations: new Uint8Array(writer.take()) };
+    return { key: this.#shapes.keyOfEdges(sorted.map(edgeShape), block), durations: writer.cut() };
   }
 
   /** @param until microseconds, or null if the summary does not expire */
@@ -181,11 +191,12 @@ export class SummaryCodec {
       commit: stage('commit'),
     };
     const prefix = has('prefix') ? reader.text() : undefined;
-    return {
-      channel: shape.channel,
+    const { channel } = shape;
+    // A spread inside this literal would make it several times slower.
+    const summary = {
+      channel,
       txId,
-      ...(prefix !== undefined && { txIdPrefix: prefix }),
-      traceId: traceIdOf(shape.channel, txId),
+      traceId: traceIdOf(channel, txId),
       type: shape.type,
       chaincode: shape.chaincode,
       function: shape.function,
@@ -205,6 +216,7 @@ export class SummaryCodec {
       unobserved: reader.uint(),
       findings: shape.findings,
     };
+    return prefix === undefined ? summary : Object.assign({ channel, txId, txIdPrefix: prefix }, summary);
   }
 
   /**

@@ -134,8 +134,14 @@ export class TransactionBatch {
     rows.flush();
     this.#newMembers.flush();
     const priorities = new Map<number, number>();
-    for (const { key, kind } of [...this.#touched, ...[...this.#shared].flatMap((txId) => this.#ids.related(txId))]) {
-      priorities.set(key, kind === SHORTENED ? PROVISIONAL : NORMAL);
+    const mark = ({ key, kind }: Transaction) => priorities.set(key, kind === SHORTENED ? PROVISIONAL : NORMAL);
+    for (const tx of this.#touched) {
+      mark(tx);
+    }
+    for (const txId of this.#shared) {
+      for (const tx of this.#ids.related(txId)) {
+        mark(tx);
+      }
     }
     for (const { key } of [...this.#failed].flatMap(({ txId }) => this.#ids.related(txId))) {
       if (priorities.has(key)) {

@@ -1,7 +1,6 @@
 import { readCounter, writeCounter } from './counters.ts';
 import { type Database, IN_LIST } from './database.ts';
 import { markSelected, NORMAL } from './dirty.ts';
-import type { SummaryRow } from './summaryCodec.ts';
 
 /**
  * A trace that may still receive records has two summaries. The one in the table `unsettled` is valid until a given time. The one in the
@@ -9,7 +8,8 @@ import type { SummaryRow } from './summaryCodec.ts';
  * the result stays correct without another write. Times are in microseconds.
  */
 
-const COLUMNS = 'started, tie, duration, block, shape, edges, data';
+/** The columns that both tables have, besides the key. */
+export const SUMMARY_FIELDS = ['started', 'tie', 'duration', 'block', 'shape', 'edges', 'data'] as const;
 /** Rows per transaction, which takes some 10 ms. */
 const CHUNK = 1000;
 
@@ -22,24 +22,6 @@ export function isAnyUnsettled(db: Database, now: number): boolean {
 export const NOT_UNSETTLED =
   'NOT EXISTS (SELECT 1 FROM unsettled WHERE unsettled.tx = summary.tx AND unsettled.until > ?)';
 
-export interface Unsettled {
-  readonly row: SummaryRow;
-  readonly until: number;
-}
-
-/** Returns the row even if it has expired, or null if there is none. */
-export function readUnsettled(db: Database, tx: number): Unsettled | null {
-  const found = db.get(`SELECT until, ${COLUMNS} FROM unsettled WHERE tx = ?`, tx);
-  if (found === undefined) {
-    return null;
-  }
-  const [until, started, tie, duration, block, shape, edges, data] = found as [
-    ...[number, number, number, number, number, number, number],
-    Uint8Array,
-  ];
-  return { row: { started, tie, duration, block, shape, edges, data }, until };
-}
-
 /**
  * Deletes expired rows, and gives a new revision to the traces whose summary changes as a result. Returns the number of deleted rows.
  * Traces with newer records are left to refresh. Requires a write transaction.
@@ -51,7 +33,7 @@ export function settle(db: Database, now: number): number {
        SELECT old.tx, summary.block, (old.started, old.duration, old.block, old.shape, old.edges, old.data)
          = (summary.started, summary.duration, summary.block, summary.shape, summary.edges, summary.data) AS isSame
        FROM unsettled AS old CROSS JOIN summary ON summary.tx = old.tx
-       WHERE until <= ? AND NOT EXISTS (SELECT 1 FROM dirty WHERE dirty.tx = old.tx) ORDER BY until LIMIT ?)`,
+       WHERE until <= ? AND NOT EXISTS (SELECT 1 FROM dirty WHERE dirty.tx = old.tx) ORDER BY until LIMIT +?)`,
     now,
     CHUNK,
   ) as [string, string, string];

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { formatTime } from '#base/timestamps.ts';
 import {
   CHANNEL,
   type ExampleNode,
@@ -15,7 +16,6 @@ import type { StoredRecord } from '../record.ts';
 import type { BlockSummary } from '../block.ts';
 import { assemble } from './assemble.ts';
 import type { AssembleContext } from './context.ts';
-import { formatMicros } from './time.ts';
 
 const SECOND = 1_000_000;
 const tx = { channel: CHANNEL, tx_id: TX_ID, source: 'log' } as const;
@@ -42,7 +42,7 @@ const block = (number: number, seconds: number, txs = 1): BlockSummary => ({
   txCount: txs,
   txs: Array.from({ length: txs }, (_, n) => ({ id: `${number}-${n}`, type: null, code: null })),
   commits: [],
-  firstSeenAt: formatMicros(T0 + seconds * SECOND),
+  firstSeenAt: formatTime(T0 + seconds * SECOND),
 });
 /** Blocks 4, 5 … at these seconds. */
 const blocksAt = (...seconds: number[]) => ({ laterBlocks: seconds.map((at, n) => block(4 + n, at)) });

@@ -70,15 +70,14 @@ export function findActors(evidence: Evidence): Actors {
     }
   }
   const known = proved ?? named;
-  const others = { gateways, submitter };
   if (isCreatorInvalid(evidence, proved !== null)) {
-    return { client: UNKNOWN_CLIENT, clientKnown: false, claimed: known?.id ?? msp, ...others };
+    return { client: UNKNOWN_CLIENT, clientKnown: false, claimed: known?.id ?? msp, gateways, submitter };
   }
   if (known) {
-    return { client: known, clientKnown: true, claimed: null, ...others };
+    return { client: known, clientKnown: true, claimed: null, gateways, submitter };
   }
   const client: Identity = msp === null ? UNKNOWN_CLIENT : { id: `${msp}/client`, kind: 'client', msp };
-  return { client, clientKnown: false, claimed: null, ...others };
+  return { client, clientKnown: false, claimed: null, gateways, submitter };
 }
 
 /** Fabric's error for an invalid identity. The error for a missing permission is `access denied for`. */

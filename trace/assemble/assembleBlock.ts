@@ -1,3 +1,4 @@
+import { formatTime } from '#base/timestamps.ts';
 import type { StoredRecord } from '../record.ts';
 import type { BlockPath, CommitTiming } from '../block.ts';
 import { BlockEvidence } from './blockEvidence.ts';
@@ -8,7 +9,6 @@ import { completenessOf } from './completeness.ts';
 import type { AssembleContext } from './context.ts';
 import type { Item } from './evidence.ts';
 import { isCreation, type Proposer, proposerOf, signersOf } from './proposals.ts';
-import { formatMicros } from './time.ts';
 import { correctedTime, type TimedEdge } from './writeEdges.ts';
 
 export type BlockContext = Omit<AssembleContext, 'txId' | 'network'> & Required<Pick<AssembleContext, 'network'>>;
@@ -38,7 +38,7 @@ export function assembleBlock(records: readonly StoredRecord[], number: number, 
   const path: BlockPath = {
     ordering: orderingOf(ordered, offsets),
     discarded: discarded.flatMap((item) =>
-      item.clock === null ? [] : [{ orderer: item.clock.id, at: formatMicros(correctedTime(item, offsets)) }],
+      item.clock === null ? [] : [{ orderer: item.clock.id, at: formatTime(correctedTime(item, offsets)) }],
     ),
     deliveries: timed.edges.filter(({ draft }) => draft.point !== 'commit').map(written),
     ...completeness,
@@ -53,7 +53,7 @@ export function assembleBlock(records: readonly StoredRecord[], number: number, 
 
 const NOTHING = { missing: [], unobserved: [] };
 
-const timeOrNull = (at: number | null) => (at === null ? null : formatMicros(at));
+const timeOrNull = (at: number | null) => (at === null ? null : formatTime(at));
 
 /** The first record of each orderer and stage. */
 function orderingOf(ordered: readonly Item[], offsets: ReadonlyMap<string, number>): BlockPath['ordering'] {
@@ -64,7 +64,7 @@ function orderingOf(ordered: readonly Item[], offsets: ReadonlyMap<string, numbe
     if (orderer === undefined || (stage !== 'created' && stage !== 'written') || steps.has(`${stage} ${orderer}`)) {
       continue;
     }
-    steps.set(`${stage} ${orderer}`, { orderer, stage, at: formatMicros(correctedTime(item, offsets)) });
+    steps.set(`${stage} ${orderer}`, { orderer, stage, at: formatTime(correctedTime(item, offsets)) });
   }
   return [...steps.values()].toSorted((a, b) => compare(a.at, b.at) || compare(a.orderer, b.orderer));
 }
@@ -94,7 +94,7 @@ function timingsOf(
       const at = timed.get(id)!.at!;
       const delayUs = isMixed ? null : at - first;
       const catchUp = catchingUp.has(id);
-      return [id, { correctedAt: formatMicros(at), delayUs, catchUp, outcomes: outcomesOf(item) }];
+      return [id, { correctedAt: formatTime(at), delayUs, catchUp, outcomes: outcomesOf(item) }];
     }),
   );
 }

@@ -71,8 +71,8 @@ export interface CodedCommit extends Pick<CommitDraft, 'peer' | 'item' | 'hash'>
 export function withOwnCodes(commits: readonly CommitDraft[], { witnesses }: Occurrence): CodedCommit[] {
   // The first record of each peer counts.
   const codes = new Map<string | undefined, string>();
-  for (const { peer, code } of witnesses.toReversed()) {
-    codes.set(peer?.id, code);
+  for (let at = witnesses.length - 1; at >= 0; at--) {
+    codes.set(witnesses[at]!.peer?.id, witnesses[at]!.code);
   }
   return commits.map(({ peer, item, hash }) => ({ peer, item, hash, ownCode: codes.get(peer.id) ?? null }));
 }

@@ -33,7 +33,16 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     ? completenessOf(block.absentPeers(context.heights), network, context, draft.calls)
     : { missing: [], unobserved: [] };
   const { state, settlesAt, isAbsenceProved, lacksFirstBlocks } = standingOf(
-    { code, isInBlock: occurrences.length > 0, isQuery, endorsements, broadcasts, gateway, evidence },
+    {
+      code,
+      isInBlock: occurrences.length > 0,
+      isQuery,
+      endorsements,
+      broadcasts,
+      gateway,
+      evidence,
+      isAbsenceProved: false,
+    },
     context,
     steps.calls,
     draft.span,

@@ -1,3 +1,4 @@
+import { sortInPlace } from '#base/sortInPlace.ts';
 import type { Identity } from '../identity.ts';
 import { revokedIn } from '../topology/revocations.ts';
 import type { ReadWriteSummary } from '../record.ts';
@@ -18,8 +19,6 @@ export interface Contents {
   readonly areAllEndorsers: boolean;
   /** Only an orderer's copy of the block was collected. */
   readonly isUnvalidated: boolean;
-  /** Block of the chaincode definition that applied during execution, if the read set shows it. */
-  readonly definedIn: number | null;
   readonly readWriteSets: ReadWriteSummary[];
   readonly configUpdate: Trace['configUpdate'];
   /** Time of the first record, otherwise the client's timestamp. For traces without edges. */
@@ -83,14 +82,11 @@ export function contentsOf(
     }
   }
   const inBlock = endorsements.filter((one) => one.inBlock);
-  // The end of the execution does not show the endorser's response.
-  const answered = endorsements.filter(({ result, response, isImplied }) => {
-    const status = (response ?? result)?.ftl.status;
-    const failed = (status !== undefined && status >= 400) || result?.ftl.error !== undefined;
-    return isImplied || (!failed && (response ?? result) !== null);
-  });
-  const counted = inBlock.length > 0 ? inBlock : answered;
-  const endorsers = counted.map(({ endorser }) => endorser).toSorted((a, b) => (a.id < b.id ? -1 : 1));
+  const counted = inBlock.length > 0 ? inBlock : endorsements.filter(hasEndorsed);
+  const endorsers = sortInPlace(
+    counted.map(({ endorser }) => endorser),
+    (a, b) => (a.id < b.id ? -1 : 1),
+  );
   if (type === null && endorsements.length > 0) {
     type = 'ENDORSER_TRANSACTION';
   }
@@ -102,15 +98,24 @@ export function contentsOf(
     endorsers,
     areAllEndorsers: inBlock.length > 0,
     isUnvalidated: hasBlock && !hasCode,
-    definedIn: definitionRead(readWriteSets, name),
     readWriteSets,
     configUpdate,
     seenAt: seenAt ?? clientTime,
   };
 }
 
-/** Each execution reads the sequence of the chaincode definition. The version of that key contains the block that wrote it. */
-function definitionRead(readWriteSets: readonly ReadWriteSummary[], chaincode: string | null): number | null {
+/** The end of the execution does not show the endorser's response. */
+function hasEndorsed({ result, response, isImplied }: Endorsement): boolean {
+  const status = (response ?? result)?.ftl.status;
+  const failed = (status !== undefined && status >= 400) || result?.ftl.error !== undefined;
+  return isImplied || (!failed && (response ?? result) !== null);
+}
+
+/**
+ * The block of the chaincode definition that applied during execution. Each execution reads the sequence of the definition, and the version
+ * of that key contains the block that wrote it.
+ */
+export function definitionRead({ readWriteSets, chaincode }: Contents): number | null {
   const key = `namespaces/fields/${chaincode}/Sequence`;
   const lifecycle = readWriteSets.find(({ namespace }) => namespace === '_lifecycle');
   const version = lifecycle?.reads.find((read) => read.key === key)?.version;

@@ -149,9 +149,9 @@ export function findEndorsements(evidence: Evidence, gateway: GatewayOutcome): E
 }
 
 export const executionErrorsOf = (endorsements: readonly Endorsement[]): Reason[] =>
-  endorsements.flatMap(({ endorser, lastInvoke }) =>
-    lastInvoke?.ftl.error === undefined ? [] : { peer: endorser.id, text: lastInvoke.ftl.error, record: lastInvoke.id },
-  );
+  endorsements
+    .filter(({ lastInvoke }) => lastInvoke?.ftl.error !== undefined)
+    .map(({ endorser, lastInvoke }) => ({ peer: endorser.id, text: lastInvoke!.ftl.error!, record: lastInvoke!.id }));
 
 function noteCaller(evidence: Evidence, item: Item, one: Endorsement): void {
   const caller = namedCaller(evidence, item);

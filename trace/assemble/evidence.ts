@@ -1,3 +1,4 @@
+import { sortInPlace } from '#base/sortInPlace.ts';
 import type { Identity, PartialIdentity } from '../identity.ts';
 import type { Network } from '../topology/network.ts';
 import type { Point } from '../points.ts';
@@ -83,9 +84,12 @@ export function readItems(records: readonly StoredRecord[], { channel, network }
       items.push(readItem(stored, parseMicros(record['@timestamp']), network));
     }
   }
-  items.sort((a, b) => a.at - b.at || (a.id < b.id ? -1 : 1));
-  return items.filter(({ id }, at) => at === 0 || id !== items[at - 1]!.id);
+  sortInPlace(items, byTime);
+  return items.every(isFirstCopy) ? items : items.filter(isFirstCopy);
 }
+
+const byTime = (a: Item, b: Item): number => a.at - b.at || (a.id < b.id ? -1 : 1);
+const isFirstCopy = ({ id }: Item, at: number, items: readonly Item[]): boolean => at === 0 || id !== items[at - 1]!.id;
 
 export function collectEvidence(
   records: readonly StoredRecord[],
@@ -143,8 +147,8 @@ function sharesPrefix(records: readonly StoredRecord[], channel: string, txId: s
 export function readItem({ id, record }: StoredRecord, at: number, network: Network): Item {
   const { ftl } = record;
   const { point } = ftl;
-  const sender = ftl.sender === undefined ? null : network.resolve(withKind(ftl.sender, SENDER_KIND[point]));
-  const called = ftl.receiver === undefined ? null : network.resolve(withKind(ftl.receiver, RECEIVER_KIND[point]));
+  const sender = ftl.sender === undefined ? null : resolveAs(network, ftl.sender, SENDER_KIND[point]);
+  const called = ftl.receiver === undefined ? null : resolveAs(network, ftl.receiver, RECEIVER_KIND[point]);
   // A log that begins after the peer's start does not tell its MSP, which its gateway names when it calls the peer itself.
   const receiver = sender?.msp === null && called?.id === `${called?.msp}/${sender.id}` ? sender : called;
   let clock: Identity | null = null;
@@ -198,8 +202,12 @@ const RECEIVER_KIND: Partial<Record<Point, 'peer' | 'orderer'>> = {
   'tx.seen': 'peer',
 };
 
-function withKind(partial: PartialIdentity, kind: 'peer' | 'orderer' | 'client' | undefined): PartialIdentity {
-  return partial.kind !== undefined || kind === undefined ? partial : { ...partial, kind };
+function resolveAs(
+  network: Network,
+  partial: PartialIdentity,
+  kind: 'peer' | 'orderer' | 'client' | undefined,
+): Identity {
+  return network.resolve(partial.kind !== undefined || kind === undefined ? partial : { ...partial, kind });
 }
 
 /** Whether the record's time is the time of an event. */

@@ -1,7 +1,8 @@
+import { formatTime } from '#base/timestamps.ts';
 import type { Network } from '../topology/network.ts';
 import type { LeaderTerm } from '../topology/summaries.ts';
 import type { LeaderChange, Trace } from '../trace.ts';
-import { formatMicros, parseMicros } from './time.ts';
+import { parseMicros } from './time.ts';
 
 /** Peers that get a block later than this were down, and many leaders may have followed each other since. */
 const LONGEST_US = 600_000_000;
@@ -26,7 +27,7 @@ export function leaderChangesDuring(trace: Known, network: Network): LeaderChang
     const corrected = (node: string, time: string) => parseMicros(time) + (trace.clockOffsets[node] ?? 0);
     const isDuring = (time: number) => time >= start && time <= end;
     const add = (at: number, from: string | null, to: string | null) => {
-      changes.push({ kind, msp: kind === 'gossip' ? msp : null, at: formatMicros(at), from, to });
+      changes.push({ kind, msp: kind === 'gossip' ? msp : null, at: formatTime(at), from, to });
     };
     const successive = terms.filter((term) => !terms.some((other) => covers(other, term)));
     for (const [n, { node, from, to }] of successive.entries()) {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { formatTime } from '#base/timestamps.ts';
 import type { Identity } from '../identity.ts';
 import { buildNetwork } from '../topology/buildNetwork.ts';
 import type { Network } from '../topology/network.ts';
@@ -25,13 +26,13 @@ import {
 } from '#test/kit/trace/exampleNetwork.ts';
 import { endsAtPeer } from './meantToBeOrdered.ts';
 import { settledAt } from './settling.ts';
-import { formatMicros, parseMicros } from './time.ts';
+import { parseMicros } from './time.ts';
 import { zonesOf } from './zones.ts';
 
 const SECOND = 1_000_000;
 const HOUR = 3600 * SECOND;
 const facts = buildNetwork(networkFacts());
-const at = (us: number) => formatMicros(T0 + us);
+const at = (us: number) => formatTime(T0 + us);
 const own = (fields: Partial<Network>): Network => Object.assign(Object.create(facts) as Network, fields);
 
 /** On its way from 0 to 1 s. */
@@ -233,7 +234,7 @@ test('parses and formats times to the microsecond, whatever their number of digi
     ['1969-12-31T23:59:59.999999Z', '1969-12-31T23:59:59.999999Z'],
   ] as const) {
     expect(parseMicros(text)).toBe(Date.parse(`${written.slice(0, 19)}Z`) * 1000 + Number(written.slice(20, 26)));
-    expect(formatMicros(parseMicros(text))).toBe(written);
+    expect(formatTime(parseMicros(text))).toBe(written);
   }
 });
 

@@ -1,4 +1,4 @@
-import { findAll } from '../findings/catalogue.ts';
+import { findBriefly, isAnythingAbsent } from '../findings/catalogue.ts';
 import { blocksWanted, type WantedBlocks } from './blocksWanted.ts';
 import { conclude } from './conclude.ts';
 import type { AssembleContext } from './context.ts';
@@ -6,6 +6,7 @@ import { outcomeOf } from './edgeOutcome.ts';
 import type { Outline } from './outline.ts';
 import { summaryWith } from './summarise.ts';
 import type { TraceDraft } from './traceDraft.ts';
+import type { TraceWithoutFindings } from './traceWithoutFindings.ts';
 import { writeEdges } from './writeEdges.ts';
 
 /** A result at one time, and the later blocks that would change it. */
@@ -23,12 +24,26 @@ export function outlineAt(draft: TraceDraft): (context: AssembleContext) => Prov
   // No finding depends on how the calls and the block's edges interleave.
   const steps = { calls, blockEdges: ofBlock.edges, commits: written.commits };
   const ownEdges = calls.map(outcomeOf);
+  let before: { readonly trace: TraceWithoutFindings; readonly outline: Outline } | undefined;
   return (context) => {
     const trace = conclude(draft, steps, context);
-    const summary = summaryWith(trace, findAll(trace));
-    return {
-      result: { summary, ownEdges, blockEdges: ofBlock.outcomes, recordCount: trace.recordCount },
-      wanted: blocksWanted(trace, context),
-    };
+    const summary =
+      before !== undefined && hasOnlySettled(before.trace, trace)
+        ? { ...before.outline.summary, settlesAt: null }
+        : summaryWith(trace, findBriefly(trace));
+    const outline = { summary, ownEdges, blockEdges: ofBlock.outcomes, recordCount: trace.recordCount };
+    before = { trace, outline };
+    return { result: outline, wanted: blocksWanted(trace, context) };
   };
 }
+
+/** True of nearly every transaction of a healthy network, which spares it a second look for findings. */
+const hasOnlySettled = (before: TraceWithoutFindings, now: TraceWithoutFindings): boolean =>
+  before.settlesAt !== null &&
+  now.settlesAt === null &&
+  isComplete(before) &&
+  isComplete(now) &&
+  !isAnythingAbsent(now);
+
+const isComplete = ({ state, missing, unobserved }: TraceWithoutFindings): boolean =>
+  state === 'valid' && missing.length + unobserved.length === 0;

@@ -3,30 +3,35 @@ import type { EdgeDraft } from './edgeDraft.ts';
 
 /** All participants, sorted by ID. */
 export function participantsOf(drafts: readonly EdgeDraft[], others: readonly (Identity | null)[]): Identity[] {
-  const byId = new Map<string, Identity>();
-  const add = (who: Identity | null) => {
-    if (who !== null && !byId.has(who.id)) {
-      byId.set(who.id, who);
-    }
-  };
+  const found: Identity[] = [];
   for (const other of others) {
-    add(other);
+    insert(found, other);
   }
   for (const { from, to } of drafts) {
-    add(from);
-    add(to);
+    insert(found, from);
+    insert(found, to);
   }
-  const found = [...byId.values()].toSorted((a, b) => (a.id < b.id ? -1 : 1));
-  return found.map(({ id, kind, msp, address, fingerprint }) => {
-    const plain: Identity = { id, kind, msp };
-    if (address !== undefined) {
-      plain.address = address;
-    }
-    if (fingerprint !== undefined) {
-      plain.fingerprint = fingerprint;
-    }
-    return plain;
-  });
+  return found;
+}
+
+/** Keeps the list sorted by ID. Of two with the same ID, the first counts. */
+function insert(sorted: Identity[], who: Identity | null): void {
+  if (who === null || sorted.some(({ id }) => id === who.id)) {
+    return;
+  }
+  const { id, kind, msp, address, fingerprint } = who;
+  const plain: Identity = { id, kind, msp };
+  if (address !== undefined) {
+    plain.address = address;
+  }
+  if (fingerprint !== undefined) {
+    plain.fingerprint = fingerprint;
+  }
+  let at = sorted.length;
+  for (; at > 0 && sorted[at - 1]!.id > id; at--) {
+    sorted[at] = sorted[at - 1]!;
+  }
+  sorted[at] = plain;
 }
 
 /** Merges two results of `participantsOf`. For a participant in both, the first counts. */
@@ -42,5 +47,8 @@ export function mergeParticipants(first: readonly Identity[], second: readonly I
     }
     merged.push(one);
   }
-  return merged.concat(second.slice(next));
+  while (next < second.length) {
+    merged.push(second[next++]!);
+  }
+  return merged;
 }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { formatTime } from '#base/timestamps.ts';
 import { withReason } from '../findings/withMessages.ts';
 import { buildNetwork } from '../topology/buildNetwork.ts';
 import type { PolicyRule, StoredRecord } from '../record.ts';
 import { CHANNEL, P01, P02, P11, policyFacts, stored, T0 } from '#test/kit/trace/exampleNetwork.ts';
-import { formatMicros } from './time.ts';
 import { evaluateRule, judgePolicy, type PolicyQuestion } from './policyVerdict.ts';
 
 const endorser = ({ id, msp }: typeof P01) => ({ id, msp, kind: 'peer' as const });
@@ -99,7 +99,7 @@ describe('judgePolicy', () => {
     // In no block, and at an unknown time: not the newest.
     expect(judge({ block: null, endorsers: [ONE] }, facts)).toMatchObject({ expression: null, satisfied: null });
     // Never in a block: that of its time. Nobody knows when exactly a change took effect.
-    const never = (us: number) => judge({ block: null, at: formatMicros(T0 + us) }, facts).expression;
+    const never = (us: number) => judge({ block: null, at: formatTime(T0 + us) }, facts).expression;
     expect([-1000, 1000, 6_000_000].map(never)).toEqual([null, null, definition.expression]);
   });
 
@@ -110,14 +110,14 @@ describe('judgePolicy', () => {
   });
 
   test('leaves an unmet policy undecided when some endorsers may be unknown', () => {
-    const some = { block: null, at: formatMicros(T0 + 6_000_000), areAllEndorsers: false } as const;
+    const some = { block: null, at: formatTime(T0 + 6_000_000), areAllEndorsers: false } as const;
     expect(judge({ ...some, endorsers: [ONE] })).toMatchObject({ satisfied: null, satisfiedBy: [ONE.id] });
     expect(judge(some).satisfied).toBe(true);
     expect(judge({ ...some, block: 4 })).toMatchObject({ expression: null, satisfied: null });
   });
 
   test('gives no verdict for a query or for endorsements whose results differ', () => {
-    const now = { block: null, at: formatMicros(T0 + 6_000_000) } as const;
+    const now = { block: null, at: formatTime(T0 + 6_000_000) } as const;
     expect(judge(now).satisfied).toBe(true);
     expect(judge({ ...now, isQuery: true })).toMatchObject({ expression: null, satisfied: null });
     expect(judge({ ...now, doResultsDiffer: true }).satisfied).toBeNull();

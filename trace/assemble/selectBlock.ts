@@ -1,3 +1,4 @@
+import { sortInPlace } from '#base/sortInPlace.ts';
 import type { Identity } from '../identity.ts';
 import type { Point } from '../points.ts';
 import type { Evidence, Item } from './evidence.ts';
@@ -55,7 +56,7 @@ export function findOccurrences(evidence: Evidence, mentions: readonly Mention[]
       place.witnesses.push(witness(item, tx.code));
     }
   }
-  found.sort((a, b) => a.block - b.block || (a.index ?? Infinity) - (b.index ?? Infinity));
+  sortInPlace(found, (a, b) => a.block - b.block || (a.index ?? Infinity) - (b.index ?? Infinity));
   if (found.length === 1) {
     for (const item of withoutBlock) {
       if (item.ftl.code !== undefined) {

@@ -1,9 +1,9 @@
+import { formatTime } from '#base/timestamps.ts';
 import type { Stages } from '../trace.ts';
 import type { Actors } from './actors.ts';
 import type { Item } from './evidence.ts';
 import { TOLERANCE_US } from './clockCorrection.ts';
 import { isDuplicate } from './failures.ts';
-import { formatMicros } from './time.ts';
 import { correctedTime, type TimedEdge } from './writeEdges.ts';
 
 export interface Span {
@@ -144,8 +144,8 @@ const most = (a: number | null, b: number | null) => (a === null ? b : b === nul
 
 function stage({ from, to }: Span): Stages['order'] {
   return {
-    startedAt: from === null ? null : formatMicros(from),
-    endedAt: to === null ? null : formatMicros(to),
+    startedAt: from === null ? null : formatTime(from),
+    endedAt: to === null ? null : formatTime(to),
     durationUs: from === null || to === null ? null : Math.max(0, to - from),
   };
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { formatTime } from '#base/timestamps.ts';
 import { buildNetwork } from '../topology/buildNetwork.ts';
 import type { StoredRecord } from '../record.ts';
 import type { BlockSummary } from '../block.ts';
@@ -19,7 +20,6 @@ import {
   T0,
   TX_ID,
 } from '#test/kit/trace/exampleNetwork.ts';
-import { formatMicros } from './time.ts';
 
 const network = buildNetwork(networkFacts());
 const SECOND = 1_000_000;
@@ -52,7 +52,7 @@ function block(number: number, us: number, txs: readonly string[]): BlockSummary
     txCount: txs.length,
     txs: txs.map((id) => ({ id, type: null, code: null })),
     commits: [],
-    firstSeenAt: formatMicros(T0 + us),
+    firstSeenAt: formatTime(T0 + us),
   };
 }
 
@@ -61,7 +61,7 @@ test('reports findings only after the transaction is no longer in progress', () 
   const early = at(T0 + 2 * SECOND, records);
   expect(early).toMatchObject({ state: 'in_progress', findings: [] });
   // The last sign, the batch timeout and the margin.
-  expect(early.settlesAt).toBe(formatMicros(T0 + 10_000 + 7 * SECOND));
+  expect(early.settlesAt).toBe(formatTime(T0 + 10_000 + 7 * SECOND));
   const late = at(T0 + 8 * SECOND, records);
   expect(late.settlesAt).toBeNull();
   expect(late.findings.map(({ code }) => code)).toContain('endorsement_failed');

@@ -1,3 +1,4 @@
+import { formatTime } from '#base/timestamps.ts';
 import type { Edge, Trace } from '../trace.ts';
 import { absenceOf } from './absence.ts';
 import { wantedBlocks } from './blocksWanted.ts';
@@ -5,7 +6,6 @@ import type { AssembleContext } from './context.ts';
 import { judgeState, type StateQuestion } from './judgeState.ts';
 import { holdTimeOf, settledAt } from './settling.ts';
 import type { Span } from './stages.ts';
-import { formatMicros } from './time.ts';
 
 export interface Standing extends Pick<Trace, 'state' | 'settlesAt'> {
   /** The evidence proves that no block contains the transaction. */
@@ -16,10 +16,11 @@ export interface Standing extends Pick<Trace, 'state' | 'settlesAt'> {
 
 /**
  * The transaction's current state, and the time until which it may change without a new record.
+ * @param question before the absence from all blocks is examined
  * @param span from its first to its last record
  */
 export function standingOf(
-  question: Omit<StateQuestion, 'isAbsenceProved'>,
+  question: StateQuestion,
   context: AssembleContext,
   edges: readonly Edge[],
   { from, to }: Span,
@@ -32,13 +33,13 @@ export function standingOf(
       ? null
       : absenceOf(evidence, context, wantedBlocks(from ?? settled, settled, holdTimeOf(network, channel, edges)));
   const isAbsent = absence?.isProved === true;
-  const state = judgeState({ ...question, isAbsenceProved: isAbsent });
+  const state = judgeState(isAbsent ? { ...question, isAbsenceProved: true } : question);
   const openUntil = absence === null ? settled : absence.until + (isAbsent ? 0 : readingLag(context, absence.until));
   const isOpen = context.now !== undefined && openUntil !== null && context.now < openUntil;
   return {
     // After a rejection, another endorser or orderer may still accept it.
     state: isOpen && (state === 'unknown' || state === 'rejected' || state === 'lost') ? 'in_progress' : state,
-    settlesAt: isOpen ? formatMicros(openUntil) : null,
+    settlesAt: isOpen ? formatTime(openUntil) : null,
     isAbsenceProved: isAbsent && !isOpen,
     lacksFirstBlocks: absence?.lacksStart === true,
   };

@@ -2,10 +2,13 @@ import type { TraceData, TraceSummary } from '../trace.ts';
 
 /** The summary of a trace for lists. */
 export function summarise(trace: TraceData): TraceSummary {
-  return summaryWith(trace, trace.findings);
+  const findings = trace.findings.map(({ code, severity, identities }) =>
+    identities === undefined ? { code, severity } : { code, severity, identities },
+  );
+  return summaryWith(trace, findings);
 }
 
-export function summaryWith(trace: Omit<TraceData, 'findings'>, findings: TraceData['findings']): TraceSummary {
+export function summaryWith(trace: Omit<TraceData, 'findings'>, findings: TraceSummary['findings']): TraceSummary {
   const { channel, txId, txIdPrefix, stages } = trace;
   // A spread inside this literal would make it several times slower.
   const summary: TraceSummary = {
@@ -34,9 +37,7 @@ export function summaryWith(trace: Omit<TraceData, 'findings'>, findings: TraceD
     committed: trace.commits.length,
     missing: trace.missing.length,
     unobserved: trace.unobserved.length,
-    findings: findings.map(({ code, severity, identities }) =>
-      identities === undefined ? { code, severity } : { code, severity, identities },
-    ),
+    findings,
   };
   return txIdPrefix === undefined ? summary : Object.assign({ channel, txId, txIdPrefix }, summary);
 }

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { formatMicros, parseMicros } from './time.ts';
+import { formatTime } from '#base/timestamps.ts';
+import { parseMicros } from './time.ts';
 
 test.for([
   ['1970-01-01T00:00:00Z', 0],
@@ -16,7 +17,7 @@ test.for([
 test('parses every formatted time back to the same microsecond', () => {
   fc.assert(
     fc.property(fc.integer({ min: -62_000_000_000_000_000 / 100, max: 8_000_000_000_000_000 }), (us) => {
-      const text = formatMicros(us);
+      const text = formatTime(us);
       expect(parseMicros(text)).toBe(us);
       expect(Date.parse(`${text.slice(0, 23)}Z`)).toBe(Math.floor(us / 1000));
     }),

@@ -1,12 +1,7 @@
-import { DAY_US } from '#base/timeUnits.ts';
-
 /**
  * Times as integer microseconds since 1970 (UTC), which a number represents exactly. Custom code, because `Date` has only milliseconds and
  * this runs for every record of a bulk load.
  */
-const PAD2 = Array.from({ length: 100 }, (_, n) => String(n).padStart(2, '0'));
-const PAD3 = Array.from({ length: 1000 }, (_, n) => String(n).padStart(3, '0'));
-
 let parsedDay = -1;
 let parsedDayUs = 0;
 
@@ -35,34 +30,4 @@ export function parseMicros(text: string): number {
     }
   }
   return parsedDayUs + (two(text, 11) * 3600 + two(text, 14) * 60 + two(text, 17)) * 1_000_000 + fraction;
-}
-
-let formattedDay = Number.NaN;
-let formattedDayText = '';
-let formattedSecond = Number.NaN;
-let formattedSecondText = '';
-
-/** `2026-11-21T00:20:43.511123Z`, always with six digits. */
-export function formatMicros(us: number): string {
-  const second = Math.floor(us / 1_000_000);
-  if (second !== formattedSecond) {
-    formattedSecondText = formatSecond(second);
-    formattedSecond = second;
-  }
-  const micros = us - second * 1_000_000;
-  const millis = Math.floor(micros / 1000);
-  return `${formattedSecondText}${PAD3[millis]}${PAD3[micros - millis * 1000]}Z`;
-}
-
-/** `2026-11-21T00:20:43.` */
-function formatSecond(second: number): string {
-  const day = Math.floor((second * 1_000_000) / DAY_US);
-  if (day !== formattedDay) {
-    formattedDayText = new Date(day * 86_400_000).toISOString().slice(0, 11);
-    formattedDay = day;
-  }
-  const seconds = second - day * 86_400;
-  const minutes = Math.floor(seconds / 60);
-  const hours = Math.floor(minutes / 60);
-  return `${formattedDayText}${PAD2[hours]}:${PAD2[minutes - hours * 60]}:${PAD2[seconds - minutes * 60]}.`;
 }

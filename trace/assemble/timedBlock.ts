@@ -1,3 +1,4 @@
+import { formatTime } from '#base/timestamps.ts';
 import type { Commit, Edge } from '../trace.ts';
 import { type LatePeers, latePeers } from './catchUp.ts';
 import type { CommitDraft } from './commits.ts';
@@ -6,7 +7,6 @@ import { type EdgeOutcome, outcomeOf } from './edgeOutcome.ts';
 import type { Item } from './evidence.ts';
 import { Memo } from './memo.ts';
 import { type BlockSpans, blockSpansOf } from './stages.ts';
-import { formatMicros } from './time.ts';
 import { commitMovedBy, timeEdges, type TimedEdge, writeEdges } from './writeEdges.ts';
 
 interface Drafts {
@@ -105,7 +105,7 @@ export class TimedBlock {
       const at = this.commits.get(peer.id)!.at!;
       const commit: Commit = {
         peer: peer.id,
-        at: formatMicros(at),
+        at: formatTime(at),
         code: codes.get(peer.id) ?? null,
         delayUs: at - first,
         records,
@@ -114,7 +114,7 @@ export class TimedBlock {
         commit.catchUp = true;
       }
       if (item.at !== at) {
-        commit.rawAt = formatMicros(item.at);
+        commit.rawAt = formatTime(item.at);
       }
       if (hash !== undefined) {
         commit.commitHash = hash;

@@ -1,3 +1,4 @@
+import { formatTime } from '#base/timestamps.ts';
 import type { Identity } from '../identity.ts';
 import { traceIdOf, type StoredRecord } from '../record.ts';
 import type { Stages } from '../trace.ts';
@@ -18,7 +19,6 @@ import { endsAtPeer } from './meantToBeOrdered.ts';
 import { mergeParticipants, participantsOf } from './participants.ts';
 import { findOccurrences, firstCopy, type Occurrence } from './selectBlock.ts';
 import { type Span, timeStages, withoutDurations } from './stages.ts';
-import { formatMicros } from './time.ts';
 import type { TimedBlock } from './timedBlock.ts';
 import { NO_VERDICTS, type Verdicts, verdictsOf } from './verdicts.ts';
 import { type Witnesses, witnessesOf } from './witnesses.ts';
@@ -119,8 +119,8 @@ export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, 
     stages: zones.isMixed ? withoutDurations(stages) : stages,
     stagesInDoubt: inDoubt,
     span: { from, to: whole.to ?? contents.seenAt },
-    startedAt: from === null ? null : formatMicros(from),
-    endedAt: whole.to === null ? null : formatMicros(whole.to),
+    startedAt: from === null ? null : formatTime(from),
+    endedAt: whole.to === null ? null : formatTime(whole.to),
     durationUs: zones.isMixed ? null : lengthOf(whole),
     contents,
     isQuery,

@@ -8,56 +8,97 @@ export interface Mention {
   readonly tx: NonNullable<FtlFields['txs']>[number];
 }
 
-/** The lists of transactions in records about blocks, indexed by transaction. */
+type List = NonNullable<FtlFields['txs']>;
+
+/** The positions of each ID in a list. */
+type Positions = ReadonlyMap<string, readonly number[]>;
+
+/** The lists of transactions in records about blocks. Most are equal, and these share one index. */
 export class TxLists implements ListedIds {
-  readonly #mentions = new Map<string, Mention[]>();
+  readonly #lists: { readonly item: Item; readonly txs: List; readonly positions: Positions }[] = [];
+  readonly #distinct: { readonly txs: List; readonly positions: Positions }[] = [];
   /** The IDs by the length of a prefix, and by that prefix. */
   readonly #byPrefix = new Map<number, ReadonlyMap<string, readonly string[]>>();
-  readonly #ids: readonly string[];
 
   constructor(items: readonly Item[]) {
-    // Most lists are equal, and comparing an ID is cheaper than hashing it.
-    const byIndex: Mention[][] = [];
     for (const item of items) {
-      const { txs = [] } = item.ftl;
-      for (let index = 0; index < txs.length; index++) {
-        const tx = txs[index]!;
-        if (byIndex[index]?.[0]!.tx.id !== tx.id || tx.id === '') {
-          byIndex[index] = this.#listOf(tx.id);
-        }
-        byIndex[index]!.push({ item, index, tx });
-        if (tx.id === '') {
-          this.#listOf(`block:${item.ftl.block!.number}:${index}`).push({ item, index, tx });
-        }
+      const { txs } = item.ftl;
+      if (txs === undefined) {
+        continue;
       }
+      let same = this.#distinct.findLast((known) => hasSameIds(known.txs, txs));
+      if (same === undefined) {
+        same = { txs, positions: positionsIn(txs) };
+        this.#distinct.push(same);
+      }
+      this.#lists.push({ item, txs, positions: same.positions });
     }
-    this.#ids = [...this.#mentions.keys()];
   }
 
   /** In the order of the records. A transaction without an ID is named `block:NUMBER:INDEX`. */
   mentionsOf(txId: string): readonly Mention[] {
-    return this.#mentions.get(txId) ?? [];
+    const mentions: Mention[] = [];
+    const mayBeName = txId.startsWith('block:');
+    for (const { item, txs, positions } of this.#lists) {
+      for (const index of positions.get(txId) ?? NOWHERE) {
+        mentions.push({ item, index, tx: txs[index]! });
+      }
+      for (const index of mayBeName ? (positions.get('') ?? NOWHERE) : NOWHERE) {
+        if (txId === `block:${item.ftl.block!.number}:${index}`) {
+          mentions.push({ item, index, tx: txs[index]! });
+        }
+      }
+    }
+    return mentions;
   }
 
   has(txId: string): boolean {
-    return this.mentionsOf(txId).some(({ tx }) => tx.id === txId);
+    return this.#distinct.some(({ positions }) => positions.has(txId));
   }
 
   hasOther(prefix: string, txId: string): boolean {
     let ids = this.#byPrefix.get(prefix.length);
     if (ids === undefined) {
-      ids = Map.groupBy(this.#ids, (id) => id.slice(0, prefix.length));
+      const all = this.#distinct.flatMap(({ positions }) => [...positions.keys()]);
+      ids = groupedBy(
+        all,
+        (id) => id.slice(0, prefix.length),
+        (id) => id,
+      );
       this.#byPrefix.set(prefix.length, ids);
     }
-    return ids.get(prefix)?.some((id) => id !== txId && this.has(id)) === true;
+    return ids.get(prefix)?.some((id) => id !== txId) === true;
   }
+}
 
-  #listOf(txId: string): Mention[] {
-    let list = this.#mentions.get(txId);
-    if (list === undefined) {
-      list = [];
-      this.#mentions.set(txId, list);
+const NOWHERE: readonly number[] = [];
+
+const hasSameIds = (a: List, b: List): boolean =>
+  a === b || (a.length === b.length && a.every(({ id }, index) => id === b[index]!.id));
+
+const positionsIn = (txs: List): Positions =>
+  groupedBy(
+    txs,
+    ({ id }) => id,
+    (_, index) => index,
+  );
+
+/** For groups that nearly all have one member. `Map.groupBy` takes room for 17 in each. */
+function groupedBy<T, V>(
+  list: readonly T[],
+  keyOf: (one: T) => string,
+  valueOf: (one: T, index: number) => V,
+): Map<string, V[]> {
+  const groups = new Map<string, V[]>();
+  for (let index = 0; index < list.length; index++) {
+    const one = list[index] as T;
+    const key = keyOf(one);
+    const group = groups.get(key);
+    if (group === undefined) {
+      groups.set(key, [valueOf(one, index)]);
+    } else {
+      group.push(valueOf(one, index));
     }
-    return list;
   }
+  return groups;
 }

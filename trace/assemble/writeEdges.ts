@@ -1,7 +1,8 @@
+import { sortInPlace } from '#base/sortInPlace.ts';
+import { formatTime } from '#base/timestamps.ts';
 import type { Edge } from '../trace.ts';
 import type { EdgeDraft } from './edgeDraft.ts';
 import type { Item } from './evidence.ts';
-import { formatMicros } from './time.ts';
 
 /** An edge with corrected times, before sorting. */
 export interface TimedEdge {
@@ -56,10 +57,12 @@ export function writeEdges(
   codes: ReadonlyMap<string, string>,
   others: readonly TimedEdge[] = [],
 ): Edge[] {
-  return timed
-    .map((one) => ({ one, key: one.at ?? Math.min(nextStep(one.draft, timed), nextStep(one.draft, others)) }))
-    .toSorted((a, b) => (a.key === b.key ? byContent(a.one.draft, b.one.draft) : a.key - b.key))
-    .map(({ one }, at) => writeEdge(one, at + 1, codes));
+  const keyed = timed.map((one) => ({
+    one,
+    key: one.at ?? Math.min(nextStep(one.draft, timed), nextStep(one.draft, others)),
+  }));
+  sortInPlace(keyed, (a, b) => (a.key === b.key ? byContent(a.one.draft, b.one.draft) : a.key - b.key));
+  return keyed.map(({ one }, at) => writeEdge(one, at + 1, codes));
 }
 
 /** Time of the first step that follows from an edge. */
@@ -101,8 +104,8 @@ function writeEdge(one: TimedEdge, seq: number, codes: ReadonlyMap<string, strin
     point: draft.point,
     from: draft.from?.id ?? null,
     to: draft.to.id,
-    at: at === null ? null : formatMicros(at),
-    respondedAt: respondedAt === null ? null : formatMicros(respondedAt),
+    at: at === null ? null : formatTime(at),
+    respondedAt: respondedAt === null ? null : formatTime(respondedAt),
     durationUs: measured || (lead > 0 && respondedAt !== null) ? respondedAt - at! : draft.duration,
     status: isCommit ? (codes.get(draft.to.id) ?? null) : draft.status,
     block: draft.block,
@@ -120,10 +123,10 @@ function writeEdge(one: TimedEdge, seq: number, codes: ReadonlyMap<string, strin
   }
   const rawAt = start === null ? (end?.at ?? null) : start.at - lead;
   if (rawAt !== null && rawAt !== at) {
-    edge.rawAt = formatMicros(rawAt);
+    edge.rawAt = formatTime(rawAt);
   }
   if (end !== null && end.at !== respondedAt) {
-    edge.rawRespondedAt = formatMicros(end.at);
+    edge.rawRespondedAt = formatTime(end.at);
   }
   return edge;
 }

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { formatTime } from '#base/timestamps.ts';
 import { buildNetwork } from '../topology/buildNetwork.ts';
 import type { StoredRecord } from '../record.ts';
 import { assemble } from './assemble.ts';
 import { blockRecords, CHANNEL, infoRecords, networkFacts, P01, TX_ID } from '#test/kit/trace/exampleNetwork.ts';
-import { formatMicros, parseMicros } from './time.ts';
+import { parseMicros } from './time.ts';
 
 const HOUR_US = 3_600_000_000;
 const context = { channel: CHANNEL, txId: TX_ID, network: buildNetwork(networkFacts()) };
@@ -15,7 +16,7 @@ const printed = (records: readonly StoredRecord[], hours: number, zone: string):
     if (record['service.node.name'] !== P01.name) {
       return { id, record };
     }
-    const at = formatMicros(parseMicros(record['@timestamp']) + hours * HOUR_US);
+    const at = formatTime(parseMicros(record['@timestamp']) + hours * HOUR_US);
     return { id, record: { ...record, '@timestamp': at, ftl: { ...record.ftl, zone } } };
   });
 const bare = ({ findings, commits, durationUs, stages }: ReturnType<typeof assemble>) => ({

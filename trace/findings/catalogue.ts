@@ -1,5 +1,5 @@
 import type { TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
-import type { BareFinding } from '../trace.ts';
+import type { BareFinding, TraceSummary } from '../trace.ts';
 import { paragraph } from '../texts/templates.ts';
 import { ambiguousTxId } from './ambiguousTxId.ts';
 import { blockSignatureInvalid } from './blockSignatureInvalid.ts';
@@ -26,7 +26,7 @@ import { recordsContradictLedger } from './recordsContradictLedger.ts';
 import { recordsMissing } from './recordsMissing.ts';
 import { recordsUnchecked } from './recordsUnchecked.ts';
 import { rejectedByOrderer } from './rejectedByOrderer.ts';
-import type { FindingRule, Severity } from './rule.ts';
+import type { FindingRule, Found, Severity } from './rule.ts';
 import { slowStage } from './slowStage.ts';
 import { timeZoneUnknown } from './timeZoneUnknown.ts';
 
@@ -73,31 +73,44 @@ export const FINDINGS = Object.fromEntries(
   ALL.map(({ code, severity, title, explanation }) => [code, { severity, title, explanation }]),
 ) as Record<FindingCode, CatalogueEntry>;
 
+const ABOUT_ABSENCE = ALL.filter(({ isAboutAbsence }) => isAboutAbsence === true);
+
 /** All findings of a trace, in the catalogue's order. */
 export function findAll(half: TraceWithoutFindings): BareFinding[] {
-  const findings: BareFinding[] = [];
+  return applyRules(half, (code, { severity, message, records, identities, errors, suspects }) => ({
+    code,
+    severity,
+    text: paragraph(...message),
+    ...(errors && { errors: errors.filter((error) => error !== undefined) }),
+    ...(suspects && { causes: likelyCauses(half, suspects) }),
+    records,
+    ...nodesOf(identities),
+  }));
+}
+
+/** What a summary keeps of `findAll`. It composes no message. */
+export function findBriefly(half: TraceWithoutFindings): TraceSummary['findings'] {
+  return applyRules(half, (code, { severity, identities }) => ({ code, severity, ...nodesOf(identities) }));
+}
+
+/** Whether a trace that has settled has a finding that it could not have before. */
+export const isAnythingAbsent = (half: TraceWithoutFindings): boolean =>
+  ABOUT_ABSENCE.some((rule) => rule.find(half) !== null);
+
+function applyRules<T>(half: TraceWithoutFindings, describe: (code: FindingCode, found: Found) => T): T[] {
+  const findings: T[] = [];
   // A transaction in progress has no problem yet.
   if (half.state === 'in_progress') {
     return findings;
   }
   for (const rule of ALL) {
-    if (rule.isAboutAbsence === true && half.settlesAt !== null) {
-      continue;
-    }
-    const found = rule.find(half);
+    const found = rule.isAboutAbsence === true && half.settlesAt !== null ? null : rule.find(half);
     if (found) {
-      const { severity, message, records, identities = [], errors, suspects } = found;
-      const nodes = [...new Set(identities)].toSorted();
-      findings.push({
-        code: rule.code,
-        severity,
-        text: paragraph(...message),
-        ...(errors && { errors: errors.filter((error) => error !== undefined) }),
-        ...(suspects && { causes: likelyCauses(half, suspects) }),
-        records,
-        ...(nodes.length > 0 && { identities: nodes }),
-      });
+      findings.push(describe(rule.code, found));
     }
   }
   return findings;
 }
+
+const nodesOf = (identities: readonly string[] = []) =>
+  identities.length === 0 ? null : { identities: [...new Set(identities)].toSorted() };

@@ -23,7 +23,11 @@ export const clockSkew: FindingRule = {
   explanation:
     'According to the nodes’ timestamps, an effect came before its cause. The trace shows corrected times and keeps the original ones. FTL reports a skew of 10 ms or more, as a warning from 1 s. Synchronise the node’s clock (NTP).',
   find({ clockOffsets, skewRecords, zones }) {
-    const off = Object.entries(clockOffsets)
+    const offsets = Object.entries(clockOffsets);
+    if (offsets.length === 0) {
+      return null;
+    }
+    const off = offsets
       .map(([id, offset]) => [id, offset - (zones?.offsets.get(id) ?? 0)] as const)
       .filter(([, offset]) => Math.abs(offset) >= CLOCK_SKEW_US)
       .toSorted(([a, x], [b, y]) => Math.abs(y) - Math.abs(x) || (a < b ? -1 : 1));

@@ -27,6 +27,9 @@ export const endorsementsDiffer: FindingRule = {
   explanation:
     'Endorsers returned different results for the same proposal. Common causes: a peer is behind or runs a different chaincode version, or the chaincode is not deterministic (time, random numbers, map iteration order).',
   find({ edges, differences }) {
+    if (differences.length === 0 && edges.every(({ point, status }) => point !== 'endorse' || status === 200)) {
+      return null;
+    }
     const answered = answersOf(edges);
     const told: Text[] = [];
     if (answered.some(({ status }) => status !== answered[0]!.status)) {

@@ -4,7 +4,7 @@ import { type Edge, STAGE_NAMES } from '../trace.ts';
 import { sentenceOf } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text, TextValue } from '../texts/text.ts';
-import type { FindingRule } from './rule.ts';
+import type { FindingRule, Found } from './rule.ts';
 import { inCall, inCommit, inOrdering, type Suspect } from './suspects.ts';
 import { distinct } from './wording.ts';
 
@@ -28,6 +28,8 @@ export const SLOW_STAGE_US: Readonly<Record<(typeof STAGE_NAMES)[number], number
   deliver: 1_000_000,
   commit: 2_000_000,
 };
+
+type Stage = (typeof STAGE_NAMES)[number];
 
 /** The share of a stage that a single call must take for its node to be named. */
 const OWN_SHARE = 0.95;
@@ -68,45 +70,72 @@ export const slowStage: FindingRule = {
     if (slow.length === 0) {
       return null;
     }
-    const told = sentenceOf(
-      slow.map((name, n) =>
-        TEXTS.took({
-          stage: (n === 0 ? FIRST_NAMES : NAMES)[name](),
-          duration: { durationUs: stages[name].durationUs ?? 0 },
-          place: placeOf(half, name),
-          threshold: { durationUs: SLOW_STAGE_US[name] },
-        }),
-      ),
-    );
-    const points = new Set<string>(slow.flatMap((name) => POINTS_OF[name]));
-    return {
-      severity: 'warning',
-      message: [told, ...(slow.includes('endorse') ? endorsersOf(half) : [])],
-      suspects: slow
-        .flatMap((name) => suspectsOf(half, name))
-        .map((one) => Object.assign(one, { isSlow: true, isWaiting: false })),
-      records: distinct(allEdges(half, ({ point }) => points.has(point)).flatMap(({ records }) => records)),
-      identities: slow.flatMap((name) => nodeOf(half, name) ?? []),
-    };
+    // On a network at its limit every transaction is slow, and a summary needs only the nodes.
+    return new SlowStages(half, slow);
   },
 };
 
+class SlowStages implements Found {
+  readonly severity = 'warning';
+  readonly identities: string[] = [];
+  readonly #half: TraceWithoutFindings;
+  readonly #slow: readonly Stage[];
+
+  constructor(half: TraceWithoutFindings, slow: readonly Stage[]) {
+    this.#half = half;
+    this.#slow = slow;
+    for (const name of slow) {
+      const node = nodeOf(half, name);
+      if (node !== null) {
+        this.identities.push(node);
+      }
+    }
+  }
+
+  get message(): Text[] {
+    const half = this.#half;
+    const told = this.#slow.map((name, n) =>
+      TEXTS.took({
+        stage: (n === 0 ? FIRST_NAMES : NAMES)[name](),
+        duration: { durationUs: half.stages[name].durationUs ?? 0 },
+        place: placeOf(half, name),
+        threshold: { durationUs: SLOW_STAGE_US[name] },
+      }),
+    );
+    return [sentenceOf(told), ...(this.#slow.includes('endorse') ? endorsersOf(half) : [])];
+  }
+
+  get suspects(): Suspect[] {
+    return this.#slow
+      .flatMap((name) => suspectsOf(this.#half, name))
+      .map((one) => Object.assign(one, { isSlow: true, isWaiting: false }));
+  }
+
+  get records(): string[] {
+    const points = new Set<string>(this.#slow.flatMap((name) => POINTS_OF[name]));
+    return distinct(allEdges(this.#half, ({ point }) => points.has(point)).flatMap(({ records }) => records));
+  }
+}
+
 /** ` on peer0.org2.example.com`, or nothing. */
-function placeOf(half: TraceWithoutFindings, stage: (typeof STAGE_NAMES)[number]): TextValue {
+function placeOf(half: TraceWithoutFindings, stage: Stage): TextValue {
   const node = nodeOf(half, stage);
   return node === null ? '' : TEXTS.on({ node: { node } });
 }
 
 /** The node that took the time; null if several did or it is unknown. */
-function nodeOf(half: TraceWithoutFindings, stage: (typeof STAGE_NAMES)[number]): string | null {
+function nodeOf(half: TraceWithoutFindings, stage: Stage): string | null {
   const points: readonly string[] = POINTS_OF[stage];
   const { durationUs, endedAt } = half.stages[stage];
   // Endorsers may be called in turn, and an orderer that accepts a transaction at once may only forward it to the leader.
   const isCall = stage === 'endorse' || stage === 'order';
   const tookIt = (edge: Edge) =>
     isCall ? (edge.durationUs ?? 0) >= (durationUs ?? 0) * OWN_SHARE : (edge.respondedAt ?? edge.at) === endedAt;
-  const nodes = distinct(allEdges(half, (edge) => points.includes(edge.point) && tookIt(edge)).map(({ to }) => to));
-  return nodes.length === 1 ? (nodes[0] as string) : null;
+  const took = (isCall ? half.edges : half.edges.concat(half.blockEdges)).filter(
+    (edge) => points.includes(edge.point) && tookIt(edge),
+  );
+  const node = took[0]?.to ?? null;
+  return took.every(({ to }) => to === node) ? node : null;
 }
 
 /** The endorsers' own times, unless one of them took the whole stage. */
@@ -136,7 +165,7 @@ function pausesIn(calls: readonly Edge[]): Text[] {
   });
 }
 
-function suspectsOf(half: TraceWithoutFindings, stage: (typeof STAGE_NAMES)[number]): Suspect[] {
+function suspectsOf(half: TraceWithoutFindings, stage: Stage): Suspect[] {
   if (stage === 'endorse') {
     const calls = half.edges.filter(
       ({ point, durationUs }) => point === 'endorse' && (durationUs ?? Infinity) > SLOW_STAGE_US.endorse,

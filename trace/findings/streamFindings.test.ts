@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { formatTime } from '#base/timestamps.ts';
 import { assemble } from '../assemble/assemble.ts';
 import {
   blockRecords,
@@ -14,7 +15,6 @@ import {
   T0,
   TX_ID,
 } from '#test/kit/trace/exampleNetwork.ts';
-import { formatMicros } from '../assemble/time.ts';
 import { buildNetwork } from '../topology/buildNetwork.ts';
 import { markUnchecked, type StoredRecord } from '../record.ts';
 
@@ -27,7 +27,7 @@ function check(stage: string, node: ExampleNode, from: number, to: number, more:
   const checked = { stream: '0123456789abcdef', from: 7, to: 9, since: us(from), until: us(to), ...more };
   return stored(T0 + to, node, { point: 'stream.check', stage, check: checked });
 }
-const us = (after: number) => formatMicros(T0 + after);
+const us = (after: number) => formatTime(T0 + after);
 
 function findings(facts: readonly StoredRecord[], records: readonly StoredRecord[] = healthy) {
   const network = buildNetwork([...networkFacts(), ...facts]);

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { formatTime } from '#base/timestamps.ts';
 import {
   CHANNEL,
   type ExampleNode,
@@ -17,7 +18,6 @@ import {
   stored,
   T0,
 } from '#test/kit/trace/exampleNetwork.ts';
-import { formatMicros } from '../assemble/time.ts';
 import type { PartialIdentity } from '../identity.ts';
 import type { StoredRecord } from '../record.ts';
 import { buildNetwork } from './buildNetwork.ts';
@@ -213,7 +213,7 @@ describe('nodes', () => {
       addresses: [P01.address],
       fingerprint: P01.full.fingerprint,
       pkiId: P01.pkiId,
-      starts: [formatMicros(T0 - 60_000_000)],
+      starts: [formatTime(T0 - 60_000_000)],
     });
   });
 

@@ -16,6 +16,8 @@ export class NodeDirectory {
   readonly #byAddress = new Map<string, NetworkNode>();
   readonly #byName = new Map<ParticipantKind, Map<string, NetworkNode[]>>();
   readonly #longer = new Map<string, readonly NetworkNode[]>();
+  /** Cached results for frozen objects, which a store shares between its records. */
+  readonly #resolved = new WeakMap<PartialIdentity, Identity>();
   /** Cached results by address. */
   readonly #addressCache = new Map<string, NetworkNode | null>();
 
@@ -56,7 +58,14 @@ export class NodeDirectory {
   }
 
   resolve(partial: PartialIdentity): Identity {
-    return this.#find(partial) ?? unknownIdentity(partial);
+    let identity = this.#resolved.get(partial);
+    if (identity === undefined) {
+      identity = this.#find(partial) ?? unknownIdentity(partial);
+      if (Object.isFrozen(partial)) {
+        this.#resolved.set(partial, identity);
+      }
+    }
+    return identity;
   }
 
   #find(partial: PartialIdentity): Identity | undefined {

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { formatTime } from '#base/timestamps.ts';
 import { P01, P11, stored, T0 } from '#test/kit/trace/exampleNetwork.ts';
-import { formatMicros } from '../assemble/time.ts';
 import type { StoredRecord } from '../record.ts';
 import { buildNetwork } from './buildNetwork.ts';
 
-const at = (s: number) => formatMicros(T0 + s * 1_000_000);
+const at = (s: number) => formatTime(T0 + s * 1_000_000);
 
 function check(stage: string, from: number, to: number, more: object = {}, node = P01): StoredRecord {
   const checked = { stream: '0123456789abcdef', from, to, since: at(1), until: at(2), ...more };

@@ -1,5 +1,6 @@
+import { formatTime } from '#base/timestamps.ts';
 import { assembleBlock, type BlockContext } from '#trace/assemble/assembleBlock.ts';
-import { formatMicros, parseMicros } from '#trace/assemble/time.ts';
+import { parseMicros } from '#trace/assemble/time.ts';
 import { USUAL_COMMIT_TIME_US } from '#trace/commitTime.ts';
 import type { BlockSignatures, StoredRecord } from '#trace/record.ts';
 import { summariseBlock } from './summariseBlock.ts';
@@ -35,7 +36,7 @@ function settlesAt(firstSeenAt: string | null, now: number | undefined): string 
     return null;
   }
   const settled = parseMicros(firstSeenAt) + USUAL_COMMIT_TIME_US;
-  return now < settled ? formatMicros(settled) : null;
+  return now < settled ? formatTime(settled) : null;
 }
 
 function spreadOf(commits: BlockDetails['commits']): number | null {

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
+import { formatTime } from '#base/timestamps.ts';
 import type { PartialIdentity } from '#trace/identity.ts';
 import type { FtlFields, StoredRecord, TraceRecord } from '#trace/record.ts';
-import { formatMicros, parseMicros } from '#trace/assemble/time.ts';
+import { parseMicros } from '#trace/assemble/time.ts';
 
 /**
  * Records of a small network for tests and benchmarks: three orderers, two organisations with two peers each, one client.
@@ -56,7 +57,7 @@ const withPki = (one: ExampleNode) => ({ ...one.full, pki_id: one.pkiId });
 /** A record as a store holds it; its ID is a hash of its content. `writer` null: a block source. */
 export function stored(us: number, writer: ExampleNode | null, fields: Fields): StoredRecord {
   const record: TraceRecord = {
-    '@timestamp': formatMicros(us),
+    '@timestamp': formatTime(us),
     ...(writer && {
       'service.type': writer.kind === 'peer' ? 'fabric-peer' : 'fabric-orderer',
       'service.node.name': writer.name,
@@ -70,7 +71,7 @@ export function stored(us: number, writer: ExampleNode | null, fields: Fields): 
 export function skewed(records: readonly StoredRecord[], name: string, us: number): StoredRecord[] {
   return records.map(({ id, record }) =>
     record['service.node.name'] === name
-      ? { id, record: { ...record, '@timestamp': formatMicros(parseMicros(record['@timestamp']) + us) } }
+      ? { id, record: { ...record, '@timestamp': formatTime(parseMicros(record['@timestamp']) + us) } }
       : { id, record },
   );
 }
@@ -181,7 +182,7 @@ export function blockRecords(options: ExampleOptions = {}): StoredRecord[] {
       chaincode: 'basic',
       function: 'CreateAsset',
       code,
-      client_time: formatMicros(at),
+      client_time: formatTime(at),
       rw_sets: [{ namespace: 'basic', reads: [], writes: [{ key: 'asset0' }] }],
     }),
   ];

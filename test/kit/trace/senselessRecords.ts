@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { formatMicros } from '#trace/assemble/time.ts';
+import { formatTime } from '#base/timestamps.ts';
 import { POINT_NAMES } from '#trace/points.ts';
 import { type StoredRecord, TraceRecord } from '#trace/record.ts';
 import { hex } from './exampleNetwork.ts';
@@ -55,7 +55,7 @@ export const record = fc
   .record({ us: fc.nat({ max: 20_000_000 }), node: one('a', 'b', ''), type: one('fabric-peer', 'fabric-orderer'), ftl })
   .map(({ us, node, type, ftl: fields }): StoredRecord => {
     const made = {
-      '@timestamp': formatMicros(us),
+      '@timestamp': formatTime(us),
       'service.node.name': node,
       'service.type': type,
       ftl: { version: 1, ...fields },

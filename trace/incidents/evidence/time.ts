@@ -1,4 +1,4 @@
-import { formatMicros } from '../../assemble/time.ts';
+import { formatTime } from '#base/timestamps.ts';
 import type { DurationValue, TimeValue } from '../../texts/text.ts';
 
 export const SECOND = 1000;
@@ -10,7 +10,7 @@ export interface Period {
   readonly to: number | null;
 }
 
-export const isoOf = (at: number): string => formatMicros(Math.round(at) * 1000);
+export const isoOf = (at: number): string => formatTime(Math.round(at) * 1000);
 export const timeValue = (at: number): TimeValue => ({ time: isoOf(at) });
 export const durationValue = (ms: number): DurationValue => ({ durationUs: ms * 1000 });
 
