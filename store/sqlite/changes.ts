@@ -19,13 +19,13 @@ export function changesAfter(parts: Parts, revision: number, limit: number): Cha
   const now = parts.now();
   const traces = db.all(
     `SELECT ${SHOWN}, ${ID_TEXT}, until, revision FROM summary INDEXED BY summary_revision CROSS JOIN tx ON tx.key = summary.tx
-     LEFT JOIN unsettled ON unsettled.tx = summary.tx AND until > ? WHERE revision > ? ORDER BY revision LIMIT +?`,
+     LEFT JOIN unsettled ON unsettled.tx = summary.tx AND until > ? WHERE revision > ? ORDER BY revision LIMIT ?`,
     now,
     revision,
     limit,
   );
   const blocks = db.all(
-    'SELECT channel, number, revision FROM block WHERE revision > ? ORDER BY revision LIMIT +?',
+    'SELECT channel, number, revision FROM block WHERE revision > ? ORDER BY revision LIMIT ?',
     revision,
     MAX_CHANGED_BLOCKS,
   );

@@ -85,7 +85,7 @@ export class Dirty {
     const marks = new Map<number, Mark>();
     const take = (condition: string, order: string, most: number, ...values: number[]) => {
       const room = limit - marks.size;
-      const sql = `${condition} ORDER BY since ${order}, tx ${order} LIMIT +?`;
+      const sql = `${condition} ORDER BY since ${order}, tx ${order} LIMIT ?`;
       for (const mark of room === 0 ? [] : this.#select(sql, ...values, most)) {
         if (marks.size < limit) {
           marks.set(mark[0], mark);

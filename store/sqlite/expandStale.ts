@@ -17,9 +17,10 @@ const EXPANSIONS: Readonly<Record<number, string>> = {
   [STALE_TIMES]: 'SELECT key FROM tx WHERE base BETWEEN ?2 AND ?3',
 };
 
-const UNDECIDED = `SELECT summary.tx FROM shape CROSS JOIN summary INDEXED BY summary_shape ON summary.shape = shape.key
-    WHERE ${IS_UNKNOWN} AND summary.started BETWEEN ?2 AND ?3 AND summary.block = -1
-      AND NOT EXISTS (SELECT 1 FROM unsettled WHERE unsettled.tx = summary.tx)
+const SETTLED_UNKNOWN = `FROM shape CROSS JOIN summary INDEXED BY summary_shape ON summary.shape = shape.key
+    WHERE ${IS_UNKNOWN} AND NOT EXISTS (SELECT 1 FROM unsettled WHERE unsettled.tx = summary.tx)`;
+
+const UNDECIDED = `SELECT summary.tx ${SETTLED_UNKNOWN} AND summary.started BETWEEN ?2 AND ?3 AND summary.block = -1
       AND EXISTS (SELECT 1 FROM edges, json_each(edges.json) AS edge WHERE edges.key = summary.edges
         AND (edge.value ->> 0 = 'broadcast' OR edge.value ->> 0 = 'endorse' AND edge.value ->> 3 = 1))`;
 
@@ -62,7 +63,7 @@ export function expandStale(parts: Parts): void {
       markSelected(db, now, NORMAL, sql, channel, first, until);
     }
     // Finding the times reads the records of several blocks.
-    if (what === STALE_UNDECIDED && db.get(`SELECT 1 FROM shape WHERE ${IS_UNKNOWN}`, channel) !== undefined) {
+    if (what === STALE_UNDECIDED && db.get(`SELECT 1 ${SETTLED_UNKNOWN}`, channel) !== undefined) {
       markSelected(db, now, NORMAL, UNDECIDED, channel, ...timesAround(times, channel, first, until));
     }
     // A base time is that of whichever record arrived first, which may be far from the time of the block.

@@ -33,7 +33,7 @@ export function settle(db: Database, now: number): number {
        SELECT old.tx, summary.block, (old.started, old.duration, old.block, old.shape, old.edges, old.data)
          = (summary.started, summary.duration, summary.block, summary.shape, summary.edges, summary.data) AS isSame
        FROM unsettled AS old CROSS JOIN summary ON summary.tx = old.tx
-       WHERE until <= ? AND NOT EXISTS (SELECT 1 FROM dirty WHERE dirty.tx = old.tx) ORDER BY until LIMIT +?)`,
+       WHERE until <= ? AND NOT EXISTS (SELECT 1 FROM dirty WHERE dirty.tx = old.tx) ORDER BY until LIMIT ?)`,
     now,
     CHUNK,
   ) as [string, string, string];
