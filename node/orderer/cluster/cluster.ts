@@ -1,0 +1,99 @@
+import type { ConnectOptions } from '#node/grpc/client.ts';
+import type { GrpcService } from '#node/grpc/service.ts';
+
+/** Another consenter of a channel, as the channel's configuration lists it. */
+export interface ClusterMember {
+  /** Its Raft ID. */
+  readonly id: number;
+  /** `host:port`. */
+  readonly endpoint: string;
+  /** PEM. The server at the endpoint must have this public key. */
+  readonly serverCertificate: Uint8Array;
+  /** PEM. Messages of a TLS client with this public key are this member's. */
+  readonly clientCertificate: Uint8Array;
+}
+
+/** Consensus messages and submitted envelopes have streams of their own, so that neither waits for the other. */
+export type StreamKind = 'consensus' | 'submit';
+
+/**
+ * Receives a channel's messages from its members. The bytes are views of the network's buffers, which nobody changes. An error ends the
+ * sender's stream with the error's message, and the messages behind it on that stream are lost.
+ */
+export interface ClusterHandler {
+  /** @param metadata empty if the sender gave none */
+  onConsensus(from: number, payload: Uint8Array, metadata: Uint8Array): void;
+  /**
+   * The sender's next envelope waits for a returned promise, which is how a leader pushes back. Return nothing while there is room.
+   * @param envelope a serialised `common.Envelope`, not checked yet
+   */
+  onSubmit(from: number, envelope: Uint8Array, lastValidationSeq: number): Promise<void> | undefined;
+  /**
+   * A stream to a member could not be opened, or has ended. Any message that was sent on it may be lost. The next message opens a new
+   * stream. Never called from within `sendConsensus` or `submit`, or after `close`.
+   */
+  onStreamFailure(to: number, kind: StreamKind, error: Error): void;
+}
+
+/** One channel's communication with its other consenters. */
+export interface ChannelCluster {
+  /**
+   * Replaces the members. Streams to those that are unchanged stay open.
+   * @param members without this orderer
+   * @param tlsRoots PEM roots of their server certificates: `ordererTlsRoots(bundle)`
+   */
+  configure(members: readonly ClusterMember[], tlsRoots: string): void;
+  /**
+   * Queues a message, also while the connection is being established. The bytes must not change afterwards.
+   * @returns false if it was dropped: the buffer is full, the member is unknown, or it was unreachable a moment ago
+   */
+  sendConsensus(to: number, payload: Uint8Array, metadata: Uint8Array): boolean;
+  /**
+   * Sends an envelope. Calls keep their order without waiting for each other, and those of one turn of the event loop share a write.
+   * Resolves when the connection has taken the envelope; the protocol has no acknowledgement.
+   * @param envelope a serialised `common.Envelope`
+   * @throws OrdererError `unavailable` if the stream fails first, or takes nothing for `General.Cluster.RPCTimeout`
+   */
+  submit(to: number, envelope: Uint8Array, lastValidationSeq: number): Promise<void>;
+  /** Sends what is queued if the connections take it, and ends the streams. Calling it again is not an error. */
+  close(): void;
+}
+
+/** `General.Cluster.Replication*`: how blocks are pulled from other orderers. */
+export interface ReplicationOptions {
+  readonly dialTimeoutMs: number;
+  /** Maximum size of pulled blocks that wait to be written. */
+  readonly bufferBytes: number;
+  /** How long to wait for a block before trying another orderer. */
+  readonly pullTimeoutMs: number;
+  /** Pause between attempts. */
+  readonly retryTimeoutMs: number;
+  readonly maxRetries: number;
+}
+
+/** Reaches the other orderers, for Deliver. */
+export interface OrdererDialer {
+  /**
+   * Options for `connect` or `connectForStreams`, with the cluster's client certificate. Without TLS settings, they are without TLS.
+   * @param tlsRoots PEM from the channel's configuration; `General.Cluster.RootCAs` are added
+   */
+  connectOptions(endpoint: { readonly address: string; readonly tlsRoots: string }): ConnectOptions;
+  /** For `tls_cert_hash` of a seek envelope; null without a client certificate. */
+  readonly certificateHash: Uint8Array | null;
+  readonly replication: ReplicationOptions;
+}
+
+/** An orderer's communication with other consenters (`orderer.Cluster`), for all its channels. */
+export interface Cluster {
+  readonly services: readonly GrpcService[];
+  /**
+   * The setting that this orderer lacks to work with other consenters, and what to do; null if none. `open` works regardless, for a
+   * channel with one consenter.
+   */
+  readonly missingSetting: string | null;
+  /** PEM of the certificate that this orderer shows to other consenters as their client; null if it has none. */
+  readonly clientCertificate: Uint8Array | null;
+  readonly dialer: OrdererDialer;
+  /** Starts a channel, without members. It replaces an earlier one of this name. */
+  open(channelId: string, handler: ClusterHandler): ChannelCluster;
+}
