@@ -33,3 +33,7 @@ test('does not blame the clock of a peer that keeps pace for a moment while it c
 test('finds the wrong clock of a peer that has caught up', () => {
   expect(offsetsOf([320, 310, ...steady(300, 70)])).toEqual([['late', 300]]);
 });
+
+test('does not blame the clock of the only node that is in time while the others fall behind it', () => {
+  expect(offsetsOf([0, -2, -4, ...steady(-6, 10), -10, -20, ...steady(-30, 20)])).toEqual([]);
+});

@@ -36,8 +36,8 @@ const MIN_OFFSET_MS = 5 * SECOND;
 const STEADY_MS = SECOND;
 const MIN_BLOCKS = 4;
 const MIN_SPAN_MS = 5 * SECOND;
-/** A node that catches up may keep pace with the past for a while. */
-const MIN_SPAN_WHEN_BEHIND_MS = 60 * SECOND;
+/** Nodes that fall behind or catch up may keep pace for a while. If they are the majority, the others seem to be early. */
+const MIN_SPAN_WHEN_DRIFTING_MS = 60 * SECOND;
 
 interface Timed {
   readonly work: BlockWork;
@@ -93,8 +93,9 @@ export function channelBlocks(
 function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
   const found: ClockOffset[] = [];
   const runs = new Map<string, { readonly block: Timed; readonly usual: number; readonly offset: number }[]>();
-  /** Nodes whose delay has changed since they last were in time. */
-  const behind = new Set<string>();
+  /** Nodes whose offset grew or shrank to that of their run. A clock jumps. */
+  const drifting = new Set<string>();
+  const previous = new Map<string, number>();
   const close = (node: string, to: number | null): void => {
     const run = runs.get(node) ?? [];
     runs.delete(node);
@@ -103,7 +104,7 @@ function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
       first === undefined ||
       last === undefined ||
       run.length < MIN_BLOCKS ||
-      last.usual - first.usual < (behind.has(node) ? MIN_SPAN_WHEN_BEHIND_MS : MIN_SPAN_MS)
+      last.usual - first.usual < (drifting.has(node) ? MIN_SPAN_WHEN_DRIFTING_MS : MIN_SPAN_MS)
     ) {
       return;
     }
@@ -133,14 +134,17 @@ function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
           isOff && runs.get(node)!.length >= MIN_BLOCKS && Math.abs(offset - known.offset) < MIN_OFFSET_MS;
         if (!isSlowBlock) {
           close(node, usual);
-          behind[offset >= MIN_OFFSET_MS ? 'add' : 'delete'](node);
         }
       }
       if (isOff) {
         const run = runs.get(node) ?? [];
+        if (run.length === 0) {
+          drifting[Math.abs(previous.get(node) ?? 0) > STEADY_MS ? 'add' : 'delete'](node);
+        }
         run.push({ block, usual, offset });
         runs.set(node, run);
       }
+      previous.set(node, offset);
     }
   }
   for (const node of runs.keys()) {
