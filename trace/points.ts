@@ -36,7 +36,8 @@ export const POINTS = {
     scope: 'tx',
     writtenBy: 'orderer',
     hop: 'client or gateway peer → orderer',
-    meaning: 'The orderer responded with `status` (`common.Status`).',
+    meaning:
+      "The orderer responded with `status` (`common.Status`). FTL's own orderers name their leader and term in `consensus`: a follower forwards the transaction to that leader.",
   },
   'deliver.block': {
     scope: 'block',
@@ -107,11 +108,19 @@ export const POINTS = {
     meaning:
       'A log line showed the full transaction ID behind a shortened one, or the caller (`sender`) of an endorser (`receiver`). `stage: ambiguous`: a query, or a failed call with `error`, belongs to this proposal or to a concurrent one. `stage: readiness`: the peer checked the approvals of a chaincode definition and endorsed no commit.',
   },
+  'order.forward': {
+    scope: 'tx',
+    writtenBy: "FTL's own orderers",
+    hop: 'orderer → leader',
+    meaning:
+      'The orderer handed a transaction that it had accepted to the leader (`consensus`) after it had held it for `duration_us`. `stage`: `no_leader` if it had to wait for one; `leader_changed`, `retry` or `restart` if it may have done so before. `stage: dropped`: it gave the transaction up (`error`). A transaction that goes to the leader once and at once has no such record.',
+  },
   'order.block': {
     scope: 'block',
     writtenBy: 'orderer',
     hop: '(none)',
-    meaning: 'The consensus leader created (`stage: created`), or an orderer wrote (`stage: written`) a block.',
+    meaning:
+      'The consensus leader created (`stage: created`), or an orderer wrote (`stage: written`) a block. In a cluster, another leader may replace a created block, so only `written` has its hash and transactions.',
   },
   'deliver.send': {
     scope: 'block',
@@ -229,7 +238,7 @@ export const POINTS = {
     writtenBy: 'orderer',
     hop: '(none)',
     meaning:
-      'The consensus leader changed. `consensus.node` is the number of this orderer, `consensus.leader` that of the leader, 0 for none. `stage: timeout`: the leader was silent for the election timeout.',
+      'The consensus leader changed. `consensus.node` is the number of this orderer, `consensus.leader` that of the leader, 0 for none, `consensus.term` the Raft term, if known. `stage: timeout`: the leader was silent for the election timeout, or for `duration_us`.',
   },
   'node.start': {
     scope: 'network',

@@ -192,6 +192,13 @@ export const RefusedCertificate = z.looseObject({
 });
 export type RefusedCertificate = z.infer<typeof RefusedCertificate>;
 
+/**
+ * Why an orderer hands an accepted transaction to the leader late. `no_leader`: for the first time, after it has waited for a leader. The
+ * others repeat it: the leader changed before a block had it, the call to the leader failed or had no effect, or the orderer restarted.
+ */
+export const FORWARD_REASONS = ['no_leader', 'leader_changed', 'retry', 'restart'] as const;
+export type ForwardReason = (typeof FORWARD_REASONS)[number];
+
 export const STREAM_FAULTS = ['hash', 'order', 'inserted', 'seal', 'end'] as const;
 
 /** Result of checking the numbers and hashes of a node's record stream (docs/audit/record-chain.md). */
@@ -351,6 +358,8 @@ export const FtlFields = z.looseObject({
     .looseObject({
       node: z.int().optional(),
       leader: z.int().optional(),
+      /** Raft's term. Only FTL's own orderers record it. */
+      term: z.int().optional(),
       view: z.int().optional(),
       quorum: z.int().optional(),
     })

@@ -59,6 +59,14 @@ export class NodeProblems {
     subject.failedAt = now;
   }
 
+  /** For what is no longer attempted, so that nothing shows whether it works. */
+  forget(key: string): void {
+    const subject = this.#subjects.get(key);
+    if (subject !== undefined) {
+      subject.failure = null;
+    }
+  }
+
   /** Runs a check every second, unless it is still running. */
   watch(check: () => Promise<void>): void {
     this.#checks.add(check);

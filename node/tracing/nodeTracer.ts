@@ -1,20 +1,22 @@
-import { hex } from '#base/bytes.ts';
 import type { OverdueChaincode } from '#node/chaincode/overdueCalls.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import { commitRecord } from '#node/commit/commitRecord.ts';
 import type { MissingPrivateData } from '#node/ledger/privateData/privateData.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
-import type { IdentityView } from '#node/protos/serializedIdentity.ts';
-import { identityId, type PartialIdentity } from '#trace/identity.ts';
-import { type BlockRef, type GossipMethod, type ResultDifference, traceIdOf, type TxRef } from '#trace/record.ts';
+import type { PartialIdentity } from '#trace/identity.ts';
+import { type BlockRef, type GossipMethod, traceIdOf } from '#trace/record.ts';
 import { formatMillis } from '#base/duration.ts';
 import type { RecordFields } from './recordLines.ts';
 import type { RecordWriter } from './recordWriter.ts';
 import type { Party } from './party.ts';
+import { PartyRecords } from './partyRecords.ts';
+import { blockRef, differenceOf, txRefs } from './recordParts.ts';
 import type {
   EndorsementDifference,
   GatewayAnswer,
+  LateForward,
   NodeProblem,
+  RaftTerm,
   StepResult,
   Tracer,
   TransactionStep,
@@ -25,19 +27,21 @@ const MAX_TRACE_IDS = 4096;
 /** Limit of the record schema. */
 const MAX_TX_ID = 256;
 const MAX_ERROR = 4096;
-const MAX_CHAINCODES = 256;
-const MAX_VALUE = 500;
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
+
+/** The last known leader of a channel whose consenter this orderer is. */
+interface ChannelLeader {
+  readonly consensus: { readonly node: number; readonly leader: number; readonly term: number };
+  readonly isCluster: boolean;
+}
 
 /** Converts a node's events to records (docs/reference/trace-points.md). */
 export class NodeTracer implements Tracer {
   readonly #writer: Pick<RecordWriter, 'record' | 'self'>;
   readonly #self: PartialIdentity;
-  readonly #identities = new WeakMap<IdentityView, PartialIdentity>();
-  /** The last party of each identity, because most callers keep their address. */
-  readonly #parties = new WeakMap<IdentityView, { readonly like: Party; readonly party: PartialIdentity }>();
-  readonly #chaincodes = new Map<string, PartialIdentity>();
+  readonly #parties = new PartyRecords();
+  readonly #leaders = new Map<string, ChannelLeader>();
   readonly #traceIds = new Map<string, string>();
 
   constructor(modules: { readonly writer: Pick<RecordWriter, 'record' | 'self'> }) {
@@ -57,7 +61,7 @@ export class NodeTracer implements Tracer {
       stage,
       ...(channelId === '' ? {} : { channel: channelId }),
       sender: this.#self,
-      ...(other === undefined ? {} : { receiver: this.#party(other) }),
+      ...(other === undefined ? {} : { receiver: this.#parties.of(other) }),
       ...(error === undefined ? {} : { error: error.slice(0, MAX_ERROR) }),
     }));
   }
@@ -75,7 +79,7 @@ export class NodeTracer implements Tracer {
     this.#transaction(step, () => ({
       ...this.#result('chaincode.invoke', step),
       sender: this.#self,
-      receiver: this.#chaincode(step.chaincode ?? ''),
+      receiver: this.#parties.chaincode(step.chaincode ?? ''),
       package_id: step.packageId,
     }));
   }
@@ -101,7 +105,7 @@ export class NodeTracer implements Tracer {
   endorseMismatch(step: TransactionStep, endorsers: readonly Party[], difference: EndorsementDifference): void {
     this.#transaction(step, () => ({
       ...this.#call('endorse.mismatch', step, null),
-      endorsers: endorsers.map((one) => this.#party(one)),
+      endorsers: endorsers.map((one) => this.#parties.of(one)),
       difference: differenceOf(difference),
     }));
   }
@@ -137,7 +141,15 @@ export class NodeTracer implements Tracer {
   }
 
   broadcastResponse(step: StepResult): void {
-    this.#transaction(step, () => ({ ...this.#result('broadcast.response', step), receiver: this.#self }));
+    const consensus = this.#leaders.get(step.channelId)?.consensus;
+    this.#transaction(step, () => {
+      const fields = this.#result('broadcast.response', step);
+      fields.receiver = this.#self;
+      if (consensus !== undefined) {
+        fields.consensus = consensus;
+      }
+      return fields;
+    });
     const { type, error, channelId } = step;
     // An update has no transaction ID, so no trace would show why a member of the channel could not make it.
     if (type === 'CONFIG_UPDATE' && error?.includes('error authorizing update') === true) {
@@ -152,15 +164,29 @@ export class NodeTracer implements Tracer {
     }
   }
 
+  orderForward(forward: LateForward): void {
+    const { channelId, txId, reason, waitedUs } = forward;
+    this.#held(channelId, txId, { stage: reason, duration_us: Math.round(waitedUs) });
+  }
+
+  orderDrop(channelId: string, txId: string, error: string): void {
+    this.#held(channelId, txId, { stage: 'dropped', error: error.slice(0, MAX_ERROR) });
+  }
+
   orderBlock(channelId: string, block: BlockView, stage: 'created' | 'written', durationUs: number): void {
+    const { consensus, isCluster = false } = this.#leaders.get(channelId) ?? {};
+    // The next leader may replace a created block, and stores would place its transactions in a block that does not have them.
+    const isFinal = !isCluster || stage === 'written';
+    // One record of all orderers lists the transactions.
+    const isListing = isCluster ? isFinal && consensus?.leader === consensus?.node : stage === 'created';
     this.#record(() => ({
       point: 'order.block',
       channel: channelId,
       stage,
       sender: this.#self,
-      block: blockRef(block),
-      // The `written` record need not repeat the block's transactions.
-      ...(stage === 'created' ? { txs: txRefs(block) } : {}),
+      block: isFinal ? blockRef(block) : { number: block.number },
+      ...(isListing ? { txs: txRefs(block) } : {}),
+      ...(stage === 'created' && consensus !== undefined ? { consensus } : {}),
       tx_count: block.envelopes.length,
       duration_us: durationUs,
     }));
@@ -171,7 +197,7 @@ export class NodeTracer implements Tracer {
       point: 'deliver.send',
       channel: channelId,
       sender: this.#self,
-      receiver: this.#party(receiver),
+      receiver: this.#parties.of(receiver),
       block: blockRef(block),
     }));
   }
@@ -180,7 +206,7 @@ export class NodeTracer implements Tracer {
     this.#record(() => ({
       point: 'deliver.subscribe',
       channel: channelId,
-      sender: this.#party({ kind: 'orderer', ...orderer }),
+      sender: this.#parties.of({ kind: 'orderer', ...orderer }),
       receiver: this.#self,
       block: { number: fromBlock },
     }));
@@ -190,7 +216,7 @@ export class NodeTracer implements Tracer {
     this.#record(() => ({
       point: 'deliver.block',
       channel: channelId,
-      sender: this.#party({ kind: 'orderer', ...orderer }),
+      sender: this.#parties.of({ kind: 'orderer', ...orderer }),
       receiver: this.#self,
       block: blockRef(block),
     }));
@@ -198,7 +224,7 @@ export class NodeTracer implements Tracer {
 
   commit(block: CommittedBlock): void {
     this.#record(() => {
-      const from = block.sender === null ? {} : { sender: this.#party(block.sender) };
+      const from = block.sender === null ? {} : { sender: this.#parties.of(block.sender) };
       // The writer adds version and time.
       const { version: _, ...fields } = commitRecord(block, { at: '', self: this.#self, ...from }).ftl;
       return fields;
@@ -236,7 +262,7 @@ export class NodeTracer implements Tracer {
         point: 'gossip.send',
         channel: channelId,
         sender: this.#self,
-        receiver: this.#party({ kind: 'peer', ...receiver }),
+        receiver: this.#parties.of({ kind: 'peer', ...receiver }),
         block: (ref ??= blockRef(block)),
       }));
     }
@@ -247,7 +273,7 @@ export class NodeTracer implements Tracer {
       point: 'gossip.receive',
       channel: channelId,
       method,
-      sender: this.#party({ kind: 'peer', ...sender }),
+      sender: this.#parties.of({ kind: 'peer', ...sender }),
       receiver: this.#self,
       block: blockRef(block),
     }));
@@ -276,24 +302,44 @@ export class NodeTracer implements Tracer {
       channel: channelId,
       stage,
       sender: this.#self,
-      receiver: this.#party({ kind: 'peer', ...member }),
+      receiver: this.#parties.of({ kind: 'peer', ...member }),
     }));
   }
 
-  leaderConsensus(channelId: string, node: number, leader: number): void {
+  leaderConsensus(channelId: string, node: number, leader: number, raft?: RaftTerm): void {
+    if (raft !== undefined) {
+      this.#leaders.set(channelId, { consensus: { node, leader, term: raft.term }, isCluster: raft.consenters > 1 });
+    }
+    const consensus = this.#leaders.get(channelId)?.consensus ?? { node, leader };
     this.#record(() => ({
       point: 'leader.consensus',
       channel: channelId,
       sender: this.#self,
-      consensus: { node, leader },
+      ...(raft?.silenceUs === undefined ? {} : { stage: 'timeout', duration_us: raft.silenceUs }),
+      consensus,
     }));
+  }
+
+  /** What happens to a transaction that this orderer has accepted. A configuration update has no ID, and no trace before its block. */
+  #held(channelId: string, txId: string, fields: Partial<RecordFields>): void {
+    const consensus = this.#leaders.get(channelId)?.consensus;
+    if (txId !== '') {
+      this.#transaction({ channelId, txId }, () => ({
+        point: 'order.forward',
+        channel: channelId,
+        tx_id: txId.slice(0, MAX_TX_ID),
+        sender: this.#self,
+        ...fields,
+        ...(consensus === undefined ? {} : { consensus }),
+      }));
+    }
   }
 
   #record(make: () => RecordFields): void {
     this.#writer.record(() => ({ fields: make(), traceId: null }));
   }
 
-  #transaction({ channelId, txId }: TransactionStep, make: () => RecordFields): void {
+  #transaction({ channelId, txId }: Pick<TransactionStep, 'channelId' | 'txId'>, make: () => RecordFields): void {
     this.#writer.record(() => ({
       fields: make(),
       traceId: channelId === '' || txId === '' ? null : this.#traceId(channelId, txId),
@@ -313,7 +359,7 @@ export class NodeTracer implements Tracer {
     if (step.type !== undefined) {
       fields.tx_type = step.type;
     }
-    fields.sender = this.#party(step.caller);
+    fields.sender = this.#parties.of(step.caller);
     if (step.chaincode !== undefined) {
       fields.chaincode = step.chaincode;
     }
@@ -339,7 +385,7 @@ export class NodeTracer implements Tracer {
     }
     fields.sender = this.#self;
     if (receiver !== null) {
-      fields.receiver = this.#party(receiver);
+      fields.receiver = this.#parties.of(receiver);
     }
     if (answer !== undefined) {
       if (answer.status !== undefined) {
@@ -363,53 +409,6 @@ export class NodeTracer implements Tracer {
     return fields;
   }
 
-  #party(like: Party): PartialIdentity {
-    const { identity, kind, address, name } = like;
-    const known = identity === undefined ? undefined : this.#parties.get(identity);
-    if (known !== undefined && sameParty(known.like, like)) {
-      return known.party;
-    }
-    const party = {
-      ...(identity === undefined ? {} : this.#identity(identity)),
-      ...(kind === undefined ? {} : { kind }),
-      ...(address === undefined ? {} : { address }),
-      ...(name === undefined ? {} : { name }),
-    };
-    if (identity !== undefined) {
-      this.#parties.set(identity, { like, party });
-    }
-    return party;
-  }
-
-  #chaincode(name: string): PartialIdentity {
-    let chaincode = this.#chaincodes.get(name);
-    if (chaincode === undefined) {
-      chaincode = { kind: 'chaincode', name };
-      // Clients can send any number of names without a chaincode.
-      if (this.#chaincodes.size >= MAX_CHAINCODES) {
-        this.#chaincodes.clear();
-      }
-      this.#chaincodes.set(name, chaincode);
-    }
-    return chaincode;
-  }
-
-  #identity(view: IdentityView): PartialIdentity {
-    let identity = this.#identities.get(view);
-    if (identity === undefined) {
-      const { mspId, commonName, fingerprint } = view;
-      identity = {
-        ...(commonName === null ? {} : { id: identityId(mspId, commonName) }),
-        msp: mspId,
-        ...(commonName === null ? {} : { name: commonName }),
-        ...(fingerprint === null ? {} : { fingerprint }),
-        ...(view.role === null ? {} : { kind: view.role === 'admin' ? 'client' : view.role }),
-      };
-      this.#identities.set(view, identity);
-    }
-    return identity;
-  }
-
   #traceId(channelId: string, txId: string): string {
     const key = `${channelId}\0${txId}`;
     let traceId = this.#traceIds.get(key);
@@ -422,30 +421,4 @@ export class NodeTracer implements Tracer {
     }
     return traceId;
   }
-}
-
-function differenceOf({ type, initial, invoked, ...place }: EndorsementDifference): ResultDifference {
-  return {
-    type,
-    ...place,
-    ...(initial === '' ? {} : { initial: initial.slice(0, MAX_VALUE) }),
-    ...(invoked === '' ? {} : { invoked: invoked.slice(0, MAX_VALUE) }),
-  };
-}
-
-function sameParty(one: Party, other: Party): boolean {
-  return one.address === other.address && one.kind === other.kind && one.name === other.name;
-}
-
-function blockRef({ number, hash, previousHash, dataHash }: BlockView): BlockRef {
-  return {
-    number,
-    hash: hex(hash),
-    previous_hash: hex(previousHash),
-    ...(dataHash.length === 32 ? { data_hash: hex(dataHash) } : {}),
-  };
-}
-
-function txRefs(block: BlockView): TxRef[] {
-  return block.envelopes.map(({ channelHeader: { txId, typeName } }) => ({ id: txId, type: typeName }));
 }

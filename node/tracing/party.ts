@@ -9,6 +9,8 @@ export interface Party {
   readonly address?: string;
   /** For a chaincode, and for a caller without a certificate. */
   readonly name?: string;
+  /** For a consenter: channel and consenter ID, as in `mychannel/3`. */
+  readonly seat?: string;
 }
 
 /** The claimed creator of a request, and the address that it came from. These can differ, because a gateway forwards requests of others. */

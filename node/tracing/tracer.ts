@@ -3,7 +3,7 @@ import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import type { MissingPrivateData } from '#node/ledger/privateData/privateData.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { NodeEventKind } from '#trace/nodeEvents.ts';
-import type { GossipMethod } from '#trace/record.ts';
+import type { ForwardReason, GossipMethod } from '#trace/record.ts';
 import type { Party } from './party.ts';
 
 export interface TransactionStep {
@@ -51,6 +51,24 @@ export interface NodeProblem {
   readonly event: NodeEventKind;
   readonly channelId?: string;
   readonly other?: Party;
+}
+
+/** What a Raft consenter knows when its leader changes. */
+export interface RaftTerm {
+  readonly term: number;
+  /** Number of the channel's consenters. */
+  readonly consenters: number;
+  /** For how long the leader had been silent, if that is why this consenter gave it up. */
+  readonly silenceUs?: number;
+}
+
+/** An accepted transaction goes to the leader later than at once, or not for the first time. */
+export interface LateForward {
+  readonly channelId: string;
+  readonly txId: string;
+  readonly reason: ForwardReason;
+  /** Since it was accepted, last handed to a leader, or read from the disk after a restart. */
+  readonly waitedUs: number;
 }
 
 /**
@@ -104,7 +122,15 @@ export interface Tracer {
   leaderGossip(channelId: string, stage: 'elected' | 'static' | 'resigned'): void;
   /** Another peer of the channel is alive, or has been silent for too long. */
   memberChange(channelId: string, stage: 'online' | 'offline', member: Party): void;
-  leaderConsensus(channelId: string, node: number, leader: number): void;
+  /** `ConsenterEvents` decides when to call it. Later records of the channel name this leader. @param leader 0 for none */
+  leaderConsensus(channelId: string, node: number, leader: number, raft?: RaftTerm): void;
+  /**
+   * This orderer hands an accepted transaction to the current leader, which may be itself. Not for the usual case, the first time and
+   * without a wait for a leader, because the record of the response already names the leader.
+   */
+  orderForward(forward: LateForward): void;
+  /** This orderer gives up a transaction that it has accepted and that is in no block. */
+  orderDrop(channelId: string, txId: string, error: string): void;
 }
 
 const nothing = (): void => {};
@@ -139,4 +165,6 @@ export const NO_TRACER: Tracer = {
   leaderGossip: nothing,
   memberChange: nothing,
   leaderConsensus: nothing,
+  orderForward: nothing,
+  orderDrop: nothing,
 };

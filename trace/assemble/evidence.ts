@@ -66,6 +66,7 @@ const WRITTEN_BY_SENDER: ReadonlySet<Point> = new Set<Point>([
   'gateway.evaluate',
   'gateway.submit',
   'chaincode.invoke',
+  'order.forward',
   'order.block',
   'deliver.send',
   'config.update',
@@ -167,6 +168,7 @@ export function readItem({ id, record }: StoredRecord, at: number, network: Netw
 const SENDER_KIND: Partial<Record<Point, 'peer' | 'orderer' | 'client'>> = {
   'deliver.block': 'orderer',
   'deliver.send': 'orderer',
+  'order.forward': 'orderer',
   'order.block': 'orderer',
   'gossip.send': 'peer',
   'gossip.receive': 'peer',

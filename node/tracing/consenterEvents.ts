@@ -1,0 +1,183 @@
+import { formatMillis } from '#base/duration.ts';
+import type { NodeEventKind } from '#trace/nodeEvents.ts';
+import { NodeProblems } from './nodeProblems.ts';
+import type { NodeProblem, Tracer } from './tracer.ts';
+
+export interface ConsenterAddress {
+  readonly id: number;
+  /** `host:port`. */
+  readonly endpoint: string;
+}
+
+interface Other {
+  readonly key: string;
+  readonly problem: () => NodeProblem;
+  /** Time of its last message. */
+  heardAt: number;
+  /** Why sending to it has failed since then. */
+  error: string | null;
+}
+
+/** Without a leader, consenters call each other only once in one or two election timeouts. */
+const LEADERLESS_TIMEOUTS = 3;
+const REPEAT_MS = 60_000;
+
+/**
+ * Turns what the Raft consenter of one channel sees into `leader.consensus` and `node.event` records, of the same kinds that the logs of
+ * Go's orderers give. No method throws, and `leader` and `heard` are cheap enough for each message.
+ */
+export class ConsenterEvents {
+  readonly #tracer: Pick<Tracer, 'nodeEvent' | 'leaderConsensus'>;
+  readonly #channelId: string;
+  readonly #node: number;
+  readonly #problems: NodeProblems;
+  readonly #others = new Map<number, Other>();
+  #electionTimeoutMs = Infinity;
+  #leader = 0;
+  #term = 0;
+  #changedAt = performance.now();
+  #behind: string | null = null;
+  #repeatStop: NodeJS.Timeout | undefined;
+
+  /** @param node this orderer's consenter ID */
+  constructor(tracer: Pick<Tracer, 'nodeEvent' | 'leaderConsensus'>, channelId: string, node: number) {
+    this.#tracer = tracer;
+    this.#channelId = channelId;
+    this.#node = node;
+    this.#problems = new NodeProblems(tracer);
+    this.#problems.watch(() => Promise.resolve(this.#check()));
+  }
+
+  /** At the start, and after each configuration block. @param consenters all of them, with this one */
+  configure(consenters: readonly ConsenterAddress[], electionTimeoutMs: number): void {
+    const wasCluster = this.#others.size > 0;
+    this.#electionTimeoutMs = electionTimeoutMs;
+    for (const [id, { key, problem }] of this.#others) {
+      if (!consenters.some((one) => one.id === id)) {
+        this.#others.delete(id);
+        this.#problems.forget(key);
+        const error = `a configuration update removed consenter ${id}`;
+        this.#tracer.nodeEvent({ ...problem(), event: 'consenter_removed' }, 'began', error);
+      }
+    }
+    for (const { id, endpoint } of consenters.filter((one) => one.id !== this.#node)) {
+      const other = { kind: 'orderer', address: endpoint, seat: `${this.#channelId}/${id}` } as const;
+      this.#others.set(id, {
+        key: `consenter ${id}`,
+        heardAt: performance.now(),
+        error: null,
+        ...this.#others.get(id),
+        problem: () => ({ ...this.#problem('consenter_unreachable'), other }),
+      });
+    }
+    // The records of blocks differ between one orderer and a cluster.
+    if (this.#leader !== 0 && wasCluster !== this.#others.size > 0) {
+      this.#recordLeader();
+    }
+  }
+
+  /** The current leader, 0 for none. Only changes are recorded. */
+  leader(leader: number, term: number): void {
+    if (leader === this.#leader && (leader === 0 || term === this.#term)) {
+      return;
+    }
+    const now = performance.now();
+    const silenceMs = leader === 0 ? now - (this.#others.get(this.#leader)?.heardAt ?? now) : 0;
+    this.#leader = leader;
+    this.#term = term;
+    this.#changedAt = now;
+    // A consenter that votes for another one gives its leader up a little before its own timeout.
+    this.#recordLeader(silenceMs >= this.#electionTimeoutMs / 2 ? Math.round(silenceMs * 1000) : undefined);
+    if (leader !== 0 && this.#others.size > 0) {
+      this.#problems.works('leader', () => this.#problem('no_leader'));
+    }
+    if (this.#isFollower) {
+      this.#others.forEach(({ key }) => this.#problems.forget(key));
+    }
+  }
+
+  /** A Raft message came from another consenter. */
+  heard(id: number): void {
+    const other = this.#others.get(id);
+    if (other !== undefined) {
+      other.heardAt = performance.now();
+      other.error = null;
+      this.#problems.works(other.key, other.problem);
+    }
+  }
+
+  /** A connection or stream to another consenter failed. */
+  sendFailed(id: number, error: string): void {
+    const other = this.#others.get(id);
+    if (other !== undefined) {
+      other.error = error;
+    }
+  }
+
+  /** It pulls blocks that the leader's log no longer has. @param error why the last attempt failed */
+  behind(lastBlock: number, error?: string): void {
+    this.#behind = `pulling the blocks up to ${lastBlock} from other orderers${error === undefined ? '' : `: ${error}`}`;
+  }
+
+  caughtUp(): void {
+    this.#behind = null;
+    this.#problems.works('behind', () => this.#problem('behind'));
+  }
+
+  /** It is no longer among the channel's consenters. */
+  evicted(): void {
+    this.close();
+    const error = 'detected our own eviction: the channel’s configuration no longer lists this orderer as a consenter';
+    this.#tracer.nodeEvent(this.#problem('configuration'), 'began', error);
+  }
+
+  /** The channel has stopped for an error. This is reported every minute until `close`. */
+  stopped(error: string): void {
+    this.close();
+    const problem = this.#problem(/ENOSPC|EDQUOT|no space left/i.test(error) ? 'disk_full' : 'channel_stopped');
+    this.#tracer.nodeEvent(problem, 'began', error);
+    this.#repeatStop = setInterval(() => this.#tracer.nodeEvent(problem, 'lasts', error), REPEAT_MS).unref();
+  }
+
+  close(): void {
+    this.#problems.close();
+    clearInterval(this.#repeatStop);
+  }
+
+  get #isFollower(): boolean {
+    return this.#leader !== 0 && this.#leader !== this.#node;
+  }
+
+  #problem(event: NodeEventKind): NodeProblem {
+    return { event, channelId: this.#channelId };
+  }
+
+  #recordLeader(silenceUs?: number): void {
+    const raft = { term: this.#term, consenters: this.#others.size + 1, ...(silenceUs !== undefined && { silenceUs }) };
+    this.#tracer.leaderConsensus(this.#channelId, this.#node, this.#leader, raft);
+  }
+
+  #check(): void {
+    const now = performance.now();
+    if (this.#behind !== null) {
+      this.#problems.failed('behind', this.#problem('behind'), this.#behind);
+    }
+    if (this.#leader === 0) {
+      const error = `no Raft leader for ${formatMillis(Math.round(now - this.#changedAt))}`;
+      this.#problems.failed('leader', this.#problem('no_leader'), error);
+    }
+    const limit = this.#electionTimeoutMs * (this.#leader === 0 ? LEADERLESS_TIMEOUTS : 1);
+    for (const [id, { key, problem, heardAt, error }] of this.#others) {
+      // Followers do not talk to each other.
+      if (this.#isFollower && id !== this.#leader) {
+        continue;
+      }
+      const silenceMs = Math.round(now - Math.max(heardAt, this.#changedAt));
+      if (error !== null) {
+        this.#problems.failed(key, problem(), `failed to send to consenter ${id}: ${error}`);
+      } else if (silenceMs > limit) {
+        this.#problems.failed(key, problem(), `consenter ${id} has not responded for ${formatMillis(silenceMs)}`);
+      }
+    }
+  }
+}
