@@ -37,7 +37,7 @@ export class ConsenterEvents {
   #term = 0;
   #changedAt = performance.now();
   #behind: string | null = null;
-  #repeatStop: NodeJS.Timeout | undefined;
+  #stop: { readonly problem: NodeProblem; readonly repeat: NodeJS.Timeout } | null = null;
 
   /** @param node this orderer's consenter ID */
   constructor(tracer: Pick<Tracer, 'nodeEvent' | 'leaderConsensus'>, channelId: string, node: number) {
@@ -131,17 +131,30 @@ export class ConsenterEvents {
     this.#tracer.nodeEvent(this.#problem('configuration'), 'began', error);
   }
 
-  /** The channel has stopped for an error. This is reported every minute until `close`. */
+  /** The channel stands still for an error, which is reported every minute until `resumed` or `close`. Further calls change nothing. */
   stopped(error: string): void {
-    this.close();
-    const problem = this.#problem(/ENOSPC|EDQUOT|no space left/i.test(error) ? 'disk_full' : 'channel_stopped');
-    this.#tracer.nodeEvent(problem, 'began', error);
-    this.#repeatStop = setInterval(() => this.#tracer.nodeEvent(problem, 'lasts', error), REPEAT_MS).unref();
+    if (this.#stop === null) {
+      const problem = this.#problem(/ENOSPC|EDQUOT|no space left/i.test(error) ? 'disk_full' : 'channel_stopped');
+      this.#tracer.nodeEvent(problem, 'began', error);
+      const repeat = setInterval(() => this.#tracer.nodeEvent(problem, 'lasts', error), REPEAT_MS).unref();
+      this.#stop = { problem, repeat };
+      this.#problems.forget('leader');
+      this.#others.forEach(({ key }) => this.#problems.forget(key));
+    }
+  }
+
+  /** A write has worked. Cheap enough for each one. */
+  resumed(): void {
+    if (this.#stop !== null) {
+      clearInterval(this.#stop.repeat);
+      this.#tracer.nodeEvent(this.#stop.problem, 'ended');
+      this.#stop = null;
+    }
   }
 
   close(): void {
     this.#problems.close();
-    clearInterval(this.#repeatStop);
+    clearInterval(this.#stop?.repeat);
   }
 
   get #isFollower(): boolean {
@@ -158,11 +171,15 @@ export class ConsenterEvents {
   }
 
   #check(): void {
+    // A consenter that stands still hears nobody, by its own fault.
+    if (this.#stop !== null) {
+      return;
+    }
     const now = performance.now();
     if (this.#behind !== null) {
       this.#problems.failed('behind', this.#problem('behind'), this.#behind);
     }
-    if (this.#leader === 0) {
+    if (this.#leader === 0 && this.#others.size > 0) {
       const error = `no Raft leader for ${formatMillis(Math.round(now - this.#changedAt))}`;
       this.#problems.failed('leader', this.#problem('no_leader'), error);
     }
