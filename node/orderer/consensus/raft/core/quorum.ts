@@ -1,0 +1,38 @@
+import { type ConfChange, NO_NODE } from './messages.ts';
+
+const majorityOf = (voters: readonly number[]): number => Math.floor(voters.length / 2) + 1;
+
+/** The highest index that a majority of the voters has. */
+export function majorityIndex(voters: readonly number[], indexOf: (id: number) => number): number {
+  return voters.map(indexOf).toSorted((a, b) => b - a)[majorityOf(voters) - 1] ?? 0;
+}
+
+/** @param answerOf undefined for a voter that has not answered */
+export function tally(
+  voters: readonly number[],
+  answerOf: (id: number) => boolean | undefined,
+): 'won' | 'lost' | 'pending' {
+  const answers = voters.map(answerOf);
+  if (answers.filter((answer) => answer === true).length >= majorityOf(voters)) {
+    return 'won';
+  }
+  return answers.filter((answer) => answer !== false).length >= majorityOf(voters) ? 'pending' : 'lost';
+}
+
+/**
+ * The voters after a change, in ascending order. Repeating a change has no effect, because a Go leader sends snapshots whose voters
+ * already include later changes.
+ * @throws RangeError if no voter would remain
+ */
+export function changedVoters(voters: readonly number[], { type, nodeId }: ConfChange): readonly number[] {
+  if (nodeId === NO_NODE || voters.includes(nodeId) === (type === 'add')) {
+    return voters;
+  }
+  if (type === 'add') {
+    return [...voters, nodeId].toSorted((a, b) => a - b);
+  }
+  if (voters.length === 1) {
+    throw new RangeError(`cannot remove node ${nodeId}, because it is the last voter`);
+  }
+  return voters.filter((id) => id !== nodeId);
+}
