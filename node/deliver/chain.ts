@@ -14,8 +14,10 @@ export interface Chain {
   block(number: number): Promise<BlockView | null>;
   /** Resolves when the height is above `number`. @throws the signal's reason */
   waitForBlock(number: number, signal: AbortSignal): Promise<void>;
-  /** Why the chain is unavailable, for example because the orderer has no leader; null while it is healthy. */
+  /** Why the chain has stopped; null while it is healthy. */
   readonly failure: string | null;
+  /** Why a healthy chain may be behind, for example because the orderer has no leader. Deliver treats it like a failure. */
+  readonly unavailable?: string | null;
 }
 
 /** The chains of a node. */

@@ -139,7 +139,7 @@ export class DeliverService {
     if (typeof seek === 'string') {
       return no(BAD_REQUEST, seek);
     }
-    const failure = (): string | null => (seek.bestEffort ? null : chain.failure);
+    const failure = (): string | null => (seek.bestEffort ? null : outageOf(chain));
     if (failure() !== null) {
       return no(SERVICE_UNAVAILABLE, `the chain is unavailable: ${failure()}`);
     }
@@ -198,7 +198,7 @@ export class DeliverService {
       return null;
     }
     throwIfOver(signal);
-    if (!bestEffort && chain.failure !== null) {
+    if (!bestEffort && outageOf(chain) !== null) {
       return null;
     }
     return chain.block(number).catch(() => null);
@@ -212,7 +212,7 @@ export class DeliverService {
     const poll = bestEffort
       ? null
       : setInterval(() => {
-          if (chain.failure !== null) {
+          if (outageOf(chain) !== null) {
             stop();
           }
         }, this.#options.failurePollMs);
@@ -228,6 +228,10 @@ export class DeliverService {
       clearInterval(poll ?? undefined);
     }
   }
+}
+
+function outageOf(chain: Chain): string | null {
+  return chain.failure ?? chain.unavailable ?? null;
 }
 
 /** Ends the call with UNKNOWN, as Go's handler does, and not with the client's reason, because call metrics distinguish these statuses. */

@@ -17,9 +17,9 @@ const NONCE_BYTES = 24;
 /** Creates and signs a chain's next blocks (Fabric, `multichannel.BlockWriter`). */
 export class BlockWriter {
   readonly #signer: Signer;
-  #number: number;
-  #hash: Uint8Array;
-  #lastConfig: number;
+  #number = 0;
+  #hash: Uint8Array = NOTHING;
+  #lastConfig = 0;
 
   /**
    * @param tip the chain's last block
@@ -27,22 +27,39 @@ export class BlockWriter {
    */
   constructor(tip: BlockView, signer: Signer) {
     this.#signer = signer;
+    this.reset(tip);
+  }
+
+  /** Continues after the chain's last block, whatever was created since. @throws as the constructor */
+  reset(tip: BlockView): void {
     this.#number = tip.number;
     this.#hash = tip.hash;
     this.#lastConfig = lastConfigOf(tip);
   }
 
-  /** Creates the next block, without metadata. The block created after it will link to it. */
+  /** Continues after a block that was written, unless later ones are created already. */
+  appended(block: BlockView): void {
+    if (block.number >= this.#number) {
+      this.#number = block.number;
+      this.#hash = block.hash;
+    }
+  }
+
+  /**
+   * Creates the next block. The block created after it will link to it. Its metadata slots are empty, but present, because Go's orderers
+   * fill those of a proposed block in place.
+   */
   create(envelopes: readonly EnvelopeView[]): BlockView {
     const block = BlockView.create({ number: this.#number + 1, previousHash: this.#hash }, envelopes);
     this.#number = block.number;
     this.#hash = block.hash;
-    return block;
+    return block.withMetadata(emptySlots());
   }
 
   /**
    * Adds the orderer's metadata to a block: its signature over the header and the orderer metadata (last configuration, consenter
-   * metadata), and a second copy of the last configuration where older readers look for it.
+   * metadata), and a second copy of the last configuration where older readers look for it. A block that its consenters have signed
+   * already keeps its signatures.
    * @param isConfig whether the block contains a configuration, which then is the last one
    */
   async finish(block: BlockView, consenterMetadata: Uint8Array, isConfig: boolean): Promise<BlockView> {
@@ -51,9 +68,11 @@ export class BlockWriter {
     }
     const lastConfig = new common.LastConfig();
     lastConfig.setIndex(this.#lastConfig);
-    const metadata: Uint8Array[] = Array.from({ length: METADATA_SLOTS }, () => NOTHING);
+    const metadata = emptySlots();
     metadata[LAST_CONFIG] = wrapped(lastConfig.serializeBinary()).serializeBinary();
-    metadata[SIGNATURES] = await this.#signatures(block, lastConfig, consenterMetadata);
+    const signatures = block.metadata[SIGNATURES] ?? NOTHING;
+    metadata[SIGNATURES] =
+      signatures.length > 0 ? signatures : await this.#signatures(block, lastConfig, consenterMetadata);
     return block.withMetadata(metadata);
   }
 
@@ -121,6 +140,10 @@ export function consenterMetadataOf(block: BlockView): Uint8Array {
   const ofOrderer = decodeMessage(common.OrdererBlockMetadata, value, 'common.OrdererBlockMetadata');
   const inner = ofOrderer.getConsenterMetadata_asU8();
   return decodeMessage(common.Metadata, inner, 'common.Metadata (consenter)').getValue_asU8();
+}
+
+function emptySlots(): Uint8Array[] {
+  return Array.from({ length: METADATA_SLOTS }, () => NOTHING);
 }
 
 function wrapped(value: Uint8Array): common.Metadata {

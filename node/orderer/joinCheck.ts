@@ -1,15 +1,17 @@
 import { ChannelBundle } from '#node/channel/bundle.ts';
+import { ordererEndpoints } from '#node/deliver/ordererEndpoints.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
+import type { Join } from './follower/onboarding.ts';
 import { asOrdererError, checkUsable } from './messageProcessor.ts';
 import { consensusOf } from './orderingChain.ts';
 import { OrdererError } from './ordererError.ts';
 
 /**
- * Checks whether this orderer can order the channel that starts with a block.
- * @throws OrdererError `config_rejected`, `unsupported_consensus`, `not_a_member`, `bad_join_block`
+ * Checks whether this orderer can join a channel with a configuration block.
+ * @throws OrdererError `config_rejected`, `unsupported_consensus`, `bad_join_block`
  */
-export function checkJoinBlock(block: BlockView, consensusTypes: ReadonlyMap<string, ConsensusType>): void {
+export function checkJoinBlock(block: BlockView, consensusTypes: ReadonlyMap<string, ConsensusType>): Join {
   let bundle: ChannelBundle;
   try {
     bundle = ChannelBundle.fromBlock(block);
@@ -26,16 +28,11 @@ export function checkJoinBlock(block: BlockView, consensusTypes: ReadonlyMap<str
       ? error.within('failed to determine cluster membership from join-block')
       : error;
   }
-  if (!member) {
-    throw new OrdererError(
-      'not_a_member',
-      'the TLS certificate of this orderer does not belong to a consenter of the channel, and this orderer does not support following a channel',
-    );
-  }
-  if (block.number !== 0) {
+  if (block.number > 0 && ordererEndpoints(bundle).length === 0) {
     throw new OrdererError(
       'bad_join_block',
-      `this orderer can only join a channel with its genesis block, not with block ${block.number}, because it cannot fetch earlier blocks from other orderers`,
+      `the join block has no orderer endpoints to pull the ${block.number} blocks before it from. Add OrdererEndpoints to an ordering organisation of the channel`,
     );
   }
+  return { block, relation: member ? 'consenter' : 'follower' };
 }

@@ -28,6 +28,7 @@ export async function openOrderer(
       tracer,
       registry: operations.registry,
       warn: (message, error) => log.warn({ err: error }, message),
+      info: (message) => log.info({}, message),
       onConfig,
     },
   );

@@ -47,6 +47,7 @@ export interface OrdererModules {
   readonly registry?: Registry;
   /** Log messages for the operator. */
   readonly warn?: (message: string, error: unknown) => void;
+  readonly info?: (message: string) => void;
   /** Called when a channel is added, removed or reconfigured. */
   readonly onConfig?: () => void;
   /** Clock, which tests replace. */
@@ -110,6 +111,18 @@ export class Orderer {
         tracer,
         metrics,
         consensusTypes: new Map(consensusTypes.map((type) => [type.name, type])),
+        dialer: {
+          connectOptions: ({ address }) => ({ address, tlsRoots: null }),
+          certificateHash: null,
+          replication: {
+            dialTimeoutMs: 5000,
+            bufferBytes: 0,
+            pullTimeoutMs: 5000,
+            retryTimeoutMs: 5000,
+            maxRetries: 12,
+          },
+        },
+        info: modules.info ?? (() => {}),
         warn: modules.warn ?? (() => {}),
         onConfig: modules.onConfig ?? (() => {}),
       },

@@ -10,7 +10,7 @@ export { recordedText, textOfError } from '#node/util/errorText.ts';
  * `expired` (its creator's certificate), `permission_denied`, `maintenance`, `config_rejected`.
  *
  * A channel: `channel_not_found`, `channel_exists`, `pending_removal`, `removal_failed`, `not_ready`, `bad_join_block`,
- * `unsupported_consensus`, `not_a_member`, `block_not_found`.
+ * `unsupported_consensus`, `block_not_found`.
  *
  * `unavailable`: the message cannot be ordered now, because the chain is stopped or its disk cannot be written. Nothing was accepted.
  * `corrupt`: the data on disk are not what was written.
@@ -31,7 +31,6 @@ export type OrdererErrorCode =
   | 'not_ready'
   | 'bad_join_block'
   | 'unsupported_consensus'
-  | 'not_a_member'
   | 'block_not_found'
   | 'unavailable'
   | 'corrupt';

@@ -1,23 +1,18 @@
-import { ChannelBundle } from '#node/channel/bundle.ts';
-import type { Signer } from '#node/crypto/sign.ts';
+import type { ChannelBundle } from '#node/channel/bundle.ts';
 import type { Chain } from '#node/deliver/chain.ts';
-import type { BlockStore, BlockStoreOptions } from '#node/ledger/blocks/blockStore.ts';
+import type { BlockStoreOptions } from '#node/ledger/blocks/blockStore.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
-import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
-import { Waiters } from '#node/util/waiters.ts';
-import { BlockWriter, consenterMetadataOf, lastConfigOf } from './blockWriter.ts';
-import type { ConsensusType, Consenter, ConsenterStatus, ConsenterSupport } from './consensus/consenter.ts';
+import { ChainSupport } from './chainSupport.ts';
+import type { ChannelLedger } from './channelLedger.ts';
+import type { ConsensusType, Consenter, ConsenterStatus } from './consensus/consenter.ts';
 import { InactiveConsenter } from './consensus/inactiveConsenter.ts';
-import {
-  asOrdererError,
-  checkUsable,
-  configEnvelopeOf,
-  MessageProcessor,
-  type ProcessedMessage,
-} from './messageProcessor.ts';
+import type { PullerModules } from './follower/blockPuller.ts';
+import { Follower } from './follower/follower.ts';
+import { MessageProcessor } from './messageProcessor.ts';
 import { OrdererError, textOfError } from './ordererError.ts';
-import type { OrdererMetrics } from './ordererMetrics.ts';
+import type { Participant, StatusReporter } from './participant.ts';
+import type { PendingOperations } from './pendingOperations.ts';
 
 export interface OrderingChainOptions {
   readonly blocks: Partial<BlockStoreOptions>;
@@ -25,90 +20,92 @@ export interface OrderingChainOptions {
   readonly now: () => Date;
 }
 
-export interface OrderingChainModules {
-  readonly signer: Signer;
+export interface OrderingChainModules extends PullerModules {
   readonly tracer: Tracer;
   /** Consensus types by their name in a channel's configuration. */
   readonly consensusTypes: ReadonlyMap<string, ConsensusType>;
-  readonly metrics?: OrdererMetrics | null;
+  readonly reporter: StatusReporter;
+  /**
+   * The channels that this orderer knowingly follows: it joined them as a follower, or a configuration removed it. If it is not a consenter
+   * of any other channel, its certificate has changed.
+   */
+  readonly followed: PendingOperations;
   /** Called when the channel starts, stops or changes its configuration. */
-  readonly onConfig?: () => void;
+  readonly onConfig: () => void;
 }
 
-/** One channel of an orderer: its blocks, its configuration and its consenter (Fabric, `multichannel.ChainSupport`). */
-export class OrderingChain implements Chain, ConsenterSupport {
-  readonly channelId: string;
-  readonly consenterMetadata: Uint8Array;
-  readonly processor: MessageProcessor;
-  readonly #store: BlockStore;
-  readonly #writer: BlockWriter;
-  readonly #tracer: Tracer;
-  readonly #metrics: OrdererMetrics | null;
-  readonly #onConfig: () => void;
-  /** Configurations of blocks that are created but not written. */
-  readonly #next = new WeakMap<BlockView, ChannelBundle>();
-  readonly #waiting = new Waiters();
-  #closed = false;
-  #bundle: ChannelBundle;
-  #consenter: Consenter = new InactiveConsenter('chain is not started');
+const WRONG_CERTIFICATE =
+  "this orderer was a consenter, but the channel's configuration does not have the public key of its TLS certificate. Restart it with the certificate that it had (General.TLS.Certificate or General.Cluster.ServerCertificate), or put the new one into the channel's consenters through another orderer";
 
-  private constructor(
-    options: OrderingChainOptions,
-    modules: OrderingChainModules,
-    state: { readonly store: BlockStore; readonly tip: BlockView; readonly bundle: ChannelBundle },
-  ) {
-    this.channelId = state.store.channelId;
-    this.#store = state.store;
-    this.#bundle = state.bundle;
-    this.#tracer = modules.tracer;
-    this.#metrics = modules.metrics ?? null;
-    this.#metrics?.blocks.height(this.channelId, state.store.height);
-    this.#onConfig = modules.onConfig ?? (() => {});
-    this.#writer = new BlockWriter(state.tip, modules.signer);
-    this.consenterMetadata = consenterMetadataOf(state.tip);
-    const { consensusTypes } = modules;
+/**
+ * One channel of an orderer: its ledger, and the consenter or follower that appends to it (Fabric, `multichannel.ChainSupport`). It changes
+ * between the two when a configuration adds or removes this orderer.
+ */
+export class OrderingChain implements Chain, Participant {
+  readonly channelId: string;
+  readonly firstBlock = 0;
+  readonly processor: MessageProcessor;
+  readonly #ledger: ChannelLedger;
+  readonly #modules: OrderingChainModules;
+  #consenter: Consenter = new InactiveConsenter('chain is not started', { relation: 'other', status: 'inactive' });
+  #changing: Promise<void> = Promise.resolve();
+  #closing: Promise<void> | null = null;
+
+  private constructor(ledger: ChannelLedger, options: OrderingChainOptions, modules: OrderingChainModules) {
+    this.channelId = ledger.channelId;
+    this.#ledger = ledger;
+    this.#modules = modules;
+    const { checkExpiration, now } = options;
     this.processor = new MessageProcessor(
-      {
-        checkExpiration: options.checkExpiration,
-        permittedTypes: new Set([...consensusTypes.keys()].filter((name) => name !== 'etcdraft')),
-        now: options.now,
-      },
+      { checkExpiration, permittedTypes: new Set(modules.consensusTypes.keys()), now },
       {
         signer: modules.signer,
-        bundle: () => this.#bundle,
-        checkConsensus: (current, next) => consensusOf(next, consensusTypes).validateTransition(current, next),
+        bundle: () => ledger.bundle,
+        checkConsensus: (current, next) => this.#checkConsensus(current, next),
       },
     );
+    ledger.listen({
+      before: async (next) => {
+        // Before the block, so that no crash can make a removal look like a wrong certificate.
+        if (!(this.#consenter instanceof Follower) && !this.#isMember(next)) {
+          await modules.followed.save(this.channelId, new Uint8Array(0));
+        }
+      },
+      after: (block) => {
+        modules.onConfig();
+        modules.tracer.configUpdate(this.channelId, block, ledger.bundle.sequence);
+      },
+    });
   }
 
-  /**
-   * Opens a channel that has at least its first block.
-   * @throws BlockStoreError, OrdererError `corrupt`, ChannelError
-   */
+  /** A consenter that cannot be opened becomes the channel's `failure`. */
   static async open(
-    store: BlockStore,
+    ledger: ChannelLedger,
     options: OrderingChainOptions,
     modules: OrderingChainModules,
   ): Promise<OrderingChain> {
-    const tip = await blockOf(store, store.height - 1);
-    const config = await blockOf(store, lastConfigOf(tip));
-    const bundle = ChannelBundle.fromBlock(config);
-    checkUsable(bundle, `error checking bundle for channel: ${store.channelId}`);
-    const chain = new OrderingChain(options, modules, { store, tip, bundle });
-    chain.#consenter = await consenterFor(chain, modules.consensusTypes);
+    const chain = new OrderingChain(ledger, options, modules);
+    chain.#consenter = await chain.#openConsenter().catch(failedConsenter);
+    return chain;
+  }
+
+  /** The same for a new channel. @throws the error of a consenter that cannot be opened */
+  static async create(
+    ledger: ChannelLedger,
+    options: OrderingChainOptions,
+    modules: OrderingChainModules,
+  ): Promise<OrderingChain> {
+    const chain = new OrderingChain(ledger, options, modules);
+    chain.#consenter = await chain.#openConsenter();
     return chain;
   }
 
   get height(): number {
-    return this.#store.height;
-  }
-
-  get firstBlock(): number {
-    return this.#store.firstBlock;
+    return this.#ledger.height;
   }
 
   get bundle(): ChannelBundle {
-    return this.#bundle;
+    return this.#ledger.bundle;
   }
 
   get consenter(): Consenter {
@@ -119,87 +116,125 @@ export class OrderingChain implements Chain, ConsenterSupport {
     return this.#consenter.failure;
   }
 
+  get unavailable(): string | null {
+    return this.#consenter.unavailable;
+  }
+
   get status(): ConsenterStatus {
-    return this.#consenter.status;
+    const { status, failure } = this.#consenter;
+    return failure === null ? status : { relation: status.relation, status: 'failed' };
   }
 
   block(number: number): Promise<BlockView | null> {
-    return this.#store.byNumber(number);
+    return this.#ledger.block(number);
   }
 
-  async waitForBlock(number: number, signal: AbortSignal): Promise<void> {
-    while (this.#store.height <= number) {
-      signal.throwIfAborted();
-      if (this.#closed) {
-        throw new OrdererError('unavailable', 'chain is stopped');
-      }
-      await this.#waiting.wait(signal);
-    }
-  }
-
-  processNormal(envelope: EnvelopeView): Promise<number> {
-    return this.processor.processNormal(envelope);
-  }
-
-  processConfig(envelope: EnvelopeView): Promise<ProcessedMessage> {
-    return this.processor.processConfig(envelope);
-  }
-
-  createBlock(envelopes: readonly EnvelopeView[]): BlockView {
-    return this.#writer.create(envelopes);
-  }
-
-  async createConfigBlock(envelope: EnvelopeView): Promise<BlockView> {
-    let next: ChannelBundle;
-    try {
-      const config = configEnvelopeOf(envelope);
-      await this.#bundle.validator.validate(config);
-      next = ChannelBundle.fromConfig(this.channelId, config.config as NonNullable<typeof config.config>);
-      this.#bundle.validateTransition(next);
-      checkUsable(next, 'config update is not compatible');
-    } catch (error) {
-      throw asOrdererError(error);
-    }
-    const block = this.#writer.create([envelope]);
-    this.#next.set(block, next);
-    return block;
-  }
-
-  async writeBlock(block: BlockView, consenterMetadata: Uint8Array): Promise<boolean> {
-    await this.#append(await this.#writer.finish(block, consenterMetadata, false));
-    this.#waiting.wake();
-    return this.#store.durableHeight > block.number;
-  }
-
-  async writeConfigBlock(block: BlockView, consenterMetadata: Uint8Array): Promise<boolean> {
-    const next = this.#next.get(block) as ChannelBundle;
-    const migrates = next.orderer?.consensusType !== this.#bundle.orderer?.consensusType;
-    const metadata = migrates ? new Uint8Array(0) : consenterMetadata;
-    await this.#append(await this.#writer.finish(block, metadata, true));
-    this.#bundle = next;
-    this.#waiting.wake();
-    this.#onConfig();
-    this.#tracer.configUpdate(this.channelId, block, next.sequence);
-    return this.#store.durableHeight > block.number;
+  waitForBlock(number: number, signal: AbortSignal): Promise<void> {
+    return this.#ledger.waitForBlock(number, signal);
   }
 
   start(): void {
     this.#consenter.start();
-    this.#onConfig();
+    this.#modules.onConfig();
   }
 
-  async close(): Promise<void> {
-    await this.#consenter.halt();
-    this.#closed = true;
-    this.#waiting.wake();
-    this.#onConfig();
-    await this.#store.close();
+  /** Stops gracefully. Calling it again is not an error. */
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
   }
 
-  async #append(block: BlockView): Promise<void> {
-    const started = performance.now();
-    await this.#store.append(block);
-    this.#metrics?.blocks.committed(this.channelId, this.#store.height, (performance.now() - started) / 1000);
+  async #close(): Promise<void> {
+    await this.#changing;
+    try {
+      await this.#consenter.handOver();
+      await this.#consenter.halt();
+    } finally {
+      this.#modules.onConfig();
+      await this.#ledger.close();
+    }
+  }
+
+  #checkConsensus(current: ChannelBundle, next: ChannelBundle): void {
+    const type = consensusOf(next, this.#modules.consensusTypes);
+    if (type.name === current.orderer?.consensusType) {
+      this.#consenter.validateTransition(next);
+    } else {
+      // A migration. The running consenter cannot judge the metadata of another type.
+      type.isMember(next);
+    }
+  }
+
+  /** False also for a configuration that this orderer cannot order under. */
+  #isMember(bundle: ChannelBundle): boolean {
+    try {
+      return consensusOf(bundle, this.#modules.consensusTypes).isMember(bundle);
+    } catch (error) {
+      if (error instanceof OrdererError) {
+        return false;
+      }
+      throw error;
+    }
+  }
+
+  /** Opens what the configuration in force makes of this orderer. */
+  async #openConsenter(): Promise<Consenter> {
+    const { channelId, bundle } = this;
+    const { followed, consensusTypes } = this.#modules;
+    let type: ConsensusType;
+    let member: boolean;
+    try {
+      type = consensusOf(bundle, consensusTypes);
+      member = type.isMember(bundle);
+    } catch (error) {
+      const reason = `channel ${channelId} is not serviced by me: ${textOfError(error)}`;
+      this.#modules.warn(reason, null);
+      return new InactiveConsenter(reason, { relation: 'config-tracker', status: 'inactive' });
+    }
+    let opened: Consenter | null = null;
+    const leave = (): void => this.#replace(() => opened);
+    const modules = { ...this.#modules, statusChanged: () => this.#report() };
+    const follows = (await followed.list()).includes(channelId);
+    if (member) {
+      if (follows) {
+        await followed.remove(channelId);
+      }
+      opened = await type.open(
+        new ChainSupport(this.#ledger, { ...modules, processor: this.processor, evicted: leave }),
+      );
+    } else {
+      const isMember = (next: ChannelBundle): boolean => this.#isMember(next);
+      opened = new Follower(this.#ledger, { ...modules, isMember, added: leave }, follows ? null : WRONG_CERTIFICATE);
+    }
+    return opened;
+  }
+
+  /** Halts a consenter or follower that has done its part, unless it is replaced already, and starts the next one. */
+  #replace(leaving: () => Consenter | null): void {
+    this.#changing = this.#changing.then(async () => {
+      const previous = this.#consenter;
+      if (this.#closing !== null || previous !== leaving()) {
+        return;
+      }
+      // A halted consenter would count as a failure.
+      const { relation } = previous.status;
+      const reason = `this orderer is changing its role in channel ${this.channelId}`;
+      this.#consenter = new InactiveConsenter(reason, { relation, status: 'active' });
+      try {
+        await previous.halt();
+        this.#consenter = await this.#openConsenter();
+        this.#consenter.start();
+      } catch (error) {
+        this.#consenter = failedConsenter(error);
+      }
+      this.#report();
+    });
+  }
+
+  #report(): void {
+    if (this.#closing === null && this.#consenter.status.relation !== 'other') {
+      this.#modules.reporter.report(this);
+    }
   }
 }
 
@@ -216,29 +251,7 @@ export function consensusOf(
   return type;
 }
 
-/** A channel that this orderer cannot order does not affect the others. */
-async function consenterFor(
-  chain: OrderingChain,
-  consensusTypes: ReadonlyMap<string, ConsensusType>,
-): Promise<Consenter> {
-  try {
-    const type = consensusOf(chain.bundle, consensusTypes);
-    if (type.isMember(chain.bundle)) {
-      return await type.open(chain);
-    }
-  } catch (error) {
-    if (error instanceof OrdererError && error.code !== 'corrupt') {
-      return new InactiveConsenter(`channel ${chain.channelId} is not serviced by me: ${textOfError(error)}`);
-    }
-    throw error;
-  }
-  return new InactiveConsenter(`channel ${chain.channelId} is not serviced by me`);
-}
-
-async function blockOf(store: BlockStore, number: number): Promise<BlockView> {
-  const block = await store.byNumber(number);
-  if (block === null) {
-    throw new OrdererError('corrupt', `block ${number} of channel ${store.channelId} does not exist`);
-  }
-  return block;
+function failedConsenter(error: unknown): Consenter {
+  const reason = `cannot start the consenter: ${textOfError(error)}. The channel stays stopped until the orderer is restarted`;
+  return new InactiveConsenter(reason, { relation: 'consenter', status: 'failed' });
 }

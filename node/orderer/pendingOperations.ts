@@ -3,21 +3,23 @@ import { join } from 'node:path';
 import { syncFolder } from '#node/ledger/blocks/blockFiles.ts';
 import { makeFolder } from '#base/makeFolder.ts';
 
+type Kind = 'join' | 'remove' | 'follow';
+
 /**
  * Operations on channels that must survive a crash, one file each, with Fabric's file names (`orderer/common/filerepo`):
- * `pendingops/join/CHANNEL.join` with the join block, `pendingops/remove/CHANNEL.remove`.
+ * `pendingops/join/CHANNEL.join` with the join block, `pendingops/remove/CHANNEL.remove`. FTL adds
+ * `pendingops/follow/CHANNEL.follow`.
  */
 export class PendingOperations {
   readonly #folder: string;
   readonly #suffix: string;
 
-  /** @param kind `join` or `remove` */
-  private constructor(folder: string, kind: 'join' | 'remove') {
+  private constructor(folder: string, kind: Kind) {
     this.#folder = folder;
     this.#suffix = `.${kind}`;
   }
 
-  static async open(location: string, kind: 'join' | 'remove'): Promise<PendingOperations> {
+  static async open(location: string, kind: Kind): Promise<PendingOperations> {
     const folder = join(location, 'pendingops', kind);
     makeFolder(folder);
     return new PendingOperations(folder, kind);

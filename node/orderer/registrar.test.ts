@@ -67,7 +67,7 @@ it('a channel that stopped is a failure of its consenter, and one that others or
   await orderer.close();
   orderer = await openOrderer(folder.path, network, {}, { consensusTypes: [] });
   const reason = 'channel mychannel is not serviced by me: failed to find a consenter for consensus type: etcdraft';
-  expect([orderer.registrar.failures(), chainOf(orderer).failure]).toEqual([[], reason]);
+  expect([orderer.registrar.failures(), chainOf(orderer).unavailable]).toEqual([[], reason]);
   expect(orderer.registrar.info('mychannel')).toMatchObject({
     consensusRelation: 'config-tracker',
     status: 'inactive',

@@ -3,15 +3,18 @@ import { join } from 'node:path';
 import type { Chains } from '#node/deliver/chain.ts';
 import { syncFolder } from '#node/ledger/blocks/blockFiles.ts';
 import { BlockStore, channelFolder } from '#node/ledger/blocks/blockStore.ts';
+import { BlockStoreError } from '#node/ledger/blocks/blockStoreError.ts';
 import { CHANNEL_ID } from '#node/ledger/blocks/channelId.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { lastConfigOf } from './blockWriter.ts';
+import { ChannelLedger } from './channelLedger.ts';
 import type { ChannelStatus, ConsensusRelation, ConsenterStatus } from './consensus/consenter.ts';
+import { type Join, Onboarding } from './follower/onboarding.ts';
 import { checkJoinBlock } from './joinCheck.ts';
 import { OrdererError, textOfError } from './ordererError.ts';
-import type { OrdererMetrics } from './ordererMetrics.ts';
 import { OrderingChain, type OrderingChainModules, type OrderingChainOptions } from './orderingChain.ts';
+import { type Participant, type ReporterModules, StatusReporter, unopenedChannel } from './participant.ts';
 import { PendingOperations } from './pendingOperations.ts';
 
 export interface RegistrarOptions extends OrderingChainOptions {
@@ -19,11 +22,7 @@ export interface RegistrarOptions extends OrderingChainOptions {
   readonly folder: string;
 }
 
-export interface RegistrarModules extends OrderingChainModules {
-  readonly metrics: OrdererMetrics | null;
-  /** Called with the error if a channel cannot be opened or removed. */
-  readonly warn: (message: string, error: unknown) => void;
-}
+export type RegistrarModules = Omit<OrderingChainModules, 'reporter' | 'followed'> & ReporterModules;
 
 /** Status of a channel on an orderer. */
 export interface ChannelInfo {
@@ -32,81 +31,79 @@ export interface ChannelInfo {
   readonly status: ChannelStatus;
   /** 0 for a channel that is being removed. */
   readonly height: number;
+  /** Why the channel has failed, or why its onboarding makes no progress. Fabric has no such field. */
+  readonly reason?: string;
 }
 
 /** The channels of an orderer (Fabric, `multichannel.Registrar`). Joining and removing survive a crash at any point. */
 export class Registrar implements Chains {
   readonly #options: RegistrarOptions;
-  readonly #modules: RegistrarModules;
+  readonly #modules: RegistrarModules & OrderingChainModules;
   readonly #joins: PendingOperations;
   readonly #removals: PendingOperations;
-  readonly #chains = new Map<string, OrderingChain>();
+  readonly #channels = new Map<string, Participant>();
   /** Channels that are being removed, or whose removal failed. */
   readonly #leaving = new Map<string, ConsenterStatus>();
   readonly #background = new Map<string, Promise<void>>();
   /** Runs joins and removals one at a time. */
   #changes: Promise<unknown> = Promise.resolve();
+  #closed = false;
 
   private constructor(
     options: RegistrarOptions,
     modules: RegistrarModules,
-    operations: { readonly joins: PendingOperations; readonly removals: PendingOperations },
+    operations: Readonly<Record<'joins' | 'removals' | 'followed', PendingOperations>>,
   ) {
     this.#options = options;
-    this.#modules = modules;
+    this.#modules = { ...modules, followed: operations.followed, reporter: new StatusReporter(modules) };
     this.#joins = operations.joins;
     this.#removals = operations.removals;
   }
 
   /**
-   * Finishes what a crash interrupted, then opens and starts all channels.
-   * @throws BlockStoreError, OrdererError for a channel whose files cannot be read; no channel is open then
+   * Finishes what a crash interrupted, then opens and starts all channels. A channel that cannot be opened gets the status `failed`.
+   * @throws BlockStoreError if the folder belongs to another process or program; no channel is open then
    */
   static async open(options: RegistrarOptions, modules: RegistrarModules): Promise<Registrar> {
     const joins = await PendingOperations.open(options.folder, 'join');
     const removals = await PendingOperations.open(options.folder, 'remove');
-    const registrar = new Registrar(options, modules, { joins, removals });
+    const followed = await PendingOperations.open(options.folder, 'follow');
+    const registrar = new Registrar(options, modules, { joins, removals, followed });
     try {
       for (const channelId of await removals.list()) {
-        await registrar.#deleteFiles(channelId);
+        await registrar.#removeNow(channelId, null);
       }
-      for (const channelId of await joins.list()) {
-        await registrar.#createFrom(channelId, BlockView.fromBytes(await joins.read(channelId)));
-        await joins.remove(channelId);
-      }
-      for (const channelId of await channelsIn(options.folder)) {
-        if (!registrar.#chains.has(channelId)) {
-          await registrar.#openExisting(channelId);
+      const joining = await joins.list();
+      for (const channelId of new Set([...joining, ...(await channelsIn(options.folder))])) {
+        if (!registrar.#leaving.has(channelId)) {
+          await registrar.#reopen(channelId, joining.includes(channelId));
         }
       }
     } catch (error) {
       await registrar.close();
       throw error;
     }
-    for (const chain of registrar.#chains.values()) {
-      registrar.#start(chain);
+    for (const channel of registrar.#channels.values()) {
+      registrar.#start(channel);
     }
     return registrar;
   }
 
+  /** Null also while a channel is onboarding, and if it could not be opened. */
   chain(channelId: string): OrderingChain | null {
-    return this.#chains.get(channelId) ?? null;
+    const channel = this.#channels.get(channelId);
+    return channel instanceof OrderingChain ? channel : null;
   }
 
   /** Sorted. Includes channels that are being removed. */
   list(): readonly string[] {
-    return [...this.#chains.keys(), ...this.#leaving.keys()].toSorted();
+    return [...this.#channels.keys(), ...this.#leaving.keys()].toSorted();
   }
 
-  /**
-   * Unhealthy channels: those that this orderer should order but cannot, and those that it failed to remove. Channels
-   * that it does not order do not count.
-   */
+  /** The channels with the status `failed`. An election, or other orderers that are down, do not make this one unhealthy. */
   failures(): readonly { readonly component: string; readonly reason: string }[] {
-    const ordering = Array.from(this.#chains.values(), ({ channelId, failure, status }) =>
-      status.relation === 'consenter' && failure !== null
-        ? [{ component: `channel ${channelId}`, reason: failure }]
-        : [],
+    const ordering = Array.from(this.#channels.values(), ({ channelId, failure }) =>
+      failure === null ? [] : [{ component: `channel ${channelId}`, reason: failure }],
     );
     const leaving = Array.from(this.#leaving, ([channelId, { status }]) =>
       status === 'failed' ? [{ component: `channel ${channelId}`, reason: 'channel removal failure' }] : [],
@@ -116,9 +113,9 @@ export class Registrar implements Chains {
 
   /** @throws OrdererError `channel_not_found` */
   info(channelId: string): ChannelInfo {
-    const chain = this.#chains.get(channelId);
-    if (chain !== undefined) {
-      return infoOf(chain);
+    const channel = this.#channels.get(channelId);
+    if (channel !== undefined) {
+      return infoOf(channel);
     }
     const leaving = this.#leaving.get(channelId);
     if (leaving === undefined) {
@@ -128,8 +125,8 @@ export class Registrar implements Chains {
   }
 
   /**
-   * Creates a channel from its first block. It cannot join a channel that has more blocks already and fetch them from other orderers.
-   * @throws OrdererError `channel_exists`, `pending_removal`, `removal_failed`, `bad_join_block`, `config_rejected`, `not_a_member`,
+   * Joins a channel with any of its configuration blocks, as a consenter or a follower. Earlier blocks are pulled in the background.
+   * @throws OrdererError `channel_exists`, `pending_removal`, `removal_failed`, `bad_join_block`, `config_rejected`,
    * `unsupported_consensus`
    */
   join(channelId: string, block: BlockView): Promise<ChannelInfo> {
@@ -184,7 +181,7 @@ export class Registrar implements Chains {
       if (leaving !== undefined && leaving.status !== 'failed') {
         throw new OrdererError('pending_removal', 'channel pending removal');
       }
-      const chain = this.#chains.get(channelId);
+      const chain = this.#channels.get(channelId);
       const status = chain?.status ?? leaving;
       if (status === undefined) {
         throw new OrdererError('channel_not_found', 'channel does not exist');
@@ -192,84 +189,121 @@ export class Registrar implements Chains {
       // From here on the removal will be completed, now or at the next start.
       await this.#removals.save(channelId, new Uint8Array(0));
       this.#leaving.set(channelId, { relation: status.relation, status: 'active' });
-      this.#chains.delete(channelId);
+      this.#channels.delete(channelId);
       this.#background.set(channelId, this.#removeNow(channelId, chain ?? null));
     });
   }
 
   /** Stops all channels. Accepted messages are in blocks, or on disk for the next start. */
   async close(): Promise<void> {
-    await this.#changes.catch(() => {});
+    this.#closed = true;
+    await this.#changes;
     await Promise.all(this.#background.values());
-    await Promise.all(Array.from(this.#chains.values(), (chain) => chain.close()));
-    this.#chains.clear();
+    // The channels stay listed, so that clients hear that they are stopped, and not that they do not exist.
+    const closing = Array.from(this.#channels.values(), (channel) => channel.close());
+    await Promise.allSettled(closing);
+    await Promise.all(closing);
   }
 
   async #join(channelId: string, block: BlockView): Promise<ChannelInfo> {
     this.#refuseLeaving(channelId);
-    if (this.#chains.has(channelId)) {
+    if (this.#channels.has(channelId)) {
       throw new OrdererError('channel_exists', 'channel already exists');
     }
-    checkJoinBlock(block, this.#modules.consensusTypes);
+    const joining = checkJoinBlock(block, this.#modules.consensusTypes);
     await this.#joins.save(channelId, block.bytes);
-    let chain: OrderingChain;
+    let channel: Participant;
     try {
-      chain = await this.#createFrom(channelId, block);
+      channel = await this.#withStore(channelId, (store) => this.#joinWith(store, joining));
     } catch (error) {
       await this.#deleteFiles(channelId);
+      throw error;
+    }
+    this.#channels.set(channelId, channel);
+    this.#start(channel);
+    return infoOf(channel);
+  }
+
+  async #reopen(channelId: string, hasJoinBlock: boolean): Promise<void> {
+    let channel: Participant | null;
+    try {
+      channel = await this.#withStore(channelId, async (store) => {
+        if (hasJoinBlock) {
+          const block = BlockView.fromBytes(await this.#joins.read(channelId));
+          return this.#joinWith(store, checkJoinBlock(block, this.#modules.consensusTypes));
+        }
+        if (store.height === 0) {
+          await store.close();
+          return null;
+        }
+        return OrderingChain.open(await ChannelLedger.open(store, this.#modules.metrics), this.#options, this.#modules);
+      });
+    } catch (error) {
+      if (error instanceof BlockStoreError && (error.code === 'in_use' || error.code === 'foreign_folder')) {
+        throw error;
+      }
+      channel = unopenedChannel(channelId, textOfError(error));
+    }
+    if (channel === null) {
+      this.#modules.warn(`channel ${channelId} has an empty ledger without a join-block: removed`, null);
+      await this.#deleteFiles(channelId);
+    } else {
+      this.#channels.set(channelId, channel);
+    }
+  }
+
+  /** Opens a channel's blocks, and closes them again if `use` fails. */
+  async #withStore<T>(channelId: string, use: (store: BlockStore) => Promise<T>): Promise<T> {
+    const store = await BlockStore.open(this.#options.folder, channelId, this.#options.blocks);
+    try {
+      return await use(store);
+    } catch (error) {
+      await store.close();
+      throw error;
+    }
+  }
+
+  /** Begins a join whose block is saved, or continues it with the blocks that were appended before a crash. */
+  async #joinWith(store: BlockStore, joining: Join): Promise<Participant> {
+    const { channelId } = store;
+    const { metrics, reporter, followed } = this.#modules;
+    await syncFolder(join(this.#options.folder, 'chains'));
+    const existing = store.height === 0 ? null : await ChannelLedger.open(store, metrics);
+    if (joining.relation === 'follower') {
+      await followed.save(channelId, new Uint8Array(0));
+    } else if (joining.block.number === 0) {
+      const ledger = existing ?? (await ChannelLedger.create(store, joining.block, metrics));
       await this.#joins.remove(channelId);
-      throw error;
+      return OrderingChain.create(ledger, this.#options, this.#modules);
     }
-    await this.#joins.remove(channelId);
+    const onboarding: Onboarding = new Onboarding(store, existing, joining, {
+      ...this.#modules,
+      statusChanged: () => reporter.report(onboarding),
+      done: (ledger) => void this.#oneAtATime(() => this.#onboarded(onboarding, ledger)),
+    });
+    return onboarding;
+  }
+
+  async #onboarded(onboarding: Onboarding, ledger: ChannelLedger): Promise<void> {
+    const { channelId } = onboarding;
+    if (this.#closed || this.#channels.get(channelId) !== onboarding) {
+      return;
+    }
+    // With a join block that stays, the next start finds nothing to pull and arrives here again.
+    await this.#joins
+      .remove(channelId)
+      .catch((error: unknown) => this.#modules.warn(`failed to delete the join block of channel ${channelId}`, error));
+    const chain = await OrderingChain.open(ledger, this.#options, this.#modules);
+    this.#channels.set(channelId, chain);
     this.#start(chain);
-    return infoOf(chain);
   }
 
-  /** Creates a channel with its first block, or continues with the block that was appended before a crash. */
-  async #createFrom(channelId: string, block: BlockView): Promise<OrderingChain> {
-    const store = await BlockStore.open(this.#options.folder, channelId, this.#options.blocks);
-    try {
-      if (store.height === 0) {
-        const started = performance.now();
-        await store.append(block);
-        await store.flush();
-        this.#modules.metrics?.blocks.committed(channelId, store.height, (performance.now() - started) / 1000);
-        await syncFolder(join(this.#options.folder, 'chains'));
-      }
-      const chain = await OrderingChain.open(store, this.#options, this.#modules);
-      this.#chains.set(channelId, chain);
-      return chain;
-    } catch (error) {
-      await store.close();
-      throw error;
-    }
+  #start(channel: Participant): void {
+    channel.start();
+    this.#modules.reporter.report(channel);
   }
 
-  async #openExisting(channelId: string): Promise<void> {
-    const store = await BlockStore.open(this.#options.folder, channelId, this.#options.blocks);
-    try {
-      if (store.height === 0) {
-        this.#modules.warn(`channel ${channelId} has an empty ledger without a join-block: removed`, null);
-        await store.close();
-        await this.#deleteFiles(channelId);
-        return;
-      }
-      this.#chains.set(channelId, await OrderingChain.open(store, this.#options, this.#modules));
-    } catch (error) {
-      await store.close();
-      throw error;
-    }
-  }
-
-  #start(chain: OrderingChain): void {
-    chain.start();
-    this.#modules.metrics?.participation(chain.channelId, chain.status);
-    if (chain.failure !== null) {
-      this.#modules.warn(chain.failure, null);
-    }
-  }
-
-  async #removeNow(channelId: string, chain: OrderingChain | null): Promise<void> {
+  async #removeNow(channelId: string, chain: Participant | null): Promise<void> {
     const relation = this.#leaving.get(channelId)?.relation ?? 'consenter';
     try {
       await chain?.close();
@@ -290,14 +324,19 @@ export class Registrar implements Chains {
     }
     await rm(join(folder, 'index', channelId), { recursive: true, force: true });
     await rm(channelFolder(folder, channelId), { recursive: true, force: true });
+    await this.#modules.followed.remove(channelId);
+    await this.#joins.remove(channelId);
     await this.#removals.remove(channelId);
   }
 
   #active(channelId: string): OrderingChain {
     this.#refuseLeaving(channelId);
-    const chain = this.#chains.get(channelId);
-    if (chain === undefined) {
+    const chain = this.chain(channelId);
+    if (!this.#channels.has(channelId)) {
       throw new OrdererError('channel_not_found', 'channel does not exist');
+    }
+    if (chain === null || chain.status.relation === 'follower') {
+      throw new OrdererError('not_ready', 'channel is not ready, he is a follower');
     }
     return chain;
   }
@@ -319,9 +358,9 @@ export class Registrar implements Chains {
   }
 }
 
-function infoOf(chain: OrderingChain): ChannelInfo {
-  const { relation, status } = chain.status;
-  return { name: chain.channelId, consensusRelation: relation, status, height: chain.height };
+function infoOf({ channelId, status: { relation, status }, height, failure, obstacle }: Participant): ChannelInfo {
+  const reason = failure ?? obstacle ?? null;
+  return { name: channelId, consensusRelation: relation, status, height, ...(reason === null ? {} : { reason }) };
 }
 
 async function channelsIn(folder: string): Promise<readonly string[]> {

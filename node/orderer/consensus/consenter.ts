@@ -29,41 +29,88 @@ export interface Consenter {
   configure(envelope: EnvelopeView, sequence: number): Promise<void>;
   /** Resolves when the queue has room, which applies backpressure to clients. @throws OrdererError `unavailable` */
   waitReady(): Promise<void>;
-  /** Why nothing can be ordered now; null while the chain is healthy. */
+  /**
+   * Why the consenter cannot tell now whether its ledger is current, for example because it has no leader; null otherwise. Deliver ends its
+   * streams, so that clients change to another orderer (Fabric, `Errored`). The node stays healthy.
+   */
+  readonly unavailable: string | null;
+  /**
+   * Why the consenter has stopped or needs an operator, with the way out; null while it is healthy. It ends Deliver streams too, and shows in
+   * the log, in `/healthz` and as participation status `failed`. Call `ConsenterSupport.statusChanged` when it changes.
+   */
   readonly failure: string | null;
   readonly status: ConsenterStatus;
+  /**
+   * Whether the consensus part of a configuration of the same consensus type may follow the one in force, given the running state.
+   * @throws OrdererError `config_rejected`
+   */
+  validateTransition(next: ChannelBundle): void;
   start(): void;
-  /** Accepts no more messages, orders those that were accepted if possible, and stops. Calling it again is not an error. */
+  /**
+   * The first step of a graceful stop, while the node's services still run: a leader hands its leadership over. It resolves within a bounded
+   * time and never rejects. `halt` follows.
+   */
+  handOver(): Promise<void>;
+  /** Accepts no more messages, orders or keeps those that were accepted, and stops. Calling it again is not an error. */
   halt(): Promise<void>;
 }
 
-/** What a channel provides to its consenter. */
+/** What a channel provides to its consenter. Only one `writeBlock` or `pullBlocks` may run at a time. */
 export interface ConsenterSupport {
   readonly channelId: string;
   readonly height: number;
   /** The configuration in force. */
   readonly bundle: ChannelBundle;
-  /** The consenter's metadata in the last block; empty if it wrote none. */
+  /** The last block in the ledger. */
+  readonly lastBlock: BlockView;
+  /** The consenter's metadata in `lastBlock`; empty if it wrote none. */
   readonly consenterMetadata: Uint8Array;
+  /** Reads a block from the ledger; null if it does not exist. */
+  block(number: number): Promise<BlockView | null>;
+  /** The configuration in a block, for example before it is written; null for other blocks. @throws OrdererError `config_rejected` */
+  bundleOf(block: BlockView): ChannelBundle | null;
   /** Checks a message again that was checked under an older configuration. @throws OrdererError */
   processNormal(envelope: EnvelopeView): Promise<number>;
   /** @throws OrdererError */
   processConfig(envelope: EnvelopeView): Promise<ProcessedMessage>;
-  /** Creates the next block. Blocks must be written in the order of their creation. */
+  /** Creates an unsigned block after the last one that was created, or after `lastBlock` if that is later. Its `bytes` are Go's. */
   createBlock(envelopes: readonly EnvelopeView[]): BlockView;
   /**
-   * Creates the next block with one configuration, which follows the one in force.
+   * The same for one configuration, which follows the one in force.
    * @throws OrdererError `config_rejected` if no block was created
    */
   createConfigBlock(envelope: EnvelopeView): Promise<BlockView>;
+  /** Forgets the blocks that were created but not written, as at a change of leader. The next block follows `lastBlock`. */
+  resetTip(): void;
   /**
-   * Signs a block and appends it to the ledger. A configuration takes effect with its block. A failed write leaves nothing behind and can
-   * be retried.
+   * Signs the next block, which any node may have created, and appends it to the ledger. A configuration (`isConfigBlock`) takes effect with
+   * its block. A failed write leaves nothing behind and can be retried.
    * @returns whether the block survives a power failure
+   * @throws BlockStoreError for a block that does not follow `lastBlock`; OrdererError `config_rejected` for a configuration that this
+   * orderer cannot use; errors of the disk
    */
   writeBlock(block: BlockView, consenterMetadata: Uint8Array): Promise<boolean>;
-  /** The same for a block from `createConfigBlock`. */
-  writeConfigBlock(block: BlockView, consenterMetadata: Uint8Array): Promise<boolean>;
+  /**
+   * Pulls the blocks up to and including `last` from the channel's other orderers, verifies each under the configuration before it, and
+   * appends it with its signatures. It changes orderers and retries until it is done. The blocks survive a power failure when it resolves.
+   * @param onBlock called when a block is appended: `lastBlock`, `consenterMetadata` and `bundle` are then those of this block
+   * @throws the signal's reason; what `onBlock` throws; as `writeBlock`
+   */
+  pullBlocks(last: number, signal: AbortSignal, onBlock?: (block: BlockView) => void | Promise<void>): Promise<void>;
+  /**
+   * Asks the other orderers once for the configuration block of the longest chain, and verifies its signatures under the configuration in
+   * force. Appends nothing.
+   * @returns null if no orderer that answered has a later configuration than the one in force
+   * @throws OrdererError `unavailable` if none answered; the signal's reason
+   */
+  pullLastConfig(signal: AbortSignal): Promise<BlockView | null>;
+  /**
+   * Reports that a configuration has removed this orderer, and that the consenter has done its last duty. Returns at once. The
+   * channel then calls `halt` and follows the other orderers. If the configuration names the orderer again, now or later, it opens a new consenter.
+   */
+  evicted(): void;
+  /** Reports that the consenter's `failure` or `status` may have changed, for the log and the participation metrics. */
+  statusChanged(): void;
 }
 
 /** A consensus type. */
@@ -75,9 +122,11 @@ export interface ConsensusType {
    * @throws OrdererError for an invalid configuration
    */
   isMember(bundle: ChannelBundle): boolean;
-  /** Whether the consensus part of a configuration may follow the one in force. @throws OrdererError `config_rejected` */
-  validateTransition(current: ChannelBundle, next: ChannelBundle): void;
-  /** Opens the consenter of a channel that this orderer is a member of. @throws OrdererError */
+  /**
+   * Opens the consenter of a channel that this orderer is a member of. Above height 1, a consenter without files of its own joins a running
+   * cluster.
+   * @throws any error, whose message names the cause and the way out. Only this channel stops
+   */
   open(support: ConsenterSupport): Promise<Consenter>;
   /** Deletes all data of a channel except the blocks. Calling it again is not an error. */
   remove(channelId: string): Promise<void>;

@@ -222,19 +222,14 @@ describe('a block to join by is refused', () => {
       /^invalid join block: 'MyChannel' is not a valid channel name/u,
     ],
     [
-      'of a channel that is not the first',
+      'that is not the first, and names no orderer to pull the earlier ones from',
       () => blockWith(network.genesis(), { number: 5 }),
-      /^cannot join: this orderer can only join a channel with its genesis block, not with block 5/u,
+      /^cannot join: the join block has no orderer endpoints to pull the 5 blocks before it from/u,
     ],
     [
       'of another consensus',
       () => network.genesis({ consensusType: 'BFT' }).bytes,
       /^cannot join: failed to find a consenter for consensus type: BFT$/u,
-    ],
-    [
-      'of a channel that others order',
-      () => network.genesis({}, [network.tlsHolder('orderer1')]).bytes,
-      /^cannot join: the TLS certificate of this orderer does not belong to a consenter of the channel/u,
     ],
     [
       'of a channel with several consenters',
@@ -402,15 +397,16 @@ describe('what a crash interrupted', () => {
   });
 });
 
-it('shows a channel that this orderer is no consenter of any more, keeps its blocks and orders nothing', async () => {
+it('reports a wrong TLS certificate as the failure of its channel, keeps the blocks and orders nothing', async () => {
   await open();
   await joinBy(network.genesis().bytes);
   await orderer.close();
   await open({ serverCertificate: network.tlsHolder('orderer9').pem });
   expect(orderer.registrar.info('mychannel')).toEqual({
     name: 'mychannel',
-    consensusRelation: 'config-tracker',
-    status: 'inactive',
+    consensusRelation: 'follower',
+    status: 'failed',
+    reason: expect.stringContaining('does not have the public key of its TLS certificate. Restart it with'),
     height: 1,
   });
   expect(await broadcast(orderer, [network.transaction()])).toEqual([

@@ -249,8 +249,8 @@ function badChannelId(channelId: string): Reply | null {
   }
 }
 
-function infoJson({ name, consensusRelation, status, height }: ChannelInfo): Record<string, unknown> {
-  return { name, url: `${CHANNELS}/${name}`, consensusRelation, status, height };
+function infoJson({ name, consensusRelation, status, height, reason }: ChannelInfo): Record<string, unknown> {
+  return { name, url: `${CHANNELS}/${name}`, consensusRelation, status, height, reason };
 }
 
 function ok(json: unknown): Reply {

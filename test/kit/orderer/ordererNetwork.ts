@@ -16,6 +16,7 @@ import {
   makeOrganization,
   type TestOrganization,
 } from '#test/kit/channel/signedChannel.ts';
+import { withOrderers } from './deliveringOrderer.ts';
 
 export interface TestChannelOptions {
   readonly channelId?: string;
@@ -26,6 +27,16 @@ export interface TestChannelOptions {
   readonly maintenance?: boolean;
   readonly consensusType?: string;
   readonly maxInflightBlocks?: number;
+  readonly tickInterval?: string;
+  readonly electionTick?: number;
+  readonly snapshotIntervalSize?: number;
+  /** Where followers pull blocks from. Default: nowhere, so that no test dials a port that it does not own. */
+  readonly endpoints?: readonly string[];
+}
+
+/** A consenter's TLS certificate, with its `host:port` if others dial it. */
+export interface TestConsenter extends Holder {
+  readonly address?: string;
 }
 
 const NOTHING = new Uint8Array(0);
@@ -59,12 +70,12 @@ export class OrdererNetwork {
     return issue(this.tlsAuthority, { name, ...options });
   }
 
-  config(options: TestChannelOptions = {}, consenters: readonly Holder[] = [this.server]): Config {
-    const config = channelConfig([this.org1], this.ordererOrg);
+  config(options: TestChannelOptions = {}, consenters: readonly TestConsenter[] = [this.server]): Config {
+    const config = withEndpoints(channelConfig([this.org1], this.ordererOrg), options.endpoints ?? []);
     return withOrdererValues(config, ordererValues(options, consenters));
   }
 
-  genesis(options: TestChannelOptions = {}, consenters?: readonly Holder[]): BlockView {
+  genesis(options: TestChannelOptions = {}, consenters?: readonly TestConsenter[]): BlockView {
     const { channelId = 'mychannel' } = options;
     return genesisBlock(genesisEnvelope(channelId, this.config(options, consenters)));
   }
@@ -89,12 +100,13 @@ export class OrdererNetwork {
     options: TestChannelOptions,
     parts: {
       readonly signers?: readonly Signer[];
-      readonly consenters?: readonly Holder[];
+      readonly consenters?: readonly TestConsenter[];
       readonly creator?: Signer;
     } = {},
   ): Promise<Uint8Array> {
     const { signers = [this.ordererOrg.client], consenters = [this.server], creator = this.org1.client } = parts;
-    const next = withOrdererValues(bundle.config, ordererValues(options, consenters));
+    const config = options.endpoints === undefined ? bundle.config : withOrderers(bundle.config, options.endpoints);
+    const next = withOrdererValues(config, ordererValues(options, consenters));
     const configUpdate = encodeConfigUpdate(computeUpdate(bundle.channelId, bundle.config, next));
     const signatures = await Promise.all(signers.map((signer) => signConfigUpdate(configUpdate, signer)));
     return configUpdateEnvelope(bundle.channelId, { configUpdate, signatures }, creator);
@@ -125,6 +137,13 @@ function withTlsRoot(config: Uint8Array, root: Uint8Array): Uint8Array {
   return outer.serializeBinary();
 }
 
+function withEndpoints(config: Config, endpoints: readonly string[]): Config {
+  const root = config.channelGroup as ConfigGroup;
+  const values = new Map(root.values);
+  values.set('OrdererAddresses', { ...(values.get('OrdererAddresses') as ConfigValue), value: NOTHING });
+  return withOrderers({ ...config, channelGroup: { ...root, values } }, endpoints);
+}
+
 function withOrdererValues(config: Config, values: ReadonlyMap<string, Uint8Array>): Config {
   const root = config.channelGroup as ConfigGroup;
   const section = root.groups.get('Orderer') as ConfigGroup;
@@ -136,7 +155,10 @@ function withOrdererValues(config: Config, values: ReadonlyMap<string, Uint8Arra
   return { ...config, channelGroup: { ...root, groups } };
 }
 
-function ordererValues(options: TestChannelOptions, consenters: readonly Holder[]): ReadonlyMap<string, Uint8Array> {
+function ordererValues(
+  options: TestChannelOptions,
+  consenters: readonly TestConsenter[],
+): ReadonlyMap<string, Uint8Array> {
   const size = new orderer.BatchSize();
   size.setMaxMessageCount(options.maxMessageCount ?? 10);
   size.setAbsoluteMaxBytes(options.absoluteMaxBytes ?? 1024 * 1024);
@@ -149,7 +171,7 @@ function ordererValues(options: TestChannelOptions, consenters: readonly Holder[
   consensus.setState(
     options.maintenance === true ? ConsensusType.State.STATE_MAINTENANCE : ConsensusType.State.STATE_NORMAL,
   );
-  consensus.setMetadata(raftMetadata(consenters, options.maxInflightBlocks ?? 5));
+  consensus.setMetadata(raftMetadata(consenters, options));
   return new Map([
     ['BatchSize', size.serializeBinary()],
     ['BatchTimeout', timeout.serializeBinary()],
@@ -157,20 +179,21 @@ function ordererValues(options: TestChannelOptions, consenters: readonly Holder[
   ]);
 }
 
-function raftMetadata(consenters: readonly Holder[], maxInflightBlocks: number): Uint8Array {
+function raftMetadata(consenters: readonly TestConsenter[], channel: TestChannelOptions): Uint8Array {
   const { etcdraft } = orderer;
   const options = new etcdraft.Options();
-  options.setTickInterval('500ms');
-  options.setElectionTick(10);
+  options.setTickInterval(channel.tickInterval ?? '500ms');
+  options.setElectionTick(channel.electionTick ?? 10);
   options.setHeartbeatTick(1);
-  options.setMaxInflightBlocks(maxInflightBlocks);
-  options.setSnapshotIntervalSize(16 * 1024 * 1024);
+  options.setMaxInflightBlocks(channel.maxInflightBlocks ?? 5);
+  options.setSnapshotIntervalSize(channel.snapshotIntervalSize ?? 16 * 1024 * 1024);
   const metadata = new etcdraft.ConfigMetadata();
   metadata.setOptions(options);
-  for (const [index, { pem }] of consenters.entries()) {
+  for (const [index, { pem, address = `orderer${index}.example.com:7050` }] of consenters.entries()) {
+    const [host = '', port] = address.split(':');
     const consenter = new etcdraft.Consenter();
-    consenter.setHost(`orderer${index}.example.com`);
-    consenter.setPort(7050);
+    consenter.setHost(host);
+    consenter.setPort(Number(port));
     consenter.setClientTlsCert(pem);
     consenter.setServerTlsCert(pem);
     metadata.addConsenters(consenter);

@@ -60,10 +60,8 @@ export class SingleConsensus implements ConsensusType {
     return true;
   }
 
-  validateTransition(current: ChannelBundle, next: ChannelBundle): void {
-    const before = current.orderer;
-    const after = next.orderer;
-    if (before === null || after === null || after.consensusMetadata.length === 0) {
+  #validateTransition(next: ChannelBundle): void {
+    if (next.orderer === null || next.orderer.consensusMetadata.length === 0) {
       return;
     }
     let member: boolean;
@@ -83,7 +81,10 @@ export class SingleConsensus implements ConsensusType {
   open(support: ConsenterSupport): Promise<Consenter> {
     const { pending, retryMs } = this.#options;
     const folder = this.#folderOf(support.channelId);
-    return SingleConsenter.open({ folder, pending, retryMs }, { ...this.#modules, support });
+    return SingleConsenter.open(
+      { folder, pending, retryMs },
+      { ...this.#modules, support, validate: (next) => this.#validateTransition(next) },
+    );
   }
 
   async remove(channelId: string): Promise<void> {

@@ -59,7 +59,6 @@ async function chain(
     createBlock: (some: readonly EnvelopeView[]) => create('block', some),
     createConfigBlock: async (one: EnvelopeView) => create('config', [one]),
     writeBlock: write,
-    writeConfigBlock: write,
     ...more,
   } as unknown as ConsenterSupport;
   const tracer = { leaderConsensus: () => {}, orderBlock: () => {} } as unknown as Tracer;

@@ -23,6 +23,7 @@ export interface SingleConsenterOptions {
 
 export interface SingleConsenterModules {
   readonly support: ConsenterSupport;
+  readonly validate?: Consenter['validateTransition'];
   readonly tracer: Tracer;
   readonly metrics: OrdererMetrics | null;
 }
@@ -54,6 +55,8 @@ const STOPPED = 'chain is stopped';
  * After a crash, no message of the log is therefore lost, and none goes into a second block.
  */
 export class SingleConsenter implements Consenter {
+  readonly unavailable = null;
+  readonly validateTransition: Consenter['validateTransition'];
   readonly #support: ConsenterSupport;
   readonly #tracer: Tracer;
   readonly #metrics: OrdererMetrics | null;
@@ -82,6 +85,7 @@ export class SingleConsenter implements Consenter {
   ) {
     const { support, tracer, metrics } = modules;
     this.#support = support;
+    this.validateTransition = modules.validate ?? (() => {});
     this.#tracer = tracer;
     this.#metrics = metrics;
     this.#node = state.node;
@@ -100,7 +104,7 @@ export class SingleConsenter implements Consenter {
     this.#blocks = new BlockQueue(
       { retryMs: options.retryMs, maxInFlight: () => maxInFlight(support) },
       {
-        write: (block, last, isConfig) => this.#write(block, last, isConfig),
+        write: (block, last) => this.#write(block, last),
         // Rejects the queued messages, which are not acknowledged yet, because the retries may take any time.
         failed: () => this.#refuseQueued(),
       },
@@ -168,6 +172,8 @@ export class SingleConsenter implements Consenter {
       this.#refuseQueued();
     });
   }
+
+  async handOver(): Promise<void> {}
 
   async halt(): Promise<void> {
     if (this.#state === 'new') {
@@ -335,16 +341,14 @@ export class SingleConsenter implements Consenter {
     await this.#blocks.push(block, last, isConfig);
   }
 
-  async #write(block: BlockView, last: number, isConfig: boolean): Promise<void> {
+  async #write(block: BlockView, last: number): Promise<void> {
     const started = performance.now();
     const metadata = new orderer.etcdraft.BlockMetadata();
     metadata.setConsenterIdsList([this.#node.id]);
     metadata.setNextConsenterId(this.#node.next);
     metadata.setRaftIndex(last);
     const bytes = metadata.serializeBinary();
-    const durable = isConfig
-      ? await this.#support.writeConfigBlock(block, bytes)
-      : await this.#support.writeBlock(block, bytes);
+    const durable = await this.#support.writeBlock(block, bytes);
     this.#tracer.orderBlock(this.#support.channelId, block, 'written', microseconds(started));
     this.#metrics?.committedBlock.set({ channel: this.#support.channelId }, block.number);
     if (durable) {

@@ -1,0 +1,149 @@
+import { ChannelBundle } from '#node/channel/bundle.ts';
+import { isConfigBlock } from '#node/commit/envelopeForm.ts';
+import type { BlockStore } from '#node/ledger/blocks/blockStore.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
+import { Waiters } from '#node/util/waiters.ts';
+import { lastConfigOf } from './blockWriter.ts';
+import { asOrdererError, checkUsable } from './messageProcessor.ts';
+import { OrdererError } from './ordererError.ts';
+import type { OrdererMetrics } from './ordererMetrics.ts';
+
+/** Hooks around the append of a configuration block. */
+export interface ConfigListener {
+  /** If it rejects, the block is not appended. */
+  before(next: ChannelBundle): Promise<void>;
+  after(block: BlockView): void;
+}
+
+/** A channel's blocks, at least the first, and the configuration in force after them (Fabric, `multichannel.ledgerResources`). */
+export class ChannelLedger {
+  readonly channelId: string;
+  readonly #store: BlockStore;
+  readonly #metrics: OrdererMetrics | null;
+  readonly #waiting = new Waiters();
+  readonly #bundles = new WeakMap<BlockView, ChannelBundle>();
+  #listener: ConfigListener | null = null;
+  #lastBlock: BlockView;
+  #bundle: ChannelBundle;
+  #closed = false;
+
+  private constructor(store: BlockStore, metrics: OrdererMetrics | null, lastBlock: BlockView, bundle: ChannelBundle) {
+    this.channelId = store.channelId;
+    this.#store = store;
+    this.#metrics = metrics;
+    this.#lastBlock = lastBlock;
+    this.#bundle = bundle;
+    metrics?.blocks.height(store.channelId, store.height);
+  }
+
+  /** @throws BlockStoreError, OrdererError `corrupt` or `config_rejected` */
+  static async open(store: BlockStore, metrics: OrdererMetrics | null): Promise<ChannelLedger> {
+    const last = await blockOf(store, store.height - 1);
+    return new ChannelLedger(store, metrics, last, usableBundle(await blockOf(store, lastConfigOf(last)), store));
+  }
+
+  /** Starts an empty store with a channel's first block. @throws as `open`; errors of the disk */
+  static async create(store: BlockStore, genesis: BlockView, metrics: OrdererMetrics | null): Promise<ChannelLedger> {
+    const bundle = usableBundle(genesis, store);
+    await measuredAppend(store, genesis, metrics);
+    await store.flush();
+    return new ChannelLedger(store, metrics, genesis, bundle);
+  }
+
+  get height(): number {
+    return this.#lastBlock.number + 1;
+  }
+
+  get lastBlock(): BlockView {
+    return this.#lastBlock;
+  }
+
+  /** The configuration in force. */
+  get bundle(): ChannelBundle {
+    return this.#bundle;
+  }
+
+  listen(listener: ConfigListener): void {
+    this.#listener = listener;
+  }
+
+  block(number: number): Promise<BlockView | null> {
+    return this.#store.byNumber(number);
+  }
+
+  async waitForBlock(number: number, signal: AbortSignal): Promise<void> {
+    while (this.height <= number) {
+      signal.throwIfAborted();
+      if (this.#closed) {
+        throw new OrdererError('unavailable', 'chain is stopped');
+      }
+      await this.#waiting.wait(signal);
+    }
+  }
+
+  /** The configuration in a block; null for a block of transactions. @throws OrdererError `config_rejected` */
+  bundleOf(block: BlockView): ChannelBundle | null {
+    if (!isConfigBlock(block)) {
+      return null;
+    }
+    const bundle = this.#bundles.get(block) ?? usableBundle(block, this);
+    this.#bundles.set(block, bundle);
+    return bundle;
+  }
+
+  /**
+   * Appends a signed block. A configuration takes effect with its block. A failed append leaves nothing behind.
+   * @param next `bundleOf` the block, if the caller has it
+   * @returns whether the block survives a power failure
+   */
+  async append(block: BlockView, next = this.bundleOf(block)): Promise<boolean> {
+    if (next !== null) {
+      await this.#listener?.before(next);
+    }
+    await measuredAppend(this.#store, block, this.#metrics);
+    this.#lastBlock = block;
+    this.#bundle = next ?? this.#bundle;
+    this.#waiting.wake();
+    if (next !== null) {
+      this.#listener?.after(block);
+    }
+    return this.#store.durableHeight > block.number;
+  }
+
+  /** Makes all blocks survive a power failure. */
+  flush(): Promise<void> {
+    return this.#store.flush();
+  }
+
+  close(): Promise<void> {
+    this.#closed = true;
+    this.#waiting.wake();
+    return this.#store.close();
+  }
+}
+
+function usableBundle(block: BlockView, { channelId }: { readonly channelId: string }): ChannelBundle {
+  const context = `error checking bundle for channel: ${channelId}`;
+  let bundle: ChannelBundle;
+  try {
+    bundle = ChannelBundle.fromBlock(block);
+  } catch (error) {
+    throw asOrdererError(error).within(context);
+  }
+  checkUsable(bundle, context);
+  return bundle;
+}
+
+async function measuredAppend(store: BlockStore, block: BlockView, metrics: OrdererMetrics | null): Promise<void> {
+  const started = performance.now();
+  await store.append(block);
+  metrics?.blocks.committed(store.channelId, store.height, (performance.now() - started) / 1000);
+}
+
+async function blockOf(store: BlockStore, number: number): Promise<BlockView> {
+  const block = await store.byNumber(number);
+  if (block === null) {
+    throw new OrdererError('corrupt', `block ${number} of channel ${store.channelId} does not exist`);
+  }
+  return block;
+}

@@ -1,0 +1,58 @@
+import type { Signer } from '#node/crypto/sign.ts';
+import { deliverBlocks } from '#node/deliver/deliverClient.ts';
+import type { OrdererEndpoint } from '#node/deliver/ordererEndpoints.ts';
+import type { SeekRequest } from '#node/deliver/seekEnvelope.ts';
+import { connect } from '#node/grpc/grpcClient.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
+import type { OrdererDialer } from '../cluster/cluster.ts';
+
+export interface SourceModules {
+  readonly dialer: OrdererDialer;
+  readonly signer: Signer;
+}
+
+/** An orderer sent no block within the time limit. */
+export class SilenceError extends Error {
+  override readonly name = 'SilenceError';
+}
+
+/**
+ * Yields unverified blocks from another orderer, on a connection of their own.
+ * @param limit `silenceMs`: how long to wait for each block. The time that the caller takes for a block does not count
+ * @throws SilenceError, DeliverError, RpcError; the signal's reason
+ */
+export async function* blocksFrom(
+  endpoint: OrdererEndpoint,
+  seek: SeekRequest,
+  { dialer, signer }: SourceModules,
+  { silenceMs, signal }: { readonly silenceMs: number; readonly signal: AbortSignal },
+): AsyncGenerator<BlockView, void> {
+  signal.throwIfAborted();
+  const client = connect(dialer.connectOptions(endpoint));
+  // Not AbortSignal.any, because it would leave something behind on the caller's long-lived signal with every call.
+  const call = new AbortController();
+  const stop = (): void => call.abort(signal.reason);
+  const watch = (): NodeJS.Timeout =>
+    setTimeout(() => call.abort(new SilenceError(`no block within ${silenceMs} ms`)), silenceMs);
+  signal.addEventListener('abort', stop, { once: true });
+  const binding = dialer.certificateHash === null ? {} : { tlsCertHash: dialer.certificateHash };
+  let timer = watch();
+  try {
+    for await (const block of deliverBlocks({
+      ...seek,
+      ...binding,
+      service: 'orderer',
+      client,
+      signer,
+      signal: call.signal,
+    })) {
+      clearTimeout(timer);
+      yield block;
+      timer = watch();
+    }
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener('abort', stop);
+    client.close();
+  }
+}
