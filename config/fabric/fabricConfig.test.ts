@@ -2,10 +2,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { CLUSTER_DEFAULTS } from '#node/orderer/cluster/grpcCluster.ts';
 import { CORE_KEYS } from './coreKeys.ts';
 import { FabricConfig } from './fabricConfig.ts';
 import { nodeConfigurationPage } from './nodeConfigurationPage.ts';
-import { ORDERER_KEYS } from './ordererKeys.ts';
+import { ORDERER_KEYS, SNAP_DIR } from './ordererKeys.ts';
 import { ordererSettings } from './ordererSettings.ts';
 import { peerSettings } from './peerSettings.ts';
 import { readValue } from './values.ts';
@@ -314,6 +315,55 @@ metrics:
     // As containers of 1.4 are given it.
     const old = { ORDERER_GENERAL_GENESISMETHOD: 'file', ORDERER_GENERAL_GENESISFILE: '/genesis.block' };
     expect(refusal(() => orderer('', old))).toMatch(/^refused: General.GenesisMethod.*Fabric 1\.4/);
+  });
+});
+
+const pair = (name: string) => ({ certificate: Buffer.from(name), key: Buffer.from(name) });
+const snapshots = (keys: string) => ordererSettings(orderer(`Consensus: { ${keys} }`)).snapshotPath;
+
+describe('cluster settings', () => {
+  const TLS = {
+    ORDERER_GENERAL_TLS_ENABLED: 'true',
+    ORDERER_GENERAL_TLS_CERTIFICATE: 'general',
+    ORDERER_GENERAL_TLS_PRIVATEKEY: 'general',
+  };
+  const cluster = (keys: string, environment: Environment = TLS) => {
+    ['general', 'client', 'server', 'ca'].forEach((name) => writeFileSync(join(folder, name), name));
+    return ordererSettings(orderer(`General: { Cluster: { ${keys} } }`, environment)).cluster;
+  };
+
+  it("use the general listener and its certificate by default, and Fabric's defaults for 0", () => {
+    const { maxReceiveBytes: _receive, maxSendBytes: _send, ...defaults } = CLUSTER_DEFAULTS;
+    const expected = { ...defaults, listener: null, tls: true, clientCertificate: pair('general') };
+    expect(cluster('')).toEqual(expected);
+    expect(cluster('RPCTimeout: 0s, SendBufferSize: 0, ListenPort: 0, ListenAddress: , ClientCertificate: ')).toEqual(
+      expected,
+    );
+    expect(refusal(() => cluster('RPCTimeout: -1s'))).toMatch(/General.Cluster.RPCTimeout must not be negative/);
+  });
+
+  it('read no files without TLS', () => {
+    const settings = cluster('ClientCertificate: absent, ClientPrivateKey: absent, RootCAs: [absent]', {});
+    expect(settings).toMatchObject({ tls: false, clientCertificate: null, rootCas: [] });
+  });
+
+  it('give a separate listener mutual TLS, and need all its four keys', () => {
+    const listener = 'ListenAddress: "::1", ListenPort: 7051, ServerCertificate: server, ServerPrivateKey: server';
+    expect(cluster(`${listener}, RootCAs: [ca], ClientCertificate: client, ClientPrivateKey: client`)).toMatchObject({
+      listener: {
+        address: '[::1]:7051',
+        tls: { ...pair('server'), clientRoots: [Buffer.from('ca')], clientAuthRequired: true },
+      },
+      clientCertificate: pair('client'),
+    });
+    expect(cluster(listener).clientCertificate).toBeNull();
+    expect(refusal(() => cluster('ListenAddress: a, ListenPort: 1, ServerCertificate: server'))).toMatch(
+      /also needs General.Cluster.ServerPrivateKey\./,
+    );
+  });
+
+  it('keep snapshots with the log if only Consensus.WALDir is set', () => {
+    expect(['', 'WALDir: /wal', 'WALDir: /wal, SnapDir: /snap'].map(snapshots)).toEqual([SNAP_DIR, null, '/snap']);
   });
 });
 

@@ -103,6 +103,16 @@ export class FabricConfig {
     return value;
   }
 
+  /** Like `get`, for keys where 0 selects the default. @throws FabricConfigError `bad_value` for a negative value */
+  positive(key: string, kind: 'count' | 'duration' | 'size'): number | null {
+    const value = this.get(key, kind);
+    if (value !== null && value < 0) {
+      throw new FabricConfigError('bad_value', `${key} must not be negative (environment: ${this.#variable(key)})`);
+    }
+    const fallback = this.#keys[key]?.fallback ?? null;
+    return value === 0 ? (readValue(kind, fallback, this.#folder) as number | null) : value;
+  }
+
   /** Returns the values of a section (a table key that ends in `.*`), by the rest of their names. */
   below(prefix: string): ReadonlyMap<string, unknown> {
     const found = new Map<string, unknown>();

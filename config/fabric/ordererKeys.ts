@@ -1,6 +1,9 @@
 import { type KeyTable, noEffect, refused, used } from './keySpec.ts';
 
-const CLUSTER = 'a channel has a single consenter';
+/** Default of `Consensus.WALDir`. */
+export const WAL_DIR = '/var/hyperledger/production/orderer/etcdraft/wal';
+/** Default of `Consensus.SnapDir`. */
+export const SNAP_DIR = '/var/hyperledger/production/orderer/etcdraft/snapshot';
 
 /**
  * Keys of `orderer.yaml`, with the defaults of Fabric 3.1's sample file, and keys that only exist in Fabric 2.x. An environment variable is
@@ -12,7 +15,11 @@ export const ORDERER_KEYS: KeyTable = {
   'General.TLS.Enabled': used('switch', false),
   'General.TLS.PrivateKey': used('path', 'tls/server.key'),
   'General.TLS.Certificate': used('path', 'tls/server.crt'),
-  'General.TLS.RootCAs': noEffect('paths', ['tls/ca.crt'], CLUSTER),
+  'General.TLS.RootCAs': noEffect(
+    'paths',
+    ['tls/ca.crt'],
+    "other orderers are verified by the channel's TLS CAs and `General.Cluster.RootCAs`",
+  ),
   'General.TLS.ClientAuthRequired': used('switch', false),
   'General.TLS.ClientRootCAs': used('paths', []),
   'General.TLS.TLSHandshakeTimeShift': refused('duration', '0s', 'correct the clock or the certificates'),
@@ -23,13 +30,62 @@ export const ORDERER_KEYS: KeyTable = {
   ),
   'General.Keepalive.ServerInterval': used('duration', '7200s'),
   'General.Keepalive.ServerTimeout': used('duration', '20s'),
-  'General.Backoff.*': noEffect('structure', null, CLUSTER),
+  'General.Backoff.*': noEffect(
+    'structure',
+    null,
+    'connections to other consenters are retried at least once a second',
+  ),
   'General.ConnectionTimeout': used('duration', '0s', 'of TLS handshakes; 0 means 120 s'),
   'General.MaxRecvMsgSize': used('size', 104_857_600),
   'General.MaxSendMsgSize': used('size', 104_857_600),
   'General.Throttling.Rate': used('count', 0),
   'General.Throttling.InactivityTimeout': used('duration', '5s'),
-  'General.Cluster.*': noEffect('structure', null, CLUSTER),
+  'General.Cluster.ListenAddress': used(
+    'text',
+    null,
+    'of a separate listener for other consenters, which also needs the next three keys',
+  ),
+  'General.Cluster.ListenPort': used('count', null),
+  'General.Cluster.ServerCertificate': used('path', null),
+  'General.Cluster.ServerPrivateKey': used('path', null),
+  'General.Cluster.ClientCertificate': used(
+    'path',
+    null,
+    'shown to other orderers. Default without a separate listener: `General.TLS.Certificate`',
+  ),
+  'General.Cluster.ClientPrivateKey': used('path', null),
+  'General.Cluster.RootCAs': used(
+    'paths',
+    [],
+    "trusted in addition to the TLS CAs of the channels' ordering organisations",
+  ),
+  'General.Cluster.DialTimeout': used('duration', '5s'),
+  'General.Cluster.RPCTimeout': used(
+    'duration',
+    '7s',
+    'a stream to a consenter that takes no data for this long is ended',
+  ),
+  'General.Cluster.SendBufferSize': used(
+    'count',
+    100,
+    'consensus messages that wait for one consenter. Further ones are dropped',
+  ),
+  'General.Cluster.CertExpirationWarningThreshold': used(
+    'duration',
+    '168h',
+    'for the certificates of other consenters',
+  ),
+  'General.Cluster.ReplicationBufferSize': used('size', 20_971_520),
+  'General.Cluster.ReplicationPullTimeout': used('duration', '5s'),
+  'General.Cluster.ReplicationRetryTimeout': used('duration', '5s'),
+  'General.Cluster.ReplicationMaxRetries': used('count', 12),
+  'General.Cluster.ReplicationPolicy': noEffect('text', null, 'Fabric ignores it for Raft too'),
+  'General.Cluster.ReplicationBackgroundRefreshInterval': noEffect('duration', '5m', 'there is no system channel'),
+  'General.Cluster.TLSHandshakeTimeShift': noEffect(
+    'duration',
+    '0s',
+    'expired certificates are always refused. Renew them with the same key, which needs no configuration update',
+  ),
   'General.BootstrapMethod': refused(
     'text',
     'none',
@@ -76,14 +132,18 @@ export const ORDERER_KEYS: KeyTable = {
   'Admin.TLS.ClientRootCAs': used('paths', []),
   'ChannelParticipation.Enabled': used('switch', true),
   'ChannelParticipation.MaxRequestBodySize': used('size', '1 MB'),
-  'Consensus.WALDir': used(
+  'Consensus.WALDir': used('text', WAL_DIR, "Raft's log, and accepted messages that are not in a block yet"),
+  'Consensus.SnapDir': used(
     'text',
-    '/var/hyperledger/production/orderer/etcdraft/wal',
-    'messages that are not in a block yet',
+    SNAP_DIR,
+    'if only `Consensus.WALDir` differs from its default, snapshots are in its folder `_snapshots`',
   ),
-  'Consensus.SnapDir': noEffect('text', '/var/hyperledger/production/orderer/etcdraft/snapshot', CLUSTER),
-  'Consensus.EvictionSuspicion': noEffect('duration', '10m', CLUSTER),
-  'Consensus.TickIntervalOverride': noEffect('duration', null, CLUSTER),
+  'Consensus.EvictionSuspicion': used(
+    'duration',
+    '10m',
+    'time without a leader after which a consenter checks whether it was removed',
+  ),
+  'Consensus.TickIntervalOverride': used('duration', null, "replaces the channels' `TickInterval`"),
   'ftl.tracing.enabled': used('switch', true, 'whether the node writes trace records'),
   'ftl.tracing.file': used('path', null, 'file for trace records. Default: standard output'),
   'ftl.tracing.maxFileSize': used('size', '100 MB'),

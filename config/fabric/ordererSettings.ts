@@ -1,6 +1,8 @@
+import { type ClusterSettings, clusterSettings } from './clusterSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
 import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
+import { SNAP_DIR, WAL_DIR } from './ordererKeys.ts';
 import type { TlsSettings } from './tlsSettings.ts';
 import { type TracingSettings, tracingSettings } from './tracingSettings.ts';
 
@@ -26,8 +28,14 @@ export interface OrdererSettings {
   /** Messages per second and client; null for no limit. */
   readonly throttling: { readonly rate: number; readonly inactivityTimeoutMs: number } | null;
   readonly ledgerPath: string;
-  /** Folder for messages that are not in a block yet. */
+  /** Folder for Raft's log, and for messages that are not in a block yet. */
   readonly pendingPath: string;
+  /** Null: within `pendingPath`. */
+  readonly snapshotPath: string | null;
+  readonly evictionSuspicionMs: number;
+  /** Null: each channel's own interval. */
+  readonly tickIntervalOverrideMs: number | null;
+  readonly cluster: ClusterSettings;
   /** Null if the channel participation API is disabled. */
   readonly admin: { readonly host: string; readonly port: number; readonly tls: TlsSettings | null } | null;
   readonly maxRequestBodySize: number;
@@ -88,11 +96,24 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
         : { rate, inactivityTimeoutMs: duration('General.Throttling.InactivityTimeout') || INACTIVITY_MS },
     ledgerPath: config.value('FileLedger.Location', 'path'),
     pendingPath: config.value('Consensus.WALDir', 'text'),
+    snapshotPath: snapshotPath(config),
+    evictionSuspicionMs: config.positive('Consensus.EvictionSuspicion', 'duration') as number,
+    tickIntervalOverrideMs: config.positive('Consensus.TickIntervalOverride', 'duration'),
+    cluster: clusterSettings(config, tls),
     admin: flag('ChannelParticipation.Enabled') ? admin(config) : null,
     maxRequestBodySize: config.value('ChannelParticipation.MaxRequestBodySize', 'size'),
     tracing: tracingSettings(config),
     operations: operationsSettings(config, ORDERER_OPERATIONS_KEYS),
   };
+}
+
+/**
+ * Snapshots are useless without the log. An orderer that has moved only its log may be unable to write to the default folder, or lose it
+ * with its container.
+ */
+function snapshotPath(config: FabricConfig): string | null {
+  const [wal, snapshots] = [config.value('Consensus.WALDir', 'text'), config.value('Consensus.SnapDir', 'text')];
+  return snapshots === SNAP_DIR && wal !== WAL_DIR ? null : snapshots;
 }
 
 function admin(config: FabricConfig): NonNullable<OrdererSettings['admin']> {

@@ -45,7 +45,7 @@ export function configuredOrderers(
         {
           mspId: first === undefined || others.length > 0 ? '' : first.mspId,
           endpoints: bundle.ordererAddresses,
-          tlsRoots: organizations.map(({ tlsRoots }) => tlsRoots).join(''),
+          tlsRoots: ordererTlsRoots(bundle),
         },
       ];
   return listed.flatMap(({ mspId, endpoints, tlsRoots }) =>
@@ -65,6 +65,11 @@ export function ordererEndpoints(bundle: ChannelBundle, overrides?: EndpointOver
 export function tlsRootsOf(bundle: ChannelBundle, mspId: string): string {
   const msp = bundle.mspManager.msp(mspId);
   return [...(msp?.tlsRoots ?? []), ...(msp?.tlsIntermediates ?? [])].map(({ pem }) => pem).join('');
+}
+
+/** PEM roots for the TLS certificates of all orderers of a channel. */
+export function ordererTlsRoots(bundle: ChannelBundle): string {
+  return (bundle.orderer?.organizations ?? []).map(({ mspId }) => tlsRootsOf(bundle, mspId)).join('');
 }
 
 /** Whether two lists contain the same orderers, in any order. */

@@ -8,6 +8,8 @@ export interface ConnectOptions {
   readonly clientCertificate?: { readonly certificate: string | Uint8Array; readonly key: string | Uint8Array };
   /** Name that the server's certificate must have, if it is not the host of the address. */
   readonly serverName?: string;
+  /** Public key that the server's certificate must have (DER of its SubjectPublicKeyInfo), in addition to its chain and name. */
+  readonly serverPublicKey?: Uint8Array;
   /** Maximum message size in bytes; default 100 MiB, as Fabric's. */
   readonly maxMessageBytes?: number;
   readonly keepalive?: { readonly intervalMs: number; readonly timeoutMs: number };

@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
 import * as grpc from '@grpc/grpc-js';
@@ -168,7 +169,7 @@ function rpcError({ code, details }: { readonly code: number; readonly details: 
 }
 
 /** Name that the server's certificate must have. */
-export function expectedName({ address, serverName }: ConnectOptions): string {
+function expectedName({ address, serverName }: ConnectOptions): string {
   return serverName ?? hostOf(address).replace(/^\[(.*)\]$/, '$1');
 }
 
@@ -183,8 +184,7 @@ function credentialsOf(options: ConnectOptions): grpc.ChannelCredentials {
   if (tlsRoots === null) {
     return grpc.credentials.createInsecure();
   }
-  const name = expectedName(options);
-  const verify: grpc.VerifyOptions = { checkServerIdentity: verifyAs(name) };
+  const verify: grpc.VerifyOptions = { checkServerIdentity: serverCheck(options) };
   try {
     return clientCertificate === undefined
       ? grpc.credentials.createSsl(pem(tlsRoots), null, null, verify)
@@ -199,9 +199,17 @@ function credentialsOf(options: ConnectOptions): grpc.ChannelCredentials {
   }
 }
 
-/** Checks the server's certificate against this name, regardless of the name that was sent. */
-export function verifyAs(name: string): NonNullable<ConnectionOptions['checkServerIdentity']> {
-  return (_, shown) => checkServerIdentity(name, shown);
+/** Checks the server's certificate against the expected name, regardless of the name that was sent, and against a pinned key. */
+export function serverCheck(options: ConnectOptions): NonNullable<ConnectionOptions['checkServerIdentity']> {
+  const { address, serverPublicKey } = options;
+  const hasKey = (der: Buffer): boolean =>
+    serverPublicKey === undefined ||
+    new X509Certificate(der).publicKey.export({ type: 'spki', format: 'der' }).equals(serverPublicKey);
+  return (_, shown) =>
+    checkServerIdentity(expectedName(options), shown) ??
+    (hasKey(shown.raw)
+      ? undefined
+      : new Error(`public key of server certificate presented by ${address} doesn't match the expected public key`));
 }
 
 export function pem(bytes: string | Uint8Array): Buffer {

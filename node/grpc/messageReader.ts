@@ -83,6 +83,36 @@ export function framed(message: Uint8Array): readonly [Buffer] | readonly [Buffe
   return [head(Buffer.allocUnsafe(HEAD_BYTES), message.length), message];
 }
 
+/** The chunks to write for several messages, each given in parts. Small parts are copied together, large ones are not copied. */
+export function framedTogether(messages: readonly (readonly Uint8Array[])[]): readonly Uint8Array[] {
+  const chunks: Uint8Array[] = [];
+  let small: Uint8Array[] = [];
+  const join = (): void => {
+    if (small.length > 0) {
+      chunks.push(Buffer.concat(small));
+      small = [];
+    }
+  };
+  for (const parts of messages) {
+    small.push(head(Buffer.allocUnsafe(HEAD_BYTES), sizeOf(parts)));
+    for (const part of parts) {
+      if (part.length <= COPIED_BYTES) {
+        small.push(part);
+      } else {
+        join();
+        chunks.push(part);
+      }
+    }
+  }
+  join();
+  return chunks;
+}
+
+/** Size of a message that is given in parts. */
+export function sizeOf(parts: readonly Uint8Array[]): number {
+  return parts.reduce((sum, { length }) => sum + length, 0);
+}
+
 function head(bytes: Buffer, length: number): Buffer {
   bytes[0] = 0;
   bytes.writeUInt32BE(length, 1);

@@ -86,6 +86,10 @@ export class ServerCall implements CallContext {
     return this.#abort.signal;
   }
 
+  retireConnection(): void {
+    this.#stream.session?.close();
+  }
+
   /** Why the call ended before its handler; null otherwise. */
   get aborted(): RpcError | null {
     return this.#reason;

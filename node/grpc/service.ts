@@ -14,6 +14,8 @@ export interface CallContext {
   readonly traceparent: string | null;
   /** Aborted when the call is cancelled, its deadline passes, its connection breaks or the server stops. */
   readonly signal: AbortSignal;
+  /** Makes the client use a new connection for its next calls. Running calls continue. */
+  readonly retireConnection?: () => void;
 }
 
 /** One method of a service. Requests and responses are protobuf bytes, so that each module decodes only what it needs. */

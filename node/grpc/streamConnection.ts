@@ -10,7 +10,7 @@ import { type ConnectionOptions, createSecureContext, TLSSocket } from 'node:tls
 import { formatMillis } from '#base/duration.ts';
 import type { ClientStream, ConnectOptions, GrpcClient } from './client.ts';
 import { STREAM_WINDOW_BYTES, widenConnectionWindow } from './flowControl.ts';
-import { expectedName, MAX_MESSAGE_BYTES, pem, sentName, verifyAs } from './grpcClient.ts';
+import { MAX_MESSAGE_BYTES, pem, sentName, serverCheck } from './grpcClient.ts';
 import { Incoming } from './incoming.ts';
 import { framed, MessageReader } from './messageReader.ts';
 import { RPC_STATUS, RpcError, type RpcStatus } from './rpcError.ts';
@@ -23,6 +23,23 @@ export type StreamClient = Pick<GrpcClient, 'address' | 'ready' | 'close'> & {
   readonly serverCertificate: Uint8Array | null;
 };
 
+/** A stream whose caller can frame messages itself, to send many in one write. */
+export interface FrameStream extends ClientStream {
+  /** @param written called when the connection has taken the chunks. Not called if the stream ends first */
+  write(chunks: readonly Uint8Array[], written: () => void): void;
+}
+
+/** A client for callers that retry on their own. */
+export interface FrameClient extends StreamClient {
+  /** Makes one attempt to connect. @throws the error of the socket or the handshake */
+  connect(timeoutMs: number): Promise<void>;
+  /** Whether the connection can open streams. */
+  readonly isOpen: boolean;
+  stream(path: string): FrameStream;
+}
+
+/** Node refuses streams while 10 MB wait to be sent, which one block may exceed. Callers limit what they queue. */
+const MAX_SESSION_MEGABYTES = 4096;
 const FIRST_RETRY_MS = 100;
 const MOST_RETRY_MS = 1000;
 const STATUS_NAMES = new Map(Object.entries(RPC_STATUS).map(([name, code]) => [String(code), name as RpcStatus]));
@@ -32,11 +49,11 @@ const STATUS_NAMES = new Map(Object.entries(RPC_STATUS).map(([name, code]) => [S
  * creates a new one. A message costs half as much as through the gRPC library, which is made for short calls.
  * @throws RpcError INVALID_ARGUMENT for certificates that cannot be read
  */
-export function connectForStreams(options: ConnectOptions): StreamClient {
+export function connectForStreams(options: ConnectOptions): FrameClient {
   return new StreamConnection(options);
 }
 
-class StreamConnection implements StreamClient {
+class StreamConnection implements FrameClient {
   readonly address: string;
   readonly #options: ConnectOptions;
   readonly #tls: ConnectionOptions | null;
@@ -56,7 +73,7 @@ class StreamConnection implements StreamClient {
     for (let wait = FIRST_RETRY_MS; !this.#closed; wait = Math.min(2 * wait, MOST_RETRY_MS)) {
       try {
         // The process may have been busy or frozen since the check below.
-        await this.#connect(Math.max(1, until - performance.now()));
+        await this.connect(Math.max(1, until - performance.now()));
         return;
       } catch (error) {
         cause = error;
@@ -69,9 +86,13 @@ class StreamConnection implements StreamClient {
     throw new RpcError('UNAVAILABLE', `no connection to ${this.address} within ${formatMillis(timeoutMs)}`, { cause });
   }
 
-  stream(path: string): ClientStream {
+  get isOpen(): boolean {
+    return this.#session !== null && !this.#session.destroyed && !this.#session.closed;
+  }
+
+  stream(path: string): FrameStream {
     const session = this.#session;
-    if (session === null || session.destroyed || session.closed) {
+    if (session === null || !this.isOpen) {
       throw new RpcError('UNAVAILABLE', `not connected to ${this.address}`);
     }
     const { serverName, maxMessageBytes = MAX_MESSAGE_BYTES } = this.#options;
@@ -96,10 +117,11 @@ class StreamConnection implements StreamClient {
   }
 
   /** Resolves when the server has shown that it speaks HTTP/2. */
-  async #connect(timeoutMs: number): Promise<void> {
+  async connect(timeoutMs: number): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     const session = connect(`${this.#tls === null ? 'http' : 'https'}://${this.address}`, {
       settings: { enablePush: false, initialWindowSize: STREAM_WINDOW_BYTES },
+      maxSessionMemory: MAX_SESSION_MEGABYTES,
       ...this.#tls,
     });
     this.#session = session;
@@ -141,7 +163,7 @@ class StreamConnection implements StreamClient {
   }
 }
 
-class Stream implements ClientStream {
+class Stream implements FrameStream {
   readonly #call: ClientHttp2Stream;
   readonly #incoming: Incoming;
   #ended = false;
@@ -194,7 +216,7 @@ class Stream implements ClientStream {
   }
 
   async send(message: Uint8Array): Promise<void> {
-    if (this.#ended || this.#call.destroyed || this.#call.writableEnded) {
+    if (this.#isGone) {
       return;
     }
     const [first, rest] = framed(message);
@@ -207,6 +229,23 @@ class Stream implements ClientStream {
       this.#room ??= Promise.withResolvers();
       await this.#room.promise;
     }
+  }
+
+  write(chunks: readonly Uint8Array[], written: () => void): void {
+    if (this.#isGone) {
+      return;
+    }
+    const done = (error?: Error | null): void => {
+      // Node also reports success for data that it discards because the stream was reset.
+      if ((error ?? null) === null && !this.#call.destroyed && !this.#call.closed) {
+        written();
+      }
+    };
+    this.#call.cork();
+    for (const [index, chunk] of chunks.entries()) {
+      this.#call.write(chunk, index === chunks.length - 1 ? done : undefined);
+    }
+    this.#call.uncork();
   }
 
   end(): void {
@@ -222,6 +261,10 @@ class Stream implements ClientStream {
 
   [Symbol.asyncIterator](): AsyncIterator<Uint8Array> {
     return this.#incoming[Symbol.asyncIterator]();
+  }
+
+  get #isGone(): boolean {
+    return this.#ended || this.#call.destroyed || this.#call.writableEnded;
   }
 
   #resume(): void {
@@ -287,7 +330,7 @@ function tlsOf(options: ConnectOptions): ConnectionOptions | null {
   };
   try {
     const secureContext = createSecureContext(material);
-    return { secureContext, servername: sentName(options), checkServerIdentity: verifyAs(expectedName(options)) };
+    return { secureContext, servername: sentName(options), checkServerIdentity: serverCheck(options) };
   } catch (cause) {
     throw new RpcError('INVALID_ARGUMENT', 'cannot read the TLS certificates or the key', { cause });
   }

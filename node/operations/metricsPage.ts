@@ -15,7 +15,6 @@ export interface FabricMetric {
 
 /** Why nodes do not export some of Fabric's metrics, by name prefix. */
 export const ABSENT: readonly (readonly [string, string])[] = [
-  ['cluster_comm_', 'a channel has a single consenter'],
   ['consensus_BFT_', 'BFT consensus is not supported'],
   ['consensus_smartbft_', 'BFT consensus is not supported'],
   ['consensus_etcdraft_snapshot_block_number', 'a channel has a single consenter'],

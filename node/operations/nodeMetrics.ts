@@ -8,6 +8,7 @@ import { PrivateDataMetrics } from '#node/gossip/privateData/privateDataMetrics.
 import { StateMetrics } from '#node/gossip/stateMetrics.ts';
 import { GrpcMetrics } from '#node/grpc/grpcMetrics.ts';
 import { BlockStoreMetrics } from '#node/ledger/blocks/blockStoreMetrics.ts';
+import { ClusterMetrics } from '#node/orderer/cluster/clusterMetrics.ts';
 import { declareTraceMetrics, type TraceStatistics } from '#node/tracing/traceMetrics.ts';
 import { CertificateMetrics } from './certificateMetrics.ts';
 import { declareLostLogLines } from './lostLogLines.ts';
@@ -46,10 +47,15 @@ export function peerMetrics(registry: Registry): PeerMetrics {
 export interface OrdererNodeMetrics {
   readonly grpc: GrpcMetrics;
   readonly deliver: DeliverMetrics;
+  readonly cluster: ClusterMetrics;
 }
 
 export function ordererNodeMetrics(registry: Registry): OrdererNodeMetrics {
-  return { grpc: new GrpcMetrics(registry), deliver: new DeliverMetrics(registry) };
+  return {
+    grpc: new GrpcMetrics(registry),
+    deliver: new DeliverMetrics(registry),
+    cluster: new ClusterMetrics(registry),
+  };
 }
 
 export interface CommonMetrics {

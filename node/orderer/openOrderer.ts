@@ -1,5 +1,6 @@
 import type { OrdererSettings } from '#config/fabric/ordererSettings.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
+import type { Cluster } from './cluster/cluster.ts';
 import { Orderer } from './orderer.ts';
 
 /**
@@ -9,6 +10,7 @@ import { Orderer } from './orderer.ts';
 export async function openOrderer(
   settings: OrdererSettings,
   { signer, tracer, operations, shutdown }: NodeContext,
+  cluster: Cluster,
   onConfig: () => void,
 ): Promise<Orderer> {
   const { tls, admin } = settings;
@@ -17,7 +19,10 @@ export async function openOrderer(
     {
       folder: settings.ledgerPath,
       pendingFolder: settings.pendingPath,
-      serverCertificate: tls?.certificate ?? null,
+      snapshotFolder: settings.snapshotPath,
+      evictionSuspicionMs: settings.evictionSuspicionMs,
+      tickIntervalOverrideMs: settings.tickIntervalOverrideMs,
+      serverCertificate: (settings.cluster.listener?.tls ?? tls)?.certificate ?? null,
       broadcast: { pipeline: 32, throttling: settings.throttling },
       checkExpiration: settings.expirationChecks,
       participation:
@@ -26,6 +31,7 @@ export async function openOrderer(
     {
       signer,
       tracer,
+      cluster,
       registry: operations.registry,
       warn: (message, error) => log.warn({ err: error }, message),
       info: (message) => log.info({}, message),

@@ -4,6 +4,7 @@ import type { GrpcService, Method } from '#node/grpc/service.ts';
 import { BLOCK_STORE_DEFAULTS, type BlockStoreOptions } from '#node/ledger/blocks/blockStore.ts';
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { Broadcast, type BroadcastOptions } from './broadcast.ts';
+import type { Cluster } from './cluster/cluster.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
 import type { PendingDurability } from './consensus/single/pendingLog.ts';
 import { SingleConsensus } from './consensus/single/singleConsensus.ts';
@@ -16,6 +17,12 @@ export interface OrdererOptions {
   readonly folder: string;
   /** Fabric's `Consensus.WALDir`: messages that are not in a block yet. */
   readonly pendingFolder: string;
+  /** Fabric's `Consensus.SnapDir`. Null: the folder `_snapshots` in `pendingFolder`. */
+  readonly snapshotFolder: string | null;
+  /** Time without a leader after which a consenter checks whether it was removed. */
+  readonly evictionSuspicionMs: number;
+  /** Null: each channel's own interval. */
+  readonly tickIntervalOverrideMs: number | null;
   /** PEM of the TLS server's certificate, by which this orderer finds itself among a channel's consenters; null without TLS. */
   readonly serverCertificate: string | Uint8Array | null;
   readonly pending: PendingDurability;
@@ -31,6 +38,9 @@ export interface OrdererOptions {
 
 /** Defaults for all options except paths and certificates. */
 export const ORDERER_DEFAULTS = {
+  snapshotFolder: null,
+  evictionSuspicionMs: 10 * 60_000,
+  tickIntervalOverrideMs: null,
   pending: 'written',
   // Enough for the blocks that peers request right after their creation.
   blocks: { ...BLOCK_STORE_DEFAULTS, cacheBytes: 4 * 1024 * 1024 },
@@ -45,6 +55,8 @@ export interface OrdererModules {
   /** Default: nothing is recorded. */
   readonly tracer?: Tracer;
   readonly registry?: Registry;
+  /** Reaches the other orderers. The caller serves its services, and closes it after the orderer. Default: one without TLS. */
+  readonly cluster?: Cluster;
   /** Log messages for the operator. */
   readonly warn?: (message: string, error: unknown) => void;
   readonly info?: (message: string) => void;

@@ -3,10 +3,11 @@ import type { OrdererSettings } from '#config/fabric/ordererSettings.ts';
 import { openDeliver } from '#node/deliver/openDeliver.ts';
 import { ordererDeliver } from '#node/deliver/ordererDeliver.ts';
 import type { GrpcServer } from '#node/grpc/grpcServer.ts';
-import { checkServerTls } from '#node/grpc/tlsMaterial.ts';
+import { checkKeyPair, checkServerTls } from '#node/grpc/tlsMaterial.ts';
 import { ordererNodeMetrics } from '#node/operations/nodeMetrics.ts';
 import type { NodeOperations } from '#node/operations/nodeOperations.ts';
 import { NODE_RELEASE } from './nodeRelease.ts';
+import { GrpcCluster } from '#node/orderer/cluster/grpcCluster.ts';
 import { openOrderer } from '#node/orderer/openOrderer.ts';
 import type { Orderer } from '#node/orderer/orderer.ts';
 import { watchCertificates } from './certificateExpiry.ts';
@@ -44,13 +45,9 @@ interface OrdererParts {
 }
 
 async function startParts(settings: OrdererSettings, modules: NodeModules, shutdown: Shutdown): Promise<OrdererParts> {
-  const { tls, admin, expirationChecks } = settings;
-  if (tls !== null) {
-    checkServerTls(tls);
-  }
-  if (admin !== null && admin.tls !== null) {
-    checkServerTls(admin.tls, 'admin TLS');
-  }
+  const { tls, admin, expirationChecks, maxReceiveBytes, maxSendBytes } = settings;
+  const { listener, clientCertificate } = settings.cluster;
+  checkCertificates(settings);
   const context = await openNodeContext(
     settings,
     { serviceType: 'fabric-orderer', folder: settings.ledgerPath, verificationThreads: availableParallelism() },
@@ -60,8 +57,17 @@ async function startParts(settings: OrdererSettings, modules: NodeModules, shutd
   const { operations } = context;
   const metrics = ordererNodeMetrics(operations.registry);
   const clientRoots = new ClientRoots(tls, () => bundlesOf(orderer));
+  const consenterRoots = new ClientRoots(listener?.tls ?? null, () => bundlesOf(orderer));
 
-  const orderer = await openOrderer(settings, context, () => clientRoots.refresh());
+  const cluster = new GrpcCluster(
+    { ...settings.cluster, maxReceiveBytes, maxSendBytes },
+    { metrics: metrics.cluster, log: operations.logs.named('orderer.common.cluster') },
+  );
+  shutdown.add(() => cluster.close());
+  const orderer = await openOrderer(settings, context, cluster, () => {
+    clientRoots.refresh();
+    consenterRoots.refresh();
+  });
   const deliver = openDeliver(
     { tls, timeWindowMs: settings.timeWindowMs, expirationCheck: expirationChecks },
     context,
@@ -69,19 +75,33 @@ async function startParts(settings: OrdererSettings, modules: NodeModules, shutd
   );
   const services = [
     { name: 'orderer.AtomicBroadcast', methods: { Broadcast: orderer.broadcast, Deliver: ordererDeliver(deliver) } },
-    ...orderer.services,
+    ...(listener === null ? cluster.services : []),
   ];
-  const server = await serve(settings, services, { metrics: metrics.grpc, shutdown });
+  const servedBy = { metrics: metrics.grpc, shutdown };
+  if (listener !== null) {
+    const own = { ...settings, listenAddress: listener.address, tls: listener.tls };
+    consenterRoots.guard(await serve(own, cluster.services, servedBy));
+  }
+  const server = await serve(settings, services, servedBy);
   clientRoots.guard(server);
 
   const log = operations.logs.named('orderer.common.server');
-  const shown = { 'server TLS': tls, 'admin TLS': admin?.tls, 'operations TLS': settings.operations.tls };
+  const isShared =
+    tls !== null && clientCertificate !== null && Buffer.compare(tls.certificate, clientCertificate.certificate) === 0;
+  const shown = {
+    'server TLS': tls,
+    'client TLS': isShared ? null : clientCertificate,
+    'cluster TLS': listener?.tls,
+    'admin TLS': admin?.tls,
+    'operations TLS': settings.operations.tls,
+  };
   watchCertificates(context, shown, log);
   context.tracer.nodeStart(NODE_RELEASE, server.address);
   shutdown.add(() => context.problems.stopping());
   log.info(
     {
       address: server.address,
+      cluster: listener?.address ?? server.address,
       admin: orderer.participation?.address ?? null,
       operations: operations.address,
       msp: settings.localMspId,
@@ -90,6 +110,22 @@ async function startParts(settings: OrdererSettings, modules: NodeModules, shutd
     'orderer is ready',
   );
   return { orderer, operations, server };
+}
+
+/** @throws GrpcServerError */
+function checkCertificates({ tls, admin, cluster }: OrdererSettings): void {
+  if (tls !== null) {
+    checkServerTls(tls);
+  }
+  if (admin !== null && admin.tls !== null) {
+    checkServerTls(admin.tls, 'admin TLS');
+  }
+  if (cluster.listener !== null) {
+    checkServerTls(cluster.listener.tls, 'cluster TLS');
+  }
+  if (cluster.clientCertificate !== null) {
+    checkKeyPair(cluster.clientCertificate.certificate, cluster.clientCertificate.key, 'cluster client TLS');
+  }
 }
 
 function bundlesOf({ registrar }: Orderer) {

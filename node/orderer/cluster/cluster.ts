@@ -38,14 +38,14 @@ export interface ClusterHandler {
 /** One channel's communication with its other consenters. */
 export interface ChannelCluster {
   /**
-   * Replaces the members. Streams to those that are unchanged stay open.
+   * Replaces the members. Streams to those that are unchanged stay open, and the others still get what is queued for them.
    * @param members without this orderer
    * @param tlsRoots PEM roots of their server certificates: `ordererTlsRoots(bundle)`
    */
   configure(members: readonly ClusterMember[], tlsRoots: string): void;
   /**
    * Queues a message, also while the connection is being established. The bytes must not change afterwards.
-   * @returns false if it was dropped: the buffer is full, the member is unknown, or it was unreachable a moment ago
+   * @returns false if it was dropped: the buffer is full, the message is too large, or the member is unknown
    */
   sendConsensus(to: number, payload: Uint8Array, metadata: Uint8Array): boolean;
   /**

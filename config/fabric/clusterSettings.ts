@@ -1,0 +1,92 @@
+import type { FabricConfig } from './fabricConfig.ts';
+import { FabricConfigError } from './fabricConfigError.ts';
+import type { TlsSettings } from './tlsSettings.ts';
+
+const SECTION = 'General.Cluster';
+const LISTENER_KEYS = ['ListenAddress', 'ListenPort', 'ServerCertificate', 'ServerPrivateKey'] as const;
+
+/** `General.Cluster`: how an orderer communicates with other orderers. Durations are in milliseconds. */
+export interface ClusterSettings {
+  /** Null: other consenters call the general listener. */
+  readonly listener: { readonly address: string; readonly tls: TlsSettings } | null;
+  /** Whether the listener that other consenters call has TLS. */
+  readonly tls: boolean;
+  /** PEM; null if the orderer has none. */
+  readonly clientCertificate: { readonly certificate: Uint8Array; readonly key: Uint8Array } | null;
+  /** PEM. */
+  readonly rootCas: readonly Uint8Array[];
+  readonly dialTimeoutMs: number;
+  readonly rpcTimeoutMs: number;
+  /** In messages. */
+  readonly sendBufferSize: number;
+  readonly expiryWarningMs: number;
+  readonly replication: {
+    readonly bufferBytes: number;
+    readonly pullTimeoutMs: number;
+    readonly retryTimeoutMs: number;
+    readonly maxRetries: number;
+  };
+}
+
+/** @param general TLS of the general listener @throws FabricConfigError */
+export function clusterSettings(config: FabricConfig, general: TlsSettings | null): ClusterSettings {
+  const positive = (key: string, kind: 'count' | 'duration' | 'size'): number =>
+    config.positive(`${SECTION}.${key}`, kind) as number;
+  const address = listenAddress(config);
+  const tls = address !== null || general !== null;
+  // Without TLS, the files need not exist.
+  const rootCas = tls ? config.readAll(`${SECTION}.RootCAs`) : [];
+  const listener =
+    address === null
+      ? null
+      : { address, tls: { ...keyPair(config, 'Server'), clientRoots: rootCas, clientAuthRequired: true } };
+  const hasOwn = ['ClientCertificate', 'ClientPrivateKey'].some(
+    (key) => config.get(`${SECTION}.${key}`, 'path') !== null,
+  );
+  const shared = listener === null && general !== null ? { certificate: general.certificate, key: general.key } : null;
+  return {
+    listener,
+    tls,
+    clientCertificate: tls && hasOwn ? keyPair(config, 'Client') : shared,
+    rootCas,
+    dialTimeoutMs: positive('DialTimeout', 'duration'),
+    rpcTimeoutMs: positive('RPCTimeout', 'duration'),
+    sendBufferSize: positive('SendBufferSize', 'count'),
+    expiryWarningMs: positive('CertExpirationWarningThreshold', 'duration'),
+    replication: {
+      bufferBytes: positive('ReplicationBufferSize', 'size'),
+      pullTimeoutMs: positive('ReplicationPullTimeout', 'duration'),
+      retryTimeoutMs: positive('ReplicationRetryTimeout', 'duration'),
+      maxRetries: positive('ReplicationMaxRetries', 'count'),
+    },
+  };
+}
+
+/** Of the separate listener; null if there is none. */
+function listenAddress(config: FabricConfig): string | null {
+  const values = {
+    ListenAddress: config.get(`${SECTION}.ListenAddress`, 'text'),
+    ListenPort: config.positive(`${SECTION}.ListenPort`, 'count'),
+    ServerCertificate: config.get(`${SECTION}.ServerCertificate`, 'path'),
+    ServerPrivateKey: config.get(`${SECTION}.ServerPrivateKey`, 'path'),
+  };
+  const missing = LISTENER_KEYS.filter((key) => values[key] === null);
+  if (missing.length === LISTENER_KEYS.length) {
+    return null;
+  }
+  if (missing.length > 0) {
+    throw new FabricConfigError(
+      'bad_value',
+      `a separate cluster listener also needs ${missing.map((key) => `${SECTION}.${key}`).join(', ')}. Set all of ${LISTENER_KEYS.join(', ')}, or none to use the general listener`,
+    );
+  }
+  const host = values.ListenAddress as string;
+  return `${host.includes(':') && !host.startsWith('[') ? `[${host}]` : host}:${values.ListenPort}`;
+}
+
+function keyPair(config: FabricConfig, role: 'Client' | 'Server'): NonNullable<ClusterSettings['clientCertificate']> {
+  return {
+    certificate: config.read(`${SECTION}.${role}Certificate`),
+    key: config.read(`${SECTION}.${role}PrivateKey`),
+  };
+}

@@ -1,0 +1,64 @@
+import type { Certificate } from '#node/crypto/certificate.ts';
+import type { LogSink } from '#node/operations/nodeLogs.ts';
+
+/** Minimum time between two equal warnings, as Fabric's about expiry. */
+const REPEAT_MS = 5 * 60_000;
+/** Strangers choose what they are refused for, so the memory is limited. Further warnings wait until earlier ones are forgotten. */
+const MAX_WARNINGS = 200;
+
+/** Where a warning applies. */
+export interface Remote {
+  readonly channel: string;
+  /** `host:port`. */
+  readonly endpoint: string;
+}
+
+/** The log of the communication between consenters. A failure repeats with every heartbeat, but its warning does not. */
+export class ClusterLog {
+  readonly #log: Pick<LogSink, 'info' | 'warn'> | null;
+  readonly #expiryWarningMs: number;
+  readonly #now: () => number;
+  /** Time of each recent warning, oldest first. */
+  readonly #warned = new Map<string, number>();
+
+  constructor(expiryWarningMs: number, log: Pick<LogSink, 'info' | 'warn'> | null, now: () => number) {
+    this.#log = log;
+    this.#expiryWarningMs = expiryWarningMs;
+    this.#now = now;
+  }
+
+  /** Reports a new connection. The next failure at this endpoint is news again. */
+  connected(endpoint: string): void {
+    for (const key of this.#warned.keys()) {
+      if (key.startsWith(`${endpoint} `)) {
+        this.#warned.delete(key);
+      }
+    }
+    this.#log?.info({ endpoint }, 'connected to consenter');
+  }
+
+  warn(remote: Remote, message: string): void {
+    const now = this.#now();
+    for (const [key, time] of this.#warned) {
+      if (now - time < REPEAT_MS) {
+        break;
+      }
+      this.#warned.delete(key);
+    }
+    const key = `${remote.endpoint} ${remote.channel} ${message}`;
+    if (!this.#warned.has(key) && this.#warned.size < MAX_WARNINGS) {
+      this.#warned.set(key, now);
+      this.#log?.warn(remote, message);
+    }
+  }
+
+  /** Warns if the certificate that another consenter has shown expires soon. */
+  checkExpiry({ subject, notAfter }: Certificate, role: 'client' | 'server', channel: string, endpoint: string): void {
+    if (notAfter.getTime() - this.#now() <= this.#expiryWarningMs) {
+      this.warn(
+        { channel, endpoint },
+        `the ${role} TLS certificate of consenter ${subject.commonName ?? endpoint} is valid only until ${notAfter.toISOString()}. Renew it; with the same key, that needs no configuration update`,
+      );
+    }
+  }
+}

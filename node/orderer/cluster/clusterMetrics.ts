@@ -1,0 +1,91 @@
+import { Counter, Gauge, type Registry } from 'prom-client';
+import { ByLabels, HeldHistogram, type HistogramSeries } from '#node/metrics/heldSeries.ts';
+import type { StreamKind } from './cluster.ts';
+
+const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
+const MESSAGE_TYPES = { consensus: 'consensus', submit: 'transaction' } as const;
+
+/** The queue of one kind of messages for one member of a channel. */
+export interface EgressQueue {
+  readonly channelId: string;
+  readonly endpoint: string;
+  readonly kind: StreamKind;
+  readonly length: number;
+  readonly capacity: number;
+  readonly hasStream: boolean;
+}
+
+/** Fabric's metrics `cluster_comm_*`. Gauges are read from the sets when they are exported, so messages cost them nothing. */
+export class ClusterMetrics {
+  readonly queues = new Set<EgressQueue>();
+  readonly connections = new Set<{ readonly isOpen: boolean }>();
+  readonly ingressStreams: Gauge;
+  readonly #sendTime: ByLabels<HistogramSeries>;
+  readonly #dropped: Counter<'host' | 'channel'>;
+
+  constructor(registry: Registry) {
+    const { queues, connections } = this;
+    const registers = [registry];
+    const gauge = (name: string, help: string, labelNames: readonly string[], fill: (gauge: Gauge) => void): Gauge =>
+      new Gauge({
+        name: `cluster_comm_${name}`,
+        help,
+        labelNames,
+        registers,
+        collect() {
+          this.reset();
+          fill(this);
+        },
+      });
+    const ofQueues = (name: string, help: string, value: 'length' | 'capacity'): Gauge =>
+      gauge(name, help, ['host', 'msg_type', 'channel'], (one) => {
+        for (const queue of queues) {
+          one.set(
+            { host: queue.endpoint, msg_type: MESSAGE_TYPES[queue.kind], channel: queue.channelId },
+            queue[value],
+          );
+        }
+      });
+    const countStreams = (one: Gauge): void => {
+      for (const { channelId, hasStream } of queues) {
+        one.inc({ channel: channelId }, hasStream ? 1 : 0);
+      }
+    };
+    ofQueues('egress_queue_length', 'Length of the egress queue.', 'length');
+    ofQueues('egress_queue_capacity', 'Capacity of the egress queue.', 'capacity');
+    // Fabric has one worker for each stream.
+    gauge('egress_queue_workers', 'Count of egress queue workers.', ['channel'], countStreams);
+    gauge('egress_stream_count', 'Count of streams to other nodes.', ['channel'], countStreams);
+    gauge('egress_tls_connection_count', 'Count of TLS connections to other nodes.', [], (one) =>
+      one.set([...connections].filter(({ isOpen }) => isOpen).length),
+    );
+    this.ingressStreams = new Gauge({
+      name: 'cluster_comm_ingress_stream_count',
+      help: 'Count of streams from other nodes.',
+      registers,
+    });
+    const labelNames = ['host', 'channel'] as const;
+    const sendTime = new HeldHistogram({
+      name: 'cluster_comm_msg_send_time',
+      help: 'The time it takes to send a message in seconds.',
+      buckets: BUCKETS,
+      labelNames,
+      registers,
+    });
+    this.#sendTime = new ByLabels((host, channel) => sendTime.held({ host, channel }));
+    this.#dropped = new Counter({
+      name: 'cluster_comm_msg_dropped_count',
+      help: 'Count of messages dropped.',
+      labelNames,
+      registers,
+    });
+  }
+
+  sendTime({ endpoint, channelId }: EgressQueue): HistogramSeries {
+    return this.#sendTime.of(endpoint, channelId);
+  }
+
+  dropped({ endpoint, channelId }: EgressQueue): void {
+    this.#dropped.inc({ host: endpoint, channel: channelId });
+  }
+}

@@ -1,0 +1,239 @@
+import { formatMillis } from '#base/duration.ts';
+import { framedTogether, sizeOf } from '#node/grpc/messageReader.ts';
+import type { HistogramSeries } from '#node/metrics/heldSeries.ts';
+import { OrdererError, textOfError } from '../ordererError.ts';
+import type { StreamKind } from './cluster.ts';
+import type { ClusterLog } from './clusterLog.ts';
+import type { ClusterMetrics, EgressQueue } from './clusterMetrics.ts';
+import type { MemberConnection, OpenedStream } from './memberConnection.ts';
+import type { MessageParts } from './stepRequest.ts';
+
+/** A write ends with the message that reaches this size, so that the timeout measures progress and not the length of the queue. */
+const BATCH_BYTES = 1024 * 1024;
+/** How long a stream that is closed may take to deliver its last messages. */
+const LINGER_MS = 1000;
+
+export interface EgressOptions {
+  readonly channelId: string;
+  readonly endpoint: string;
+  readonly kind: StreamKind;
+  /** Number of consensus messages that may wait. */
+  readonly capacity: number;
+  readonly timeoutMs: number;
+  readonly maxMessageBytes: number;
+}
+
+export interface EgressModules {
+  readonly connection: MemberConnection;
+  readonly metrics: ClusterMetrics | null;
+  readonly log: ClusterLog;
+  readonly onFailure: (error: Error) => void;
+}
+
+/** Messages that share a write. */
+interface Batch {
+  readonly messages: MessageParts[];
+  bytes: number;
+  /** Null unless somebody waits for it. */
+  written: PromiseWithResolvers<void> | null;
+}
+
+/** Sends one kind of a channel's messages to one member, in order. After a failure, the next message opens a new stream. */
+export class EgressStream implements EgressQueue {
+  readonly channelId: string;
+  readonly endpoint: string;
+  readonly kind: StreamKind;
+  readonly capacity: number;
+  readonly #options: EgressOptions;
+  readonly #modules: EgressModules;
+  readonly #sendTime: HistogramSeries | null;
+  #queue: Batch[] = [];
+  #length = 0;
+  #writing: Batch | null = null;
+  #opened: OpenedStream | null = null;
+  /** Whether a stream is open or being opened. */
+  #running = false;
+  #scheduled = false;
+  #timeout: NodeJS.Timeout | null = null;
+  #closing: PromiseWithResolvers<void> | null = null;
+
+  constructor(options: EgressOptions, modules: EgressModules) {
+    this.channelId = options.channelId;
+    this.endpoint = options.endpoint;
+    this.kind = options.kind;
+    this.capacity = options.capacity;
+    this.#options = options;
+    this.#modules = modules;
+    this.#sendTime = modules.metrics?.sendTime(this) ?? null;
+    modules.metrics?.queues.add(this);
+  }
+
+  /** Number of messages that wait for their write. */
+  get length(): number {
+    return this.#length;
+  }
+
+  get hasStream(): boolean {
+    return this.#opened !== null;
+  }
+
+  /** Queues a message if there is room. */
+  offer(message: MessageParts): boolean {
+    const bytes = sizeOf(message);
+    const refusal =
+      this.#length >= this.capacity
+        ? `${this.capacity} wait already (General.Cluster.SendBufferSize)`
+        : this.#tooLarge(bytes);
+    if (refusal === null) {
+      this.#add(message, bytes);
+      return true;
+    }
+    this.#modules.metrics?.dropped(this);
+    this.#warn(`dropped a consensus message: ${refusal}`);
+    return false;
+  }
+
+  /** Queues a message, and resolves when the connection has taken it. @throws OrdererError `unavailable` */
+  send(message: MessageParts): Promise<void> {
+    const bytes = sizeOf(message);
+    const refusal = this.#tooLarge(bytes);
+    if (refusal !== null) {
+      return Promise.reject(this.#unavailable(refusal));
+    }
+    const batch = this.#add(message, bytes);
+    batch.written ??= Promise.withResolvers();
+    return batch.written.promise;
+  }
+
+  /** Ends the stream after the queued messages. Resolves when the member has read them, or after a short time. */
+  async close(): Promise<void> {
+    this.#modules.metrics?.queues.delete(this);
+    this.#closing = Promise.withResolvers();
+    if (this.#running) {
+      const timer = setTimeout(this.#closing.resolve, LINGER_MS);
+      this.#flush();
+      await this.#closing.promise;
+      clearTimeout(timer);
+      this.#fail(new Error('the stream was closed'));
+    }
+  }
+
+  #tooLarge(bytes: number): string | null {
+    const { maxMessageBytes } = this.#options;
+    return bytes > maxMessageBytes ? `it is larger than ${maxMessageBytes} bytes (General.MaxSendMsgSize)` : null;
+  }
+
+  #add(message: MessageParts, bytes: number): Batch {
+    let batch = this.#queue.at(-1);
+    if (batch === undefined || batch.bytes >= BATCH_BYTES) {
+      batch = { messages: [], bytes: 0, written: null };
+      this.#queue.push(batch);
+    }
+    batch.messages.push(message);
+    batch.bytes += bytes;
+    this.#length++;
+    if (!this.#running) {
+      this.#running = true;
+      void this.#run();
+    } else if (!this.#scheduled && this.#writing === null) {
+      this.#scheduled = true;
+      // Envelopes arrive from many clients during a turn of the event loop. Consensus messages must not wait for its end.
+      (this.kind === 'submit' ? setImmediate : queueMicrotask)(() => {
+        this.#scheduled = false;
+        this.#flush();
+      });
+    }
+    return batch;
+  }
+
+  /** The life of one stream. */
+  async #run(): Promise<void> {
+    let opened: OpenedStream | null = null;
+    let reason: unknown = new Error('the consenter ended the stream');
+    try {
+      opened = await this.#modules.connection.open();
+      if (!this.#running) {
+        opened.stream.cancel();
+        return;
+      }
+      this.#opened = opened;
+      this.#flush();
+      for await (const _ of opened.stream) {
+        // Fabric's consenters send no responses. Reading notices the end of the stream.
+      }
+    } catch (error) {
+      reason = error;
+    }
+    // After a timeout, a newer stream may have taken its place.
+    if (opened === this.#opened) {
+      this.#fail(reason);
+    }
+  }
+
+  #flush(): void {
+    const opened = this.#opened;
+    if (opened === null || this.#writing !== null) {
+      return;
+    }
+    const batch = this.#queue.shift();
+    if (batch === undefined) {
+      if (this.#closing !== null) {
+        opened.stream.end();
+      }
+      return;
+    }
+    this.#writing = batch;
+    this.#length -= batch.messages.length;
+    this.#modules.log.checkExpiry(opened.certificate, 'server', this.channelId, this.endpoint);
+    this.#timeout = this.#timeout?.refresh() ?? setTimeout(() => this.#timedOut(), this.#options.timeoutMs).unref();
+    const started = performance.now();
+    opened.stream.write(framedTogether(batch.messages), () => {
+      if (this.#writing === batch) {
+        this.#writing = null;
+        const seconds = (performance.now() - started) / 1000;
+        batch.messages.forEach(() => this.#sendTime?.observe(seconds));
+        batch.written?.resolve();
+        this.#flush();
+      }
+    });
+  }
+
+  #timedOut(): void {
+    if (this.#writing !== null) {
+      this.#fail(
+        new Error(`it took no data for ${formatMillis(this.#options.timeoutMs)} (General.Cluster.RPCTimeout)`),
+      );
+    }
+  }
+
+  /** Ends the stream and discards its messages. */
+  #fail(reason: unknown): void {
+    const lost = [this.#writing, ...this.#queue];
+    this.#opened?.stream.cancel();
+    clearTimeout(this.#timeout ?? undefined);
+    this.#timeout = null;
+    this.#opened = null;
+    this.#writing = null;
+    this.#queue = [];
+    this.#length = 0;
+    this.#running = false;
+    const error = this.#unavailable(textOfError(reason), reason);
+    for (const batch of lost) {
+      batch?.written?.reject(error);
+    }
+    if (this.#closing === null) {
+      this.#warn(error.message);
+      this.#modules.onFailure(error);
+    } else {
+      this.#closing.resolve();
+    }
+  }
+
+  #unavailable(reason: string, cause?: unknown): OrdererError {
+    return new OrdererError('unavailable', `cannot send to consenter ${this.endpoint}: ${reason}`, { cause });
+  }
+
+  #warn(message: string): void {
+    this.#modules.log.warn({ channel: this.channelId, endpoint: this.endpoint }, message);
+  }
+}

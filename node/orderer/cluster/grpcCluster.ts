@@ -1,0 +1,161 @@
+import type { ClusterSettings } from '#config/fabric/clusterSettings.ts';
+import { DAY_MS } from '#base/timeUnits.ts';
+import type { Certificate } from '#node/crypto/certificate.ts';
+import type { ConnectOptions } from '#node/grpc/client.ts';
+import { MAX_MESSAGE_BYTES } from '#node/grpc/grpcClient.ts';
+import type { GrpcService } from '#node/grpc/service.ts';
+import { certificateHash } from '#node/grpc/tlsMaterial.ts';
+import type { LogSink } from '#node/operations/nodeLogs.ts';
+import type { ChannelCluster, Cluster, ClusterHandler, OrdererDialer, StreamKind } from './cluster.ts';
+import { ClusterLog } from './clusterLog.ts';
+import type { ClusterMetrics } from './clusterMetrics.ts';
+import { clusterService } from './clusterService.ts';
+import { EgressStream } from './egressStream.ts';
+import { keyOf, type Link, MemberChannel } from './memberChannel.ts';
+import { MemberConnection } from './memberConnection.ts';
+
+/** Longer than the minute that Fabric's servers demand between two pings. They disconnect clients whose timers fire a moment early. */
+const KEEPALIVE = { intervalMs: 65_000, timeoutMs: 20_000 };
+
+export interface ClusterOptions extends Omit<ClusterSettings, 'listener' | 'clientCertificate' | 'replication'> {
+  readonly clientCertificate: NonNullable<ConnectOptions['clientCertificate']> | null;
+  readonly replication: Partial<ClusterSettings['replication']>;
+  readonly maxReceiveBytes: number;
+  readonly maxSendBytes: number;
+}
+
+/** Fabric's defaults. */
+export const CLUSTER_DEFAULTS = {
+  clientCertificate: null,
+  rootCas: [],
+  dialTimeoutMs: 5000,
+  rpcTimeoutMs: 7000,
+  sendBufferSize: 100,
+  expiryWarningMs: 7 * DAY_MS,
+  replication: { bufferBytes: 20 * 1024 * 1024, pullTimeoutMs: 5000, retryTimeoutMs: 5000, maxRetries: 12 },
+  maxReceiveBytes: MAX_MESSAGE_BYTES,
+  maxSendBytes: MAX_MESSAGE_BYTES,
+} as const satisfies Omit<ClusterOptions, 'tls'>;
+
+export interface ClusterModules {
+  readonly metrics?: ClusterMetrics;
+  readonly log?: Pick<LogSink, 'info' | 'warn'>;
+  /** Clock, which tests replace. */
+  readonly now?: () => number;
+}
+
+/** Both ends of `orderer.Cluster`. Channels share one connection to each other orderer. */
+export class GrpcCluster implements Cluster {
+  readonly services: readonly GrpcService[];
+  readonly missingSetting: string | null;
+  readonly clientCertificate: Uint8Array | null;
+  readonly dialer: OrdererDialer;
+  readonly #options: ClusterOptions;
+  readonly #metrics: ClusterMetrics | null;
+  readonly #log: ClusterLog;
+  readonly #channels = new Map<string, MemberChannel>();
+  /** By endpoint and public key. */
+  readonly #connections = new Map<string, { readonly connection: MemberConnection; links: number }>();
+  readonly #closing = new Set<Promise<void>>();
+
+  /** @param options `tls` is by default whether there is a client certificate */
+  constructor(options: Partial<ClusterOptions>, { metrics, log, now = Date.now }: ClusterModules = {}) {
+    const all = { ...CLUSTER_DEFAULTS, tls: (options.clientCertificate ?? null) !== null, ...options };
+    this.#options = all;
+    this.#metrics = metrics ?? null;
+    this.#log = new ClusterLog(all.expiryWarningMs, log ?? null, now);
+    this.services = [clusterService({ channels: this.#channels, metrics: this.#metrics, log: this.#log })];
+    this.missingSetting = missingSetting(all);
+    this.clientCertificate =
+      all.clientCertificate === null ? null : Buffer.from(all.clientCertificate.certificate as string);
+    this.dialer = {
+      connectOptions: ({ address, tlsRoots }) => this.#connectOptions(address, [tlsRoots]),
+      certificateHash: this.clientCertificate === null ? null : certificateHash(this.clientCertificate),
+      replication: { ...CLUSTER_DEFAULTS.replication, ...all.replication, dialTimeoutMs: all.dialTimeoutMs },
+    };
+  }
+
+  open(channelId: string, handler: ClusterHandler): ChannelCluster {
+    this.#channels.get(channelId)?.close();
+    const channel: MemberChannel = new MemberChannel(channelId, {
+      handler,
+      link: (endpoint, server, onFailure) => this.#link(channelId, endpoint, server, onFailure),
+      onClose: () => this.#channels.delete(channelId),
+    });
+    this.#channels.set(channelId, channel);
+    return channel;
+  }
+
+  /** Closes all channels, and waits a short time for their last messages to be delivered. */
+  async close(): Promise<void> {
+    for (const channel of this.#channels.values()) {
+      channel.close();
+    }
+    await Promise.all(this.#closing);
+  }
+
+  #link(
+    channelId: string,
+    endpoint: string,
+    server: Certificate,
+    onFailure: (kind: StreamKind, error: Error) => void,
+  ): Link {
+    const name = `${endpoint} ${keyOf(server)}`;
+    const shared = this.#connections.get(name) ?? { connection: this.#connection(endpoint, server), links: 0 };
+    const { connection } = shared;
+    this.#connections.set(name, shared);
+    this.#metrics?.connections.add(connection);
+    shared.links++;
+    const { sendBufferSize: capacity, rpcTimeoutMs: timeoutMs, maxSendBytes: maxMessageBytes } = this.#options;
+    const stream = (kind: StreamKind): EgressStream =>
+      new EgressStream(
+        { channelId, endpoint, kind, capacity, timeoutMs, maxMessageBytes },
+        { connection, metrics: this.#metrics, log: this.#log, onFailure: (error) => onFailure(kind, error) },
+      );
+    const streams = { consensus: stream('consensus'), submit: stream('submit') };
+    const release = async (): Promise<void> => {
+      await Promise.all([streams.consensus.close(), streams.submit.close()]);
+      if (--shared.links === 0) {
+        this.#connections.delete(name);
+        this.#metrics?.connections.delete(connection);
+        connection.close();
+      }
+    };
+    const close = (): void => {
+      const closing = release().finally(() => this.#closing.delete(closing));
+      this.#closing.add(closing);
+    };
+    return { connection, streams, close };
+  }
+
+  #connection(endpoint: string, { rawPublicKey }: Certificate): MemberConnection {
+    const options = (): ConnectOptions => {
+      if (this.missingSetting !== null) {
+        throw new Error(this.missingSetting);
+      }
+      const roots = new Set(Array.from(this.#channels.values(), ({ tlsRoots }) => tlsRoots));
+      return { ...this.#connectOptions(endpoint, [...roots]), serverPublicKey: rawPublicKey };
+    };
+    return new MemberConnection(options, this.#options.dialTimeoutMs, this.#log);
+  }
+
+  #connectOptions(address: string, channelRoots: readonly string[]): ConnectOptions {
+    const { tls, rootCas, clientCertificate, maxReceiveBytes } = this.#options;
+    return {
+      address,
+      tlsRoots: tls ? [...channelRoots, ...rootCas.map((pem) => Buffer.from(pem).toString())].join('\n') : null,
+      ...(clientCertificate === null ? {} : { clientCertificate }),
+      maxMessageBytes: maxReceiveBytes,
+      keepalive: KEEPALIVE,
+    };
+  }
+}
+
+function missingSetting({ tls, clientCertificate }: ClusterOptions): string | null {
+  if (!tls) {
+    return 'consenters authenticate each other by TLS. Set General.TLS.Enabled to true, with the certificate that the channel lists for this orderer';
+  }
+  return clientCertificate === null
+    ? 'an orderer with a separate cluster listener needs a client certificate. Set General.Cluster.ClientCertificate and General.Cluster.ClientPrivateKey'
+    : null;
+}

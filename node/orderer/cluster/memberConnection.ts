@@ -1,0 +1,82 @@
+import { Certificate } from '#node/crypto/certificate.ts';
+import type { ConnectOptions } from '#node/grpc/client.ts';
+import { connectForStreams, type FrameClient, type FrameStream } from '#node/grpc/streamConnection.ts';
+import type { ClusterLog } from './clusterLog.ts';
+
+const STEP = '/orderer.Cluster/Step';
+const FIRST_RETRY_MS = 50;
+/** Short, because a consenter that has restarted gets no blocks until the leader reaches it. */
+const MAX_RETRY_MS = 1000;
+
+export interface OpenedStream {
+  readonly stream: FrameStream;
+  /** The one that the server has shown, which may be a renewal of the configured one. */
+  readonly certificate: Certificate;
+}
+
+/** The connection to one other orderer, which all channels share. It connects when a stream is needed. */
+export class MemberConnection {
+  readonly #options: () => ConnectOptions;
+  readonly #dialTimeoutMs: number;
+  readonly #log: ClusterLog;
+  #client: FrameClient | null = null;
+  #certificate: Certificate | null = null;
+  #connecting: Promise<void> | null = null;
+  #retryMs = 0;
+  #endPause: (() => void) | null = null;
+  #closed = false;
+
+  /** @param options read for each attempt, because the roots follow the channels' configurations */
+  constructor(options: () => ConnectOptions, dialTimeoutMs: number, log: ClusterLog) {
+    this.#options = options;
+    this.#dialTimeoutMs = dialTimeoutMs;
+    this.#log = log;
+  }
+
+  get isOpen(): boolean {
+    return this.#connecting === null && this.#client?.isOpen === true;
+  }
+
+  /** Opens a stream of `Step`. After a failed attempt to connect, it pauses first. @throws why it cannot connect */
+  async open(): Promise<OpenedStream> {
+    if (!this.isOpen) {
+      this.#connecting ??= this.#connect().finally(() => (this.#connecting = null));
+      await this.#connecting;
+    }
+    return { stream: (this.#client as FrameClient).stream(STEP), certificate: this.#certificate as Certificate };
+  }
+
+  /** Reports that the orderer has sent a message, so there is no reason to pause. */
+  heard(): void {
+    this.#retryMs = 0;
+    this.#endPause?.();
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#endPause?.();
+    this.#client?.close();
+  }
+
+  async #connect(): Promise<void> {
+    this.#client?.close();
+    if (this.#retryMs > 0) {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const timer = setTimeout(resolve, this.#retryMs);
+      this.#endPause = resolve;
+      await promise;
+      clearTimeout(timer);
+      this.#endPause = null;
+    }
+    if (this.#closed) {
+      throw new Error('the connection was closed');
+    }
+    this.#retryMs = Math.min(Math.max(FIRST_RETRY_MS, 2 * this.#retryMs), MAX_RETRY_MS);
+    const client = connectForStreams(this.#options());
+    this.#client = client;
+    await client.connect(this.#dialTimeoutMs);
+    this.#certificate = Certificate.fromDer(client.serverCertificate as Uint8Array);
+    this.#retryMs = 0;
+    this.#log.connected(client.address);
+  }
+}

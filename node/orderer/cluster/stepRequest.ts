@@ -1,0 +1,104 @@
+import { bytesSize } from '#node/protos/blockEncoder.ts';
+import { lengthTag, varintTag, WireScanner } from '#node/protos/wireScanner.ts';
+import { WireWriter } from '#node/protos/wireWriter.ts';
+
+/** A decoded `orderer.StepRequest`. Its bytes are views of the input. */
+export type StepRequest =
+  | {
+      readonly kind: 'consensus';
+      readonly channel: string;
+      readonly payload: Uint8Array;
+      readonly metadata: Uint8Array;
+    }
+  | {
+      readonly kind: 'submit';
+      readonly channel: string;
+      readonly envelope: Uint8Array;
+      readonly lastValidationSeq: number;
+    };
+
+/** An encoded message in parts, so that blocks and envelopes are not copied into it. */
+export type MessageParts = readonly Uint8Array[];
+
+const CONSENSUS = lengthTag(1);
+const SUBMIT = lengthTag(2);
+const CHANNEL = lengthTag(1);
+const PAYLOAD = lengthTag(2);
+const METADATA = lengthTag(3);
+const SEQUENCE = varintTag(2);
+const ENVELOPE = lengthTag(3);
+const EMPTY = new Uint8Array(0);
+/** Enough for tags, lengths and a usual channel name. */
+const HEAD_BYTES = 64;
+
+const scanner = new WireScanner();
+
+export function encodeConsensus(channel: string, payload: Uint8Array, metadata: Uint8Array): MessageParts {
+  const before = new WireWriter(HEAD_BYTES).string(1, channel).varint(PAYLOAD).varint(payload.length).finish();
+  if (metadata.length === 0) {
+    return wrapped(CONSENSUS, before, payload, EMPTY);
+  }
+  return wrapped(CONSENSUS, before, payload, new WireWriter(bytesSize(metadata) + 20).bytes(3, metadata).finish());
+}
+
+export function encodeSubmit(channel: string, envelope: Uint8Array, lastValidationSeq: number): MessageParts {
+  const before = new WireWriter(HEAD_BYTES).string(1, channel).number(2, lastValidationSeq);
+  return wrapped(SUBMIT, before.varint(ENVELOPE).varint(envelope.length).finish(), envelope, EMPTY);
+}
+
+function wrapped(tag: number, before: Uint8Array, body: Uint8Array, after: Uint8Array): MessageParts {
+  const head = new WireWriter(20).varint(tag).varint(before.length + body.length + after.length);
+  return [head.finish(), before, body, after];
+}
+
+/** @returns null if it is neither kind @throws ProtoError */
+export function decodeStepRequest(bytes: Uint8Array): StepRequest | null {
+  let request: StepRequest | null = null;
+  scanner.start(bytes, 'StepRequest');
+  for (let tag = scanner.next(); tag !== 0; tag = scanner.next()) {
+    if (tag === CONSENSUS || tag === SUBMIT) {
+      const outer = scanner.enter();
+      request = tag === CONSENSUS ? readConsensus() : readSubmit();
+      scanner.leave(outer);
+    } else {
+      scanner.skip();
+    }
+  }
+  return request;
+}
+
+function readConsensus(): StepRequest {
+  let channel = '';
+  let payload: Uint8Array = EMPTY;
+  let metadata: Uint8Array = EMPTY;
+  for (let tag = scanner.next(); tag !== 0; tag = scanner.next()) {
+    if (tag === CHANNEL) {
+      channel = scanner.text();
+    } else if (tag === PAYLOAD) {
+      payload = scanner.bytes();
+    } else if (tag === METADATA) {
+      metadata = scanner.bytes();
+    } else {
+      scanner.skip();
+    }
+  }
+  return { kind: 'consensus', channel, payload, metadata };
+}
+
+function readSubmit(): StepRequest {
+  let channel = '';
+  let envelope: Uint8Array = EMPTY;
+  let lastValidationSeq = 0;
+  for (let tag = scanner.next(); tag !== 0; tag = scanner.next()) {
+    if (tag === CHANNEL) {
+      channel = scanner.text();
+    } else if (tag === SEQUENCE) {
+      lastValidationSeq = scanner.uint64();
+    } else if (tag === ENVELOPE) {
+      envelope = scanner.bytes();
+    } else {
+      scanner.skip();
+    }
+  }
+  return { kind: 'submit', channel, envelope, lastValidationSeq };
+}
