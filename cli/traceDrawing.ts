@@ -4,6 +4,7 @@ import { formatDuration } from '#base/duration.ts';
 import { excerptOf } from '#base/excerpt.ts';
 import type { Identity } from '#trace/identity.ts';
 import { NODE_EVENTS } from '#trace/nodeEvents.ts';
+import type { ForwardReason } from '#trace/record.ts';
 import type { TxState } from '#trace/states.ts';
 import type { Edge, Stages, Trace } from '#trace/trace.ts';
 import { STAGE_NAMES } from '#trace/trace.ts';
@@ -23,6 +24,7 @@ const ARROWS: Readonly<Record<Edge['point'], string>> = {
   gateway: '──▶',
   endorse: '──▶',
   broadcast: '──▶',
+  forward: '──▶',
   deliver: '══▶',
   gossip: '╌╌▶',
   commit: ' ● ',
@@ -168,7 +170,24 @@ function edgeDetail(edge: Edge): string {
   const derived = edge.source === 'derived' ? '(inferred)' : '';
   const method = edge.method?.replace('_', ' ') ?? '';
   const error = excerptOf(edge.error ?? '', LONGEST_ERROR);
-  return [edge.status === null ? '' : String(edge.status), method, duration, derived, error].filter(Boolean).join(' ');
+  const status = edge.status === null ? '' : String(edge.status);
+  return [status, method, duration, consensusDetail(edge), derived, error].filter(Boolean).join(' ');
+}
+
+const HELD_WORDS: Readonly<Record<ForwardReason, (duration: string) => string>> = {
+  no_leader: (duration) => `after ${duration} without a leader`,
+  leader_changed: (duration) => `again after ${duration}: new leader`,
+  retry: (duration) => `again after ${duration}`,
+  restart: () => 'after a restart',
+};
+
+/** A follower's leader is in the line of its forward. */
+function consensusDetail({ to, consensus, held }: Edge): string {
+  if (consensus === undefined || (consensus.leader !== null && consensus.leader !== to)) {
+    return '';
+  }
+  const late = held === undefined ? '' : ` ${HELD_WORDS[held.reason](formatDuration(held.durationUs))}`;
+  return consensus.leader === null ? '(no leader)' : `(leader, term ${consensus.term})${late}`;
 }
 
 /** Draws a call on the time axis of the trace: `▮` for its duration, `·` for the rest. */

@@ -8,6 +8,8 @@ import {
   ERROR_TYPE_VALUE_OTHER,
   RPC_SYSTEM_NAME_VALUE_GRPC,
 } from '@opentelemetry/semantic-conventions';
+import { formatTime } from '#base/timestamps.ts';
+import { parseMicros } from '#trace/assemble/time.ts';
 import type { Identity } from '#trace/identity.ts';
 import type { Edge, Trace } from '#trace/trace.ts';
 import type { Resources } from './resources.ts';
@@ -23,6 +25,9 @@ export function callSpans(trace: Trace, resources: Resources): StepSpan[] {
   const keys = new StepKeys();
   const gateways = new Map<string, string>();
   return trace.edges.flatMap((edge): StepSpan[] => {
+    if (edge.point === 'forward') {
+      return forwardSpan(edge, keys, participants.get(edge.from ?? ''), resources);
+    }
     const callee = participants.get(edge.to);
     const method = methodOf(edge, trace);
     if (callee === undefined || method === null) {
@@ -53,12 +58,39 @@ export function callSpans(trace: Trace, resources: Resources): StepSpan[] {
           ...serverAddress(callee),
           ...(edge.from === null ? {} : { 'fabric.caller': edge.from }),
           ...(edge.status === null ? {} : { 'fabric.response.status': edge.status }),
+          ...consensusOf(edge),
           ...(error === null ? {} : { [ATTR_ERROR_TYPE]: String(edge.status ?? ERROR_TYPE_VALUE_OTHER) }),
         },
         ...(error === null ? {} : { error }),
       },
     ];
   });
+}
+
+/** A span of the orderer that accepted the transaction. It lasts as long as the orderer held it. */
+function forwardSpan(edge: Edge, keys: StepKeys, orderer: Identity | undefined, resources: Resources): StepSpan[] {
+  if (orderer === undefined || edge.at === null) {
+    return [];
+  }
+  const { at: endedAt, held } = edge;
+  const durationUs = held?.durationUs ?? 0;
+  const startedAt = formatTime(parseMicros(endedAt) - durationUs);
+  return [
+    {
+      stage: 'order',
+      key: keys.next(edge.point, orderer.id),
+      name: 'forward to leader',
+      kind: SpanKind.PRODUCER,
+      time: spanTime({ startedAt, endedAt, durationUs })!,
+      resource: resources.node(orderer),
+      attributes: { ...consensusOf(edge), ...(held === undefined ? {} : { 'fabric.forward.reason': held.reason }) },
+    },
+  ];
+}
+
+function consensusOf({ consensus }: Edge): Attributes {
+  const { leader = null, term } = consensus ?? {};
+  return leader === null ? {} : { 'fabric.consensus.leader': leader, 'fabric.consensus.term': term };
 }
 
 function methodOf({ point }: Edge, { state }: Trace): string | null {

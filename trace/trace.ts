@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { FINDING_CODES } from './findings/codes.ts';
 import { Identity } from './identity.ts';
 import { NodeEvent } from './nodeEvents.ts';
-import { ConfigChange, GOSSIP_METHODS, ReadWriteSummary } from './record.ts';
+import { ConfigChange, FORWARD_REASONS, GOSSIP_METHODS, ReadWriteSummary } from './record.ts';
 import { SEVERITIES } from './severities.ts';
 import { TX_STATES } from './states.ts';
 import { Text } from './texts/text.ts';
@@ -48,10 +48,10 @@ export const STAGE_NAMES = ['endorse', 'order', 'deliver', 'commit'] as const;
 
 /**
  * A call or delivery between two participants. `point` is one of: `gateway` (client → gateway peer that does not endorse itself), `endorse` (client or gateway peer → endorser), `broadcast` (client or gateway peer →
- * orderer), `deliver` (orderer → peer that pulled the block), `gossip` (peer → peer), `commit` (the node that
+ * orderer), `forward` (one of FTL's own orderers that accepted it → the Raft leader, or itself if it became the leader), `deliver` (orderer → peer that pulled the block), `gossip` (peer → peer), `commit` (the node that
  * delivered the block → the peer that committed it). `from` is null if no record shows it.
  */
-export const EDGE_POINTS = ['gateway', 'endorse', 'broadcast', 'deliver', 'gossip', 'commit'] as const;
+export const EDGE_POINTS = ['gateway', 'endorse', 'broadcast', 'forward', 'deliver', 'gossip', 'commit'] as const;
 export const Edge = z.object({
   /** Order in time, from 1. */
   seq: z.int(),
@@ -71,6 +71,10 @@ export const Edge = z.object({
   error: z.string().optional(),
   /** For `gossip`: whether the peer was sent the block, pulled it, or had it by state transfer. Absent if unknown. */
   method: z.enum(GOSSIP_METHODS).optional(),
+  /** For `broadcast` and `forward`: the Raft leader and term that the orderer knew. Only FTL's own orderers record them. */
+  consensus: z.object({ leader: z.string().nullable(), term: z.int() }).optional(),
+  /** For a `forward` that was late or not the first: why, and how long the orderer had held the transaction before `at`. */
+  held: z.object({ reason: z.enum(FORWARD_REASONS), durationUs: z.number() }).optional(),
   /** The peer had the block from another node; this copy arrived later or is not known to have arrived. */
   redundant: z.literal(true).optional(),
   /** Time before clock correction, if it differs. */

@@ -127,7 +127,7 @@ export class ConsenterEvents {
   /** It is no longer among the channel's consenters. */
   evicted(): void {
     this.close();
-    const error = 'detected our own eviction: the channel’s configuration no longer lists this orderer as a consenter';
+    const error = 'Detected our own eviction from the channel: its configuration no longer lists this orderer';
     this.#tracer.nodeEvent(this.#problem('configuration'), 'began', error);
   }
 

@@ -328,6 +328,38 @@ describe('records of blocks and of the node', () => {
   });
 });
 
+describe('an orderer of a cluster', () => {
+  it('names the leader that it knew at each response and late forward', async () => {
+    const records = await traced((tracer) => {
+      tracer.leaderConsensus('mychannel', 1, 2, { term: 2, consenters: 3 });
+      tracer.broadcastResponse(step);
+      tracer.leaderConsensus('mychannel', 1, 3, { term: 3, consenters: 3 });
+      tracer.orderForward({ channelId: 'mychannel', txId: step.txId, reason: 'leader_changed', waitedUs: 7.2 });
+      tracer.orderDrop('mychannel', step.txId, 'too large');
+    });
+    expect(records.filter(({ tx_id: txId }) => txId === step.txId)).toMatchObject([
+      { point: 'broadcast.response', consensus: { node: 1, leader: 2, term: 2 } },
+      { point: 'order.forward', stage: 'leader_changed', duration_us: 7, consensus: { node: 1, leader: 3, term: 3 } },
+      { point: 'order.forward', stage: 'dropped', error: 'too large' },
+    ]);
+  });
+
+  it('lists the transactions of a block only when it writes it as the leader', async () => {
+    const records = await traced((tracer) => {
+      tracer.leaderConsensus('mychannel', 1, 1, { term: 2, consenters: 3 });
+      tracer.orderBlock('mychannel', block, 'created', 7);
+      tracer.orderBlock('mychannel', block, 'written', 8);
+      tracer.leaderConsensus('mychannel', 1, 3, { term: 3, consenters: 3 });
+      tracer.orderBlock('mychannel', block, 'written', 8);
+    });
+    expect(records.filter(({ point }) => point === 'order.block').map((one) => [one.block, one.txs?.length])).toEqual([
+      [{ number: 5 }, undefined],
+      [blockFields, block.envelopes.length],
+      [blockFields, undefined],
+    ]);
+  });
+});
+
 describe('tracing that is off', () => {
   it('is no tracer at all', async () => {
     const tracing = openTracing({ enabled: false }, { signer: organization.node });

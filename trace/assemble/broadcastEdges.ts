@@ -1,4 +1,5 @@
 import type { Identity } from '../identity.ts';
+import type { FtlFields } from '../record.ts';
 import { namedCaller, type Actors } from './actors.ts';
 import { draftEdge, type EdgeDraft } from './edgeDraft.ts';
 import type { Endorsement } from './endorseEdges.ts';
@@ -16,6 +17,8 @@ export interface Broadcast {
   /** The orderer accepted it at an unknown time. */
   isAccepted: boolean;
   caller: Identity | null;
+  /** The leader and term that the orderer knew when it responded. */
+  consensus: FtlFields['consensus'];
   readonly records: string[];
 }
 
@@ -44,6 +47,7 @@ export function findBroadcasts(evidence: Evidence): Broadcast[] {
       response: null,
       isAccepted: false,
       caller: null,
+      consensus: undefined,
       records: [],
     };
     found.push(one);
@@ -85,6 +89,7 @@ export function findBroadcasts(evidence: Evidence): Broadcast[] {
         one.request ??= item;
       } else {
         one.response ??= item;
+        one.consensus ??= item.ftl.consensus;
       }
       one.caller ??= namedCaller(evidence, item);
     }
@@ -96,6 +101,7 @@ const isTimeout = ({ ftl: { error } }: Item): boolean => /\btimed out\b|\btimeou
 
 /** Edges from the gateway peer or the client to each orderer that received the transaction. */
 export function broadcastEdges(
+  { network, channel }: Evidence,
   broadcasts: readonly Broadcast[],
   endorsements: readonly Endorsement[],
   actors: Actors,
@@ -111,6 +117,11 @@ export function broadcastEdges(
     draft.end = response ?? failure;
     draft.status = statusOf(one);
     draft.error = response?.ftl.error ?? failure?.ftl.error;
+    if (one.consensus?.term !== undefined) {
+      const { node, leader = 0, term } = one.consensus;
+      const known = leader === node ? orderer : leader === 0 ? null : network.consenter(channel, leader);
+      draft.consensus = { leader: known?.id ?? null, term };
+    }
     draft.records.push(...records);
   }
   return drafts;

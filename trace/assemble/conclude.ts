@@ -4,6 +4,7 @@ import { breaksDuring } from './breaksDuring.ts';
 import { completenessOf } from './completeness.ts';
 import type { AssembleContext } from './context.ts';
 import { executionErrorsOf } from './endorseEdges.ts';
+import { dropsOf } from './forwards.ts';
 import { ordererIds } from './networkIndex.ts';
 import { revokedCreatorOf } from './revokedCreator.ts';
 import { codeOf } from './selectBlock.ts';
@@ -32,7 +33,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
   const { missing, unobserved } = occurrence
     ? completenessOf(block.absentPeers(context.heights), network, context, draft.calls)
     : { missing: [], unobserved: [] };
-  const { state, settlesAt, isAbsenceProved, lacksFirstBlocks } = standingOf(
+  const { state, settlesAt, isAbsenceProved, lacksFirstBlocks, keepers } = standingOf(
     {
       code,
       isInBlock: occurrences.length > 0,
@@ -104,6 +105,8 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     writers: context.writers ?? [],
     laterBlocks: context.laterBlocks ?? [],
     lacksFirstBlocks,
+    keepers,
+    drops: occurrence ? undefined : dropsOf(evidence),
     hasLiveBlocks: isFollowingBlocks(evidence, context),
     unanswered: unansweredSteps(steps.calls, endorsements, broadcasts, isAbsenceProved),
     skewRecords: draft.clocks.broken,

@@ -22,6 +22,8 @@ export interface EdgeDraft {
   duration: number | null;
   /** How the block came from another peer, if a record shows it. */
   method: GossipMethod | undefined;
+  consensus: Edge['consensus'];
+  held: Edge['held'];
   /** The peer had the block from another node. */
   redundant: boolean;
   readonly records: string[];
@@ -46,6 +48,8 @@ export function draftEdge(
     error: undefined,
     duration: null,
     method: undefined,
+    consensus: undefined,
+    held: undefined,
     redundant: false,
     records: [],
   };

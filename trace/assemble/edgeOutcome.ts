@@ -11,6 +11,10 @@ export function outcomeOf(edge: Edge): EdgeOutcome {
   return { point, from, to, durationUs, failed: hasFailed(edge) };
 }
 
+/** The outcomes of a transaction's own calls. A forward has no response, so statistics have nothing to count. */
+export const outcomesOfCalls = (edges: readonly Edge[]): EdgeOutcome[] =>
+  edges.filter((edge) => edge.point !== 'forward' && !isOfBlock(edge)).map(outcomeOf);
+
 /** Whether the edge is about the block, not about a single transaction. */
 export const isOfBlock = ({ point }: Pick<Edge, 'point'>): boolean =>
   point === 'deliver' || point === 'gossip' || point === 'commit';

@@ -1,5 +1,5 @@
 import type { TraceData, TraceSummary } from '../trace.ts';
-import { type EdgeOutcome, isOfBlock, outcomeOf } from './edgeOutcome.ts';
+import { type EdgeOutcome, isOfBlock, outcomeOf, outcomesOfCalls } from './edgeOutcome.ts';
 import { summarise } from './summarise.ts';
 
 /** What a store keeps of a trace. Outlines may share their arrays, so that a store can encode each array once. */
@@ -16,7 +16,7 @@ export interface Outline {
 export function outlineOf(trace: TraceData): Outline {
   return {
     summary: summarise(trace),
-    ownEdges: trace.edges.filter((edge) => !isOfBlock(edge)).map(outcomeOf),
+    ownEdges: outcomesOfCalls(trace.edges),
     blockEdges: trace.edges.filter(isOfBlock).map(outcomeOf),
     recordCount: trace.recordCount,
   };

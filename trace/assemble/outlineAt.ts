@@ -2,7 +2,7 @@ import { findBriefly, isAnythingAbsent } from '../findings/catalogue.ts';
 import { blocksWanted, type WantedBlocks } from './blocksWanted.ts';
 import { conclude } from './conclude.ts';
 import type { AssembleContext } from './context.ts';
-import { outcomeOf } from './edgeOutcome.ts';
+import { outcomesOfCalls } from './edgeOutcome.ts';
 import type { Outline } from './outline.ts';
 import { summaryWith } from './summarise.ts';
 import type { TraceDraft } from './traceDraft.ts';
@@ -23,7 +23,7 @@ export function outlineAt(draft: TraceDraft): (context: AssembleContext) => Prov
   const ofBlock = written.edges();
   // No finding depends on how the calls and the block's edges interleave.
   const steps = { calls, blockEdges: ofBlock.edges, commits: written.commits };
-  const ownEdges = calls.map(outcomeOf);
+  const ownEdges = outcomesOfCalls(calls);
   let before: { readonly trace: TraceWithoutFindings; readonly outline: Outline } | undefined;
   return (context) => {
     const trace = conclude(draft, steps, context);

@@ -42,6 +42,10 @@ export function sortOutProposals(network: Network, channel: string, items: reado
 function ofLatestTerm(network: Network, channel: string, created: readonly Item[]): Item {
   const electedAt = ({ clock, at }: Item) =>
     (clock === null ? null : leaderSeenBy(network, channel, clock.id, at + 1))?.since ?? Number.MIN_SAFE_INTEGER;
+  const termOf = ({ ftl }: Item) => ftl.consensus?.term;
+  if (created.every((item) => termOf(item) !== undefined)) {
+    return created.toSorted((a, b) => termOf(a)! - termOf(b)!).at(-1)!;
+  }
   return created.toSorted((a, b) => electedAt(a) - electedAt(b) || a.at - b.at).at(-1)!;
 }
 

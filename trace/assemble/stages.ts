@@ -55,12 +55,16 @@ export function blockSpansOf(
     }
   }
   commits.sort((a, b) => a.at! - b.at! || (a.draft.to.id < b.draft.to.id ? -1 : 1));
-  const isCreationKnown = ordered.some(({ ftl }) => ftl.stage === 'created');
-  const wroteAt = orderedAt(ordered, offsets);
+  const final = ordered.filter((item) => !isProposal(item));
+  const isCreationKnown = final.some(({ ftl }) => ftl.stage === 'created');
+  const wroteAt = orderedAt(final, offsets);
   // An orderer that was down writes the block after peers have committed it.
   const isLate = wroteAt !== null && !isCreationKnown && commits.some(({ at }) => at! + TOLERANCE_US < wroteAt);
   return { span: { from, to }, isCreationKnown, writtenAt: isLate ? null : wroteAt, commits, arrivals };
 }
+
+/** In FTL's own clusters, ordering lasts until a quorum has the block. Otherwise the wait for it would count as delivery. */
+const isProposal = ({ ftl }: Item): boolean => ftl.consensus?.term !== undefined && ftl.block?.hash === undefined;
 
 const FOLLOWED = ['deliver', 'commit'] as const;
 

@@ -3,6 +3,7 @@ import type { Edge, Trace } from '../trace.ts';
 import { absenceOf } from './absence.ts';
 import { wantedBlocks } from './blocksWanted.ts';
 import type { AssembleContext } from './context.ts';
+import { keepersOf } from './forwards.ts';
 import { judgeState, type StateQuestion } from './judgeState.ts';
 import { holdTimeOf, settledAt } from './settling.ts';
 import type { Span } from './stages.ts';
@@ -12,6 +13,8 @@ export interface Standing extends Pick<Trace, 'state' | 'settlesAt'> {
   readonly isAbsenceProved: boolean;
   /** The blocks from the start of the transaction are missing. */
   readonly lacksFirstBlocks: boolean;
+  /** The orderers that can still hand it to a leader. Empty if a block contains it. */
+  readonly keepers: readonly string[];
 }
 
 /**
@@ -32,7 +35,8 @@ export function standingOf(
     isInBlock || settled === null
       ? null
       : absenceOf(evidence, context, wantedBlocks(from ?? settled, settled, holdTimeOf(network, channel, edges)));
-  const isAbsent = absence?.isProved === true;
+  const keepers = isInBlock ? NOBODY : keepersOf(evidence, question.broadcasts);
+  const isAbsent = absence?.isProved === true && keepers.length === 0;
   const state = judgeState(isAbsent ? { ...question, isAbsenceProved: true } : question);
   const openUntil = absence === null ? settled : absence.until + (isAbsent ? 0 : readingLag(context, absence.until));
   const isOpen = context.now !== undefined && openUntil !== null && context.now < openUntil;
@@ -42,8 +46,11 @@ export function standingOf(
     settlesAt: isOpen ? formatTime(openUntil) : null,
     isAbsenceProved: isAbsent && !isOpen,
     lacksFirstBlocks: absence?.lacksStart === true,
+    keepers,
   };
 }
+
+const NOBODY: readonly string[] = [];
 
 /** Collectors report their position every second, so a short wait is enough for their next report. */
 const READING_LAG_US = 3_000_000;

@@ -14,6 +14,7 @@ import { type Contents, contentsOf } from './contents.ts';
 import type { AssembleContext } from './context.ts';
 import { type Endorsement, endorseEdges, findEndorsements } from './endorseEdges.ts';
 import { collectEvidence, type Evidence } from './evidence.ts';
+import { forwardEdges } from './forwards.ts';
 import { type GatewayOutcome, gatewayOutcomeOf } from './gatewayOutcome.ts';
 import { endsAtPeer } from './meantToBeOrdered.ts';
 import { mergeParticipants, participantsOf } from './participants.ts';
@@ -75,8 +76,9 @@ export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, 
   const gateway = gatewayOutcomeOf(evidence, occurrences.length > 0 || broadcasts.length > 0);
   const endorsements = findEndorsements(evidence, gateway);
   const drafts = endorseEdges(evidence, endorsements, actors)
-    .concat(broadcastEdges(broadcasts, endorsements, actors))
-    .filter(({ from, to }) => from?.id !== to.id);
+    .concat(broadcastEdges(evidence, broadcasts, endorsements, actors))
+    .filter(({ from, to }) => from?.id !== to.id)
+    .concat(forwardEdges(evidence));
 
   // Times, after clock correction.
   const zones = block.zones(evidence.tx);

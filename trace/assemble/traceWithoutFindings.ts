@@ -55,6 +55,10 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   }[];
   /** The evidence proves that no block contains the transaction. */
   readonly isAbsenceProved: boolean;
+  /** The orderers that can still hand it to a leader. */
+  readonly keepers?: readonly string[];
+  /** Why orderers gave it up after they had accepted it. */
+  readonly drops?: readonly Reason[] | undefined;
   /** IDs of all orderers of the network. */
   readonly orderers: readonly string[];
   /** Peers that started, came online or began to pull blocks after others had committed the block. */

@@ -12,7 +12,7 @@ export interface TimedEdge {
   readonly respondedAt: number | null;
 }
 
-const RANK = { gateway: 0, endorse: 1, broadcast: 2, deliver: 3, gossip: 4, commit: 5 } as const;
+const RANK = { gateway: 0, endorse: 1, broadcast: 2, forward: 3, deliver: 4, gossip: 5, commit: 6 } as const;
 
 export function correctedTime(item: Item, offsets: ReadonlyMap<string, number>): number {
   if (offsets.size === 0 || item.clock === null) {
@@ -117,6 +117,12 @@ function writeEdge(one: TimedEdge, seq: number, codes: ReadonlyMap<string, strin
   }
   if (draft.method !== undefined) {
     edge.method = draft.method;
+  }
+  if (draft.consensus !== undefined) {
+    edge.consensus = draft.consensus;
+  }
+  if (draft.held !== undefined) {
+    edge.held = draft.held;
   }
   if (draft.redundant) {
     edge.redundant = true;

@@ -1,6 +1,8 @@
+import { isRefusedCall } from '../assemble/failures.ts';
 import { joined, LIST_COMMA } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
 import { firstCopyToFetch } from './blocksToFetch.ts';
+import { lateForwards } from './forwardWords.ts';
 import type { FindingRule } from './rule.ts';
 import { distinct } from './wording.ts';
 
@@ -13,6 +15,10 @@ const TEXTS = defineTexts('duplicateTxid', {
     'It was ordered {times} times: first in block {first}, then in {places}.',
     '该交易被排序了 {times} 次：首先在区块 {first} 中，然后在 {places} 中。',
   ],
+  byOrderer: [
+    'The ordering service made the copy, not the client, and it changes nothing.',
+    '该副本由排序服务产生，而非客户端，它不会造成任何改变。',
+  ],
   firstCounts: ['Only the first copy counts.', '只有第一份有效。'],
 });
 
@@ -21,7 +27,7 @@ export const duplicateTxid: FindingRule = {
   severity: 'warning',
   title: 'The transaction was ordered more than once',
   explanation:
-    'The transaction ID appears in the blockchain more than once. Only the first copy counts, and the peers mark the others DUPLICATE_TXID. Common causes are a client that resubmits after a timeout, and a replay.',
+    'The transaction ID appears in the blockchain more than once. Only the first copy counts, and the peers mark the others DUPLICATE_TXID. Common causes are a client that resubmits after a timeout, and a replay. FTL’s own orderers make a copy in rare cases, when they hand a transaction to the leader again. The severity is then `info`.',
   find(half) {
     const { duplicates, block, verdictRecords, edges } = half;
     if (duplicates.length === 0) {
@@ -42,7 +48,14 @@ export const duplicateTxid: FindingRule = {
             firstCopyToFetch(half, duplicates[0]!.block),
           ]
         : [TEXTS.ordered({ times: duplicates.length + 1, first: block.number, places }), TEXTS.firstCounts()];
-    const sent = edges.filter(({ point }) => point === 'broadcast').flatMap(({ records }) => records);
-    return { severity: 'warning', message, records: distinct([...verdictRecords, ...sent]) };
+    const sent = edges.filter(({ point }) => point === 'broadcast');
+    const again = edges.filter(({ held }) => held !== undefined && held.reason !== 'no_leader');
+    // Each hand-over explains one copy. A client that sent it twice may have caused them all.
+    const isByOrderer = again.length >= duplicates.length && sent.filter((edge) => !isRefusedCall(edge)).length <= 1;
+    return {
+      severity: isByOrderer ? 'info' : 'warning',
+      message: [...message, ...lateForwards({ edges: again }), ...(isByOrderer ? [TEXTS.byOrderer()] : [])],
+      records: distinct([...verdictRecords, ...[...sent, ...again].flatMap(({ records }) => records)]),
+    };
   },
 };

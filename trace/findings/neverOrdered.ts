@@ -4,7 +4,7 @@ import { defineTexts } from '../texts/templates.ts';
 import type { Text } from '../texts/text.ts';
 import type { FindingRule, Found } from './rule.ts';
 import { inOrdering } from './suspects.ts';
-import { distinct, listOf } from './wording.ts';
+import { distinct, listOf, quoted } from './wording.ts';
 
 const TEXTS = defineTexts('neverOrdered', {
   endorsed: [
@@ -15,6 +15,7 @@ const TEXTS = defineTexts('neverOrdered', {
     '{orderers} accepted it, but no block contains it, although the channel has made blocks since.',
     '{orderers} 已接受该交易，但没有任何区块包含它，尽管该通道此后已生成区块。',
   ],
+  dropped: ['{orderer} gave it up: “{error}”.', '{orderer} 放弃了该交易：“{error}”。'],
   orderingService: ['The ordering service', '排序服务'],
   submitAgain: ['Nothing was written. The client must submit it again.', '未写入任何内容。客户端必须重新提交。'],
   sent: ['and it was sent to {orderers}, but', '它也已发送给 {orderers}，但'],
@@ -30,7 +31,7 @@ export const neverOrdered: FindingRule = {
   severity: 'warning',
   title: 'Endorsed but never ordered',
   explanation:
-    'The transaction was endorsed, but no block contains it, although all later blocks were collected. The client did not submit it, or the ordering service rejected or lost it. If an orderer had accepted it, this is an error and the state is `lost`. FTL does not report this for queries. If blocks are missing, it reports `outcome_unknown` instead.',
+    'The transaction was endorsed, but no block contains it, although all later blocks were collected. The client did not submit it, or the ordering service rejected or lost it. If an orderer had accepted it, this is an error and the state is `lost`. FTL does not report this for queries, or while one of its own orderers keeps the transaction for the next leader. If blocks are missing, it reports `outcome_unknown` instead.',
   isAboutAbsence: true,
   find(half) {
     const { edges, state, isAbsenceProved } = half;
@@ -62,14 +63,18 @@ function lost(half: TraceWithoutFindings): Found {
   const accepted = distinct(
     sent.filter(({ status }) => typeof status === 'number' && status < 400).map(({ to }) => to),
   );
+  const { drops = [] } = half;
   return {
     severity: 'error',
     message: [
       TEXTS.lost({ orderers: accepted.length === 0 ? TEXTS.orderingService() : listOf(accepted) }),
+      ...drops.map(({ peer, text }) =>
+        TEXTS.dropped({ orderer: peer === null ? TEXTS.orderingService() : { node: peer }, error: quoted(text, peer) }),
+      ),
       TEXTS.submitAgain(),
     ],
-    suspects: [inOrdering(half)],
-    records: distinct(half.edges.flatMap((edge) => edge.records)),
+    ...(drops.length > 0 ? { errors: drops.map(({ text }) => text) } : { suspects: [inOrdering(half)] }),
+    records: distinct([...half.edges.flatMap((edge) => edge.records), ...drops.map(({ record }) => record)]),
   };
 }
 

@@ -65,6 +65,10 @@ const TEXTS = defineTexts('outcomeUnknown', {
     'The ordering service may still order it, so do not send it again as a new transaction yet.',
     '排序服务仍可能对其排序，因此暂时不要将其作为新交易再次发送。',
   ],
+  kept: [
+    '{orderers} keeps it on disk and hands it to the leader until a block contains it, also after a restart. Do not send it again as a new transaction, unless that orderer has lost its data.',
+    '{orderers} 将该交易保存在磁盘上并转交给领导者，直到某个区块包含它，重启之后也是如此。除非该排序节点丢失了数据，否则不要将其作为新交易再次发送。',
+  ],
   loggedMeanwhile: ['While it ran, {peers} logged: “{error}”.', '执行期间，{peers} 记录了：“{error}”。'],
   seeOrderers: ['The orderers’ logs may show why.', '排序节点的日志可能会说明原因。'],
   fetchEarlier: ['To see its outcome, fetch the earlier blocks from a peer.', '要查看其结果，请从节点获取较早的区块。'],
@@ -188,6 +192,10 @@ function loggedMeanwhile(errors: readonly Reason[]): Text[] {
 }
 
 function whatToCollect(half: TraceWithoutFindings): Text[] {
+  const { keepers = [] } = half;
+  if (keepers.length > 0) {
+    return [...(half.hasLiveBlocks === true ? [] : blocksToFetch(half)), TEXTS.kept({ orderers: listOf(keepers) })];
+  }
   if (half.isAbsenceProved) {
     return [whereToLook(half)];
   }

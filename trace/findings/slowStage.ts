@@ -4,6 +4,7 @@ import { type Edge, STAGE_NAMES } from '../trace.ts';
 import { sentenceOf } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text, TextValue } from '../texts/text.ts';
+import { lateForwards } from './forwardWords.ts';
 import type { FindingRule, Found } from './rule.ts';
 import { inCall, inCommit, inOrdering, type Suspect } from './suspects.ts';
 import { distinct } from './wording.ts';
@@ -37,7 +38,7 @@ const MAX_ENDORSERS = 5;
 
 const POINTS_OF = {
   endorse: ['endorse'],
-  order: ['broadcast'],
+  order: ['broadcast', 'forward'],
   deliver: ['deliver', 'gossip'],
   commit: ['commit'],
 } as const;
@@ -102,7 +103,11 @@ class SlowStages implements Found {
         threshold: { durationUs: SLOW_STAGE_US[name] },
       }),
     );
-    return [sentenceOf(told), ...(this.#slow.includes('endorse') ? endorsersOf(half) : [])];
+    return [
+      sentenceOf(told),
+      ...(this.#slow.includes('endorse') ? endorsersOf(half) : []),
+      ...(this.#slow.includes('order') ? lateForwards(half) : []),
+    ];
   }
 
   get suspects(): Suspect[] {

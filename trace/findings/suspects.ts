@@ -58,7 +58,7 @@ export function inOrdering({ edges, orderers, stages, startedAt, endedAt }: Trac
   }
   return {
     step: 'order',
-    nodes: distinct(sent.map(({ to }) => to)),
+    nodes: distinct([...sent, ...edges.filter(({ point }) => point === 'forward')].map(({ to }) => to)),
     from: micros(sent[0]?.at ?? startedAt),
     to: micros(stages.order.endedAt ?? endedAt ?? startedAt),
     isWaiting: sent.every(({ status, error }) => status === null && error === undefined),

@@ -9,6 +9,8 @@ export interface LeaderReport {
   readonly leader: Identity | null;
   /** Number of the BFT view, which only grows. */
   readonly view: number | undefined;
+  /** Raft's term. Only FTL's own orderers report it. */
+  readonly term?: number;
   /** For how long the leader had been silent when the orderer gave it up, at least; 0 if unknown. */
   readonly silenceMs: number;
 }
@@ -57,7 +59,7 @@ export function leaderReportsOf(
 ): LeaderReport[] {
   const reports: LeaderReport[] = [];
   for (const { record } of records) {
-    const { point, sender, consensus, stage, error = '' } = record.ftl;
+    const { point, sender, consensus, stage, error = '', duration_us: silenceUs } = record.ftl;
     const at = record['@timestamp'];
     const isReport = point === 'leader.consensus' && consensus?.leader !== undefined;
     if (!sender || !(isReport || (point === 'node.event' && stage !== 'ended' && BFT_COMPLAINT.test(error)))) {
@@ -69,7 +71,8 @@ export function leaderReportsOf(
       observer: resolve({ kind: 'orderer', ...sender }).id,
       leader: node === 0 ? null : (consenters.get(node) ?? unnamedConsenter(node)),
       view: consensus?.view,
-      silenceMs: stage === 'timeout' ? (configAt(at)?.election_timeout_us ?? 0) / 1000 : silenceIn(error),
+      ...(consensus?.term !== undefined && { term: consensus.term }),
+      silenceMs: stage === 'timeout' ? (silenceUs ?? configAt(at)?.election_timeout_us ?? 0) / 1000 : silenceIn(error),
     });
   }
   return reports;

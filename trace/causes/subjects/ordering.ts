@@ -30,8 +30,8 @@ export const ORDERING: Subject = {
         '排序节点不知道该通道的领导者。通道刚创建或领导者故障后，这种情况会持续数秒。若持续更久，说明该排序节点无法连接多数共识节点：它们已停止、尚未加入通道，或者地址或 TLS 证书有误。',
       ],
       remedy: [
-        'Try again after some seconds. If it persists, look for “Failed to send StepRequest” in the orderers’ logs, which gives the reason, and run `osnadmin channel list --channelID CHANNEL` on each orderer.',
-        '请在数秒后重试。若问题持续，请在排序节点日志中查找给出原因的“Failed to send StepRequest”，并对每个排序节点运行 `osnadmin channel list --channelID CHANNEL`。',
+        'Try again after some seconds. If it persists, look for “Failed to send StepRequest” in the logs of Go orderers, or run `ftl incidents`, to see the reason, and run `osnadmin channel list --channelID CHANNEL` on each orderer.',
+        '请在数秒后重试。若问题持续，请在 Go 排序节点的日志中查找“Failed to send StepRequest”或运行 `ftl incidents` 以了解原因，并对每个排序节点运行 `osnadmin channel list --channelID CHANNEL`。',
       ],
     },
     raft_quorum_inactive: {
@@ -66,7 +66,11 @@ export const ORDERING: Subject = {
       ],
     },
     consenter_not_reached: {
-      patterns: [/Failed to send StepRequest to (?<consenter>\d+)/, /Failed sending to (?<consenter>\d+): /],
+      patterns: [
+        /Failed to send StepRequest to (?<consenter>\d+)/,
+        /Failed sending to (?<consenter>\d+): /,
+        /failed to send to consenter (?<consenter>\d+): /,
+      ],
       rank: 'symptom',
       example: 'Failed to send StepRequest to 3, because: aborted',
       title: ['An orderer cannot reach another consenter', '排序节点无法连接另一个共识节点'],

@@ -14,7 +14,7 @@ const FAILURES: readonly (readonly [RegExp, Failure | null])[] = [
   [/x509:|tls: (?:bad|expired|unknown|failed to verify)|bad status|access denied|not authorized/i, null],
   [/no such host|no route to host|server misbehaving|ENOTFOUND|EHOSTUNREACH/i, 'unresolved'],
   [/refused/i, 'refused'],
-  [/ActiveNodes|^Closing connection to /, 'inactive'],
+  [/ActiveNodes|^Closing connection to |^consenter \d+ has not responded/, 'inactive'],
   [/deadline ?exceeded|timed out|timeout|keepalive ping failed|context cancell?ed$/i, 'silent'],
   // The orderer has ended the stream after a status.
   [/reading from deliver stream: EOF$|^Failure (?:in|while) processing incoming \w+: .*(?:closed|canceled)$/, null],

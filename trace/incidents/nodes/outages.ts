@@ -144,7 +144,8 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
   }
   const hasMissed = outage.symptoms.some(({ type }) => type === 'lag');
   const complaints = all.filter(
-    ({ isEarly, source }) => !isEarly && (source !== 'node' || hasMissed || outage.starts.length > 0),
+    ({ isEarly, isStanding, source }) =>
+      !isEarly && (source !== 'node' || isStanding || hasMissed || outage.starts.length > 0),
   );
   if (complaints.length === 0) {
     // It has never been reached. Starting takes a while, but not this long.

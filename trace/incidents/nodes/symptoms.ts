@@ -29,7 +29,7 @@ export interface Complaint {
   readonly source: Report['source'];
   /** The other node has just started and has not reached it yet, as in every start of a network. */
   readonly isEarly: boolean;
-  /** Raft's leader calls twice a second and logs only the first failure, so this one holds until it reports success. */
+  /** Raft's leader calls twice a second and logs only the first failure, so this one holds until it reports success. FTL's consenters do the same. */
   readonly isStanding: boolean;
   /** It is the error of a gateway's call for one transaction. */
   readonly isOfCall?: true;
@@ -167,7 +167,10 @@ function* reported(timeline: Timeline): Generator<Raw> {
       const failure = failureOf(message) ?? (source === 'node' ? 'silent' : null);
       if (failure !== null && (kind !== 'handshake_failed' || failure === 'silent')) {
         const view = timeline.views.findLast((one) => one.at <= at && one.orderer === by && one.channel === channel);
-        const isStanding = message.startsWith('Failed to send StepRequest') && view?.leader === by;
+        const isStanding =
+          source === 'node'
+            ? kind === 'consenter_unreachable'
+            : message.startsWith('Failed to send StepRequest') && view?.leader === by;
         // Gossip calls a configured address that has never responded.
         yield [
           other,

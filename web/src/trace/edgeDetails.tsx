@@ -71,6 +71,14 @@ export function EdgeFacts({ trace, edge }: { readonly trace: Trace; readonly edg
           <dd>{methodWords(edge.method)}</dd>
         </>
       )}
+      {edge.consensus?.leader != null && (
+        <>
+          <dt>{text('raftLeader')}</dt>
+          <dd>{who(edge.consensus.leader)}</dd>
+          <dt>{text('factTerm')}</dt>
+          <dd>{edge.consensus.term}</dd>
+        </>
+      )}
       {edge.error && (
         <>
           <dt>{text('factError')}</dt>

@@ -20,7 +20,7 @@ const record = z.object({ id: text, record: z.record(z.string(), z.unknown()) })
 
 const edge = z.looseObject({
   seq: z.int(),
-  point: z.enum(['gateway', 'endorse', 'broadcast', 'deliver', 'gossip', 'commit']),
+  point: z.enum(['gateway', 'endorse', 'broadcast', 'forward', 'deliver', 'gossip', 'commit']),
   from: z.nullable(text),
   to: text,
   at: time,
@@ -31,6 +31,10 @@ const edge = z.looseObject({
   source: z.enum(['record', 'block', 'derived']),
   error: z.optional(text),
   method: z.optional(z.enum(['push', 'pull', 'state_transfer'])),
+  consensus: z.optional(z.looseObject({ leader: z.nullable(text), term: z.int() })),
+  held: z.optional(
+    z.looseObject({ reason: z.enum(['no_leader', 'leader_changed', 'retry', 'restart']), durationUs: z.number() }),
+  ),
   rawAt: z.optional(text),
   rawRespondedAt: z.optional(text),
   records: ids,

@@ -115,6 +115,9 @@ export function graphModelOf(whole: Trace, folded: FoldedTrace | null = null): G
     if (node.column === 'leader') {
       return text('peerFromOrderer');
     }
+    if (node.id === trace.edges.findLast(({ consensus }) => consensus !== undefined)?.consensus?.leader) {
+      return text('raftLeader');
+    }
     const roles = node.roles.filter((role) => role !== 'leader');
     if (roles.length === 0) {
       return roleWord(node.identity.kind);
@@ -141,6 +144,9 @@ export function labelOf(edge: Edge, trace: Pick<Trace, 'commits'>): string {
       : delay === 0
         ? text('edgeFirst', { verdict })
         : `${verdict} +${formatDuration(delay)}`;
+  }
+  if (edge.held !== undefined && edge.held.reason !== 'restart') {
+    return text('edgeHeld', { label: pointWord(edge.point), duration: formatDuration(edge.held.durationUs) });
   }
   const duration = edge.durationUs === null ? '' : ` ${formatDuration(edge.durationUs)}`;
   if (tone !== 'bad') {

@@ -84,6 +84,7 @@ function describe(trace: Trace): Sentence[] {
     const block = edge.block === null ? text('theBlock') : text('block', { number: edge.block });
     const took = tookOf(edge, 'after');
     const answer = answerOf(edge, took);
+    const term = edge.consensus?.term ?? '?';
     switch (edge.point) {
       case 'gateway':
         return text('gateway', { from, to, answer });
@@ -94,8 +95,10 @@ function describe(trace: Trace): Sentence[] {
         return text('endorse', { from, to, answer });
       case 'broadcast':
         return toneOfEdge(edge) === 'good'
-          ? text('accepted', { from, to, took })
+          ? text(acceptanceOf(edge), { from, to, took, term })
           : text('broadcast', { from, to, answer });
+      case 'forward':
+        return `${text(edge.from === edge.to ? 'forwardToItself' : 'forward', { from, to, term })}${heldOf(edge)}`;
       case 'deliver':
         return text('deliver', { to, block, from: to === from ? text('anOrderer') : from, took: tookOf(edge, 'in') });
       case 'gossip':
@@ -143,6 +146,25 @@ function describe(trace: Trace): Sentence[] {
 }
 
 const GOSSIP_STORIES = { push: 'push', pull: 'pull', state_transfer: 'stateTransfer' } as const;
+
+const HELD_STORIES = {
+  no_leader: 'heldNoLeader',
+  leader_changed: 'heldLeaderChanged',
+  retry: 'heldRetry',
+  restart: 'heldRestart',
+} as const;
+
+const heldOf = ({ held }: Edge): string =>
+  held === undefined ? '' : text(HELD_STORIES[held.reason], { duration: formatDuration(held.durationUs) });
+
+/** A follower's leader is in the sentence about its forward. */
+function acceptanceOf({ to, consensus }: Edge) {
+  return consensus?.leader === to
+    ? 'acceptedAsLeader'
+    : consensus?.leader === null
+      ? 'acceptedWithoutLeader'
+      : 'accepted';
+}
 
 function tookOf({ durationUs }: Edge, how: 'after' | 'in'): string {
   return durationUs === null ? '' : text(how, { duration: formatDuration(durationUs) });

@@ -6,6 +6,7 @@ const POINTS = {
   gateway: 'pointGateway',
   endorse: 'pointEndorse',
   broadcast: 'pointBroadcast',
+  forward: 'pointForward',
   deliver: 'pointDeliver',
   gossip: 'pointGossip',
   commit: 'pointCommit',

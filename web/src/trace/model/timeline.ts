@@ -148,9 +148,18 @@ export function timelineOf(trace: Trace, others: readonly Period[] = []): Timeli
       ({ edge }) => edge.point === 'broadcast' && edge.to === id && toneOfEdge(edge) !== 'bad',
     );
     const waits: Wait[] = [];
-    if (broadcast !== undefined && order !== null && ordered !== null && ordered > broadcast.end) {
-      const label = text('waitingForBlock', { duration: formatDuration(ordered - broadcast.end) });
-      waits.push({ from: place(broadcast.end), to: Math.min(1, place(ordered)), label });
+    const forwards = spans.filter(({ edge }) => edge.point === 'forward');
+    const last = forwards.at(-1);
+    // Until its last forward, the orderer that accepted the transaction had no leader that would order it.
+    const late = forwards.findLast(({ edge }) => edge.from === id && edge.held !== undefined);
+    if (broadcast !== undefined && late !== undefined && late.start > broadcast.end) {
+      const label = text('waitingForLeader', { duration: formatDuration(late.start - broadcast.end) });
+      waits.push({ from: place(broadcast.end), to: place(late.start), label });
+    }
+    const since = (last === undefined ? broadcast : last.edge.to === id ? last : undefined)?.end;
+    if (since !== undefined && order !== null && ordered !== null && ordered > since) {
+      const label = text('waitingForBlock', { duration: formatDuration(ordered - since) });
+      waits.push({ from: place(since), to: Math.min(1, place(ordered)), label });
     }
     const commit = spans.find((span) => span.edge.point === 'commit' && span.edge.to === id);
     const arrived = spans
@@ -251,7 +260,7 @@ function tickLabel(us: number, step: number): string {
 }
 
 /**
- * The chain of calls that led to the first commit, from its end: the block's deliveries from the orderer, the broadcast, and the last
+ * The chain of calls that led to the first commit, from its end: the block's deliveries from the orderer, the last forward, the broadcast, and the last
  * endorsement before it. If a call is unknown, the chain has a gap.
  */
 export function criticalPath(trace: Trace): Set<number> {
@@ -281,6 +290,10 @@ export function criticalPath(trace: Trace): Set<number> {
   const broadcast = earliest(broadcasts.filter((edge) => toneOfEdge(edge) !== 'bad')) ?? earliest(broadcasts);
   if (broadcast !== undefined) {
     path.add(broadcast.seq);
+  }
+  const forward = timed.findLast((edge) => edge.point === 'forward');
+  if (forward !== undefined) {
+    path.add(forward.seq);
   }
   let last = timed
     .filter((edge) => edge.point === 'endorse')

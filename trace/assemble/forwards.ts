@@ -1,0 +1,66 @@
+import { FORWARD_REASONS, type ForwardReason } from '../record.ts';
+import type { Network } from '../topology/network.ts';
+import { type Broadcast, statusOf } from './broadcastEdges.ts';
+import { draftEdge, type EdgeDraft } from './edgeDraft.ts';
+import type { Evidence, Item } from './evidence.ts';
+import type { Reason } from './reason.ts';
+
+/**
+ * FTL's own orderers keep a transaction that they have accepted until they see it in a block, and hand it to each new leader. The usual
+ * forward from a follower has no record of its own: the response names the leader.
+ */
+
+const reasonOf = ({ point, ftl }: Item): ForwardReason | undefined =>
+  point === 'order.forward' ? FORWARD_REASONS.find((reason) => reason === ftl.stage) : undefined;
+
+const isDrop = ({ point, ftl }: Item): boolean => point === 'order.forward' && ftl.stage === 'dropped';
+
+/** Edges from each orderer that accepted the transaction to the leaders that it gave it to. One that became leader gives it to itself. */
+export function forwardEdges(evidence: Evidence): EdgeDraft[] {
+  const { network, channel, tx } = evidence;
+  const drafts: EdgeDraft[] = [];
+  for (const item of tx) {
+    const { clock: orderer, ftl } = item;
+    const { node, leader = 0, term } = ftl.consensus ?? {};
+    if (term === undefined || leader === 0 || orderer === null) {
+      continue;
+    }
+    const reason = reasonOf(item);
+    if (reason === undefined && (leader === node || !isForwardedAtOnce(item, tx))) {
+      continue;
+    }
+    const to = leader === node ? orderer : network.consenter(channel, leader);
+    const draft = draftEdge('forward', orderer, to, 'record');
+    draft.start = item;
+    draft.consensus = { leader: to.id, term };
+    draft.held = reason === undefined ? undefined : { reason, durationUs: ftl.duration_us ?? 0 };
+    draft.records.push(item.id);
+    drafts.push(draft);
+  }
+  return drafts;
+}
+
+/** An orderer that knows a new leader still waits until it is sure of what the former one has committed. */
+const isForwardedAtOnce = ({ point, ftl, clock }: Item, all: readonly Item[]): boolean =>
+  point === 'broadcast.response' &&
+  ftl.status === 200 &&
+  !all.some((other) => other.clock?.id === clock?.id && reasonOf(other) === 'no_leader');
+
+/** Why orderers gave the transaction up after they had accepted it. */
+export const dropsOf = ({ tx }: Evidence): Reason[] =>
+  tx.filter(isDrop).map(({ id, ftl, clock }) => ({ peer: clock?.id ?? null, text: ftl.error ?? '', record: id }));
+
+/** The orderers that can still hand the transaction to a leader, if no block contains it. Their being down changes nothing. */
+export function keepersOf({ network, channel, tx }: Evidence, broadcasts: readonly Broadcast[]): string[] {
+  const accepted = broadcasts.filter((one) => statusOf(one) === 200).map(({ orderer }) => orderer.id);
+  return [...new Set(accepted)].filter(
+    (id) => keepsAccepted(network, channel, id) && !tx.some((item) => isDrop(item) && item.clock?.id === id),
+  );
+}
+
+/** The orderer's own record of the response does not decide, because a process that is killed loses its last records. */
+function keepsAccepted(network: Network, channel: string, orderer: string): boolean {
+  const isOwnKind = network.leaderReports(channel).findLast(({ observer }) => observer === orderer)?.term !== undefined;
+  const consenters = network.config(channel, Infinity)?.consenters;
+  return isOwnKind && consenters?.some(({ node }) => network.consenter(channel, node).id === orderer) !== false;
+}
