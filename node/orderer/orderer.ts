@@ -6,7 +6,7 @@ import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { Broadcast, type BroadcastOptions } from './broadcast.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
-import type { PendingDurability } from './consensus/single/pendingLog.ts';
+import type { PendingDurability } from './consensus/raft/accepted/pendingLog.ts';
 import { SingleConsensus } from './consensus/single/singleConsensus.ts';
 import { OrdererMetrics } from './ordererMetrics.ts';
 import { type ParticipationOptions, ParticipationServer } from './participation/participationServer.ts';

@@ -4,7 +4,7 @@ import { Signer } from '#node/crypto/sign.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { readWriteSet, signedTransaction } from '#test/kit/blocks/signedBlocks.ts';
-import type { PendingDurability } from '#node/orderer/consensus/single/pendingLog.ts';
+import type { PendingDurability } from '#node/orderer/consensus/raft/accepted/pendingLog.ts';
 import { Orderer } from '#node/orderer/orderer.ts';
 import { answerOf } from './ordererNetwork.ts';
 

@@ -8,7 +8,7 @@ import { OrdererError } from '../../ordererError.ts';
 import type { OrdererMetrics } from '../../ordererMetrics.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
 import { checkedRaftMetadata, consenterIndex } from '../raftMetadata.ts';
-import type { PendingDurability } from './pendingLog.ts';
+import type { PendingDurability } from '../raft/accepted/pendingLog.ts';
 import { SingleConsenter } from './singleConsenter.ts';
 
 export interface SingleConsensusOptions {

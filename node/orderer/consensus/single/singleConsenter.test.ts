@@ -8,7 +8,7 @@ import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import { OrdererError } from '../../ordererError.ts';
 import type { ConsenterSupport } from '../consenter.ts';
-import { PendingLog } from './pendingLog.ts';
+import { PendingLog } from '../raft/accepted/pendingLog.ts';
 import { SingleConsenter } from './singleConsenter.ts';
 
 function envelope(name: string): EnvelopeView {

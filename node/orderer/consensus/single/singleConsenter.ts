@@ -9,7 +9,7 @@ import { OrdererError, textOfError } from '../../ordererError.ts';
 import type { OrdererMetrics } from '../../ordererMetrics.ts';
 import { Wakeup } from '../../wakeup.ts';
 import type { Consenter, ConsenterStatus, ConsenterSupport } from '../consenter.ts';
-import { type PendingDurability, type PendingEntry, PendingLog } from './pendingLog.ts';
+import { type PendingDurability, type PendingEntry, PendingLog } from '../raft/accepted/pendingLog.ts';
 import { BatchTimer } from './batchTimer.ts';
 import { BlockQueue } from './blockQueue.ts';
 import { type Message, SubmissionQueue } from './submissionQueue.ts';

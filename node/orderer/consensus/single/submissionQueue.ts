@@ -1,5 +1,5 @@
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
-import type { PendingEntry } from './pendingLog.ts';
+import type { PendingEntry } from '../raft/accepted/pendingLog.ts';
 
 /** A message on its way into a block. */
 export interface Message {

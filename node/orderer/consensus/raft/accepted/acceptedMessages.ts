@@ -1,0 +1,440 @@
+import type { OrdererSection } from '#node/channel/ordererSection.ts';
+import { isConfigBlock } from '#node/commit/envelopeForm.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
+import { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { ProtoError } from '#node/protos/protoError.ts';
+import { OrdererError, textOfError } from '../../../ordererError.ts';
+import type { AcceptedMessage, AcceptedModules, AcceptedOptions, HandedMessage } from './acceptedTypes.ts';
+import type { Content } from './contentIndex.ts';
+import { type HandOver, HandOverTracker } from './handOverTracker.ts';
+import { type OpenedPendingLog, PendingLog, type Progress } from './pendingLog.ts';
+
+/** Limits at which the queue is full, unless two batches are larger. */
+const MAX_MESSAGES = 10_000;
+const MAX_BYTES = 64 * 1024 * 1024;
+
+/** A check under a later configuration renews `envelope` and `configSequence`. */
+interface Message extends AcceptedMessage {
+  sequence: number;
+  envelope: EnvelopeView;
+  configSequence: number;
+  readonly content: Content;
+  readonly bytes: number;
+  /** `performance.now()` at its last late hand-over, or else its acceptance. */
+  waitingSince: number;
+}
+
+interface Submission {
+  readonly message: Message;
+  readonly resolve: () => void;
+  readonly reject: (error: Error) => void;
+}
+
+/**
+ * The messages of a channel that this orderer has answered SUCCESS for and has not seen in a block yet. It keeps them on disk
+ * (`PendingLog`), gives them to the leader as often as needed (`HandOverTracker`), and drops those that a new configuration forbids.
+ */
+export class AcceptedMessages {
+  readonly #modules: AcceptedModules;
+  readonly #log: PendingLog | null;
+  readonly #tracker = new HandOverTracker<Message>();
+  #submissions: Submission[] = [];
+  /** Of the submissions and the tracker together. */
+  #size = 0;
+  #bytes = 0;
+  #lastSequence: number;
+  #settledUpTo: number;
+  /** Sequences that were settled since the last record of progress. */
+  #settled: number[] = [];
+  /** The next block to look through. */
+  #height: number;
+  #sawBlock = false;
+  #leader: { readonly id: number; readonly term: number } | null = null;
+  /** After a hand-over that did not leave this node, one message a tick tries whether the leader can be reached again. */
+  #flow: 'open' | 'blocked' | 'trying' = 'open';
+  #writing: Promise<void> | null = null;
+  #checking: Promise<void> | null = null;
+  #isCheckDue = false;
+  #room: PromiseWithResolvers<void> | null = null;
+  #isClosed = false;
+
+  private constructor(modules: AcceptedModules, opened: OpenedPendingLog | null, term: number) {
+    this.#modules = modules;
+    this.#log = opened?.log ?? null;
+    this.#lastSequence = opened?.lastSequence ?? 0;
+    this.#settledUpTo = (opened?.entries[0]?.sequence ?? this.#lastSequence + 1) - 1;
+    this.#height = opened?.height ?? modules.support.height;
+    for (const { envelope, kind, configSequence, sequence } of opened?.entries ?? []) {
+      const message = this.#count(EnvelopeView.fromBytes(envelope), kind, configSequence);
+      message.sequence = sequence;
+      this.#tracker.recover(message, term);
+    }
+  }
+
+  /**
+   * Recovers the messages that are not in a block. Call it before the consenter writes a block.
+   * @throws OrdererError `corrupt`; errors of the file system
+   */
+  static async open(options: AcceptedOptions, modules: AcceptedModules): Promise<AcceptedMessages> {
+    const { durability, raftIndex, term } = options;
+    if (durability === 'none') {
+      return new AcceptedMessages(modules, null, term);
+    }
+    const opened = await PendingLog.open({ ...options, durability }, raftIndex);
+    try {
+      const accepted = new AcceptedMessages(modules, opened, term);
+      if (opened.height === null && opened.entries.length > 0) {
+        // A release without Raft wrote the log. With the next block, `raft_index` stops saying which of its messages are settled.
+        await opened.log.append([], accepted.#progress());
+        await opened.log.sync();
+      }
+      await accepted.#readMissedBlocks();
+      return accepted;
+    } catch (error) {
+      await opened.log.close();
+      throw error;
+    }
+  }
+
+  /** The number of messages that are not in a block yet. */
+  get size(): number {
+    return this.#size;
+  }
+
+  get isFull(): boolean {
+    if (this.#size < MAX_MESSAGES && this.#bytes < MAX_BYTES) {
+      return false;
+    }
+    // A queue that cannot fill a batch would make each block wait for the batch timeout.
+    const { maxMessageCount, preferredMaxBytes } = this.#section.batchSize;
+    return this.#size >= 2 * maxMessageCount || this.#bytes >= 2 * preferredMaxBytes;
+  }
+
+  /**
+   * Resolves when the message is on disk. Calls made one after the other keep their order and share a write.
+   * @param configSequence sequence of the configuration that the message was checked under
+   * @throws OrdererError `unavailable`
+   */
+  accept(envelope: EnvelopeView, kind: AcceptedMessage['kind'], configSequence: number): Promise<void> {
+    if (this.#isClosed) {
+      return Promise.reject(new OrdererError('unavailable', 'chain is stopped'));
+    }
+    return new Promise((resolve, reject) => {
+      this.#submissions.push({ message: this.#count(envelope, kind, configSequence), resolve, reject });
+      this.#writing ??= this.#write();
+    });
+  }
+
+  /** Resolves when the queue has room, or at `release` or `close`. */
+  waitForRoom(): Promise<void> {
+    if (this.#isClosed || !this.isFull) {
+      return Promise.resolve();
+    }
+    this.#room ??= Promise.withResolvers();
+    return this.#room.promise;
+  }
+
+  /** Wakes the callers of `waitForRoom`. */
+  release(): void {
+    this.#room?.resolve();
+    this.#room = null;
+  }
+
+  /** Resolves when all messages are on disk and, if a leader takes messages, handed over. */
+  async flush(): Promise<void> {
+    await this.#writing;
+  }
+
+  /** Takes each block that is written or pulled, in order, after its configuration took effect. */
+  blockWritten(block: BlockView): void {
+    this.#lookThrough(block);
+    if (this.#size > 0 && isConfigBlock(block)) {
+      this.#checkAgain();
+    }
+  }
+
+  /** The leader of this term is known, an entry of the term is applied here, and all blocks before it were passed to `blockWritten`. */
+  leaderReady(id: number, term: number): void {
+    if (this.#leader?.id === id && this.#leader.term === term) {
+      return;
+    }
+    this.#leader = { id, term };
+    this.#flow = 'open';
+    this.#tracker.leaderReady(term);
+    this.#checkAgain();
+    this.#handOverWaiting();
+  }
+
+  /** The term or its leader has changed. */
+  leaderLost(): void {
+    this.#leader = null;
+    this.#tracker.leaderLost();
+  }
+
+  /** The stream to the leader broke, so the messages on it may or may not have arrived. */
+  forwardFailed(): void {
+    this.#tracker.streamBroke();
+  }
+
+  /** Gives up a message that cannot be ordered. Does nothing if it is settled. */
+  drop({ sequence }: Pick<AcceptedMessage, 'sequence'>, error: OrdererError): void {
+    const message = this.#tracker.get(sequence);
+    if (message !== undefined) {
+      this.#tracker.delete(sequence);
+      this.#settle(message);
+      this.#modules.dropped?.(message, error);
+    }
+  }
+
+  /** @param isBehind whether this node has entries or a snapshot that it has not applied */
+  tick(elapsedMs: number, isBehind: boolean): void {
+    // While this node is stuck, a message that it does not see may well be in a block.
+    if (!isBehind || this.#sawBlock) {
+      this.#tracker.tick(elapsedMs, this.#section.batchTimeoutMs);
+    }
+    this.#sawBlock = false;
+    this.#handOverWaiting(true);
+    if (this.#settled.length > 0 && !this.#isClosed) {
+      this.#writing ??= this.#write();
+    }
+  }
+
+  /** The messages that are not in a block stay on disk for the next start. Calling it again is not an error. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.leaderLost();
+    this.release();
+    await this.#checking;
+    await this.#writing;
+    if (this.#settled.length > 0) {
+      await (this.#writing ??= this.#write());
+    }
+    await this.#log?.close();
+  }
+
+  get #section(): OrdererSection {
+    return this.#modules.support.bundle.orderer as OrdererSection;
+  }
+
+  #count(envelope: EnvelopeView, kind: Message['kind'], configSequence: number): Message {
+    const content = contentOf(envelope, kind === 'config');
+    const bytes = envelope.bytes.length;
+    this.#size++;
+    this.#bytes += bytes;
+    const acceptedAt = performance.now();
+    return { sequence: 0, envelope, kind, configSequence, acceptedAt, waitingSince: acceptedAt, content, bytes };
+  }
+
+  #uncount({ bytes }: Message): void {
+    this.#size--;
+    this.#bytes -= bytes;
+    if (this.#room !== null && !this.isFull) {
+      this.release();
+    }
+  }
+
+  #settle(message: Message): void {
+    this.#settled.push(message.sequence);
+    this.#uncount(message);
+  }
+
+  #progress(): Progress {
+    while (this.#settledUpTo < this.#lastSequence && this.#tracker.get(this.#settledUpTo + 1) === undefined) {
+      this.#settledUpTo++;
+    }
+    const settledUpTo = this.#settledUpTo;
+    return { height: this.#height, settledUpTo, settled: this.#settled.filter((sequence) => sequence > settledUpTo) };
+  }
+
+  /** Records the progress, with the submissions if there are any. */
+  async #write(): Promise<void> {
+    // Lets the caller's other messages join.
+    await Promise.resolve();
+    do {
+      const batch = this.#submissions;
+      this.#submissions = [];
+      const progress = this.#progress();
+      const recorded = this.#settled.length;
+      if (await this.#store(batch, progress)) {
+        this.#settled.splice(0, recorded);
+        this.#acknowledge(batch);
+      }
+      // Also after a failure, because it frees space. The next write deletes what cannot be deleted now.
+      if (recorded > 0) {
+        await this.#log?.forget(progress.settledUpTo).catch(() => {});
+      }
+    } while (this.#submissions.length > 0);
+    this.#writing = null;
+  }
+
+  /** @returns false if the write failed and the submissions are rejected */
+  async #store(batch: readonly Submission[], progress: Progress): Promise<boolean> {
+    const started = performance.now();
+    const entries = batch.map(({ message }, index) => {
+      message.sequence = this.#lastSequence + 1 + index;
+      const { sequence, kind, configSequence, envelope } = message;
+      return { sequence, kind, configSequence, envelope: envelope.bytes };
+    });
+    try {
+      await this.#log?.append(entries, progress);
+    } catch (cause) {
+      const error = new OrdererError('unavailable', `failed to store the message: ${textOfError(cause)}`, { cause });
+      for (const { message, reject } of batch) {
+        this.#uncount(message);
+        reject(error);
+      }
+      return false;
+    }
+    if (batch.length > 0) {
+      this.#modules.persisted?.((performance.now() - started) / 1000);
+    }
+    return true;
+  }
+
+  #acknowledge(batch: readonly Submission[]): void {
+    this.#lastSequence += batch.length;
+    for (const { message, resolve } of batch) {
+      this.#tracker.add(message);
+      resolve();
+    }
+    const { sequence } = this.#modules.support.bundle;
+    if (batch.some(({ message }) => message.configSequence < sequence)) {
+      this.#checkAgain();
+    }
+    this.#handOverWaiting();
+  }
+
+  #handOverWaiting(mayTry = false): void {
+    const leader = this.#leader;
+    const isTrial = this.#flow === 'blocked' && mayTry;
+    if (leader === null || (this.#flow !== 'open' && !isTrial)) {
+      return;
+    }
+    for (const handOver of this.#tracker.take(isTrial ? 1 : Infinity)) {
+      const sent = this.#modules.handOver(handedMessage(handOver), leader.id);
+      if (isTrial) {
+        this.#flow = 'trying';
+        void this.#awaitTrial(sent, handOver);
+      } else {
+        sent?.catch(() => this.#notSent(handOver));
+      }
+    }
+  }
+
+  async #awaitTrial(sent: Promise<void> | void, handOver: HandOver<Message>): Promise<void> {
+    const leader = this.#leader;
+    let flow: 'open' | 'blocked' = 'open';
+    try {
+      await sent;
+    } catch {
+      flow = 'blocked';
+      this.#notSent(handOver);
+    }
+    if (leader === this.#leader) {
+      this.#flow = flow;
+      this.#handOverWaiting();
+    }
+  }
+
+  #notSent(handOver: HandOver<Message>): void {
+    if (this.#tracker.notSent(handOver) && this.#flow === 'open') {
+      this.#flow = 'blocked';
+    }
+  }
+
+  async #readMissedBlocks(): Promise<void> {
+    const { support } = this.#modules;
+    for (let number = this.#height; number < support.height && this.#size > 0; number++) {
+      this.#lookThrough((await support.block(number)) as BlockView);
+    }
+    this.#height = Math.max(this.#height, support.height);
+  }
+
+  #lookThrough(block: BlockView): void {
+    this.#sawBlock = true;
+    // A ledger that lost its last blocks in a power failure gets them again.
+    if (block.number < this.#height) {
+      return;
+    }
+    this.#height = block.number + 1;
+    if (this.#tracker.isIdle) {
+      return;
+    }
+    const isConfig = isConfigBlock(block);
+    for (const envelope of block.envelopes) {
+      const settled = this.#tracker.ordered(contentOf(envelope, isConfig));
+      if (settled === 'duplicate') {
+        this.#modules.duplicated?.(envelope, block.number);
+      } else if (settled !== null) {
+        this.#settle(settled);
+      }
+    }
+  }
+
+  /**
+   * A leader drops without a word what a new configuration forbids, so this node makes the same check. What passes is handed over under the
+   * new sequence from then on, which no leader checks again.
+   */
+  #checkAgain(): void {
+    this.#isCheckDue = true;
+    this.#checking ??= this.#checkAll();
+  }
+
+  async #checkAll(): Promise<void> {
+    const { support } = this.#modules;
+    await Promise.resolve();
+    while (this.#isCheckDue) {
+      this.#isCheckDue = false;
+      for (const message of this.#tracker.messages()) {
+        const isPending = !this.#isClosed && this.#tracker.get(message.sequence) !== undefined;
+        if (isPending && message.configSequence < support.bundle.sequence) {
+          await this.#check(message);
+        }
+      }
+    }
+    this.#checking = null;
+  }
+
+  async #check(message: Message): Promise<void> {
+    const { support } = this.#modules;
+    try {
+      if (message.kind === 'config') {
+        const { envelope, sequence } = await support.processConfig(message.envelope);
+        message.envelope = envelope;
+        message.configSequence = sequence;
+      } else {
+        message.configSequence = await support.processNormal(message.envelope);
+      }
+    } catch (error) {
+      // Other errors are no verdict on the message. It stays, and the leader decides.
+      if (error instanceof OrdererError && error.code !== 'unavailable') {
+        this.drop(message, error);
+      }
+    }
+  }
+}
+
+function handedMessage({ message, attempt, reason }: HandOver<Message>): HandedMessage {
+  const { sequence, envelope, kind, configSequence, acceptedAt } = message;
+  let late: HandedMessage['late'] = null;
+  if (reason !== null) {
+    const now = performance.now();
+    late = { reason, waitedUs: Math.round((now - message.waitingSince) * 1000) };
+    message.waitingSince = now;
+  }
+  return { sequence, envelope, kind, configSequence, acceptedAt, attempt, late };
+}
+
+/** A leader may create and sign a configuration anew, but the client's update in it stays the same. */
+function contentOf(envelope: EnvelopeView, isConfig: boolean): Content {
+  try {
+    const content = (isConfig ? envelope.configUpdate : null) ?? envelope;
+    void content.message;
+    return content;
+  } catch (error) {
+    if (!(error instanceof ProtoError)) {
+      throw error;
+    }
+    return { payloadBytes: envelope.bytes, signature: new Uint8Array(0) };
+  }
+}

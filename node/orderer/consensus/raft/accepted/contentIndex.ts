@@ -1,0 +1,52 @@
+/** What identifies a message in a block. Go's leader encodes each envelope anew, so its bytes do not. */
+export interface Content {
+  readonly payloadBytes: Uint8Array;
+  readonly signature: Uint8Array;
+}
+
+/** A small integer from the end of the signature, which is random. It saves hashing the envelope. */
+export function keyOf({ signature, payloadBytes }: Content): number {
+  let key = payloadBytes.length;
+  for (let at = Math.max(0, signature.length - 4); at < signature.length; at++) {
+    key = (key << 8) ^ (signature[at] as number);
+  }
+  return key & 0x3f_ff_ff_ff;
+}
+
+/** Finds items by their content. Several items may have the same. */
+export class ContentIndex<T extends { readonly content: Content }> {
+  readonly #items = new Map<number, T[]>();
+
+  add(item: T): void {
+    const key = keyOf(item.content);
+    const items = this.#items.get(key);
+    if (items === undefined) {
+      this.#items.set(key, [item]);
+    } else {
+      items.push(item);
+    }
+  }
+
+  /** The oldest item with this content that passes the test. */
+  find(content: Content, test: (item: T) => boolean): T | undefined {
+    return this.#items.get(keyOf(content))?.find((item) => test(item) && isSame(item.content, content));
+  }
+
+  /** @param item must be in the index */
+  delete(item: T): void {
+    const key = keyOf(item.content);
+    const items = this.#items.get(key) as T[];
+    if (items.length === 1) {
+      this.#items.delete(key);
+    } else {
+      items.splice(items.indexOf(item), 1);
+    }
+  }
+}
+
+function isSame(one: Content, other: Content): boolean {
+  return (
+    one === other ||
+    (Buffer.compare(one.signature, other.signature) === 0 && Buffer.compare(one.payloadBytes, other.payloadBytes) === 0)
+  );
+}

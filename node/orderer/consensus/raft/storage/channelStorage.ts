@@ -1,0 +1,79 @@
+import { readdir } from 'node:fs/promises';
+import type { BlockView } from '#node/protos/blockView.ts';
+import { OrdererError } from '../../../ordererError.ts';
+import { NO_NODE } from '../core/messages.ts';
+import type { Restored } from '../core/nodeTypes.ts';
+import { type OpenedStorage, RaftStorage, type RaftStorageOptions, REJOIN } from './raftStorage.ts';
+
+/** What the ledger says about a channel's consensus. */
+export interface LedgerState {
+  readonly lastBlock: BlockView;
+  /** `raft_index` in the metadata of the last block. */
+  readonly raftIndex: number;
+  /** The Raft IDs of the consenters in the configuration in force. */
+  readonly consenterIds: readonly number[];
+  /** The serialised identity with which this orderer signs blocks. */
+  readonly identity: Uint8Array;
+}
+
+/** The names of etcd's write-ahead log: sequence and first index. */
+const GO_WAL_NAME = /^[\da-f]{16}-[\da-f]{16}\.wal$/u;
+
+/**
+ * Opens the storage of a channel, and decides what a missing write-ahead log means:
+ *
+ * - the only consenter has every committed block in its ledger, so its log starts with a snapshot of the last one. This converts the
+ *   channels of releases without Raft;
+ * - in a cluster, the channel is new or this orderer was added, and `restored` is null. But an orderer that has been a consenter under
+ *   this ID has voted and acknowledged entries, and must not return without them.
+ *
+ * @throws OrdererError `corrupt`; errors of the file system
+ */
+export async function openChannelStorage(
+  options: RaftStorageOptions,
+  ledger: LedgerState,
+  warn: (message: string) => void,
+): Promise<OpenedStorage> {
+  const { storage, restored } = await RaftStorage.open(options);
+  try {
+    return { storage, restored: restored ?? (await startLog(storage, options.walFolder, ledger, warn)) };
+  } catch (error) {
+    await storage.close();
+    throw error;
+  }
+}
+
+async function startLog(
+  storage: RaftStorage,
+  folder: string,
+  { lastBlock, raftIndex, consenterIds, identity }: LedgerState,
+  warn: (message: string) => void,
+): Promise<Restored | null> {
+  const hasGoLog = (await readdir(folder)).some((name) => GO_WAL_NAME.test(name));
+  const goLog = `${folder} holds the write-ahead log of a Go orderer (*.wal), which FTL cannot read`;
+  if (consenterIds.length > 1) {
+    if (hasGoLog) {
+      throw new OrdererError('corrupt', `${goLog}. Start the Go orderer again, or ${REJOIN}`);
+    }
+    // An orderer that was added has pulled its blocks, with the signatures of others.
+    if (lastBlock.signatures.some(({ creator }) => creator !== null && Buffer.compare(creator, identity) === 0)) {
+      throw new OrdererError(
+        'corrupt',
+        `${folder} has no write-ahead log, but this orderer wrote block ${lastBlock.number} as one of ${consenterIds.length} consenters. Check that Consensus.WALDir is on a persistent volume. If the log is lost, ${REJOIN}`,
+      );
+    }
+    return null;
+  }
+  if (hasGoLog) {
+    warn(`${goLog}. As the only consenter, this orderer continues after block ${lastBlock.number} of the ledger`);
+  }
+  if (lastBlock.number === 0) {
+    return null;
+  }
+  // Go's consenters skip entries up to the `raft_index` of their last block, so the indexes continue above it, whatever it counted.
+  const index = Math.max(raftIndex, 1);
+  const snapshot = { index, term: 1, voters: consenterIds, data: lastBlock.bytes };
+  const restored = { hardState: { term: 1, vote: NO_NODE, commit: index }, snapshot, entries: [] };
+  await storage.save({ ...restored, mustSync: true });
+  return restored;
+}

@@ -1,0 +1,69 @@
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { makeFolder } from '#base/makeFolder.ts';
+import { syncFolder } from '#node/ledger/blocks/blockFiles.ts';
+import { OrdererError } from '../../../ordererError.ts';
+import type { Snapshot } from '../core/messages.ts';
+import { decodeRecords, encodeRecords, packNumbers, unpackNumbers } from './logRecords.ts';
+import { numberedName } from './segmentedLog.ts';
+
+const SUFFIX = '.snapshot';
+const VOTERS = 0;
+const DATA = 1;
+
+/**
+ * The snapshots of a channel, each in a file that is named after its index. A file counts only once the write-ahead log names it, so an
+ * interrupted write does no harm.
+ */
+export class SnapshotFiles {
+  readonly #folder: string;
+
+  /** @throws errors of the file system */
+  constructor(folder: string) {
+    makeFolder(folder);
+    this.#folder = folder;
+  }
+
+  /** Resolves when the file is on the disk. @throws errors of the file system */
+  async write({ index, term, voters, data }: Snapshot): Promise<void> {
+    const parts = encodeRecords([
+      { kind: VOTERS, position: index, epoch: term, data: packNumbers(voters) },
+      { kind: DATA, position: index, epoch: term, data },
+    ]);
+    await writeFile(this.#pathOf(index), Buffer.concat(parts), { flush: true });
+    await syncFolder(this.#folder);
+    await syncFolder(dirname(this.#folder));
+  }
+
+  /**
+   * @param remedy what the operator can do about a missing or damaged file
+   * @throws OrdererError `corrupt`; errors of the file system
+   */
+  async read(index: number, term: number, remedy: string): Promise<Snapshot> {
+    const path = this.#pathOf(index);
+    const bytes = await readFile(path).catch((cause: NodeJS.ErrnoException) => {
+      if (cause.code !== 'ENOENT') {
+        throw cause;
+      }
+      const message = `the write-ahead log needs the snapshot ${path}, which is missing. Check Consensus.SnapDir. ${remedy}`;
+      throw new OrdererError('corrupt', message);
+    });
+    const [voters, data] = decodeRecords(bytes).records;
+    if (voters?.kind !== VOTERS || data?.kind !== DATA || data.position !== index || data.epoch !== term) {
+      throw new OrdererError('corrupt', `the snapshot ${path} is corrupt. ${remedy}`);
+    }
+    return { index, term, voters: unpackNumbers(voters.data), data: new Uint8Array(data.data) };
+  }
+
+  async deleteAllExcept(index: number): Promise<void> {
+    for (const name of await readdir(this.#folder)) {
+      if (name.endsWith(SUFFIX) && name !== numberedName(index, SUFFIX)) {
+        await rm(join(this.#folder, name), { force: true });
+      }
+    }
+  }
+
+  #pathOf(index: number): string {
+    return join(this.#folder, numberedName(index, SUFFIX));
+  }
+}
