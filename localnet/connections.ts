@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { Broadcaster } from '#node/client/broadcast.ts';
 import { CommitWatcher } from '#node/client/commitWatcher.ts';
 import type { ParticipationAddress } from '#node/client/participation.ts';
@@ -8,6 +8,8 @@ import { readSigner } from '#node/msp/mspFolder.ts';
 import type { Layout, OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { NetworkError } from './networkError.ts';
+import { allOrderers, servingOrderers } from './orderers.ts';
+import { OrderingClient, type OrderingService } from './orderingClient.ts';
 import { HOST } from './ports.ts';
 
 export type Connect = (options: ConnectOptions) => GrpcClient;
@@ -15,12 +17,16 @@ export type Connect = (options: ConnectOptions) => GrpcClient;
 /** Connections and clients for the nodes of a network, created on first use with the identities of its organisations. */
 export class NetworkConnections {
   readonly layout: Layout;
+  /** Sends transactions to all orderers in turn, also to those that are added later. */
+  readonly broadcaster = new OrderingClient(() => this.#orderingService());
   readonly #folder: NetworkFolder;
   readonly #connect: Connect;
   readonly #clients = new Map<string, GrpcClient>();
   readonly #signers = new Map<string, Signer>();
   readonly #broadcasters = new Map<string, Broadcaster>();
   readonly #watchers = new Map<string, CommitWatcher>();
+  #ordering: { readonly savedAt: number; readonly service: OrderingService } | null = null;
+  readonly #savedAt: number;
 
   constructor(
     options: { readonly folder: NetworkFolder; readonly layout: Layout },
@@ -29,6 +35,7 @@ export class NetworkConnections {
     this.#folder = options.folder;
     this.layout = options.layout;
     this.#connect = modules.connect;
+    this.#savedAt = this.#layoutSavedAt();
   }
 
   /** @throws NetworkError `not_found` */
@@ -55,13 +62,8 @@ export class NetworkConnections {
     );
   }
 
-  /** The broadcast stream to the first orderer. */
-  get broadcaster(): Broadcaster {
-    const organization = this.layout.organizations.find(({ orderers }) => orderers.length > 0);
-    const [orderer] = organization?.orderers ?? [];
-    if (organization === undefined || orderer === undefined) {
-      throw new NetworkError('not_found', 'this network has no orderer');
-    }
+  /** The broadcast stream to one orderer. */
+  broadcasterOf(organization: OrganizationLayout, orderer: OrdererLayout): Broadcaster {
     return getOrCreate(this.#broadcasters, orderer.host, () => new Broadcaster(this.orderer(organization, orderer)));
   }
 
@@ -92,12 +94,37 @@ export class NetworkConnections {
 
   async close(): Promise<void> {
     const watchers = [...this.#watchers.values()];
+    this.broadcaster.close();
     for (const broadcaster of this.#broadcasters.values()) {
       broadcaster.close();
     }
     await Promise.all(watchers.map((watcher) => watcher.close()));
     for (const client of this.#clients.values()) {
       client.close();
+    }
+  }
+
+  /** Follows the saved layout, because `add-orderer` and `remove-orderer` change it while a load runs. */
+  #orderingService(): OrderingService {
+    const savedAt = this.#layoutSavedAt();
+    if (this.#ordering?.savedAt !== savedAt) {
+      const layout = savedAt === this.#savedAt ? this.layout : this.#savedLayout();
+      const orderers = servingOrderers(layout).map((one) => this.broadcasterOf(one.organization, one.orderer));
+      this.#ordering = { savedAt, service: { orderers, isCluster: allOrderers(layout).length > 1 } };
+    }
+    return this.#ordering.service;
+  }
+
+  #layoutSavedAt(): number {
+    return statSync(this.#folder.layout, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  }
+
+  #savedLayout(): Layout {
+    try {
+      return this.#folder.read();
+    } catch {
+      // The user may be editing the file.
+      return this.layout;
     }
   }
 

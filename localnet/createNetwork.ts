@@ -1,7 +1,9 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { ChannelBundle } from '#node/channel/bundle.ts';
+import { checkedRaftMetadata } from '#node/orderer/consensus/raftMetadata.ts';
 import { BlockView } from '#node/protos/blockView.ts';
+import { textOfError } from '#node/util/errorText.ts';
 import { checkChaincodes } from './checkChaincodes.ts';
 import { clientFiles } from './clientFiles.ts';
 import type { ChannelProfile } from './genesis/channelProfile.ts';
@@ -11,6 +13,7 @@ import { writeMaterial } from './material/createMaterial.ts';
 import { NetworkError } from './networkError.ts';
 import { NetworkFolder } from './networkFolder.ts';
 import { nodeConfigs } from './nodeConfigs.ts';
+import { consenterProfile } from './orderers.ts';
 import { choosePorts, HOST } from './ports.ts';
 import { createFolderAtomically } from './createFolderAtomically.ts';
 
@@ -45,6 +48,7 @@ export async function createNetwork(path: string, layoutText: string, options: C
       write(folder.genesisBlock(channel.name), block);
       const bundle = ChannelBundle.fromBlock(BlockView.fromBytes(block));
       checkAccess(bundle);
+      checkRaft(bundle);
       bundles.set(channel.name, bundle);
     }
     checkChaincodes(layout, bundles);
@@ -70,6 +74,20 @@ function checkAccess({ channelId, application, policies }: ChannelBundle): void 
       );
     }
   }
+}
+
+/** Orderers would refuse to join the channel. */
+function checkRaft(bundle: ChannelBundle): void {
+  try {
+    checkedRaftMetadata(bundle);
+  } catch (cause) {
+    const message = `invalid layout:\n  channels (${bundle.channelId}): raft: ${textOfError(cause)}`;
+    throw new NetworkError('bad_layout', message, { cause });
+  }
+}
+
+function withoutUndefined<V>(values: Readonly<Record<string, V | undefined>>): Record<string, V> {
+  return Object.fromEntries(Object.entries(values).filter((entry): entry is [string, V] => entry[1] !== undefined));
 }
 
 function withPath<C extends { readonly path: string | null }>(chaincode: C, base: string): C {
@@ -103,14 +121,12 @@ function channelProfile(folder: NetworkFolder, layout: Layout, channel: ChannelL
         mspFolder: folder.organization(one).msp,
         endpoints: one.orderers.map(({ port }) => `${HOST}:${port}`),
       })),
-      consenters: ordering.flatMap((one) =>
-        one.orderers.map(({ host, port }) => {
-          const certificate = readFileSync(folder.organization(one).node(host).tls.certificate);
-          return { host: HOST, port, clientTlsCertificate: certificate, serverTlsCertificate: certificate };
-        }),
+      consenters: ordering.flatMap((organization) =>
+        organization.orderers.map((orderer) => consenterProfile(folder, { organization, orderer })),
       ),
+      raft: withoutUndefined(channel.raft ?? {}),
       ...(timeout === undefined ? {} : { batchTimeout: timeout }),
-      batchSize: Object.fromEntries(Object.entries(batchSize).filter(([, size]) => size !== undefined)),
+      batchSize: withoutUndefined(batchSize),
     },
     application: {
       organizations: members.map((one) => ({

@@ -22,6 +22,8 @@ export interface Layout<P = number> {
   /** Whether the peers exchange blocks by gossip. Otherwise each peer pulls them from the orderers. */
   readonly gossip: boolean;
   readonly organizations: readonly OrganizationLayout<P>[];
+  /** Older configuration blocks still contain their addresses. */
+  readonly removedOrderers: readonly { readonly host: string; readonly port: number }[];
   readonly channels: readonly ChannelLayout[];
   readonly chaincodes: readonly ChaincodeLayout<P>[];
 }
@@ -53,6 +55,8 @@ export interface OrdererLayout<P = number> {
   readonly port: P;
   readonly adminPort: P;
   readonly operationsPort: P;
+  /** Set until `ftl network add-orderer` or `remove-orderer` has finished. Clients do not use the orderer in the meantime. */
+  readonly change?: 'joining' | 'leaving' | undefined;
 }
 
 export interface ChannelLayout {
@@ -61,6 +65,8 @@ export interface ChannelLayout {
   readonly organizations: readonly string[];
   readonly capabilities: NonNullable<ChannelInput['capabilities']>;
   readonly batch: NonNullable<ChannelInput['batch']>;
+  /** Null for Fabric's defaults. */
+  readonly raft: NonNullable<ChannelInput['raft']> | null;
   readonly policies: Readonly<Record<string, string>>;
   readonly acls: Readonly<Record<string, string>> | null;
 }
@@ -85,8 +91,8 @@ export interface ChaincodeLayout<P = number> {
 }
 
 /** The default network. */
-const DEFAULT_ORGANIZATIONS: readonly OrganizationInput[] = [
-  { name: 'Orderer', domain: 'example.com', orderers: [{ name: 'orderer' }] },
+const defaultOrganizations = (orderers = 1): readonly OrganizationInput[] => [
+  { name: 'Orderer', domain: 'example.com', orderers: orderers === 1 ? [{ name: 'orderer' }] : orderers },
   { name: 'Org1', peers: 2 },
   { name: 'Org2', peers: 2 },
 ];
@@ -124,9 +130,13 @@ export function readLayout(text: string, gossip: boolean = DEFAULT_GOSSIP): Layo
 }
 
 function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
+  if (input.orderers !== undefined && input.organizations !== undefined) {
+    refuse('orderers', 'a layout with organizations sets the orderers in one of them');
+  }
+  const given = input.organizations ?? defaultOrganizations(input.orderers);
   let peerNumber = 0;
   let ordererNumber = 0;
-  const organizations = (input.organizations ?? DEFAULT_ORGANIZATIONS).map((one): OrganizationLayout<PortRequest> => {
+  const organizations = given.map((one): OrganizationLayout<PortRequest> => {
     const domain = one.domain ?? `${one.name.toLowerCase()}.example.com`;
     return {
       name: one.name,
@@ -147,13 +157,14 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
       }),
       orderers: listed(one.orderers).map((orderer, index) => {
         const name = orderer.name ?? `orderer${index}`;
-        const number = ordererNumber++;
+        const usual = defaultOrdererPorts(ordererNumber++);
         return {
           name,
           host: `${name}.${domain}`,
-          port: portRequest(orderer.port, 7050 + 1000 * number),
-          adminPort: portRequest(orderer.adminPort, 7053 + 1000 * number),
-          operationsPort: portRequest(orderer.operationsPort, 8443 + number),
+          port: portRequest(orderer.port, usual.port),
+          adminPort: portRequest(orderer.adminPort, usual.adminPort),
+          operationsPort: portRequest(orderer.operationsPort, usual.operationsPort),
+          change: orderer.change,
         };
       }),
     };
@@ -164,6 +175,7 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
     organizations: one.organizations ?? withPeers.map(({ name }) => name),
     capabilities: one.capabilities ?? {},
     batch: { ...DEFAULT_BATCH, ...one.batch },
+    raft: one.raft ?? null,
     policies: one.policies ?? {},
     acls: one.acls ?? null,
   }));
@@ -184,12 +196,17 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
       collections: one.collections ?? (one.path === undefined ? null : []),
     };
   });
-  return { organizations, channels, chaincodes };
+  return { organizations, removedOrderers: input.removedOrderers ?? [], channels, chaincodes };
 }
 
 /** @param number of the peer in the whole network, from 0 */
 export function defaultPeerPorts(number: number): Pick<PeerLayout, 'port' | 'chaincodePort' | 'operationsPort'> {
   return { port: 7051 + 1000 * number, chaincodePort: 7052 + 1000 * number, operationsPort: 9444 + number };
+}
+
+/** @param number of the orderer in the whole network, from 0 */
+export function defaultOrdererPorts(number: number): Pick<OrdererLayout, 'port' | 'adminPort' | 'operationsPort'> {
+  return { port: 7050 + 1000 * number, adminPort: 7053 + 1000 * number, operationsPort: 8443 + number };
 }
 
 function listed<T extends object>(nodes: number | readonly T[] | undefined): readonly Partial<T>[] {
@@ -264,7 +281,7 @@ function fixedPorts({ organizations, chaincodes }: Layout<PortRequest>): number[
 }
 
 /** Returns the complete layout with the selected ports, to be saved with the network. `readLayout` can read it. */
-export function layoutInput({ gossip, organizations, channels, chaincodes }: Layout): LayoutInput {
+export function layoutInput({ gossip, organizations, removedOrderers, channels, chaincodes }: Layout): LayoutInput {
   return {
     gossip,
     organizations: organizations.map(({ peers, orderers, joining, ...one }) => ({
@@ -273,9 +290,11 @@ export function layoutInput({ gossip, organizations, channels, chaincodes }: Lay
       ...(peers.length === 0 ? {} : { peers: peers.map(withoutHost) }),
       ...(orderers.length === 0 ? {} : { orderers: orderers.map(withoutHost) }),
     })),
-    channels: channels.map(({ acls, organizations: names, ...one }) => ({
+    ...(removedOrderers.length === 0 ? {} : { removedOrderers: [...removedOrderers] }),
+    channels: channels.map(({ acls, raft, organizations: names, ...one }) => ({
       ...one,
       organizations: [...names],
+      ...(raft === null ? {} : { raft }),
       ...(acls === null ? {} : { acls }),
     })),
     chaincodes: chaincodes.map(({ path, port, policy, channels: names, collections, ...one }) => ({

@@ -13,7 +13,14 @@ const domain = z
 const mspId = z.string().regex(/^[A-Za-z0-9.-]+$/, 'letters, digits, dots and hyphens only');
 
 const peer = z.strictObject({ name: name.optional(), port, chaincodePort: port, operationsPort: port });
-const orderer = z.strictObject({ name: name.optional(), port, adminPort: port, operationsPort: port });
+const orderer = z.strictObject({
+  name: name.optional(),
+  port,
+  adminPort: port,
+  operationsPort: port,
+  /** Set while `ftl network add-orderer` or `remove-orderer` changes the channels. */
+  change: z.enum(['joining', 'leaving']).optional(),
+});
 /** The channel configuration stores the value in 32 bits. */
 const size = z.int().min(1).max(4_294_967_295).optional();
 const count = z.int().min(1).max(20);
@@ -49,6 +56,15 @@ const channel = z.strictObject({
       maxMessageCount: size,
       absoluteMaxBytes: size,
       preferredMaxBytes: size,
+    })
+    .optional(),
+  raft: z
+    .strictObject({
+      tickInterval: z.string().optional(),
+      electionTick: size,
+      heartbeatTick: size,
+      maxInflightBlocks: size,
+      snapshotIntervalBytes: size,
     })
     .optional(),
   policies: z.record(z.string(), z.string()).optional(),
@@ -95,7 +111,11 @@ const chaincode = z.strictObject({
 export const layoutSchema = z.strictObject({
   /** Whether peers exchange blocks by gossip. */
   gossip: z.boolean().optional(),
+  /** The number of orderers of the default organisations. */
+  orderers: count.optional(),
   organizations: z.array(organization).min(2).optional(),
+  /** Written by `ftl network remove-orderer`. */
+  removedOrderers: z.array(z.strictObject({ host: z.string(), port: PORT })).optional(),
   channels: z.array(channel).min(1).optional(),
   chaincodes: z.array(chaincode).optional(),
 });

@@ -1,6 +1,7 @@
-import { ordererChannels } from '#node/client/participation.ts';
+import { ordererChannel, ordererChannels } from '#node/client/participation.ts';
 import { chainInfo, committedChaincodes, joinedChannels } from '#node/client/systemChaincodes.ts';
 import { textOfError } from '#node/util/errorText.ts';
+import { isRaftLeader } from './chaos/raftLeader.ts';
 import { type Connect, NetworkConnections } from './connections.ts';
 import type { OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
@@ -11,12 +12,17 @@ import { runningProcess } from './processes.ts';
 
 export interface ChannelStatus {
   readonly name: string;
-  /** Number of blocks; null for an orderer. */
+  /** Number of blocks; null if it is not available. */
   readonly height: number | null;
   /** Hash of the last block in hexadecimal. */
   readonly hash: string | null;
   /** `name:version`. */
   readonly chaincodes: readonly string[];
+  /** Of an orderer, as its participation API reports them, such as `consenter` and `active`. */
+  readonly consensusRelation?: string;
+  readonly status?: string;
+  /** Whether an orderer is the Raft leader. */
+  readonly leader?: boolean;
   /** The error if the channel's status is not available. */
   readonly error: string | null;
 }
@@ -78,8 +84,17 @@ function ordererStatus(
   connections: NetworkConnections,
 ): Promise<NodeStatus> {
   const ask = async (): Promise<readonly ChannelStatus[]> => {
-    const names = await ordererChannels(connections.participation(organization, orderer), ASK_MS);
-    return names.map((name) => ({ name, height: null, hash: null, chaincodes: [], error: null }));
+    const address = connections.participation(organization, orderer);
+    const channelStatus = async (name: string): Promise<ChannelStatus> => {
+      const unknown = { name, height: null, hash: null, chaincodes: [], error: null };
+      try {
+        const info = await ordererChannel(address, name, ASK_MS);
+        return { ...unknown, ...info, leader: await isRaftLeader(orderer, name) };
+      } catch (error) {
+        return { ...unknown, error: textOfError(error) };
+      }
+    };
+    return Promise.all((await ordererChannels(address, ASK_MS)).map(channelStatus));
   };
   return asked(folder.node(orderer.host).pid, ask, about('orderer', organization, orderer));
 }

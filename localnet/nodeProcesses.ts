@@ -5,6 +5,7 @@ import { cacheVariables } from './buildCaches.ts';
 import { cutsVariable } from './chaos/connectionCuts.ts';
 import type { ChaincodeLayout, Layout, OrdererLayout, PeerLayout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
+import type { OrdererOverride } from './orderers.ts';
 import { HOST } from './ports.ts';
 import type { ProcessSpec } from './processes.ts';
 
@@ -34,12 +35,22 @@ export function ordererProcess(folder: NetworkFolder, orderer: OrdererLayout, co
   };
 }
 
-export function peerProcess(folder: NetworkFolder, peer: PeerLayout, commands: NodeCommands): PlannedProcess {
+/** @param overrides other addresses for orderers in the channel configuration */
+export function peerProcess(
+  folder: NetworkFolder,
+  peer: PeerLayout,
+  commands: NodeCommands,
+  overrides: readonly OrdererOverride[] = [],
+): PlannedProcess {
   const process = nodeProcess(folder, peer.host, commands, { command: ['peer', 'node', 'start'], prefix: 'CORE' });
   return {
     kind: 'peer',
     ...process,
-    environment: { ...process.environment, ...cacheVariables(folder) },
+    environment: {
+      ...process.environment,
+      ...cacheVariables(folder),
+      ...(overrides.length === 0 ? {} : { CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES: JSON.stringify(overrides) }),
+    },
     ports: [peer.port, peer.chaincodePort, peer.operationsPort],
   };
 }

@@ -52,6 +52,7 @@ export function layoutWith(layout: Layout<PortRequest>, of: PortOf): Layout {
   return {
     gossip: layout.gossip,
     organizations: layout.organizations.map((one) => organizationWith(one, of)),
+    removedOrderers: layout.removedOrderers,
     channels: layout.channels,
     chaincodes: layout.chaincodes.map((one) => chaincodeWith(one, of)),
   };
@@ -67,9 +68,8 @@ function organizationWith(one: OrganizationLayout<PortRequest>, of: PortOf): Org
       chaincodePort: of(chaincodePort),
       operationsPort: of(operationsPort),
     })),
-    orderers: one.orderers.map(({ name, host, port, adminPort, operationsPort }) => ({
-      name,
-      host,
+    orderers: one.orderers.map(({ port, adminPort, operationsPort, ...rest }) => ({
+      ...rest,
       port: of(port),
       adminPort: of(adminPort),
       operationsPort: of(operationsPort),

@@ -13,6 +13,7 @@ import {
   type PlannedProcess,
   SAMPLE_FOLDER,
 } from './nodeProcesses.ts';
+import { ordererOverrides } from './orderers.ts';
 import { accepts, requireFree } from './ports.ts';
 import { isOrphaned, logTail, runningProcess, startProcess, stopProcess } from './processes.ts';
 import { waitUntil } from './waitUntil.ts';
@@ -66,7 +67,7 @@ export function nodePlans(context: StartContext, packages: Packages): readonly N
       const admin = connections.signer(organization, 'Admin');
       const client = connections.peer(organization, peer);
       plans.push({
-        process: peerProcess(folder, peer, commands),
+        process: peerProcess(folder, peer, commands, ordererOverrides(folder, layout)),
         ready: () => joinedChannels(client, admin, { timeoutMs: ASK_MS }),
       });
     }

@@ -19,10 +19,10 @@ export function tapeConfig(
   chaincode: ChaincodeLayout,
 ): string {
   const members = organizations.filter(({ name }) => channel.organizations.includes(name));
-  const [orderer] = organizations.flatMap((one) => nodesOf(folder, one, one.orderers));
+  const [orderer, ...others] = organizations.flatMap((one) => nodesOf(folder, one, one.orderers));
   const peers = members.flatMap((one) => nodesOf(folder, one, one.peers).slice(0, 1));
   const [client] = members;
-  return stringify(
+  const text = stringify(
     {
       endorsers: peers,
       committers: peers,
@@ -38,6 +38,8 @@ export function tapeConfig(
     },
     { aliasDuplicateObjects: false },
   );
+  const alternatives = others.map((other) => `# orderer: ${JSON.stringify(other)}\n`).join('');
+  return others.length === 0 ? text : `${text}# Tape sends to one orderer. The others are:\n${alternatives}`;
 }
 
 /** Returns the endorsement policy for Tape in Rego. It requires all organisations. */

@@ -5,11 +5,13 @@ import { undoChaos } from './chaos/undoChaos.ts';
 import { completeProfiles } from './connectionProfile.ts';
 import { type Connect, NetworkConnections } from './connections.ts';
 import { deployChaincode } from './deployChaincode.ts';
+import { completeOrdererChange } from './growth/changeOrderers.ts';
 import { joinOrganization } from './growth/joinOrganization.ts';
 import { joinPeers } from './joinPeers.ts';
 import type { Layout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import type { NodeCommands } from './nodeProcesses.ts';
+import { servingOrderers } from './orderers.ts';
 import { stopProcess } from './processes.ts';
 import { GRACE_MS, nodePlans, packageAll, type StartContext, startNodes } from './startNodes.ts';
 
@@ -42,12 +44,14 @@ export async function upNetwork(options: UpOptions, modules: UpModules, signal: 
     await startNodes(nodePlans(context, packages), context);
     onProgress('joining the channels');
     await joinAll(context);
+    const changed = await completeOrdererChange(context);
     for (const [chaincode, packaged] of packages) {
       onProgress(`deploying chaincode ${chaincode.name}`);
       await deployChaincode(chaincode, packaged, connections, signal);
     }
     const unfinished = layout.organizations.find(({ joining }) => joining);
-    const after = unfinished === undefined ? layout : await joinOrganization(unfinished, packages, context);
+    const after =
+      unfinished === undefined ? (changed ?? layout) : await joinOrganization(unfinished, packages, context);
     onProgress('waiting until the gateways can endorse');
     for (const problem of await awaitGateways(after, connections, signal)) {
       onProgress(problem);
@@ -77,17 +81,26 @@ export async function withStartContext<T>(
   }
 }
 
+/** Joins the orderers that do not have the channel, all at once, because its first election needs a majority. @throws ClientError */
+export async function joinOrderers(
+  channelId: string,
+  genesis: Uint8Array,
+  { layout, connections }: Pick<StartContext, 'layout' | 'connections'>,
+): Promise<void> {
+  await Promise.all(
+    servingOrderers(layout).map(async ({ organization, orderer }) => {
+      const address = connections.participation(organization, orderer);
+      if (!(await ordererChannels(address)).includes(channelId)) {
+        await joinOrderer(address, genesis);
+      }
+    }),
+  );
+}
+
 async function joinAll({ folder, layout, connections }: StartContext): Promise<void> {
   for (const { name, organizations } of layout.channels) {
     const genesis = readFileSync(folder.genesisBlock(name));
-    for (const organization of layout.organizations) {
-      for (const orderer of organization.orderers) {
-        const address = connections.participation(organization, orderer);
-        if (!(await ordererChannels(address)).includes(name)) {
-          await joinOrderer(address, genesis);
-        }
-      }
-    }
+    await joinOrderers(name, genesis, { layout, connections });
     const members = organizations.map((one) => connections.organization(one));
     await Promise.all(members.map((organization) => joinPeers(organization, name, genesis, connections)));
   }

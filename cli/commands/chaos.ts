@@ -30,22 +30,22 @@ Examples:
 function killCommand(): Command {
   const command = new Command('kill')
     .description('Kill a node at once, without a graceful shutdown')
-    .argument('<node>', `${NODE}; \`leader\` with a channel and an organisation`)
-    .argument('[channel]', 'for `leader`')
-    .argument('[organisation]', 'for `leader`: the peer that pulls the blocks of the channel for this organisation')
+    .argument('<node>', `${NODE}; \`leader\` with a channel`)
+    .argument('[channel]', 'for `leader`: kills the orderer that is the Raft leader of this channel')
+    .argument('[organisation]', 'for `leader`: kills the peer that pulls the blocks for this organisation instead')
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText(
       'after',
-      '\nExamples:\n  ftl network chaos kill peer0.org1\n  ftl network chaos kill leader mychannel Org1 --json',
+      '\nExamples:\n  ftl network chaos kill peer0.org1\n  ftl network chaos kill leader mychannel\n  ftl network chaos kill leader mychannel Org1 --json',
     )
     .action(async (node: string, channel?: string, organisation?: string) => {
-      if ((node === 'leader') !== (organisation !== undefined) || (node !== 'leader' && channel !== undefined)) {
-        command.error('error: use `kill NODE` or `kill leader CHANNEL ORGANISATION`');
+      if ((node === 'leader') !== (channel !== undefined)) {
+        command.error('error: use `kill NODE` or `kill leader CHANNEL [ORGANISATION]`');
       }
       const { dir, json } = command.opts<{ dir: string; json?: boolean }>();
       const { killRun } = await import('../localnet/chaos.ts');
-      await killRun(dir, channel === undefined || organisation === undefined ? node : { channel, organisation }, {
+      await killRun(dir, channel === undefined ? node : { channel, organisation }, {
         json: json === true,
       });
     });
@@ -67,7 +67,7 @@ function nodeCommand(name: 'restart' | 'pause' | 'resume', description: string):
 
 function cutCommand(): Command {
   const command = new Command('cut')
-    .description('Cut all connections between two peers, or between a peer and an orderer')
+    .description('Cut all connections between two nodes, peers or orderers')
     .argument('<node>', NODE)
     .argument('<other>', NODE)
     .addOption(folderOption())

@@ -8,6 +8,8 @@ import { chaosCommand } from './chaos.ts';
 /** Node's timers are limited to some weeks. */
 const MAX_TIMEOUT_S = 1_000_000;
 
+const REPEATABLE = 'Transactions continue in the meantime. After an interruption, run the command again.';
+
 const gossipOption = (description: string): Option =>
   new Option('--gossip <state>', description).choices(['on', 'off']);
 
@@ -21,6 +23,8 @@ export function networkCommand(): Command {
     .addCommand(logsCommand())
     .addCommand(loadCommand())
     .addCommand(addOrganizationCommand())
+    .addCommand(addOrdererCommand())
+    .addCommand(removeOrdererCommand())
     .addCommand(chaosCommand())
     .addHelpText(
       'after',
@@ -42,6 +46,8 @@ function createCommand(): Command {
 Examples:
   ftl network create
   ftl network create --dir bank --layout bank.yaml
+
+A layout with only \`orderers: 3\` gives the default network three orderers.
 
 Example of a layout. All parts are optional; port 0 selects a free port:
   organizations:
@@ -99,11 +105,39 @@ Examples:
   ftl network add-org Org3
   ftl network add-org Bank --peers 2 --dir bank
 
-Transactions continue in the meantime. After an interruption, run the command again.`,
+${REPEATABLE}`,
     )
     .action(async (name: string) => {
       const { addOrganizationRun } = await import('../localnet/grow.ts');
       await addOrganizationRun(name, command.opts());
+    });
+  return command;
+}
+
+function addOrdererCommand(): Command {
+  const command = new Command('add-orderer')
+    .description('Add an orderer to all channels of a running network')
+    .argument('[organisation]', 'organisation with orderers (default: the first one)')
+    .addOption(folderOption())
+    .addOption(jsonOption())
+    .addHelpText('after', `\nExample:\n  ftl network add-orderer\n\n${REPEATABLE}`)
+    .action(async (organisation: string | undefined) => {
+      const { addOrdererRun } = await import('../localnet/grow.ts');
+      await addOrdererRun(organisation ?? null, command.opts());
+    });
+  return command;
+}
+
+function removeOrdererCommand(): Command {
+  const command = new Command('remove-orderer')
+    .description('Remove an orderer from all channels of a running network and stop it; its files are kept')
+    .argument('<orderer>', 'name of an orderer, or a part that only this name contains')
+    .addOption(folderOption())
+    .addOption(jsonOption())
+    .addHelpText('after', `\nExample:\n  ftl network remove-orderer orderer1\n\n${REPEATABLE}`)
+    .action(async (name: string) => {
+      const { removeOrdererRun } = await import('../localnet/grow.ts');
+      await removeOrdererRun(name, command.opts());
     });
   return command;
 }
@@ -122,7 +156,7 @@ function downCommand(): Command {
 
 function statusCommand(): Command {
   const command = new Command('status')
-    .description('Show the process, channels, block heights and chaincodes of each node')
+    .description('Show the process, channels, block heights and chaincodes of each node, and the Raft leaders')
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText(

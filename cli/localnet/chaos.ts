@@ -5,6 +5,7 @@ import { connectedNodes, setCut } from '#localnet/chaos/cutNodes.ts';
 import { killNode, pauseNode, resumeNode } from '#localnet/chaos/disturbNode.ts';
 import { findNode } from '#localnet/chaos/findNode.ts';
 import { gossipLeader } from '#localnet/chaos/gossipLeader.ts';
+import { raftLeader } from '#localnet/chaos/raftLeader.ts';
 import { restartNode } from '#localnet/chaos/restartNode.ts';
 import type { Layout } from '#localnet/layout.ts';
 import { NetworkError } from '#localnet/networkError.ts';
@@ -34,14 +35,19 @@ async function runningNetwork(dir: string): Promise<RunningNetwork> {
   return { folder, layout, status };
 }
 
-/** @param node a name, or whose leader to kill */
-export async function killRun(
-  dir: string,
-  node: string | { readonly channel: string; readonly organisation: string },
-  { json }: { readonly json: boolean },
-): Promise<void> {
+/** The gossip leader of an organisation, or without one the Raft leader. */
+interface Leader {
+  readonly channel: string;
+  readonly organisation: string | undefined;
+}
+
+function leaderOf(layout: Layout, { channel, organisation }: Leader): Promise<string> {
+  return organisation === undefined ? raftLeader(layout, channel) : gossipLeader(layout, channel, organisation);
+}
+
+export async function killRun(dir: string, node: string | Leader, { json }: { readonly json: boolean }): Promise<void> {
   const { folder, layout } = await runningNetwork(dir);
-  const name = typeof node === 'string' ? node : await gossipLeader(layout, node.channel, node.organisation);
+  const name = typeof node === 'string' ? node : await leaderOf(layout, node);
   const found = findNode(processFiles(folder, layout), name);
   await killNode(found);
   print(json ? JSON.stringify({ killed: found.name }) : `Killed ${found.name}.`);

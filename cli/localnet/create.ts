@@ -1,7 +1,7 @@
 import { dirname, join, relative, resolve } from 'node:path';
 import { readText } from '#config/readText.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
-import { type Layout, readLayout } from '#localnet/layout.ts';
+import type { Layout } from '#localnet/layout.ts';
 import { NetworkError } from '#localnet/networkError.ts';
 import type { NetworkFolder } from '#localnet/networkFolder.ts';
 
@@ -28,7 +28,6 @@ function forShell(path: string): string {
 /** @throws NetworkError */
 export async function createNetworkIn(dir: string, { layout: file, gossip }: LayoutSource): Promise<Layout> {
   const text = file === undefined ? '' : readLayoutFile(file);
-  requireOneOrderer(readLayout(text));
   return createNetwork(resolve(dir), text, {
     base: file === undefined ? '.' : dirname(file),
     ...(gossip === undefined ? {} : { gossip: gossip === 'on' }),
@@ -61,17 +60,6 @@ function readLayoutFile(file: string): string {
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new NetworkError('bad_layout', `cannot read the layout ${file}: ${reason}`, { cause });
-  }
-}
-
-/** `createNetwork` supports several orderers, but FTL's orderer has no consensus protocol to run with others. */
-function requireOneOrderer({ organizations }: Pick<Layout<unknown>, 'organizations'>): void {
-  const orderers = organizations.flatMap((one) => one.orderers);
-  if (orderers.length > 1) {
-    throw new NetworkError(
-      'bad_layout',
-      `invalid layout:\n  organizations: found ${orderers.length} orderers, but FTL supports only one`,
-    );
   }
 }
 

@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
 import { connect } from '#node/grpc/grpcClient.ts';
+import { addOrderer } from '#localnet/growth/addOrderer.ts';
 import { addOrganization } from '#localnet/growth/addOrganization.ts';
 import { addPeer } from '#localnet/growth/addPeer.ts';
-import type { PeerLayout } from '#localnet/layout.ts';
+import { removeOrderer } from '#localnet/growth/removeOrderer.ts';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { HOST } from '#localnet/ports.ts';
 import type { UpModules } from '#localnet/upNetwork.ts';
@@ -33,17 +34,31 @@ export async function addPeerRun(organization: string, { dir, json = false }: Gr
   process.stdout.write(json ? jsonText({ peers: shown }) : table(shown));
 }
 
+export async function addOrdererRun(organization: string | null, { dir, json = false }: GrowFlags): Promise<void> {
+  const options = { folder: new NetworkFolder(resolve(dir)), commands: NODE_COMMANDS, organization };
+  const shown = addresses([await interruptible((signal) => addOrderer(options, modulesOf(json), signal))]);
+  process.stdout.write(json ? jsonText({ orderers: shown }) : table(shown));
+}
+
+export async function removeOrdererRun(name: string, { dir, json = false }: GrowFlags): Promise<void> {
+  const options = { folder: new NetworkFolder(resolve(dir)), commands: NODE_COMMANDS, name };
+  const removed = await interruptible((signal) => removeOrderer(options, modulesOf(json), signal));
+  process.stdout.write(json ? jsonText({ removed }) : `Removed ${removed}.\n`);
+}
+
 function modulesOf(json: boolean): UpModules {
   const output = json ? process.stderr : process.stdout;
   return { connect, onProgress: printProgress((line) => void output.write(`${line}\n`)) };
 }
 
-function addresses(peers: readonly PeerLayout[]): readonly { readonly name: string; readonly address: string }[] {
-  return peers.map(({ host, port }) => ({ name: host, address: `${HOST}:${port}` }));
+function addresses(
+  nodes: readonly { readonly host: string; readonly port: number }[],
+): readonly { readonly name: string; readonly address: string }[] {
+  return nodes.map(({ host, port }) => ({ name: host, address: `${HOST}:${port}` }));
 }
 
-function table(peers: ReturnType<typeof addresses>): string {
-  return peers.map(({ name, address }) => `  ${name}  ${address}\n`).join('');
+function table(nodes: ReturnType<typeof addresses>): string {
+  return nodes.map(({ name, address }) => `  ${name}  ${address}\n`).join('');
 }
 
 function jsonText(value: object): string {

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { connect } from '#node/grpc/grpcClient.ts';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
-import { networkStatus, type NodeStatus } from '#localnet/networkStatus.ts';
+import { type ChannelStatus, networkStatus, type NodeStatus } from '#localnet/networkStatus.ts';
 import { terminalText } from '#base/terminalText.ts';
 import { textTable } from '../textTable.ts';
 
@@ -25,9 +25,18 @@ function table(nodes: readonly NodeStatus[]): string {
   return textTable([COLUMNS, ...nodes.map(row)]) + errors.map((text) => `${text}\n`).join('');
 }
 
+/** Says nothing about an active consenter that does not lead. */
+function role({ leader, consensusRelation = 'consenter', status = 'active' }: ChannelStatus): string[] {
+  return [
+    ...(leader === true ? ['leader'] : []),
+    ...(consensusRelation === 'consenter' ? [] : ['not a consenter']),
+    ...(status === 'active' ? [] : [status]),
+  ];
+}
+
 function row({ name, state, health, pid, address, channels }: NodeStatus): string[] {
   const shown = channels.map((one) =>
-    [one.name, ...(one.height === null ? [] : [`${one.height} blocks`]), ...one.chaincodes].join(' '),
+    [one.name, ...(one.height === null ? [] : [`${one.height} blocks`]), ...role(one), ...one.chaincodes].join(' '),
   );
   const checks = health === null ? '-' : health.length === 0 ? 'ok' : 'failing';
   return [name, state, checks, pid === null ? '-' : String(pid), address, shown.join(', ') || '-'];

@@ -1,11 +1,12 @@
 import { NetworkError } from '../networkError.ts';
 
 /**
- * Returns the node with this name, or the only one whose name contains it.
+ * Returns the node with this name, or the only one whose name starts with it and a dot, or the only one whose name contains it.
  * @throws NetworkError `not_found`
  */
 export function findNode<T extends { readonly name: string }>(nodes: readonly T[], name: string): T {
-  const exact = nodes.find((node) => node.name === name);
+  const short = nodes.filter((node) => node.name.startsWith(`${name}.`));
+  const exact = nodes.find((node) => node.name === name) ?? (short.length === 1 ? short[0] : undefined);
   const similar = nodes.filter((node) => node.name.includes(name));
   const [found] = similar;
   if (exact !== undefined || (found !== undefined && similar.length === 1)) {

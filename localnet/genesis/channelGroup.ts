@@ -89,7 +89,7 @@ function raftMetadata(profile: OrdererProfile): orderer.etcdraft.ConfigMetadata 
   return metadata;
 }
 
-function consenterMessage(profile: ConsenterProfile): orderer.etcdraft.Consenter {
+export function consenterMessage(profile: ConsenterProfile): orderer.etcdraft.Consenter {
   const message = new orderer.etcdraft.Consenter();
   message.setHost(profile.host);
   message.setPort(profile.port);

@@ -1,7 +1,4 @@
-import { computeUpdate } from '#node/channel/computeUpdate.ts';
 import type { Config, ConfigGroup } from '#node/channel/configGroup.ts';
-import { encodeConfigUpdate } from '#node/channel/configUpdate.ts';
-import { configUpdateEnvelope, signConfigUpdate } from '#node/client/signConfigUpdate.ts';
 import { channelConfig } from '#node/client/systemChaincodes.ts';
 import type { Signer } from '#node/crypto/sign.ts';
 import type { GrpcClient } from '#node/grpc/client.ts';
@@ -11,6 +8,7 @@ import { NetworkError } from '../networkError.ts';
 import { HOST } from '../ports.ts';
 import type { StartContext } from '../startNodes.ts';
 import { waitUntil } from '../waitUntil.ts';
+import { signedUpdate } from './signedUpdate.ts';
 
 const TIMEOUT_MS = 60_000;
 const APPLICATION = 'Application';
@@ -22,16 +20,16 @@ export interface ChannelMember {
 }
 
 /**
- * Adds an organisation to the configuration of a channel, unless it contains it. The administrators of all other organisations sign the
- * update, which satisfies any policy that they can satisfy together.
+ * Adds an organisation to the configuration of a channel, unless it contains it.
  * @throws NetworkError `not_ready`; ClientError if the orderer rejects the update
  */
 export async function admitOrganization(
   organization: OrganizationLayout,
   channelId: string,
   member: ChannelMember,
-  { folder, layout, connections, signal }: StartContext,
+  context: StartContext,
 ): Promise<void> {
+  const { folder, connections, signal } = context;
   const read = (): Promise<Config> => channelConfig(member.client, channelId, member.admin);
   const config = await read();
   const { mspId } = organization;
@@ -43,10 +41,12 @@ export async function admitOrganization(
     mspFolder: folder.organization(organization).msp,
     anchorPeers: organization.peers.slice(0, 1).map(({ port }) => ({ host: HOST, port })),
   });
-  const update = encodeConfigUpdate(computeUpdate(channelId, config, withOrganization(config, mspId, group)));
-  const admins = layout.organizations.filter(({ joining }) => !joining).map((one) => connections.signer(one, 'Admin'));
-  const signatures = await Promise.all(admins.map((admin) => signConfigUpdate(update, admin)));
-  const envelope = await configUpdateEnvelope(channelId, { configUpdate: update, signatures }, member.admin);
+  const envelope = await signedUpdate(
+    channelId,
+    [config, withOrganization(config, mspId, group)],
+    member.admin,
+    context,
+  );
   await connections.broadcaster.send(envelope, signal);
   await waitUntil(
     async () => {

@@ -21,11 +21,32 @@ export async function catchUp(
   organization: OrganizationLayout,
   peer: PeerLayout,
   { channelId, height }: { readonly channelId: string; readonly height: number },
-  { folder, connections, signal, onProgress }: StartContext,
+  context: StartContext,
 ): Promise<void> {
+  const { connections, signal } = context;
   // The metric needs no access to the channel, which the peer grants to its organisation only after the blocks that add it.
   const ask = (): Promise<number | null> =>
     channelMetric(`${HOST}:${peer.operationsPort}`, 'ledger_blockchain_height', channelId, ASK_MS);
+  await awaitHeight(ask, { host: peer.host, channelId, height }, context);
+  const admin = connections.signer(organization, 'Admin');
+  const client = connections.peer(organization, peer);
+  await waitUntil(() => chainInfo(client, channelId, admin), {
+    what: `${channelId} at ${peer.host}`,
+    timeoutMs: STUCK_MS,
+    signal,
+  });
+}
+
+/**
+ * Waits until a node has this many blocks, and reports its progress.
+ * @param ask returns the node's height; null if it does not respond
+ * @throws NetworkError `not_ready` if the node makes no progress; the signal's reason
+ */
+export async function awaitHeight(
+  ask: () => Promise<number | null>,
+  { host, channelId, height }: { readonly host: string; readonly channelId: string; readonly height: number },
+  { folder, signal, onProgress }: StartContext,
+): Promise<void> {
   let [known, changedAt, toldAt] = [0, Date.now(), Date.now()];
   while (known < height) {
     signal.throwIfAborted();
@@ -35,20 +56,13 @@ export async function catchUp(
     } else if (Date.now() - changedAt > STUCK_MS) {
       throw new NetworkError(
         'not_ready',
-        `${peer.host} has received only ${known} of ${height} blocks of ${channelId}; ${logTail(folder.node(peer.host).log)}`,
+        `${host} has received only ${known} of ${height} blocks of ${channelId}; ${logTail(folder.node(host).log)}`,
       );
     }
     if (Date.now() - toldAt > TELL_MS) {
-      onProgress(`${peer.host}: ${Math.min(known, height)} of ${height} blocks of ${channelId}`);
+      onProgress(`${host}: ${Math.min(known, height)} of ${height} blocks of ${channelId}`);
       toldAt = Date.now();
     }
     await delay(LOOK_MS, undefined, { signal }).catch(() => {});
   }
-  const admin = connections.signer(organization, 'Admin');
-  const client = connections.peer(organization, peer);
-  await waitUntil(() => chainInfo(client, channelId, admin), {
-    what: `${channelId} at ${peer.host}`,
-    timeoutMs: STUCK_MS,
-    signal,
-  });
 }

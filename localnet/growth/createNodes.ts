@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import type { Layout, OrganizationLayout } from '../layout.ts';
 import { addMaterial } from '../material/addMaterial.ts';
 import { materialSpec } from '../createNetwork.ts';
@@ -6,7 +7,7 @@ import { nodeConfigs } from '../nodeConfigs.ts';
 import { replaceFile } from '../replaceFile.ts';
 
 /**
- * Writes the certificates and configurations of new peers, then the layout that contains them. If it is interrupted, the network is
+ * Writes the certificates and configurations of new nodes, then the layout that contains them. If it is interrupted, the network is
  * unchanged, and the next call completes the files.
  * @param organization of the new layout
  */
@@ -17,9 +18,9 @@ export function createNodes(
   newHosts: readonly string[],
 ): void {
   addMaterial(folder.cryptoConfig, materialSpec(organization), new Date());
-  const files = new Set(newHosts.map((host) => `${folder.node(host).folder}/core.yaml`));
+  const folders = new Set(newHosts.map((host) => folder.node(host).folder));
   for (const [file, text] of nodeConfigs(folder, layout)) {
-    if (files.has(file)) {
+    if (folders.has(dirname(file))) {
       replaceFile(file, text);
     }
   }

@@ -3,7 +3,7 @@ import type { Packages, StartContext } from '../startNodes.ts';
 import { admitOrganization } from './admitOrganization.ts';
 import { connectPeers, startPeers } from './connectPeers.ts';
 import { runningMember } from './runningMember.ts';
-import { updateClientFiles } from './updateClientFiles.ts';
+import { updateClientFiles, withoutJoining } from './updateClientFiles.ts';
 
 /**
  * Makes an organisation of the layout a member of all channels. Completed steps are skipped. The layout lists it in the channels only when
@@ -28,8 +28,7 @@ export async function joinOrganization(
   // The user may have changed the file in the meantime.
   const current = folder.read();
   const after = withMember(current, organization.name);
-  const before = { ...current, organizations: current.organizations.filter(({ joining }) => !joining) };
-  for (const file of updateClientFiles(folder, before, after)) {
+  for (const file of updateClientFiles(folder, withoutJoining(current), after)) {
     onProgress(`${file} was edited, so the new content is in ${file}.new`);
   }
   folder.save(after);

@@ -1,8 +1,10 @@
 import { stringify } from 'yaml';
 import {
+  defaultOrdererPorts,
   defaultPeerPorts,
   type Layout,
   layoutInput,
+  type OrdererLayout,
   type OrganizationLayout,
   type PeerLayout,
   type PortRequest,
@@ -10,6 +12,7 @@ import {
 } from '../layout.ts';
 import { NAME } from '../layoutSchema.ts';
 import { NetworkError } from '../networkError.ts';
+import { allOrderers, requireNoOrdererChange } from '../orderers.ts';
 import { choosePorts, portRequests } from '../ports.ts';
 
 /**
@@ -18,6 +21,7 @@ import { choosePorts, portRequests } from '../ports.ts';
  * @throws NetworkError `exists`, `bad_layout`
  */
 export async function withNewOrganization(layout: Layout, name: string, peers: number): Promise<Layout> {
+  requireNoOrdererChange(layout);
   if (!NAME.test(name)) {
     throw new NetworkError('bad_layout', `${name} is not a valid name. Use letters, digits and hyphens`);
   }
@@ -43,6 +47,7 @@ export async function withNewOrganization(layout: Layout, name: string, peers: n
 
 /** Returns the layout with another peer of an organisation. @throws NetworkError `not_found`, `bad_layout` */
 export async function withNewPeer(layout: Layout, organizationName: string): Promise<Layout> {
+  requireNoOrdererChange(layout);
   const grown = layout.organizations.find(({ name }) => name === organizationName);
   if (grown === undefined || grown.joining || grown.peers.length === 0) {
     const known = layout.organizations.filter((one) => one.peers.length > 0 && !one.joining);
@@ -64,6 +69,47 @@ export async function withNewPeer(layout: Layout, organizationName: string): Pro
   });
 }
 
+/**
+ * Returns the layout with another orderer that joins no channel yet. It never gets the name or the port of a removed one.
+ * @param organizationName null for the first organisation with orderers
+ * @throws NetworkError `exists`, `not_found`, `bad_layout`
+ */
+export async function withNewOrderer(layout: Layout, organizationName: string | null): Promise<Layout> {
+  requireNoOrdererChange(layout);
+  const ordering = layout.organizations.filter(({ orderers }) => orderers.length > 0);
+  const grown = ordering.find(({ name }) => name === (organizationName ?? name));
+  if (grown === undefined) {
+    throw new NetworkError(
+      'not_found',
+      `${organizationName} is not an organisation with orderers. Use ${ordering.map(({ name }) => name).join(' or ')}`,
+    );
+  }
+  const known = [...allOrderers(layout).map(({ orderer }) => orderer), ...layout.removedOrderers];
+  const hosts = new Set(known.map(({ host }) => host));
+  let number = known.length;
+  while (hosts.has(`orderer${number}.${grown.domain}`)) {
+    number++;
+  }
+  const areUsual = known.every((_, index) => known.some(({ port }) => port === defaultOrdererPorts(index).port));
+  const usual = defaultOrdererPorts(known.length);
+  const request = (port: number): PortRequest => ({ number: areUsual ? port : 0, fixed: false });
+  const orderer: OrdererLayout<PortRequest> = {
+    name: `orderer${number}`,
+    host: `orderer${number}.${grown.domain}`,
+    port: request(usual.port),
+    adminPort: request(usual.adminPort),
+    operationsPort: request(usual.operationsPort),
+    change: 'joining',
+  };
+  const { orderers } = await withPorts(layout, { peers: [], orderers: [orderer] });
+  return checked({
+    ...layout,
+    organizations: layout.organizations.map((one) =>
+      one === grown ? { ...grown, orderers: [...grown.orderers, ...orderers] } : one,
+    ),
+  });
+}
+
 /** Selects default ports if the peers of the network have them, otherwise any free ports. */
 async function newPeers(layout: Layout, domain: string, names: readonly string[]): Promise<readonly PeerLayout[]> {
   const existing = layout.organizations.flatMap(({ peers }) => peers);
@@ -79,19 +125,20 @@ async function newPeers(layout: Layout, domain: string, names: readonly string[]
       operationsPort: request(usual.operationsPort),
     };
   });
-  const organization: OrganizationLayout<PortRequest> = {
-    name: '',
-    mspId: '',
-    domain,
-    users: 0,
-    joining: false,
-    orderers: [],
-    peers,
-  };
+  return (await withPorts(layout, { peers, orderers: [] })).peers;
+}
+
+type Nodes<P> = Pick<OrganizationLayout<P>, 'peers' | 'orderers'>;
+
+async function withPorts(layout: Layout, nodes: Nodes<PortRequest>): Promise<Nodes<number>> {
+  const organization = { name: '', mspId: '', domain: '', users: 0, joining: false, ...nodes };
   // A node of the network may be stopped, so that its port looks free.
-  const reserved = new Set(portRequests(layout).flatMap(([, port]) => port));
+  const reserved = new Set([
+    ...portRequests(layout).map(([, port]) => port),
+    ...layout.removedOrderers.map(({ port }) => port),
+  ]);
   const chosen = await choosePorts({ ...layout, organizations: [organization], chaincodes: [] }, reserved);
-  return chosen.organizations[0]?.peers ?? [];
+  return chosen.organizations[0] as OrganizationLayout;
 }
 
 /** @throws NetworkError `bad_layout` if names or addresses are used twice */

@@ -7,17 +7,27 @@ import { replaceFile } from '../replaceFile.ts';
 /**
  * Updates connection profiles, monitoring targets and similar files after a change of the layout. If the user has edited a file, it is kept
  * and the new content is written to `FILE.new`.
+ * @param before the layout that the files were generated from, or several of which it was one
  * @returns the edited files
  */
-export function updateClientFiles(folder: NetworkFolder, before: Layout, after: Layout): readonly string[] {
-  const generated = new Map(clientFiles(folder, before));
+export function updateClientFiles(
+  folder: NetworkFolder,
+  before: Layout | readonly Layout[],
+  after: Layout,
+): readonly string[] {
+  const generated = [before].flat().map((layout) => new Map(clientFiles(folder, layout)));
   return clientFiles(folder, after).flatMap(([file, text]) => {
     const current = existsSync(file) ? readFileSync(file, 'utf8') : null;
-    if (current === text) {
+    if (current === text || (current !== null && generated.every((files) => files.get(file) === text))) {
       return [];
     }
-    const isEdited = current !== null && current !== generated.get(file);
+    const isEdited = current !== null && generated.every((files) => files.get(file) !== current);
     replaceFile(isEdited ? `${file}.new` : file, text);
     return isEdited ? [file] : [];
   });
+}
+
+/** The files do not list an organisation until it has been added completely. */
+export function withoutJoining(layout: Layout): Layout {
+  return { ...layout, organizations: layout.organizations.filter(({ joining }) => !joining) };
 }

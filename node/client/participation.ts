@@ -22,6 +22,7 @@ export interface ParticipationAddress {
 }
 
 const list = z.object({ channels: z.array(z.object({ name: z.string() })).nullish() });
+const info = z.object({ consensusRelation: z.string(), status: z.string(), height: z.number() });
 const failure = z.object({ error: z.string() });
 
 /** IDs of the channels that an orderer serves. @throws ClientError `call`, `bad_answer` */
@@ -29,40 +30,79 @@ export async function ordererChannels(
   address: ParticipationAddress,
   timeoutMs = TIMEOUT_MS,
 ): Promise<readonly string[]> {
-  const { status, text } = await call(address, 'GET', timeoutMs);
-  const answer = list.safeParse(status === 200 ? jsonOf(text) : null);
-  if (!answer.success) {
-    throw refused(address, status, text);
-  }
-  return (answer.data.channels ?? []).map(({ name }) => name);
+  const { channels } = await getJson(address, CHANNELS, list, timeoutMs);
+  return (channels ?? []).map(({ name }) => name);
 }
 
-/** Joins an orderer to a channel by its genesis block. @throws ClientError `call`, `not_administered` with the reason */
-export async function joinOrderer(address: ParticipationAddress, genesis: Uint8Array): Promise<void> {
+/** What `osnadmin channel list --channelID` shows. */
+export type OrdererChannel = z.output<typeof info>;
+
+/** @throws ClientError `call`, `bad_answer`, `not_administered` if the orderer does not have the channel */
+export function ordererChannel(
+  address: ParticipationAddress,
+  channelId: string,
+  timeoutMs = TIMEOUT_MS,
+): Promise<OrdererChannel> {
+  return getJson(address, `${CHANNELS}/${channelId}`, info, timeoutMs);
+}
+
+/** The last configuration block of a channel, serialised. @throws as `ordererChannel` */
+export function ordererConfigBlock(
+  address: ParticipationAddress,
+  channelId: string,
+  timeoutMs = TIMEOUT_MS,
+): Promise<Buffer> {
+  return get(address, `${CHANNELS}/${channelId}/blocks/config`, timeoutMs);
+}
+
+async function get(address: ParticipationAddress, path: string, timeoutMs: number): Promise<Buffer> {
+  const { status, body } = await call(address, path, timeoutMs);
+  if (status !== 200) {
+    throw refused(address, status, body.toString());
+  }
+  return body;
+}
+
+async function getJson<T>(
+  address: ParticipationAddress,
+  path: string,
+  schema: z.ZodType<T>,
+  timeoutMs: number,
+): Promise<T> {
+  const text = (await get(address, path, timeoutMs)).toString();
+  const answer = schema.safeParse(jsonOf(text));
+  if (!answer.success) {
+    throw refused(address, 200, text);
+  }
+  return answer.data;
+}
+
+/** Joins an orderer to a channel by a configuration block. @throws ClientError `call`, `not_administered` with the reason */
+export async function joinOrderer(address: ParticipationAddress, block: Uint8Array): Promise<void> {
   const boundary = randomBytes(16).toString('hex');
   const head = `--${boundary}\r\nContent-Disposition: form-data; name="config-block"; filename="config.block"\r\nContent-Type: application/octet-stream\r\n\r\n`;
-  const body = Buffer.concat([Buffer.from(head), genesis, Buffer.from(`\r\n--${boundary}--\r\n`)]);
-  const { status, text } = await call(address, 'POST', TIMEOUT_MS, {
+  const body = Buffer.concat([Buffer.from(head), block, Buffer.from(`\r\n--${boundary}--\r\n`)]);
+  const { status, body: answer } = await call(address, CHANNELS, TIMEOUT_MS, {
     type: `multipart/form-data; boundary=${boundary}`,
     body,
   });
   if (status !== 201) {
-    throw refused(address, status, text);
+    throw refused(address, status, answer.toString());
   }
 }
 
 async function call(
   { host, port, tlsRoots, clientCertificate, clientKey }: ParticipationAddress,
-  method: string,
+  path: string,
   timeoutMs: number,
   content?: { readonly type: string; readonly body: Uint8Array },
-): Promise<{ readonly status: number; readonly text: string }> {
+): Promise<{ readonly status: number; readonly body: Buffer }> {
   try {
     const outgoing = request({
       host,
       port,
-      path: CHANNELS,
-      method,
+      path,
+      method: content === undefined ? 'GET' : 'POST',
       ca: Buffer.from(tlsRoots as string),
       cert: Buffer.from(clientCertificate as string),
       key: Buffer.from(clientKey as string),
@@ -82,7 +122,7 @@ async function call(
       }
       parts.push(part);
     }
-    return { status: incoming.statusCode ?? 0, text: Buffer.concat(parts).toString('utf8') };
+    return { status: incoming.statusCode ?? 0, body: Buffer.concat(parts) };
   } catch (cause) {
     const address = `${host}:${port}`;
     const late = cause instanceof Error && cause.name === 'AbortError';

@@ -58,9 +58,14 @@ export async function chainInfo(
 }
 
 /** The current configuration of a channel, as the peer has it. @throws ClientError */
-export async function channelConfig(client: GrpcClient, channelId: string, signer: Signer): Promise<Config> {
+export async function channelConfig(
+  client: GrpcClient,
+  channelId: string,
+  signer: Signer,
+  options?: CallOptions,
+): Promise<Config> {
   const request = { channelId: '', chaincode: 'cscc', args: ['GetChannelConfig', channelId] };
-  return decodeConfig(await evaluateRequest(client, request, signer));
+  return decodeConfig(await evaluateRequest(client, request, signer, options));
 }
 
 /** Installs a chaincode package. @returns its ID @throws ClientError */

@@ -48,17 +48,11 @@ describe('ftl network', () => {
     expect(again.stderr).toMatch(/already exists; nothing was changed/);
   });
 
-  it('create refuses what its own orderer could not order', async () => {
+  it('create gives the default network three orderers', async () => {
     const layout = join(folder, 'three.yaml');
-    writeFileSync(layout, 'organizations: [{ name: Ord, orderers: 3 }, { name: Bank, peers: 1 }]\n');
-    const { status, stderr } = await runFtl(['network', 'create', '--dir', join(folder, 'x'), '--layout', layout]);
-    expect({ status, stderr }).toEqual({
-      status: 1,
-      stderr: expect.stringMatching(
-        /^ftl: invalid layout:\n {2}organizations: found 3 orderers, but FTL supports only one\n$/,
-      ),
-    });
-    expect(readdirSync(folder)).not.toContain('x');
+    writeFileSync(layout, 'orderers: 3\n');
+    const created = await runFtl(['network', 'create', '--dir', join(folder, 'three'), '--layout', layout]);
+    expect(created).toMatchObject({ status: 0, stdout: expect.stringContaining('4 peers, 3 orderers') });
   });
 
   it('status of a network that is not up says so, by its exit status too', async () => {
@@ -87,7 +81,7 @@ describe('ftl network', () => {
     [['logs', 'nobody', '--dir', dir], /no node matches nobody/],
     [['add-org', 'Org3', '--dir', dir], /the network in .* is not running. Start it with `ftl network up`/],
     [['chaos', 'heal', 'peer0', '--dir', dir], /name both nodes, or none/],
-    [['chaos', 'kill', 'leader', 'mychannel', '--dir', dir], /use `kill NODE` or `kill leader CHANNEL ORGANISATION`/],
+    [['chaos', 'kill', 'leader', '--dir', dir], /use `kill NODE` or `kill leader CHANNEL \[ORGANISATION\]`/],
   ])('says what is wrong with %j', async (args, message) => {
     const { status, stderr } = await runFtl(['network', ...args]);
     expect(status).toBe(1);
