@@ -21,16 +21,14 @@ export interface ClusterSettings {
   readonly sendBufferSize: number;
   readonly expiryWarningMs: number;
   readonly replication: {
-    readonly bufferBytes: number;
     readonly pullTimeoutMs: number;
     readonly retryTimeoutMs: number;
-    readonly maxRetries: number;
   };
 }
 
 /** @param general TLS of the general listener @throws FabricConfigError */
 export function clusterSettings(config: FabricConfig, general: TlsSettings | null): ClusterSettings {
-  const positive = (key: string, kind: 'count' | 'duration' | 'size'): number =>
+  const positive = (key: string, kind: 'count' | 'duration'): number =>
     config.positive(`${SECTION}.${key}`, kind) as number;
   const address = listenAddress(config);
   const tls = address !== null || general !== null;
@@ -54,10 +52,8 @@ export function clusterSettings(config: FabricConfig, general: TlsSettings | nul
     sendBufferSize: positive('SendBufferSize', 'count'),
     expiryWarningMs: positive('CertExpirationWarningThreshold', 'duration'),
     replication: {
-      bufferBytes: positive('ReplicationBufferSize', 'size'),
       pullTimeoutMs: positive('ReplicationPullTimeout', 'duration'),
       retryTimeoutMs: positive('ReplicationRetryTimeout', 'duration'),
-      maxRetries: positive('ReplicationMaxRetries', 'count'),
     },
   };
 }

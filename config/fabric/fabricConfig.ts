@@ -104,7 +104,7 @@ export class FabricConfig {
   }
 
   /** Like `get`, for keys where 0 selects the default. @throws FabricConfigError `bad_value` for a negative value */
-  positive(key: string, kind: 'count' | 'duration' | 'size'): number | null {
+  positive(key: string, kind: 'count' | 'duration'): number | null {
     const value = this.get(key, kind);
     if (value !== null && value < 0) {
       throw new FabricConfigError('bad_value', `${key} must not be negative (environment: ${this.#variable(key)})`);

@@ -75,10 +75,22 @@ export const ORDERER_KEYS: KeyTable = {
     '168h',
     'for the certificates of other consenters',
   ),
-  'General.Cluster.ReplicationBufferSize': used('size', 20_971_520),
-  'General.Cluster.ReplicationPullTimeout': used('duration', '5s'),
-  'General.Cluster.ReplicationRetryTimeout': used('duration', '5s'),
-  'General.Cluster.ReplicationMaxRetries': used('count', 12),
+  'General.Cluster.ReplicationBufferSize': noEffect(
+    'size',
+    20_971_520,
+    "gRPC's flow control limits the pulled blocks that wait",
+  ),
+  'General.Cluster.ReplicationPullTimeout': used(
+    'duration',
+    '5s',
+    'time without a block after which another orderer is asked',
+  ),
+  'General.Cluster.ReplicationRetryTimeout': used('duration', '5s', 'longest pause between attempts to pull blocks'),
+  'General.Cluster.ReplicationMaxRetries': noEffect(
+    'count',
+    12,
+    'an orderer that needs blocks retries until it has them',
+  ),
   'General.Cluster.ReplicationPolicy': noEffect('text', null, 'Fabric ignores it for Raft too'),
   'General.Cluster.ReplicationBackgroundRefreshInterval': noEffect('duration', '5m', 'there is no system channel'),
   'General.Cluster.TLSHandshakeTimeShift': noEffect(

@@ -5,6 +5,7 @@ import { BLOCK_STORE_DEFAULTS, type BlockStoreOptions } from '#node/ledger/block
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { Broadcast, type BroadcastOptions } from './broadcast.ts';
 import type { Cluster } from './cluster/cluster.ts';
+import { GrpcCluster } from './cluster/grpcCluster.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
 import type { PendingDurability } from './consensus/raft/accepted/pendingLog.ts';
 import { SingleConsensus } from './consensus/single/singleConsensus.ts';
@@ -80,6 +81,7 @@ export class Orderer {
   readonly services: readonly GrpcService[];
   readonly participation: ParticipationServer | null;
   readonly #broadcast: Broadcast;
+  #closed: Promise<void> | null = null;
 
   private constructor(parts: {
     readonly registrar: Registrar;
@@ -103,7 +105,7 @@ export class Orderer {
     modules: OrdererModules,
   ): Promise<Orderer> {
     const all: OrdererOptions = { ...ORDERER_DEFAULTS, ...options };
-    const { signer, tracer = NO_TRACER, registry, now = () => new Date() } = modules;
+    const { signer, tracer = NO_TRACER, registry, cluster = new GrpcCluster({}), now = () => new Date() } = modules;
     const metrics = registry === undefined ? null : new OrdererMetrics(registry);
     const consensusTypes = modules.consensusTypes ?? [
       new SingleConsensus(
@@ -123,17 +125,7 @@ export class Orderer {
         tracer,
         metrics,
         consensusTypes: new Map(consensusTypes.map((type) => [type.name, type])),
-        dialer: {
-          connectOptions: ({ address }) => ({ address, tlsRoots: null }),
-          certificateHash: null,
-          replication: {
-            dialTimeoutMs: 5000,
-            bufferBytes: 0,
-            pullTimeoutMs: 5000,
-            retryTimeoutMs: 5000,
-            maxRetries: 12,
-          },
-        },
+        dialer: cluster.dialer,
         info: modules.info ?? (() => {}),
         warn: modules.warn ?? (() => {}),
         onConfig: modules.onConfig ?? (() => {}),
@@ -152,8 +144,15 @@ export class Orderer {
     }
   }
 
-  /** Stops accepting messages, orders the pending ones, and closes the files. Stop the gRPC server first. */
-  async close(): Promise<void> {
+  /**
+   * Hands leaderships over, stops the channels and closes the files. Stop the gRPC server afterwards, because a hand-over needs the other
+   * consenters' answers. Calling it again is not an error.
+   */
+  close(): Promise<void> {
+    return (this.#closed ??= this.#close());
+  }
+
+  async #close(): Promise<void> {
     await this.participation?.close();
     this.#broadcast.close();
     await this.registrar.close();

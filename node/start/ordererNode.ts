@@ -17,7 +17,7 @@ import { type NodeModules, openNodeContext } from './nodeContext.ts';
 import { RunningNode } from './runningNode.ts';
 import { Shutdown } from './shutdown.ts';
 
-/** An orderer. It starts identity and operations first, then channels and services, and stops in reverse order. */
+/** An orderer. It starts identity and operations first, then channels and services, and stops in reverse order, but channels before services. */
 export class OrdererNode extends RunningNode {
   readonly orderer: Orderer;
 
@@ -84,6 +84,8 @@ async function startParts(settings: OrdererSettings, modules: NodeModules, shutd
   }
   const server = await serve(settings, services, servedBy);
   clientRoots.guard(server);
+  // Before the servers stop, so that a leader can hand over.
+  shutdown.add(() => orderer.close());
 
   const log = operations.logs.named('orderer.common.server');
   const isShared =

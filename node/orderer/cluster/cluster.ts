@@ -62,13 +62,10 @@ export interface ChannelCluster {
 /** `General.Cluster.Replication*`: how blocks are pulled from other orderers. */
 export interface ReplicationOptions {
   readonly dialTimeoutMs: number;
-  /** Maximum size of pulled blocks that wait to be written. */
-  readonly bufferBytes: number;
   /** How long to wait for a block before trying another orderer. */
   readonly pullTimeoutMs: number;
   /** Pause between attempts. */
   readonly retryTimeoutMs: number;
-  readonly maxRetries: number;
 }
 
 /** Reaches the other orderers, for Deliver. */

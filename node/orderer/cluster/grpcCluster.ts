@@ -32,7 +32,7 @@ export const CLUSTER_DEFAULTS = {
   rpcTimeoutMs: 7000,
   sendBufferSize: 100,
   expiryWarningMs: 7 * DAY_MS,
-  replication: { bufferBytes: 20 * 1024 * 1024, pullTimeoutMs: 5000, retryTimeoutMs: 5000, maxRetries: 12 },
+  replication: { pullTimeoutMs: 5000, retryTimeoutMs: 5000 },
   maxReceiveBytes: MAX_MESSAGE_BYTES,
   maxSendBytes: MAX_MESSAGE_BYTES,
 } as const satisfies Omit<ClusterOptions, 'tls'>;
