@@ -12,6 +12,7 @@ import { inOrder } from './inOrder.ts';
 import { broadcastStatus, OrdererError, recordedText, textOfError } from './ordererError.ts';
 import type { OrdererMetrics } from './ordererMetrics.ts';
 import type { OrderingChain } from './orderingChain.ts';
+import type { Registrar } from './registrar.ts';
 import { Throttle, type ThrottleOptions } from './throttle.ts';
 
 export interface BroadcastOptions {
@@ -25,7 +26,7 @@ export interface BroadcastOptions {
 }
 
 export interface BroadcastModules {
-  readonly chains: { chain(channelId: string): OrderingChain | null };
+  readonly chains: Pick<Registrar, 'chain' | 'openChain'>;
   readonly tracer: Tracer;
   readonly metrics: OrdererMetrics | null;
 }
@@ -154,10 +155,7 @@ export class Broadcast {
 
   async #check(envelope: EnvelopeView): Promise<Checked> {
     const { channelHeader } = headerOf(envelope);
-    const chain = this.#modules.chains.chain(channelHeader.channel);
-    if (chain === null) {
-      throw new OrdererError('channel_not_found', 'channel does not exist');
-    }
+    const chain = this.#modules.chains.openChain(channelHeader.channel);
     const { processor } = chain;
     switch (processor.classify(channelHeader)) {
       case 'config':

@@ -95,6 +95,17 @@ export class Registrar implements Chains {
     return channel instanceof OrderingChain ? channel : null;
   }
 
+  /** @throws OrdererError `channel_not_found`; `unavailable` instead of null, so that clients try another orderer */
+  openChain(channelId: string): OrderingChain {
+    const channel = this.#channels.get(channelId);
+    if (channel instanceof OrderingChain) {
+      return channel;
+    }
+    throw channel === undefined
+      ? new OrdererError('channel_not_found', 'channel does not exist')
+      : new OrdererError('unavailable', `channel ${channelId} is not ready on this orderer: ${channel.status.status}`);
+  }
+
   /** Sorted. Includes channels that are being removed. */
   list(): readonly string[] {
     return [...this.#channels.keys(), ...this.#leaving.keys()].toSorted();

@@ -4,6 +4,7 @@ import { NO_TRACER } from '#node/tracing/tracer.ts';
 import { makeOrganization } from '#test/kit/channel/signedChannel.ts';
 import { broadcast, CALLER } from '#test/kit/orderer/openOrderer.ts';
 import { Broadcast } from './broadcast.ts';
+import { OrdererError } from './ordererError.ts';
 import type { Orderer } from './orderer.ts';
 import { Throttle } from './throttle.ts';
 
@@ -16,7 +17,16 @@ async function countedAs(client: Signer | null, isThrottled = true): Promise<rea
   const limit = vi.spyOn(Throttle.prototype, 'limit').mockResolvedValue();
   const { method } = new Broadcast(
     { pipeline: 1, throttling: isThrottled ? { rate: 5, inactivityTimeoutMs: 1000 } : null },
-    { chains: { chain: () => null }, tracer: NO_TRACER, metrics: null },
+    {
+      chains: {
+        chain: () => null,
+        openChain: () => {
+          throw new OrdererError('channel_not_found', 'channel does not exist');
+        },
+      },
+      tracer: NO_TRACER,
+      metrics: null,
+    },
   );
   const raw = client?.certificate.raw;
   const certificate = raw === undefined ? null : { der: raw, hash: raw.subarray(-32) };
