@@ -98,7 +98,7 @@ export class Orderer {
 
   /**
    * Opens all channels below the folder and starts them.
-   * @throws OrdererError, BlockStoreError for channels that cannot be read; errors of the listener
+   * @throws BlockStoreError if another process or program owns the folder; errors of the listener
    */
   static async open(
     options: Partial<OrdererOptions> & Pick<OrdererOptions, 'folder' | 'pendingFolder' | 'serverCertificate'>,

@@ -112,6 +112,10 @@ export class OrderingChain implements Chain, Participant {
     return this.#consenter;
   }
 
+  get hasConsenter(): boolean {
+    return !(this.#consenter instanceof InactiveConsenter);
+  }
+
   get failure(): string | null {
     return this.#consenter.failure;
   }
@@ -192,7 +196,9 @@ export class OrderingChain implements Chain, Participant {
       return new InactiveConsenter(reason, { relation: 'config-tracker', status: 'inactive' });
     }
     let opened: Consenter | null = null;
-    const leave = (): void => this.#replace(() => opened);
+    const leave = (): void => {
+      this.#changing = this.#changing.then(() => this.#replace(opened));
+    };
     const modules = { ...this.#modules, statusChanged: () => this.#report() };
     const follows = (await followed.list()).includes(channelId);
     if (member) {
@@ -210,25 +216,23 @@ export class OrderingChain implements Chain, Participant {
   }
 
   /** Halts a consenter or follower that has done its part, unless it is replaced already, and starts the next one. */
-  #replace(leaving: () => Consenter | null): void {
-    this.#changing = this.#changing.then(async () => {
-      const previous = this.#consenter;
-      if (this.#closing !== null || previous !== leaving()) {
-        return;
-      }
-      // A halted consenter would count as a failure.
-      const { relation } = previous.status;
-      const reason = `this orderer is changing its role in channel ${this.channelId}`;
-      this.#consenter = new InactiveConsenter(reason, { relation, status: 'active' });
-      try {
-        await previous.halt();
-        this.#consenter = await this.#openConsenter();
-        this.#consenter.start();
-      } catch (error) {
-        this.#consenter = failedConsenter(error);
-      }
-      this.#report();
-    });
+  async #replace(leaving: Consenter | null): Promise<void> {
+    const previous = this.#consenter;
+    if (this.#closing !== null || previous !== leaving) {
+      return;
+    }
+    // A halted consenter would count as a failure.
+    const { relation } = previous.status;
+    const reason = `this orderer is changing its role in channel ${this.channelId}`;
+    this.#consenter = new InactiveConsenter(reason, { relation, status: 'active' });
+    try {
+      await previous.halt();
+      this.#consenter = await this.#openConsenter();
+      this.#consenter.start();
+    } catch (error) {
+      this.#consenter = failedConsenter(error);
+    }
+    this.#report();
   }
 
   #report(): void {

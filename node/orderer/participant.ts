@@ -1,3 +1,5 @@
+import { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
+import type { Tracer } from '#node/tracing/tracer.ts';
 import type { ConsenterStatus } from './consensus/consenter.ts';
 import type { OrdererMetrics } from './ordererMetrics.ts';
 
@@ -11,38 +13,55 @@ export interface Participant {
   readonly failure: string | null;
   /** What delays the channel, although this node is healthy. */
   readonly obstacle?: string | null;
+  /** Whether a consenter runs, which writes the records of its own failures. */
+  readonly hasConsenter?: boolean;
   start(): void;
   close(): Promise<void>;
 }
 
 export interface ReporterModules {
   readonly metrics: OrdererMetrics | null;
+  readonly tracer: Tracer;
   readonly warn: (message: string, error: unknown) => void;
   readonly info: (message: string) => void;
 }
 
-/** Keeps the participation metrics current, and logs each change of a channel's status or failure once. */
+/** Keeps the participation metrics current, logs each change of a channel's status once, and records failures for incidents. */
 export class StatusReporter {
   readonly #modules: ReporterModules;
-  readonly #reported = new WeakMap<Participant, string>();
+  readonly #reported = new Map<string, string>();
+  readonly #standstills = new Map<string, ConsenterEvents>();
 
   constructor(modules: ReporterModules) {
     this.#modules = modules;
   }
 
-  report(participant: Participant): void {
-    const { channelId, status, failure, height } = participant;
+  report({ channelId, status, failure, height, hasConsenter = false }: Participant): void {
     const state = failure ?? `${status.relation}, ${status.status}`;
     this.#modules.metrics?.participation(channelId, status);
-    if (this.#reported.get(participant) === state) {
+    if (this.#reported.get(channelId) === state) {
       return;
     }
-    this.#reported.set(participant, state);
+    this.#standstills.get(channelId)?.resumed();
+    this.forget(channelId);
+    this.#reported.set(channelId, state);
     if (failure === null) {
       this.#modules.info(`channel ${channelId} at height ${height}: ${state}`);
-    } else {
-      this.#modules.warn(`channel ${channelId} failed: ${failure}`, null);
+      return;
     }
+    this.#modules.warn(`channel ${channelId} failed: ${failure}`, null);
+    if (!hasConsenter) {
+      const events = new ConsenterEvents(this.#modules.tracer, channelId, 0);
+      this.#standstills.set(channelId, events);
+      events.stopped(failure);
+    }
+  }
+
+  /** For a channel that is removed or closed. */
+  forget(channelId: string): void {
+    this.#standstills.get(channelId)?.close();
+    this.#standstills.delete(channelId);
+    this.#reported.delete(channelId);
   }
 }
 

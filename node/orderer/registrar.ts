@@ -213,6 +213,9 @@ export class Registrar implements Chains {
     // The channels stay listed, so that clients hear that they are stopped, and not that they do not exist.
     const closing = Array.from(this.#channels.values(), (channel) => channel.close());
     await Promise.allSettled(closing);
+    for (const channelId of this.#channels.keys()) {
+      this.#modules.reporter.forget(channelId);
+    }
     await Promise.all(closing);
   }
 
@@ -318,6 +321,7 @@ export class Registrar implements Chains {
     const relation = this.#leaving.get(channelId)?.relation ?? 'consenter';
     try {
       await chain?.close();
+      this.#modules.reporter.forget(channelId);
       await this.#deleteFiles(channelId);
       this.#leaving.delete(channelId);
       this.#background.delete(channelId);

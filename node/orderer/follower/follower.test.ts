@@ -130,6 +130,7 @@ describe('an orderer that joins with a later configuration block', () => {
     writeFileSync(join(other.folder, 'ledger/pendingops/join/mychannel.join'), block.bytes);
     await other.start();
     await expectFollowing();
+    expect(info().height).toBe(5);
   });
 
   it('fails if the pulled block differs from the join block, and can be removed and joined again', async () => {
