@@ -31,6 +31,7 @@ export interface PeerChaincode {
   readonly chaincodes: ChaincodeRuntime;
   readonly systemChaincodes: SystemChaincodes;
   readonly definitions: ChaincodeDefinitionCache;
+  readonly packages: InstalledPackages;
   /** The address that chaincode connects to. */
   readonly address: string;
 }
@@ -89,5 +90,5 @@ export async function openChaincode(
   problems.watch(async () => {
     await Promise.all(channels.list().map((id) => checkChaincodes(id, { definitions, chaincodes, problems })));
   });
-  return { chaincodes, systemChaincodes, definitions, address };
+  return { chaincodes, systemChaincodes, definitions, packages, address };
 }

@@ -5,6 +5,7 @@ import { serializedIdentity } from '#node/channel/ordererSection.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { Party } from '#node/tracing/party.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
+import { joinHostPort } from '#node/util/address.ts';
 import type { BlockSource, FedChain } from './blockSource.ts';
 import { watchForCensorship } from './censorshipMonitor.ts';
 import { deliverBlocks } from './deliverClient.ts';
@@ -267,7 +268,7 @@ export class BlocksProvider implements BlockSource {
 
 /** The orderer at an address, with its identity if the configuration names it as a BFT consenter. */
 function partyOf({ address }: OrdererEndpoint, { bundle }: FedChain): Party {
-  const consenter = bundle.orderer?.consenters.find(({ host, port }) => `${host}:${port}` === address);
+  const consenter = bundle.orderer?.consenters.find(({ host, port }) => joinHostPort(host, port) === address);
   const identity = consenter === undefined ? null : identityOf(serializedIdentity(consenter));
   return { kind: 'orderer', address, ...(identity === null ? {} : { identity }) };
 }

@@ -1,9 +1,9 @@
 import type { GossipSettings } from '#config/fabric/gossipSettings.ts';
-import type { ChannelBundle } from '#node/channel/bundle.ts';
 import type { ReceivedBlock } from '#node/commit/blockStages.ts';
 import type { BlockSource } from '#node/deliver/blockSource.ts';
 import type { Chain } from '#node/deliver/chain.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
+import type { NodeProblems } from '#node/tracing/nodeProblems.ts';
 import type { Party } from '#node/tracing/party.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import { textOfError } from '#node/util/errorText.ts';
@@ -16,7 +16,12 @@ import type { GossipMessage, InstalledChaincode, PkiId } from './message/gossipM
 import type { ConnectedPeer, Recipient } from './messenger.ts';
 import { peerParty } from './parties.ts';
 import { GossipBlocks } from './state/gossipBlocks.ts';
+import { StallWatch } from './state/stallWatch.ts';
 import { StateTransfer } from './state/stateTransfer.ts';
+
+const STALLED =
+  'too far behind other peers to receive blocks by gossip, and state transfer is disabled. ' +
+  'Set peer.gossip.state.enabled, or peer.gossip.orgLeader without useLeaderElection, and restart the peer';
 
 /** A channel's ledger, as gossip uses it. */
 export type GossipChain = Pick<Chain, 'channelId' | 'height' | 'bundle' | 'block' | 'waitForBlock'>;
@@ -33,6 +38,7 @@ export interface ChannelGossipModules
   readonly chain: GossipChain;
   readonly orderers: BlockSource;
   readonly tracer: Tracer;
+  readonly problems?: Pick<NodeProblems, 'works' | 'failed'>;
   readonly send: (message: GossipMessage, recipients: readonly Recipient[]) => void;
   readonly sendEnvelope: GossipChannelModules['send'];
   /** Chaincodes that this peer can endorse with. */
@@ -60,8 +66,12 @@ export class ChannelGossip {
   readonly #transfer: StateTransfer;
   readonly #election: LeaderElection | null;
   readonly #background: Background;
-  #bundle: ChannelBundle | null = null;
-  #chaincodes = '';
+  readonly #stallWatch: StallWatch;
+  /** What other peers were told, as JSON; null before the first time. */
+  #chaincodes: string | null = null;
+  /** Readings run one after the other, so that the last one counts. Never rejects. */
+  #announcing: Promise<void> = Promise.resolve();
+  #leads = false;
   #members = new Map<PkiId, Party>();
 
   constructor(settings: GossipSettings, modules: ChannelGossipModules) {
@@ -72,6 +82,7 @@ export class ChannelGossip {
     const onError = (error: unknown): void =>
       onProblem('a part of the gossip of a channel has failed', { channel: channelId, reason: textOfError(error) });
     this.#background = new Background(modules.clock, onError);
+    this.#stallWatch = new StallWatch(modules.clock);
     this.gossip = new GossipChannel(
       {
         channelId,
@@ -148,12 +159,14 @@ export class ChannelGossip {
 
   async start(): Promise<void> {
     const { chain, metrics } = this.#modules;
-    this.#bundle = chain.bundle;
     metrics.leads(chain.channelId, false);
-    await this.gossip.start(this.#organizations(), await this.#installed());
+    await this.gossip.stateInfos.configure(this.#organizations());
+    this.chaincodesChanged();
+    await this.#announcing;
     if (this.#background.signal.aborted) {
       return;
     }
+    this.gossip.start();
     this.#transfer.start();
     const election = this.#election;
     if (election !== null) {
@@ -162,7 +175,9 @@ export class ChannelGossip {
       this.#lead(true, 'static');
     }
     this.#background.repeat(this.#settings.membershipTrackerMs, () => this.#watchMembers());
-    this.#background.repeat(this.#settings.publishStateInfoMs, () => this.#watchChaincodes());
+    if (!this.#settings.state.enabled && this.#settings.leader !== 'static') {
+      this.#background.repeat(this.#settings.membershipTrackerMs, () => this.#watchHeight());
+    }
   }
 
   stop(): void {
@@ -170,6 +185,10 @@ export class ChannelGossip {
     this.#election?.stop();
     this.#transfer.stop();
     this.gossip.stop();
+  }
+
+  chaincodesChanged(): void {
+    this.#announcing = this.#announcing.then(() => this.#announceChaincodes());
   }
 
   /** This peer receives nothing from the orderers. Returns whether it has given up leading. */
@@ -190,13 +209,13 @@ export class ChannelGossip {
 
   async #configChanged(): Promise<void> {
     const { chain, onConfig } = this.#modules;
-    this.#bundle = chain.bundle;
     onConfig(chain);
     await this.gossip.stateInfos.configure(this.#organizations());
   }
 
   #lead(leads: boolean, stage: 'elected' | 'static' | 'resigned'): void {
     const { tracer, metrics, chain } = this.#modules;
+    this.#leads = leads;
     this.blocks.leads = leads;
     metrics.leads(chain.channelId, leads);
     tracer.leaderGossip(chain.channelId, stage);
@@ -233,30 +252,45 @@ export class ChannelGossip {
   }
 
   #organizations(): readonly string[] {
-    return (this.#bundle?.application?.organizations ?? []).map(({ mspId }) => mspId);
+    return (this.#modules.chain.bundle.application?.organizations ?? []).map(({ mspId }) => mspId);
   }
 
-  /** Empty if they cannot be read. The next attempt comes soon. */
-  async #installed(): Promise<readonly InstalledChaincode[]> {
-    const { chaincodes, chain, onProblem } = this.#modules;
+  /** Never rejects. If the chaincodes cannot be read, the last ones stay in force until the next attempt. */
+  async #announceChaincodes(): Promise<void> {
+    const { chaincodes, chain, clock, onProblem } = this.#modules;
+    const { signal } = this.#background;
+    if (signal.aborted) {
+      return;
+    }
     try {
       const found = await chaincodes(chain.channelId);
-      this.#chaincodes = JSON.stringify(found);
-      return found;
-    } catch (error) {
-      if (!this.#background.signal.aborted) {
-        const detail = { channel: chain.channelId, reason: textOfError(error) };
-        onProblem('cannot read the chaincodes of a channel', detail);
+      const text = JSON.stringify(found);
+      if (text !== this.#chaincodes) {
+        await this.gossip.setChaincodes(found);
+        this.#chaincodes = text;
       }
-      return [];
+    } catch (error) {
+      if (!signal.aborted) {
+        onProblem('cannot read the chaincodes of a channel', { channel: chain.channelId, reason: textOfError(error) });
+        clock.after(this.#settings.publishStateInfoMs, () => this.chaincodesChanged());
+      }
     }
   }
 
-  async #watchChaincodes(): Promise<void> {
-    const before = this.#chaincodes;
-    const found = await this.#installed();
-    if (this.#chaincodes !== before) {
-      await this.gossip.setChaincodes(found);
+  /** Peers keep only their last few blocks for others, so without state transfer a follower cannot close a larger gap. */
+  #watchHeight(): void {
+    const { chain, crypto, problems, onProblem } = this.#modules;
+    const { channelId, height } = chain;
+    const heights = (this.#leads ? [] : this.gossip.members()).map(({ member, info }) =>
+      member.mspId === crypto.self.mspId ? info.properties.ledgerHeight : 0,
+    );
+    const stall = this.#stallWatch.check(height, Math.max(0, ...heights), this.blocks.buffer.has(height));
+    const [key, problem] = [`behind ${channelId}`, { event: 'behind', channelId }] as const;
+    if (stall === null) {
+      problems?.works(key, () => problem);
+    } else {
+      onProblem(STALLED, { channel: channelId, ...stall });
+      problems?.failed(key, problem, `height ${height} of ${stall.othersHeight}: ${STALLED}`);
     }
   }
 

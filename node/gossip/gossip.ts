@@ -1,10 +1,9 @@
 import type { GossipSettings } from '#config/fabric/gossipSettings.ts';
 import type { BlockSource } from '#node/deliver/blockSource.ts';
-import type { NodeProblems } from '#node/tracing/nodeProblems.ts';
 import type { NodeProblem, Tracer } from '#node/tracing/tracer.ts';
+import { joinHostPort } from '#node/util/address.ts';
 import { connectionErrorText, textOfError } from '#node/util/errorText.ts';
 import { ChannelGossip, type ChannelGossipModules, type GossipChain } from './channelGossip.ts';
-import { Background } from './background.ts';
 import type { Clock } from './clock.ts';
 import type { ConnectionCounters } from './connections/connection.ts';
 import { Connections, type SignedGossip, unsigned } from './connections/connections.ts';
@@ -29,8 +28,8 @@ export interface GossipModules {
   readonly clock: Clock;
   readonly random: Random;
   readonly tracer: Tracer;
-  /** Learns which peers respond. */
-  readonly problems?: Pick<NodeProblems, 'works' | 'failed'>;
+  /** Learns which peers respond, and whether this one is stuck. */
+  readonly problems?: NonNullable<ChannelGossipModules['problems']>;
   readonly metrics: ConnectionCounters & ChannelGossipModules['metrics'];
   readonly chaincodes: ChannelGossipModules['chaincodes'];
   readonly privateData: ChannelGossipModules['privateData'];
@@ -38,9 +37,6 @@ export interface GossipModules {
   /** Something that an operator may want to know, such as a peer that cannot be reached. */
   readonly onProblem: (what: string, detail: Readonly<Record<string, unknown>>) => void;
 }
-
-/** How often identities are checked again (Fabric: a tenth of an hour). */
-const REVIEW_MS = 360_000;
 
 /**
  * This peer's part in the gossip between peers: who is there, and for each channel who leads, which blocks there are and who has them. It is
@@ -58,7 +54,6 @@ export class Gossip implements KnownPeers, GossipMessenger {
   readonly #privateData = new Map<string, Set<(received: ReceivedGossip) => void>>();
   /** Addresses of anchor peers, by channel. */
   readonly #anchors = new Map<string, ReadonlySet<string>>();
-  readonly #background: Background;
   /** A member is a new object with each of its messages. */
   readonly #knownMembers = new WeakMap<NetworkMember, GossipPeer>();
   #own: GossipPeer;
@@ -69,7 +64,6 @@ export class Gossip implements KnownPeers, GossipMessenger {
     const { crypto, clock, random, onProblem } = modules;
     const { endpoint, externalEndpoint, alive, pull, connection, propagation } = settings;
     const onError = (error: unknown): void => onProblem('cannot exchange identities', { reason: textOfError(error) });
-    this.#background = new Background(clock, onError);
     this.#identities = new IdentityStore({ crypto, clock, onRemoved: (pkiId) => this.#forget(pkiId) });
     this.#connections = new Connections(
       { handshakeTimeoutMs: connection.timeoutMs, sendBuffer: connection.sendBuffer },
@@ -139,17 +133,17 @@ export class Gossip implements KnownPeers, GossipMessenger {
 
   async start(): Promise<void> {
     const { crypto } = this.#modules;
+    this.#identities.start();
     this.#own = { ...this.#own, aliveMessage: bytesFor(await this.#members.ownMessage(), false) };
     this.#members.start();
     await this.#identityPuller.start();
-    this.#background.repeat(REVIEW_MS, () => this.#identities.review());
     for (const endpoint of this.#settings.bootstrap) {
       void this.#members.connect(endpoint, crypto.self.mspId);
     }
   }
 
   stop(): void {
-    this.#background.stop();
+    this.#identities.stop();
     for (const channel of this.#channels.values()) {
       channel.stop();
     }
@@ -197,6 +191,11 @@ export class Gossip implements KnownPeers, GossipMessenger {
     return this.#channels.get(channelId)?.yield() ?? false;
   }
 
+  /** Tells other peers at once which chaincodes this one can endorse now. */
+  chaincodesChanged(channelId: string): void {
+    this.#channels.get(channelId)?.chaincodesChanged();
+  }
+
   peers(): readonly GossipPeer[] {
     return [this.#own, ...this.#members.alive().flatMap((member) => this.#known(member) ?? [])];
   }
@@ -237,7 +236,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
     const { message, sender } = received;
     const { content } = message;
     this.#modules.problems?.works(sender.pkiId, () => unreachable({ bytes: sender.identity }, ''));
-    if (!hasLegalTag(message)) {
+    if (!hasLegalTag(message) || this.#identities.get(sender.pkiId) === null) {
       return;
     }
     switch (content.kind) {
@@ -292,7 +291,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
     return found?.[1] ?? null;
   }
 
-  /** Members of ours are told to everybody, those of another organisation to that one and to ours. */
+  /** Members of ours are told to everybody, those of another organisation to that one and to those of ours that it can reach. */
   #spreadAlive(message: AliveMessage, from: PkiId | null): void {
     const { random, crypto } = this.#modules;
     const { pkiId, endpoint } = message.content;
@@ -307,7 +306,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
           return false;
         }
         if (member.mspId === own) {
-          return true;
+          return mspId === own || member.endpoint !== '';
         }
         return (mspId === own || mspId === member.mspId) && endpoint !== '' && member.endpoint !== '';
       });
@@ -344,7 +343,10 @@ export class Gossip implements KnownPeers, GossipMessenger {
     const anchors = new Set<string>();
     for (const { mspId, anchorPeers } of bundle.application?.organizations ?? []) {
       for (const { host, port } of anchorPeers) {
-        const endpoint = `${host}:${port}`;
+        if (host === '' || port === 0) {
+          continue;
+        }
+        const endpoint = joinHostPort(host, port);
         anchors.add(endpoint);
         // Other organisations can do nothing with a peer that they cannot reach.
         const isNew = this.#anchors.get(channelId)?.has(endpoint) !== true;

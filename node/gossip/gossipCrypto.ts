@@ -20,6 +20,8 @@ export interface GossipCrypto {
   identify(identity: Uint8Array): KnownIdentity;
   /** Whether the signature is valid, and the signer belongs to the own organisation or may read a common channel. Never rejects. */
   verify(signed: SignedData): Promise<boolean>;
+  /** Whether this channel's MSPs accept the identity. The local MSP and other channels may have other revocation lists. */
+  isValidIn(channelId: string, identity: Uint8Array): boolean;
   /** Whether the signer may read this channel. Never rejects. */
   mayRead(channelId: string, signed: SignedData): Promise<boolean>;
   /** Resolves with the reason if the block is not complete or not signed by the channel's orderers, else with null. */

@@ -72,6 +72,29 @@ describe('identities', () => {
     expect(removed).toEqual([OTHER.pkiId]);
   });
 
+  test('are removed in the millisecond in which they expire, also days after they were accepted', async () => {
+    const lifetime = 2 * 24 * HOUR + 1234;
+    trust.expiry.set(OTHER.pkiId, new Date(clock.now() + lifetime));
+    store.start();
+    const use = (): void => {
+      put(OTHER);
+      clock.after(HOUR / 2, use);
+    };
+    use();
+    await clock.run(lifetime - 1);
+    expect(removed).toEqual([]);
+    await clock.run(1);
+    expect(removed).toEqual([OTHER.pkiId]);
+    store.stop();
+  });
+
+  test('are not used after they expire, even if no review has run', async () => {
+    trust.expiry.set(OTHER.pkiId, new Date(clock.now() + 1000));
+    put(OTHER);
+    await clock.run(1000);
+    expect([store.get(OTHER.pkiId), put(OTHER)]).toEqual([null, expect.stringContaining('expired')]);
+  });
+
   test('include the own one for ever, whoever sends it', async () => {
     expect(put(SELF)).toBe(null);
     await clock.run(3 * HOUR);

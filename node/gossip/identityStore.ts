@@ -1,6 +1,6 @@
 import type { SignedData } from '#node/policy/policy.ts';
 import { textOfError } from '#node/util/errorText.ts';
-import type { Clock } from './clock.ts';
+import type { Clock, Timer } from './clock.ts';
 import type { GossipCrypto, KnownIdentity } from './gossipCrypto.ts';
 import type { PkiId } from './message/gossipMessage.ts';
 
@@ -8,6 +8,8 @@ import type { PkiId } from './message/gossipMessage.ts';
 const USED_WITHIN_MS = 3_600_000;
 /** Identities of one organisation: certificates are cheap for whoever has its CA. */
 const MAX_IDENTITIES = 2000;
+/** How often identities are checked again (Fabric: a tenth of an hour). */
+const REVIEW_MS = 360_000;
 
 interface Entry {
   readonly identity: KnownIdentity;
@@ -27,9 +29,26 @@ export class IdentityStore {
   readonly #entries = new Map<PkiId, Entry>();
   readonly #counts = new Map<string, number>();
   readonly #modules: IdentityStoreModules;
+  /** Null unless the store is started. */
+  #nextReview: { readonly at: number; readonly timer: Timer } | null = null;
 
   constructor(modules: IdentityStoreModules) {
     this.#modules = modules;
+  }
+
+  /** Reviews the identities regularly, and whenever one expires. */
+  start(): void {
+    const now = this.#modules.clock.now();
+    let at = now + REVIEW_MS;
+    for (const { identity } of this.#entries.values()) {
+      at = Math.min(at, identity.expiresAt.getTime());
+    }
+    this.#reviewAt(at);
+  }
+
+  stop(): void {
+    this.#nextReview?.timer.cancel();
+    this.#nextReview = null;
   }
 
   /** Accepts an identity for the peer that claims this ID. Returns the reason if it does not, else null. */
@@ -39,7 +58,7 @@ export class IdentityStore {
       return null;
     }
     const known = this.#entries.get(pkiId);
-    if (known !== undefined && Buffer.compare(known.identity.bytes, bytes) === 0) {
+    if (known !== undefined && !this.#hasExpired(known.identity) && Buffer.compare(known.identity.bytes, bytes) === 0) {
       known.usedAt = clock.now();
       return null;
     }
@@ -53,7 +72,7 @@ export class IdentityStore {
     if (identity.pkiId !== pkiId) {
       return 'the identity does not belong to this PKI-ID';
     }
-    if (identity.expiresAt.getTime() <= clock.now()) {
+    if (this.#hasExpired(identity)) {
       return `the certificate expired at ${identity.expiresAt.toISOString()}`;
     }
     const { mspId } = identity;
@@ -65,12 +84,20 @@ export class IdentityStore {
       this.#counts.set(mspId, count + 1);
     }
     this.#entries.set(pkiId, { identity, usedAt: clock.now() });
+    if (this.#nextReview !== null && identity.expiresAt.getTime() < this.#nextReview.at) {
+      this.#reviewAt(identity.expiresAt.getTime());
+    }
     return null;
   }
 
+  /** Null for an unknown identity. Also for an expired one, since timers are late after a suspend or a step of the system's clock. */
   get(pkiId: PkiId): KnownIdentity | null {
     const { self } = this.#modules.crypto;
-    return pkiId === self.pkiId ? self : (this.#entries.get(pkiId)?.identity ?? null);
+    if (pkiId === self.pkiId) {
+      return self;
+    }
+    const identity = this.#entries.get(pkiId)?.identity;
+    return identity === undefined || this.#hasExpired(identity) ? null : identity;
   }
 
   /**
@@ -111,12 +138,26 @@ export class IdentityStore {
     const { crypto, clock, onRemoved } = this.#modules;
     const now = clock.now();
     for (const [pkiId, { identity, usedAt }] of this.#entries) {
-      if (usedAt + USED_WITHIN_MS < now || identity.expiresAt.getTime() <= now || !accepts(crypto, identity)) {
+      if (usedAt + USED_WITHIN_MS < now || this.#hasExpired(identity) || !accepts(crypto, identity)) {
         this.#entries.delete(pkiId);
         this.#counts.set(identity.mspId, (this.#counts.get(identity.mspId) ?? 1) - 1);
         onRemoved(pkiId);
       }
     }
+  }
+
+  #hasExpired({ expiresAt }: KnownIdentity): boolean {
+    return expiresAt.getTime() <= this.#modules.clock.now();
+  }
+
+  #reviewAt(at: number): void {
+    const { clock } = this.#modules;
+    this.#nextReview?.timer.cancel();
+    const timer = clock.after(Math.max(1, at - clock.now()), () => {
+      this.review();
+      this.start();
+    });
+    this.#nextReview = { at, timer };
   }
 }
 

@@ -16,7 +16,7 @@ import { PeerCrypto } from './peerCrypto.ts';
 import { SYSTEM_RANDOM } from './random.ts';
 import { RecentProblems } from './recentProblems.ts';
 
-export interface OpenGossipModules extends Pick<PeerChaincode, 'definitions'> {
+export interface OpenGossipModules extends Pick<PeerChaincode, 'definitions' | 'packages'> {
   readonly channels: JoinedChannels;
   readonly metrics: Pick<PeerMetrics, 'gossip' | 'state'>;
   /** PEM of the CAs whose certificates other peers' servers may have. */
@@ -37,7 +37,7 @@ const LIFECYCLE = { name: LIFECYCLE_NAMESPACE, version: '1' };
 export function openGossip(settings: PeerSettings, context: NodeContext, modules: OpenGossipModules): PeerGossip {
   const { signer, localMsp, tracer, operations, shutdown } = context;
   const { tls, clientTls, gossip: options, peerKeepalive: keepalive, maxReceiveBytes } = settings;
-  const { channels, definitions, metrics, tlsRoots } = modules;
+  const { channels, definitions, packages, metrics, tlsRoots } = modules;
   const log = operations.logs.named('gossip');
   const problems = new RecentProblems(SYSTEM_CLOCK);
   const gossip = new Gossip(options, {
@@ -86,13 +86,19 @@ export function openGossip(settings: PeerSettings, context: NodeContext, modules
     },
   });
   shutdown.add(() => gossip.stop());
+  definitions.onChange((channelId) => gossip.chaincodesChanged(channelId));
+  packages.onInstall(() => channels.list().forEach((channelId) => gossip.chaincodesChanged(channelId)));
   const fromOrderers = ordererBlocks(settings, context, (channelId) => gossip.yield(channelId));
   return {
     gossip,
     service: gossipService(tls === null ? null : certificateHash(tls.certificate), (link) => gossip.accept(link)),
     sources: (chain) => {
       const channel = channels.channel(chain.channelId);
-      return channel === null ? fromOrderers(chain) : gossip.join(channel, fromOrderers(chain));
+      if (channel === null) {
+        return fromOrderers(chain);
+      }
+      definitions.watch(channel);
+      return gossip.join(channel, fromOrderers(chain));
     },
   };
 }

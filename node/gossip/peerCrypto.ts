@@ -2,6 +2,7 @@ import type { ChannelBundle } from '#node/channel/bundle.ts';
 import { CommitError } from '#node/commit/commitError.ts';
 import { verifyBlockSignatures, verifyChain } from '#node/commit/verifyBlock.ts';
 import type { Signer } from '#node/crypto/sign.ts';
+import { MspError } from '#node/msp/mspError.ts';
 import type { MspIdentity } from '#node/msp/mspIdentity.ts';
 import type { X509Msp } from '#node/msp/x509Msp.ts';
 import type { SignedData } from '#node/policy/policy.ts';
@@ -36,10 +37,9 @@ export class PeerCrypto implements GossipCrypto {
   }
 
   identify(bytes: Uint8Array): KnownIdentity {
-    const { localMsp } = this.#modules;
-    const { mspId } = IdentityView.fromBytes(bytes);
-    if (mspId === localMsp.mspId) {
-      return valid(localMsp.deserializeIdentity(bytes), bytes);
+    const local = this.#localIdentity(bytes);
+    if (local !== null) {
+      return known(local, bytes);
     }
     let reason: unknown = null;
     for (const bundle of this.#bundles()) {
@@ -49,17 +49,14 @@ export class PeerCrypto implements GossipCrypto {
         reason = error;
       }
     }
-    throw reason ?? new Error(`no channel in common with ${mspId}`);
+    throw reason ?? new Error(`no channel in common with ${IdentityView.fromBytes(bytes).mspId}`);
   }
 
   async verify(signed: SignedData): Promise<boolean> {
-    const { localMsp } = this.#modules;
     try {
-      const { mspId } = IdentityView.fromBytes(signed.identity);
-      if (mspId === localMsp.mspId) {
-        const identity = localMsp.deserializeIdentity(signed.identity);
-        identity.validate();
-        return await identity.verify(signed.data, signed.signature);
+      const local = this.#localIdentity(signed.identity);
+      if (local !== null) {
+        return await local.verify(signed.data, signed.signature);
       }
     } catch {
       return false;
@@ -70,6 +67,19 @@ export class PeerCrypto implements GossipCrypto {
       }
     }
     return false;
+  }
+
+  isValidIn(channelId: string, identity: Uint8Array): boolean {
+    try {
+      const found = this.#modules.channels.channel(channelId)?.bundle.mspManager.deserializeIdentity(identity);
+      found?.validate();
+      return found !== undefined;
+    } catch (error) {
+      if (error instanceof MspError) {
+        return false;
+      }
+      throw error;
+    }
   }
 
   async mayRead(channelId: string, signed: SignedData): Promise<boolean> {
@@ -89,6 +99,27 @@ export class PeerCrypto implements GossipCrypto {
     } catch (error) {
       if (error instanceof CommitError) {
         return error.message;
+      }
+      throw error;
+    }
+  }
+
+  /**
+   * Null if the channels decide: for another organisation, and for a CA of this one that the local MSP does not list, as during a rotation.
+   * @throws MspError if the local MSP refuses the identity for another reason, such as its revocation
+   */
+  #localIdentity(bytes: Uint8Array): MspIdentity | null {
+    const { localMsp } = this.#modules;
+    if (IdentityView.fromBytes(bytes).mspId !== localMsp.mspId) {
+      return null;
+    }
+    try {
+      const identity = localMsp.deserializeIdentity(bytes);
+      identity.validate();
+      return identity;
+    } catch (error) {
+      if (error instanceof MspError && error.code === 'untrusted' && this.#modules.channels.list().length > 0) {
+        return null;
       }
       throw error;
     }

@@ -90,6 +90,7 @@ async function startParts(settings: PeerSettings, modules: NodeModules, shutdown
     channels,
     metrics,
     definitions: chaincode.definitions,
+    packages: chaincode.packages,
     tlsRoots: () => clientRoots.pem,
   });
   const deliver = openDeliver(settings, context, { chains: channels, metrics: metrics.deliver });

@@ -130,10 +130,8 @@ export class GossipChannel {
     );
   }
 
-  async start(organizations: readonly string[], chaincodes: readonly InstalledChaincode[]): Promise<void> {
-    await this.stateInfos.configure(organizations);
-    this.#chaincodes = chaincodes;
-    this.#background.run(() => this.#tell());
+  /** Others learn of this peer with `setChaincodes`. */
+  start(): void {
     this.#background.repeat(this.#options.publishStateInfoIntervalMs, () => this.#publish());
     this.#background.repeat(this.#options.requestStateInfoIntervalMs, () => this.#requestStateInfo());
     this.#background.repeat(5 * this.#options.pullIntervalMs, () => this.#review());
@@ -186,7 +184,9 @@ export class GossipChannel {
         }
         break;
       case 'stateInfoRequest':
-        received.respond(this.#snapshot(sender));
+        if (this.stateInfos.admits(sender.pkiId)) {
+          received.respond(this.#snapshot(sender));
+        }
         break;
       case 'stateInfoSnapshot':
         for (const element of content.elements) {
@@ -276,7 +276,8 @@ export class GossipChannel {
       const last = this.#leadership.get(pkiId);
       return last === undefined || isNewer(timestamp, last);
     };
-    if (sender.mspId !== crypto.self.mspId || !identities.isOwnOrganization(pkiId) || !isNews()) {
+    const mayLead = identities.isOwnOrganization(pkiId) && this.stateInfos.admits(pkiId);
+    if (sender.mspId !== crypto.self.mspId || !mayLead || !isNews()) {
       return;
     }
     const { payload: data, signature } = envelope;
@@ -305,8 +306,8 @@ export class GossipChannel {
 
   #requestStateInfo(): void {
     const { crypto, members, random, send } = this.#modules;
-    const asked = choose(members.alive(), this.#options.pullPeers, random, ({ mspId }) =>
-      this.stateInfos.isOrganization(mspId),
+    const asked = choose(members.alive(), this.#options.pullPeers, random, ({ pkiId }) =>
+      this.stateInfos.admits(pkiId),
     );
     const content = {
       kind: 'stateInfoRequest',
@@ -379,7 +380,7 @@ export class GossipChannel {
         this.#options.propagatePeers,
         random,
         ({ pkiId, mspId }) =>
-          pkiId !== from && (isPublic ? this.stateInfos.isOrganization(mspId) : mspId === crypto.self.mspId),
+          pkiId !== from && (isPublic || mspId === crypto.self.mspId) && this.stateInfos.admits(pkiId),
       );
       send(envelope, this.#recipients(chosen));
     });

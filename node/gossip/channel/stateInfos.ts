@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Clock } from '#node/gossip/clock.ts';
-import type { GossipCrypto } from '#node/gossip/gossipCrypto.ts';
+import type { GossipCrypto, KnownIdentity } from '#node/gossip/gossipCrypto.ts';
 import type { IdentityStore } from '#node/gossip/identityStore.ts';
 import { encodeGossip } from '#node/gossip/message/encodeGossip.ts';
 import { encodeEnvelope } from '#node/gossip/message/gossipEnvelope.ts';
@@ -42,6 +42,8 @@ export class StateInfos {
   readonly #incarnation: bigint;
   #sequence = 0n;
   #organizations: ReadonlySet<string> = new Set();
+  /** Verdicts under the current configuration, because the gateway lists the peers with each call. */
+  #admitted = new WeakMap<KnownIdentity, boolean>();
 
   constructor(channelId: string, modules: StateInfosModules) {
     this.#channelId = channelId;
@@ -52,7 +54,8 @@ export class StateInfos {
   /** The organisations of the channel. Forgets peers that may not read it any more. */
   async configure(organizations: readonly string[]): Promise<void> {
     this.#organizations = new Set(organizations);
-    for (const info of this.all()) {
+    this.#admitted = new WeakMap();
+    for (const info of Array.from(this.#infos.values())) {
       const { pkiId } = info;
       const read = readGossip(info.envelope);
       const isMember = pkiId === this.#modules.crypto.self.pkiId || (read !== null && (await this.#isMember(read)));
@@ -67,8 +70,25 @@ export class StateInfos {
     return this.#organizations.has(mspId);
   }
 
+  /** Whether a peer may learn anything about the channel: its organisation is in it, and its certificate is valid there. */
+  admits(pkiId: PkiId): boolean {
+    const { crypto, identities } = this.#modules;
+    const identity = identities.get(pkiId);
+    if (identity === null) {
+      return false;
+    }
+    let isAdmitted = this.#admitted.get(identity);
+    if (isAdmitted === undefined) {
+      isAdmitted = this.#organizations.has(identity.mspId) && crypto.isValidIn(this.#channelId, identity.bytes);
+      this.#admitted.set(identity, isAdmitted);
+    }
+    return isAdmitted;
+  }
+
+  /** Null also for a peer that the channel does not admit any more. */
   find(pkiId: PkiId): StateInfo | null {
-    return this.#infos.get(pkiId) ?? null;
+    const info = this.#infos.get(pkiId);
+    return info !== undefined && (pkiId === this.#modules.crypto.self.pkiId || this.admits(pkiId)) ? info : null;
   }
 
   all(): readonly StateInfo[] {
@@ -96,7 +116,10 @@ export class StateInfos {
     const payload = encodeGossip({ nonce: 0n, channel: '', tag: TAG.CHAN_OR_ORG, content });
     const envelope = encodeEnvelope({ payload, signature: await crypto.sign(payload), secret: null });
     const info = { pkiId, properties, timestamp: content.timestamp, envelope: Uint8Array.from(envelope) };
-    this.#infos.set(pkiId, info);
+    // Signatures are made in parallel, so a later message may be ready already.
+    if (this.#isNews(content)) {
+      this.#infos.set(pkiId, info);
+    }
     return info;
   }
 

@@ -121,6 +121,14 @@ describe('connections', () => {
     expect(one.events).toEqual([`${other.recipient.pkiId} is ${renewed.recipient.pkiId}`]);
   });
 
+  test('do not give private data to another peer that answers at the address of its recipient', async () => {
+    const successor = network.node('Org2', 'successor', 'other');
+    const options = { timeoutMs: 3000, required: 1 };
+    const sent = one.connections.sendAcknowledged(message('private'), [other.recipient], options);
+    await network.clock.run(5000);
+    expect([successor.received, await sent]).toEqual([[], [{ recipient: other.recipient, error: 'no connection' }]]);
+  });
+
   test('are not used if a peer of another organisation answers, or this one itself', async () => {
     one.send(other, 'before');
     await network.clock.run(100);

@@ -99,7 +99,8 @@ export class Connections {
       const answered = new AbortController();
       const answer = this.#acknowledgements.of(nonce, recipient.pkiId, timeoutMs).finally(() => answered.abort());
       const connection = this.#to(recipient.pkiId) ?? (await this.#dial(recipient).done);
-      if (connection === null) {
+      // Private data is only for the peer that was checked, not for another one that now answers at its address.
+      if (connection?.peer.pkiId !== recipient.pkiId) {
         this.#acknowledgements.received(nonce, recipient.pkiId, 'no connection');
       } else {
         await connection.sendWhenRoom(envelope, answered.signal);

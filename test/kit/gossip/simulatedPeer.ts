@@ -1,6 +1,7 @@
 import type { GossipSettings } from '#config/fabric/gossipSettings.ts';
 import { Gossip } from '#node/gossip/gossip.ts';
 import type { KnownIdentity } from '#node/gossip/gossipCrypto.ts';
+import type { InstalledChaincode } from '#node/gossip/message/gossipMessage.ts';
 import type { Random } from '#node/gossip/random.ts';
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import type { MemoryLinks } from './memoryLinks.ts';
@@ -27,6 +28,8 @@ export class SimulatedPeer {
   readonly counts = { sent: 0, received: 0, overflowed: 0 };
   readonly settings: GossipSettings;
   tracer: Tracer = NO_TRACER;
+  /** Reads the chaincodes that it can endorse with. */
+  chaincodes = async (): Promise<readonly InstalledChaincode[]> => [{ name: 'basic', version: '1' }];
   /** Of the current run. */
   gossip!: Gossip;
   orderers!: TestOrdererSource;
@@ -77,7 +80,7 @@ export class SimulatedPeer {
           this.leads = leads;
         },
       },
-      chaincodes: async () => [{ name: 'basic', version: '1' }],
+      chaincodes: () => this.chaincodes(),
       privateData: { forPeer: async () => [], read: () => [] },
       onMembers: () => {},
       onProblem: (what, detail) => void this.problems.push(`${what} ${JSON.stringify(detail)}`),

@@ -15,6 +15,8 @@ export interface SimulationOptions {
   readonly peers: readonly number[];
   readonly seed?: number;
   readonly settings?: Partial<GossipSettings>;
+  /** Further settings of single peers, by address, such as `peer1.Org1:7051`. */
+  readonly settingsOf?: Readonly<Record<string, Partial<GossipSettings>>>;
 }
 
 /** Peers of several organisations in one channel, in one process and with a time of their own. */
@@ -26,7 +28,7 @@ export class Simulation {
   readonly orderer = new TestOrderer(CHANNEL);
   readonly peers: readonly SimulatedPeer[];
 
-  constructor({ peers, seed = 1, settings = {} }: SimulationOptions) {
+  constructor({ peers, seed = 1, settings = {}, settingsOf = {} }: SimulationOptions) {
     this.random = new SeededRandom(seed);
     this.links = new MemoryLinks(this.clock, this.random);
     const names = peers.map((_, index) => `Org${index + 1}`);
@@ -42,6 +44,7 @@ export class Simulation {
           ...settings,
           endpoint: address,
           externalEndpoint: settings.externalEndpoint ?? address,
+          ...settingsOf[address],
         };
         const chain = new TestChain(this.orderer.blocks[0]!, CHANNEL, bundle, this.clock);
         return new SimulatedPeer(testIdentity(name, `peer${number}`), options, chain, this);

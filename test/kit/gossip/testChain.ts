@@ -28,6 +28,7 @@ export class TestChain implements GossipChain {
   onCommit: (block: BlockView) => void = () => {};
   readonly #clock: Clock;
   readonly #changed = new Waiters();
+  #source: BlockSource | null = null;
 
   constructor(genesis: BlockView, channelId: string, bundle: ChannelBundle, clock: Clock) {
     this.blocks = [genesis];
@@ -51,8 +52,15 @@ export class TestChain implements GossipChain {
     }
   }
 
+  /** Does what the commit of a configuration block does. */
+  reconfigure(bundle: ChannelBundle = this.bundle): void {
+    this.bundle = bundle;
+    this.#source?.configChanged();
+  }
+
   /** Commits blocks until the signal aborts. */
   async follow(source: BlockSource, signal: AbortSignal): Promise<void> {
+    this.#source = source;
     while (!signal.aborted) {
       const walk = new AbortController();
       const stop = (): void => walk.abort();

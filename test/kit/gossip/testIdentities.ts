@@ -24,6 +24,8 @@ export interface TestTrust {
   readonly channels: Map<string, ReadonlySet<string>>;
   /** Identities by PKI-ID that are not accepted any more. */
   readonly revoked: Set<string>;
+  /** Those that only the channels have revoked, and that a local MSP or another channel still accepts. */
+  readonly revokedInChannels: Set<string>;
   /** When identities expire, by PKI-ID. Those that are missing never do. */
   readonly expiry: Map<string, Date>;
 }
@@ -36,6 +38,7 @@ export function testTrust(
     organizations: new Set(organizations),
     channels: new Map(Object.entries(channels).map(([channelId, mspIds]) => [channelId, new Set(mspIds)])),
     revoked: new Set(),
+    revokedInChannels: new Set(),
     expiry: new Map(),
   };
 }
@@ -67,9 +70,15 @@ export class TestCrypto implements GossipCrypto {
     return Buffer.compare(testSignature(identity, data), signature) === 0;
   }
 
+  isValidIn(channelId: string, bytes: Uint8Array): boolean {
+    const { channels, revoked, revokedInChannels } = this.#trust;
+    const { mspId, idBytes } = IdentityView.fromBytes(bytes);
+    const { pkiId } = testIdentity(mspId, Buffer.from(idBytes).toString());
+    return channels.get(channelId)?.has(mspId) === true && !revoked.has(pkiId) && !revokedInChannels.has(pkiId);
+  }
+
   async mayRead(channelId: string, signed: SignedData): Promise<boolean> {
-    const { mspId } = IdentityView.fromBytes(signed.identity);
-    return this.#trust.channels.get(channelId)?.has(mspId) === true && this.verify(signed);
+    return this.isValidIn(channelId, signed.identity) && this.verify(signed);
   }
 
   async whyNotBlock(channelId: string, block: BlockView): Promise<string | null> {

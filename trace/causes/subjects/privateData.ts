@@ -214,7 +214,10 @@ export const PRIVATE_DATA: Subject = {
       ],
     },
     state_transfer_disabled: {
-      patterns: [/too far behind other peers at height \(\d+\) to be able to receive blocks without state transfer/],
+      patterns: [
+        /too far behind other peers at height \(\d+\) to be able to receive blocks without state transfer/,
+        /too far behind other peers to receive blocks by gossip/,
+      ],
       incident: 'peer_behind',
       example:
         '[trade] Current block height (101) is too far behind other peers at height (125) to be able to receive blocks without state transfer which is disabled in the configuration',
