@@ -1,17 +1,23 @@
 import type { GrpcClient } from '#node/grpc/client.ts';
 import type { NodeEndpoint } from '#node/peer/connectToNode.ts';
 
+/** How long a connection stays open for the calls that it has: twice the gateway's default time limits. */
+const DRAIN_MS = 60_000;
+
 /**
- * Connections to other nodes, shared by all calls. A connection recovers by itself when its node does. Those to nodes that the network no
- * longer lists are closed when a new one is opened.
+ * Connections to other nodes, shared by all calls. A connection recovers by itself when its node does. Channels that list different TLS
+ * roots for a node, as during the rotation of a CA, have a connection each. Those that no channel lists any more are retired when a new one
+ * is opened.
  */
 export class NodeConnections {
   readonly #connect: (endpoint: NodeEndpoint) => GrpcClient;
-  readonly #isListed: (address: string) => boolean;
-  readonly #clients = new Map<string, { readonly client: GrpcClient; readonly tlsRoots: string }>();
+  readonly #isListed: (endpoint: NodeEndpoint) => boolean;
+  /** By address, then by TLS roots. */
+  readonly #clients = new Map<string, Map<string, GrpcClient>>();
+  readonly #retired = new Map<GrpcClient, NodeJS.Timeout>();
 
-  /** @param isListed whether a channel still uses the address */
-  constructor(connect: (endpoint: NodeEndpoint) => GrpcClient, isListed: (address: string) => boolean) {
+  /** @param isListed whether a channel still uses the address with these roots */
+  constructor(connect: (endpoint: NodeEndpoint) => GrpcClient, isListed: (endpoint: NodeEndpoint) => boolean) {
     this.#connect = connect;
     this.#isListed = isListed;
   }
@@ -19,26 +25,44 @@ export class NodeConnections {
   /** @throws RpcError INVALID_ARGUMENT for TLS roots that cannot be read */
   client(endpoint: NodeEndpoint): GrpcClient {
     const { address, tlsRoots } = endpoint;
-    const known = this.#clients.get(address);
-    if (known?.tlsRoots === tlsRoots) {
-      return known.client;
+    const known = this.#clients.get(address)?.get(tlsRoots);
+    if (known !== undefined) {
+      return known;
     }
     const client = this.#connect(endpoint);
-    known?.client.close();
-    this.#clients.set(address, { client, tlsRoots });
-    for (const [other, { client: unused }] of this.#clients) {
-      if (other !== address && !this.#isListed(other)) {
-        unused.close();
-        this.#clients.delete(other);
-      }
-    }
+    this.#retireUnlisted();
+    const byRoots = this.#clients.get(address) ?? new Map<string, GrpcClient>();
+    this.#clients.set(address, byRoots.set(tlsRoots, client));
     return client;
   }
 
   close(): void {
-    for (const { client } of this.#clients.values()) {
-      client.close();
+    for (const byRoots of this.#clients.values()) {
+      byRoots.forEach((client) => client.close());
     }
     this.#clients.clear();
+    for (const client of this.#retired.keys()) {
+      this.#closeRetired(client);
+    }
+  }
+
+  #retireUnlisted(): void {
+    for (const [address, byRoots] of this.#clients) {
+      for (const [tlsRoots, client] of byRoots) {
+        if (!this.#isListed({ address, tlsRoots })) {
+          byRoots.delete(tlsRoots);
+          this.#retired.set(client, setTimeout(() => this.#closeRetired(client), DRAIN_MS).unref());
+        }
+      }
+      if (byRoots.size === 0) {
+        this.#clients.delete(address);
+      }
+    }
+  }
+
+  #closeRetired(client: GrpcClient): void {
+    clearTimeout(this.#retired.get(client));
+    this.#retired.delete(client);
+    client.close();
   }
 }

@@ -1,12 +1,12 @@
 import type { PeerSettings } from '#config/fabric/peerSettings.ts';
-import { configuredOrderers, endpointOverrides } from '#node/deliver/ordererEndpoints.ts';
+import { configuredOrderers, endpointOverrides, tlsRootsOf } from '#node/deliver/ordererEndpoints.ts';
 import type { EndorsementPlanner } from '#node/discovery/endorsementPlan.ts';
 import type { Endorser } from '#node/endorser/processProposal.ts';
 import type { SystemChaincodes } from '#node/endorser/systemChaincodes.ts';
 import { endpointOf, type KnownPeers } from '#node/gossip/gossipPeer.ts';
 import type { GrpcService } from '#node/grpc/service.ts';
 import type { AccessControl } from '#node/peer/accessControl.ts';
-import { connectToNode } from '#node/peer/connectToNode.ts';
+import { connectToNode, type NodeEndpoint } from '#node/peer/connectToNode.ts';
 import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
 import { checkOrderers } from './checkOrderers.ts';
@@ -33,12 +33,15 @@ export function openGateway(
 ): GrpcService {
   const { channels, access, endorser, systemChaincodes, peers, endorsers } = modules;
   const overrides = endpointOverrides(settings.delivery.overrides);
-  const isListed = (address: string): boolean =>
+  const isListed = ({ address, tlsRoots }: NodeEndpoint): boolean =>
     channels.list().some((channelId) => {
       const bundle = channels.channel(channelId)?.bundle;
       return (
-        peers.channelPeers(channelId).some((one) => endpointOf(one) === address) ||
-        (bundle !== undefined && configuredOrderers(bundle, overrides).some((one) => one.address === address))
+        bundle !== undefined &&
+        (peers
+          .channelPeers(channelId)
+          .some((one) => endpointOf(one) === address && tlsRootsOf(bundle, one.mspId) === tlsRoots) ||
+          configuredOrderers(bundle, overrides).some((one) => one.address === address && one.tlsRoots === tlsRoots))
       );
     });
   const connections = new NodeConnections((endpoint) => connectToNode(endpoint, settings), isListed);
