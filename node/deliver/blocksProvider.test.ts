@@ -32,6 +32,7 @@ class Puller {
   readonly channelId = CHANNEL;
   bundle: ChannelBundle;
   height = 0;
+  skippedMs = 0;
   readonly senders: (string | undefined)[] = [];
   readonly events: ProviderEvent[] = [];
   readonly traced: string[] = [];
@@ -52,6 +53,7 @@ class Puller {
           deliverBlock: (_, { number }, { address }) => this.traced.push(`${number} of ${address}`),
         },
         connect: plainClient,
+        now: () => Date.now() + this.skippedMs,
         onEvent: (event) => this.events.push(event),
         // The order of the configuration.
         random: () => 0,
@@ -106,6 +108,33 @@ describe('blocks from the ordering service', () => {
     expect(peer.traced).toContain(`from 4 at ${second.address}`);
     expect(peer.traced.at(-1)).toBe(`7 of ${second.address}`);
     expect(peer.failures).toHaveLength(1);
+    await peer.end();
+  });
+
+  it('come from the third orderer without waiting for the connection timeout of two that refuse connections', async () => {
+    const dead = [await deliveringOrderer(chainOf(1)), await deliveringOrderer(chainOf(1))];
+    await using third = await deliveringOrderer(chainOf(3));
+    await Promise.all(dead.map((one) => one.stop()));
+    const peer = new Puller([...dead.map(({ address }) => address), third.address], { connectionTimeoutMs: 3_600_000 });
+    expect(await peer.take(3)).toEqual([0, 1, 2]);
+    expect(peer.failures).toEqual(dead.map(({ address }) => expect.stringContaining(`no connection to ${address}`)));
+    await peer.end();
+  });
+
+  it('are asked for again after the shortest delay if an idle stream has worked for a while', async () => {
+    const chains = [chainOf(1), chainOf(1), chainOf(2)] as const;
+    await using first = await deliveringOrderer(chains[0]);
+    await using second = await deliveringOrderer(chains[1]);
+    await using third = await deliveringOrderer(chains[2]);
+    const peer = new Puller([first.address, second.address, third.address]);
+    await peer.take(1);
+    const more = peer.take(1);
+    chains[0].failure = 'no leader';
+    await until(() => peer.traced.includes(`from 1 at ${second.address}`));
+    peer.skippedMs = 60_000;
+    chains[1].failure = 'no leader';
+    await more;
+    expect(peer.events.flatMap((event) => (event.kind === 'failed' ? event.failures : []))).toEqual([1, 1]);
     await peer.end();
   });
 

@@ -52,6 +52,8 @@ export interface BlocksProviderModules {
   readonly random?: () => number;
 }
 
+/** A stream that has waited so long for a block has worked, so earlier failures no longer lengthen the delay. */
+const STABLE_MS = 10_000;
 const REFRESHED = new Error('the orderers in the channel configuration have changed');
 
 /**
@@ -59,8 +61,8 @@ const REFRESHED = new Error('the orderers in the channel configuration have chan
  * increasing delays (Fabric, common/deliverclient/blocksprovider).
  *
  * The commit pipeline checks hashes and signatures, because it has to read them anyway, and reports an invalid block through {@link
- * reject}. The failure count is reset only when the chain has grown, so that an orderer that sends only invalid blocks is tried less and
- * less often.
+ * reject}. The failure count is reset only when the chain has grown or a stream has lasted, so that an orderer that sends only invalid
+ * blocks is tried less and less often.
  */
 export class BlocksProvider implements BlockSource {
   readonly #options: Required<Omit<BlocksProviderOptions, 'tlsCertHash'>> & Pick<BlocksProviderOptions, 'tlsCertHash'>;
@@ -72,6 +74,8 @@ export class BlocksProvider implements BlockSource {
   #index = 0;
   /** Consecutive failures without a block in between. */
   #failures = 0;
+  /** Consecutive attempts without a connection. */
+  #unreachable = 0;
   #failedAt = -1;
   #sleptMs = 0;
   #next = 0;
@@ -154,7 +158,10 @@ export class BlocksProvider implements BlockSource {
     const sender = partyOf(endpoint, chain);
     let watching: Promise<void> = Promise.resolve();
     try {
-      await untilAborted(client.ready(this.#options.connectionTimeoutMs), signal);
+      // Waiting for an orderer to come back is only worth it when all others are down too.
+      const failFast = ++this.#unreachable < this.#endpoints.length;
+      await untilAborted(client.ready(this.#options.connectionTimeoutMs, { failFast }), signal);
+      this.#unreachable = 0;
       // Other peers may have sent blocks since the last connection.
       this.#next = Math.max(this.#next, chain.height);
       onEvent?.({ kind: 'subscribed', address: endpoint.address, from: this.#next });
@@ -228,7 +235,8 @@ export class BlocksProvider implements BlockSource {
 
   #fail(address: string | null, reason: string): void {
     const { height } = this.#modules.chain;
-    if (height > this.#failedAt) {
+    const hasLasted = this.#waitingSince !== null && this.#now() - this.#waitingSince >= STABLE_MS;
+    if (height > this.#failedAt || hasLasted) {
       this.#failures = 0;
       this.#sleptMs = 0;
     }

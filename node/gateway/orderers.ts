@@ -9,6 +9,10 @@ import type { NodeConnections } from './nodeConnections.ts';
 const BROADCAST = '/orderer.AtomicBroadcast/Broadcast';
 /** A BFT orderer's answer if it has the transaction from another orderer. */
 const KNOWN = 'failed to submit request: request already exists';
+/** An orderer that has answered no call for so long is probably frozen or cut off. */
+const SILENT_MS = 1000;
+/** How often one transaction tries such an orderer first, to find out whether it is back. */
+const RETRY_MS = 30_000;
 
 /** What an orderer made of a transaction. */
 export type BroadcastAnswer =
@@ -26,6 +30,8 @@ export interface GatewayOrderer {
   /** As errors show it, with the configured address if the peer's settings override it. */
   readonly shownAddress: string;
   readonly mspId: string;
+  /** It has not answered its last calls, so other orderers are tried first. */
+  readonly isSilent?: boolean;
   /** Never rejects. @param transaction a serialised `common.Envelope` @param signal aborted when the gateway no longer waits */
   broadcast(transaction: Uint8Array, signal: AbortSignal): Promise<BroadcastAnswer>;
 }
@@ -33,6 +39,8 @@ export interface GatewayOrderer {
 export class GatewayOrderers {
   readonly #overrides: EndpointOverrides;
   readonly #connections: NodeConnections;
+  /** By address: the times of the first and the last call since the orderer's last answer. */
+  readonly #unanswered = new Map<string, { readonly first: number; readonly last: number }>();
 
   constructor(options: { readonly overrides: EndpointOverrides }, modules: { readonly connections: NodeConnections }) {
     this.#overrides = options.overrides;
@@ -45,13 +53,17 @@ export class GatewayOrderers {
       address,
       shownAddress: address === configuredAddress ? address : `${address} (mapped from ${configuredAddress})`,
       mspId,
+      isSilent: this.#isSilent(address),
       broadcast: async (transaction, signal) => {
+        const now = performance.now();
+        this.#unanswered.set(address, { first: this.#unanswered.get(address)?.first ?? now, last: now });
         try {
           const client = this.#connections.client({ address, tlsRoots });
           const call = client.stream(BROADCAST, { signal });
           await call.send(transaction);
           call.end();
           for await (const response of call) {
+            this.#unanswered.delete(address);
             return judge(decodeMessage(orderer.BroadcastResponse, response, 'orderer.BroadcastResponse'));
           }
           return { isAccepted: false, status: null, message: 'EOF' };
@@ -60,6 +72,12 @@ export class GatewayOrderers {
         }
       },
     }));
+  }
+
+  #isSilent(address: string): boolean {
+    const calls = this.#unanswered.get(address);
+    const now = performance.now();
+    return calls !== undefined && now - calls.first >= SILENT_MS && now - calls.last < RETRY_MS;
   }
 }
 

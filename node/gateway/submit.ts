@@ -72,7 +72,10 @@ class Submission {
   /** @throws RpcError if no orderer accepts the transaction, or one rejects it as invalid */
   async toOne(orderers: readonly GatewayOrderer[]): Promise<void> {
     const failures: NodeFailure[] = [];
-    for (const orderer of shuffled(orderers, Math.random)) {
+    const silentLast = shuffled(orderers, Math.random).toSorted(
+      (one, other) => Number(one.isSilent === true) - Number(other.isSilent === true),
+    );
+    for (const orderer of silentLast) {
       const answer = await this.#send(orderer, this.#signal);
       if (answer.isAccepted) {
         return;

@@ -37,7 +37,11 @@ export interface GrpcClient {
   /** @param path such as `/protos.Endorser/ProcessProposal` @throws RpcError */
   unary(path: string, request: Uint8Array, options?: CallOptions): Promise<Uint8Array>;
   stream(path: string, options?: CallOptions): ClientStream;
-  /** Resolves when the connection is established. @throws RpcError UNAVAILABLE with the reason */
-  ready(timeoutMs: number): Promise<void>;
+  /**
+   * Resolves when the connection is established.
+   * @param options.failFast give up with the first attempt that fails, for callers that have another server to try
+   * @throws RpcError UNAVAILABLE with the reason
+   */
+  ready(timeoutMs: number, options?: { readonly failFast?: boolean }): Promise<void>;
   close(): void;
 }

@@ -83,20 +83,24 @@ class Connection implements GrpcClient {
     return new Stream(call, options.signal);
   }
 
-  async ready(timeoutMs: number): Promise<void> {
-    await new Promise<void>((resolve, reject) => {
-      this.#client.waitForReady(Date.now() + timeoutMs, (error) => {
-        if (error === undefined) {
-          resolve();
-        } else {
-          reject(
-            new RpcError('UNAVAILABLE', `no connection to ${this.address} within ${formatMillis(timeoutMs)}`, {
-              cause: error,
-            }),
-          );
-        }
-      });
-    });
+  async ready(timeoutMs: number, { failFast = false } = {}): Promise<void> {
+    const { READY, SHUTDOWN, TRANSIENT_FAILURE } = grpc.connectivityState;
+    const channel = this.#client.getChannel();
+    const deadline = Date.now() + timeoutMs;
+    for (let state = channel.getConnectivityState(true); state !== READY; state = channel.getConnectivityState(true)) {
+      if (failFast && state === TRANSIENT_FAILURE) {
+        throw new RpcError('UNAVAILABLE', `no connection to ${this.address}: it was refused, or its handshake failed`);
+      }
+      const cause =
+        state === SHUTDOWN
+          ? new Error('the connection is closed')
+          : await new Promise<Error | undefined>((resolve) => channel.watchConnectivityState(state, deadline, resolve));
+      if (cause !== undefined) {
+        throw new RpcError('UNAVAILABLE', `no connection to ${this.address} within ${formatMillis(timeoutMs)}`, {
+          cause,
+        });
+      }
+    }
   }
 
   close(): void {
