@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { chainInfo, deploy, invoke, joinOrderer, joinPeers, query } from './channel.ts';
 import { batchSize, makeUpdate } from './configUpdate.ts';
@@ -29,6 +28,7 @@ const DIFFERENT: readonly (readonly [series: RegExp, why: string])[] = [
 ];
 /** Whoever made the network asked the orderer whether it is there, as often as it took. */
 const AS_OFTEN_AS_IT_TOOK = /^(?:grpc_comm_conn_|(?:deliver_|grpc_server_stream_).*)/;
+const FAILED_WRITE = /^chaincode_shim_requests_completed.*chaincode="assets".*success="false",type="PUT_STATE"/;
 
 const cases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
@@ -84,11 +84,7 @@ async function lifeOf(tools: GoTools, maker: Maker): Promise<Record<(typeof KIND
     await deploy(network, { ...deployment, hosts: [PEER], definition });
   }
   await live(network);
-  const ports = { peer: network.organization('Org1').peers[0]!, orderer: network.orderer };
-  const ask = async (kind: (typeof KINDS)[number]): Promise<Map<string, string>> => {
-    const response = await fetch(`http://127.0.0.1:${ports[kind].operationsPort}/metrics`);
-    return seriesOf(await response.text());
-  };
+  const ask = (kind: (typeof KINDS)[number]): Promise<Map<string, string>> => scrape(network, kind);
   const peer = network.peerOf(PEER);
   const { height } = await chainInfo(peer);
   // The orderer writes down that a call has ended after the client has heard so.
@@ -96,7 +92,17 @@ async function lifeOf(tools: GoTools, maker: Maker): Promise<Record<(typeof KIND
     const counted = await ask('orderer');
     return counted.get(`ledger_blockchain_height{channel="${CHANNEL}"}`) === String(height);
   });
+  // The late write comes two seconds after its call has timed out, which may be after everything else.
+  await until('the late write is counted', async () =>
+    (await ask('peer')).keys().some((series) => FAILED_WRITE.test(series)),
+  );
   return { peer: await ask('peer'), orderer: await ask('orderer') };
+}
+
+async function scrape(network: InteropNetwork, kind: (typeof KINDS)[number]): Promise<Map<string, string>> {
+  const { operationsPort } = kind === 'peer' ? network.organization('Org1').peers[0]! : network.orderer;
+  const response = await fetch(`http://127.0.0.1:${operationsPort}/metrics`);
+  return seriesOf(await response.text());
 }
 
 /** What goes well, what fails at each step, and what is asked of both. */
@@ -104,8 +110,10 @@ async function live(network: InteropNetwork): Promise<void> {
   const peer = network.peerOf(PEER);
   await invoke(network, [PEER], 'assets', ['CreateAsset', 'bus', 'ann', '10']);
   // FTL's peer ends the stream of a chaincode that answers nobody for so long, and then hears of no late write.
+  const proposals = async () => (await scrape(network, 'peer')).get('endorser_proposals_received{}');
+  const before = await proposals();
   const readMeanwhile = async (): Promise<void> => {
-    await delay(1000);
+    await until('the slow call has arrived', async () => (await proposals()) !== before);
     await query(network, PEER, 'assets', ['ReadAsset', 'bus']);
   };
   await Promise.all([

@@ -1,6 +1,10 @@
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { missingEndorsers } from '#node/client/discovery.ts';
+import { connect } from '#node/grpc/grpcClient.ts';
+import { readSigner } from '#node/msp/mspFolder.ts';
 import { deploy, joinOrderer, joinPeers } from './channel.ts';
 import { discoverAt } from './discoverCommand.ts';
 import { GoTools } from './goTools.ts';
@@ -75,6 +79,17 @@ describe.each(all)("Discovery at FTL's and Go's peers of one channel ($release)"
     const [ours, go] = await atBoth('config', '--channel', CHANNEL);
     expect(ours).toEqual(go);
     expect(ours).toMatchObject({ msps: { Org1MSP: {} }, orderers: { OrdererMSP: { endpoint: [{}] } } });
+  });
+
+  // Go's source has this check, but its peer never enables it, and its `discover` would not pass it.
+  it.each([OURS, GO])('does not bind a request to a TLS certificate without mutual TLS (%s)', async (host) => {
+    const organization = network.organization('Org1');
+    const paths = network.folder.organization(organization);
+    const address = `127.0.0.1:${organization.peers.find((one) => one.host === host)?.port}`;
+    const signer = readSigner(paths.user('Admin').msp, organization.mspId);
+    const client = connect({ address, tlsRoots: readFileSync(paths.tlsCaCertificate) });
+    stack.defer(() => client.close());
+    expect(await missingEndorsers(client, { channelId: CHANNEL, chaincode: 'every' }, signer)).toBeNull();
   });
 
   it('finds the same endorsers', async () => {
