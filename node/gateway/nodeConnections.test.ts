@@ -19,7 +19,7 @@ describe("the gateway's connections", () => {
     const server = await GrpcServer.listen({ address: '127.0.0.1:0', tls }, [
       { name: 'test.Echo', methods: { Echo: { kind: 'unary', handle: async (request) => request } } },
     ]);
-    const open = vi.fn(connect);
+    const open = vi.fn<typeof connect>(connect);
     const connections = new NodeConnections(open, () => true);
     try {
       const calls = Array.from({ length: 20 }, (_, number) => {

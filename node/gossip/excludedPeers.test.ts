@@ -13,7 +13,7 @@ const REQUEST: GossipMessage = {
   content: { kind: 'privateDataRequest', digests: [] },
 };
 /** What peers exchange outside of channels. */
-const MEMBERSHIP = ['connection', 'alive', 'membershipRequest', 'membershipResponse'];
+const MEMBERSHIP = new Set(['connection', 'alive', 'membershipRequest', 'membershipResponse']);
 
 /** Private data and proposals go to the peers of this list. */
 function isListed(peer: SimulatedPeer, { identity }: SimulatedPeer): boolean {
@@ -95,7 +95,7 @@ describe("with Fabric's default intervals, gossip and private data end at once f
     }
     reconfigure(network, excluded, leaves ? testBundle({ Org1: [] }) : undefined);
     const { kinds, requests } = await nextMinute(network, excluded);
-    expect(kinds.filter((kind) => kind !== 'identities' && !MEMBERSHIP.includes(kind))).toEqual([]);
+    expect(kinds.filter((kind) => kind !== 'identities' && !MEMBERSHIP.has(kind))).toEqual([]);
     expect(requests).toBe(0);
   });
 });
