@@ -1,11 +1,9 @@
-import { createReadStream } from 'node:fs';
-import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { createGunzip } from 'node:zlib';
-import { extract } from 'tar-stream';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
+import { unpack } from '../kit/setup/unpack.ts';
 
 /** A network's folder and its nodes' ledgers, as commit 0083a22 wrote them (test/vectors/README.md). */
 const NETWORK_1 = new URL('../vectors/stores/network-1.tar.gz', import.meta.url);
@@ -17,18 +15,7 @@ beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), 'ftl-older-'));
   network = join(root, 'network');
   ledger = join(network, 'nodes/peer0.org1.example.com/data/ledgersData');
-  for await (const entry of createReadStream(NETWORK_1).pipe(createGunzip()).pipe(extract())) {
-    const chunks: Uint8Array[] = [];
-    for await (const chunk of entry) {
-      chunks.push(chunk as Uint8Array);
-    }
-    if (entry.header.type !== 'file') {
-      continue;
-    }
-    const path = join(network, entry.header.name);
-    await mkdir(dirname(path), { recursive: true });
-    await writeFile(path, Buffer.concat(chunks), { mode: entry.header.mode });
-  }
+  await unpack(NETWORK_1, network);
 });
 afterAll(() => rm(root, { recursive: true, force: true }));
 

@@ -45,7 +45,7 @@ const NOTHING = new Uint8Array(0);
 export class OrdererNetwork {
   readonly org1: TestOrganization;
   readonly ordererOrg: TestOrganization;
-  readonly tlsAuthority: Holder = authority('tlsca.orderers');
+  readonly tlsAuthority: Holder;
   /** Of the orderer's TLS server. */
   readonly server: Holder;
   /** Of an administrator's TLS client. */
@@ -54,7 +54,9 @@ export class OrdererNetwork {
   constructor(
     org1: TestOrganization = makeOrganization('Org1MSP', 'peer'),
     organization: TestOrganization = makeOrganization('OrdererMSP', 'orderer'),
+    tlsAuthority: Holder = authority('tlsca.orderers'),
   ) {
+    this.tlsAuthority = tlsAuthority;
     this.org1 = org1;
     this.server = this.tlsHolder('orderer0.example.com');
     this.client = this.tlsHolder('admin.example.com');

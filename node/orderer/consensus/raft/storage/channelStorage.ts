@@ -1,4 +1,5 @@
 import { readdir } from 'node:fs/promises';
+import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { OrdererError } from '../../../ordererError.ts';
 import { NO_NODE } from '../core/messages.ts';
@@ -55,8 +56,12 @@ async function startLog(
     if (hasGoLog) {
       throw new OrdererError('corrupt', `${goLog}. Start the Go orderer again, or ${REJOIN}`);
     }
-    // An orderer that was added has pulled its blocks, with the signatures of others.
-    if (lastBlock.signatures.some(({ creator }) => creator !== null && Buffer.compare(creator, identity) === 0)) {
+    // An orderer that was added has the signatures of others in its ledger. They may share its identity, but then its last block is the
+    // configuration that it joined with.
+    const isOwn = lastBlock.signatures.some(
+      ({ creator }) => creator !== null && Buffer.compare(creator, identity) === 0,
+    );
+    if (isOwn && !isConfigBlock(lastBlock)) {
       throw new OrdererError(
         'corrupt',
         `${folder} has no write-ahead log, but this orderer wrote block ${lastBlock.number} as one of ${consenterIds.length} consenters. Check that Consensus.WALDir is on a persistent volume. If the log is lost, ${REJOIN}`,
