@@ -1,4 +1,4 @@
-import { varintSize } from '#node/protos/blockEncoder.ts';
+import { bytesSize, varintSize } from '#node/protos/blockEncoder.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import { lengthTag, varintTag, WireScanner } from '#node/protos/wireScanner.ts';
 import { WireWriter } from '#node/protos/wireWriter.ts';
@@ -44,8 +44,8 @@ function writeNumber(writer: WireWriter, field: number, value: number): void {
   writer.varint(varintTag(field)).varint(value);
 }
 
-function bytesSize(bytes: Uint8Array): number {
-  return bytes.length === 0 ? 0 : 1 + varintSize(bytes.length) + bytes.length;
+function entrySize({ term, index, data }: Entry): number {
+  return 4 + varintSize(term) + varintSize(index) + (data.length === 0 ? 0 : 1 + bytesSize(data));
 }
 
 function writeEntry(writer: WireWriter, { type, term, index, data }: Entry): WireWriter {
@@ -103,7 +103,7 @@ export function encodeMessage(message: Message): Uint8Array {
   writeNumber(writer, 6, message.index);
   for (const entry of message.entries) {
     // `WireWriter.message` would move the data to make room for the length.
-    writer.varint(lengthTag(7)).varint(4 + varintSize(entry.term) + varintSize(entry.index) + bytesSize(entry.data));
+    writer.varint(lengthTag(7)).varint(entrySize(entry));
     writeEntry(writer, entry);
   }
   writeNumber(writer, 8, message.commit);

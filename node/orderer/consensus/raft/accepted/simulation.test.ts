@@ -1,0 +1,56 @@
+import { describe, expect, it } from 'vitest';
+import { RaftSimulation, ROUNDS_TO_RECOVER, simulationSeeds } from '#test/kit/raft/raftSimulation.ts';
+import { SimulatedOrderers } from '#test/kit/raft/simulatedOrderers.ts';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+
+const ROUNDS = 1200;
+const SEEDS = simulationSeeds(2);
+
+async function simulate(seed: number, size: number) {
+  using folder = temporaryFolder();
+  const simulation = new RaftSimulation(seed, size);
+  const orderers = new SimulatedOrderers(simulation, folder.path);
+  try {
+    for (let round = 0; round < ROUNDS; round++) {
+      await orderers.round();
+      if (simulation.chance(0.15)) {
+        await orderers.submit(simulation.pick(simulation.nodes).id);
+      }
+    }
+    simulation.heal();
+    for (let round = 0; round < ROUNDS_TO_RECOVER && !(simulation.isSettled && orderers.pending === 0); round++) {
+      await orderers.round();
+    }
+    // An orderer that was removed from the channel cannot hand over what it still keeps.
+    const owed = [...orderers.acceptedBy].filter(([, id]) => simulation.invariants.voters.includes(id));
+    return {
+      ...orderers.counts,
+      owed: owed.length,
+      duplicates: [...orderers.copies.values()].reduce((sum, copies) => sum + copies - 1, 0),
+      missing: owed.filter(([name]) => !orderers.copies.has(name)),
+      pending: orderers.pending,
+    };
+  } finally {
+    await orderers.close();
+  }
+}
+
+describe('accepted messages in a simulated Raft cluster with faults', () => {
+  it.each([3, 5])(
+    'all reach a block after healing, with %i nodes',
+    { timeout: 30_000 + SEEDS.length * 5000 },
+    async (size) => {
+      const totals = { owed: 0, duplicates: 0, handedAgain: 0, recovered: 0 };
+      for (const seed of SEEDS) {
+        const run = await simulate(seed, size);
+        expect(run, `TEST_SEED=${seed} TEST_RUNS=1`).toMatchObject({ missing: [], pending: 0 });
+        for (const name of ['owed', 'duplicates', 'handedAgain', 'recovered'] as const) {
+          totals[name] += run[name];
+        }
+      }
+      // Otherwise the faults lost nothing, and the run shows nothing.
+      expect(Math.min(totals.owed, totals.handedAgain, totals.recovered)).toBeGreaterThan(0);
+      expect(totals.duplicates).toBeLessThan(totals.handedAgain / 10);
+    },
+  );
+});

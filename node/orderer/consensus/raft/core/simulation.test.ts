@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest';
+import { RaftSimulation, ROUNDS_TO_RECOVER, simulationSeeds } from '#test/kit/raft/raftSimulation.ts';
+
+const ROUNDS = 2000;
+const SEEDS = simulationSeeds(15);
+
+/** The simulation checks Raft's safety after every step, and throws. */
+function simulate(seed: number, size: number): RaftSimulation {
+  const simulation = new RaftSimulation(seed, size);
+  for (let round = 0; round < ROUNDS; round++) {
+    simulation.round();
+    for (const leader of simulation.leaders.filter(() => simulation.chance(0.2))) {
+      leader.propose(Buffer.from(`round ${round}`));
+    }
+  }
+  simulation.heal();
+  const last = Buffer.from('after healing');
+  const proposedIn = new Set<number>();
+  for (let round = 0; round < ROUNDS_TO_RECOVER; round++) {
+    simulation.round();
+    for (const leader of simulation.leaders) {
+      if (!proposedIn.has(leader.term) && leader.propose(last) !== null) {
+        proposedIn.add(leader.term);
+      }
+    }
+    if (simulation.isSettled && simulation.history.some(({ data }) => last.equals(data))) {
+      return simulation;
+    }
+  }
+  const states = simulation.nodes.map(({ id, raft }) => `${id}: ${JSON.stringify(raft?.status)}`);
+  throw new Error(`no progress after healing\n${states.join('\n')}`);
+}
+
+describe('the Raft core in a simulation with faults', () => {
+  it.each([3, 5])(
+    'has one leader a term and one entry an index, and progresses after healing, with %i nodes',
+    { timeout: 30_000 + SEEDS.length * 1000 },
+    (size) => {
+      const totals = new Map<string, number>();
+      for (const seed of SEEDS) {
+        try {
+          const { counts, history, invariants } = simulate(seed, size);
+          const changes = history.filter(({ type }) => type === 'confChange').length - size;
+          const run = { ...counts, changes, terms: invariants.leaders.size, entries: history.length };
+          for (const [name, count] of Object.entries(run)) {
+            totals.set(name, (totals.get(name) ?? 0) + count);
+          }
+        } catch (cause) {
+          throw new Error(`failed with TEST_SEED=${seed} TEST_RUNS=1`, { cause });
+        }
+      }
+      // A single run may lack some kinds of fault.
+      const rare = [...totals].filter(([, count]) => count < Math.floor(SEEDS.length / 10));
+      expect(rare).toEqual([]);
+    },
+  );
+
+  it('repeats a run exactly from its seed', () => {
+    const [one, other] = [simulate(1, 3), simulate(1, 3)];
+    expect([one.history, one.counts]).toEqual([other.history, other.counts]);
+  });
+});

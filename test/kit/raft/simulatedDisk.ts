@@ -1,0 +1,67 @@
+import type { Entry, HardState, Snapshot } from '#node/orderer/consensus/raft/core/messages.ts';
+import type { Ready, Restored } from '#node/orderer/consensus/raft/core/nodeTypes.ts';
+
+/** A write-ahead log in memory. A crash keeps only some of the records since the last sync, in their order. */
+export class SimulatedDisk {
+  #hardState: HardState | null = null;
+  #snapshot: Snapshot | null = null;
+  #entries: Entry[] = [];
+  #unsynced: (() => void)[] = [];
+
+  write({ snapshot, entries, hardState }: Ready): void {
+    if (snapshot !== null) {
+      this.#unsynced.push(() => {
+        this.#snapshot = snapshot;
+        this.#entries = [];
+      });
+    }
+    for (const entry of entries) {
+      this.#unsynced.push(() => {
+        this.#entries.length = entry.index - (this.#entries[0]?.index ?? entry.index);
+        this.#entries.push(entry);
+      });
+    }
+    if (hardState !== null) {
+      this.#unsynced.push(() => {
+        this.#hardState = hardState;
+      });
+    }
+  }
+
+  /** Saves a snapshot of the node's own state. As with whole files, some entries before it remain. */
+  writeSnapshot(snapshot: Snapshot, keep: number): void {
+    this.#unsynced.push(() => {
+      this.#snapshot = snapshot;
+      this.#entries = this.#entries.filter(({ index }) => index > snapshot.index - keep);
+    });
+  }
+
+  sync(): void {
+    for (const write of this.#unsynced.splice(0)) {
+      write();
+    }
+  }
+
+  /** @param share of the unsynced records that survive, in [0, 1) @returns how many are lost */
+  crash(share: number): number {
+    const lost = this.#unsynced.splice(Math.floor(share * (this.#unsynced.length + 1))).length;
+    this.sync();
+    return lost;
+  }
+
+  /** Null until a hard state is saved. The entries before it are dropped then, because nothing depends on them. */
+  restore(): Restored | null {
+    if (this.#hardState === null) {
+      this.#snapshot = null;
+      this.#entries = [];
+      return null;
+    }
+    return { hardState: this.#hardState, snapshot: this.#snapshot, entries: [...this.#entries] };
+  }
+
+  /** Whether the entry survives a crash. */
+  holds(index: number, term: number): boolean {
+    const entry = this.#entries[index - (this.#entries[0]?.index ?? 0)];
+    return index <= (this.#snapshot?.index ?? 0) || entry?.term === term;
+  }
+}
