@@ -51,6 +51,10 @@ export class ChainSupport implements ConsenterSupport {
     return this.#ledger.lastBlock;
   }
 
+  get hasGrown(): boolean {
+    return this.#ledger.hasGrown;
+  }
+
   get consenterMetadata(): Uint8Array {
     return consenterMetadataOf(this.#ledger.lastBlock);
   }

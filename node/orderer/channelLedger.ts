@@ -26,6 +26,7 @@ export class ChannelLedger {
   #lastBlock: BlockView;
   #bundle: ChannelBundle;
   #closed = false;
+  #hasGrown = false;
 
   private constructor(store: BlockStore, metrics: OrdererMetrics | null, lastBlock: BlockView, bundle: ChannelBundle) {
     this.channelId = store.channelId;
@@ -56,6 +57,11 @@ export class ChannelLedger {
 
   get lastBlock(): BlockView {
     return this.#lastBlock;
+  }
+
+  /** Whether a block was appended since the ledger was opened. */
+  get hasGrown(): boolean {
+    return this.#hasGrown;
   }
 
   /** The configuration in force. */
@@ -102,6 +108,7 @@ export class ChannelLedger {
     }
     await measuredAppend(this.#store, block, this.#metrics);
     this.#lastBlock = block;
+    this.#hasGrown = true;
     this.#bundle = next ?? this.#bundle;
     this.#waiting.wake();
     if (next !== null) {

@@ -52,7 +52,8 @@ export interface ChannelCluster {
    * Sends an envelope. Calls keep their order without waiting for each other, and those of one turn of the event loop share a write.
    * Resolves when the connection has taken the envelope; the protocol has no acknowledgement.
    * @param envelope a serialised `common.Envelope`
-   * @throws OrdererError `unavailable` if the stream fails first, or takes nothing for `General.Cluster.RPCTimeout`
+   * @throws OrdererError `unavailable` if the envelope has certainly not left: the stream failed before its write began, or took nothing
+   * for `General.Cluster.RPCTimeout`
    */
   submit(to: number, envelope: Uint8Array, lastValidationSeq: number): Promise<void>;
   /** Sends what is queued if the connections take it, and ends the streams. Calling it again is not an error. */

@@ -208,7 +208,9 @@ export class EgressStream implements EgressQueue {
 
   /** Ends the stream and discards its messages. */
   #fail(reason: unknown): void {
-    const lost = [this.#writing, ...this.#queue];
+    // A part of the running write may have arrived. Only what has certainly not left is rejected, because its sender repeats it at once.
+    this.#writing?.written?.resolve();
+    const lost = this.#queue;
     this.#opened?.stream.cancel();
     clearTimeout(this.#timeout ?? undefined);
     this.#timeout = null;
@@ -219,7 +221,7 @@ export class EgressStream implements EgressQueue {
     this.#running = false;
     const error = this.#unavailable(textOfError(reason), reason);
     for (const batch of lost) {
-      batch?.written?.reject(error);
+      batch.written?.reject(error);
     }
     if (this.#closing === null) {
       this.#warn(error.message);

@@ -63,6 +63,8 @@ export interface ConsenterSupport {
   readonly bundle: ChannelBundle;
   /** The last block in the ledger. */
   readonly lastBlock: BlockView;
+  /** Whether the ledger got blocks since the orderer started. */
+  readonly hasGrown: boolean;
   /** The consenter's metadata in `lastBlock`; empty if it wrote none. */
   readonly consenterMetadata: Uint8Array;
   /** Reads a block from the ledger; null if it does not exist. */

@@ -11,14 +11,14 @@ import { type LedgerState, openChannelStorage } from './channelStorage.ts';
 const folder = temporaryFolder();
 const options = { walFolder: join(folder.path, 'raft/wal'), snapshotFolder: join(folder.path, 'raft/snap') };
 let single: SingleOrderer;
-let blocks: Record<'genesis' | 'config' | 'last', BlockView>;
+let blocks: Record<'genesis' | 'last', BlockView>;
 let warnings: string[];
 
 beforeAll(async () => {
   single = await unpackSingleOrderer(folder.path);
   const store = await BlockStore.open(join(folder.path, 'ledger'), 'mychannel');
   const read = async (number: number): Promise<BlockView> => (await store.byNumber(number)) as BlockView;
-  blocks = { genesis: await read(0), config: await read(3), last: await read(4) };
+  blocks = { genesis: await read(0), last: await read(4) };
   await store.close();
 });
 beforeEach(() => {
@@ -73,7 +73,15 @@ describe('a channel without a write-ahead log', () => {
 
   it('starts empty in an orderer that was added to a cluster', async () => {
     expect(await restore({ consenterIds: [1, 2], identity: single.network.ordererOrg.other.identity })).toBeNull();
-    expect(await restore({ consenterIds: [1, 2], lastBlock: blocks.config })).toBeNull();
+  });
+
+  it('starts empty in an orderer that has pulled blocks of its own identity, also after a restart', async () => {
+    expect(await restore({ consenterIds: [1, 2], hasGrown: true })).toBeNull();
+    expect(await restore({ consenterIds: [1, 2] })).toEqual({
+      hardState: { term: 0, vote: 0, commit: 0 },
+      snapshot: null,
+      entries: [],
+    });
   });
 
   it('is refused in an orderer that has written blocks as one of several consenters', async () => {

@@ -1,6 +1,5 @@
 import { readdir } from 'node:fs/promises';
-import { isConfigBlock } from '#node/commit/envelopeForm.ts';
-import type { BlockView } from '#node/protos/blockView.ts';
+import type { BlockSignatureView, BlockView } from '#node/protos/blockView.ts';
 import { OrdererError } from '../../../ordererError.ts';
 import { NO_NODE } from '../core/messages.ts';
 import type { Restored } from '../core/nodeTypes.ts';
@@ -15,6 +14,8 @@ export interface LedgerState {
   readonly consenterIds: readonly number[];
   /** The serialised identity with which this orderer signs blocks. */
   readonly identity: Uint8Array;
+  /** `ConsenterSupport.hasGrown`. */
+  readonly hasGrown?: boolean;
 }
 
 /** The names of etcd's write-ahead log: sequence and first index. */
@@ -47,7 +48,7 @@ export async function openChannelStorage(
 async function startLog(
   storage: RaftStorage,
   folder: string,
-  { lastBlock, raftIndex, consenterIds, identity }: LedgerState,
+  { lastBlock, raftIndex, consenterIds, identity, hasGrown }: LedgerState,
   warn: (message: string) => void,
 ): Promise<Restored | null> {
   const hasGoLog = (await readdir(folder)).some((name) => GO_WAL_NAME.test(name));
@@ -56,16 +57,23 @@ async function startLog(
     if (hasGoLog) {
       throw new OrdererError('corrupt', `${goLog}. Start the Go orderer again, or ${REJOIN}`);
     }
-    // An orderer that was added has the signatures of others in its ledger. They may share its identity, but then its last block is the
-    // configuration that it joined with.
-    const isOwn = lastBlock.signatures.some(
-      ({ creator }) => creator !== null && Buffer.compare(creator, identity) === 0,
-    );
-    if (isOwn && !isConfigBlock(lastBlock)) {
+    // Blocks that came without a log were pulled. Their signature says nothing then, because orderers may share an identity.
+    const isOwn = ({ creator }: BlockSignatureView): boolean =>
+      creator !== null && Buffer.compare(creator, identity) === 0;
+    if (!hasGrown && lastBlock.signatures.some(isOwn)) {
       throw new OrdererError(
         'corrupt',
         `${folder} has no write-ahead log, but this orderer wrote block ${lastBlock.number} as one of ${consenterIds.length} consenters. Check that Consensus.WALDir is on a persistent volume. If the log is lost, ${REJOIN}`,
       );
+    }
+    if (lastBlock.number > 0) {
+      // So that the next start does not have to decide again.
+      await storage.save({
+        hardState: { term: 0, vote: NO_NODE, commit: 0 },
+        entries: [],
+        snapshot: null,
+        mustSync: true,
+      });
     }
     return null;
   }
