@@ -20,7 +20,6 @@ beforeAll(async () => {
   await orderer.registrar.join('mychannel', network.genesis({ maxMessageCount: 50, absoluteMaxBytes: 2_000_000 }));
   server = await GrpcServer.listen({ address: '127.0.0.1:0', tls: null, maxReceiveBytes: 500_000 }, [
     { name: 'orderer.AtomicBroadcast', methods: { Broadcast: orderer.broadcast } },
-    ...orderer.services,
   ]);
 });
 afterAll(async () => {

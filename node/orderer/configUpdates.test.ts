@@ -79,7 +79,7 @@ describe('an update of the configuration is refused', () => {
     );
   });
 
-  it('when it makes no sense: no timeout, consenters that nobody vouches for or that this orderer is not among', async () => {
+  it('when it makes no sense: no timeout, consenters that nobody vouches for, or a second one without cluster TLS', async () => {
     await join();
     expect(await answer(await update({ batchTimeout: '0s' }))).toEqual({
       status: 'BAD_REQUEST',
@@ -90,7 +90,6 @@ describe('an update of the configuration is refused', () => {
     const other = network.tlsHolder('orderer1');
     for (const [consenters, reason] of [
       [[stranger], 'consenter orderer0.example.com:7050 has invalid certificate: verifying tls client cert'],
-      [[other], 'this orderer must remain the only consenter'],
       [[network.server, other], 'the channel has 2 consenters'],
       [[], 'empty consenter set'],
     ] as const) {

@@ -15,6 +15,7 @@ export async function openOrderer(
 ): Promise<Orderer> {
   const { tls, admin } = settings;
   const log = operations.logs.named('orderer.common.multichannel');
+  const raftLog = operations.logs.named('orderer.consensus.etcdraft');
   const orderer = await Orderer.open(
     {
       folder: settings.ledgerPath,
@@ -35,6 +36,7 @@ export async function openOrderer(
       registry: operations.registry,
       warn: (message, error) => log.warn({ err: error }, message),
       info: (message) => log.info({}, message),
+      raftLog: { info: (message) => raftLog.info({}, message), warn: (message) => raftLog.warn({}, message) },
       onConfig,
     },
   );

@@ -1,6 +1,7 @@
 import type { Registry } from 'prom-client';
 import type { Signer } from '#node/crypto/sign.ts';
-import type { GrpcService, Method } from '#node/grpc/service.ts';
+import type { Clock } from '#node/gossip/clock.ts';
+import type { Method } from '#node/grpc/service.ts';
 import { BLOCK_STORE_DEFAULTS, type BlockStoreOptions } from '#node/ledger/blocks/blockStore.ts';
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { Broadcast, type BroadcastOptions } from './broadcast.ts';
@@ -8,7 +9,8 @@ import type { Cluster } from './cluster/cluster.ts';
 import { GrpcCluster } from './cluster/grpcCluster.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
 import type { PendingDurability } from './consensus/raft/accepted/pendingLog.ts';
-import { SingleConsensus } from './consensus/single/singleConsensus.ts';
+import type { ChainLog } from './consensus/raft/chainContext.ts';
+import { RaftConsensus } from './consensus/raft/raftConsensus.ts';
 import { OrdererMetrics } from './ordererMetrics.ts';
 import { type ParticipationOptions, ParticipationServer } from './participation/participationServer.ts';
 import { Registrar } from './registrar.ts';
@@ -16,9 +18,9 @@ import { Registrar } from './registrar.ts';
 export interface OrdererOptions {
   /** Fabric's `FileLedger.Location`. */
   readonly folder: string;
-  /** Fabric's `Consensus.WALDir`: messages that are not in a block yet. */
+  /** Fabric's `Consensus.WALDir`: the Raft log, and messages that are not in a block yet. */
   readonly pendingFolder: string;
-  /** Fabric's `Consensus.SnapDir`. Null: the folder `_snapshots` in `pendingFolder`. */
+  /** Fabric's `Consensus.SnapDir`. Null: with each channel's files in `pendingFolder`. */
   readonly snapshotFolder: string | null;
   /** Time without a leader after which a consenter checks whether it was removed. */
   readonly evictionSuspicionMs: number;
@@ -65,20 +67,22 @@ export interface OrdererModules {
   readonly onConfig?: () => void;
   /** Clock, which tests replace. */
   readonly now?: () => Date;
-  /** Replaces the single-node consensus. Channels refer to each type by its name. */
+  /** Log messages about elections, snapshots and membership. */
+  readonly raftLog?: ChainLog;
+  /** Timers of the consenters, which tests replace. */
+  readonly timers?: Clock;
+  /** Replaces Raft. Channels refer to each type by its name. */
   readonly consensusTypes?: readonly ConsensusType[];
 }
 
 /**
  * An ordering node without its gRPC server: the channels, Broadcast, and the participation API. The caller adds Deliver over `registrar`,
- * and serves `broadcast` as `/orderer.AtomicBroadcast/Broadcast` and `services`.
+ * and serves `broadcast` as `/orderer.AtomicBroadcast/Broadcast`.
  */
 export class Orderer {
   readonly registrar: Registrar;
   /** The method `Broadcast` of `orderer.AtomicBroadcast`. */
   readonly broadcast: Method;
-  /** Additional services, for communication between consenters. */
-  readonly services: readonly GrpcService[];
   readonly participation: ParticipationServer | null;
   readonly #broadcast: Broadcast;
   #closed: Promise<void> | null = null;
@@ -86,13 +90,11 @@ export class Orderer {
   private constructor(parts: {
     readonly registrar: Registrar;
     readonly broadcast: Broadcast;
-    readonly services: readonly GrpcService[];
     readonly participation: ParticipationServer | null;
   }) {
     this.registrar = parts.registrar;
     this.#broadcast = parts.broadcast;
     this.broadcast = parts.broadcast.method;
-    this.services = parts.services;
     this.participation = parts.participation;
   }
 
@@ -108,14 +110,9 @@ export class Orderer {
     const { signer, tracer = NO_TRACER, registry, cluster = new GrpcCluster({}), now = () => new Date() } = modules;
     const metrics = registry === undefined ? null : new OrdererMetrics(registry);
     const consensusTypes = modules.consensusTypes ?? [
-      new SingleConsensus(
-        {
-          folder: all.pendingFolder,
-          pending: all.pending,
-          serverCertificate: all.serverCertificate,
-          retryMs: all.retryMs,
-        },
-        { tracer, metrics },
+      new RaftConsensus(
+        { ...all, walFolder: all.pendingFolder },
+        { cluster, identity: signer.identity, tracer, registry, log: modules.raftLog, clock: modules.timers },
       ),
     ];
     const registrar = await Registrar.open(
@@ -135,8 +132,7 @@ export class Orderer {
     try {
       const participation =
         all.participation === null ? null : await ParticipationServer.listen(all.participation, registrar);
-      const services = consensusTypes.flatMap((type) => type.services);
-      return new Orderer({ registrar, broadcast, services, participation });
+      return new Orderer({ registrar, broadcast, participation });
     } catch (error) {
       broadcast.close();
       await registrar.close();

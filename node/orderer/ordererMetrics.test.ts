@@ -1,5 +1,6 @@
 import { Registry } from 'prom-client';
 import { expect, it } from 'vitest';
+import { raftMetrics } from './consensus/raft/raftMetrics.ts';
 import { OrdererMetrics } from './ordererMetrics.ts';
 
 // Fabric, docs/source/metrics_reference.rst.
@@ -16,16 +17,12 @@ it.each([
   expect(text).toContain(`participation_consensus_relation{channel="c"} ${ofRelation}\n`);
 });
 
-it('an orderer alone leads a cluster of one, and durations have the buckets of Prometheus', async () => {
+it('durations have the buckets of Prometheus', async () => {
   const registry = new Registry();
   const metrics = new OrdererMetrics(registry);
-  metrics.leads('c');
-  metrics.blockFill('c', 0.3);
+  raftMetrics(registry)('c').blockFill.observe(0.3);
   metrics.broadcast({ channel: 'c', type: 't', status: 's' }, { validate: 0.1, enqueue: null });
   const text = await registry.metrics();
-  for (const name of ['cluster_size', 'is_leader', 'active_nodes', 'leader_changes']) {
-    expect(text).toContain(`consensus_etcdraft_${name}{channel="c"} 1\n`);
-  }
   const buckets = [...text.matchAll(/^blockcutter_block_fill_duration_bucket\{le="([^"]+)"/gm)].map(([, le]) => le);
   expect(buckets).toEqual(['0.005', '0.01', '0.025', '0.05', '0.1', '0.25', '0.5', '1', '2.5', '5', '10', '+Inf']);
   expect(text).toContain('broadcast_validate_duration_count{channel="c",type="t",status="s"} 1');

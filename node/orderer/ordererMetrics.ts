@@ -1,4 +1,4 @@
-import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
+import { Gauge, type Registry } from 'prom-client';
 import {
   ByLabels,
   type CounterSeries,
@@ -9,26 +9,16 @@ import {
 import { BlockStoreMetrics } from '#node/ledger/blocks/blockStoreMetrics.ts';
 import type { ConsenterStatus } from './consensus/consenter.ts';
 
-const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
+export const DURATION_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 const STATUS = { inactive: 0, active: 1, onboarding: 2, failed: 3 } as const;
 const RELATION = { other: 0, consenter: 1, follower: 2, 'config-tracker': 3 } as const;
 
-/** Metrics of an orderer, with Fabric's names and labels. */
+/** Metrics of an orderer, with Fabric's names and labels. Those of Raft are in `consensus/raft/raftMetrics.ts`. */
 export class OrdererMetrics {
   readonly blocks: BlockStoreMetrics;
-  readonly committedBlock: Gauge<'channel'>;
-  readonly configProposals: Counter<'channel'>;
-  readonly proposalFailures: Counter<'channel'>;
-  readonly #blockFill: Histogram<'channel'>;
-  readonly #clusterSize: Gauge<'channel'>;
-  readonly #isLeader: Gauge<'channel'>;
-  readonly #activeNodes: Gauge<'channel'>;
-  readonly #leaderChanges: Counter<'channel'>;
-  readonly #persist: ByLabels<HistogramSeries>;
   readonly #status: Gauge<'channel'>;
   readonly #relation: Gauge<'channel'>;
   readonly #broadcasts: ByLabels<BroadcastSeries>;
-  readonly #normalProposals: ByLabels<CounterSeries>;
 
   constructor(registry: Registry) {
     this.blocks = new BlockStoreMetrics(registry);
@@ -38,13 +28,13 @@ export class OrdererMetrics {
     const validate = new HeldHistogram({
       name: 'broadcast_validate_duration',
       help: 'The time to validate a transaction in seconds.',
-      buckets: BUCKETS,
+      buckets: DURATION_BUCKETS,
       ...broadcast,
     });
     const enqueue = new HeldHistogram({
       name: 'broadcast_enqueue_duration',
       help: 'The time to enqueue a transaction in seconds.',
-      buckets: BUCKETS,
+      buckets: DURATION_BUCKETS,
       ...broadcast,
     });
     const processed = new HeldCounter({
@@ -56,46 +46,7 @@ export class OrdererMetrics {
       const labels = { channel: channelId, type, status };
       return { validate: validate.held(labels), enqueue: enqueue.held(labels), processed: processed.held(labels) };
     });
-    this.#blockFill = new Histogram({
-      name: 'blockcutter_block_fill_duration',
-      help: 'The time from first transaction enqueuing to the block being cut in seconds.',
-      buckets: BUCKETS,
-      ...channel,
-    });
     const gauge = (name: string, help: string): Gauge<'channel'> => new Gauge({ name, help, ...channel });
-    const counter = (name: string, help: string): Counter<'channel'> => new Counter({ name, help, ...channel });
-    this.#clusterSize = gauge('consensus_etcdraft_cluster_size', 'Number of nodes in this channel.');
-    this.#isLeader = gauge(
-      'consensus_etcdraft_is_leader',
-      'The leadership status of the current node: 1 if it is the leader else 0.',
-    );
-    this.#activeNodes = gauge('consensus_etcdraft_active_nodes', 'Number of active nodes in this channel.');
-    this.#leaderChanges = counter(
-      'consensus_etcdraft_leader_changes',
-      'The number of leader changes since process start.',
-    );
-    const persist = new HeldHistogram({
-      name: 'consensus_etcdraft_data_persist_duration',
-      help: 'The time taken for etcd/raft data to be persisted in storage (in seconds).',
-      buckets: BUCKETS,
-      ...channel,
-    });
-    this.#persist = new ByLabels((channelId) => persist.held({ channel: channelId }));
-    this.committedBlock = gauge(
-      'consensus_etcdraft_committed_block_number',
-      'The block number of the latest block committed.',
-    );
-    const normal = new HeldCounter({
-      name: 'consensus_etcdraft_normal_proposals_received',
-      help: 'The total number of proposals received for normal type transactions.',
-      ...channel,
-    });
-    this.#normalProposals = new ByLabels((channelId) => normal.held({ channel: channelId }));
-    this.configProposals = counter(
-      'consensus_etcdraft_config_proposals_received',
-      'The total number of proposals received for config type transactions.',
-    );
-    this.proposalFailures = counter('consensus_etcdraft_proposal_failures', 'The number of proposal failures.');
     this.#status = gauge(
       'participation_status',
       'The channel participation status of the node: 0 if inactive, 1 if active, 2 if onboarding, 3 if failed.',
@@ -117,27 +68,6 @@ export class OrdererMetrics {
       series.enqueue.observe(seconds.enqueue);
     }
     series.processed.inc();
-  }
-
-  normalProposal(channel: string): void {
-    this.#normalProposals.of(channel).inc();
-  }
-
-  blockFill(channel: string, seconds: number): void {
-    this.#blockFill.observe({ channel }, seconds);
-  }
-
-  /** For a channel that this node orders alone. */
-  leads(channel: string): void {
-    this.#clusterSize.set({ channel }, 1);
-    this.#isLeader.set({ channel }, 1);
-    this.#activeNodes.set({ channel }, 1);
-    this.#leaderChanges.inc({ channel });
-  }
-
-  /** Records how long it took to write pending messages to disk. */
-  persisted(channel: string, seconds: number): void {
-    this.#persist.of(channel).observe(seconds);
   }
 
   participation(channel: string, { relation, status }: ConsenterStatus): void {

@@ -3,7 +3,7 @@ import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { allBlocks, broadcast, chainOf, openOrderer } from '#test/kit/orderer/openOrderer.ts';
 import { OrdererNetwork } from '#test/kit/orderer/ordererNetwork.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { SingleConsensus } from './consensus/single/singleConsensus.ts';
+import { RaftConsensus } from './consensus/raft/raftConsensus.ts';
 import type { Orderer } from './orderer.ts';
 import { OrdererError } from './ordererError.ts';
 
@@ -38,7 +38,7 @@ it('a channel is pending removal until its files are gone, and failed if they st
   const { registrar } = orderer;
   const removed = Promise.withResolvers<void>();
   removed.promise.catch(() => {});
-  const remove = vi.spyOn(SingleConsensus.prototype, 'remove').mockReturnValueOnce(removed.promise);
+  const remove = vi.spyOn(RaftConsensus.prototype, 'remove').mockReturnValueOnce(removed.promise);
   await registrar.remove('mychannel');
   expect([registrar.list(), registrar.info('mychannel')]).toEqual([
     ['mychannel'],
@@ -78,7 +78,7 @@ it('a channel that stopped is a failure of its consenter, and one that others or
 });
 
 it('a join that cannot be finished leaves nothing behind', async () => {
-  vi.spyOn(SingleConsensus.prototype, 'open').mockRejectedValueOnce(new Error('no room'));
+  vi.spyOn(RaftConsensus.prototype, 'open').mockRejectedValueOnce(new Error('no room'));
   const other = network.genesis({ channelId: 'other' });
   await expect(orderer.registrar.join('other', other)).rejects.toThrow('no room');
   expect(orderer.registrar.list()).toEqual(['mychannel']);

@@ -1,5 +1,4 @@
 import type { ChannelBundle } from '#node/channel/bundle.ts';
-import type { GrpcService } from '#node/grpc/service.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import type { ProcessedMessage } from '../messageProcessor.ts';
@@ -132,6 +131,4 @@ export interface ConsensusType {
   open(support: ConsenterSupport): Promise<Consenter>;
   /** Deletes all data of a channel except the blocks. Calling it again is not an error. */
   remove(channelId: string): Promise<void>;
-  /** Services for communication between consenters. */
-  readonly services: readonly GrpcService[];
 }

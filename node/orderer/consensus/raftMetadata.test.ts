@@ -6,7 +6,10 @@ import { BlockView } from '#node/protos/blockView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import { VERSIONS, vendoredBlocks } from '#test/kit/blocks/recordedBlocks.ts';
 import { bundleOf, OrdererNetwork } from '#test/kit/orderer/ordererNetwork.ts';
-import { checkedRaftMetadata, consenterIndex } from './raftMetadata.ts';
+import { checkedRaftMetadata, hasPublicKeyOf } from './raftMetadata.ts';
+
+const consenterIndex = (consenters: readonly orderer.etcdraft.Consenter[], own: Certificate): number =>
+  consenters.findIndex((one) => hasPublicKeyOf(one.getServerTlsCert_asU8(), own));
 
 describe.each(VERSIONS)('the configuration of a Go network (%s)', (version) => {
   const { blocks } = vendoredBlocks(version);

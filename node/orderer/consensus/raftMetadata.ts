@@ -9,7 +9,6 @@ import { ProtoError } from '#node/protos/protoError.ts';
 import { OrdererError, textOfError } from '../ordererError.ts';
 
 type ConfigMetadata = orderer.etcdraft.ConfigMetadata;
-type RaftConsenter = orderer.etcdraft.Consenter;
 
 /**
  * The etcdraft metadata of a configuration, validated as in Fabric (`etcdraft.VerifyConfigMetadata`): the options are valid, and the
@@ -52,19 +51,16 @@ export function checkedRaftMetadata(bundle: ChannelBundle): ConfigMetadata {
   return metadata;
 }
 
-/** Index of the consenter whose server certificate has this public key; -1 if there is none. */
-export function consenterIndex(consenters: readonly RaftConsenter[], own: Certificate): number {
-  return consenters.findIndex((consenter) => {
-    try {
-      const { rawPublicKey } = Certificate.fromPem(consenter.getServerTlsCert_asU8());
-      return Buffer.compare(rawPublicKey, own.rawPublicKey) === 0;
-    } catch (error) {
-      if (error instanceof CryptoError) {
-        return false;
-      }
-      throw error;
+/** Whether a consenter's certificate has the public key of this one. False if it cannot be read. */
+export function hasPublicKeyOf(pem: Uint8Array, own: Certificate): boolean {
+  try {
+    return Buffer.compare(Certificate.fromPem(pem).rawPublicKey, own.rawPublicKey) === 0;
+  } catch (error) {
+    if (error instanceof CryptoError) {
+      return false;
     }
-  });
+    throw error;
+  }
 }
 
 function checkOptions(metadata: ConfigMetadata): void {

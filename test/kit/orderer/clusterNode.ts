@@ -112,8 +112,8 @@ export class ClusterNode {
     );
     const methods = { Broadcast: orderer.broadcast, Deliver: ordererDeliver(deliver) };
     const tls = { ...clientCertificate, clientRoots: [this.#network.tlsAuthority.pem], requireClientCertificate: true };
-    const services = new Set([{ name: 'orderer.AtomicBroadcast', methods }, ...cluster.services, ...orderer.services]);
-    const server = await GrpcServer.listen({ address: '127.0.0.1:0', tls }, [...services]);
+    const services = [{ name: 'orderer.AtomicBroadcast', methods }, ...cluster.services];
+    const server = await GrpcServer.listen({ address: '127.0.0.1:0', tls }, services);
     this.#running = { orderer, cluster, server };
   }
 

@@ -1,0 +1,235 @@
+import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { BlockView } from '#node/protos/blockView.ts';
+import { isConfigBlock } from '#node/commit/envelopeForm.ts';
+import { OrdererError } from '../../ordererError.ts';
+import { Wakeup } from '../../wakeup.ts';
+import { type ChainContext, microsecondsSince, RetriedWrites } from './chainContext.ts';
+import { type ChannelOptions, channelOptionsOf } from './channelOptions.ts';
+import type { ConfChange, Entry, Snapshot } from './core/messages.ts';
+import { decodeConfChange } from './core/wire.ts';
+import { changeMembership, consentersOf, encodeBlockMetadata, type Membership } from './membership.ts';
+
+export interface BlockApplierModules {
+  /** A block is in the ledger, and its configuration is in force. */
+  readonly onBlock: (block: BlockView, isConfig: boolean) => void;
+  readonly onConfChange: (change: ConfChange) => void;
+  /** The ledger has reached a block that did not come as an entry. */
+  readonly onCaughtUp: () => void;
+  readonly takeSnapshot: (snapshot: Snapshot) => void;
+}
+
+/** Limits the committed entries that wait in memory while the ledger catches up or cannot be written. */
+const MAX_BACKLOG_BYTES = 64 * 1024 * 1024;
+
+/**
+ * Applies what Raft has committed to the ledger, one step after the other. After a restart the entries come again. Those whose block the
+ * ledger has are recognised by the block's number, so `raft_index` is only written, for Go's orderers.
+ */
+export class BlockApplier {
+  /** Index and term of the last applied entry. */
+  index = 0;
+  term = 0;
+  /** Raft's voters at `index`. */
+  voters: readonly number[] = [];
+  /** The ledger's height, consenters and options. They change together. */
+  height: number;
+  membership: Membership;
+  options: ChannelOptions;
+  readonly #context: ChainContext;
+  readonly #modules: BlockApplierModules;
+  readonly #writes: RetriedWrites;
+  readonly #wakeup = new Wakeup();
+  /** Blocks that this node has proposed, by the data of their entry. They need no decoding. */
+  readonly #proposed = new WeakMap<Uint8Array, BlockView>();
+  #steps: (() => Promise<void>)[] = [];
+  #backlogBytes = 0;
+  #bytesSinceSnapshot = 0;
+  #isCatchingUp = false;
+
+  constructor(context: ChainContext, modules: BlockApplierModules, membership: Membership) {
+    this.#context = context;
+    this.#modules = modules;
+    this.#writes = new RetriedWrites(context);
+    this.height = context.support.height;
+    this.membership = membership;
+    this.options = channelOptionsOf(context.support.bundle);
+  }
+
+  get failure(): string | null {
+    return this.#writes.failure;
+  }
+
+  get isFull(): boolean {
+    return this.#backlogBytes >= MAX_BACKLOG_BYTES;
+  }
+
+  get isCatchingUp(): boolean {
+    return this.#isCatchingUp;
+  }
+
+  /** Resolves when the context's signal has aborted and nothing is being written. */
+  async run(): Promise<void> {
+    const { signal, changed, fail } = this.#context;
+    signal.addEventListener('abort', () => this.#wakeup.wake());
+    try {
+      while (!signal.aborted) {
+        const steps = this.#steps;
+        this.#steps = [];
+        for (const step of steps) {
+          await step();
+          changed();
+        }
+        await this.#wakeup.wait();
+      }
+    } catch (error) {
+      fail(error);
+    }
+  }
+
+  /** @returns the data of the block's entry */
+  propose(block: BlockView): Uint8Array {
+    this.#proposed.set(block.bytes, block);
+    return block.bytes;
+  }
+
+  apply(entry: Entry): void {
+    this.#backlogBytes += entry.data.length;
+    this.#enqueue(async () => {
+      if (entry.type === 'confChange') {
+        this.#changeVoters(decodeConfChange(entry.data));
+      } else if (entry.data.length > 0) {
+        await this.#applyBlock(entry);
+      }
+      this.#backlogBytes -= entry.data.length;
+      this.index = entry.index;
+      this.term = entry.term;
+    });
+  }
+
+  /** A snapshot holds only its last block. The blocks before it come from other orderers. */
+  restore(snapshot: Snapshot): void {
+    this.#enqueue(async () => {
+      const block = BlockView.fromBytes(snapshot.data);
+      const isBehind = block.number >= this.height;
+      if (block.number === this.height) {
+        await this.#write(block, snapshot.index);
+      } else {
+        await this.#pull(block);
+      }
+      this.index = snapshot.index;
+      this.term = snapshot.term;
+      this.voters = snapshot.voters;
+      this.#bytesSinceSnapshot = 0;
+      this.#context.metrics.snapshotBlock.set(block.number);
+      if (isBehind) {
+        this.#modules.onCaughtUp();
+      }
+    });
+  }
+
+  /** Pulls the blocks up to a configuration that this orderer has missed. */
+  catchUp(config: BlockView): void {
+    this.#enqueue(async () => {
+      await this.#pull(config);
+      this.#modules.onCaughtUp();
+    });
+  }
+
+  #enqueue(step: () => Promise<void>): void {
+    this.#steps.push(step);
+    this.#wakeup.wake();
+  }
+
+  #changeVoters(change: ConfChange): void {
+    const others = this.voters.filter((id) => id !== change.nodeId);
+    this.voters = change.type === 'add' ? [...others, change.nodeId].toSorted((a, b) => a - b) : others;
+    this.#modules.onConfChange(change);
+  }
+
+  async #applyBlock({ data, index, term }: Entry): Promise<void> {
+    const { support, log, metrics } = this.#context;
+    const block = this.#proposed.get(data) ?? BlockView.fromBytes(data);
+    this.#proposed.delete(data);
+    this.#bytesSinceSnapshot += data.length;
+    if (block.number < this.height) {
+      this.#checkWritten(block);
+      return;
+    }
+    const isDurable = await this.#write(block, index);
+    if (isDurable && this.#bytesSinceSnapshot >= this.options.snapshotIntervalBytes) {
+      log.info(`Taking a snapshot at block [${block.number}] (index: ${index})`);
+      this.#bytesSinceSnapshot = 0;
+      // With its metadata, because a Go orderer that lacks only this block copies the consenter IDs from it.
+      this.#modules.takeSnapshot({ index, term, voters: this.voters, data: support.lastBlock.bytes });
+      metrics.snapshotBlock.set(block.number);
+    }
+  }
+
+  /** @returns whether the block survives a power failure */
+  async #write(block: BlockView, index: number): Promise<boolean> {
+    const { support, tracer } = this.#context;
+    if (block.number !== this.height || Buffer.compare(block.previousHash, support.lastBlock.hash) !== 0) {
+      throw this.#mismatch(block);
+    }
+    const started = performance.now();
+    const bundle = support.bundleOf(block);
+    const membership = bundle === null ? this.membership : this.#membershipOf(bundle);
+    const metadata = encodeBlockMetadata(membership, index);
+    const isDurable = await this.#writes.run(`write block ${block.number}`, () => support.writeBlock(block, metadata));
+    tracer.orderBlock(support.channelId, block, 'written', microsecondsSince(started));
+    this.#appended(block);
+    return isDurable;
+  }
+
+  async #pull(last: BlockView): Promise<void> {
+    const { support, signal, tracer, events, log } = this.#context;
+    if (last.number >= this.height) {
+      log.info(`Catching up from block [${this.height}] to block [${last.number}]`);
+      events.behind(last.number);
+      this.#isCatchingUp = true;
+      let started = performance.now();
+      await this.#writes.run(`catch up to block ${last.number}`, () =>
+        support.pullBlocks(last.number, signal, (block) => {
+          tracer.orderBlock(support.channelId, block, 'written', microsecondsSince(started));
+          started = performance.now();
+          this.#appended(block);
+        }),
+      );
+      this.#isCatchingUp = false;
+      events.caughtUp();
+      log.info(`Caught up to block [${last.number}]`);
+    }
+    this.#checkWritten(last);
+  }
+
+  #appended(block: BlockView): void {
+    const { support, metrics } = this.#context;
+    const isConfig = isConfigBlock(block);
+    if (isConfig) {
+      this.membership = this.#membershipOf(support.bundle);
+      this.options = channelOptionsOf(support.bundle);
+    }
+    this.height = block.number + 1;
+    metrics.committedBlock.set(block.number);
+    this.#modules.onBlock(block, isConfig);
+  }
+
+  #membershipOf(bundle: ChannelBundle): Membership {
+    return changeMembership(this.membership, consentersOf(bundle)).next;
+  }
+
+  /** The hash of the last block covers those before it. */
+  #checkWritten(block: BlockView): void {
+    const { lastBlock } = this.#context.support;
+    if (block.number === lastBlock.number && Buffer.compare(block.hash, lastBlock.hash) !== 0) {
+      throw this.#mismatch(block);
+    }
+  }
+
+  #mismatch(block: BlockView): OrdererError {
+    return new OrdererError(
+      'corrupt',
+      `block ${block.number} of the Raft log does not match the ledger, whose height is ${this.height}. Restore FileLedger.Location, Consensus.WALDir and Consensus.SnapDir from the same backup, or replace this consenter`,
+    );
+  }
+}

@@ -1,0 +1,41 @@
+import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { parseGoDuration } from '#node/channel/goDuration.ts';
+import type { BatchSize, OrdererSection } from '#node/channel/ordererSection.ts';
+import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#node/protos/blockView.ts';
+
+/** What a channel's configuration says about ordering with Raft. */
+export interface ChannelOptions {
+  readonly tickMs: number;
+  readonly electionTick: number;
+  readonly heartbeatTick: number;
+  readonly maxInflightBlocks: number;
+  readonly snapshotIntervalBytes: number;
+  readonly batchSize: BatchSize;
+  readonly batchTimeoutMs: number;
+}
+
+/** Leaves room for the parts of a block other than payloads and signatures. */
+const MAX_PREFERRED_BYTES = MAX_BLOCK_BYTES - 8 * 1024 * 1024;
+const DEFAULT_SNAPSHOT_INTERVAL_BYTES = 16 * 1024 * 1024;
+
+/** Options that are missing, as after a migration to another consensus type, have the defaults of `configtxgen`. */
+export function channelOptionsOf(bundle: ChannelBundle): ChannelOptions {
+  const section = bundle.orderer as OrdererSection;
+  const options = section.raftMetadata()?.getOptions();
+  const { maxMessageCount, preferredMaxBytes, absoluteMaxBytes } = section.batchSize;
+  const tickNs = parseGoDuration(options?.getTickInterval() ?? '');
+  return {
+    tickMs: tickNs === null ? 500 : Math.max(1, Number(tickNs) / 1e6),
+    electionTick: options?.getElectionTick() || 10,
+    heartbeatTick: options?.getHeartbeatTick() || 1,
+    maxInflightBlocks: options?.getMaxInflightBlocks() || 5,
+    snapshotIntervalBytes: options?.getSnapshotIntervalSize() || DEFAULT_SNAPSHOT_INTERVAL_BYTES,
+    // Blocks must stay within the size that peers accept, whatever the configuration allows.
+    batchSize: {
+      maxMessageCount: Math.min(maxMessageCount, MAX_BLOCK_TRANSACTIONS),
+      preferredMaxBytes: Math.min(preferredMaxBytes, MAX_PREFERRED_BYTES),
+      absoluteMaxBytes,
+    },
+    batchTimeoutMs: section.batchTimeoutMs,
+  };
+}

@@ -1,0 +1,73 @@
+import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { Certificate } from '#node/crypto/certificate.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { OrdererError } from '../../ordererError.ts';
+import { checkedRaftMetadata } from '../raftMetadata.ts';
+import { changeMembership, consentersOf, type ListedConsenter, losesQuorum, type Membership } from './membership.ts';
+
+export interface RunningState {
+  readonly membership: Membership;
+  readonly activeNodes: readonly number[];
+  readonly cluster: Pick<Cluster, 'missingSetting'>;
+}
+
+/** Whether the consenters and options of a configuration update may follow those in force. @throws OrdererError `config_rejected` */
+export function validateConsenters(next: ChannelBundle, { membership, activeNodes, cluster }: RunningState): void {
+  let consenters: readonly ListedConsenter[];
+  try {
+    consenters = checkedConsenters(next);
+    checkSettings(consenters, cluster);
+  } catch (error) {
+    throw error instanceof OrdererError ? error.within('invalid new config metadata') : error;
+  }
+  const change = changeMembership(membership, consenters);
+  const added = change.next.members.find(({ id }) => id === change.step?.nodeId);
+  if (added !== undefined) {
+    checkValidity(added);
+  }
+  // The only consenter is active if it can answer at all.
+  const active = membership.members.length === 1 ? membership.members.map(({ id }) => id) : activeNodes;
+  if (losesQuorum(change, active)) {
+    throw new OrdererError(
+      'config_rejected',
+      `${active.length} out of ${membership.members.length} nodes are alive, configuration will result in quorum loss`,
+    );
+  }
+}
+
+/** @throws OrdererError `config_rejected` */
+export function checkedConsenters(bundle: ChannelBundle): readonly ListedConsenter[] {
+  checkedRaftMetadata(bundle);
+  return consentersOf(bundle) as readonly ListedConsenter[];
+}
+
+/** @throws OrdererError `unsupported_consensus` if this orderer could not talk to the other consenters */
+export function checkSettings(
+  consenters: readonly ListedConsenter[],
+  { missingSetting }: RunningState['cluster'],
+): void {
+  if (consenters.length > 1 && missingSetting !== null) {
+    const names = consenters.map(({ endpoint }) => endpoint).join(', ');
+    throw new OrdererError(
+      'unsupported_consensus',
+      `the channel has ${consenters.length} consenters (${names}): ${missingSetting}`,
+    );
+  }
+}
+
+/** A consenter that is listed already may have expired, or nobody could repair the channel. A new one must be valid. */
+function checkValidity({ endpoint, clientCertificate, serverCertificate }: ListedConsenter): void {
+  const now = new Date();
+  for (const [kind, pem] of [
+    ['client', clientCertificate],
+    ['server', serverCertificate],
+  ] as const) {
+    const { notBefore, notAfter } = Certificate.fromPem(pem);
+    if (now < notBefore || now > notAfter) {
+      throw new OrdererError(
+        'config_rejected',
+        `consenter ${endpoint} has invalid certificates: verifying tls ${kind} cert: x509: certificate has expired or is not yet valid: it is valid from ${notBefore.toISOString()} to ${notAfter.toISOString()}`,
+      );
+    }
+  }
+}

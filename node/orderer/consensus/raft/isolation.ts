@@ -1,0 +1,104 @@
+import { textOfError } from '../../ordererError.ts';
+import type { BlockApplier } from './blockApplier.ts';
+import type { ChainContext } from './chainContext.ts';
+
+export interface IsolationModules {
+  readonly applier: BlockApplier;
+  /** Whether the configuration in force lists this orderer, with its ID and its key. */
+  readonly isListed: () => boolean;
+  readonly evict: () => void;
+}
+
+/** An election begins within two timeouts. A third leaves time for a split vote. */
+const REFUSAL_TIMEOUTS = 3;
+
+/**
+ * Counts the ticks for which a consenter has had no leader that it can reach. After a few election timeouts it accepts no more messages.
+ * After `Consensus.EvictionSuspicion` it asks the other orderers whether it was removed.
+ */
+export class Isolation {
+  readonly #context: ChainContext;
+  readonly #modules: IsolationModules;
+  readonly #suspicionTicks: number;
+  #now = 0;
+  #ticks = 0;
+  #sendFailedAt = -Infinity;
+  #checkedAt = -Infinity;
+  #checking: Promise<void> | null = null;
+
+  constructor(context: ChainContext, modules: IsolationModules, evictionSuspicionMs: number) {
+    this.#context = context;
+    this.#modules = modules;
+    this.#suspicionTicks = Math.max(1, Math.ceil(evictionSuspicionMs / context.timing.tickMs));
+  }
+
+  get isCutOff(): boolean {
+    return this.#ticks >= REFUSAL_TIMEOUTS * this.#context.timing.electionTick;
+  }
+
+  /** A leader that is heard but cannot be reached is as useless as none. */
+  leaderUnreachable(): void {
+    this.#sendFailedAt = this.#now;
+  }
+
+  /** Messages flow to a leader of a new term. */
+  leaderFound(): void {
+    this.#ticks = 0;
+    this.#sendFailedAt = -Infinity;
+  }
+
+  /** @param hasLeader whether a leader is known, and this consenter has applied an entry of its term */
+  tick(hasLeader: boolean): void {
+    const { applier, isListed, evict } = this.#modules;
+    const hasFailed = ++this.#now - this.#sendFailedAt <= this.#context.timing.electionTick;
+    this.#ticks = hasLeader && !hasFailed ? 0 : this.#ticks + 1;
+    // A removed consenter may miss the second step. It leaves early unless the one that remains needs its vote for that step.
+    if (this.isCutOff && applier.membership.members.length > 1 && !isListed()) {
+      evict();
+    } else if (this.#ticks > 0 && this.#ticks % this.#suspicionTicks === 0) {
+      this.#check();
+    }
+  }
+
+  /** The others address this orderer by another ID, as after a removal and an addition that it has missed. */
+  wrongId(id: number): void {
+    if (this.#now - this.#checkedAt > REFUSAL_TIMEOUTS * this.#context.timing.electionTick) {
+      this.#context.log.warn(`Received a message for consenter ${id}. This orderer's configuration may be out of date`);
+      this.#check();
+    }
+  }
+
+  /** Resolves when no request is running. Abort the context's signal first. */
+  async close(): Promise<void> {
+    await this.#checking;
+  }
+
+  #check(): void {
+    this.#checkedAt = this.#now;
+    if (!this.#modules.applier.isCatchingUp) {
+      this.#checking ??= this.#compareWithOthers().finally(() => (this.#checking = null));
+    }
+  }
+
+  async #compareWithOthers(): Promise<void> {
+    const { support, signal, log } = this.#context;
+    const { applier, isListed, evict } = this.#modules;
+    if (!isListed()) {
+      evict();
+      return;
+    }
+    log.info('Suspecting our own eviction from the channel');
+    try {
+      const config = await support.pullLastConfig(signal);
+      if (config === null) {
+        log.info('No other orderer has a later configuration, so this orderer remains a consenter');
+      } else {
+        applier.catchUp(config);
+      }
+    } catch (error) {
+      if (!signal.aborted) {
+        log.warn(`Failed to pull the last configuration block: ${textOfError(error)}`);
+      }
+    }
+  }
+}

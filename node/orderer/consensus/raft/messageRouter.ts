@@ -1,0 +1,87 @@
+import { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { ProtoError } from '#node/protos/protoError.ts';
+import type { ChannelCluster } from '../../cluster/cluster.ts';
+import { type OrdererError, textOfError } from '../../ordererError.ts';
+import type { HandedMessage } from './accepted/acceptedTypes.ts';
+import type { BlockProposer, Proposal } from './blockProposer.ts';
+import type { ChainContext } from './chainContext.ts';
+
+export interface MessageRouterModules {
+  readonly link: ChannelCluster;
+  /** Null unless this orderer leads. */
+  readonly proposer: () => BlockProposer | null;
+}
+
+/** Takes messages to the leader: those that this orderer has accepted, and those that other consenters forward to it. */
+export class MessageRouter {
+  readonly #context: ChainContext;
+  readonly #modules: MessageRouterModules;
+  #lastForward: Promise<void> | null = null;
+
+  constructor(context: ChainContext, modules: MessageRouterModules) {
+    this.#context = context;
+    this.#modules = modules;
+  }
+
+  /** Resolves when the connection has taken all forwarded messages, or has failed. */
+  async forwarded(): Promise<void> {
+    await this.#lastForward?.catch(() => {});
+  }
+
+  /** @returns for a forward, a promise that rejects if the message may not have left this node */
+  handOver(message: HandedMessage, leader: number): Promise<void> | undefined {
+    const { tracer, support } = this.#context;
+    if (message.late !== null) {
+      tracer.orderForward({ channelId: support.channelId, txId: txIdOf(message.envelope), ...message.late });
+    }
+    if (leader === this.#context.id) {
+      return this.#modules.proposer()?.push(message);
+    }
+    this.#lastForward = this.#modules.link.submit(leader, message.envelope.bytes, message.configSequence);
+    return this.#lastForward;
+  }
+
+  /**
+   * A consenter that does not lead drops the message. Passing it on would duplicate it, because its sender hands it to the next leader.
+   * @returns a promise if the sender must wait before its next message
+   */
+  submitted(from: number, bytes: Uint8Array, configSequence: number): Promise<void> | undefined {
+    const { metrics, log } = this.#context;
+    const proposer = this.#modules.proposer();
+    if (proposer === null || proposer.isFinishing) {
+      metrics.proposalFailures.inc();
+      return undefined;
+    }
+    try {
+      const envelope = EnvelopeView.fromBytes(bytes);
+      const kind = envelope.channelHeader.typeName === 'CONFIG' ? 'config' : 'normal';
+      return proposer.push({ envelope, kind, configSequence, from });
+    } catch (error) {
+      if (!(error instanceof ProtoError)) {
+        throw error;
+      }
+      metrics.proposalFailures.inc();
+      log.warn(`Dropped a malformed message of consenter ${from}: ${error.message}`);
+      return undefined;
+    }
+  }
+
+  /** A configuration forbids a message that this orderer has accepted. */
+  dropped({ envelope }: Pick<Proposal, 'envelope'>, error: OrdererError): void {
+    const { metrics, tracer, support } = this.#context;
+    metrics.proposalFailures.inc();
+    tracer.orderDrop(support.channelId, txIdOf(envelope), textOfError(error));
+  }
+
+  duplicated(envelope: EnvelopeView, blockNumber: number): void {
+    const { metrics, log } = this.#context;
+    metrics.duplicates.inc();
+    log.warn(
+      `Transaction ${txIdOf(envelope)} is in block [${blockNumber}] a second time. Peers mark that copy DUPLICATE_TXID`,
+    );
+  }
+}
+
+function txIdOf(envelope: EnvelopeView): string {
+  return envelope.channelHeader.txId;
+}

@@ -1,0 +1,326 @@
+import { ordererTlsRoots } from '#node/deliver/ordererEndpoints.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
+import type { ChannelCluster, Cluster, ClusterMember, StreamKind } from '../../cluster/cluster.ts';
+import { textOfError } from '../../ordererError.ts';
+import type { AcceptedMessages } from './accepted/acceptedMessages.ts';
+import { BlockApplier } from './blockApplier.ts';
+import type { ChainContext } from './chainContext.ts';
+import { type ConfChange, NO_NODE, type Snapshot } from './core/messages.ts';
+import type { RaftNode } from './core/raftNode.ts';
+import { Isolation } from './isolation.ts';
+import { HAND_OVER_MS, LeaderDuties } from './leaderDuties.ts';
+import type { Membership } from './membership.ts';
+import { MessageRouter } from './messageRouter.ts';
+import type { OwnCertificates } from './ownCertificates.ts';
+import { Replica } from './replica.ts';
+import type { RaftStorage } from './storage/raftStorage.ts';
+
+export interface RaftChainModules {
+  readonly node: RaftNode;
+  readonly storage: RaftStorage;
+  readonly accepted: AcceptedMessages;
+  readonly cluster: Cluster;
+  readonly certificates: OwnCertificates;
+  /** Of the ledger's last block. */
+  readonly membership: Membership;
+  /** Where the log starts: with the founders of a new channel, with a snapshot, or with whatever the node has. */
+  readonly origin: 'bootstrap' | Snapshot | null;
+  readonly evictionSuspicionMs: number;
+}
+
+/**
+ * The running Raft of one channel. It connects the parts:
+ *
+ * ```
+ * accepted/         on disk until it is in a block
+ * messageRouter.ts  to the leader, which may be this node
+ * blockProposer.ts  cut into blocks; an entry is one unsigned block        leaderDuties.ts
+ * replica.ts        saved, replicated, committed                           core/, storage/
+ * blockApplier.ts   signed and appended to the ledger, on every consenter
+ * ```
+ */
+export class RaftChain {
+  readonly router: MessageRouter;
+  readonly #context: ChainContext;
+  readonly #modules: RaftChainModules;
+  readonly #link: ChannelCluster;
+  readonly #applier: BlockApplier;
+  readonly #replica: Replica;
+  readonly #duties: LeaderDuties;
+  readonly #isolation: Isolation;
+  /** Consenters that the cluster talks to. A removed one stays until it is no longer a voter. */
+  #linked: readonly ClusterMember[] = [];
+  #leader = NO_NODE;
+  #term = 0;
+  #hasReadyLeader = false;
+  #activeNodes = -1;
+  #isListed = true;
+  #isEvicted = false;
+  #certificateProblem: string | null = null;
+  #running: Promise<unknown> = Promise.resolve();
+
+  constructor(context: ChainContext, modules: RaftChainModules) {
+    this.#context = context;
+    this.#modules = modules;
+    const { node, storage, accepted, cluster, membership, evictionSuspicionMs } = modules;
+    const link = cluster.open(context.support.channelId, {
+      onConsensus: (from, payload, metadata) => this.#replica.receive(from, payload, metadata),
+      onSubmit: (from, envelope, sequence) => this.router.submitted(from, envelope, sequence),
+      onStreamFailure: (to, kind, error) => this.#streamFailed(to, kind, error),
+    });
+    const applier = new BlockApplier(
+      context,
+      {
+        onBlock: (block, isConfig) => this.#blockWritten(block, isConfig),
+        onConfChange: (change) => this.#votersChanged(change),
+        onCaughtUp: () => (this.#isListed ? this.#votersSettled() : this.#evict()),
+        takeSnapshot: (snapshot) => this.#replica.takeSnapshot(snapshot),
+      },
+      membership,
+    );
+    this.#link = link;
+    this.#applier = applier;
+    this.#isolation = new Isolation(
+      context,
+      { applier, isListed: () => this.#isListed, evict: () => this.#evict() },
+      evictionSuspicionMs,
+    );
+    this.#replica = new Replica(context, {
+      node,
+      storage,
+      link,
+      applier,
+      onTick: () => this.#tick(),
+      onWrongId: (id) => this.#isolation.wrongId(id),
+      onUnreachable: (id) => this.#unreachable(id),
+    });
+    this.#duties = new LeaderDuties(context, {
+      node,
+      replica: this.#replica,
+      applier,
+      link,
+      onRejected: ({ sequence }, error) =>
+        sequence === undefined ? context.metrics.proposalFailures.inc() : accepted.drop({ sequence }, error),
+    });
+    this.router = new MessageRouter(context, { link, proposer: () => this.#duties.proposer });
+  }
+
+  get membership(): Membership {
+    return this.#applier.membership;
+  }
+
+  get activeNodes(): readonly number[] {
+    return this.#replica.active.ids;
+  }
+
+  get hasLeader(): boolean {
+    return this.#leader !== NO_NODE;
+  }
+
+  /** What needs an operator. It ends by itself when the cause is gone. */
+  get failure(): string | null {
+    // The others decide whether a certificate is wrong, because this ledger may lack the update that renewed it.
+    const isIgnored = !this.#hasReadyLeader || this.#isolation.isCutOff;
+    return this.#applier.failure ?? this.#replica.failure ?? (isIgnored ? this.#certificateProblem : null);
+  }
+
+  /** Why a healthy consenter accepts no messages. */
+  get refusal(): string | null {
+    if (!this.#isListed && this.membership.members.length + this.#linked.length > 1) {
+      return `this orderer is no longer a consenter of channel ${this.#context.support.channelId}`;
+    }
+    if (!this.#isolation.isCutOff) {
+      return null;
+    }
+    if (this.#applier.isCatchingUp) {
+      return 'this orderer is catching up with the cluster';
+    }
+    return this.hasLeader ? `no Raft leader: consenter ${this.#leader} leads, but cannot be reached` : 'no Raft leader';
+  }
+
+  start(): void {
+    const { metrics, support } = this.#context;
+    const { origin } = this.#modules;
+    metrics.clusterSize.set(this.membership.members.length);
+    metrics.isLeader.set(0);
+    metrics.snapshotBlock.set(0);
+    metrics.committedBlock.set(support.height - 1);
+    this.#configure();
+    if (origin === 'bootstrap') {
+      this.#replica.bootstrap(this.membership.members.map(({ id }) => id));
+    } else if (origin !== null) {
+      this.#applier.restore(origin);
+    }
+    this.#running = Promise.all([this.#applier.run(), this.#replica.run()]);
+  }
+
+  /** Call it whenever a part has made progress. */
+  update(): void {
+    const { node, accepted } = this.#modules;
+    if (node.leader !== this.#leader || node.term !== this.#term) {
+      this.#leaderChanged();
+    }
+    this.#duties.update();
+    const { active } = this.#replica;
+    active.update(node.leader, node.voters);
+    if (active.ids.length !== this.#activeNodes) {
+      this.#activeNodes = active.ids.length;
+      this.#context.metrics.activeNodes.set(this.#activeNodes);
+    }
+    // Only now can no block of an earlier leader commit any more, so a message that is in none may be handed over again.
+    if (!this.#hasReadyLeader && this.hasLeader && this.#applier.term === this.#term) {
+      this.#hasReadyLeader = true;
+      this.#isolation.leaderFound();
+      accepted.leaderReady(this.#leader, this.#term);
+    }
+  }
+
+  /** Passes on what this orderer has accepted. A leader puts what it holds into blocks, and hands the leadership over. */
+  async handOver(): Promise<void> {
+    const { until } = this.#context;
+    const { accepted } = this.#modules;
+    await accepted.flush();
+    const isAlone = (): boolean => this.membership.members.length === 1 && this.#linked.length === 0;
+    const isDone = (): boolean => {
+      const { proposer } = this.#duties;
+      if (this.failure !== null || proposer === null) {
+        return this.failure !== null || !isAlone();
+      }
+      if (this.#hasReadyLeader && !proposer.isFinishing) {
+        proposer.finish();
+      }
+      return (
+        (proposer.isFinishing && proposer.isIdle) || this.activeNodes.length <= this.#modules.node.voters.length / 2
+      );
+    };
+    // The only consenter depends on nobody, and nobody else would order its messages.
+    while (!(await until(isDone, HAND_OVER_MS)) && isAlone() && !this.#context.signal.aborted);
+    if (this.#duties.proposer !== null) {
+      await this.#duties.transfer();
+    }
+    let isForwarded = false;
+    void this.router.forwarded().then(() => {
+      isForwarded = true;
+      this.#context.changed();
+    });
+    await until(() => isForwarded, HAND_OVER_MS);
+  }
+
+  /** Abort the context's signal first. */
+  async close(): Promise<void> {
+    const { metrics } = this.#context;
+    this.#modules.accepted.leaderLost();
+    this.#link.close();
+    metrics.isLeader.set(0);
+    metrics.activeNodes.set(0);
+    await Promise.all([this.#duties.close(), this.#isolation.close(), this.#running]);
+  }
+
+  #leaderChanged(): void {
+    const { id, log, metrics, events } = this.#context;
+    const { node, accepted } = this.#modules;
+    const { leader, term } = node;
+    if (leader !== this.#leader) {
+      log.info(`Raft leader changed: ${this.#leader} -> ${leader} at term ${term}`);
+      metrics.leaderChanges.inc();
+      metrics.isLeader.set(leader === id ? 1 : 0);
+    } else if (node.role === 'candidate') {
+      log.info(`${id} became candidate at term ${term}`);
+    }
+    this.#leader = leader;
+    this.#term = term;
+    this.#hasReadyLeader = false;
+    accepted.leaderLost();
+    events.leader(leader, term);
+  }
+
+  #tick(): void {
+    const { node, accepted } = this.#modules;
+    const wasCutOff = this.#isolation.isCutOff;
+    this.#isolation.tick(this.#hasReadyLeader);
+    if (this.#isolation.isCutOff && !wasCutOff) {
+      this.#context.log.warn(`Broadcast refuses messages: ${this.refusal}. ${accepted.size} accepted messages wait`);
+    }
+    this.#duties.tick();
+    accepted.tick(this.#context.timing.tickMs, this.#applier.index < node.lastIndex || this.failure !== null);
+  }
+
+  #unreachable(id: number): void {
+    if (id === this.#leader) {
+      this.#isolation.leaderUnreachable();
+    }
+  }
+
+  #streamFailed(to: number, kind: StreamKind, error: Error): void {
+    this.#context.events.sendFailed(to, textOfError(error));
+    if (kind === 'consensus') {
+      this.#replica.unreachable(to);
+    } else if (to === this.#leader) {
+      this.#unreachable(to);
+      this.#modules.accepted.forwardFailed();
+    }
+  }
+
+  #blockWritten(block: BlockView, isConfig: boolean): void {
+    if (isConfig) {
+      this.#configure();
+    }
+    this.#modules.accepted.blockWritten(block);
+  }
+
+  #configure(): void {
+    const { id, timing, events, log } = this.#context;
+    const { certificates } = this.#modules;
+    const { members } = this.membership;
+    const own = members.find((member) => member.id === id);
+    this.#isListed = own !== undefined && certificates.isServerOf(own);
+    if (own !== undefined && !this.#isListed) {
+      log.warn('The configuration gives this consenter another TLS key. Restart the orderer with the new certificate');
+    }
+    this.#certificateProblem = own === undefined || members.length === 1 ? null : certificates.clientProblem(own);
+    events.configure(members, timing.tickMs * timing.electionTick);
+    this.#configureLink();
+  }
+
+  #configureLink(): void {
+    const { id, support } = this.#context;
+    const { members } = this.membership;
+    const leaving = this.#linked.filter(
+      (linked) => this.#applier.voters.includes(linked.id) && !members.some((member) => member.id === linked.id),
+    );
+    this.#linked = [...members.filter((member) => member.id !== id), ...leaving];
+    this.#link.configure(this.#linked, ordererTlsRoots(support.bundle));
+  }
+
+  #votersChanged({ type, nodeId }: ConfChange): void {
+    const { id, log } = this.#context;
+    log.info(
+      `Applied config change to ${type} node ${nodeId}, current nodes in channel: [${this.#applier.voters.join(' ')}]`,
+    );
+    if (type === 'remove' && nodeId === id) {
+      this.#evict();
+    } else {
+      this.#votersSettled();
+    }
+  }
+
+  #votersSettled(): void {
+    this.#context.metrics.clusterSize.set(this.membership.members.length);
+    this.#configureLink();
+  }
+
+  #evict(): void {
+    if (this.#isEvicted) {
+      return;
+    }
+    this.#isEvicted = true;
+    const { log, events, support } = this.#context;
+    const { size } = this.#modules.accepted;
+    log.warn(`Detected our own eviction from the channel at block [${support.height - 1}]`);
+    if (size > 0) {
+      log.warn(`${size} accepted messages were in no block yet. They stay on disk in case this orderer is added again`);
+    }
+    events.evicted();
+    support.evicted();
+  }
+}

@@ -1,0 +1,207 @@
+import { orderer } from '@hyperledger/fabric-protos';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { BlockView } from '#node/protos/blockView.ts';
+import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
+import { allBlocks, broadcast } from '#test/kit/orderer/openOrderer.ts';
+import { raftMetric, TickedCluster } from '#test/kit/orderer/tickedCluster.ts';
+import { until } from '#test/kit/until.ts';
+import { consenterMetadataOf } from '../../blockWriter.ts';
+import { ChannelLedger } from '../../channelLedger.ts';
+
+type Three = readonly [ClusterNode, ClusterNode, ClusterNode];
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+/** Three consenters with the IDs 1 to 3, of which the first leads. */
+async function three(...setup: Parameters<typeof TickedCluster.start> extends [number, ...infer Rest] ? Rest : never) {
+  const ticked = await TickedCluster.start(3, ...setup);
+  await ticked.cluster.joinAll();
+  const nodes = [...ticked.cluster.nodes] as unknown as Three;
+  await ticked.elect(nodes[0]);
+  return Object.assign(ticked, { nodes });
+}
+
+async function lastMetadata({ chain }: ClusterNode) {
+  const block = (await chain.block(chain.height - 1)) as BlockView;
+  return orderer.etcdraft.BlockMetadata.deserializeBinary(consenterMetadataOf(block)).toObject();
+}
+
+async function leaderOf(nodes: readonly ClusterNode[]): Promise<ClusterNode | undefined> {
+  const leads = await Promise.all(nodes.map((node) => raftMetric(node, 'is_leader')));
+  return nodes[leads.indexOf(1)];
+}
+
+async function elected(nodes: readonly ClusterNode[]): Promise<ClusterNode> {
+  await until(async () => (await leaderOf(nodes)) !== undefined);
+  return (await leaderOf(nodes)) as ClusterNode;
+}
+
+const hashesOf = async (node: ClusterNode) => (await allBlocks(node.orderer)).map(({ hash }) => Buffer.from(hash));
+
+describe('a Raft cluster of three', () => {
+  it('orders through a follower, numbers consenters and entries as Go does, and hands over at a stop without a tick', async () => {
+    await using ticked = await three({ maxMessageCount: 2, batchTimeout: '1h' });
+    const { cluster, nodes } = ticked;
+    const [a, b, c] = nodes;
+    const first = await cluster.send(b, 2);
+    expect(await ticked.ordered(a, nodes, first)).toEqual([first, first, first]);
+    // Three entries add the founders, and one starts the term.
+    expect(await lastMetadata(c)).toEqual({ consenterIdsList: [1, 2, 3], nextConsenterId: 4, raftIndex: 5 });
+    const pending = await cluster.send(a, 1);
+    await a.stop();
+    const successor = await elected([b, c]);
+    const last = await cluster.send(c, 2);
+    const all = [...first, ...pending, ...last];
+    expect(await ticked.ordered(successor, [b, c], last)).toEqual([all, all]);
+    expect(await hashesOf(b)).toEqual(await hashesOf(c));
+  });
+
+  it('lets a leader that is cut off accept, then refuse, stay healthy, and order what it accepted once', async () => {
+    await using ticked = await three();
+    const { cluster, nodes } = ticked;
+    const [a, b, c] = nodes;
+    a.cut();
+    const waiting = await cluster.send(a, 2);
+    await ticked.tick([a], () => ticked.log.some((line) => line.startsWith('Broadcast refuses messages')));
+    expect(await broadcast(a.orderer, [cluster.network.transaction()])).toEqual([
+      { status: 'SERVICE_UNAVAILABLE', info: 'no Raft leader' },
+    ]);
+    expect([a.chain.failure, a.chain.unavailable]).toEqual([null, 'no Raft leader']);
+    await ticked.tick([c], () => c.chain.unavailable !== null);
+    await ticked.elect(b, [b, c]);
+    const meanwhile = await cluster.send(b, 1);
+    a.heal();
+    const all = [...meanwhile, ...waiting];
+    expect(await ticked.ordered(b, nodes, all)).toEqual([all, all, all]);
+  });
+
+  it('sends a snapshot to a consenter that has missed blocks and a configuration, which restarts from it', async () => {
+    await using ticked = await three({ snapshotIntervalSize: 1 });
+    const { cluster, nodes } = ticked;
+    const [a, , c] = nodes;
+    await ticked.kill(c);
+    const missed = await cluster.send(a, 3);
+    await cluster.reconfigure(nodes, { batchTimeout: '7s' });
+    missed.push(...(await cluster.send(a, 8)));
+    await until(async () => (await raftMetric(a, 'snapshot_block_number')) === 12);
+    await c.start();
+    await ticked.ordered(a, [c], missed);
+    expect(ticked.log).toContainEqual(expect.stringMatching(/^Catching up from block \[1\] .* node=3$/u));
+    expect(c.chain.bundle.sequence).toBe(1);
+    await c.stop();
+    await c.start();
+    const all = [...missed, ...(await cluster.send(c, 1))];
+    expect(await ticked.ordered(a, nodes, all)).toEqual([all, all, all]);
+    expect(await lastMetadata(c)).toEqual(await lastMetadata(a));
+  });
+
+  it('replaces a leader that cannot write its ledger, which resumes when it can', async () => {
+    await using ticked = await three();
+    const { cluster, nodes } = ticked;
+    const [a, b, c] = nodes;
+    const append = vi.spyOn(ChannelLedger.prototype, 'append');
+    const first = await cluster.send(a, 1);
+    await ticked.ordered(a, nodes, first);
+    // Only the leader is connected, and cannot commit, until its own write is known to be the one that fails.
+    const ledgerOfLeader = append.mock.contexts.find((ledger) => (ledger as ChannelLedger).bundle === a.chain.bundle);
+    append.mockRestore();
+    vi.spyOn(ledgerOfLeader as ChannelLedger, 'append').mockRejectedValue(new Error('no space left'));
+    const all = [...first, ...(await cluster.send(a, 1))];
+    await ticked.tick([a], async () => (await leaderOf([b, c])) !== undefined);
+    expect(a.chain.failure).toBe('failed to write block 2: no space left');
+    const successor = await elected([b, c]);
+    all.push(...(await cluster.send(successor, 1)));
+    await ticked.ordered(successor, [b, c], all);
+    vi.restoreAllMocks();
+    await ticked.tick([a, successor], () => a.chain.height === 4);
+    expect(await ticked.ordered(successor, nodes, all)).toEqual([all, all, all]);
+    expect(a.chain.failure).toBeNull();
+  });
+});
+
+describe('the consenters of a Raft channel', () => {
+  it('grow from one to three and shrink to one again, each time without the leader, and never reuse an ID', async () => {
+    await using ticked = await TickedCluster.start(3);
+    const { cluster } = ticked;
+    const [a, b, c] = cluster.nodes as unknown as Three;
+    await cluster.joinAll({}, [a]);
+    const all = await cluster.send(a, 1);
+    for (const members of [
+      [a, b],
+      [a, b, c],
+    ]) {
+      const config = await cluster.reconfigure(members);
+      await members.at(-1)?.orderer.registrar.join('mychannel', config);
+      await until(() => members.every(({ role }) => role === 'consenter active'));
+      await ticked.elect(a, members);
+      all.push(...(await cluster.send(members.at(-1) as ClusterNode, 1)));
+      await ticked.ordered(a, members, all);
+    }
+    await cluster.reconfigure([b, c], {}, a);
+    await until(() => a.role === 'follower active');
+    const leader = await elected([b, c]);
+    const last = leader === b ? c : b;
+    await ticked.elect(leader, [b, c]);
+    await cluster.reconfigure([last]);
+    await until(() => leader.role === 'follower active');
+    all.push(...(await cluster.send(last, 1)));
+    expect(await ticked.ordered(last, [a, b, c], all)).toEqual([all, all, all]);
+    expect(await lastMetadata(last)).toMatchObject({ consenterIdsList: [last === b ? 2 : 3], nextConsenterId: 4 });
+    expect(await raftMetric(last, 'cluster_size')).toBe(1);
+  });
+
+  it('keep the ID when the leader gets a new key, and another consenter leads meanwhile', async () => {
+    await using ticked = await three();
+    const { cluster, nodes } = ticked;
+    const [a, b, c] = nodes;
+    a.tls = a.newCertificate();
+    await cluster.reconfigure(nodes, {}, b);
+    const leader = await elected([b, c]);
+    await ticked.tick([leader], () => a.chain.bundle.sequence === 1 || c.chain.bundle.sequence === 1);
+    await a.stop();
+    await a.start();
+    await ticked.tick([leader], () => a.role === 'consenter active');
+    const all = await cluster.send(a, 1);
+    expect(await ticked.ordered(leader, nodes, all)).toEqual([all, all, all]);
+    expect(await lastMetadata(a)).toMatchObject({ consenterIdsList: [1, 2, 3], nextConsenterId: 4 });
+  });
+
+  it('refuse an update that costs the quorum, and one that was removed while it was down finds out', async () => {
+    await using ticked = await three({}, { evictionSuspicionMs: 200 });
+    const { cluster, nodes } = ticked;
+    const [a, b, c] = nodes;
+    await ticked.kill(c);
+    await ticked.elect(a, [a, b]);
+    const withoutB = await cluster.network.update(b.chain.bundle, {}, { consenters: [a.tls, c.tls] });
+    expect(await broadcast(b.orderer, [withoutB])).toEqual([
+      {
+        status: 'BAD_REQUEST',
+        info: expect.stringContaining('2 out of 3 nodes are alive, configuration will result in quorum loss'),
+      },
+    ]);
+    await cluster.reconfigure([a, b]);
+    await until(async () => (await raftMetric(a, 'cluster_size')) === 2);
+    await c.start();
+    await ticked.tick([c], () => c.role === 'follower active');
+    const all = await cluster.send(b, 1);
+    expect(await ticked.ordered(a, nodes, all)).toEqual([all, all, all]);
+  });
+
+  it('finish a removal without the other of two, which left between the two steps', async () => {
+    await using ticked = await TickedCluster.start(2);
+    const { cluster } = ticked;
+    const [a, b] = cluster.nodes as unknown as Three;
+    await cluster.joinAll();
+    await ticked.elect(a);
+    const { append } = ChannelLedger.prototype;
+    vi.spyOn(ChannelLedger.prototype, 'append').mockImplementation(function (this: ChannelLedger, ...block) {
+      b.cut();
+      return append.apply(this, block);
+    });
+    await cluster.reconfigure([a]);
+    const all = await cluster.send(a, 1);
+    expect(await ticked.ordered(a, [a], all)).toEqual([all]);
+  });
+});

@@ -1,0 +1,118 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Registry } from 'prom-client';
+import type { ChannelBundle } from '#node/channel/bundle.ts';
+import type { Clock } from '#node/gossip/clock.ts';
+import type { Tracer } from '#node/tracing/tracer.ts';
+import type { Cluster, ClusterMember } from '../../cluster/cluster.ts';
+import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
+import type { PendingDurability } from './accepted/pendingLog.ts';
+import { CONSENTER_CLOCK, type ChainLog } from './chainContext.ts';
+import { channelOptionsOf } from './channelOptions.ts';
+import { checkedConsenters, checkSettings } from './consenterChecks.ts';
+import { RaftNode } from './core/raftNode.ts';
+import { readBlockMetadata } from './membership.ts';
+import { OwnCertificates } from './ownCertificates.ts';
+import { RaftConsenter } from './raftConsenter.ts';
+import { type ChannelMetrics, raftMetrics } from './raftMetrics.ts';
+import { openChannelStorage } from './storage/channelStorage.ts';
+
+export interface RaftConsensusOptions {
+  /** `Consensus.WALDir`, with a subfolder for each channel: the Raft log, and messages that are not in a block yet. */
+  readonly walFolder: string;
+  /** `Consensus.SnapDir`. Null: a subfolder of each channel's folder in `walFolder`. */
+  readonly snapshotFolder: string | null;
+  readonly pending: PendingDurability;
+  /** PEM of the certificate of this orderer's TLS server, by which it finds itself among the consenters. Null without TLS. */
+  readonly serverCertificate: string | Uint8Array | null;
+  /** Delay before a failed write is retried, in milliseconds. */
+  readonly retryMs: number;
+  readonly evictionSuspicionMs: number;
+  /** Null: each channel's own interval. */
+  readonly tickIntervalOverrideMs: number | null;
+}
+
+export interface RaftConsensusModules {
+  readonly cluster: Cluster;
+  /** The serialised identity with which this orderer signs blocks. */
+  readonly identity: Uint8Array;
+  readonly tracer: Tracer;
+  readonly registry?: Registry | undefined;
+  readonly log?: ChainLog | undefined;
+  readonly clock?: Clock | undefined;
+}
+
+/** The consensus type `etcdraft`. A channel with one consenter is a cluster of one, which needs no TLS. */
+export class RaftConsensus implements ConsensusType {
+  readonly name = 'etcdraft';
+  readonly #options: RaftConsensusOptions;
+  readonly #modules: RaftConsensusModules;
+  readonly #certificates: OwnCertificates;
+  readonly #metricsOf: (channelId: string) => ChannelMetrics;
+
+  /** @throws CryptoError for a certificate that cannot be read */
+  constructor(options: RaftConsensusOptions, modules: RaftConsensusModules) {
+    this.#options = options;
+    this.#modules = modules;
+    this.#certificates = new OwnCertificates(options.serverCertificate, modules.cluster.clientCertificate);
+    this.#metricsOf = raftMetrics(modules.registry ?? new Registry());
+  }
+
+  isMember(bundle: ChannelBundle): boolean {
+    const consenters = checkedConsenters(bundle);
+    if (!consenters.some((one) => this.#certificates.isServerOf(one))) {
+      return false;
+    }
+    checkSettings(consenters, this.#modules.cluster);
+    return true;
+  }
+
+  async open(support: ConsenterSupport): Promise<Consenter> {
+    const { pending, retryMs, evictionSuspicionMs, tickIntervalOverrideMs } = this.#options;
+    const { cluster, identity, tracer, clock = CONSENTER_CLOCK } = this.#modules;
+    const { channelId, bundle, lastBlock } = support;
+    const certificates = this.#certificates;
+    const { membership, raftIndex } = readBlockMetadata(support.consenterMetadata, checkedConsenters(bundle));
+    const { id } = membership.members.find((one) => certificates.isServerOf(one)) as ClusterMember;
+    const log = this.#logOf(channelId, id);
+    const folders = this.#foldersOf(channelId);
+    const ledger = { lastBlock, raftIndex, consenterIds: membership.members.map((one) => one.id), identity };
+    const { storage, restored } = await openChannelStorage(folders, ledger, (message) => log.warn(message));
+    try {
+      const { tickMs, electionTick, heartbeatTick, maxInflightBlocks, batchSize } = channelOptionsOf(bundle);
+      const timing = { tickMs: tickIntervalOverrideMs ?? tickMs, electionTick, heartbeatTick };
+      const limits = { maxBytesPerMessage: batchSize.preferredMaxBytes, maxInflightMessages: maxInflightBlocks };
+      const node = new RaftNode({ id, electionTick, heartbeatTick, ...limits, random: Math.random }, restored);
+      const origin = restored === null && lastBlock.number === 0 ? 'bootstrap' : (restored?.snapshot ?? null);
+      return await RaftConsenter.open(
+        { id, support, timing, retryMs, clock, log, tracer, metrics: this.#metricsOf(channelId) },
+        { node, storage, cluster, certificates, membership, origin, evictionSuspicionMs },
+        { folder: folders.walFolder, durability: pending, raftIndex, term: node.term },
+      );
+    } catch (error) {
+      await storage.close();
+      throw error;
+    }
+  }
+
+  async remove(channelId: string): Promise<void> {
+    for (const folder of Object.values(this.#foldersOf(channelId))) {
+      await rm(folder, { recursive: true, force: true });
+    }
+  }
+
+  #foldersOf(channelId: string): { readonly walFolder: string; readonly snapshotFolder: string } {
+    const { walFolder, snapshotFolder } = this.#options;
+    const own = join(walFolder, channelId);
+    return {
+      walFolder: own,
+      snapshotFolder: snapshotFolder === null ? join(own, 'snapshots') : join(snapshotFolder, channelId),
+    };
+  }
+
+  #logOf(channelId: string, id: number): ChainLog {
+    const { log } = this.#modules;
+    const suffix = ` channel=${channelId} node=${id}`;
+    return { info: (message) => log?.info(message + suffix), warn: (message) => log?.warn(message + suffix) };
+  }
+}
