@@ -99,7 +99,7 @@ export const ORDERER: DashboardSpec = {
           unit: 's',
         },
         {
-          title: 'Queued cluster messages (Go orderers)',
+          title: 'Queued cluster messages',
           about: 'Messages that wait to be sent to other orderers, by receiver.',
           queries: [[`cluster_comm_egress_queue_length${CHANNEL}`, '{{node}} {{host}} {{msg_type}}']],
         },

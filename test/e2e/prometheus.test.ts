@@ -34,7 +34,7 @@ const SILENT = { debug() {}, info() {}, warn() {}, error() {} };
 /** Panels that stay empty on a network of FTL's nodes, and why; Go's recorded nodes fill them. */
 const GO_ONLY: Readonly<Record<string, string>> = {
   'FTL: peers: Goroutines (Go peers)': 'a matter of Go',
-  'FTL: orderers: Queued cluster messages (Go orderers)': 'the orderer is alone',
+  'FTL: orderers: Queued cluster messages': 'the orderer is alone',
 };
 /** Both peers endorse, so that nobody else needs the private data, and what is missing is looked for once a minute. */
 const SELDOM = /gossip_privdata_(?:send|reconciliation)_duration/;

@@ -33,7 +33,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
   const { missing, unobserved } = occurrence
     ? completenessOf(block.absentPeers(context.heights), network, context, draft.calls)
     : { missing: [], unobserved: [] };
-  const { state, settlesAt, isAbsenceProved, lacksFirstBlocks, keepers } = standingOf(
+  const { state, settlesAt, isAbsenceProved, lacksFirstBlocks, keepers, isHeldBack } = standingOf(
     {
       code,
       isInBlock: occurrences.length > 0,
@@ -106,6 +106,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     laterBlocks: context.laterBlocks ?? [],
     lacksFirstBlocks,
     keepers,
+    isHeldBack,
     drops: occurrence ? undefined : dropsOf(evidence),
     hasLiveBlocks: isFollowingBlocks(evidence, context),
     unanswered: unansweredSteps(steps.calls, endorsements, broadcasts, isAbsenceProved),

@@ -15,6 +15,8 @@ export interface Standing extends Pick<Trace, 'state' | 'settlesAt'> {
   readonly lacksFirstBlocks: boolean;
   /** The orderers that can still hand it to a leader. Empty if a block contains it. */
   readonly keepers: readonly string[];
+  /** An orderer keeps it, and the channel has gone on without it. */
+  readonly isHeldBack: boolean;
 }
 
 /**
@@ -47,6 +49,7 @@ export function standingOf(
     isAbsenceProved: isAbsent && !isOpen,
     lacksFirstBlocks: absence?.lacksStart === true,
     keepers,
+    isHeldBack: keepers.length > 0 && absence?.isProved === true && !isOpen,
   };
 }
 

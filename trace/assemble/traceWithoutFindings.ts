@@ -57,6 +57,8 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   readonly isAbsenceProved: boolean;
   /** The orderers that can still hand it to a leader. */
   readonly keepers?: readonly string[];
+  /** An orderer keeps it, and the channel has gone on without it. */
+  readonly isHeldBack?: boolean;
   /** Why orderers gave it up after they had accepted it. */
   readonly drops?: readonly Reason[] | undefined;
   /** IDs of all orderers of the network. */

@@ -83,7 +83,7 @@ export const outcomeUnknown: FindingRule = {
   severity: 'info',
   title: 'The outcome is unknown',
   explanation:
-    'The collected logs and blocks do not show whether the transaction was committed, or with which validation code. The message says what to collect.',
+    'The collected logs and blocks do not show whether the transaction was committed, or with which validation code. The message says what to collect. It is a warning if one of FTL’s own orderers still keeps the transaction, for example because it is down, while the channel makes blocks without it.',
   isAboutAbsence: true,
   find(half) {
     const { state, block, duplicates, edges, verdictRecords, isAbsenceProved } = half;
@@ -106,7 +106,7 @@ export const outcomeUnknown: FindingRule = {
     const mayBeSubmitted = wasOnItsWay || (isUnanswered && errors.length === 0 && half.gateway?.ambiguous == null);
     const isOpen = block === null && mayBeSubmitted && half.gateway?.failure == null;
     return {
-      severity: 'info',
+      severity: half.isHeldBack === true ? 'warning' : 'info',
       message,
       errors: errors.map(({ text }) => text),
       suspects: isOpen ? [inOrdering(half)] : [],
@@ -194,7 +194,10 @@ function loggedMeanwhile(errors: readonly Reason[]): Text[] {
 function whatToCollect(half: TraceWithoutFindings): Text[] {
   const { keepers = [] } = half;
   if (keepers.length > 0) {
-    return [...(half.hasLiveBlocks === true ? [] : blocksToFetch(half)), TEXTS.kept({ orderers: listOf(keepers) })];
+    return [
+      ...(half.hasLiveBlocks === true || half.isHeldBack === true ? [] : blocksToFetch(half)),
+      TEXTS.kept({ orderers: listOf(keepers) }),
+    ];
   }
   if (half.isAbsenceProved) {
     return [whereToLook(half)];

@@ -54,6 +54,8 @@ const CALLS: ReadonlySet<Point> = new Set<Point>([
   'endorse.result',
 ]);
 
+const BY_SENDER: ReadonlySet<Point> = new Set<Point>(['chaincode.invoke', 'endorse.mismatch', 'order.forward']);
+
 export function detailsOf(records: readonly StoredRecord[]): TransactionDetails {
   const own = records.filter(({ record: { ftl } }) => ftl.tx_id !== undefined || ftl.tx_id_prefix !== undefined);
   const steps = own
@@ -61,7 +63,7 @@ export function detailsOf(records: readonly StoredRecord[]): TransactionDetails 
     .map(({ id, record }): Step => {
       const { point, sender, receiver, error } = record.ftl;
       const isCall = CALLS.has(point);
-      const self = isCall || point === 'chaincode.invoke' || point === 'endorse.mismatch' ? sender : receiver;
+      const self = isCall || BY_SENDER.has(point) ? sender : receiver;
       return {
         at: Date.parse(record['@timestamp']),
         point,

@@ -26,8 +26,11 @@ export function didOrderingFail({ summary: { state }, errors, submittedAfter }: 
   return state === 'rejected' && submittedAfter !== null && last !== undefined && !isOfRequest;
 }
 
-const waitedForOrdering = ({ summary }: ReadTransaction): boolean =>
-  summary.block !== null && summary.state === 'valid' && (summary.stages.order ?? 0) >= DELAYED_US;
+/** It came into a block late, or an orderer still holds it back. */
+const waitedForOrdering = ({ summary: { block, state, stages, findings } }: ReadTransaction): boolean =>
+  block === null
+    ? findings.some(({ code, severity }) => code === 'outcome_unknown' && severity === 'warning')
+    : state === 'valid' && (stages.order ?? 0) >= DELAYED_US;
 
 /** For a period in which a channel ordered nothing. */
 export function fitOfStandstill(channel: string, period: Period): Draft['fit'] {
