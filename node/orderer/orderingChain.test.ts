@@ -50,7 +50,7 @@ function scripted(name: string): ConsensusType {
     }
     return opened;
   };
-  return { name, services: [], isMember: () => true, open, remove: done };
+  return { name, isMember: () => true, open, remove: done };
 }
 
 async function start(): Promise<void> {

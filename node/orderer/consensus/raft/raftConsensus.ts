@@ -70,13 +70,13 @@ export class RaftConsensus implements ConsensusType {
   async open(support: ConsenterSupport): Promise<Consenter> {
     const { pending, retryMs, evictionSuspicionMs, tickIntervalOverrideMs } = this.#options;
     const { cluster, identity, tracer, clock = CONSENTER_CLOCK } = this.#modules;
-    const { channelId, bundle, lastBlock } = support;
+    const { channelId, bundle, lastBlock, hasGrown } = support;
     const certificates = this.#certificates;
     const { membership, raftIndex } = readBlockMetadata(support.consenterMetadata, checkedConsenters(bundle));
     const { id } = membership.members.find((one) => certificates.isServerOf(one)) as ClusterMember;
     const log = this.#logOf(channelId, id);
     const folders = this.#foldersOf(channelId);
-    const ledger = { lastBlock, raftIndex, consenterIds: membership.members.map((one) => one.id), identity };
+    const ledger = { lastBlock, raftIndex, consenterIds: membership.members.map((one) => one.id), identity, hasGrown };
     const { storage, restored } = await openChannelStorage(folders, ledger, (message) => log.warn(message));
     try {
       const { tickMs, electionTick, heartbeatTick, maxInflightBlocks, batchSize } = channelOptionsOf(bundle);

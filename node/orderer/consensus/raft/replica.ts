@@ -91,10 +91,17 @@ export class Replica {
           await this.#wakeup.wait();
           continue;
         }
+        const commitsFirst = commitsSavedBlocks(ready);
+        if (commitsFirst) {
+          this.#commit(ready);
+        }
         await this.#save(ready);
         this.#send(ready.messages);
-        this.#commit(ready);
+        if (!commitsFirst) {
+          this.#commit(ready);
+        }
         node.advance();
+        this.#send(node.takeEarlyMessages());
         changed();
       }
     } catch (error) {
@@ -254,6 +261,12 @@ export class Replica {
     const slowest = Math.min(...this.active.ids.map((id) => progress.get(id)?.match ?? Infinity));
     node.compact(snapshot, Math.max(MIN_KEPT_ENTRIES, snapshot.index - Math.max(slowest, previous)));
   }
+}
+
+/** Blocks that are on this disk already need not wait for the save of newer entries. A restart copes with a ledger ahead of the commit index. */
+function commitsSavedBlocks({ snapshot, committed, entries }: Ready): boolean {
+  const firstUnsaved = entries[0]?.index ?? Infinity;
+  return snapshot === null && committed.every(({ type, index }) => type === 'normal' && index < firstUnsaved);
 }
 
 /** The consenter of a new channel that campaigns without waiting for a timeout. Go's orderers choose the same one. */
