@@ -186,10 +186,8 @@ export class OrderingChain implements Chain, Participant {
     const { channelId, bundle } = this;
     const { followed, consensusTypes } = this.#modules;
     let type: ConsensusType;
-    let member: boolean;
     try {
       type = consensusOf(bundle, consensusTypes);
-      member = type.isMember(bundle);
     } catch (error) {
       const reason = `channel ${channelId} is not serviced by me: ${textOfError(error)}`;
       this.#modules.warn(reason, null);
@@ -201,7 +199,7 @@ export class OrderingChain implements Chain, Participant {
     };
     const modules = { ...this.#modules, statusChanged: () => this.#report() };
     const follows = (await followed.list()).includes(channelId);
-    if (member) {
+    if (type.isMember(bundle)) {
       if (follows) {
         await followed.remove(channelId);
       }

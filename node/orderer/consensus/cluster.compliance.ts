@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { verifyBlockSignatures } from '#node/commit/verifyBlock.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
-import { allBlocks, orderedUpTo, txIdsOf } from '#test/kit/orderer/openOrderer.ts';
+import { allBlocks, blockOf, txIdsOf } from '#test/kit/orderer/openOrderer.ts';
 import { type ClusterSetup, OrdererCluster } from '#test/kit/orderer/ordererCluster.ts';
 import { until } from '#test/kit/until.ts';
 
@@ -32,8 +32,10 @@ export function clusterCompliance(name: string, setup: ClusterSetup): void {
     /** Waits until these orderers have all accepted transactions, and the same valid blocks. @returns the IDs in the blocks */
     async function agreed(nodes: readonly ClusterNode[] = cluster.nodes): Promise<string[]> {
       const [one] = nodes as [ClusterNode];
-      for (const txId of accepted) {
-        await orderedUpTo(one.orderer, txId);
+      for (let height = 0, found = new Set<string>(); !accepted.every((txId) => found.has(txId)); height++) {
+        for (const txId of txIdsOf([await blockOf(one.orderer, height)])) {
+          found.add(txId);
+        }
       }
       const expected = await hashesOf(one);
       for (const node of nodes) {
