@@ -9,19 +9,21 @@ import { OrdererNetwork, type TestChannelOptions } from './ordererNetwork.ts';
 
 export interface ClusterSetup extends NodeSetup {
   readonly size: number;
+  readonly network?: OrdererNetwork;
   /** Of `mychannel`, in its genesis block and in each update. */
   readonly channel?: TestChannelOptions;
 }
 
 /** Several orderers in one process, which reach each other over TLS on 127.0.0.1. Their channel is `mychannel`. */
 export class OrdererCluster implements AsyncDisposable {
-  readonly network = new OrdererNetwork();
+  readonly network: OrdererNetwork;
   readonly nodes: ClusterNode[] = [];
   readonly #setup: ClusterSetup;
   readonly #folder = temporaryFolder();
 
   private constructor(setup: ClusterSetup) {
     this.#setup = setup;
+    this.network = setup.network ?? new OrdererNetwork();
   }
 
   /** Starts orderers without a channel. */

@@ -4,7 +4,7 @@ import { VirtualClock } from '../gossip/virtualClock.ts';
 import type { ClusterNode } from './clusterNode.ts';
 import { allBlocks, txIdsOf } from './openOrderer.ts';
 import { OrdererCluster } from './ordererCluster.ts';
-import type { TestChannelOptions } from './ordererNetwork.ts';
+import { OrdererNetwork, type TestChannelOptions } from './ordererNetwork.ts';
 
 const TICK_MS = 20;
 
@@ -29,12 +29,14 @@ export class TickedCluster implements AsyncDisposable {
     size: number,
     channel: TestChannelOptions = {},
     options: Partial<OrdererOptions> = {},
+    network = new OrdererNetwork(),
   ): Promise<TickedCluster> {
     const clocks = new Map<ClusterNode, VirtualClock>();
     const log: string[] = [];
     const raftLog = { info: (line: string) => log.push(line), warn: (line: string) => log.push(line) };
     const cluster = await OrdererCluster.start({
       size,
+      network,
       options,
       channel: { tickInterval: `${TICK_MS}ms`, maxMessageCount: 1, ...channel },
       modules: (node) => {

@@ -1,7 +1,7 @@
 import type { ChannelBundle } from '#node/channel/bundle.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { isConfigBlock } from '#node/commit/envelopeForm.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '../../ordererError.ts';
 import { Wakeup } from '../../wakeup.ts';
 import { type ChainContext, microsecondsSince, RetriedWrites } from './chainContext.ts';
 import { type ChannelOptions, channelOptionsOf } from './channelOptions.ts';
@@ -135,6 +135,18 @@ export class BlockApplier {
     });
   }
 
+  /** Pulls new blocks until the signal aborts, for a consenter that was removed and gets no entries any more. */
+  follow(signal: AbortSignal): void {
+    const { log } = this.#context;
+    this.#enqueue(() =>
+      this.#pullBlocks(Number.MAX_SAFE_INTEGER, signal).catch((error: unknown) => {
+        if (!signal.aborted) {
+          log.warn(`Failed to pull block [${this.height}]: ${textOfError(error)}`);
+        }
+      }),
+    );
+  }
+
   #enqueue(step: () => Promise<void>): void {
     this.#steps.push(step);
     this.#wakeup.wake();
@@ -182,24 +194,27 @@ export class BlockApplier {
   }
 
   async #pull(last: BlockView): Promise<void> {
-    const { support, signal, tracer, events, log } = this.#context;
+    const { signal, events, log } = this.#context;
     if (last.number >= this.height) {
       log.info(`Catching up from block [${this.height}] to block [${last.number}]`);
       events.behind(last.number);
       this.#isCatchingUp = true;
-      let started = performance.now();
-      await this.#writes.run(`catch up to block ${last.number}`, () =>
-        support.pullBlocks(last.number, signal, (block) => {
-          tracer.orderBlock(support.channelId, block, 'written', microsecondsSince(started));
-          started = performance.now();
-          this.#appended(block);
-        }),
-      );
+      await this.#writes.run(`catch up to block ${last.number}`, () => this.#pullBlocks(last.number, signal));
       this.#isCatchingUp = false;
       events.caughtUp();
       log.info(`Caught up to block [${last.number}]`);
     }
     this.#checkWritten(last);
+  }
+
+  #pullBlocks(last: number, signal: AbortSignal): Promise<void> {
+    const { support, tracer } = this.#context;
+    let started = performance.now();
+    return support.pullBlocks(last, signal, (block) => {
+      tracer.orderBlock(support.channelId, block, 'written', microsecondsSince(started));
+      started = performance.now();
+      this.#appended(block);
+    });
   }
 
   #appended(block: BlockView): void {

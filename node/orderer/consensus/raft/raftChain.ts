@@ -3,6 +3,7 @@ import type { BlockView } from '#node/protos/blockView.ts';
 import type { ChannelCluster, Cluster, ClusterMember, StreamKind } from '../../cluster/cluster.ts';
 import { textOfError } from '../../ordererError.ts';
 import type { AcceptedMessages } from './accepted/acceptedMessages.ts';
+import { passOn } from './accepted/passOn.ts';
 import { BlockApplier } from './blockApplier.ts';
 import type { ChainContext } from './chainContext.ts';
 import { type ConfChange, NO_NODE, type Snapshot } from './core/messages.ts';
@@ -57,6 +58,7 @@ export class RaftChain {
   #isListed = true;
   #isEvicted = false;
   #certificateProblem: string | null = null;
+  #leaving: Promise<void> | null = null;
   #running: Promise<unknown> = Promise.resolve();
 
   constructor(context: ChainContext, modules: RaftChainModules) {
@@ -168,7 +170,7 @@ export class RaftChain {
       this.#context.metrics.activeNodes.set(this.#activeNodes);
     }
     // Only now can no block of an earlier leader commit any more, so a message that is in none may be handed over again.
-    if (!this.#hasReadyLeader && this.hasLeader && this.#applier.term === this.#term) {
+    if (!this.#hasReadyLeader && !this.#isEvicted && this.hasLeader && this.#applier.term === this.#term) {
       this.#hasReadyLeader = true;
       this.#isolation.leaderFound();
       accepted.leaderReady(this.#leader, this.#term);
@@ -213,7 +215,7 @@ export class RaftChain {
     this.#link.close();
     metrics.isLeader.set(0);
     metrics.activeNodes.set(0);
-    await Promise.all([this.#duties.close(), this.#isolation.close(), this.#running]);
+    await Promise.all([this.#duties.close(), this.#isolation.close(), this.#leaving, this.#running]);
   }
 
   #leaderChanged(): void {
@@ -314,13 +316,22 @@ export class RaftChain {
       return;
     }
     this.#isEvicted = true;
-    const { log, events, support } = this.#context;
-    const { size } = this.#modules.accepted;
+    const { log, events, support, fail } = this.#context;
     log.warn(`Detected our own eviction from the channel at block [${support.height - 1}]`);
-    if (size > 0) {
-      log.warn(`${size} accepted messages were in no block yet. They stay on disk in case this orderer is added again`);
-    }
     events.evicted();
+    this.#leaving = this.#leave().catch(fail);
+  }
+
+  async #leave(): Promise<void> {
+    const { log, support, clock, signal } = this.#context;
+    const { accepted, cluster } = this.#modules;
+    const follow = (until: AbortSignal): void => this.#applier.follow(until);
+    await passOn({ accepted, support, dialer: cluster.dialer, clock, follow }, signal);
+    if (accepted.size > 0) {
+      log.warn(
+        `No other orderer took ${accepted.size} accepted messages. They stay on disk in case this orderer is added again`,
+      );
+    }
     support.evicted();
   }
 }

@@ -2,42 +2,33 @@ import type { OrdererSection } from '#node/channel/ordererSection.ts';
 import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
-import { ProtoError } from '#node/protos/protoError.ts';
 import { OrdererError, textOfError } from '../../../ordererError.ts';
-import type { AcceptedMessage, AcceptedModules, AcceptedOptions, HandedMessage } from './acceptedTypes.ts';
-import type { Content } from './contentIndex.ts';
+import type { AcceptedMessage, AcceptedModules, AcceptedOptions } from './acceptedTypes.ts';
 import { type HandOver, HandOverTracker } from './handOverTracker.ts';
+import { contentOf, handedMessage, type HeldMessage } from './heldMessage.ts';
 import { type OpenedPendingLog, PendingLog, type Progress } from './pendingLog.ts';
+import { Revalidation } from './revalidation.ts';
 
 /** Limits at which the queue is full, unless two batches are larger. */
 const MAX_MESSAGES = 10_000;
 const MAX_BYTES = 64 * 1024 * 1024;
 
-/** A check under a later configuration renews `envelope` and `configSequence`. */
-interface Message extends AcceptedMessage {
-  sequence: number;
-  envelope: EnvelopeView;
-  configSequence: number;
-  readonly content: Content;
-  readonly bytes: number;
-  /** `performance.now()` at its last late hand-over, or else its acceptance. */
-  waitingSince: number;
-}
-
 interface Submission {
-  readonly message: Message;
+  readonly message: HeldMessage;
   readonly resolve: () => void;
   readonly reject: (error: Error) => void;
 }
 
 /**
  * The messages of a channel that this orderer has answered SUCCESS for and has not seen in a block yet. It keeps them on disk
- * (`PendingLog`), gives them to the leader as often as needed (`HandOverTracker`), and drops those that a new configuration forbids.
+ * (`PendingLog`), gives them to the leader as often as needed (`HandOverTracker`), and drops those that a new configuration forbids
+ * (`Revalidation`).
  */
 export class AcceptedMessages {
   readonly #modules: AcceptedModules;
   readonly #log: PendingLog | null;
-  readonly #tracker = new HandOverTracker<Message>();
+  readonly #tracker = new HandOverTracker<HeldMessage>();
+  readonly #revalidation: Revalidation;
   #submissions: Submission[] = [];
   /** Of the submissions and the tracker together. */
   #size = 0;
@@ -53,14 +44,17 @@ export class AcceptedMessages {
   /** After a hand-over that did not leave this node, one message a tick tries whether the leader can be reached again. */
   #flow: 'open' | 'blocked' | 'trying' = 'open';
   #writing: Promise<void> | null = null;
-  #checking: Promise<void> | null = null;
-  #isCheckDue = false;
   #room: PromiseWithResolvers<void> | null = null;
   #isClosed = false;
 
   private constructor(modules: AcceptedModules, opened: OpenedPendingLog | null, term: number) {
     this.#modules = modules;
     this.#log = opened?.log ?? null;
+    this.#revalidation = new Revalidation({
+      support: modules.support,
+      messages: () => this.#tracker.messages(),
+      drop: (message, error) => this.drop(message, error),
+    });
     this.#lastSequence = opened?.lastSequence ?? 0;
     this.#settledUpTo = (opened?.entries[0]?.sequence ?? this.#lastSequence + 1) - 1;
     this.#height = opened?.height ?? modules.support.height;
@@ -149,7 +143,7 @@ export class AcceptedMessages {
   blockWritten(block: BlockView): void {
     this.#lookThrough(block);
     if (this.#size > 0 && isConfigBlock(block)) {
-      this.#checkAgain();
+      this.#revalidation.request();
     }
   }
 
@@ -161,7 +155,7 @@ export class AcceptedMessages {
     this.#leader = { id, term };
     this.#flow = 'open';
     this.#tracker.leaderReady(term);
-    this.#checkAgain();
+    this.#revalidation.request();
     this.#handOverWaiting();
   }
 
@@ -178,12 +172,20 @@ export class AcceptedMessages {
 
   /** Gives up a message that cannot be ordered. Does nothing if it is settled. */
   drop({ sequence }: Pick<AcceptedMessage, 'sequence'>, error: OrdererError): void {
-    const message = this.#tracker.get(sequence);
+    const message = this.#remove(sequence);
     if (message !== undefined) {
-      this.#tracker.delete(sequence);
-      this.#settle(message);
       this.#modules.dropped?.(message, error);
     }
+  }
+
+  /** Yields the messages that are not settled, in order, and skips those that are settled meanwhile. */
+  remaining(): Iterable<AcceptedMessage> {
+    return this.#tracker.messages();
+  }
+
+  /** Another orderer has answered SUCCESS for the message. */
+  passedOn({ sequence }: AcceptedMessage): void {
+    this.#remove(sequence);
   }
 
   /** @param isBehind whether this node has entries or a snapshot that it has not applied */
@@ -204,7 +206,7 @@ export class AcceptedMessages {
     this.#isClosed = true;
     this.leaderLost();
     this.release();
-    await this.#checking;
+    await this.#revalidation.close();
     await this.#writing;
     if (this.#settled.length > 0) {
       await (this.#writing ??= this.#write());
@@ -216,7 +218,7 @@ export class AcceptedMessages {
     return this.#modules.support.bundle.orderer as OrdererSection;
   }
 
-  #count(envelope: EnvelopeView, kind: Message['kind'], configSequence: number): Message {
+  #count(envelope: EnvelopeView, kind: HeldMessage['kind'], configSequence: number): HeldMessage {
     const content = contentOf(envelope, kind === 'config');
     const bytes = envelope.bytes.length;
     this.#size++;
@@ -225,7 +227,7 @@ export class AcceptedMessages {
     return { sequence: 0, envelope, kind, configSequence, acceptedAt, waitingSince: acceptedAt, content, bytes };
   }
 
-  #uncount({ bytes }: Message): void {
+  #uncount({ bytes }: HeldMessage): void {
     this.#size--;
     this.#bytes -= bytes;
     if (this.#room !== null && !this.isFull) {
@@ -233,7 +235,16 @@ export class AcceptedMessages {
     }
   }
 
-  #settle(message: Message): void {
+  #remove(sequence: number): HeldMessage | undefined {
+    const message = this.#tracker.get(sequence);
+    if (message !== undefined) {
+      this.#tracker.delete(sequence);
+      this.#settle(message);
+    }
+    return message;
+  }
+
+  #settle(message: HeldMessage): void {
     this.#settled.push(message.sequence);
     this.#uncount(message);
   }
@@ -299,7 +310,7 @@ export class AcceptedMessages {
     }
     const { sequence } = this.#modules.support.bundle;
     if (batch.some(({ message }) => message.configSequence < sequence)) {
-      this.#checkAgain();
+      this.#revalidation.request();
     }
     this.#handOverWaiting();
   }
@@ -321,7 +332,7 @@ export class AcceptedMessages {
     }
   }
 
-  async #awaitTrial(sent: Promise<void> | void, handOver: HandOver<Message>): Promise<void> {
+  async #awaitTrial(sent: Promise<void> | void, handOver: HandOver<HeldMessage>): Promise<void> {
     const leader = this.#leader;
     let flow: 'open' | 'blocked' = 'open';
     try {
@@ -336,7 +347,7 @@ export class AcceptedMessages {
     }
   }
 
-  #notSent(handOver: HandOver<Message>): void {
+  #notSent(handOver: HandOver<HeldMessage>): void {
     if (this.#tracker.notSent(handOver) && this.#flow === 'open') {
       this.#flow = 'blocked';
     }
@@ -369,72 +380,5 @@ export class AcceptedMessages {
         this.#settle(settled);
       }
     }
-  }
-
-  /**
-   * A leader drops without a word what a new configuration forbids, so this node makes the same check. What passes is handed over under the
-   * new sequence from then on, which no leader checks again.
-   */
-  #checkAgain(): void {
-    this.#isCheckDue = true;
-    this.#checking ??= this.#checkAll();
-  }
-
-  async #checkAll(): Promise<void> {
-    const { support } = this.#modules;
-    await Promise.resolve();
-    while (this.#isCheckDue) {
-      this.#isCheckDue = false;
-      for (const message of this.#tracker.messages()) {
-        const isPending = !this.#isClosed && this.#tracker.get(message.sequence) !== undefined;
-        if (isPending && message.configSequence < support.bundle.sequence) {
-          await this.#check(message);
-        }
-      }
-    }
-    this.#checking = null;
-  }
-
-  async #check(message: Message): Promise<void> {
-    const { support } = this.#modules;
-    try {
-      if (message.kind === 'config') {
-        const { envelope, sequence } = await support.processConfig(message.envelope);
-        message.envelope = envelope;
-        message.configSequence = sequence;
-      } else {
-        message.configSequence = await support.processNormal(message.envelope);
-      }
-    } catch (error) {
-      // Other errors are no verdict on the message. It stays, and the leader decides.
-      if (error instanceof OrdererError && error.code !== 'unavailable') {
-        this.drop(message, error);
-      }
-    }
-  }
-}
-
-function handedMessage({ message, attempt, reason }: HandOver<Message>): HandedMessage {
-  const { sequence, envelope, kind, configSequence, acceptedAt } = message;
-  let late: HandedMessage['late'] = null;
-  if (reason !== null) {
-    const now = performance.now();
-    late = { reason, waitedUs: Math.round((now - message.waitingSince) * 1000) };
-    message.waitingSince = now;
-  }
-  return { sequence, envelope, kind, configSequence, acceptedAt, attempt, late };
-}
-
-/** A leader may create and sign a configuration anew, but the client's update in it stays the same. */
-function contentOf(envelope: EnvelopeView, isConfig: boolean): Content {
-  try {
-    const content = (isConfig ? envelope.configUpdate : null) ?? envelope;
-    void content.message;
-    return content;
-  } catch (error) {
-    if (!(error instanceof ProtoError)) {
-      throw error;
-    }
-    return { payloadBytes: envelope.bytes, signature: new Uint8Array(0) };
   }
 }

@@ -81,8 +81,9 @@ export class HandOverTracker<M extends Trackable> {
     return this.#items.get(sequence)?.message;
   }
 
-  messages(): M[] {
-    return Array.from(this.#items.values(), ({ message }) => message);
+  /** In order. The iterator skips what is settled meanwhile, and includes what is added. */
+  messages(): Iterable<M> {
+    return this.#items.values().map(({ message }) => message);
   }
 
   add(message: M): void {

@@ -28,7 +28,13 @@ beforeEach(() => {
 afterAll(folder.remove);
 
 async function restore(ledger: Partial<LedgerState> = {}): Promise<Restored | null> {
-  const usual = { lastBlock: blocks.last, raftIndex: 18, consenterIds: [1], identity: single.network.signer.identity };
+  const usual = {
+    lastBlock: blocks.last,
+    raftIndex: 18,
+    hasGrown: false,
+    consenterIds: [1],
+    identity: single.network.signer.identity,
+  };
   const { storage, restored } = await openChannelStorage(options, { ...usual, ...ledger }, (text) =>
     warnings.push(text),
   );

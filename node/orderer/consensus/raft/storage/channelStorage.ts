@@ -15,7 +15,7 @@ export interface LedgerState {
   /** The serialised identity with which this orderer signs blocks. */
   readonly identity: Uint8Array;
   /** `ConsenterSupport.hasGrown`. */
-  readonly hasGrown?: boolean;
+  readonly hasGrown: boolean;
 }
 
 /** The names of etcd's write-ahead log: sequence and first index. */
