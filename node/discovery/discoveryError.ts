@@ -22,3 +22,6 @@ export type DiscoveryErrorCode =
 export class DiscoveryError extends CodedError<DiscoveryErrorCode> {
   override readonly name = 'DiscoveryError';
 }
+
+/** Enough peers have the chaincode, but at another sequence. That ends when they and this peer have all committed its new definition. */
+export class UpgradeInProgressError extends DiscoveryError {}

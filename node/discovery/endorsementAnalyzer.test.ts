@@ -9,6 +9,7 @@ import { nOutOf, parsePolicy, rolePrincipal, signedBy } from '#node/policy/polic
 import { channelConfig, makeOrganization } from '#test/kit/channel/signedChannel.ts';
 import { fakePeer, FakePeers } from '#test/kit/discovery/fakePeers.ts';
 import type { DiscoveryError } from './discoveryError.ts';
+import { UpgradeInProgressError } from './discoveryError.ts';
 import { EndorsementAnalyzer } from './endorsementAnalyzer.ts';
 import type { EndorsementPlan } from './endorsementPlan.ts';
 
@@ -169,6 +170,15 @@ describe('peers for an endorsement', () => {
       ['G1', ['Org0MSP']],
       ['G2', ['Org6MSP']],
     ]);
+  });
+
+  it('takes peers at another sequence for an upgrade in progress, and peers without the chaincode not', async () => {
+    const chaincodes = { cc: { policy: 'OR(AND(0,6),12)', sequence: 2 } };
+    const isUpgrade = (installed: Record<string, number>): Promise<unknown> =>
+      layouts({ peers, chaincodes, installed: () => installed }, ['cc']).catch(
+        (error) => error instanceof UpgradeInProgressError,
+      );
+    expect([await isUpgrade({ cc: 1 }), await isUpgrade({ cc: 3 }), await isUpgrade({})]).toEqual([true, true, false]);
   });
 
   it('tells when the chaincode is missing, or installed at another sequence', async () => {

@@ -5,10 +5,12 @@ import type { ChaincodeDefinition } from '#node/definitions/chaincodeDefinition.
 import type { ChannelPeer, KnownPeers } from '#node/gossip/gossipPeer.ts';
 import { LIFECYCLE_NAMESPACE } from '#node/protos/lifecycleView.ts';
 import { collectionMembers } from './collectionMembers.ts';
-import { DiscoveryError } from './discoveryError.ts';
+import { DiscoveryError, UpgradeInProgressError } from './discoveryError.ts';
 import { endorsementLayouts } from './endorsementLayouts.ts';
 import type { EndorsementPlan, EndorsementPlanner } from './endorsementPlan.ts';
 import { callPolicies } from './callPolicies.ts';
+
+const NOT_INSTALLED = 'required chaincodes are not installed on sufficient peers';
 
 export interface EndorsementAnalyzerModules {
   readonly peers: Pick<KnownPeers, 'channelPeers'>;
@@ -47,9 +49,12 @@ export class EndorsementAnalyzer implements EndorsementPlanner {
     if (found !== null) {
       return { chaincode: first.getName(), ...found };
     }
+    if ((await endorsementLayouts(policies, members.filter(hasChaincodes(calls, 'any')), bundle)) !== null) {
+      throw new UpgradeInProgressError('not_installed', NOT_INSTALLED);
+    }
     throw (await endorsementLayouts(policies, members, bundle)) === null
       ? new DiscoveryError('no_peers', 'no peer combination can satisfy the endorsement policy')
-      : new DiscoveryError('not_installed', 'required chaincodes are not installed on sufficient peers');
+      : new DiscoveryError('not_installed', NOT_INSTALLED);
   }
 
   /**
@@ -100,11 +105,17 @@ export class EndorsementAnalyzer implements EndorsementPlanner {
 }
 
 /** Peers announce the sequence of a definition as its version. */
-function hasChaincodes(calls: readonly Call[]): (peer: ChannelPeer) => boolean {
+function hasChaincodes(
+  calls: readonly Call[],
+  sequence: 'defined' | 'any' = 'defined',
+): (peer: ChannelPeer) => boolean {
   return ({ chaincodes }) =>
     calls.every(
       ({ message, definition }) =>
         definition === null ||
-        chaincodes.some(({ name, version }) => name === message.getName() && version === String(definition.sequence)),
+        chaincodes.some(
+          ({ name, version }) =>
+            name === message.getName() && (sequence === 'any' || version === String(definition.sequence)),
+        ),
     );
 }

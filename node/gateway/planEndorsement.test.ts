@@ -1,5 +1,6 @@
 import { peer } from '@hyperledger/fabric-protos';
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { UpgradeInProgressError } from '#node/discovery/discoveryError.ts';
 import type { EndorsementPlan } from '#node/discovery/endorsementPlan.ts';
 import type { ChannelPeer } from '#node/gossip/gossipPeer.ts';
 import type { PeerChannel } from '#node/peer/peerChannel.ts';
@@ -41,6 +42,27 @@ const plan = async (modules: GatewayModules, first: GatewayEndorser | null = nul
 
 const isGuarded = (interest: peer.ChaincodeInterest): boolean =>
   interest.getChaincodesList().every((call) => !call.getNoPrivateReads());
+
+describe('a proposal during a chaincode upgrade', () => {
+  afterEach(() => void vi.useRealTimers());
+
+  it.each([
+    ['waits for peers that announce the new definition 200 ms later', 200, ['a']],
+    ['is refused if they have not announced it after a second', Infinity, 'FAILED_PRECONDITION'],
+  ])('%s', async (_, lagMs, expected) => {
+    vi.useFakeTimers();
+    const announcedAt = Date.now() + lagMs;
+    const refuses = (): boolean => {
+      if (Date.now() < announcedAt) {
+        throw new UpgradeInProgressError('not_installed', 'not installed');
+      }
+      return false;
+    };
+    const outcome = plan(modulesOf([{ a: 1 }], { refuses })).catch(({ status }: { status: string }) => status);
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(await outcome).toEqual(expected);
+  });
+});
 
 describe('the combinations of endorsers', () => {
   it('start with those that need the fewest further calls', async () => {

@@ -1,5 +1,6 @@
 import { peer } from '@hyperledger/fabric-protos';
 import { shuffled } from '#node/deliver/ordererEndpoints.ts';
+import { UpgradeInProgressError } from '#node/discovery/discoveryError.ts';
 import type { EndorsementPlan, EndorserGroup } from '#node/discovery/endorsementPlan.ts';
 import { RpcError } from '#node/grpc/rpcError.ts';
 import type { PeerChannel } from '#node/peer/peerChannel.ts';
@@ -15,6 +16,10 @@ export interface RankedPlan {
 }
 
 export const NO_COMBINATION = 'no combination of peers can be derived which satisfy the endorsement policy';
+
+/** Peers commit a new chaincode definition at slightly different times, so a proposal waits up to a second for the others. */
+const UPGRADE_RETRIES = 40;
+const UPGRADE_RETRY_MS = 25;
 
 export function interestIn(chaincode: string): peer.ChaincodeInterest {
   const call = new peer.ChaincodeCall();
@@ -36,7 +41,7 @@ export async function planEndorsement(
 ): Promise<RankedPlan> {
   let plan: EndorsementPlan;
   try {
-    plan = await planner.plan(channel.channelId, interest);
+    plan = await planAfterUpgrade(() => planner.plan(channel.channelId, interest));
   } catch (cause) {
     throw new RpcError('FAILED_PRECONDITION', `${NO_COMBINATION}: ${textOfError(cause)}`, { cause });
   }
@@ -91,6 +96,19 @@ export async function planForTransientData(
       );
     }
     throw error;
+  }
+}
+
+async function planAfterUpgrade(plan: () => Promise<EndorsementPlan>): Promise<EndorsementPlan> {
+  for (let retries = 0; ; retries++) {
+    try {
+      return await plan();
+    } catch (error) {
+      if (!(error instanceof UpgradeInProgressError) || retries === UPGRADE_RETRIES) {
+        throw error;
+      }
+    }
+    await new Promise((resolve) => setTimeout(resolve, UPGRADE_RETRY_MS));
   }
 }
 

@@ -93,9 +93,14 @@ describe.each(all)("Discovery at FTL's and Go's peers of one channel ($release)"
   });
 
   it('finds the same endorsers', async () => {
-    const [ours, go] = await atBoth('endorsers', '--channel', CHANNEL, '--chaincode', 'every');
-    const [[one], [other]] = [ours, go] as [[Descriptor], [Descriptor]];
-    expect(layoutsOf(one)).toEqual(layoutsOf(other));
-    expect(layoutsOf(one)).toMatchObject([{ Org1MSP: { count: 1 }, Org2MSP: { count: 1 } }]);
+    let [ours, go]: (readonly object[] | undefined)[] = [];
+    // The answers contain ledger heights, which may still be on their way.
+    await until('both have heard the same heights', async () => {
+      const answers = await atBoth('endorsers', '--channel', CHANNEL, '--chaincode', 'every');
+      [ours, go] = answers.map((answer) => layoutsOf((answer as [Descriptor])[0]));
+      return isDeepStrictEqual(ours, go);
+    });
+    expect(ours).toEqual(go);
+    expect(ours).toMatchObject([{ Org1MSP: { count: 1 }, Org2MSP: { count: 1 } }]);
   });
 });
