@@ -8,8 +8,8 @@ import { SimulatedNode } from './simulatedNode.ts';
 
 export const ROUNDS_PER_TICK = 4;
 const ELECTION_TICK = 10;
-/** A healed cluster needs far fewer, also after several split votes. */
-export const ROUNDS_TO_RECOVER = 40 * ELECTION_TICK * ROUNDS_PER_TICK;
+/** Enough for several split votes, and for a new voter that gets the whole log with one entry per round trip. */
+export const ROUNDS_TO_RECOVER = 120 * ELECTION_TICK * ROUNDS_PER_TICK;
 
 /** `TEST_SEED` is the first seed, and `TEST_RUNS` their number. */
 export function simulationSeeds(defaultRuns: number): readonly number[] {

@@ -21,7 +21,7 @@ async function simulate(seed: number, size: number) {
     for (let round = 0; round < ROUNDS_TO_RECOVER && !(simulation.isSettled && orderers.pending === 0); round++) {
       await orderers.round();
     }
-    // An orderer that was removed from the channel cannot hand over what it still keeps.
+    // A removed orderer passes its messages on through Broadcast, which is not simulated.
     const owed = [...orderers.acceptedBy].filter(([, id]) => simulation.invariants.voters.includes(id));
     return {
       ...orderers.counts,

@@ -38,7 +38,8 @@ export interface Restored {
  * 3. Apply `snapshot`, then `committed`, with `applyConfChange` for each change of membership.
  * 4. Call `advance`.
  *
- * The node takes ticks, messages and proposals during all steps.
+ * Committed `normal` entries that an earlier `Ready` saved may be applied first. The node takes ticks, messages and proposals during all
+ * steps.
  */
 export interface Ready {
   /** Null if it is unchanged. */

@@ -156,6 +156,12 @@ describe('a RaftNode that follows', () => {
     });
   });
 
+  it('commits only as far as an append has shown its log to match', () => {
+    const node = follower({ entries: [entry(1, 11), entry(1, 12)] });
+    receive(node, { type: 'append', term: 2, index: 11, logTerm: 1, commit: 12 });
+    expect(node.status.commit).toBe(11);
+  });
+
   it('saves an entry again that a new leader replaced while it was being saved', () => {
     const node = follower();
     receive(node, { type: 'append', index: 10, logTerm: 1, entries: [entry(1, 11), entry(1, 12)] });
