@@ -23,9 +23,12 @@ export class MessageRouter {
     this.#modules = modules;
   }
 
-  /** Resolves when the connection has taken all forwarded messages, or has failed. */
-  async forwarded(): Promise<void> {
-    await this.#lastForward?.catch(() => {});
+  /** Resolves when the connection has taken all forwarded messages or has failed, or after a time. */
+  async forwarded(limitMs: number): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const timer = this.#context.clock.after(limitMs, resolve);
+    await Promise.race([this.#lastForward?.catch(() => {}), promise]);
+    timer.cancel();
   }
 
   /** @returns for a forward, a promise that rejects if the message may not have left this node */

@@ -137,7 +137,10 @@ export class RaftChain {
     if (this.#applier.isCatchingUp) {
       return 'this orderer is catching up with the cluster';
     }
-    return this.hasLeader ? `no Raft leader: consenter ${this.#leader} leads, but cannot be reached` : 'no Raft leader';
+    const hasRemoteLeader = this.hasLeader && this.#leader !== this.#context.id;
+    return hasRemoteLeader
+      ? `no Raft leader: consenter ${this.#leader} leads, but cannot be reached`
+      : 'no Raft leader';
   }
 
   start(): void {
@@ -195,17 +198,15 @@ export class RaftChain {
         (proposer.isFinishing && proposer.isIdle) || this.activeNodes.length <= this.#modules.node.voters.length / 2
       );
     };
-    // The only consenter depends on nobody, and nobody else would order its messages.
-    while (!(await until(isDone, HAND_OVER_MS)) && isAlone() && !this.#context.signal.aborted);
+    // Nobody else would order the messages of the only consenter, so it goes on for as long as it makes progress.
+    let applied: number;
+    do {
+      applied = this.#applier.index;
+    } while (!(await until(isDone, HAND_OVER_MS)) && isAlone() && this.#applier.index > applied);
     if (this.#duties.proposer !== null) {
       await this.#duties.transfer();
     }
-    let isForwarded = false;
-    void this.router.forwarded().then(() => {
-      isForwarded = true;
-      this.#context.changed();
-    });
-    await until(() => isForwarded, HAND_OVER_MS);
+    await this.router.forwarded(HAND_OVER_MS);
   }
 
   /** Abort the context's signal first. */

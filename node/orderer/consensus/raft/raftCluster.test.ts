@@ -1,8 +1,10 @@
+import { cpSync, renameSync, rmSync } from 'node:fs';
 import { orderer } from '@hyperledger/fabric-protos';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
 import { allBlocks, broadcast } from '#test/kit/orderer/openOrderer.ts';
+import { OrdererCluster } from '#test/kit/orderer/ordererCluster.ts';
 import { raftMetric, TickedCluster } from '#test/kit/orderer/tickedCluster.ts';
 import { until } from '#test/kit/until.ts';
 import { consenterMetadataOf } from '../../blockWriter.ts';
@@ -38,6 +40,12 @@ async function elected(nodes: readonly ClusterNode[]): Promise<ClusterNode> {
   return (await leaderOf(nodes)) as ClusterNode;
 }
 
+const refuses = ({ chain }: ClusterNode): Promise<boolean> =>
+  chain.consenter.waitReady().then(
+    () => false,
+    () => true,
+  );
+
 const hashesOf = async (node: ClusterNode) => (await allBlocks(node.orderer)).map(({ hash }) => Buffer.from(hash));
 
 describe('a Raft cluster of three', () => {
@@ -62,9 +70,11 @@ describe('a Raft cluster of three', () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
+    const before = await cluster.send(a, 1);
+    await ticked.ordered(a, nodes, before);
     a.cut();
     const waiting = await cluster.send(a, 2);
-    await ticked.tick([a], () => ticked.log.some((line) => line.startsWith('Broadcast refuses messages')));
+    await ticked.tick([a], () => refuses(a));
     expect(await broadcast(a.orderer, [cluster.network.transaction()])).toEqual([
       { status: 'SERVICE_UNAVAILABLE', info: 'no Raft leader' },
     ]);
@@ -73,7 +83,7 @@ describe('a Raft cluster of three', () => {
     await ticked.elect(b, [b, c]);
     const meanwhile = await cluster.send(b, 1);
     a.heal();
-    const all = [...meanwhile, ...waiting];
+    const all = [...before, ...meanwhile, ...waiting];
     expect(await ticked.ordered(b, nodes, all)).toEqual([all, all, all]);
   });
 
@@ -104,7 +114,6 @@ describe('a Raft cluster of three', () => {
     const append = vi.spyOn(ChannelLedger.prototype, 'append');
     const first = await cluster.send(a, 1);
     await ticked.ordered(a, nodes, first);
-    // Only the leader is connected, and cannot commit, until its own write is known to be the one that fails.
     const ledgerOfLeader = append.mock.contexts.find((ledger) => (ledger as ChannelLedger).bundle === a.chain.bundle);
     append.mockRestore();
     vi.spyOn(ledgerOfLeader as ChannelLedger, 'append').mockRejectedValue(new Error('no space left'));
@@ -118,6 +127,44 @@ describe('a Raft cluster of three', () => {
     await ticked.tick([a, successor], () => a.chain.height === 4);
     expect(await ticked.ordered(successor, nodes, all)).toEqual([all, all, all]);
     expect(a.chain.failure).toBeNull();
+  });
+});
+
+describe('a Raft consenter with a problem of its own', () => {
+  it('stops with the cause and the way out if it returns without entries that it has confirmed', async () => {
+    await using ticked = await three();
+    const { cluster, nodes } = ticked;
+    const [a, b, c] = nodes;
+    await c.stop();
+    cpSync(c.folder, `${c.folder}.backup`, { recursive: true });
+    await c.start();
+    await ticked.ordered(a, nodes, await cluster.send(a, 3));
+    await c.stop();
+    rmSync(c.folder, { recursive: true });
+    renameSync(`${c.folder}.backup`, c.folder);
+    await c.start();
+    await ticked.tick([a], () => c.chain.failure !== null);
+    expect(c.chain.failure).toMatch(/^the chain stopped: .* was lost, damaged or replaced\. Remove the node/u);
+    expect(c.role).toBe('consenter failed');
+    await ticked.ordered(a, [a, b], await cluster.send(b, 1));
+  });
+
+  it('names a client certificate that the channel does not list, and refuses messages', async () => {
+    await using cluster = await OrdererCluster.start({
+      size: 2,
+      modules: (node, real) => ({ cluster: { ...real, clientCertificate: node.newCertificate().pem } }),
+    });
+    await cluster.joinAll({}, cluster.nodes.slice(0, 1));
+    await cluster.reconfigure(cluster.nodes);
+    await until(() => cluster.node(0).chain.failure !== null);
+    expect(await broadcast(cluster.node(0).orderer, [cluster.network.transaction()])).toEqual([
+      {
+        status: 'SERVICE_UNAVAILABLE',
+        info: expect.stringMatching(
+          /^General.Cluster.ClientCertificate does not have the public key .* Restart it with/u,
+        ),
+      },
+    ]);
   });
 });
 

@@ -173,8 +173,12 @@ export class RaftConsenter implements Consenter {
   }
 
   #changed(): void {
-    if (!this.#stop.signal.aborted) {
-      this.#chain?.update();
+    try {
+      if (!this.#stop.signal.aborted) {
+        this.#chain?.update();
+      }
+    } catch (error) {
+      this.#fail(error);
     }
     for (const check of this.#conditions) {
       check();

@@ -144,9 +144,9 @@ export class Replica {
       return;
     }
     events.heard(from);
+    this.flush();
     this.active.update(node.leader, node.voters);
     this.active.heard(from, metadata);
-    this.flush();
     changed();
   }
 
