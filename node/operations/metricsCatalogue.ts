@@ -1,4 +1,5 @@
 import { Registry } from 'prom-client';
+import { raftMetrics } from '#node/orderer/consensus/raft/raftMetrics.ts';
 import { OrdererMetrics } from '#node/orderer/ordererMetrics.ts';
 import { commonMetrics, ordererNodeMetrics, peerMetrics } from './nodeMetrics.ts';
 import { labelNamesOf } from './statsdExporter.ts';
@@ -33,7 +34,10 @@ export function metricsCatalogue(): readonly MetricDescription[] {
 function declared(kind: NodeKind): Registry {
   const registry = new Registry();
   commonMetrics(registry, { version: '', folder: '', tracing: () => null });
-  const declare = { peer: [peerMetrics], orderer: [ordererNodeMetrics, (all: Registry) => new OrdererMetrics(all)] };
+  const declare = {
+    peer: [peerMetrics],
+    orderer: [ordererNodeMetrics, raftMetrics, (all: Registry) => new OrdererMetrics(all)],
+  };
   for (const room of declare[kind]) {
     room(registry);
   }

@@ -23,7 +23,7 @@ const DIFFERENT: readonly (readonly [series: RegExp, why: string])[] = [
   ],
   [/^gossip_comm_/, 'Go has no counter before the first'],
   [/^gossip_leader_election_/, 'Go says nothing of a leader by configuration'],
-  [/^consensus_etcdraft_(?:data_persist_duration|snapshot_block_number)/, 'of Raft, which our orderer does without'],
+  [/^consensus_etcdraft_data_persist_duration/, 'Go also counts the rounds of Raft that write nothing'],
   [/^endorser_proposal_validation_failures/, 'Go has no counter before the first'],
 ];
 /** Whoever made the network asked the orderer whether it is there, as often as it took. */

@@ -49,9 +49,11 @@ export function raftMetrics(registry: Registry): (channel: string) => ChannelMet
   const configProposals = new Counter(
     named('config_proposals_received', 'The total number of proposals received for config type transactions.'),
   );
-  const duplicates = new Counter(
-    named('duplicate_transactions', 'The number of transactions that this orderer sent again and then saw twice.'),
-  );
+  const duplicates = new Counter({
+    name: 'ftl_duplicate_transactions_total',
+    help: 'Extra copies in blocks of transactions that this orderer handed to a leader more than once.',
+    ...common,
+  });
   const persist = new HeldHistogram({
     ...named('data_persist_duration', 'The time taken for etcd/raft data to be persisted in storage (in seconds).'),
     buckets: DURATION_BUCKETS,
