@@ -110,13 +110,13 @@ describe.each(cases)("FTL's orderer in a channel that a Go orderer started (%s)"
     expect(blockFile(OURS).equals(blockFile(LEADER))).toBe(true);
   });
 
-  it('onboards from a later configuration block, and resumes that after a restart', async () => {
+  it('onboards from a later configuration block, and resumes that after a crash', async () => {
     await Promise.all([remove(OURS), remove(THEIRS)]);
     const block = await update((config) => (batchSize(config)['max_message_count'] = 8));
     await orderTransaction();
     await network.stopNode(LEADER);
     expect(await join(OURS, block)).toEqual(await join(THEIRS, block));
-    await network.stopNode(OURS);
+    await network.stopNode(OURS, 'SIGKILL');
     await network.startNode(OURS);
     await until('it says why it waits', async () => (await info(OURS)).reason !== undefined);
     expect(await info(OURS)).toEqual({

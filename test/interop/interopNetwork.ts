@@ -130,13 +130,13 @@ export class InteropNetwork implements AsyncDisposable {
     });
   }
 
-  /** Ends a node as an operator does. */
-  async stopNode(host: string): Promise<void> {
+  /** Ends a node as an operator does, or with SIGKILL as a crash does. */
+  async stopNode(host: string, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     const child = this.#processes.get(host);
     if (child !== undefined && child.exitCode === null && child.signalCode === null) {
       const { promise, resolve } = Promise.withResolvers<void>();
       child.once('exit', () => resolve());
-      child.kill('SIGTERM');
+      child.kill(signal);
       const timer = setTimeout(() => child.kill('SIGKILL'), STOP_MS);
       await promise;
       clearTimeout(timer);
