@@ -71,7 +71,7 @@ export function unopenedChannel(channelId: string, cause: string): Participant {
     channelId,
     height: 0,
     status: { relation: 'other', status: 'failed' },
-    failure: `cannot open the ledger: ${cause}. Restore its files and restart the orderer. If other orderers have the channel, you can instead remove it from this one and join it again`,
+    failure: `cannot open the ledger: ${cause}. Restore its files and restart the orderer. Or, if other orderers have the channel, remove this orderer from its consenters, remove the channel from this orderer, and add and join it again`,
     start: () => {},
     close: () => Promise.resolve(),
   };

@@ -123,7 +123,7 @@ export function clusterCompliance(name: string, setup: ClusterSetup): void {
       expect(new Set(await agreed())).toEqual(new Set(accepted));
     });
 
-    it('turns an orderer that was removed while it was down into a follower', async () => {
+    it('turns an orderer that was removed while it was down into a follower, which it stays after a restart', async () => {
       await send(first);
       await agreed();
       await last.kill();
@@ -132,6 +132,9 @@ export function clusterCompliance(name: string, setup: ClusterSetup): void {
       await agreed(without(last));
       await last.start();
       await becomes(last, 'follower active');
+      await last.stop();
+      await last.start();
+      expect(last.role).toBe('follower active');
       expect(new Set(await agreed())).toEqual(new Set(accepted));
     });
 
