@@ -7,6 +7,11 @@ import { OrdererCluster } from './ordererCluster.ts';
 import { OrdererNetwork, type TestChannelOptions } from './ordererNetwork.ts';
 
 const TICK_MS = 20;
+const POLL_MS = 3;
+/** A leader steps down after ten ticks without an answer, and answers take real time. So it ticks only at every so many polls. */
+const LEADER_POLLS = 15;
+/** Ends a wait in which a leader has stepped down all the same: its followers vote again only once their own time passes. */
+const STALLED_POLLS = 2000;
 
 /**
  * A cluster with real sockets and files, in which each orderer has a virtual clock. Time passes only for the orderers that a test names,
@@ -50,13 +55,22 @@ export class TickedCluster implements AsyncDisposable {
 
   /** Lets time pass for these orderers until the condition holds. */
   async tick(nodes: readonly ClusterNode[], condition: () => boolean | Promise<boolean>): Promise<void> {
-    while (!(await condition())) {
-      await Promise.all(nodes.map((node) => this.#clocks.get(node)?.run(TICK_MS)));
-      await delay(3);
+    for (let polls = 0; !(await condition()); polls++) {
+      for (const node of polls < STALLED_POLLS ? nodes : this.cluster.nodes) {
+        if (polls % LEADER_POLLS === 0 || (await raftMetric(node, 'is_leader')) !== 1) {
+          await this.#clocks.get(node)?.run(TICK_MS);
+        }
+      }
+      await delay(POLL_MS);
     }
   }
 
-  /** The same until something has ended. */
+  /** Lets this many ticks pass at once, for an orderer that waits for no answer. */
+  async skip(node: ClusterNode, ticks: number): Promise<void> {
+    await this.#clocks.get(node)?.run(ticks * TICK_MS);
+  }
+
+  /** Lets time pass until something has ended. */
   async during<T>(nodes: readonly ClusterNode[], running: Promise<T>): Promise<T> {
     let hasEnded = false;
     const ended = (): boolean => (hasEnded = true);
@@ -87,8 +101,12 @@ export class TickedCluster implements AsyncDisposable {
     return this.during([node], node.kill());
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.during(this.cluster.nodes, this.cluster.close());
+  async [Symbol.asyncDispose](): Promise<void> {
+    const { nodes } = this.cluster;
+    // A leader that still hears its followers would wait for a successor.
+    nodes.forEach((node) => node.cut());
+    await Promise.all(nodes.map((node) => this.skip(node, 20)));
+    await this.during(nodes, this.cluster.close());
   }
 }
 

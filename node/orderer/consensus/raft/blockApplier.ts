@@ -1,6 +1,6 @@
 import type { ChannelBundle } from '#node/channel/bundle.ts';
-import { BlockView } from '#node/protos/blockView.ts';
 import { isConfigBlock } from '#node/commit/envelopeForm.ts';
+import { BlockView } from '#node/protos/blockView.ts';
 import { OrdererError, textOfError } from '../../ordererError.ts';
 import { Wakeup } from '../../wakeup.ts';
 import { type ChainContext, microsecondsSince, RetriedWrites } from './chainContext.ts';

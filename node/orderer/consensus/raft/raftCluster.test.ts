@@ -9,6 +9,7 @@ import { raftMetric, TickedCluster } from '#test/kit/orderer/tickedCluster.ts';
 import { until } from '#test/kit/until.ts';
 import { consenterMetadataOf } from '../../blockWriter.ts';
 import { ChannelLedger } from '../../channelLedger.ts';
+import { RaftNode } from './core/raftNode.ts';
 
 type Three = readonly [ClusterNode, ClusterNode, ClusterNode];
 
@@ -74,6 +75,7 @@ describe('a Raft cluster of three', () => {
     await ticked.ordered(a, nodes, before);
     a.cut();
     const waiting = await cluster.send(a, 2);
+    await ticked.skip(a, 20);
     await ticked.tick([a], () => refuses(a));
     expect(await broadcast(a.orderer, [cluster.network.transaction()])).toEqual([
       { status: 'SERVICE_UNAVAILABLE', info: 'no Raft leader' },
@@ -187,12 +189,12 @@ describe('the consenters of a Raft channel', () => {
       await ticked.ordered(a, members, all);
     }
     await cluster.reconfigure([b, c], {}, a);
-    await until(() => a.role === 'follower active');
+    await ticked.tick([a], () => a.role === 'follower active');
     const leader = await elected([b, c]);
     const last = leader === b ? c : b;
     await ticked.elect(leader, [b, c]);
     await cluster.reconfigure([last]);
-    await until(() => leader.role === 'follower active');
+    await ticked.tick([leader], () => leader.role === 'follower active');
     all.push(...(await cluster.send(last, 1)));
     expect(await ticked.ordered(last, [a, b, c], all)).toEqual([all, all, all]);
     expect(await lastMetadata(last)).toMatchObject({ consenterIdsList: [last === b ? 2 : 3], nextConsenterId: 4 });
@@ -242,10 +244,10 @@ describe('the consenters of a Raft channel', () => {
     const [a, b] = cluster.nodes as unknown as Three;
     await cluster.joinAll();
     await ticked.elect(a);
-    const { append } = ChannelLedger.prototype;
-    vi.spyOn(ChannelLedger.prototype, 'append').mockImplementation(function (this: ChannelLedger, ...block) {
+    // The leader tries the second step again, and by then the other consenter is gone.
+    vi.spyOn(RaftNode.prototype, 'proposeConfChange').mockImplementationOnce(() => {
       b.cut();
-      return append.apply(this, block);
+      return null;
     });
     await cluster.reconfigure([a]);
     const all = await cluster.send(a, 1);
