@@ -1,3 +1,4 @@
+import { ChannelBundle } from '#node/channel/bundle.ts';
 import { joinOrderer, ordererChannel, ordererChannels } from '#node/client/participation.ts';
 import { channelConfig } from '#node/client/systemChaincodes.ts';
 import { raftMetric, isRaftLeader } from '../chaos/raftLeader.ts';
@@ -121,8 +122,9 @@ async function retire(removed: NetworkOrderer, context: StartContext): Promise<v
     const first = (await isAwake(host, context))
       ? connections.broadcasterOf(organization, orderer)
       : connections.broadcaster;
-    await updateOrdering(name, consenterChange(consenterProfile(folder, removed), false), context, first);
-    await awaitRemoval(name, removed, context);
+    const config = await updateOrdering(name, consenterChange(consenterProfile(folder, removed), false), context, first);
+    const batchTimeoutMs = ChannelBundle.fromConfig(name, config).orderer?.batchTimeoutMs ?? 0;
+    await awaitRemoval(name, removed, 2 * batchTimeoutMs, context);
   }
   onProgress(`stopping ${host}`);
   await stopProcess(folder.node(host).pid, GRACE_MS);
@@ -148,10 +150,12 @@ async function awaitPeers(channel: ChannelLayout, sequence: number, context: Sta
   );
 }
 
-/** Raft changes its members after the configuration block, and may need the vote of the removed orderer for that. */
+/** Raft changes its members after the configuration block, and may need the vote of the removed orderer for that. That orderer remains
+ * a consenter until it has passed its accepted transactions on. */
 async function awaitRemoval(
   channelId: string,
   { organization, orderer }: NetworkOrderer,
+  passOnMs: number,
   context: StartContext,
 ): Promise<void> {
   const { layout, connections, signal } = context;
@@ -159,7 +163,7 @@ async function awaitRemoval(
   const hasLeft = async () =>
     !(await ordererChannels(address, ASK_MS)).includes(channelId) ||
     (await ordererChannel(address, channelId, ASK_MS)).consensusRelation !== 'consenter';
-  await notices(orderer.host, hasLeft, context);
+  await notices(orderer.host, hasLeft, context, passOnMs);
   const remaining = servingOrderers(layout).map((one) => one.orderer);
   const leadsTheRest = async (one: OrdererLayout) =>
     (await isAwake(one.host, context)) &&
@@ -176,7 +180,7 @@ async function awaitRemoval(
 }
 
 /** Waits for a condition on a node that runs. @returns false after the time limit */
-async function notices(host: string, holds: () => Promise<boolean>, context: StartContext): Promise<boolean> {
+async function notices(host: string, holds: () => Promise<boolean>, context: StartContext, extraMs = 0): Promise<boolean> {
   const { signal } = context;
   const ask = async (): Promise<void> => {
     if ((await isAwake(host, context)) && !(await holds())) {
@@ -184,7 +188,7 @@ async function notices(host: string, holds: () => Promise<boolean>, context: Sta
     }
   };
   try {
-    await waitUntil(ask, { what: host, timeoutMs: NOTICE_MS, signal });
+    await waitUntil(ask, { what: host, timeoutMs: NOTICE_MS + extraMs, signal });
     return true;
   } catch {
     signal.throwIfAborted();
