@@ -122,7 +122,12 @@ async function retire(removed: NetworkOrderer, context: StartContext): Promise<v
     const first = (await isAwake(host, context))
       ? connections.broadcasterOf(organization, orderer)
       : connections.broadcaster;
-    const config = await updateOrdering(name, consenterChange(consenterProfile(folder, removed), false), context, first);
+    const config = await updateOrdering(
+      name,
+      consenterChange(consenterProfile(folder, removed), false),
+      context,
+      first,
+    );
     const batchTimeoutMs = ChannelBundle.fromConfig(name, config).orderer?.batchTimeoutMs ?? 0;
     await awaitRemoval(name, removed, 2 * batchTimeoutMs, context);
   }
@@ -180,7 +185,12 @@ async function awaitRemoval(
 }
 
 /** Waits for a condition on a node that runs. @returns false after the time limit */
-async function notices(host: string, holds: () => Promise<boolean>, context: StartContext, extraMs = 0): Promise<boolean> {
+async function notices(
+  host: string,
+  holds: () => Promise<boolean>,
+  context: StartContext,
+  extraMs = 0,
+): Promise<boolean> {
   const { signal } = context;
   const ask = async (): Promise<void> => {
     if ((await isAwake(host, context)) && !(await holds())) {

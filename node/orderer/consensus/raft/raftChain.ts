@@ -54,6 +54,7 @@ export class RaftChain {
   #leader = NO_NODE;
   #term = 0;
   #hasReadyLeader = false;
+  #dueIndex = 0;
   #activeNodes = -1;
   #isListed = true;
   #isEvicted = false;
@@ -245,7 +246,12 @@ export class RaftChain {
       this.#context.log.warn(`Broadcast refuses messages: ${this.refusal}. ${accepted.size} accepted messages wait`);
     }
     this.#duties.tick();
-    accepted.tick(this.#context.timing.tickMs, this.#applier.index < node.lastIndex || this.failure !== null);
+    // Under load some entries are always new, so the measure is the log as it was when this node last kept up.
+    const isBehind = this.#applier.index < Math.min(this.#dueIndex, node.lastIndex);
+    if (!isBehind) {
+      this.#dueIndex = node.lastIndex;
+    }
+    accepted.tick(this.#context.timing.tickMs, isBehind || this.failure !== null);
   }
 
   #unreachable(id: number): void {

@@ -39,7 +39,6 @@ export class AcceptedMessages {
   #settled: number[] = [];
   /** The next block to look through. */
   #height: number;
-  #sawBlock = false;
   #leader: { readonly id: number; readonly term: number } | null = null;
   /** After a hand-over that did not leave this node, one message a tick tries whether the leader can be reached again. */
   #flow: 'open' | 'blocked' | 'trying' = 'open';
@@ -188,13 +187,12 @@ export class AcceptedMessages {
     this.#remove(sequence);
   }
 
-  /** @param isBehind whether this node has entries or a snapshot that it has not applied */
+  /** @param isBehind whether this node has entries or a snapshot from before the last tick that it has not applied */
   tick(elapsedMs: number, isBehind: boolean): void {
-    // While this node is stuck, a message that it does not see may well be in a block.
-    if (!isBehind || this.#sawBlock) {
+    // While this node is stuck or catches up, a message that it does not see may well be in a block.
+    if (!isBehind) {
       this.#tracker.tick(elapsedMs, this.#section.batchTimeoutMs);
     }
-    this.#sawBlock = false;
     this.#handOverWaiting(true);
     if (this.#settled.length > 0 && !this.#isClosed) {
       this.#writing ??= this.#write();
@@ -362,7 +360,6 @@ export class AcceptedMessages {
   }
 
   #lookThrough(block: BlockView): void {
-    this.#sawBlock = true;
     // A ledger that lost its last blocks in a power failure gets them again.
     if (block.number < this.#height) {
       return;

@@ -77,6 +77,19 @@ describe('the hand-over tracker', () => {
     expect(after(tracker, SUSPECTED_LOSS_MS)).toEqual([]);
   });
 
+  it('does not repeat newer messages while a restarted orderer is still writing the blocks that it missed', () => {
+    const tracker = new HandOverTracker<Message>();
+    tracker.recover({ sequence: 1, content: contentOf(1) }, 1);
+    tracker.leaderReady(1);
+    tracker.add({ sequence: 2, content: contentOf(2) });
+    tracker.add({ sequence: 3, content: contentOf(3) });
+    expect(sequences(tracker.take())).toEqual([2, 3]);
+    const repeated = after(tracker, SUSPECTED_LOSS_MS);
+    // The copy from before the restart.
+    tracker.ordered(contentOf(1));
+    expect([...repeated, ...after(tracker, SUSPECTED_LOSS_MS)]).toEqual([]);
+  });
+
   it('repeats nothing while a slow leader orders one message after the other', () => {
     const tracker = handed(1, 2, 3, 4);
     for (const id of [1, 2, 3, 4]) {
