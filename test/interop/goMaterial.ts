@@ -4,16 +4,24 @@ import { stringify } from 'yaml';
 import type { Layout, OrganizationLayout } from '#localnet/layout.ts';
 import type { NetworkFolder } from '#localnet/networkFolder.ts';
 import type { GoTools } from './goTools.ts';
+import type { InteropOptions } from './interopLayout.ts';
+
+type OrderingOptions = Pick<InteropOptions, 'bft' | 'raft'>;
 
 const HOST = '127.0.0.1';
 
 /** A network's identities and genesis blocks, made anew by cryptogen and configtxgen in the place of ours. */
-export async function remakeWithGo(tools: GoTools, folder: NetworkFolder, layout: Layout, bft = false): Promise<void> {
+export async function remakeWithGo(
+  tools: GoTools,
+  folder: NetworkFolder,
+  layout: Layout,
+  ordering: OrderingOptions,
+): Promise<void> {
   const file = join(folder.path, 'cryptogen.yaml');
   writeFileSync(file, stringify(cryptogenConfig(layout)));
   rmSync(folder.cryptoConfig, { recursive: true });
   await tools.run('cryptogen', ['generate', `--config=${file}`, `--output=${folder.cryptoConfig}`]);
-  writeConfigtx(folder, layout, bft);
+  writeConfigtx(folder, layout, ordering);
   await remakeGenesis(tools, folder, layout);
 }
 
@@ -28,8 +36,10 @@ export async function remakeGenesis(tools: GoTools, folder: NetworkFolder, layou
 }
 
 /** `configtx.yaml`, with a profile named after each channel. */
-export function writeConfigtx(folder: NetworkFolder, layout: Layout, bft = false): void {
-  const text = stringify(configtx(folder, layout, bft ? smartBft : etcdRaft), { aliasDuplicateObjects: false });
+export function writeConfigtx(folder: NetworkFolder, layout: Layout, { bft = false, raft }: OrderingOptions): void {
+  const text = stringify(configtx(folder, layout, bft ? smartBft : (...all) => etcdRaft(...all, raft)), {
+    aliasDuplicateObjects: false,
+  });
   writeFileSync(join(folder.path, 'configtx.yaml'), text);
 }
 
@@ -57,8 +67,13 @@ interface Consensus {
   readonly keys: object;
 }
 
-function etcdRaft(folder: NetworkFolder, ordering: readonly OrganizationLayout[]): Consensus {
-  const keys = { OrdererType: 'etcdraft', EtcdRaft: { Consenters: consenters(folder, ordering) } };
+function etcdRaft(
+  folder: NetworkFolder,
+  ordering: readonly OrganizationLayout[],
+  raft: OrderingOptions['raft'],
+): Consensus {
+  const Consenters = consenters(folder, ordering).slice(0, raft?.consenters);
+  const keys = { OrdererType: 'etcdraft', EtcdRaft: { Consenters, Options: raft?.options } };
   return { capability: 'V2_0', keys };
 }
 
@@ -103,7 +118,7 @@ function consenters(folder: NetworkFolder, ordering: readonly OrganizationLayout
   );
 }
 
-function configtx(folder: NetworkFolder, layout: Layout, consensus: typeof etcdRaft): object {
+function configtx(folder: NetworkFolder, layout: Layout, consensus: typeof smartBft): object {
   const ordering = layout.organizations.filter(({ orderers }) => orderers.length > 0);
   const batchSize = { MaxMessageCount: 10, AbsoluteMaxBytes: '10 MB', PreferredMaxBytes: '2 MB' };
   const { capability, keys } = consensus(folder, ordering);

@@ -26,6 +26,7 @@ export class InteropNetwork implements AsyncDisposable {
   readonly #makers: Readonly<Record<string, Maker>>;
   readonly #mutualTls: boolean;
   readonly #peers: (host: string) => Environment;
+  readonly #orderers: (host: string) => Environment;
   readonly #processes = new Map<string, ChildProcess>();
 
   private constructor(tools: GoTools, folder: NetworkFolder, layout: Layout, options: InteropOptions) {
@@ -35,6 +36,7 @@ export class InteropNetwork implements AsyncDisposable {
     this.#makers = options.nodes ?? {};
     this.#mutualTls = options.mutualTls ?? false;
     this.#peers = options.peers ?? (() => ({}));
+    this.#orderers = options.ordererSettings ?? (() => ({}));
   }
 
   /** Makes the network and starts its nodes; nothing is joined. */
@@ -60,10 +62,10 @@ export class InteropNetwork implements AsyncDisposable {
     const network = new InteropNetwork(tools, folder, layout, options);
     try {
       if (options.material === 'go') {
-        await remakeWithGo(tools, folder, layout, options.bft);
+        await remakeWithGo(tools, folder, layout, options);
       } else {
-        writeConfigtx(folder, layout, options.bft);
-        if (options.bft === true) {
+        writeConfigtx(folder, layout, options);
+        if (options.bft === true || options.raft !== undefined) {
           await remakeGenesis(tools, folder, layout);
         }
       }
@@ -110,7 +112,7 @@ export class InteropNetwork implements AsyncDisposable {
         FABRIC_CFG_PATH: paths.folder,
         FABRIC_LOGGING_SPEC: 'info',
         ...this.#tlsEnvironment(host),
-        ...(orderer === undefined ? this.#peers(host) : {}),
+        ...(orderer === undefined ? this.#peers(host) : this.#orderers(host)),
         ...(maker === 'ours'
           ? { [`${orderer === undefined ? 'CORE' : 'ORDERER'}_FTL_TRACING_FILE`]: paths.records }
           : {}),
