@@ -34,6 +34,7 @@ const ALONE = { endStream: true };
  */
 export class ServerCall implements CallContext {
   readonly traceparent: string | null;
+  readonly userAgent: string | undefined;
   readonly #stream: ServerHttp2Stream;
   readonly #connection: ServerConnection;
   readonly #limits: CallLimits;
@@ -55,6 +56,7 @@ export class ServerCall implements CallContext {
     this.#connection = ServerConnection.of(stream);
     const { traceparent, 'grpc-encoding': encoding, 'grpc-timeout': timeout } = headers;
     this.traceparent = typeof traceparent === 'string' && TRACEPARENT.test(traceparent) ? traceparent : null;
+    this.userAgent = headers['user-agent'];
     this.#encoding = typeof encoding === 'string' ? encoding : 'identity';
     // `close` follows, and is handled below.
     stream.on('error', () => {});

@@ -12,6 +12,8 @@ export interface CallContext {
   readonly shownCertificate?: ClientCertificate | null;
   /** The client's W3C trace context from the call's metadata; null if it is missing or malformed. */
   readonly traceparent: string | null;
+  /** Names the client's gRPC library, such as `grpc-go/1.67.1`. */
+  readonly userAgent?: string | undefined;
   /** Aborted when the call is cancelled, its deadline passes, its connection breaks or the server stops. */
   readonly signal: AbortSignal;
   /** Makes the client use a new connection for its next calls. Running calls continue. */

@@ -73,6 +73,20 @@ describe.each(cases.map((one) => [one.title, one] as const))(
     });
     afterAll(() => stack.disposeAsync());
 
+    // The peers go on following during the other tests.
+    it('delivers to peers of both kinds from each orderer', async () => {
+      await joinPeers(network, ...Object.keys(PEERS));
+      for (const host of orderers.members) {
+        await orderers.update(host, endpoints([host]));
+        for (const peer of Object.keys(PEERS)) {
+          await until(`${peer} gets its blocks from ${host}`, async () => isSignedBy(await newestBlock(peer), host));
+          const block = await newestBlock(peer);
+          expect(block.hash).toEqual((await orderers.ledger(host))[block.number]?.hash);
+        }
+      }
+      await orderers.update(SINGLE, endpoints(Object.keys(makers)));
+    });
+
     it.each([SINGLE, FIRST, SECOND])('orders the transactions of all three while %s leads', async (host) => {
       await orderers.elect(host);
       await orderers.ordersForAll(20);
@@ -114,18 +128,6 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       expect(await orderers.leader()).not.toBe(leader);
     });
 
-    it('delivers to peers of both kinds from each orderer', async () => {
-      await joinPeers(network, ...Object.keys(PEERS));
-      for (const host of orderers.members) {
-        await orderers.update(host, onlyEndpoint(host));
-        for (const peer of Object.keys(PEERS)) {
-          await until(`${peer} gets its blocks from ${host}`, async () => isSignedBy(await newestBlock(peer), host));
-          const block = await newestBlock(peer);
-          expect(block.hash).toEqual((await orderers.ledger(host))[block.number]?.hash);
-        }
-      }
-    });
-
     it('adds an orderer of the first kind, which has a separate cluster listener', async () => {
       const port = await freePort();
       const { certificate, key } = network.folder.organization(network.ordering).node(SPARE).tls;
@@ -137,9 +139,6 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       };
       await network.stopNode(SPARE);
       await network.startNode(SPARE);
-      for (const host of Object.keys(makers)) {
-        await orderers.update(SINGLE, endpointChange(network.ordering.mspId, orderers.address(host), true));
-      }
       await orderers.elect(FIRST);
       await orderers.update(SINGLE, consenterChange(orderers.consenter(SPARE, port), true));
       await orderers.join(SPARE, (await orderers.configBlock(SINGLE)).bytes);
@@ -185,14 +184,6 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       await orderers.compareLedgers();
       const ordered = (await orderers.ordered(SINGLE)).filter((txId) => txId !== '');
       const distinct = new Set(ordered);
-      console.log(
-        'FIGURES',
-        ordered.length,
-        ordered.length - distinct.size,
-        [...orderers.accepted].map(
-          ([host, ids]) => `${makers[host]} ${ids.length} lost ${ids.filter((id) => !distinct.has(id)).length}`,
-        ),
-      );
       expect(ordered.length - distinct.size).toBeLessThan(ordered.length / 100);
       for (const peer of Object.keys(PEERS)) {
         await reaches(network.peerOf(peer), (await orderers.channel(SINGLE)).height);
@@ -203,11 +194,11 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       }
     });
 
-    /** Leaves peers no choice. */
-    function onlyEndpoint(host: string): ConfigChange {
+    /** Lists these orderers for peers. */
+    function endpoints(hosts: readonly string[]): ConfigChange {
       return (config) => {
         const changes = Object.keys(makers).map((one) =>
-          endpointChange(network.ordering.mspId, orderers.address(one), one === host),
+          endpointChange(network.ordering.mspId, orderers.address(one), hosts.includes(one)),
         );
         const next = changes.reduce((current, change) => change(current) ?? current, config);
         return next === config ? null : next;

@@ -26,8 +26,14 @@ export interface ClusterHandler {
   /**
    * The sender's next envelope waits for a returned promise, which is how a leader pushes back. Return nothing while there is room.
    * @param envelope a serialised `common.Envelope`, not checked yet
+   * @param isLastCopy whether the sender has forgotten the envelope, as Go's orderers do. Ours keep it until it is in a block
    */
-  onSubmit(from: number, envelope: Uint8Array, lastValidationSeq: number): Promise<void> | undefined;
+  onSubmit(
+    from: number,
+    envelope: Uint8Array,
+    lastValidationSeq: number,
+    isLastCopy: boolean,
+  ): Promise<void> | undefined;
   /**
    * A stream to a member could not be opened, or has ended. Any message that was sent on it may be lost. The next message opens a new
    * stream. Never called from within `sendConsensus` or `submit`, or after `close`.
@@ -56,6 +62,8 @@ export interface ChannelCluster {
    * for `General.Cluster.RPCTimeout`
    */
   submit(to: number, envelope: Uint8Array, lastValidationSeq: number): Promise<void>;
+  /** Resets the streams of submitted envelopes, so that the members discard those that they have not read. No failure is reported. */
+  cancelSubmits(): void;
   /** Sends what is queued if the connections take it, and ends the streams. Calling it again is not an error. */
   close(): void;
 }

@@ -50,6 +50,7 @@ async function receive(
   }
   const certificate = Certificate.fromDer(shown.der);
   const key = keyOf(certificate);
+  const isGo = context.userAgent?.includes('grpc-go/') === true;
   for await (const bytes of requests) {
     // The sender takes the rest of a broken stream for lost, and may have sent it again.
     context.signal.throwIfAborted();
@@ -76,7 +77,7 @@ async function receive(
     if (request.kind === 'consensus') {
       channel.handler.onConsensus(from, request.payload, request.metadata);
     } else {
-      const room = channel.handler.onSubmit(from, request.envelope, request.lastValidationSeq);
+      const room = channel.handler.onSubmit(from, request.envelope, request.lastValidationSeq, isGo);
       if (room !== undefined) {
         await room;
       }

@@ -51,8 +51,8 @@ export class EgressStream implements EgressQueue {
   #length = 0;
   #writing: Batch | null = null;
   #opened: OpenedStream | null = null;
-  /** Whether a stream is open or being opened. */
-  #running = false;
+  /** Identifies the stream that is open or being opened; null if there is none. */
+  #current: symbol | null = null;
   #scheduled = false;
   #timeout: NodeJS.Timeout | null = null;
   #closing: PromiseWithResolvers<void> | null = null;
@@ -109,12 +109,19 @@ export class EgressStream implements EgressQueue {
   async close(): Promise<void> {
     this.#modules.metrics?.queues.delete(this);
     this.#closing = Promise.withResolvers();
-    if (this.#running) {
+    if (this.#current !== null) {
       const timer = setTimeout(this.#closing.resolve, LINGER_MS);
       this.#flush();
       await this.#closing.promise;
       clearTimeout(timer);
-      this.#fail(new Error('the stream was closed'));
+      this.cancel();
+    }
+  }
+
+  /** Ends the stream at once, without reporting a failure. */
+  cancel(): void {
+    if (this.#current !== null) {
+      this.#discard(this.#unavailable('the stream was cancelled'));
     }
   }
 
@@ -132,8 +139,7 @@ export class EgressStream implements EgressQueue {
     batch.messages.push(message);
     batch.bytes += bytes;
     this.#length++;
-    if (!this.#running) {
-      this.#running = true;
+    if (this.#current === null) {
       void this.#run();
     } else if (!this.#scheduled && this.#writing === null) {
       this.#scheduled = true;
@@ -148,11 +154,12 @@ export class EgressStream implements EgressQueue {
 
   /** The life of one stream. */
   async #run(): Promise<void> {
-    let opened: OpenedStream | null = null;
+    const own = Symbol('stream');
+    this.#current = own;
     let reason: unknown = new Error('the consenter ended the stream');
     try {
-      opened = await this.#modules.connection.open();
-      if (!this.#running) {
+      const opened = await this.#modules.connection.open();
+      if (this.#current !== own) {
         opened.stream.cancel();
         return;
       }
@@ -164,8 +171,7 @@ export class EgressStream implements EgressQueue {
     } catch (error) {
       reason = error;
     }
-    // After a timeout, a newer stream may have taken its place.
-    if (opened === this.#opened) {
+    if (this.#current === own) {
       this.#fail(reason);
     }
   }
@@ -206,11 +212,24 @@ export class EgressStream implements EgressQueue {
     }
   }
 
-  /** Ends the stream and discards its messages. */
   #fail(reason: unknown): void {
+    const error = this.#unavailable(textOfError(reason), reason);
+    this.#discard(error);
+    if (this.#closing === null) {
+      this.#warn(error.message);
+      this.#modules.onFailure(error);
+    } else {
+      this.#closing.resolve();
+    }
+  }
+
+  /** Ends the stream and discards its messages. */
+  #discard(error: OrdererError): void {
     // A part of the running write may have arrived. Only what has certainly not left is rejected, because its sender repeats it at once.
     this.#writing?.written?.resolve();
-    const lost = this.#queue;
+    for (const batch of this.#queue) {
+      batch.written?.reject(error);
+    }
     this.#opened?.stream.cancel();
     clearTimeout(this.#timeout ?? undefined);
     this.#timeout = null;
@@ -218,17 +237,7 @@ export class EgressStream implements EgressQueue {
     this.#writing = null;
     this.#queue = [];
     this.#length = 0;
-    this.#running = false;
-    const error = this.#unavailable(textOfError(reason), reason);
-    for (const batch of lost) {
-      batch.written?.reject(error);
-    }
-    if (this.#closing === null) {
-      this.#warn(error.message);
-      this.#modules.onFailure(error);
-    } else {
-      this.#closing.resolve();
-    }
+    this.#current = null;
   }
 
   #unavailable(reason: string, cause?: unknown): OrdererError {

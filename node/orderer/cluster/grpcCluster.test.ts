@@ -200,6 +200,26 @@ describe('messages between consenters', () => {
     room.resolve();
   });
 
+  it('that the receiver has not read are discarded when the sender cancels its submits', async () => {
+    const { channel, sender, receiver } = await pair();
+    const room = Promise.withResolvers<void>();
+    receiver.room = room.promise;
+    await Promise.all(['a', 'stale'].map((one) => channel.submit(2, Buffer.from(one), 0)));
+    await first(receiver.received);
+    const unsent = channel.submit(2, Buffer.from('unsent'), 0);
+    channel.cancelSubmits();
+    await expect(unsent).rejects.toThrow('cancelled');
+    await channel.submit(2, Buffer.from('b'), 0);
+    await until(() => receiver.received.length === 2);
+    // The reset is ahead of a message that is sent now.
+    say(channel, 'c');
+    await until(() => receiver.received.length === 3);
+    room.resolve();
+    await until(async () => (await receiver.metric('ingress_stream_count'))[0] === ' 2');
+    expect(receiver.received).toEqual(['one 1 submits at 0: a', 'one 1 submits at 0: b', 'one 1: c']);
+    expect(sender.failures).toEqual([]);
+  });
+
   it('reach a member again after its restart, with one warning for repeated failures', async () => {
     const { channel, sender, receiver } = await pair();
     say(channel, 'before');

@@ -107,6 +107,12 @@ export class MemberChannel implements ChannelCluster {
     );
   }
 
+  cancelSubmits(): void {
+    for (const { link } of this.#members.values()) {
+      link.streams.submit.cancel();
+    }
+  }
+
   close(): void {
     if (!this.#closed) {
       this.configure([], this.#tlsRoots);

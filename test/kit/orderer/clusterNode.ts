@@ -190,6 +190,7 @@ export class ClusterNode {
           sendConsensus: (...message) => !this.#isCut && channel.sendConsensus(...message),
           submit: (...message) =>
             this.#isCut ? Promise.reject(new OrdererError('unavailable', 'cut off')) : channel.submit(...message),
+          cancelSubmits: () => channel.cancelSubmits(),
           close: () => channel.close(),
         };
       },

@@ -2,12 +2,14 @@ import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import type { ChannelCluster } from '../../cluster/cluster.ts';
 import { type OrdererError, textOfError } from '../../ordererError.ts';
+import type { AcceptedMessages } from './accepted/acceptedMessages.ts';
 import type { HandedMessage } from './accepted/acceptedTypes.ts';
 import type { BlockProposer, Proposal } from './blockProposer.ts';
 import type { ChainContext } from './chainContext.ts';
 
 export interface MessageRouterModules {
   readonly link: ChannelCluster;
+  readonly accepted: Pick<AcceptedMessages, 'accept' | 'isFull'>;
   /** Null unless this orderer leads. */
   readonly proposer: () => BlockProposer | null;
 }
@@ -46,19 +48,26 @@ export class MessageRouter {
 
   /**
    * A consenter that does not lead drops the message. Passing it on would duplicate it, because its sender hands it to the next leader.
+   * A Go orderer does not, so its message is kept like one of a client.
    * @returns a promise if the sender must wait before its next message
    */
-  submitted(from: number, bytes: Uint8Array, configSequence: number): Promise<void> | undefined {
+  submitted(from: number, bytes: Uint8Array, configSequence: number, isLastCopy: boolean): Promise<void> | undefined {
     const { metrics, log } = this.#context;
+    const { accepted } = this.#modules;
     const proposer = this.#modules.proposer();
-    if (proposer === null || proposer.isFinishing) {
+    const isLeading = proposer !== null && !proposer.isFinishing;
+    if (!isLeading && (!isLastCopy || accepted.isFull)) {
       metrics.proposalFailures.inc();
       return undefined;
     }
     try {
       const envelope = EnvelopeView.fromBytes(bytes);
       const kind = envelope.channelHeader.typeName === 'CONFIG' ? 'config' : 'normal';
-      return proposer.push({ envelope, kind, configSequence, from });
+      if (isLeading) {
+        return proposer.push({ envelope, kind, configSequence, from });
+      }
+      accepted.accept(envelope, kind, configSequence).catch(() => metrics.proposalFailures.inc());
+      return undefined;
     } catch (error) {
       if (!(error instanceof ProtoError)) {
         throw error;

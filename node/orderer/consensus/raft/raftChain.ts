@@ -68,7 +68,7 @@ export class RaftChain {
     const { node, storage, accepted, cluster, membership, evictionSuspicionMs } = modules;
     const link = cluster.open(context.support.channelId, {
       onConsensus: (from, payload, metadata) => this.#replica.receive(from, payload, metadata),
-      onSubmit: (from, envelope, sequence) => this.router.submitted(from, envelope, sequence),
+      onSubmit: (...submit) => this.router.submitted(...submit),
       onStreamFailure: (to, kind, error) => this.#streamFailed(to, kind, error),
     });
     const applier = new BlockApplier(
@@ -105,7 +105,7 @@ export class RaftChain {
       onRejected: ({ sequence }, error) =>
         sequence === undefined ? context.metrics.proposalFailures.inc() : accepted.drop({ sequence }, error),
     });
-    this.router = new MessageRouter(context, { link, proposer: () => this.#duties.proposer });
+    this.router = new MessageRouter(context, { link, accepted, proposer: () => this.#duties.proposer });
   }
 
   get membership(): Membership {
@@ -230,6 +230,10 @@ export class RaftChain {
       metrics.isLeader.set(leader === id ? 1 : 0);
     } else if (node.role === 'candidate') {
       log.info(`${id} became candidate at term ${term}`);
+    }
+    if (term !== this.#term) {
+      // The next leader gets these messages again. A deposed Go leader would pass on its copies too.
+      this.#link.cancelSubmits();
     }
     this.#leader = leader;
     this.#term = term;

@@ -2,6 +2,7 @@ import { cpSync, renameSync, rmSync } from 'node:fs';
 import { orderer } from '@hyperledger/fabric-protos';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { BlockView } from '#node/protos/blockView.ts';
+import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
 import { allBlocks, broadcast } from '#test/kit/orderer/openOrderer.ts';
 import { OrdererCluster } from '#test/kit/orderer/ordererCluster.ts';
@@ -10,6 +11,7 @@ import { until } from '#test/kit/until.ts';
 import { consenterMetadataOf } from '../../blockWriter.ts';
 import { ChannelLedger } from '../../channelLedger.ts';
 import { RaftNode } from './core/raftNode.ts';
+import { GrpcCluster } from '../../cluster/grpcCluster.ts';
 
 type Three = readonly [ClusterNode, ClusterNode, ClusterNode];
 
@@ -65,6 +67,23 @@ describe('a Raft cluster of three', () => {
     const all = [...first, ...pending, ...last];
     expect(await ticked.ordered(successor, [b, c], last)).toEqual([all, all]);
     expect(await hashesOf(b)).toEqual(await hashesOf(c));
+  });
+
+  it('passes on an envelope that a Go orderer submits to a follower, and drops one that its sender has kept', async () => {
+    const open = vi.spyOn(GrpcCluster.prototype, 'open');
+    await using ticked = await three();
+    const { cluster, nodes } = ticked;
+    const ids: string[] = [];
+    // Each orderer gets one of each, and the leader orders both of its own.
+    for (const isLastCopy of [false, true]) {
+      for (const [, handler] of open.mock.calls) {
+        const envelope = cluster.network.transaction();
+        await handler.onSubmit(3, envelope, 0, isLastCopy);
+        ids.push(EnvelopeView.fromBytes(envelope).channelHeader.txId);
+      }
+    }
+    const [ordered] = await ticked.ordered(nodes[0], nodes, ids.slice(3));
+    expect(ordered).toHaveLength(4);
   });
 
   it('lets a leader that is cut off accept, then refuse, stay healthy, and order what it accepted once', async () => {
