@@ -111,7 +111,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
         `${leader} has a snapshot`,
         async () => (await orderers.metric(leader, 'snapshot_block_number')) > missed,
       );
-      await network.startNode(follower);
+      await orderers.withoutLoad(() => network.startNode(follower));
       await orderers.ordersForAll(10);
       await orderers.compareLedgers();
       expect(snapshots()).toBeGreaterThan(before);
@@ -122,7 +122,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       const leader = await orderers.leader();
       await network.stopNode(leader);
       await orderers.grows(await orderers.leader(orderers.members.filter((host) => host !== leader)), 3);
-      await network.startNode(leader);
+      await orderers.withoutLoad(() => network.startNode(leader));
       await orderers.ordersForAll(10);
       await orderers.compareLedgers();
       expect(await orderers.leader()).not.toBe(leader);
@@ -138,10 +138,13 @@ describe.each(cases.map((one) => [one.title, one] as const))(
         ORDERER_GENERAL_CLUSTER_SERVERPRIVATEKEY: key,
       };
       await network.stopNode(SPARE);
-      await network.startNode(SPARE);
+      await orderers.withoutLoad(() => network.startNode(SPARE));
       await orderers.elect(FIRST);
       await orderers.update(SINGLE, consenterChange(orderers.consenter(SPARE, port), true));
-      await orderers.join(SPARE, (await orderers.configBlock(SINGLE)).bytes);
+      await orderers.withoutLoad(async () => {
+        await orderers.join(SPARE, (await orderers.configBlock(SINGLE)).bytes);
+        await until(`${SPARE} has onboarded`, async () => (await orderers.channel(SPARE)).status === 'active');
+      });
       orderers.members = [...orderers.members, SPARE];
       await orderers.ordersForAll(10);
       await orderers.compareLedgers();

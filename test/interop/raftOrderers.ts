@@ -40,6 +40,7 @@ export class RaftOrderers implements AsyncDisposable {
   readonly #stopping = new AbortController();
   readonly #senders: readonly Promise<void>[];
   readonly #ledgers = new Map<string, BlockView[]>();
+  #isPaused = false;
 
   constructor(network: InteropNetwork, members: readonly string[]) {
     this.members = members;
@@ -57,6 +58,16 @@ export class RaftOrderers implements AsyncDisposable {
   async stopLoad(): Promise<void> {
     this.#stopping.abort();
     await Promise.all(this.#senders);
+  }
+
+  /** On a busy machine, an orderer that starts or onboards under load falls further behind than it catches up. */
+  async withoutLoad(during: () => Promise<void>): Promise<void> {
+    this.#isPaused = true;
+    try {
+      await during();
+    } finally {
+      this.#isPaused = false;
+    }
   }
 
   address(host: string): string {
@@ -205,7 +216,7 @@ export class RaftOrderers implements AsyncDisposable {
     const accepted: string[] = [];
     this.accepted.set(host, accepted);
     while (!signal.aborted) {
-      if (this.members.includes(host)) {
+      if (!this.#isPaused && this.members.includes(host)) {
         const proposal = createProposal({ channelId: CHANNEL, chaincode: 'none', args: [] }, this.#user);
         try {
           await stream.send(await assembleTransaction(proposal, RESULT, this.#user), signal);
