@@ -174,7 +174,9 @@ export class RaftOrderers implements AsyncDisposable {
     for (const host of hosts) {
       await until(`${host} has ${height} blocks`, async () => (await this.channel(host)).height >= height);
       for (const block of (await this.ledger(host)).slice(0, height)) {
-        const parts = [block.hash, block.computedDataHash, consenterMetadataOf(block)];
+        // Go repeats the previous `raft_index` in a block that changes the consenters. The next block shows their IDs.
+        const metadata = lastConfigOf(block) === block.number ? [] : [consenterMetadataOf(block)];
+        const parts = [block.hash, block.computedDataHash, ...metadata];
         const content = `${parts.map(hex).join(' ')} ${lastConfigOf(block)}`;
         if ((first[block.number] ??= content) !== content) {
           throw new Error(
