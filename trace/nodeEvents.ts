@@ -65,6 +65,9 @@ export const STANDSTILLS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
 /** A continuing problem is reported every minute, so a report is valid a little longer than that. Microseconds. */
 export const REPORT_VALIDITY_US = 75_000_000;
 
+/** The `error` of a report that ends a problem because the node has stopped trying. It does not prove that anything works. */
+export const NO_LONGER_ATTEMPTED = 'no longer attempted';
+
 /** Key that all reports of the same problem of a node have in common. */
 export function eventKey(
   kind: NodeEventKind,

@@ -57,7 +57,10 @@ test('records how long the leader was silent before a follower gave it up', asyn
   await ledBy(2);
   await run(5);
   events.leader(0, 2);
-  expect(written).toEqual(['leader 0 term 2 6000000']);
+  expect(written).toEqual([
+    'leader 0 term 2 6000000',
+    'no_leader began no Raft leader: the last one has been silent for 6 s',
+  ]);
 });
 
 test('reports no problem on a follower that hears only its leader', async () => {
@@ -84,8 +87,21 @@ test('reports a lost quorum with the reason for each consenter', async () => {
   await run(30);
   expect(written.slice(1).map((one) => one.replace(/\d+ s$/, 'some s'))).toEqual([
     'no_leader began no Raft leader for some s',
-    'consenter_unreachable c/2 began failed to send to consenter 2: connect ECONNREFUSED',
+    'consenter_unreachable c/2 began connect ECONNREFUSED',
     'consenter_unreachable c/3 began consenter 3 has not responded for some s',
+  ]);
+});
+
+test('ends its report about a dead leader when it follows the next one, which alone calls the others', async () => {
+  await ledBy(2);
+  events.sendFailed(2, 'refused');
+  await run(4);
+  events.leader(3, 3);
+  await run(120, 3);
+  expect(written).toEqual([
+    'consenter_unreachable c/2 began refused',
+    'leader 3 term 3',
+    'consenter_unreachable c/2 ended no longer attempted',
   ]);
 });
 

@@ -87,7 +87,12 @@ export class ConsenterEvents {
     this.#term = term;
     this.#changedAt = now;
     // A consenter that votes for another one gives its leader up a little before its own timeout.
-    this.#recordLeader(silenceMs >= this.#electionTimeoutMs / 2 ? Math.round(silenceMs * 1000) : undefined);
+    const wasSilent = silenceMs >= this.#electionTimeoutMs / 2;
+    this.#recordLeader(wasSilent ? Math.round(silenceMs * 1000) : undefined);
+    if (wasSilent) {
+      const error = `no Raft leader: the last one has been silent for ${formatMillis(Math.round(silenceMs))}`;
+      this.#problems.began('leader', this.#problem('no_leader'), error);
+    }
     if (leader !== 0 && this.#others.size > 0) {
       this.#problems.works('leader', () => this.#problem('no_leader'));
     }
@@ -106,7 +111,7 @@ export class ConsenterEvents {
     }
   }
 
-  /** A connection or stream to another consenter failed. */
+  /** A connection or stream to another consenter failed. @param error names the consenter */
   sendFailed(id: number, error: string): void {
     const other = this.#others.get(id);
     if (other !== undefined) {
@@ -191,7 +196,7 @@ export class ConsenterEvents {
       }
       const silenceMs = Math.round(now - Math.max(heardAt, this.#changedAt));
       if (error !== null) {
-        this.#problems.failed(key, problem(), `failed to send to consenter ${id}: ${error}`);
+        this.#problems.failed(key, problem(), error);
       } else if (silenceMs > limit) {
         this.#problems.failed(key, problem(), `consenter ${id} has not responded for ${formatMillis(silenceMs)}`);
       }

@@ -1,3 +1,4 @@
+import { NO_LONGER_ATTEMPTED } from '#trace/nodeEvents.ts';
 import type { NodeProblem, Tracer } from './tracer.ts';
 
 const TICK_MS = 1000;
@@ -59,12 +60,27 @@ export class NodeProblems {
     subject.failedAt = now;
   }
 
-  /** For what is no longer attempted, so that nothing shows whether it works. */
+  /** A failure that needs no confirmation. */
+  began(key: string, problem: NodeProblem, error: string): void {
+    const subject = this.#subject(key);
+    if (!this.#isClosed && subject.reportedAt === null) {
+      subject.failure = { problem, since: performance.now(), error };
+      subject.reportedAt = performance.now();
+      this.#tracer.nodeEvent(problem, 'began', error);
+    }
+  }
+
+  /** For what is no longer attempted. An open problem ends, although nothing shows that it works again. */
   forget(key: string): void {
     const subject = this.#subjects.get(key);
-    if (subject !== undefined) {
-      subject.failure = null;
+    if (subject?.failure == null) {
+      return;
     }
+    if (!this.#isClosed && subject.reportedAt !== null) {
+      this.#tracer.nodeEvent(subject.failure.problem, 'ended', NO_LONGER_ATTEMPTED);
+    }
+    subject.failure = null;
+    subject.reportedAt = null;
   }
 
   /** Runs a check every second, unless it is still running. */

@@ -70,6 +70,22 @@ test.each([
   expect(forwardsOf(...records)).toEqual(forwards);
 });
 
+test('shows repeated attempts at one leader as one forward, and counts the time of the next from it', () => {
+  const retries = [2, 3, 4].map((second) =>
+    ofOrderer(second, 1, {
+      point: 'order.forward',
+      tx_id: TX,
+      stage: 'retry',
+      consensus: { node: 1, leader: 2, term: 2 },
+    }),
+  );
+  const { edges } = traceOf(accepted(2), ...retries, handedOver('leader_changed', 3, { duration_us: 4_000_000 }));
+  expect(edges.filter(({ held }) => held !== undefined).map(({ held, records }) => [held, records.length])).toEqual([
+    [{ reason: 'retry', durationUs: 1_000_000 }, 3],
+    [{ reason: 'leader_changed', durationUs: 6_000_000 }, 1],
+  ]);
+});
+
 test('leaves forwards out of the calls that stores count', () => {
   expect(outlineOf(traceOf(accepted(2))).ownEdges.map(({ point }) => point)).toEqual(['broadcast']);
 });

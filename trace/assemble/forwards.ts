@@ -30,10 +30,19 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
       continue;
     }
     const to = leader === node ? orderer : network.consenter(channel, leader);
+    const before = drafts.findLast(({ from }) => from?.id === orderer.id);
+    // An orderer tries a leader that is down at every tick.
+    if (reason === 'retry' && before?.held?.reason === 'retry' && before.consensus?.term === term) {
+      before.records.push(item.id);
+      continue;
+    }
     const draft = draftEdge('forward', orderer, to, 'record');
     draft.start = item;
     draft.consensus = { leader: to.id, term };
-    draft.held = reason === undefined ? undefined : { reason, durationUs: ftl.duration_us ?? 0 };
+    if (reason !== undefined) {
+      const sinceUs = before === undefined || reason === 'restart' ? 0 : item.at - before.start!.at;
+      draft.held = { reason, durationUs: Math.max(ftl.duration_us ?? 0, sinceUs) };
+    }
     draft.records.push(item.id);
     drafts.push(draft);
   }

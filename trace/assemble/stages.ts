@@ -56,10 +56,11 @@ export function blockSpansOf(
   }
   commits.sort((a, b) => a.at! - b.at! || (a.draft.to.id < b.draft.to.id ? -1 : 1));
   const final = ordered.filter((item) => !isProposal(item));
-  const isCreationKnown = final.some(({ ftl }) => ftl.stage === 'created');
+  const isTimedByCreation = final.some(({ ftl }) => ftl.stage === 'created');
   const wroteAt = orderedAt(final, offsets);
   // An orderer that was down writes the block after peers have committed it.
-  const isLate = wroteAt !== null && !isCreationKnown && commits.some(({ at }) => at! + TOLERANCE_US < wroteAt);
+  const isLate = wroteAt !== null && !isTimedByCreation && commits.some(({ at }) => at! + TOLERANCE_US < wroteAt);
+  const isCreationKnown = isTimedByCreation || (final.length < ordered.length && wroteAt !== null && !isLate);
   return { span: { from, to }, isCreationKnown, writtenAt: isLate ? null : wroteAt, commits, arrivals };
 }
 

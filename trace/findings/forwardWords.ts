@@ -31,5 +31,5 @@ export function lateForwards({ edges }: Pick<TraceWithoutFindings, 'edges'>): Te
         ? []
         : TEXTS[held.reason]({ orderer: { node: from }, duration: { durationUs: held.durationUs } }),
     )
-    .slice(0, MAX_SENTENCES);
+    .slice(-MAX_SENTENCES);
 }

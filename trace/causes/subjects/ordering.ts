@@ -69,7 +69,7 @@ export const ORDERING: Subject = {
       patterns: [
         /Failed to send StepRequest to (?<consenter>\d+)/,
         /Failed sending to (?<consenter>\d+): /,
-        /failed to send to consenter (?<consenter>\d+): /,
+        /cannot send to consenter (?<consenter>\S+): /,
       ],
       rank: 'symptom',
       example: 'Failed to send StepRequest to 3, because: aborted',
@@ -231,6 +231,7 @@ export const ORDERING: Subject = {
       patterns: [
         /channel \S+ is not serviced by me/,
         /orderer is a follower of channel/,
+        /orderer is no longer a consenter of channel/,
         /failed to detect self ID/,
         /Could not find -----BEGIN CERTIFICATE/,
       ],

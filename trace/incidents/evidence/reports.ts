@@ -1,5 +1,5 @@
 import type { Network } from '../../topology/network.ts';
-import type { NodeEventKind } from '../../nodeEvents.ts';
+import { NO_LONGER_ATTEMPTED, type NodeEventKind } from '../../nodeEvents.ts';
 import type { NodeNames } from './nodeNames.ts';
 
 /** One record of a problem or of its end. Unlike a `NodeEvent`, it keeps the time and the words of each occurrence. */
@@ -30,7 +30,7 @@ export interface LeaderView {
 export function reportsOf({ facts }: Network, names: NodeNames): Report[] {
   return facts.flatMap(({ id, record }): Report[] => {
     const { point, event, sender, receiver, channel, stage, error, source } = record.ftl;
-    if (point !== 'node.event' || event === undefined) {
+    if (point !== 'node.event' || event === undefined || error === NO_LONGER_ATTEMPTED) {
       return [];
     }
     return [

@@ -70,7 +70,9 @@ export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransa
     known.push(symptom);
     symptoms.set(node, known);
   };
-  for (const report of timeline.reports.filter((one) => !one.isEnd && !isWaitAtStart(timeline, one))) {
+  for (const report of timeline.reports.filter(
+    (one) => !one.isEnd && !isWaitAtStart(timeline, one) && !isRetirement(timeline, one),
+  )) {
     const { at, node, kind, source, message } = report;
     if (source === 'probe') {
       add(node, { type: 'probe', at, report, seen: seenIn(report) });
@@ -111,6 +113,12 @@ export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransa
     list.sort(byTime);
   }
   return symptoms;
+}
+
+/** An orderer is stopped after it has been removed from all its channels. */
+function isRetirement(timeline: Timeline, { at, node, kind }: Report): boolean {
+  const channels = kind === 'stopped' ? [...timeline.node(node).channels] : [];
+  return channels.length > 0 && channels.every((channel) => consentersOf(timeline, channel).isRemovedAt(node, at));
 }
 
 /** A starting peer asks for CouchDB's root until it responds, and does nothing else. If it goes on, CouchDB has come up. */
@@ -190,9 +198,12 @@ function* reported(timeline: Timeline): Generator<Raw> {
 /** `peer.gossip.aliveExpirationTimeout` by default. */
 const GOSSIP_EXPIRY_MS = 25 * SECOND;
 
+const HEARTBEAT_AGE = /last heartbeat was observed (?:(\d+)m)?([\d.]+)s ago/;
+const SILENCE = /^consenter \d+ has not responded for (?:(\d+) min )?([\d.]+) s$/;
+
 /** Missing heartbeats are reported long after the last one. If the node worked until shortly before the report, that refutes it. */
 function silentSince(timeline: Timeline, node: string, { at, message }: Report): number {
-  const [, minutes = 0, seconds] = /last heartbeat was observed (?:(\d+)m)?([\d.]+)s ago/.exec(message) ?? [];
+  const [, minutes = 0, seconds] = HEARTBEAT_AGE.exec(message) ?? SILENCE.exec(message) ?? [];
   const isGossip = message.startsWith('Closing connection to ');
   if (seconds === undefined && !isGossip) {
     return at;
