@@ -75,6 +75,8 @@ export const Edge = z.object({
   consensus: z.object({ leader: z.string().nullable(), term: z.int() }).optional(),
   /** For a `forward` that was late or not the first: why, and how long the orderer had held the transaction before `at`. */
   held: z.object({ reason: z.enum(FORWARD_REASONS), durationUs: z.number() }).optional(),
+  /** For a `forward`: the orderer had to hand the transaction over again afterwards. */
+  repeated: z.literal(true).optional(),
   /** The peer had the block from another node; this copy arrived later or is not known to have arrived. */
   redundant: z.literal(true).optional(),
   /** Time before clock correction, if it differs. */

@@ -24,6 +24,7 @@ export interface EdgeDraft {
   method: GossipMethod | undefined;
   consensus: Edge['consensus'];
   held: Edge['held'];
+  repeated: boolean;
   /** The peer had the block from another node. */
   redundant: boolean;
   readonly records: string[];
@@ -50,6 +51,7 @@ export function draftEdge(
     method: undefined,
     consensus: undefined,
     held: undefined,
+    repeated: false,
     redundant: false,
     records: [],
   };

@@ -40,8 +40,16 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
     draft.start = item;
     draft.consensus = { leader: to.id, term };
     if (reason !== undefined) {
+      if (before !== undefined) {
+        before.repeated = true;
+      }
       const sinceUs = before === undefined || reason === 'restart' ? 0 : item.at - before.start!.at;
-      draft.held = { reason, durationUs: Math.max(ftl.duration_us ?? 0, sinceUs) };
+      // An attempt that failed at the former leader is recorded as a retry.
+      const isNewTerm = reason === 'retry' && before !== undefined && before.consensus?.term !== term;
+      draft.held = {
+        reason: isNewTerm ? 'leader_changed' : reason,
+        durationUs: Math.max(ftl.duration_us ?? 0, sinceUs),
+      };
     }
     draft.records.push(item.id);
     drafts.push(draft);

@@ -124,6 +124,9 @@ function writeEdge(one: TimedEdge, seq: number, codes: ReadonlyMap<string, strin
   if (draft.held !== undefined) {
     edge.held = draft.held;
   }
+  if (draft.repeated) {
+    edge.repeated = true;
+  }
   if (draft.redundant) {
     edge.redundant = true;
   }

@@ -98,11 +98,11 @@ export function toneOfStatus(status: number | string | null, error?: string): To
   return status === 0 || (status >= 200 && status < 300) ? 'good' : 'bad';
 }
 
-/** The outcome of an edge. A block that arrived and a forward have no status, and count as successes. */
-export function toneOfEdge(edge: Pick<Edge, 'point' | 'status' | 'error' | 'source'>): Tone {
+/** The outcome of an edge. A block that arrived and the last forward have no status, and count as successes. */
+export function toneOfEdge(edge: Pick<Edge, 'point' | 'status' | 'error' | 'source' | 'repeated'>): Tone {
   const tone = toneOfStatus(edge.status, edge.error);
   const arrived = (edge.point === 'deliver' || edge.point === 'gossip') && edge.source === 'record';
-  return tone === 'unknown' && (arrived || edge.point === 'forward') ? 'good' : tone;
+  return tone === 'unknown' && (arrived || (edge.point === 'forward' && edge.repeated !== true)) ? 'good' : tone;
 }
 
 /** Mildest first. */

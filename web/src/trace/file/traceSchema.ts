@@ -35,6 +35,7 @@ const edge = z.looseObject({
   held: z.optional(
     z.looseObject({ reason: z.enum(['no_leader', 'leader_changed', 'retry', 'restart']), durationUs: z.number() }),
   ),
+  repeated: z.optional(z.literal(true)),
   rawAt: z.optional(text),
   rawRespondedAt: z.optional(text),
   records: ids,
