@@ -5,7 +5,8 @@ const MEMBERS = [1, 2, 3].map((id) => ({ id, endpoint: `orderer${id}:7050` }));
 let written: string[];
 let events: ConsenterEvents;
 
-const line = (...words: unknown[]) => void written.push(words.filter((word) => word !== undefined).join(' '));
+const line = (...words: (string | number | undefined)[]) =>
+  void written.push(words.filter((word) => word !== undefined).join(' '));
 
 beforeEach(() => {
   vi.useFakeTimers();

@@ -38,11 +38,12 @@ export function sortOutProposals(network: Network, channel: string, items: reado
   };
 }
 
+const termOf = ({ ftl }: Item) => ftl.consensus?.term;
+
 /** The times alone do not tell, because a frozen leader creates its pending block when it wakes up. */
 function ofLatestTerm(network: Network, channel: string, created: readonly Item[]): Item {
   const electedAt = ({ clock, at }: Item) =>
     (clock === null ? null : leaderSeenBy(network, channel, clock.id, at + 1))?.since ?? Number.MIN_SAFE_INTEGER;
-  const termOf = ({ ftl }: Item) => ftl.consensus?.term;
   if (created.every((item) => termOf(item) !== undefined)) {
     return created.toSorted((a, b) => termOf(a)! - termOf(b)!).at(-1)!;
   }
