@@ -1,6 +1,7 @@
 import { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import type { ConsenterStatus } from './consensus/consenter.ts';
+import { REPLACE_CONSENTER } from './consensus/replaceConsenter.ts';
 import type { OrdererMetrics } from './ordererMetrics.ts';
 
 /** An orderer's part in one channel, in whatever state: ordering, following, onboarding or unable to open it. */
@@ -71,7 +72,7 @@ export function unopenedChannel(channelId: string, cause: string): Participant {
     channelId,
     height: 0,
     status: { relation: 'other', status: 'failed' },
-    failure: `cannot open the ledger: ${cause}. Restore its files and restart the orderer. Or, if other orderers have the channel, remove this orderer from its consenters, remove the channel from this orderer, and add and join it again`,
+    failure: `cannot open the ledger: ${cause}. Restore its files and restart the orderer. Or, if other orderers have the channel, ${REPLACE_CONSENTER}`,
     start: () => {},
     close: () => Promise.resolve(),
   };

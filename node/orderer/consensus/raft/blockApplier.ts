@@ -3,6 +3,7 @@ import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { OrdererError, textOfError } from '../../ordererError.ts';
 import { Wakeup } from '../../wakeup.ts';
+import { REPLACE_CONSENTER } from '../replaceConsenter.ts';
 import { type ChainContext, microsecondsSince, RetriedWrites } from './chainContext.ts';
 import { type ChannelOptions, channelOptionsOf } from './channelOptions.ts';
 import type { ConfChange, Entry, Snapshot } from './core/messages.ts';
@@ -113,6 +114,9 @@ export class BlockApplier {
       const isBehind = block.number >= this.height;
       if (block.number === this.height) {
         await this.#write(block, snapshot.index);
+      } else if (isBehind && snapshot.voters.every((id) => id === this.#context.id)) {
+        // The only voter took this snapshot from its own ledger, and may wait in vain for somebody who has the blocks.
+        throw this.#mismatch(block);
       } else {
         await this.#pull(block);
       }
@@ -164,7 +168,7 @@ export class BlockApplier {
     this.#proposed.delete(data);
     this.#bytesSinceSnapshot += data.length;
     if (block.number < this.height) {
-      this.#checkWritten(block);
+      await this.#checkWritten(block);
       return;
     }
     const isDurable = await this.#write(block, index);
@@ -204,7 +208,7 @@ export class BlockApplier {
       events.caughtUp();
       log.info(`Caught up to block [${last.number}]`);
     }
-    this.#checkWritten(last);
+    await this.#checkWritten(last);
   }
 
   #pullBlocks(last: number, signal: AbortSignal): Promise<void> {
@@ -233,10 +237,10 @@ export class BlockApplier {
     return changeMembership(this.membership, consentersOf(bundle)).next;
   }
 
-  /** The hash of the last block covers those before it. */
-  #checkWritten(block: BlockView): void {
-    const { lastBlock } = this.#context.support;
-    if (block.number === lastBlock.number && Buffer.compare(block.hash, lastBlock.hash) !== 0) {
+  /** A different block under the same number is a fork, which must not grow. */
+  async #checkWritten(block: BlockView): Promise<void> {
+    const written = await this.#context.support.block(block.number);
+    if (written === null || Buffer.compare(block.hash, written.hash) !== 0) {
       throw this.#mismatch(block);
     }
   }
@@ -244,7 +248,7 @@ export class BlockApplier {
   #mismatch(block: BlockView): OrdererError {
     return new OrdererError(
       'corrupt',
-      `block ${block.number} of the Raft log does not match the ledger, whose height is ${this.height}. Restore FileLedger.Location, Consensus.WALDir and Consensus.SnapDir from the same backup, or replace this consenter`,
+      `block ${block.number} of the Raft log does not match the ledger, whose height is ${this.height}. Restore FileLedger.Location, Consensus.WALDir and Consensus.SnapDir from the same backup. Or, if the channel has other consenters, ${REPLACE_CONSENTER}`,
     );
   }
 }

@@ -1,4 +1,5 @@
-import { cpSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, renameSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
 import { orderer } from '@hyperledger/fabric-protos';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { BlockView } from '#node/protos/blockView.ts';
@@ -165,9 +166,49 @@ describe('a Raft consenter with a problem of its own', () => {
     renameSync(`${c.folder}.backup`, c.folder);
     await c.start();
     await ticked.tick([a], () => c.chain.failure !== null);
-    expect(c.chain.failure).toMatch(/^the chain stopped: .* was lost, damaged or replaced\. Remove the node/u);
+    expect(c.chain.failure).toMatch(/^the chain stopped: .* was lost, damaged or replaced: remove this orderer/u);
     expect(c.role).toBe('consenter failed');
     await ticked.ordered(a, [a, b], await cluster.send(b, 1));
+  });
+
+  it('takes no part if its log ends before the entry of its last block', async () => {
+    await using ticked = await three();
+    const { cluster, nodes } = ticked;
+    const [a, , c] = nodes;
+    const sent = await cluster.send(a, 1);
+    await ticked.ordered(a, nodes, sent);
+    const wal = join(c.folder, 'pending', 'mychannel');
+    const log = join(wal, readdirSync(wal).find((name) => name.endsWith('.raftlog')) as string);
+    const { size } = statSync(log);
+    await ticked.ordered(a, nodes, [...sent, ...(await cluster.send(a, 1))]);
+    await c.stop();
+    truncateSync(log, size);
+    await c.start();
+    expect(c.role).toBe('consenter failed');
+    expect(c.chain.failure).toMatch(/ends at entry \d+, but this orderer wrote block 2 from entry/u);
+  });
+
+  it('orders what a replaced consenter had accepted, if its pending log is put back', async () => {
+    await using ticked = await three();
+    const { cluster, nodes } = ticked;
+    const [a, b, c] = nodes;
+    const before = await cluster.send(c, 2);
+    await ticked.ordered(a, nodes, before);
+    c.cut();
+    const held = await cluster.send(c, 3);
+    await c.stop();
+    const [wal, copy] = [join(c.folder, 'pending', 'mychannel'), `${c.folder}.copy`];
+    cpSync(wal, copy, { recursive: true, filter: (path) => path === wal || path.endsWith('.log') });
+    await ticked.elect(a, [a, b]);
+    await cluster.reconfigure([a, b], {}, a);
+    rmSync(c.folder, { recursive: true });
+    cpSync(copy, wal, { recursive: true });
+    c.heal();
+    await c.start();
+    await c.orderer.registrar.join('mychannel', await cluster.reconfigure(nodes, {}, a));
+    await ticked.tick([a], () => c.role === 'consenter active');
+    const all = [...before, ...held];
+    expect(await ticked.ordered(a, nodes, all)).toEqual([all, all, all]);
   });
 
   it('names a client certificate that the channel does not list, and refuses messages', async () => {

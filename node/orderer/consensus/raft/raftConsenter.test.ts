@@ -1,3 +1,5 @@
+import { cpSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { Registry } from 'prom-client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Clock } from '#node/gossip/clock.ts';
@@ -81,6 +83,22 @@ describe('the only Raft consenter of a channel', () => {
     expect(txIdsOf(await allBlocks(orderer))).toEqual(sent);
     expect(append).toHaveBeenCalledTimes(10);
     expect(saveSnapshot).toHaveBeenCalled();
+  });
+
+  it('stops with the cause if its ledger is older than its snapshot', async () => {
+    const [ledger, backup] = [join(folder.path, 'ledger'), join(folder.path, 'backup')];
+    await start({ snapshotIntervalSize: 1 });
+    await orderer.close();
+    cpSync(ledger, backup, { recursive: true });
+    orderer = await openOrderer(folder.path, network);
+    await order(5);
+    await blockOf(orderer, 5);
+    await orderer.close();
+    rmSync(ledger, { recursive: true });
+    renameSync(backup, ledger);
+    orderer = await openOrderer(folder.path, network);
+    await until(() => chainOf(orderer).failure !== null);
+    expect(chainOf(orderer).failure).toContain('does not match the ledger, whose height is 1');
   });
 
   it('counts one tick after a freeze of an hour', async () => {

@@ -1,3 +1,4 @@
+import { REPLACE_CONSENTER } from '../../replaceConsenter.ts';
 import type { Entry, Snapshot } from './messages.ts';
 import type { Restored } from './nodeTypes.ts';
 
@@ -7,10 +8,7 @@ const ENTRY_OVERHEAD = 32;
 /** This node's log lacks or contradicts committed entries. The node must not take part any more. */
 export class RaftLogError extends Error {
   constructor(detail: string) {
-    super(
-      `${detail}. The Raft log of this node was lost, damaged or replaced. ` +
-        'Remove the node from the consenters and add it again, so that it gets a new ID',
-    );
+    super(`${detail}. The Raft log of this node was lost, damaged or replaced: ${REPLACE_CONSENTER}`);
     this.name = 'RaftLogError';
   }
 }

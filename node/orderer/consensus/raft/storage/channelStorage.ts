@@ -1,9 +1,10 @@
 import { readdir } from 'node:fs/promises';
-import type { BlockSignatureView, BlockView } from '#node/protos/blockView.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
 import { OrdererError } from '../../../ordererError.ts';
+import { REPLACE_CONSENTER } from '../../replaceConsenter.ts';
 import { NO_NODE } from '../core/messages.ts';
 import type { Restored } from '../core/nodeTypes.ts';
-import { type OpenedStorage, RaftStorage, type RaftStorageOptions, REJOIN } from './raftStorage.ts';
+import { type OpenedStorage, RaftStorage, type RaftStorageOptions } from './raftStorage.ts';
 
 /** What the ledger says about a channel's consensus. */
 export interface LedgerState {
@@ -38,6 +39,9 @@ export async function openChannelStorage(
 ): Promise<OpenedStorage> {
   const { storage, restored } = await RaftStorage.open(options);
   try {
+    if (restored !== null && ledger.consenterIds.length > 1) {
+      checkReachesLedger(restored, options.walFolder, ledger);
+    }
     return { storage, restored: restored ?? (await startLog(storage, options.walFolder, ledger, warn)) };
   } catch (error) {
     await storage.close();
@@ -45,25 +49,41 @@ export async function openChannelStorage(
   }
 }
 
+/** Blocks that came without a log were pulled. Their signature says nothing then, because orderers may share an identity. */
+function hasWrittenLastBlock({ lastBlock, identity, hasGrown }: LedgerState): boolean {
+  return (
+    !hasGrown && lastBlock.signatures.some(({ creator }) => creator !== null && Buffer.compare(creator, identity) === 0)
+  );
+}
+
+/** An entry is synced before its block is written. An orderer that has forgotten it could elect a leader without it, which forks the chain. */
+function checkReachesLedger({ entries, snapshot }: Restored, folder: string, ledger: LedgerState): void {
+  const last = entries.at(-1)?.index ?? snapshot?.index;
+  if (last !== undefined && last < ledger.raftIndex && hasWrittenLastBlock(ledger)) {
+    throw new OrdererError(
+      'corrupt',
+      `the write-ahead log in ${folder} ends at entry ${last}, but this orderer wrote block ${ledger.lastBlock.number} from entry ${ledger.raftIndex}: ${REPLACE_CONSENTER}`,
+    );
+  }
+}
+
 async function startLog(
   storage: RaftStorage,
   folder: string,
-  { lastBlock, raftIndex, consenterIds, identity, hasGrown }: LedgerState,
+  ledger: LedgerState,
   warn: (message: string) => void,
 ): Promise<Restored | null> {
+  const { lastBlock, raftIndex, consenterIds } = ledger;
   const hasGoLog = (await readdir(folder)).some((name) => GO_WAL_NAME.test(name));
   const goLog = `${folder} holds the write-ahead log of a Go orderer (*.wal), which FTL cannot read`;
   if (consenterIds.length > 1) {
     if (hasGoLog) {
-      throw new OrdererError('corrupt', `${goLog}. Start the Go orderer again, or ${REJOIN}`);
+      throw new OrdererError('corrupt', `${goLog}. Start the Go orderer again, or ${REPLACE_CONSENTER}`);
     }
-    // Blocks that came without a log were pulled. Their signature says nothing then, because orderers may share an identity.
-    const isOwn = ({ creator }: BlockSignatureView): boolean =>
-      creator !== null && Buffer.compare(creator, identity) === 0;
-    if (!hasGrown && lastBlock.signatures.some(isOwn)) {
+    if (hasWrittenLastBlock(ledger)) {
       throw new OrdererError(
         'corrupt',
-        `${folder} has no write-ahead log, but this orderer wrote block ${lastBlock.number} as one of ${consenterIds.length} consenters. Check that Consensus.WALDir is on a persistent volume. If the log is lost, ${REJOIN}`,
+        `${folder} has no write-ahead log, but this orderer wrote block ${lastBlock.number} as one of ${consenterIds.length} consenters. Check that Consensus.WALDir is on a persistent volume. If the log is lost, ${REPLACE_CONSENTER}`,
       );
     }
     if (lastBlock.number > 0) {

@@ -114,7 +114,8 @@ function isTorn(bytes: Buffer, start: number): boolean {
   }
   for (let from = start; from < next; ) {
     const to = from - (from % SECTOR_BYTES) + SECTOR_BYTES;
-    if (bytes.subarray(from, to).every((byte) => byte === 0)) {
+    // Intact records are dropped only for zeros that end with their sector. Those in a transaction's data end anywhere.
+    if (bytes.subarray(from, to).every((byte) => byte === 0) && (next === bytes.length || bytes[to] !== 0)) {
       return true;
     }
     from = to;

@@ -183,6 +183,13 @@ describe('the Raft storage', () => {
     expect(readFileSync(path)).toEqual(damaged);
   });
 
+  it('does not take the zeros in the data of a damaged entry for an interrupted write', async () => {
+    const zeros = entries(1, 3).map(({ index, term, type }) => ({ index, term, type, data: new Uint8Array(2000) }));
+    await save({ entries: zeros, hardState: hard(1, 3) });
+    change(logFiles()[0] as string, (bytes) => bytes.writeUInt8(1, 300));
+    await expect(restore()).rejects.toThrow('is corrupt from byte 0 on');
+  });
+
   it('refuses a file that ends early if another follows it', async () => {
     await save(...largeSaves(2));
     const [path] = logFiles() as [string];

@@ -1,4 +1,5 @@
 import { OrdererError } from '../../../ordererError.ts';
+import { REPLACE_CONSENTER } from '../../replaceConsenter.ts';
 import { type Entry, type HardState, NO_DATA, NO_NODE, type Snapshot } from '../core/messages.ts';
 import type { Ready, Restored } from '../core/nodeTypes.ts';
 import { type LogRecord, packNumbers, unpackNumbers } from './logRecords.ts';
@@ -30,11 +31,7 @@ const OWN_SNAPSHOT = 3;
 /** Index and term of a snapshot from the leader. No entry remains. */
 const RECEIVED_SNAPSHOT = 4;
 
-/** How a consenter of a cluster gets a new log. It must not return under its old ID, because it has forgotten its vote and its entries. */
-export const REJOIN =
-  'remove this orderer from the consenters, remove the channel from it with osnadmin, add it to the consenters again and join it with the latest configuration block';
-
-const REMEDY = `If the channel has other consenters, ${REJOIN}. If this is the only one, move the channel's *.raftlog files away and restart: the log is then rebuilt from the ledger`;
+const REMEDY = `If the channel has other consenters, ${REPLACE_CONSENTER}. If this is the only one, move the channel's *.raftlog files away and restart: the log is then rebuilt from the ledger`;
 
 /** What Raft keeps on disk for one channel: the write-ahead log and the latest snapshot. Calls run one after the other. */
 export class RaftStorage {
