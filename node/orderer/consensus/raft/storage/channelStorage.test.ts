@@ -56,7 +56,7 @@ function writeGoLog(): void {
 describe('a channel without a write-ahead log', () => {
   it('gets a snapshot at the raft_index of its last block if it has one consenter, and only once', async () => {
     expect(await restore()).toEqual(converted());
-    expect(await restore({ raftIndex: 25, consenterIds: [1, 2] })).toEqual(converted());
+    expect(await restore({ raftIndex: 25 })).toEqual(converted());
     expect(warnings).toEqual([]);
   });
 
