@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { joinOrderer, ordererChannels } from '#node/client/participation.ts';
+import { joinOrderer, ordererChannel, ordererChannels } from '#node/client/participation.ts';
 import { awaitGateways } from './awaitGateways.ts';
 import { undoChaos } from './chaos/undoChaos.ts';
 import { completeProfiles } from './connectionProfile.ts';
@@ -13,7 +13,7 @@ import type { NetworkFolder } from './networkFolder.ts';
 import type { NodeCommands } from './nodeProcesses.ts';
 import { servingOrderers } from './orderers.ts';
 import { stopProcess } from './processes.ts';
-import { GRACE_MS, nodePlans, packageAll, type StartContext, startNodes } from './startNodes.ts';
+import { ASK_MS, GRACE_MS, nodePlans, packageAll, type StartContext, startNodes } from './startNodes.ts';
 
 export interface UpOptions {
   readonly folder: NetworkFolder;
@@ -56,9 +56,26 @@ export async function upNetwork(options: UpOptions, modules: UpModules, signal: 
     for (const problem of await awaitGateways(after, connections, signal)) {
       onProgress(problem);
     }
+    for (const problem of await failedChannels(after, connections)) {
+      onProgress(problem);
+    }
     onProgress('ready');
     return after;
   });
+}
+
+/** Names each channel that has failed on an orderer. The others may still have a quorum, so this is a warning and never throws. */
+async function failedChannels(layout: Layout, connections: NetworkConnections): Promise<string[]> {
+  const questions = servingOrderers(layout).flatMap(({ organization, orderer }) =>
+    layout.channels.map(async ({ name }) => {
+      const address = connections.participation(organization, orderer);
+      const info = await ordererChannel(address, name, ASK_MS).catch(() => null);
+      return info?.status === 'failed'
+        ? [`channel ${name} has failed on ${orderer.host}. \`ftl network status\` gives the cause`]
+        : [];
+    }),
+  );
+  return (await Promise.all(questions)).flat();
 }
 
 /** Calls `steps`. If they fail, it stops the processes that they have started. */

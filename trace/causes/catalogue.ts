@@ -10,6 +10,7 @@ import { IDENTITIES } from './subjects/identities.ts';
 import { LEDGER } from './subjects/ledger.ts';
 import { LIFECYCLE } from './subjects/lifecycle.ts';
 import { ORDERING } from './subjects/ordering.ts';
+import { OWN_ORDERER } from './subjects/ownOrderer.ts';
 import { PRIVATE_DATA } from './subjects/privateData.ts';
 import { STARTUP } from './subjects/startup.ts';
 import { TLS } from './subjects/tls.ts';
@@ -24,6 +25,7 @@ export const SUBJECTS: readonly Subject[] = [
   LIFECYCLE,
   ENDORSEMENT,
   ORDERING,
+  OWN_ORDERER,
   CHANNELS,
   VALIDATION,
   PRIVATE_DATA,

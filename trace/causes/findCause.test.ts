@@ -91,3 +91,12 @@ describe('findCause', () => {
     expect(findCause(`${'certificate is valid for '.repeat(100_000)}no space left on device`)?.id).toBe('disk_full');
   });
 });
+
+it("knows each message in the manual's table of failures of FTL's orderer", () => {
+  const [, table = ''] = readFileSync('docs/operate/ordering-cluster.md', 'utf8').split(/^## (?:Failures|Monitor)$/m);
+  const messages = [...table.matchAll(/^\| (`.*?) \|/gm)]
+    .flatMap(([, cell]) => cell!.match(/(?<=^`| `)[^`]+ [^`]+(?=`)/g) ?? [])
+    .map((message) => message.replace(/\bN\b/, '7').replace('…', 'in /data/wal'));
+  expect(messages.length).toBeGreaterThan(10);
+  expect(messages.filter((message) => findCause(message) === null)).toEqual([]);
+});

@@ -30,7 +30,7 @@ const SAME_FAULT = new Map<string, readonly ['node' | 'channel', readonly Incide
   ['FtlPeerBehind', ['node', ['peer_behind']]],
   ['FtlPeerStuck', ['node', ['peer_behind']]],
   ['FtlPeerBehindInTraces', ['node', ['peer_behind']]],
-  ['FtlNodeUnhealthy', ['node', ['state_database_unavailable', 'disk_full']]],
+  ['FtlNodeUnhealthy', ['node', ['state_database_unavailable', 'disk_full', 'channel_stopped']]],
   ['FtlDiskFull', ['node', ['disk_full']]],
   ['FtlCertificateExpires7d', ['node', ['certificate_expired']]],
   ['FtlChaincodeDoesNotStart', ['channel', ['chaincode_unavailable']]],

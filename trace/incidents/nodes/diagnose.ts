@@ -7,6 +7,7 @@ import { failureOf } from '../evidence/failures.ts';
 import type { Report } from '../evidence/reports.ts';
 import { between, durationValue, endOf, lastUntil, runsOf, SECOND, timeValue } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
+import { channelStopsOf, OPENING_MS } from './channelStops.ts';
 import type { Lag } from './lags.ts';
 import type { Outage } from './outages.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
@@ -56,6 +57,7 @@ export function diagnose(timeline: Timeline, outage: Outage, wasLeader: boolean)
   return (
     lacksResource(known) ??
     crashed(known) ??
+    stoppedChannel(known) ??
     lostChannel(known) ??
     down(known) ??
     frozen(known) ??
@@ -156,6 +158,30 @@ function crashed(known: Case): Diagnosis | null {
     cause: paragraph(all, reason, now),
     remedy,
     relapses,
+  };
+}
+
+function stoppedChannel(known: Case): Diagnosis | null {
+  const { outage, node, isOpen } = known;
+  const stops = channelStopsOf(outage.symptoms);
+  const last = stops.at(-1);
+  if (last === undefined) {
+    return null;
+  }
+  const { at } = stops.find((one) => one.channel === last.channel)!;
+  const values = { node, channel: last.channel ?? '', time: timeValue(at) };
+  const cause = specific(causeOf(last.message));
+  const wasAway = outage.from < at - OPENING_MS && outage.starts.some((start) => start <= at + OPENING_MS);
+  return {
+    kind: 'channel_stopped',
+    title: (isOpen ? TITLES.channelStopped : TITLES.channelHadStopped)(values),
+    cause: paragraph(
+      wasAway ? CAUSES.wasAway({ node, time: timeValue(outage.from) }) : null,
+      CAUSES.channelStopped(values),
+      explained(cause, last),
+      afterwards(known, last.at + OPENING_MS),
+    ),
+    remedy: cause?.remedy ?? REMEDIES.repairChannel({ node }),
   };
 }
 

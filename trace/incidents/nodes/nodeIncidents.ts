@@ -6,6 +6,7 @@ import { isWithin, SECOND } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
 import { fitOfOrderer } from '../ordering/orderingFit.ts';
 import { type ReadTransaction, waitedForEndorsers } from '../readTransaction.ts';
+import { channelStopsOf } from './channelStops.ts';
 import { diagnose } from './diagnose.ts';
 import type { Outage } from './outages.ts';
 
@@ -35,7 +36,8 @@ export function nodeIncident(timeline: Timeline, outage: Outage): NodeDraft {
   const led = isOrderer ? ledChannels(timeline, outage) : [];
   const diagnosis = diagnose(timeline, outage, led.length > 0);
   const lagging = uniqueIds(symptoms.map((one) => (one.type === 'lag' ? one.lag.channel : null)));
-  const joined = [...timeline.node(node).channels];
+  const stopped = uniqueIds(channelStopsOf(symptoms).map(({ channel }) => channel));
+  const joined = diagnosis.kind === 'channel_stopped' ? stopped : [...timeline.node(node).channels];
   const channels =
     diagnosis.kind === 'peer_behind' && lagging.length > 0 ? lagging : joined.length > 0 ? joined : timeline.channels;
   return {
@@ -57,7 +59,7 @@ export function nodeIncident(timeline: Timeline, outage: Outage): NodeDraft {
 function proofsOf({ node: id, starts, recovery }: Outage, isOrderer: boolean): Seen[] {
   const node = { node: id };
   const proofs = starts.map((at) => ({ at, node: id, text: TEXTS.started({ node }), records: [] }));
-  if (recovery !== null) {
+  if (recovery !== null && recovery.isRetired !== true) {
     const { at, work } = recovery;
     const done = isOrderer ? TEXTS.wrote : TEXTS.committed;
     proofs.push({

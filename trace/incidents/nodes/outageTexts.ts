@@ -20,6 +20,8 @@ export const TITLES = defineTexts('incident.node.title', {
   hadNoDatabase: ['{node} could not use its state database', '{node} 曾无法使用其状态数据库'],
   lostChannel: ['{node} has lost its channel', '{node} 丢失了它的通道'],
   hadLostChannel: ['{node} had lost its channel', '{node} 曾丢失它的通道'],
+  channelStopped: ['The channel {channel} has stopped on {node}', '通道 {channel} 已在 {node} 上停止'],
+  channelHadStopped: ['The channel {channel} had stopped on {node}', '通道 {channel} 曾在 {node} 上停止'],
   diskFull: ['The disk of {node} is full', '{node} 的磁盘已满'],
   diskWasFull: ['The disk of {node} was full', '{node} 的磁盘曾写满'],
   expired: ['A certificate of {node} has expired', '{node} 的证书已过期'],
@@ -54,6 +56,11 @@ export const CAUSES = defineTexts('incident.node.cause', {
   lostChannel: [
     '{node} runs, but since its restart it does not know a channel that it ordered before, as after a start with an empty volume.',
     '{node} 在运行，但重启后不再识别它之前排序的通道，可能是使用空卷启动所致。',
+  ],
+  wasAway: ['{node} had been away since {time}, and was restarted.', '{node} 自 {time} 起不可用，随后被重启。'],
+  channelStopped: [
+    '{node} stopped the channel {channel} at {time}, while its process kept running.',
+    '{node} 于 {time} 停止了通道 {channel}，其进程仍继续运行。',
   ],
   isDown: ['It is down.', '它处于宕机状态。'],
   froze: [
@@ -143,6 +150,10 @@ export const REMEDIES = defineTexts('incident.node.remedy', {
   joinAgain: [
     'Give {node} its volume back. If the data is lost, restart the leader, then join {node} again with the latest configuration block (`osnadmin channel join`).',
     '请恢复 {node} 的卷。如果数据已丢失，请先重启领导者，再用最新的配置区块让 {node} 重新加入（`osnadmin channel join`）。',
+  ],
+  repairChannel: [
+    'Remove the cause that {node} reports, and restart it if the channel does not resume.',
+    '请排除 {node} 报告的原因；如果通道没有恢复，请重启它。',
   ],
   disk: ['Free or add space on the volume of {node}, then restart it.', '释放或增加 {node} 所在卷的空间，然后重启它。'],
   renew: ['Renew the certificate of {node} and restart it.', '更新 {node} 的证书并重启它。'],

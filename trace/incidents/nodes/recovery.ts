@@ -1,6 +1,7 @@
 import { EXITS } from '../../nodeEvents.ts';
 import { between, firstAfter, indexAfter, lastUntil, SECOND } from '../evidence/time.ts';
 import type { NodeHistory, Timeline, Work } from '../evidence/timeline.ts';
+import { channelStopsOf, retiredAt, stoppedUntil } from './channelStops.ts';
 import type { Symptom } from './symptoms.ts';
 
 /** The proof that a node works again. */
@@ -10,6 +11,8 @@ export interface Recovery {
   readonly work: Work | null;
   /** A symptom until this time is a relapse. */
   readonly holdsAt: number;
+  /** It does not work again, but is no longer needed. */
+  readonly isRetired?: true;
 }
 
 /** A node that crashed may crash again when the first request arrives. */
@@ -32,6 +35,11 @@ export function recoveryOf(
   symptoms: readonly Symptom[],
   next = Infinity,
 ): Recovery | null {
+  const stop = channelStopsOf(symptoms).at(-1);
+  const retired = stop === undefined ? null : retiredAt(timeline, stop);
+  if (retired !== null) {
+    return { at: retired, work: null, holdsAt: retired, isRetired: true };
+  }
   let after = symptoms.at(-1)!.at;
   let hasCrashed = false;
   for (const symptom of symptoms) {
@@ -45,6 +53,9 @@ export function recoveryOf(
       // The process may finish a block while it exits.
       after = Math.max(after, Math.min(firstAfter(node.starts, symptom.at)?.at ?? Infinity, symptom.at + SECOND));
     }
+  }
+  if (stop !== undefined) {
+    after = Math.max(after, stoppedUntil(timeline, stop) - 1);
   }
   const work = firstAfter(node.work, after);
   const byWork = work === undefined ? null : { at: work.at, work, holdsAt: work.at };

@@ -35,7 +35,7 @@ export function consentersOf(timeline: Timeline, channel: string): Consenters {
   return found;
 }
 
-/** After a start, Raft applies old changes of the configuration again. */
+/** After a start, Raft applies old changes of the configuration again. FTL's orderer does not report those. */
 const REPLAY_MS = 0.25 * MINUTE;
 const EVICTED = /our own eviction|Evicted in reconfiguration/;
 
@@ -62,7 +62,8 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
     (one) =>
       one.channel === channel &&
       (one.kind === 'consenter_removed' || EVICTED.test(one.message)) &&
-      !timeline.node(one.node).starts.some(({ at }) => at <= one.at && one.at - at < REPLAY_MS),
+      (one.source === 'node' ||
+        !timeline.node(one.node).starts.some(({ at }) => at <= one.at && one.at - at < REPLAY_MS)),
   );
   const reportsByOrderer = Map.groupBy(reported, ({ other, node }) => other ?? node);
   const removals: Removal[] = configs.flatMap(({ block, at, orderers }, index) =>

@@ -32,6 +32,10 @@ const TEXTS = defineTexts('incident.quorum', {
   ],
   since: ['{what} (from {time}).', '{what}（自 {time} 起）。'],
   start: ['Start or reconnect at least {count} of {nodes}.', '启动或重新连接 {nodes} 中的至少 {count} 个。'],
+  repair: [
+    'Repair the channel on {nodes}. The incident of each orderer gives its cause. No consenter can be replaced until the quorum is back.',
+    '请修复 {nodes} 上的通道。各排序节点的故障给出了原因。在恢复法定人数之前无法替换共识节点。',
+  ],
   lookAt: [
     'Find out why {nodes} failed at the same time. Run the orderers on separate hosts, and stop only one at a time.',
     '查明 {nodes} 为何同时故障。请在不同的主机上运行排序节点，并且一次只停止一个。',
@@ -52,7 +56,9 @@ export function withLostQuorums(timeline: Timeline, drafts: readonly NodeDraft[]
   const replaced = new Map<NodeDraft, Draft | null>();
   for (const channel of timeline.channels) {
     const consenters = consentersOf(timeline, channel);
-    const members = drafts.filter(({ outage }) => !outage.isBrief && consenters.at(outage.from).includes(outage.node));
+    const members = drafts
+      .filter(({ outage }) => !outage.isBrief && consenters.at(outage.from).includes(outage.node))
+      .filter((one) => one.kind !== 'channel_stopped' || (one.channel ?? channel) === channel);
     for (const { period, away } of standstills(timeline, channel, members)) {
       if (consenters.at(period.from).length === 1) {
         const [only] = away as [NodeDraft];
@@ -149,6 +155,14 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
   const absent = isOpen ? uniqueIds(away.map(({ to, outage }) => (to === null ? outage.node : null))) : nodes;
   const responding = count - absent.length;
   const values = { responding, count, needed };
+  // An orderer whose channel has stopped runs already.
+  const failed = absent.filter((id) =>
+    away.some(({ kind, to, outage }) => kind === 'channel_stopped' && to === null && outage.node === id),
+  );
+  const down = absent.filter((id) => !failed.includes(id));
+  const start = TEXTS.start({ count: Math.min(needed - responding, down.length), nodes: nodeList(down) });
+  const remedy =
+    failed.length === 0 ? start : paragraph(down.length > 0 ? start : null, TEXTS.repair({ nodes: nodeList(failed) }));
   // Nobody may have called the others.
   const isKnown =
     !isOpen ||
@@ -170,9 +184,7 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
       ...away.map(({ title, from }) => TEXTS.since({ what: title, time: timeValue(from) })),
       consenters.isComplete ? null : TEXTS.asLogged(),
     ),
-    remedy: isOpen
-      ? TEXTS.start({ count: needed - responding, nodes: nodeList(absent) })
-      : TEXTS.lookAt({ nodes: nodeList(nodes) }),
+    remedy: isOpen ? remedy : TEXTS.lookAt({ nodes: nodeList(nodes) }),
     evidence: away.flatMap(({ evidence }) => evidence.slice(0, 1)),
     fit: fitOfStandstill(channel, period),
   };
