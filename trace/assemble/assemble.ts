@@ -7,6 +7,7 @@ import { withMessages } from '../findings/withMessages.ts';
 import { BlockEvidence } from './blockEvidence.ts';
 import { validationRecords } from './commits.ts';
 import { conclude, type Steps } from './conclude.ts';
+import { definitionRead } from './contents.ts';
 import type { AssembleContext } from './context.ts';
 import { isOfBlock } from './edgeOutcome.ts';
 import { citedEvents, eventsDuring } from './eventsDuring.ts';
@@ -105,6 +106,7 @@ function policyQuestion(
   const isMeantToBeOrdered = broadcasts.length > 0 || evidence.tx.some(({ point }) => ASKED_TO_ENDORSE.has(point));
   return {
     ...contents,
+    definedIn: definitionRead(contents),
     network: evidence.network,
     channel: evidence.channel,
     block: occurrence?.block ?? null,
