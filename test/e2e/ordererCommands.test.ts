@@ -47,10 +47,9 @@ async function channelsOf(kind: 'peer' | 'orderer') {
   return nodes.flatMap(({ name, channels }) => channels.map((channel) => ({ ...channel, node: name })));
 }
 
-const height = async (): Promise<number> => (await channelsOf('peer'))[0]?.height ?? 0;
-
-/** Waits until one orderer leads, but not this one, and the peer commits further blocks. */
-async function leaderOtherThan(former = ''): Promise<string> {
+/** Waits until one orderer leads, but not this one, and further blocks reach the ledger of a node of this kind. */
+async function leaderOtherThan(former = '', kind: 'peer' | 'orderer' = 'peer'): Promise<string> {
+  const height = async (): Promise<number> => Math.max(0, ...(await channelsOf(kind)).map((one) => one.height ?? 0));
   let leaders: string[] = [];
   const leads = async (): Promise<boolean> => {
     leaders = (await channelsOf('orderer')).filter(({ leader }) => leader).map(({ node }) => node);
@@ -85,8 +84,10 @@ it('commits every transaction of a load while orderers are added, killed, paused
   const second = await leaderOtherThan(killed);
   await network('chaos', 'restart', killed);
   await network('chaos', 'pause', second);
-  const third = await leaderOtherThan(second);
+  // A peer that pulls from the paused orderer gets no block until its keepalive fails, after 80 s.
+  const third = await leaderOtherThan(second, 'orderer');
   await network('chaos', 'resume', second);
+  await leaderOtherThan();
   for (const other of ORDERERS.filter((name) => name !== third)) {
     await network('chaos', 'cut', third, other);
   }
