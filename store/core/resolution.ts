@@ -80,9 +80,7 @@ export class Resolution {
     const prefixes = this.#ids.shortenedOf(txId).map((shortened) => shortened.txId);
     // The IDs that begin with the shortest prefix include those that begin with any other.
     const shortest = prefixes.reduce((a, b) => (b.length < a.length ? b : a), txId);
-    return prefixes
-      .concat(this.#ids.fullBeginningWith(shortest))
-      .filter((other, at, all) => other !== txId && all.indexOf(other) === at);
+    return [...new Set(prefixes.concat(this.#ids.fullBeginningWith(shortest)))].filter((other) => other !== txId);
   }
 
   /** The channels in which shortened IDs place a full ID. */

@@ -178,5 +178,10 @@ function only<T>(list: readonly T[], matches: (one: T) => boolean): readonly T[]
 
 function addTo(groups: Map<string, string[]>, id: string, length: number): void {
   const prefix = id.slice(0, length);
-  groups.set(prefix, groups.get(prefix)?.concat(id) ?? [id]);
+  const group = groups.get(prefix);
+  if (group === undefined) {
+    groups.set(prefix, [id]);
+  } else {
+    group.push(id);
+  }
 }

@@ -48,7 +48,6 @@ export class SummaryCodec {
   #blocks = new WeakMap<readonly EdgeOutcome[], EncodedEdges>();
   #last: { readonly outline: Outline; readonly row: SummaryRow } | null = null;
   #epoch = 0;
-  #lastHash: string | null = null;
 
   constructor(shapes: Shapes) {
     this.#shapes = shapes;
@@ -83,7 +82,7 @@ export class SummaryCodec {
       ended === undefined ||
       !isCount(durationUs) ||
       STAGE_NAMES.some((stage) => !isCount(stages[stage])) ||
-      (hash !== null && !this.#isHash(hash)) ||
+      (hash !== null && (hash.length !== 64 || !isHex(hash))) ||
       summary.traceId !== traceId ||
       Object.keys(summary).length !== FIELD_COUNT + (summary.txIdPrefix === undefined ? 0 : 1);
     const writer = this.#writer;
@@ -139,14 +138,6 @@ export class SummaryCodec {
       edges: own.key,
       data: writer.cut(),
     };
-  }
-
-  #isHash(hash: string): boolean {
-    // The transactions of a block come in turn.
-    if (hash !== this.#lastHash && hash.length === 64 && isHex(hash)) {
-      this.#lastHash = hash;
-    }
-    return hash === this.#lastHash;
   }
 
   #encodeBlock(edges: readonly EdgeOutcome[]): EncodedEdges {

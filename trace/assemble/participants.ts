@@ -1,25 +1,26 @@
+import { sortInPlace } from '#base/sortInPlace.ts';
 import type { Identity } from '../identity.ts';
 import type { EdgeDraft } from './edgeDraft.ts';
 
 /** All participants, sorted by ID. */
 export function participantsOf(drafts: readonly EdgeDraft[], others: readonly (Identity | null)[]): Identity[] {
-  const found: Identity[] = [];
+  const byId = new Map<string, Identity>();
+  const add = (who: Identity | null) => {
+    if (who !== null && !byId.has(who.id)) {
+      byId.set(who.id, plainIdentity(who));
+    }
+  };
   for (const other of others) {
-    insert(found, other);
+    add(other);
   }
   for (const { from, to } of drafts) {
-    insert(found, from);
-    insert(found, to);
+    add(from);
+    add(to);
   }
-  return found;
+  return sortInPlace([...byId.values()], (a, b) => (a.id < b.id ? -1 : 1));
 }
 
-/** Keeps the list sorted by ID. Of two with the same ID, the first counts. */
-function insert(sorted: Identity[], who: Identity | null): void {
-  if (who === null || sorted.some(({ id }) => id === who.id)) {
-    return;
-  }
-  const { id, kind, msp, address, fingerprint } = who;
+function plainIdentity({ id, kind, msp, address, fingerprint }: Identity): Identity {
   const plain: Identity = { id, kind, msp };
   if (address !== undefined) {
     plain.address = address;
@@ -27,11 +28,7 @@ function insert(sorted: Identity[], who: Identity | null): void {
   if (fingerprint !== undefined) {
     plain.fingerprint = fingerprint;
   }
-  let at = sorted.length;
-  for (; at > 0 && sorted[at - 1]!.id > id; at--) {
-    sorted[at] = sorted[at - 1]!;
-  }
-  sorted[at] = plain;
+  return plain;
 }
 
 /** Merges two results of `participantsOf`. For a participant in both, the first counts. */
