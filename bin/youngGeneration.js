@@ -1,15 +1,23 @@
 // Plain JavaScript, like ftl.js.
 import { fstatSync, readdirSync } from 'node:fs';
 
+/** The young generation is three times as large. An orderer's garbage holds messages outside V8's heap, so it goes sooner. */
+const SEMI_SPACE_MB = new Map([
+  ['start', 8],
+  ['collect', 8],
+  ['serve', 8],
+  ['orderer', 4],
+]);
+
 /**
  * On a large machine, V8 lets its young generation grow beyond 100 MB. A service runs beside the nodes it watches, so it spends some
  * percent of CPU time to stay within 24 MB. V8 reads this flag only when it starts.
  * @returns {string[]} the flags that Node needs for this command, unless the user has chosen a size
  */
 export function youngGenerationFlags() {
-  const isService = ['start', 'collect', 'serve'].includes(process.argv[2]);
+  const megabytes = SEMI_SPACE_MB.get(process.argv[2]);
   const isChosen = /semi[-_]space/.test(nodeFlags());
-  return isService && !isChosen ? ['--max-semi-space-size=8'] : [];
+  return megabytes === undefined || isChosen ? [] : [`--max-semi-space-size=${megabytes}`];
 }
 
 /** Replaces this process by one with these flags and the same ID. Returns if that is needless or impossible, as on Windows. */

@@ -9,6 +9,7 @@ import { nodeHealth } from './nodeHealth.ts';
 import { accepts, HOST } from './ports.ts';
 import { isPaused } from './processIdentity.ts';
 import { runningProcess } from './processes.ts';
+import { ASK_MS } from './startNodes.ts';
 
 export interface ChannelStatus {
   readonly name: string;
@@ -42,8 +43,6 @@ export interface NodeStatus {
   readonly error: string | null;
   readonly channels: readonly ChannelStatus[];
 }
-
-const ASK_MS = 5000;
 
 /**
  * Returns the status of all processes of a network.

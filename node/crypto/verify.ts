@@ -2,6 +2,7 @@ import { type KeyObject, verify } from 'node:crypto';
 import { type CurveName, encodeEcdsaSignature, isLowS, readEcdsaSignature } from './ecdsaSignature.ts';
 import type { SignatureDigest } from './hash.ts';
 import { isEcdsa, keyKind } from './keys.ts';
+import { ThreadsOnDemand } from './threadsOnDemand.ts';
 import { VerificationThreads } from './verificationThreads.ts';
 import type { VerifyRequest } from './verifyRequest.ts';
 
@@ -13,35 +14,40 @@ export type { VerifyRequest } from './verifyRequest.ts';
  */
 const IN_FLIGHT = 64;
 
-let threads: VerificationThreads | null = null;
+type Threads = Pick<ThreadsOnDemand<VerificationThreads>, 'started' | 'take'>;
+
+let threads: Threads | null = null;
 
 /**
  * Starts threads that verify signatures in batches. Like libuv's, they serve the whole process. Intended for programs that process
  * blocks. The threads do not keep the process alive.
  * @param count number of threads: one per core
+ * @param when `on_demand` suits signatures that arrive one by one: the calling thread verifies them until they are too many
  * @returns a function that stops them
  */
-export function startVerificationThreads(count: number): () => Promise<void> {
-  const started = new VerificationThreads({ threads: count }, { alone: verifyAlone, here: verifyHere });
+export function startVerificationThreads(count: number, when: 'now' | 'on_demand' = 'now'): () => Promise<void> {
+  const start = () => new VerificationThreads({ threads: count }, { alone: verifyAlone, here: verifyHere });
+  const started = when === 'now' ? start() : null;
+  const own: Threads = started === null ? new ThreadsOnDemand(start) : { started, take: () => started };
   const before = threads;
-  threads = started;
+  threads = own;
   return async () => {
-    if (threads === started) {
-      threads = before?.isRunning === true ? before : null;
+    if (threads === own) {
+      threads = before?.started?.isRunning === true ? before : null;
     }
-    await started.stop();
+    await own.started?.stop();
   };
 }
 
 /** The number of threads that verify signatures, and the number of signatures that wait for one. */
 export function verificationLoad(): { readonly threads: number; readonly waiting: number } {
-  return { threads: threads?.threads ?? 0, waiting: threads?.waiting ?? 0 };
+  return { threads: threads?.started?.threads ?? 0, waiting: threads?.started?.waiting ?? 0 };
 }
 
 /**
  * Whether `signature` is a valid signature of `key` over `message` by Fabric's rules (bccsp/sw): ECDSA over a 256-bit digest for every
- * curve, with a low S and trailing bytes ignored, or Ed25519 over the message. Returns false for everything else, including RSA. Runs on
- * other threads. Never rejects.
+ * curve, with a low S and trailing bytes ignored, or Ed25519 over the message. Returns false for everything else, including RSA. Never
+ * rejects.
  */
 export function verifySignature(
   key: KeyObject,
@@ -50,7 +56,23 @@ export function verifySignature(
   digest: SignatureDigest = 'sha256',
 ): Promise<boolean> {
   const request = { key, message, signature, digest };
-  return threads === null ? verifyAlone(request) : threads.verify(request);
+  if (threads === null) {
+    return verifyAlone(request);
+  }
+  return threads.take()?.verify(request) ?? verifyAfterTurn(request);
+}
+
+let endOfTurn: Promise<void> | null = null;
+
+/** Requests of one turn of the event loop are answered together, so that what their callers do next can share a write. */
+async function verifyAfterTurn(request: VerifyRequest): Promise<boolean> {
+  await (endOfTurn ??= new Promise((resolve) => {
+    setImmediate(() => {
+      endOfTurn = null;
+      resolve();
+    });
+  }));
+  return verifyHere(request) ?? verifyAlone(request);
 }
 
 /** Verifies on libuv's thread pool. */

@@ -8,7 +8,7 @@ import type { PeerMetrics } from '#node/operations/nodeMetrics.ts';
 import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
 import { LIFECYCLE_NAMESPACE } from '#node/protos/lifecycleView.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
-import { SYSTEM_CLOCK } from './clock.ts';
+import { SYSTEM_CLOCK } from '../util/clock.ts';
 import { GrpcNetwork, gossipService } from './connections/grpcNetwork.ts';
 import { Gossip } from './gossip.ts';
 import { privateDataForPeer, readPrivateData } from './privateData/blockPrivateData.ts';

@@ -94,7 +94,8 @@ export class Broadcast {
       before = handedOver.promise;
       return this.#process(bytes, context, turn, handedOver.resolve);
     };
-    for await (const answer of inOrder(this.#limited(requests, context), process, this.#options.pipeline)) {
+    const admitted = this.#clients === null ? requests : this.#limited(requests, context);
+    for await (const answer of inOrder(admitted, process, this.#options.pipeline)) {
       this.#record(answer);
       yield answer.error === null ? SUCCESS : responseOf(answer.status, textOfError(answer.error));
       if (answer.status !== common.Status.SUCCESS) {
@@ -174,7 +175,7 @@ export class Broadcast {
   }
 
   async *#limited(requests: AsyncIterable<Uint8Array>, context: CallContext): AsyncGenerator<Uint8Array, void> {
-    const keys = this.#clients === null ? null : this.#throttlingKeys(context);
+    const keys = this.#throttlingKeys(context);
     for await (const request of requests) {
       if (keys !== null) {
         await this.#clients?.limit(keys.client, context.signal);

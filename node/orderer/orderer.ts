@@ -1,6 +1,6 @@
 import type { Registry } from 'prom-client';
 import type { Signer } from '#node/crypto/sign.ts';
-import type { Clock } from '#node/gossip/clock.ts';
+import type { Clock } from '#node/util/clock.ts';
 import type { Method } from '#node/grpc/service.ts';
 import { BLOCK_STORE_DEFAULTS, type BlockStoreOptions } from '#node/ledger/blocks/blockStore.ts';
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
@@ -46,7 +46,7 @@ export const ORDERER_DEFAULTS = {
   tickIntervalOverrideMs: null,
   pending: 'written',
   // Enough for the blocks that peers request right after their creation.
-  blocks: { ...BLOCK_STORE_DEFAULTS, cacheBytes: 4 * 1024 * 1024 },
+  blocks: { ...BLOCK_STORE_DEFAULTS, cacheBytes: 4 * 1024 * 1024, indexesTxIds: false },
   broadcast: { pipeline: 32, throttling: null },
   checkExpiration: true,
   retryMs: 1000,

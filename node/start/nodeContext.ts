@@ -85,7 +85,9 @@ export async function openNodeContext(
   });
   shutdown.add(() => tracing.close());
   operations.traces(() => tracing.writer?.statistics ?? null);
-  shutdown.add(startVerificationThreads(options.verificationThreads));
+  // A peer verifies whole blocks at once, and an orderer one message at a time.
+  const when = options.serviceType === 'fabric-peer' ? 'now' : 'on_demand';
+  shutdown.add(startVerificationThreads(options.verificationThreads, when));
   const problems = new NodeProblems(tracing.tracer);
   shutdown.add(() => problems.close());
   return { localMsp, signer, operations, tracer: tracing.tracer, problems, shutdown };

@@ -22,6 +22,7 @@ const DIFFERENT: readonly (readonly [series: RegExp, why: string])[] = [
     'Go starts chaincode when its definition is committed, we when it is called',
   ],
   [/^gossip_comm_/, 'Go has no counter before the first'],
+  [/^cluster_comm_(?:egress_tls_connection|ingress_stream)_count/, 'Go has no gauge before the first connection'],
   [/^gossip_leader_election_/, 'Go says nothing of a leader by configuration'],
   [/^consensus_etcdraft_data_persist_duration/, 'Go also counts the rounds of Raft that write nothing'],
   [/^endorser_proposal_validation_failures/, 'Go has no counter before the first'],

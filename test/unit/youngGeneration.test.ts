@@ -18,6 +18,7 @@ console.log(JSON.stringify([process.execArgv, process.argv.slice(2), readFileSyn
 
 test.for<[string, string[], string, string[]]>([
   ['limits the young generation of a service', ['start', '--logs', '-'], '', ['--max-semi-space-size=8']],
+  ['limits the young generation of an orderer', ['orderer', 'start'], '', ['--max-semi-space-size=4']],
   ['leaves the young generation of a peer alone', ['peer'], '', []],
   ['keeps the young generation that the user has chosen', ['serve'], '--max-semi-space-size=32', []],
   ['does not replace a process with a preloaded module', ['serve'], '--import node:os', []],

@@ -1,5 +1,5 @@
 import { Background } from '#node/gossip/background.ts';
-import type { Clock } from '#node/gossip/clock.ts';
+import type { Clock } from '#node/util/clock.ts';
 import { type SignedGossip, unsigned } from '#node/gossip/connections/connections.ts';
 import type { Emitter } from '#node/gossip/emitter.ts';
 import type { GossipCrypto } from '#node/gossip/gossipCrypto.ts';

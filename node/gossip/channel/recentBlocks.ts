@@ -1,4 +1,4 @@
-import type { Clock } from '#node/gossip/clock.ts';
+import type { Clock } from '#node/util/clock.ts';
 
 interface RecentBlock {
   readonly at: number;

@@ -1,4 +1,4 @@
-import { type Clock, pause } from '#node/gossip/clock.ts';
+import { type Clock, pause } from '#node/util/clock.ts';
 import { encodeGossip } from '#node/gossip/message/encodeGossip.ts';
 import { encodeEnvelope, type GossipEnvelope } from '#node/gossip/message/gossipEnvelope.ts';
 import { type GossipMessage, type PkiId, TAG } from '#node/gossip/message/gossipMessage.ts';

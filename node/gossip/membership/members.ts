@@ -1,5 +1,5 @@
 import { Background } from '#node/gossip/background.ts';
-import { type Clock, pause } from '#node/gossip/clock.ts';
+import { type Clock, pause } from '#node/util/clock.ts';
 import type { SignedGossip } from '#node/gossip/connections/connections.ts';
 import type { GossipCrypto } from '#node/gossip/gossipCrypto.ts';
 import type { IdentityStore } from '#node/gossip/identityStore.ts';

@@ -1,6 +1,6 @@
 import type { ReceivedBlock } from '#node/commit/blockStages.ts';
 import type { BlockSource, FedChain } from '#node/deliver/blockSource.ts';
-import { type Clock, pause } from '#node/gossip/clock.ts';
+import { type Clock, pause } from '#node/util/clock.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { textOfError } from '#node/util/errorText.ts';
 import { PayloadBuffer } from './payloadBuffer.ts';

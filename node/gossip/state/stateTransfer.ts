@@ -1,6 +1,6 @@
 import type { ReceivedBlock } from '#node/commit/blockStages.ts';
 import { Background } from '#node/gossip/background.ts';
-import { type Clock, pause } from '#node/gossip/clock.ts';
+import { type Clock, pause } from '#node/util/clock.ts';
 import {
   type BlockPayload,
   type ContentOf,

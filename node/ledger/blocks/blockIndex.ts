@@ -9,9 +9,9 @@ export interface IndexedBlock {
   readonly previousHash: Uint8Array;
   readonly place: RecordPlace;
   readonly envelopes: readonly EnvelopePlace[];
-  /** One per envelope. */
+  /** One per envelope, or none if the IDs are not indexed. */
   readonly txIds: readonly string[];
-  /** One per envelope. */
+  /** One per ID. */
   readonly codes: readonly number[];
 }
 

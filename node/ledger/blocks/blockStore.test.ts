@@ -169,6 +169,18 @@ describe('an append', () => {
     await store.close();
   });
 
+  it('serves blocks and envelopes by their place after a restart when it indexes no transaction IDs', async () => {
+    const options = { indexesTxIds: false };
+    const written = await BlockStore.open(folder, 'generated', options);
+    await written.append(first);
+    await written.close();
+    const store = await BlockStore.open(folder, 'generated', options);
+    expect((await store.byNumber(0))?.bytes).toEqual(first.bytes);
+    expect((await store.envelope(0, 1))?.bytes).toEqual(first.envelopes[1]?.bytes);
+    expect(await Array.fromAsync(store.txIds())).toEqual([]);
+    await store.close();
+  });
+
   it('refuses to open a store that is in use, or a channel name that escapes the folder', async () => {
     const store = await BlockStore.open(folder, 'generated');
     await expect(BlockStore.open(folder, 'generated')).rejects.toMatchObject({ code: 'in_use' });

@@ -33,6 +33,8 @@ export interface BlockStoreOptions {
   readonly groupBlocks: number;
   /** Size of the block view cache, in bytes of blocks. The decoded objects take several times more. Default 16 MiB. */
   readonly cacheBytes: number;
+  /** Whether appended transactions can be found by their ID. Default true. An orderer never looks for one. */
+  readonly indexesTxIds: boolean;
 }
 
 export const BLOCK_STORE_DEFAULTS: BlockStoreOptions = {
@@ -40,6 +42,7 @@ export const BLOCK_STORE_DEFAULTS: BlockStoreOptions = {
   durability: 'each',
   groupBlocks: 64,
   cacheBytes: 16 * 1024 * 1024,
+  indexesTxIds: true,
 };
 
 /** The path of a channel's block files below a ledger's `folder`, with Fabric's names. */
@@ -186,7 +189,7 @@ export class BlockStore extends StoredBlocks {
     try {
       await this.files.write(record, this.#end);
       await this.#syncAsPromised(view.number);
-      await this.#index.add(indexedBlock(view, place, envelopes), this.#durableHeight);
+      await this.#index.add(indexedBlock(view, place, envelopes, this.#options.indexesTxIds), this.#durableHeight);
     } catch (error) {
       await this.#undo(error);
       throw error;

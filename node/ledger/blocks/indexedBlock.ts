@@ -8,14 +8,20 @@ import { txIdOf } from './txIdOf.ts';
 const NO_VERDICT = 254;
 
 /** The index entry of a block. */
-export function indexedBlock(view: BlockView, place: RecordPlace, envelopes: readonly EnvelopePlace[]): IndexedBlock {
+export function indexedBlock(
+  view: BlockView,
+  place: RecordPlace,
+  envelopes: readonly EnvelopePlace[],
+  withTxIds = true,
+): IndexedBlock {
+  const indexed = withTxIds ? view.envelopes : [];
   return {
     number: view.number,
     hash: view.hash,
     previousHash: view.previousHash,
     place,
     envelopes,
-    txIds: view.envelopes.map(txIdOf),
-    codes: view.envelopes.map((_, index) => view.transactionsFilter[index] ?? NO_VERDICT),
+    txIds: indexed.map(txIdOf),
+    codes: indexed.map((_, index) => view.transactionsFilter[index] ?? NO_VERDICT),
   };
 }

@@ -100,7 +100,7 @@ export class LevelBlockIndex implements BlockIndex {
   /** Adds the next block. An ID that is already indexed keeps its first occurrence. */
   async add(block: IndexedBlock, durableHeight: number): Promise<void> {
     const keys = block.txIds.map(txKey);
-    const known = await this.#db.hasMany(keys);
+    const known = keys.length === 0 ? [] : await this.#db.hasMany(keys);
     const seen = new Set<string>();
     const puts: Put[] = [
       { type: 'put', key: numberKey(block.number), value: encodeEntry(block) },

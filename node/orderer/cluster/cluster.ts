@@ -58,10 +58,11 @@ export interface ChannelCluster {
    * Sends an envelope. Calls keep their order without waiting for each other, and those of one turn of the event loop share a write.
    * Resolves when the connection has taken the envelope; the protocol has no acknowledgement.
    * @param envelope a serialised `common.Envelope`
+   * @param gatherMs the least time between two writes. An envelope after a longer pause leaves at once. Default 0
    * @throws OrdererError `unavailable` if the envelope has certainly not left: the stream failed before its write began, or took nothing
    * for `General.Cluster.RPCTimeout`
    */
-  submit(to: number, envelope: Uint8Array, lastValidationSeq: number): Promise<void>;
+  submit(to: number, envelope: Uint8Array, lastValidationSeq: number, gatherMs?: number): Promise<void>;
   /** Resets the streams of submitted envelopes, so that the members discard those that they have not read. No failure is reported. */
   cancelSubmits(): void;
   /** Sends what is queued if the connections take it, and ends the streams. Calling it again is not an error. */

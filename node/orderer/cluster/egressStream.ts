@@ -54,6 +54,8 @@ export class EgressStream implements EgressQueue {
   /** Identifies the stream that is open or being opened; null if there is none. */
   #current: symbol | null = null;
   #scheduled = false;
+  #gatherMs = 0;
+  #lastWrite = Number.NEGATIVE_INFINITY;
   #timeout: NodeJS.Timeout | null = null;
   #closing: PromiseWithResolvers<void> | null = null;
 
@@ -93,8 +95,13 @@ export class EgressStream implements EgressQueue {
     return false;
   }
 
-  /** Queues a message, and resolves when the connection has taken it. @throws OrdererError `unavailable` */
-  send(message: MessageParts): Promise<void> {
+  /**
+   * Queues a message, and resolves when the connection has taken it.
+   * @param gatherMs the least time between two writes
+   * @throws OrdererError `unavailable`
+   */
+  send(message: MessageParts, gatherMs = 0): Promise<void> {
+    this.#gatherMs = gatherMs;
     const bytes = sizeOf(message);
     const refusal = this.#tooLarge(bytes);
     if (refusal !== null) {
@@ -141,15 +148,31 @@ export class EgressStream implements EgressQueue {
     this.#length++;
     if (this.#current === null) {
       void this.#run();
-    } else if (!this.#scheduled && this.#writing === null) {
-      this.#scheduled = true;
-      // Envelopes arrive from many clients during a turn of the event loop. Consensus messages must not wait for its end.
-      (this.kind === 'submit' ? setImmediate : queueMicrotask)(() => {
-        this.#scheduled = false;
-        this.#flush();
-      });
+    } else {
+      this.#scheduleFlush();
     }
     return batch;
+  }
+
+  #scheduleFlush(): void {
+    if (this.#scheduled || this.#writing !== null) {
+      return;
+    }
+    this.#scheduled = true;
+    const flush = (): void => {
+      this.#scheduled = false;
+      this.#flush();
+    };
+    const waitMs = this.#lastWrite + this.#gatherMs - performance.now();
+    if (this.kind === 'consensus') {
+      queueMicrotask(flush);
+    } else if (waitMs >= 1 && this.#queue.length === 1) {
+      // The connection keeps the process running.
+      setTimeout(flush, waitMs).unref();
+    } else {
+      // Envelopes arrive from many clients during a turn of the event loop.
+      setImmediate(flush);
+    }
   }
 
   /** The life of one stream. */
@@ -193,13 +216,18 @@ export class EgressStream implements EgressQueue {
     this.#modules.log.checkExpiry(opened.certificate, 'server', this.channelId, this.endpoint);
     this.#timeout = this.#timeout?.refresh() ?? setTimeout(() => this.#timedOut(), this.#options.timeoutMs).unref();
     const started = performance.now();
+    this.#lastWrite = started;
     opened.stream.write(framedTogether(batch.messages), () => {
       if (this.#writing === batch) {
         this.#writing = null;
         const seconds = (performance.now() - started) / 1000;
         batch.messages.forEach(() => this.#sendTime?.observe(seconds));
         batch.written?.resolve();
-        this.#flush();
+        if (this.#closing !== null) {
+          this.#flush();
+        } else if (this.#queue.length > 0) {
+          this.#scheduleFlush();
+        }
       }
     });
   }

@@ -136,6 +136,20 @@ describe('messages between consenters', () => {
     ]);
   });
 
+  it('wait for each other after a recent write of envelopes, and all leave when the channel closes', async () => {
+    const { channel, receiver } = await pair();
+    const submit = (text: string) => channel.submit(2, Buffer.from(text), 0, DAY_MS);
+    await submit('first');
+    const later = Promise.all([submit('second'), submit('third')]);
+    say(channel, 'consensus');
+    await until(() => receiver.received.length >= 2);
+    expect(receiver.received.toSorted()).toEqual(['one 1 submits at 0: first', 'one 1: consensus']);
+    channel.close();
+    await later;
+    await until(() => receiver.received.length === 4);
+    expect(receiver.received.slice(2)).toEqual(['one 1 submits at 0: second', 'one 1 submits at 0: third']);
+  });
+
   it("of two channels share a connection, and carry the sender's ID in each channel", async () => {
     const { channel, sender, receiver } = await pair();
     const other = sender.open([receiver.member], 'two');

@@ -99,10 +99,10 @@ export class MemberChannel implements ChannelCluster {
     return stream?.offer(encodeConsensus(this.#channelId, payload, metadata)) ?? false;
   }
 
-  submit(to: number, envelope: Uint8Array, lastValidationSeq: number): Promise<void> {
+  submit(to: number, envelope: Uint8Array, lastValidationSeq: number, gatherMs?: number): Promise<void> {
     const stream = this.#members.get(to)?.link.streams.submit;
     return (
-      stream?.send(encodeSubmit(this.#channelId, envelope, lastValidationSeq)) ??
+      stream?.send(encodeSubmit(this.#channelId, envelope, lastValidationSeq), gatherMs) ??
       Promise.reject(new OrdererError('unavailable', `node ${to} is not a consenter of channel ${this.#channelId}`))
     );
   }

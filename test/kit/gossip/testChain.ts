@@ -1,7 +1,7 @@
 import type { ChannelBundle } from '#node/channel/bundle.ts';
 import type { BlockSource } from '#node/deliver/blockSource.ts';
 import type { GossipChain } from '#node/gossip/channelGossip.ts';
-import { type Clock, pause } from '#node/gossip/clock.ts';
+import { type Clock, pause } from '#node/util/clock.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { Waiters } from '#node/util/waiters.ts';
 import { isOrdered } from './testBlocks.ts';

@@ -1,4 +1,4 @@
-import type { Timer } from '#node/gossip/clock.ts';
+import type { Timer } from '#node/util/clock.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { Waiters } from '#node/util/waiters.ts';

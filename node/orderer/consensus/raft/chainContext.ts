@@ -1,4 +1,4 @@
-import { type Clock, pause } from '#node/gossip/clock.ts';
+import { type Clock, pause } from '#node/util/clock.ts';
 import type { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import { textOfError } from '../../ordererError.ts';
@@ -34,18 +34,6 @@ export interface ChainContext {
   /** Stops the channel. The error's message names the cause and the way out. */
   readonly fail: (error: unknown) => void;
 }
-
-/** Maximum delay of a Node timer, in milliseconds. */
-const MAX_TIMEOUT = 2 ** 31 - 1;
-
-/** Its timers keep the process running, because a graceful stop waits for them. */
-export const CONSENTER_CLOCK: Clock = {
-  now: Date.now,
-  after: (ms, run) => {
-    const timer = setTimeout(run, Math.min(ms, MAX_TIMEOUT));
-    return { cancel: () => clearTimeout(timer) };
-  },
-};
 
 /** Repeats a write until it succeeds, so that a channel resumes by itself when a full disk has room again. */
 export class RetriedWrites {

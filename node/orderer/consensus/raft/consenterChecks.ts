@@ -11,7 +11,7 @@ export interface RunningState {
   readonly cluster: Pick<Cluster, 'missingSetting'>;
 }
 
-/** Whether the consenters and options of a configuration update may follow those in force. @throws OrdererError `config_rejected` */
+/** Whether the consenters and options of a configuration update may follow those in force. @throws OrdererError `config_rejected`, `unavailable` */
 export function validateConsenters(next: ChannelBundle, { membership, activeNodes, cluster }: RunningState): void {
   let consenters: readonly ListedConsenter[];
   try {
@@ -28,6 +28,9 @@ export function validateConsenters(next: ChannelBundle, { membership, activeNode
   // The only consenter is active if it can answer at all.
   const active = membership.members.length === 1 ? membership.members.map(({ id }) => id) : activeNodes;
   if (losesQuorum(change, active)) {
+    if (active.length === 0) {
+      throw new OrdererError('unavailable', 'no Raft leader has said yet which consenters are alive. Try again');
+    }
     throw new OrdererError(
       'config_rejected',
       `${active.length} out of ${membership.members.length} nodes are alive, configuration will result in quorum loss`,

@@ -1,5 +1,6 @@
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
+import type { ChannelBundle } from '../../../channel/bundle.ts';
 import type { ChannelCluster } from '../../cluster/cluster.ts';
 import { type OrdererError, textOfError } from '../../ordererError.ts';
 import type { AcceptedMessages } from './accepted/acceptedMessages.ts';
@@ -42,7 +43,8 @@ export class MessageRouter {
     if (leader === this.#context.id) {
       return this.#modules.proposer()?.push(message);
     }
-    this.#lastForward = this.#modules.link.submit(leader, message.envelope.bytes, message.configSequence);
+    const gatherMs = gatherMsOf(support.bundle);
+    this.#lastForward = this.#modules.link.submit(leader, message.envelope.bytes, message.configSequence, gatherMs);
     return this.#lastForward;
   }
 
@@ -92,6 +94,14 @@ export class MessageRouter {
       `Transaction ${txIdOf(envelope)} is in block [${blockNumber}] a second time. Peers mark that copy DUPLICATE_TXID`,
     );
   }
+}
+
+/**
+ * The least time between two writes to the leader. A write costs both ends more than checking an envelope, so under load several share
+ * one. The wait stays small beside the time that a block takes: none for blocks of a few messages, 20 ms for blocks of 100 or more.
+ */
+function gatherMsOf({ orderer }: ChannelBundle): number {
+  return orderer === null ? 0 : Math.min(20, orderer.batchSize.maxMessageCount / 5, orderer.batchTimeoutMs / 20);
 }
 
 function txIdOf(envelope: EnvelopeView): string {

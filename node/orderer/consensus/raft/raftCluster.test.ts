@@ -298,6 +298,16 @@ describe('the consenters of a Raft channel', () => {
     expect(await ticked.ordered(a, nodes, all)).toEqual([all, all, all]);
   });
 
+  it('ask the client to send an update of the consenters again while there is no leader', async () => {
+    await using ticked = await TickedCluster.start(3);
+    await ticked.cluster.joinAll();
+    const [a, b] = ticked.cluster.nodes as unknown as Three;
+    const update = await ticked.cluster.network.update(b.chain.bundle, {}, { consenters: [a.tls, b.tls] });
+    expect(await broadcast(b.orderer, [update])).toEqual([
+      { status: 'SERVICE_UNAVAILABLE', info: expect.stringContaining('no Raft leader has said yet') },
+    ]);
+  });
+
   it('finish a removal without the other of two, which left between the two steps', async () => {
     await using ticked = await TickedCluster.start(2);
     const { cluster } = ticked;

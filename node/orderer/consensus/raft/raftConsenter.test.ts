@@ -2,7 +2,7 @@ import { cpSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Registry } from 'prom-client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Clock } from '#node/gossip/clock.ts';
+import type { Clock } from '#node/util/clock.ts';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { NO_TRACER } from '#node/tracing/tracer.ts';
 import { VirtualClock } from '#test/kit/gossip/virtualClock.ts';

@@ -1,7 +1,7 @@
 import { Broadcaster } from '#node/client/broadcast.ts';
 import { ClientError } from '#node/client/clientError.ts';
 import { type OrdererEndpoint, ordererEndpoints } from '#node/deliver/ordererEndpoints.ts';
-import { type Clock, pause } from '#node/gossip/clock.ts';
+import { type Clock, pause } from '#node/util/clock.ts';
 import { connect } from '#node/grpc/grpcClient.ts';
 import type { OrdererDialer } from '../../../cluster/cluster.ts';
 import type { ConsenterSupport } from '../../consenter.ts';

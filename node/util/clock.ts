@@ -1,0 +1,50 @@
+/** A call that was not made yet. */
+export interface Timer {
+  cancel(): void;
+}
+
+/** Time as gossip and consensus see it. Simulations have a clock of their own. */
+export interface Clock {
+  /** Milliseconds since 1970. */
+  now(): number;
+  /** Calls `run` once. */
+  after(ms: number, run: () => void): Timer;
+}
+
+/** Node runs a longer timeout at once. */
+const MAX_TIMEOUT_MS = 2 ** 31 - 1;
+
+function systemClock(keepsRunning: boolean): Clock {
+  return {
+    now: Date.now,
+    after: (ms, run) => {
+      const timer = setTimeout(run, Math.min(ms, MAX_TIMEOUT_MS));
+      if (!keepsRunning) {
+        timer.unref();
+      }
+      return { cancel: () => clearTimeout(timer) };
+    },
+  };
+}
+
+/** Its timers do not keep the process running. */
+export const SYSTEM_CLOCK = systemClock(false);
+/** Its timers keep the process running, because a graceful stop waits for them. */
+export const CONSENTER_CLOCK = systemClock(true);
+
+/** Resolves after this time, or when the signal aborts. Never rejects. */
+export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    if (signal.aborted) {
+      resolve();
+      return;
+    }
+    const done = (): void => {
+      timer.cancel();
+      signal.removeEventListener('abort', done);
+      resolve();
+    };
+    const timer = clock.after(ms, done);
+    signal.addEventListener('abort', done, { once: true });
+  });
+}
