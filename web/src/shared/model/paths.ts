@@ -66,3 +66,30 @@ export const organizationReportPath = (msp: string): string => `/reports/organiz
 export function comparePath(channel: string, txId: string): string {
   return `/compare?tx=${encodeURIComponent(`${channel || '-'}/${txId}`)}`;
 }
+
+/** A key of the world state. `key` is written as traces write it, with `\u0000` between the parts of a composite key. */
+export interface KeyName {
+  readonly channel: string;
+  readonly namespace: string;
+  readonly key: string;
+}
+
+/** The key is a parameter, because browsers and proxies change `/`, `\` and `..` in a path. */
+const keyAddress = ({ channel, namespace, key }: KeyName): string =>
+  `${encodeURIComponent(channel)}/${encodeURIComponent(namespace)}?${new URLSearchParams({ key })}`;
+
+/** The history of a key. */
+export const keyPath = (name: KeyName): string => `/keys/${keyAddress(name)}`;
+
+/** The history of a key as a document to print. */
+export const keyReportPath = (name: KeyName): string => `/reports/keys/${keyAddress(name)}`;
+
+/** The list of keys, or of those that begin with a prefix. */
+export function keysPath(among: Partial<Record<'channel' | 'namespace' | 'prefix', string>> = {}): string {
+  const params = new URLSearchParams(among).toString();
+  return params === '' ? '/keys' : `/keys?${params}`;
+}
+
+/** Where the values that a transaction read came from, and where those that it wrote went. */
+export const provenancePath = (channel: string, txId: string): string =>
+  `/provenance/${encodeURIComponent(channel)}/${encodeURIComponent(txId)}`;
