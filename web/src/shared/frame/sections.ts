@@ -7,6 +7,7 @@ export interface SubPage {
     | 'alerts'
     | 'findings'
     | 'checks'
+    | 'transactionSearch'
     | 'blocks'
     | 'channels'
     | 'graph'
@@ -40,7 +41,13 @@ export const SECTIONS: readonly Section[] = [
       { name: 'checks', path: '/checks' },
     ],
   },
-  { name: 'transactions', path: '/transactions', also: ['/trace', '/trace-file', '/report', '/compare'], pages: [] },
+  {
+    name: 'transactions',
+    path: '/transactions',
+    pages: [
+      { name: 'transactionSearch', path: '/transactions', also: ['/trace', '/trace-file', '/report', '/compare'] },
+    ],
+  },
   {
     name: 'ledger',
     path: '/blocks',

@@ -4,7 +4,7 @@ import markUrl from '../mark.svg';
 import { withBasePath } from '../model/basePath.ts';
 import { NetworkSwitch } from '../fleet/networkSwitch.tsx';
 import { useKeptChoice } from '../range/keptChoice.tsx';
-import { addressWith } from '../range/pageChoice.ts';
+import { addressWith, isSearch } from '../range/pageChoice.ts';
 import { TimePicker } from '../range/timePicker.tsx';
 import { AccountMenu } from '../session/accountMenu.tsx';
 import { useSession } from '../session/useSession.ts';
@@ -54,12 +54,15 @@ function SubPages({ section }: { readonly section: Section }) {
   const text = frameTexts.useText();
   const { pathname } = useLocation();
   const isAdministrator = useSession().data?.role === 'administrator';
+  const kept = useKeptChoice();
+  // Other pages add the kept time range when they are opened.
+  const addressOf = (path: string) => (isSearch(path) ? addressWith(path, kept) : path);
   return (
     <nav className="sub-nav section-pages" aria-label={text('pagesOf', { section: text(section.name) })}>
       {section.pages
         .filter(({ isForAdministrators }) => isAdministrator || isForAdministrators === undefined)
         .map((page) => (
-          <Link key={page.name} to={page.path} {...marked(belongsTo(pathname, page))}>
+          <Link key={page.name} to={addressOf(page.path)} {...marked(belongsTo(pathname, page))}>
             {text(page.name)} {page.name === 'alerts' && <AlertBadge />}
           </Link>
         ))}
