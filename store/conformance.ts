@@ -6,6 +6,7 @@ import { changesSuite } from './conformance/changesSuite.ts';
 import { eventSuite } from './conformance/eventSuite.ts';
 import { exportSuite } from './conformance/exportSuite.ts';
 import { journalSuite } from './conformance/journalSuite.ts';
+import { keyHistorySuite } from './conformance/keyHistorySuite.ts';
 import { keySuite } from './conformance/keySuite.ts';
 import { laterBlocksSuite } from './conformance/laterBlocksSuite.ts';
 import { listingSuite } from './conformance/listingSuite.ts';
@@ -51,6 +52,7 @@ export function traceStoreConformance(
     viewSuite(newStore, share);
     stateSuite(newStore);
     keySuite(newStore);
+    keyHistorySuite(newStore);
     laterBlocksSuite(newStore);
     listingSuite(newStore);
     certificateSuite(newStore);

@@ -1,5 +1,6 @@
 import type { BlockDetails, BlockOverview } from './block.ts';
 import type { IncidentReport } from './incidents/incident.ts';
+import type { KeyReader } from './keys/keyReader.ts';
 import type { StoredRecord } from './record.ts';
 import type { Page, TraceKey, TraceQuery } from './search/traceQuery.ts';
 import type { View } from './search/view.ts';
@@ -98,7 +99,7 @@ export interface ChangeFeed {
 }
 
 /** The questions that every user may ask, also one with a limited visibility. */
-export interface TraceReader extends TraceLookup, TraceSearch, NetworkReader, ChangeFeed {
+export interface TraceReader extends TraceLookup, KeyReader, TraceSearch, NetworkReader, ChangeFeed {
   /** What the store is limited to. Undefined if it shows everything. */
   readonly visibility?: Visibility;
 }

@@ -1,44 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { FtlFields, ReadWriteSummary, StoredRecord } from '#trace/record.ts';
+import type { FtlFields, ReadWriteSummary } from '#trace/record.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { at, P1, record, txIdOf } from './exampleRecords.ts';
+import { block, CHANNEL as channel, type GivenTx, MVCC, reads, writes } from './keyBlocks.ts';
 import { refreshAll } from './readEverything.ts';
 
-const channel = 'mychannel';
-
-interface GivenTx {
-  readonly id: string;
-  /** VALID unless told; null where the block comes from an orderer. */
-  readonly code?: string | null;
-  readonly sets?: readonly Partial<ReadWriteSummary>[];
-}
-
-/** A block as a block source tells it. */
-function block(number: number, txs: readonly GivenTx[], of = channel): StoredRecord[] {
-  const codeOf = ({ code = 'VALID' }: GivenTx) => (code === null ? {} : { code });
-  const common = { channel: of, source: 'block', ms: number * 1000, block: { number } } as const;
-  return [
-    record({ ...common, point: 'block.header', txs: txs.map((tx) => ({ id: tx.id, ...codeOf(tx) })) }),
-    ...txs.map((tx, index) =>
-      record({
-        ...common,
-        point: 'block.tx',
-        tx_id: tx.id,
-        tx_index: index,
-        ...codeOf(tx),
-        rw_sets: (tx.sets ?? []).map((set) => Object.assign({ namespace: 'basic', reads: [], writes: [] }, set)),
-      }),
-    ),
-  ];
-}
-
-const writes = (...keys: string[]) => ({ writes: keys.map((key) => ({ key })) });
-const reads = (key: string, version: string | null) => ({ reads: [{ key, version }] });
 const [A, B, C, D, LOSER] = ['a', 'b', 'c', 'd', 'e'].map((start) => txIdOf(`${start}0`)) as [
   ...[string, string, string, string, string],
 ];
-const MVCC = 'MVCC_READ_CONFLICT';
 
 /** What a peer's log tells of a block that it committed. */
 const commit = (number: number) =>

@@ -1,11 +1,12 @@
 import type { TraceStore } from '../traceStore.ts';
+import { KEY_RULES } from './keys/keyRules.ts';
 import { BLOCK_RULES } from './listings/blockRules.ts';
 import { NETWORK_RULES } from './listings/networkRules.ts';
 import { LOOKUP_RULES } from './lookup.ts';
 import type { Rows } from './rows.ts';
 import type { Task } from './task.ts';
 
-const RULES = { ...LOOKUP_RULES, ...BLOCK_RULES, ...NETWORK_RULES };
+const RULES = { ...LOOKUP_RULES, ...BLOCK_RULES, ...NETWORK_RULES, ...KEY_RULES };
 
 /** The part of a store that depends on how its data is kept. */
 export interface Backend extends Omit<TraceStore, keyof typeof RULES> {

@@ -3,6 +3,7 @@ import type { ReadWriteSummary, TraceRecord } from '#trace/record.ts';
 /** A read or write of a key by a transaction. */
 export interface KeyUse {
   readonly namespace: string;
+  readonly collection: string | undefined;
   /** The key as in the record. For private data, the hash of the key in hex. */
   readonly key: string;
   /** True for a write and for a new endorsement policy of the key. */
@@ -12,9 +13,9 @@ export interface KeyUse {
 }
 
 /** Excluded, because every transaction reads the definition of its chaincode. */
-const DEFINITIONS = '_lifecycle';
+export const DEFINITIONS = '_lifecycle';
 /** Maximum number per record. */
-const MOST_USES = 1000;
+export const MOST_USES = 1000;
 
 const NONE: readonly KeyUse[] = [];
 
@@ -25,28 +26,29 @@ export function keyUsesOf({ ftl }: TraceRecord): readonly KeyUse[] {
     return NONE;
   }
   const uses: KeyUse[] = [];
-  const add = (namespace: string, entries: unknown, field: string, isWrite: boolean) => {
+  const add = (namespace: string, entries: unknown, isWrite: boolean, collection?: string) => {
     for (const entry of listOf(entries)) {
-      const key = entry[field];
+      const key = entry[collection === undefined ? 'key' : 'key_hash'];
       if (typeof key === 'string' && uses.length < MOST_USES) {
-        uses.push({ namespace, key, isWrite, isDelete: entry['is_delete'] === true });
+        uses.push({ namespace, collection, key, isWrite, isDelete: entry['is_delete'] === true });
       }
     }
   };
   for (const set of sets ?? []) {
     const { namespace } = set;
     if (namespace !== DEFINITIONS) {
-      add(namespace, set.reads, 'key', false);
+      add(namespace, set.reads, false);
     }
-    add(namespace, set.writes, 'key', true);
-    add(namespace, set['metadata_writes'], 'key', true);
+    add(namespace, set.writes, true);
+    add(namespace, set['metadata_writes'], true);
     for (const collection of listOf(set['collections'])) {
-      add(namespace, collection['reads'], 'key_hash', false);
-      add(namespace, collection['writes'], 'key_hash', true);
+      add(namespace, collection['reads'], false, String(collection['name']));
+      add(namespace, collection['writes'], true, String(collection['name']));
     }
   }
   if (conflict?.key !== undefined) {
-    uses.push({ namespace: conflict.namespace ?? '', key: conflict.key, isWrite: false, isDelete: false });
+    const { namespace = '', collection, key } = conflict;
+    uses.push({ namespace, collection: collection || undefined, key, isWrite: false, isDelete: false });
   }
   return uses;
 }
@@ -77,7 +79,7 @@ export function appliedWrites(record: TraceRecord, trace: Placement): KeyUse[] {
 }
 
 /** Number of positions in a block that `placeOf` distinguishes. */
-const POSITIONS = 2 ** 16;
+export const POSITIONS = 2 ** 16;
 
 /**
  * Returns the position of a write in its channel, which is higher for later writes. Returns 0 for a write that cannot have changed
@@ -126,7 +128,7 @@ export function isInRange(key: string, { start_key: start, end_key: end }: KeyRa
 }
 
 /** In records, non-printable characters are written as `\u0000` or `\u{10ffff}`, and a backslash is doubled. */
-function bytesOf(shown: string): Buffer {
+export function bytesOf(shown: string): Buffer {
   const key = shown.replaceAll(
     /\\(?:u\{([0-9a-f]{1,6})\}|u([0-9a-f]{4})|\\)/g,
     (match, long?: string, short?: string) => {

@@ -5,12 +5,13 @@ import type { Network } from '#trace/topology/network.ts';
 import type { StreamSeen } from '#trace/topology/summaries.ts';
 import type { Position } from './conflictQuestion.ts';
 import type { Evidence } from './evidence.ts';
+import type { KeyIndexRows } from './keys/keyIndexRows.ts';
 import type { HeightSeen } from './listings/nodeSummaries.ts';
 import type { Resolution, Row } from './resolution.ts';
 import type { Loaded, Task } from './task.ts';
 
 /** What a back end loads for the rules. An object serves one question or one step of a refresh. All times are in microseconds. */
-export interface Rows extends TransactionRows, BlockRows, KeyRows, NetworkRows {
+export interface Rows extends TransactionRows, BlockRows, KeyRows, KeyIndexRows, NetworkRows {
   now(): number;
   /** @param channels whose heights are needed */
   world(channels: readonly string[]): Loaded<World>;

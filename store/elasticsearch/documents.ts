@@ -101,6 +101,11 @@ export interface SummaryDocument {
   readonly written: readonly string[];
   /** Keys in `written` that the transaction deleted. Not indexed. */
   readonly removed: readonly string[];
+  /** How it used each key, for the histories of keys (keyTerms.ts). Absent up to version 5. */
+  readonly keyUses: readonly string[];
+  /** The collected block whose first transaction it is. Further ones, which begin with a duplicate, are apart so that this can be counted. */
+  readonly opens?: number | undefined;
+  readonly reopens?: readonly number[] | undefined;
   /** Position in the channel, which increases with every transaction (keyUses.ts). 0 if unknown. */
   readonly place: number;
   /** Blocks that contain the transaction. */

@@ -5,6 +5,7 @@ import type { Cluster } from './cluster.ts';
 import type { BlockDocument, HeightDocument } from './documents.ts';
 import { heightSearch, heightsOf, loadEvidence, readMarkOf, readMarkSearch } from './evidence.ts';
 import { channelTotals, readWatermarks } from './networkRows.ts';
+import { keyIndexRows } from './keyIndexRows.ts';
 import type { Parts } from './parts.ts';
 import { unwrap } from './recordDocument.ts';
 import { idsBeginningWith, loadRows } from './rowLoader.ts';
@@ -32,6 +33,7 @@ export function rowsOf(parts: Parts): Rows {
   const blocks = blockRows(cluster);
   return {
     ...keyRows(cluster),
+    ...keyIndexRows(parts),
     now: () => parts.now(),
     network: async () => facts.network(),
     certificates: async () => facts.certificates(),

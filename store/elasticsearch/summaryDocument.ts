@@ -6,11 +6,13 @@ import { SHAPE_ATTRIBUTES } from '#trace/search/attributes.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { isUndecided } from '../core/undecided.ts';
 import { callKey, findingKind } from '../core/statistics/traceCounts.ts';
+import { blockOpenedBy } from '../core/keys/indexedUses.ts';
 import { appliedWrites, type KeyUse, keyUsesOf, placeOf } from '../core/keyUses.ts';
 import { memoised } from '#base/memoised.ts';
 import { approximateTime, parseTime } from '#base/timestamps.ts';
 import { blockEdgesOf } from './blockEdges.ts';
 import { type EdgeDocument, ENDORSER, type SummaryContent } from './documents.ts';
+import { keyTermsOf } from './keyTerms.ts';
 import type { Evidence } from '../core/evidence.ts';
 
 /** Value for missing times, durations and block numbers. */
@@ -31,6 +33,7 @@ export function summaryOf(outline: Outline, evidence: Evidence): SummaryContent 
   const times = timeRangeOf(evidence.own).concat(...evidence.ofBlocks.map(blockTimeRangeOf));
   const started = timeOf(summary.startedAt);
   const { keys, written, removed } = keysOf(evidence, summary);
+  const opened = distinct(evidence.own.flatMap(({ record }) => blockOpenedBy(record) ?? [])).toSorted((a, b) => a - b);
   // No spreads, which would make the literal several times slower. JSON leaves out what is undefined.
   return {
     traceId: summary.traceId,
@@ -65,6 +68,9 @@ export function summaryOf(outline: Outline, evidence: Evidence): SummaryContent 
     keys,
     written,
     removed,
+    keyUses: keyTermsOf(evidence.own, summary),
+    opens: opened[0],
+    reopens: opened.length > 1 ? opened.slice(1) : undefined,
     place: placeIn(summary.block),
     blocks: evidence.blocks,
     firstRecord: times.reduce((first, time) => Math.min(first, time), times[0] ?? 0),

@@ -2,7 +2,7 @@ import type { Database } from './database.ts';
 
 /**
  * Counters of the whole store, kept in the file so that all processes see the same values. `unindexed`: transactions up to this key may
- * come from version 1 of the schema and lack their rows in `key_use`. It is 0 once all of them have these rows. `hold`: the microseconds for
+ * come from an earlier version of the schema and lack rows in `key_use`. It is 0 once all of them have these rows. `hold`: the microseconds for
  * which refresh postponed shortened IDs at the time `heldAt` (dirty.ts).
  */
 export type Counter = 'records' | 'facts' | 'revision' | 'unindexed' | 'hold' | 'heldAt';

@@ -1,36 +1,75 @@
+import { BoundedMap } from '#base/boundedMap.ts';
 import type { TraceRecord } from '#trace/record.ts';
+import { blockOpenedBy, scopeOf, truncatedNamespaces } from '../core/keys/indexedUses.ts';
+import { END } from '../core/keys/keyUsers.ts';
 import { keyUsesOf, placeOf } from '../core/keyUses.ts';
 import type { Database } from './database.ts';
 import { textHash } from './dictionary.ts';
+import { BANDS, scopeBits, unlistedHash } from './keys/keyTables.ts';
 import type { RecordDecoder } from './recordDecoder.ts';
 import { RowBuffer } from './rowBuffer.ts';
 import type { Transaction } from './transactions.ts';
 
-const FIELDS = ['rw_sets', 'conflict'] as const;
+const FIELDS = ['rw_sets', 'conflict', 'tx_index'] as const;
 
-/** The table `key_use`: the transactions that read or wrote a key. */
+/** A key that a record names. If it was both read and written, only the write counts. */
+interface Entry {
+  readonly hash: number;
+  /** Null for the keys that the record does not list. */
+  readonly key: string | null;
+  readonly scope: string;
+  isWrite: boolean;
+}
+
+/** The tables `key_use` (the transactions that read or wrote a key), `key_name` and `collected`. */
 export class KeyIndex {
   readonly #db: Database;
   readonly #decoder: RecordDecoder;
   readonly #rows: RowBuffer;
-  #waiting: [hash: number, place: number, tx: number][] = [];
+  readonly #nameRows: RowBuffer;
+  readonly #scopes = new BoundedMap<string, number>(1024);
+  #waiting: [hash: number, place: number, tx: number, scope: number][] = [];
+  /** Hashes by scope and key. */
+  readonly #names = new Map<string, Map<string, number>>();
 
   constructor(db: Database, decoder: RecordDecoder) {
     this.#db = db;
     this.#decoder = decoder;
-    this.#rows = new RowBuffer(db, 'INSERT OR IGNORE INTO key_use (hash, place, tx)');
+    this.#rows = new RowBuffer(
+      db,
+      'INSERT OR FAIL INTO key_use (hash, place, tx, scope)',
+      'ON CONFLICT DO UPDATE SET scope = scope | excluded.scope',
+    );
+    this.#nameRows = new RowBuffer(db, 'INSERT OR IGNORE INTO key_name (name, scope, hash)');
   }
 
   /** Discards pending rows at the beginning of a batch. */
   reset(): void {
     this.#waiting = [];
+    this.#names.clear();
   }
 
-  /** The rows are written by the next `flush`. */
+  /** Most rows are written by the next `flush`. Requires a write transaction. */
   add(tx: Transaction, record: TraceRecord): void {
-    for (const [hash, place] of entriesOf(record)) {
-      this.#waiting.push([hash, place, tx.key]);
+    const opened = blockOpenedBy(record);
+    if (opened !== null) {
+      this.#db.run('INSERT OR IGNORE INTO collected (channel, number) VALUES (?, ?)', tx.channelKey, opened);
     }
+    for (const entry of entriesOf(tx, record)) {
+      const { hash, key, scope } = entry;
+      for (const place of placesOf(record, entry)) {
+        this.#waiting.push([hash, place, tx.key, this.#scopeBits(scope)]);
+      }
+      if (key !== null) {
+        this.#names.set(scope, (this.#names.get(scope) ?? new Map<string, number>()).set(key, hash));
+      }
+    }
+  }
+
+  /** Like `add`, for a record that an earlier release may have indexed. */
+  replace(tx: Transaction, record: TraceRecord): void {
+    this.#deleteUses(tx, record);
+    this.add(tx, record);
   }
 
   /** Writes the rows in the table's order, so that each page is touched only once. Requires a write transaction. */
@@ -38,39 +77,90 @@ export class KeyIndex {
     for (const entry of this.#waiting.toSorted((a, b) => a[0] - b[0])) {
       this.#rows.add(...entry);
     }
-    this.#waiting = [];
+    for (const [scope, hashes] of this.#names) {
+      for (const [key, hash] of hashes) {
+        this.#nameRows.add(key, scope, hash);
+      }
+    }
+    this.reset();
     this.#rows.flush();
+    this.#nameRows.flush();
   }
 
   /** Removes the entries that a transaction's records added. `data` are the encoded records. Requires a write transaction. */
   drop(tx: Transaction, data: Iterable<Uint8Array>): void {
+    const unused = 'DELETE FROM key_name WHERE name = ? AND NOT EXISTS (SELECT 1 FROM key_use WHERE hash = ?)';
     for (const bytes of data) {
       if (!this.#decoder.mayHold(bytes, FIELDS)) {
         continue;
       }
-      for (const [hash, place] of entriesOf(this.#decoder.decode('', bytes, tx).record)) {
-        this.#db.run('DELETE FROM key_use WHERE hash = ? AND place = ? AND tx = ?', hash, place, tx.key);
+      const { record } = this.#decoder.decode('', bytes, tx);
+      for (const { key, hash } of this.#deleteUses(tx, record)) {
+        this.#db.run(unused, key, hash);
+      }
+      const opened = blockOpenedBy(record);
+      if (opened !== null) {
+        this.#db.run('DELETE FROM collected WHERE channel = ? AND number = ?', tx.channelKey, opened);
       }
     }
   }
+
+  /** Earlier releases gave the place 0 to all but writes. */
+  #deleteUses(tx: Transaction, record: TraceRecord): readonly Entry[] {
+    const entries = entriesOf(tx, record);
+    for (const entry of entries) {
+      for (const place of placesOf(record, entry)) {
+        this.#db.run('DELETE FROM key_use WHERE hash = ? AND place IN (?, 0) AND tx = ?', entry.hash, place, tx.key);
+      }
+    }
+    return entries;
+  }
+
+  #scopeBits(scope: string): number {
+    let bits = this.#scopes.get(scope);
+    if (bits === undefined) {
+      this.#scopes.set(scope, (bits = scopeBits(scope)));
+    }
+    return bits;
+  }
 }
 
-/** Returns each key once. For a key that was both read and written, only the write counts. */
-function entriesOf(record: TraceRecord): ReadonlyMap<number, number> {
+const NO_ENTRIES: readonly Entry[] = [];
+
+function entriesOf({ channel }: Transaction, record: TraceRecord): readonly Entry[] {
   const uses = keyUsesOf(record);
   if (uses.length === 0) {
     return NO_ENTRIES;
   }
-  const { block, tx_index: index, code } = record.ftl;
-  // An invalid transaction's writes have no effect. Blocks from orderers do not contain the validation code.
-  const mayCount = block !== undefined && index !== undefined && (code === undefined || code === 'VALID');
-  const place = mayCount ? placeOf(block.number, index) : 0;
-  const entries = new Map<number, number>();
-  for (const { key, isWrite } of uses) {
-    const hash = textHash(key);
-    entries.set(hash, isWrite ? place : (entries.get(hash) ?? 0));
+  const byName = new Map<string, Entry>();
+  for (const use of uses) {
+    const { key, isWrite } = use;
+    const scope = scopeOf(channel, use);
+    const name = `${scope}\0${key}`;
+    const known = byName.get(name);
+    if (known === undefined) {
+      byName.set(name, { hash: textHash(key), key, scope, isWrite });
+    } else {
+      known.isWrite ||= isWrite;
+    }
+  }
+  const entries = [...byName.values()];
+  for (const namespace of truncatedNamespaces(record, uses)) {
+    const scope = scopeOf(channel, { namespace });
+    entries.push({ hash: unlistedHash(namespace), key: null, scope, isWrite: true });
   }
   return entries;
 }
 
-const NO_ENTRIES: ReadonlyMap<number, number> = new Map();
+/** Blocks from orderers do not contain the validation code. */
+function placesOf({ ftl: { block, tx_index: index, code } }: TraceRecord, { isWrite }: Entry): number[] {
+  const place = block === undefined || index === undefined ? 0 : placeOf(block.number, index);
+  if (place === 0 || place >= END) {
+    return [0];
+  }
+  const ifValid = place + (isWrite ? BANDS.applied : BANDS.read);
+  if (code !== undefined) {
+    return [code === 'VALID' ? ifValid : place + BANDS.failed];
+  }
+  return [ifValid, place + BANDS.failed, ...(isWrite ? [place + BANDS.unvalidated] : [])];
+}

@@ -12,11 +12,14 @@ export class RowBuffer {
   #values: SQLInputValue[] = [];
 
   /** @param insert the statement up to `VALUES`, with its list of columns */
-  constructor(db: Database, insert: string) {
+  constructor(db: Database, insert: string, onConflict = '') {
     this.#db = db;
     this.#width = insert.split(',').length;
     const row = `(${'?,'.repeat(this.#width - 1)}?)`;
-    this.#statements = SIZES.map((rows) => [rows, `${insert} VALUES ${`${row},`.repeat(rows - 1)}${row}`]);
+    this.#statements = SIZES.map((rows) => [
+      rows,
+      `${insert} VALUES ${`${row},`.repeat(rows - 1)}${row} ${onConflict}`,
+    ]);
   }
 
   /** Byte strings must not change until `flush`. */

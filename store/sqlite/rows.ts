@@ -6,6 +6,7 @@ import { compareTerms } from '../core/order.ts';
 import type { BlockKey, Rows } from '../core/rows.ts';
 import { BlockTimes } from './blockTimes.ts';
 import { EvidenceReader } from './evidence.ts';
+import { keyIndexRows } from './keys/keyIndexRows.ts';
 import type { Parts } from './parts.ts';
 import { earliestSpans } from './spans.ts';
 import { toStoredId } from './txId.ts';
@@ -19,6 +20,7 @@ export function rowsOf(parts: Parts, reader = new EvidenceReader(parts)): Rows {
   const blockTimes = new BlockTimes(parts);
   return {
     ...keyRows(parts),
+    ...keyIndexRows(parts),
     now: () => parts.now(),
     network: () => facts.network(),
     certificates: () => facts.certificates(),

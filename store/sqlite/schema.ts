@@ -1,6 +1,7 @@
 import { StoreError } from '../errors.ts';
 import type { Database } from './database.ts';
 import { moveFormerSeals } from './formerSeals.ts';
+import { hasKeyTables, KEY_SCOPES, KEY_TABLES } from './keys/keyTables.ts';
 import { STALE_ALL } from './stale.ts';
 
 /** `PRAGMA application_id` of a store, "FTLs", which distinguishes it from other SQLite databases. */
@@ -154,14 +155,14 @@ const SUMMARISE_ANEW = `
 INSERT OR IGNORE INTO stale (what, channel, first, until) SELECT ${STALE_ALL}, 0, 0, 0 FROM tx LIMIT 1;
 `;
 /** Refresh also indexes the keys of the transactions (refresh.ts). */
-const FROM_VERSION_1 = `
+const INDEX_KEYS_ANEW = `
 INSERT OR REPLACE INTO meta (name, value) SELECT 'unindexed', max(key) FROM tx HAVING max(key) IS NOT NULL;
 ${SUMMARISE_ANEW}`;
 
 /** One step per version. `MIGRATIONS[0]` creates version 1 in an empty file, and `MIGRATIONS[n]` migrates version n to n + 1. */
 const MIGRATIONS: readonly string[] = [
   VERSION_1,
-  VERSION_2('main') + FROM_VERSION_1,
+  VERSION_2('main') + INDEX_KEYS_ANEW,
   VERSION_3('main'),
   // In version 4, the findings of summaries name the nodes that they are about, and edges may refer to those of their block (shapes.ts).
   SUMMARISE_ANEW,
@@ -198,6 +199,9 @@ export function migrate(db: Database): void {
     if (version < 5) {
       db.exec(VERSION_5('temp'));
     }
+    if (!hasKeyTables(db)) {
+      db.exec(KEY_TABLES('temp'));
+    }
     return;
   }
   // Both take effect only before the first table is created.
@@ -208,7 +212,7 @@ export function migrate(db: Database): void {
     db.exec('PRAGMA journal_mode = WAL');
   }
   db.exec('PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 4000; PRAGMA journal_size_limit = 67108864');
-  if (version < SCHEMA_VERSION || !hasQueue(db)) {
+  if (version < SCHEMA_VERSION || !hasQueue(db) || !hasKeyTables(db)) {
     db.write(() => {
       // Another process may have migrated the file while this one waited for the lock.
       const current = db.number('PRAGMA user_version');
@@ -217,6 +221,9 @@ export function migrate(db: Database): void {
       }
       if (!hasQueue(db)) {
         db.exec(QUEUE);
+      }
+      if (!hasKeyTables(db)) {
+        db.exec(KEY_SCOPES + KEY_TABLES('main') + INDEX_KEYS_ANEW);
       }
       db.exec(`PRAGMA application_id = ${APPLICATION_ID}; PRAGMA user_version = ${SCHEMA_VERSION}`);
     });

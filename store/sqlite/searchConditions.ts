@@ -10,6 +10,7 @@ import {
 } from '#trace/search/condition.ts';
 import { textHash } from './dictionary.ts';
 import { digitsCondition, type FoundIds } from './idScan.ts';
+import { usersOfKeys } from './keys/keyTables.ts';
 import { listedKeys } from './listedKeys.ts';
 import type { Parts } from './parts.ts';
 import { isOfShapes, joinSql, notSql, type Sql } from './shapeSql.ts';
@@ -30,7 +31,7 @@ export function withoutFutileTests({ db }: Parts, condition: Condition): Conditi
   const isUsed = (key: string) => db.get('SELECT 1 FROM key_use WHERE hash = ? LIMIT 1', textHash(key)) !== undefined;
   const mayBeInId = (word: string) => HEX.test(word) || db.get(`${TEXT_IDS_WITH} LIMIT 1`, word) !== undefined;
   return replaceTests(condition, (test) => {
-    if (test.attribute === 'keys') {
+    if (test.attribute === 'keys' && test.kind === 'is') {
       return test.values.some(isUsed) ? test : NEVER;
     }
     return test.attribute === 'txId' && test.kind === 'contains' && !test.values.some(mayBeInId) ? NEVER : test;
@@ -96,8 +97,7 @@ function testSql(parts: Parts, test: Test, ids: FoundIds | null): Where {
     return amongSql({ sql: 'SELECT value FROM json_each(?)', values: [listedKeys(parts, test.keys)] });
   }
   if (test.attribute === 'keys') {
-    const values = test.values.map(textHash);
-    const sql = `SELECT tx FROM key_use WHERE hash IN (${values.map(() => '?').join(', ')})`;
+    const { sql, values } = usersOfKeys(test);
     return amongSql(
       { sql, values },
       parts.db.number(`SELECT count(*) FROM (${sql} LIMIT ?)`, ...values, FEW + 1) <= FEW,

@@ -25,7 +25,7 @@ export class Summariser {
   marks: readonly Mark[] = [];
   /** By key. Null for a row that is not a trace, and absent if `assemble` failed. */
   readonly #outlines = new Map<number, Outlines | null>();
-  /** Rows that format 1 stored, whose keys must be indexed. For newer ones, `append` does this. */
+  /** Rows that an earlier format stored, whose keys must be indexed. For newer ones, `append` does this. */
   readonly #unindexed: (readonly [Transaction, EvidenceReader])[] = [];
   /** Messages about traces for which `assemble` failed, and the first error. */
   readonly failures: string[] = [];
@@ -92,7 +92,7 @@ export class Summariser {
     keys.reset();
     for (const [tx, reader] of this.#unindexed) {
       for (const { record } of current.has(tx.key) ? reader.recordsOfRow(tx) : []) {
-        keys.add(tx, record);
+        keys.replace(tx, record);
       }
     }
     keys.flush();

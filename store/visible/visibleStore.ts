@@ -1,6 +1,18 @@
 import { withoutWriter } from '#trace/findings/readConflict.ts';
 import { identityId } from '#trace/identity.ts';
 import type { IncidentReport } from '#trace/incidents/incident.ts';
+import type {
+  KeyCounts,
+  KeyHistory,
+  KeyHistoryQuery,
+  KeyListQuery,
+  KeyName,
+  KeyState,
+  ListedKey,
+  Position,
+} from '#trace/keys/keyHistory.ts';
+import type { KeySet } from '#trace/keys/keySet.ts';
+import type { Direction, Provenance } from '#trace/keys/provenance.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import { NO_SPANS, type SpanList } from '#trace/spans/span.ts';
@@ -162,6 +174,30 @@ export class VisibleStore implements LimitedReader, JournalStore {
       findings: trace.findings.map((finding) => changeValues(finding, (value) => withoutWriter(value, invisible))),
       hidden: [...hidden, 'conflictingWrites'],
     };
+  }
+
+  async keySets(keys: readonly TraceKey[]): Promise<readonly KeySet[]> {
+    return this.#store.keySets(keys, await this.view());
+  }
+
+  async keys(query: KeyListQuery): Promise<Page<ListedKey>> {
+    return this.#store.keys(query, await this.view());
+  }
+
+  async keyHistory(query: KeyHistoryQuery): Promise<KeyHistory> {
+    return this.#store.keyHistory(query, await this.view());
+  }
+
+  async keyState(name: KeyName, before?: Position): Promise<KeyState> {
+    return this.#store.keyState(name, before, await this.view());
+  }
+
+  async keyCounts(name: KeyName): Promise<KeyCounts> {
+    return this.#store.keyCounts(name, await this.view());
+  }
+
+  async provenance(key: TraceKey, direction: Direction): Promise<Provenance | null> {
+    return this.#store.provenance(key, direction, await this.view());
   }
 
   async changes(revision: number, options?: { readonly limit?: number }): Promise<Changes> {

@@ -69,7 +69,7 @@ export const TEXT_ATTRIBUTES = {
   ...SHAPE_ATTRIBUTES,
   /** Only for `startsWith` and `contains`. */
   txId: ({ txId }) => txId,
-  /** The keys that the transaction read or wrote. Only for `is`. */
+  /** The keys that the transaction read or wrote. Only for `is` and `startsWith`. */
   keys: ({ keys = [] }) => keys,
 } satisfies Record<string, (trace: Searched) => Texts>;
 

@@ -10,6 +10,8 @@ import { readCalled, readDurations, readValues } from './writtenValues.ts';
 const STATE = { type: 'choice', values: [...TX_STATES, 'failed'], groups: { failed: FAILED_STATES } } as const;
 const NAME = { type: 'text', maxLength: 256 } as const;
 const SHORTEST_ID = 4;
+/** Records have 512 characters of a key, of which some may be escaped. */
+export const MAX_KEY_LENGTH = 1024;
 
 const NOT_A_TIME: NonNullable<Filter['invalid']> = {
   kind: 'time',
@@ -92,6 +94,25 @@ export const SEARCH_FIELDS = {
     flag: ['<name>', 'filter by function of the chaincode'],
     filter: { keys: ['function', 'fn'], rank: 10, selects: 'the function that was called', example: 'CreateAsset' },
     condition: (names) => has('function', 'is', names),
+  }),
+  key: excludable({
+    value: { type: 'text', maxLength: MAX_KEY_LENGTH },
+    list: 'repeated',
+    description:
+      'Key that the transaction read or wrote, as traces show it. With `*` at its end, the beginning of keys',
+    flag: ['<key>', 'filter by a key that was read or written; with * at its end, by the beginning of keys'],
+    filter: {
+      keys: ['key'],
+      rank: 10.5,
+      selects: 'a [key](../audit/keys.md) that was read or written. `key:item*` selects all that begin with `item`',
+      example: 'item22',
+    },
+    condition: (keys) => {
+      const isPrefix = (key: string) => key.length > 1 && key.endsWith('*');
+      const prefixes = keys.filter(isPrefix).map((key) => key.slice(0, -1));
+      const whole = keys.filter((key) => !isPrefix(key));
+      return any(has('keys', 'is', whole), has('keys', 'startsWith', prefixes));
+    },
   }),
   state: excludable({
     value: STATE,

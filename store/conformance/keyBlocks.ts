@@ -1,0 +1,39 @@
+import type { ReadWriteSummary, StoredRecord } from '#trace/record.ts';
+import { at, P1, peer, record } from './exampleRecords.ts';
+
+export const CHANNEL = 'mychannel';
+export const MVCC = 'MVCC_READ_CONFLICT';
+
+export interface GivenTx {
+  readonly id: string;
+  /** VALID unless told; null where the block comes from an orderer. */
+  readonly code?: string | null;
+  /** Of the creator; Org1MSP unless told. */
+  readonly msp?: string;
+  readonly sets?: readonly Partial<ReadWriteSummary>[];
+}
+
+/** A block as a block source tells it. */
+export function block(number: number, txs: readonly GivenTx[], of = CHANNEL): StoredRecord[] {
+  const codeOf = ({ code = 'VALID' }: GivenTx) => (code === null ? {} : { code });
+  const common = { channel: of, source: 'block', ms: number * 1000, block: { number } } as const;
+  return [
+    record({ ...common, point: 'block.header', txs: txs.map((tx) => ({ id: tx.id, ...codeOf(tx) })) }),
+    ...txs.map((tx, index) =>
+      record({
+        ...common,
+        point: 'block.tx',
+        tx_id: tx.id,
+        tx_index: index,
+        client_time: at(number * 1000),
+        sender: { id: `${tx.msp ?? 'Org1MSP'}/User1`, kind: 'client', msp: tx.msp ?? 'Org1MSP' },
+        endorsers: [peer(P1)],
+        ...codeOf(tx),
+        rw_sets: (tx.sets ?? []).map((set) => Object.assign({ namespace: 'basic', reads: [], writes: [] }, set)),
+      }),
+    ),
+  ];
+}
+
+export const writes = (...keys: string[]) => ({ writes: keys.map((key) => ({ key })) });
+export const reads = (key: string, version: string | null) => ({ reads: [{ key, version }] });

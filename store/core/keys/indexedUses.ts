@@ -1,0 +1,38 @@
+import type { KeyName } from '#trace/keys/keyHistory.ts';
+import type { ReadWriteSummary, TraceRecord } from '#trace/record.ts';
+import { type KeyUse, listOf, MOST_USES } from '../keyUses.ts';
+
+/** Sorts before all that keys and names contain, so that joined texts sort like their parts. */
+export const SEPARATOR = '\u0001';
+
+/** A record lists at most this many keys in each list. */
+export const MAX_LISTED = 100;
+
+/** Tells a key from others of the same text. */
+export const scopeOf = (channel: string, { namespace, collection = '' }: Pick<KeyName, 'namespace' | 'collection'>) =>
+  `${channel}${SEPARATOR}${namespace}${SEPARATOR}${collection}`;
+
+export function nameIn(scope: string, key: string): KeyName {
+  const [channel = '', namespace = '', collection = ''] = scope.split(SEPARATOR);
+  return { channel, namespace, ...(collection !== '' && { collection }), key };
+}
+
+/** The namespaces into which a transaction may have written keys that are not among its `uses`. */
+export function truncatedNamespaces({ ftl: { rw_sets: sets = [] } }: TraceRecord, uses: readonly KeyUse[]): string[] {
+  return uses.length < MAX_LISTED
+    ? []
+    : sets.filter((set) => uses.length >= MOST_USES || hasFullList(set)).map(({ namespace }) => namespace);
+}
+
+function hasFullList(set: ReadWriteSummary): boolean {
+  const isFull = (list: unknown) => listOf(list).length >= MAX_LISTED;
+  return (
+    (set.truncated === true && [set.writes, set['metadata_writes'], set['collections']].some(isFull)) ||
+    listOf(set['collections']).some(({ truncated, writes }) => truncated === true && isFull(writes))
+  );
+}
+
+/** The block that is known to be collected because of this record. The records of a block are stored and deleted together. */
+export function blockOpenedBy({ ftl: { point, tx_index: index, block } }: TraceRecord): number | null {
+  return point === 'block.tx' && index === 0 ? (block?.number ?? null) : null;
+}

@@ -1,0 +1,141 @@
+import type { KeyGap, KeyName } from '#trace/keys/keyHistory.ts';
+import { bytesOf, POSITIONS } from '../keyUses.ts';
+import { load, type Task, together } from '../task.ts';
+import { MAX_LISTED } from './indexedUses.ts';
+import type { Between, KeyIndexRows, ShownKey } from './keyIndexRows.ts';
+import { type KeyUser, keyUsers, placeOfVersion, positionOf, versionOf } from './keyUsers.ts';
+
+/** The part of a history from a known version, or the beginning, to the next version or to the end of what was asked. */
+export interface Stretch {
+  readonly earlier: KeyUser | null;
+  /** Null at the end of what was asked. */
+  readonly later: KeyUser | null;
+  /** The place of `later`, or of the end. */
+  readonly end: number;
+}
+
+type Found = Omit<KeyGap, 'after' | 'before'>;
+type Probe = (range: Between) => Task<Found[]>;
+
+const MAX_COUNTED = 100;
+/** Stretches that are examined at the same time. */
+const AT_ONCE = 20;
+
+/**
+ * Returns the gaps of each stretch. Validation guarantees that nothing wrote a key between the version that a valid transaction read and
+ * that transaction, so a stretch that such a read spans is complete whatever else is missing.
+ * @param readers transactions whose reads may tell something about the stretches
+ */
+export function* gapsOf(
+  rows: KeyIndexRows,
+  key: ShownKey & { readonly isLimited: boolean },
+  stretches: readonly Stretch[],
+  readers: readonly KeyUser[],
+): Task<KeyGap[][]> {
+  // Other invalid transactions may lack endorsements, and so claim any version.
+  const trusted = readers.filter(
+    ({ read, transaction: { code } }) => read !== undefined && (code === 'VALID' || code === 'MVCC_READ_CONFLICT'),
+  );
+  const byRead = Map.groupBy(
+    trusted.filter(({ transaction }) => transaction.code === 'VALID'),
+    ({ read }) => read,
+  );
+  const open = stretches.flatMap((stretch) => {
+    const { earlier, end } = stretch;
+    const confirming = earlier === null ? [] : (byRead.get(versionOf(earlier.transaction)) ?? []);
+    const after = Math.max(earlier?.place ?? 0, ...confirming.map(({ place }) => place));
+    return after >= end ? [] : [{ stretch, after, before: end, found: missingVersions(stretch, trusted) }];
+  });
+  if (open.length > 0) {
+    const whole = { after: open.at(-1)!.after, before: open[0]!.before };
+    const isIndexed = yield* load(rows.areKeysIndexed());
+    const probes = isIndexed ? probesOf(rows, key) : [];
+    // Most histories have no gap at all, which one look at their whole range shows.
+    const ofWhole = yield* together(probes.map((probe) => probe(whole)));
+    for (const [n, probe] of probes.entries()) {
+      for (let at = 0; ofWhole[n]!.length > 0 && at < open.length; at += AT_ONCE) {
+        const some = open.slice(at, at + AT_ONCE);
+        const found = open.length === 1 ? [ofWhole[n]!] : yield* together(some.map(probe));
+        some.forEach((one, m) => one.found.push(...found[m]!));
+      }
+    }
+    for (const { found } of open) {
+      found.push(...(isIndexed ? [] : [{ kind: 'indexing' } as const]));
+      found.push(...(key.isLimited ? [{ kind: 'hidden' } as const] : []));
+    }
+  }
+  const byStretch = new Map(open.map(({ stretch, found }) => [stretch, found]));
+  return stretches.map((stretch) => {
+    const [after = null, before = null] = [stretch.earlier, stretch.later].map(
+      (one) => one && positionOf(one.transaction),
+    );
+    return (byStretch.get(stretch) ?? []).map((gap) => Object.assign(gap, { after, before }));
+  });
+}
+
+function missingVersions({ earlier, end }: Stretch, readers: readonly KeyUser[]): Found[] {
+  const start = earlier?.place ?? 0;
+  const missing = new Map<string | null, Found>();
+  for (const { read = null, place, transaction } of readers) {
+    const isMissing =
+      read === null
+        ? earlier?.action === 'write' && transaction.code === 'VALID' && place > start && place <= end
+        : placeOfVersion(read) > start && placeOfVersion(read) < end;
+    if (isMissing && !missing.has(read)) {
+      missing.set(read, { kind: 'version', version: read, txId: transaction.txId });
+    }
+  }
+  return [...missing.values()];
+}
+
+function probesOf(rows: KeyIndexRows, key: ShownKey): Probe[] {
+  const counted = (kind: 'truncated' | 'unvalidated', users: readonly KeyUser[]): Found[] =>
+    users[0] === undefined ? [] : [{ kind, count: users.length, txId: users[0].transaction.txId }];
+  return [
+    (range) => missingBlocks(rows, key.name.channel, range),
+    function* ({ after, before }) {
+      const users = yield* keyUsers(rows, key, 'truncated', { after, before, limit: MAX_COUNTED });
+      // Those beyond the limit were not examined.
+      return counted('truncated', users.length < MAX_COUNTED ? users.filter((user) => mayHide(user, key.name)) : users);
+    },
+    function* ({ after, before }) {
+      return counted('unvalidated', yield* keyUsers(rows, key, 'unvalidated', { after, before, limit: MAX_COUNTED }));
+    },
+  ];
+}
+
+/** Block 0 has no keys. */
+function* missingBlocks(rows: KeyIndexRows, channel: string, { after, before }: Between): Task<Found[]> {
+  const [first, last] = [Math.floor(after / POSITIONS) + 1, Math.floor((before - 2) / POSITIONS)];
+  const collected = first > last ? null : yield* load(rows.collectedBlocks(channel, first, last));
+  if (collected === null || collected.count > last - first) {
+    return [];
+  }
+  const { first: lowest, last: highest } = collected;
+  const ranges =
+    lowest === null || highest === null
+      ? [[first, last, 0]]
+      : [
+          [highest + 1, last, 0],
+          [lowest + 1, highest - 1, collected.count - 2],
+          [first, lowest - 1, 0],
+        ];
+  const gaps = ranges
+    .map(([firstBlock = 0, lastBlock = 0, known = 0]): Found & { count: number } => {
+      return { kind: 'blocks', firstBlock, lastBlock, count: lastBlock - firstBlock + 1 - Math.max(0, known) };
+    })
+    .filter(({ count }) => count > 0);
+  const oldest = gaps.at(-1);
+  const time = oldest?.firstBlock === 1 ? yield* load(rows.retentionMark()) : null;
+  return time === null ? gaps : gaps.with(-1, { ...oldest!, kind: 'retention', time });
+}
+
+/** Peers sort the writes by key, so a full list lacks only keys after its last one. */
+function mayHide({ set, action }: KeyUser, { namespace, collection, key }: KeyName): boolean {
+  const writes = set.writes.filter((one) => one.namespace === namespace && one.collection === collection);
+  const values = writes.filter((one) => one.action !== 'policy').map((one) => bytesOf(one.key));
+  const isSorted = values.every((one, n) => n === 0 || Buffer.compare(values[n - 1]!, one) < 0);
+  const isBeyond = values.length >= MAX_LISTED && (!isSorted || Buffer.compare(bytesOf(key), values.at(-1)!) > 0);
+  // A transaction that lists the key lies inside a stretch only if it had too many keys to index them all.
+  return action !== 'read' || isBeyond || writes.length - values.length >= MAX_LISTED;
+}

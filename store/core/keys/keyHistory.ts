@@ -1,0 +1,107 @@
+import type { KeyEntry, KeyHistory, KeyHistoryQuery, KeyName } from '#trace/keys/keyHistory.ts';
+import { all, ALWAYS, type Condition } from '#trace/search/condition.ts';
+import { shownBy, shownWhole, type View } from '#trace/search/view.ts';
+import { foreignCursor, readCursor, writeCursor } from '../cursor.ts';
+import { normalId } from '../normalId.ts';
+import { pageLimit } from '../pages.ts';
+import type { Rows } from '../rows.ts';
+import { load, type Task, together } from '../task.ts';
+import { gapsOf, type Stretch } from './keyGaps.ts';
+import type { ShownKey } from './keyIndexRows.ts';
+import { END, inOrder, type KeyUser, keyUsers, placeAt, placeOfVersion, versionOf, Versions } from './keyUsers.ts';
+
+/** Selects the transactions whose keys a view shows. */
+export const withKeysShown = (view: View | undefined): Condition =>
+  view === undefined ? ALWAYS : all(shownWhole(view), shownBy(view));
+
+export const hidesKeys = (view: View | undefined): boolean => view !== undefined && view.organizations !== null;
+
+export function shownKey({ channel, namespace, collection, key }: KeyName, view: View | undefined): ShownKey {
+  return { name: { channel: normalId(channel), namespace, collection, key }, shown: withKeysShown(view) };
+}
+
+export function* keyHistory(rows: Rows, query: KeyHistoryQuery, view?: View): Task<KeyHistory> {
+  const { only, cursor } = query;
+  const limit = pageLimit(query.limit);
+  const key = shownKey(query, view);
+  const { channel } = key.name;
+  const asked = cursor === undefined ? query.before && placeAt(query.before) : readPlace(cursor);
+  const [highest] = view?.channels?.includes(channel) === false ? [] : yield* load(rows.blockKeys(channel, null, 1));
+  if (highest === undefined) {
+    return { items: [], next: null, gaps: [] };
+  }
+  const before = asked ?? placeAt({ block: highest.number + 1, index: 0 });
+  const range = { after: 0, before, limit: limit + 1 };
+  const versions = new Versions(rows, key, limit + 1);
+  const lists = yield* together([
+    ...(only === 'failed' ? [] : [versions.batchBefore(before)]),
+    ...(only === 'versions' ? [] : [keyUsers(rows, key, 'failed', range)]),
+    ...(only === undefined ? [keyUsers(rows, key, 'unvalidated', range)] : []),
+  ]);
+  const found = inOrder(lists.flat(), 'desc');
+  const page = found.slice(0, limit);
+
+  const stretches: Stretch[] = [];
+  const readers = [...page];
+  if (cursor === undefined) {
+    const earlier = yield* versions.before(before);
+    stretches.push({ earlier, later: null, end: before });
+    const witnesses = yield* together([
+      keyUsers(rows, key, 'read', { after: earlier?.place ?? 0, before, limit: 1 }),
+      keyUsers(rows, key, 'applied', { after: before - 1, before: END, order: 'asc', limit: 1 }),
+    ]);
+    readers.push(...witnesses.flat());
+  }
+  const earlierOf: { readonly version: KeyUser | null; readonly value: KeyUser | null }[] = [];
+  for (const user of page) {
+    const version = yield* versions.before(user.place);
+    earlierOf.push({ version, value: yield* versions.valueBefore(user.place) });
+    if (user.transaction.code === 'VALID') {
+      stretches.push({ earlier: version, later: user, end: user.place });
+    }
+  }
+  const gaps = yield* gapsOf(rows, { ...key, isLimited: hidesKeys(view) }, stretches, readers);
+  const afterGap = new Set(stretches.filter((_, n) => gaps[n]!.length > 0).map(({ later }) => later));
+  return {
+    items: page.map((user, n) => entryOf(user, earlierOf[n]!, afterGap.has(user))),
+    next: found.length > limit ? writeCursor(['key', page.at(-1)!.place]) : null,
+    gaps: gaps.flat(),
+  };
+}
+
+function entryOf(
+  user: KeyUser,
+  { version, value }: { readonly version: KeyUser | null; readonly value: KeyUser | null },
+  isAfterGap: boolean,
+): KeyEntry {
+  const { transaction, action, read } = user;
+  const { code } = transaction;
+  const isAbsent = value === null || value.action === 'delete';
+  const previous = value && {
+    txId: value.transaction.txId,
+    block: value.transaction.block,
+    index: value.transaction.index,
+    isDelete: isAbsent,
+  };
+  const entry = { ...transaction, action, ...(read !== undefined && { read }), previous };
+  if (code === 'VALID') {
+    const isUnbroken = version === value || (value !== null && version?.read === versionOf(value.transaction));
+    return {
+      ...entry,
+      outcome: 'applied',
+      followsPrevious: (read === null && isAbsent) || (!isAfterGap && isUnbroken),
+    };
+  }
+  // A read of a missing key does not conflict with a delete.
+  const isStale = read === null ? !isAbsent : read !== undefined && (version?.place ?? 0) > placeOfVersion(read);
+  const winner = code === 'MVCC_READ_CONFLICT' && isStale ? version : null;
+  return { ...entry, outcome: code === null ? 'unknown' : 'failed', ...(winner && { lostTo: winner.transaction }) };
+}
+
+function readPlace(cursor: string): number {
+  const [kind, place] = readCursor(cursor);
+  if (kind === 'key' && typeof place === 'number' && Number.isInteger(place) && place > 0 && place <= END) {
+    return place;
+  }
+  throw foreignCursor();
+}

@@ -1,0 +1,72 @@
+import type { KeyName, ListedKey } from '#trace/keys/keyHistory.ts';
+import type { TraceRecord } from '#trace/record.ts';
+import { all, type Condition, has, not, type TraceKey } from '#trace/search/condition.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import type { Loaded } from '../task.ts';
+
+/**
+ * How a transaction in a block used a key, with the condition on its summary. `read`: without writing it. `truncated`: it may have written
+ * any key of the namespace.
+ */
+export const KEY_ROLES = {
+  applied: has('code', 'is', ['VALID']),
+  unvalidated: has('code', 'is', ['NONE']),
+  failed: not(has('code', 'is', ['VALID', 'NONE'])),
+  read: has('code', 'is', ['VALID', 'NONE']),
+  truncated: has('code', 'is', ['VALID', 'NONE']),
+} as const;
+export type KeyRole = keyof typeof KEY_ROLES;
+
+/** A key, and the transactions that the user may see with their keys. `shown` tests only attributes of shapes. */
+export interface ShownKey {
+  readonly name: KeyName;
+  readonly shown: Condition;
+}
+
+export const usersCondition = ({ name, shown }: ShownKey, role: KeyRole): Condition =>
+  all(has('channel', 'is', [name.channel]), KEY_ROLES[role], shown);
+
+/** Places (`placeOf`), both excluded. */
+export interface Between {
+  readonly after: number;
+  readonly before: number;
+}
+
+export interface KeyNameQuery {
+  readonly channel: string | undefined;
+  readonly namespace: string | undefined;
+  readonly prefix: string;
+  readonly isWhole: boolean;
+  readonly after: KeyName | null;
+  readonly limit: number;
+  readonly shown: Condition;
+}
+
+export interface CollectedBlocks {
+  readonly count: number;
+  /** Null if there is none. */
+  readonly first: number | null;
+  readonly last: number | null;
+}
+
+export interface KeyIndexRows {
+  /** False while the keys of a store of an earlier release are not indexed. */
+  areKeysIndexed(): Loaded<boolean>;
+  /** By place. May include transactions that used a key of the same text in another namespace. */
+  keyUsers(
+    key: ShownKey,
+    role: KeyRole,
+    range: Between & { readonly order: 'asc' | 'desc'; readonly limit: number },
+  ): Loaded<readonly TraceSummary[]>;
+  countKeyUsers(key: ShownKey, role: KeyRole, limit: number): Loaded<number>;
+  /** One step through the keys with a write that is not known to be invalid. `last` is where the next step begins; null at the end. */
+  keyNames(query: KeyNameQuery): Loaded<{ readonly items: readonly ListedKey[]; readonly last: KeyName | null }>;
+  /** The records of these transactions that have a read-write set or a conflict, in any order. Only fields of `ftl` need to be there. */
+  keyRecords(keys: readonly TraceKey[]): Loaded<readonly TraceRecord[]>;
+  /** In any order. Without those that do not meet the condition. */
+  summaries(keys: readonly TraceKey[], shown: Condition): Loaded<readonly TraceSummary[]>;
+  /** Of the blocks from `first` to `last`, those whose transactions were read from the block itself (`blockOpenedBy`). */
+  collectedBlocks(channel: string, first: number, last: number): Loaded<CollectedBlocks>;
+  /** The value of `RETENTION_MARK`. */
+  retentionMark(): Loaded<string | null>;
+}

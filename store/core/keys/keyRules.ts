@@ -1,0 +1,85 @@
+import { type KeyGap, type KeyName, type ListedKey, MAX_KEY_COUNT } from '#trace/keys/keyHistory.ts';
+import type { KeyReader } from '#trace/keys/keyReader.ts';
+import { MAX_KEY_SETS } from '#trace/keys/keySet.ts';
+import { foreignCursor, readCursor, writeCursor } from '../cursor.ts';
+import { normalId } from '../normalId.ts';
+import { pageLimit } from '../pages.ts';
+import type { Rules } from '../rows.ts';
+import { invalidQuery } from '../searchQuery.ts';
+import { load, PAUSE } from '../task.ts';
+import { nameIn, scopeOf } from './indexedUses.ts';
+import { keyHistory, shownKey, withKeysShown } from './keyHistory.ts';
+import { loadKeySets, traceName } from './keySets.ts';
+import { placeAt, transactionOf } from './keyUsers.ts';
+import { provenance } from './provenance.ts';
+
+export const KEY_RULES: Rules<KeyReader> = {
+  keyHistory,
+  provenance,
+
+  *keySets(rows, keys, view) {
+    if (keys.length > MAX_KEY_SETS) {
+      throw invalidQuery(`Ask for the keys of at most ${MAX_KEY_SETS} transactions`);
+    }
+    const asked = keys.map(({ channel, txId }) => ({ channel: normalId(channel), txId: normalId(txId) }));
+    if (view === undefined || asked.length === 0) {
+      return (yield* loadKeySets(rows, asked)).filter((set) => set !== null);
+    }
+    // With its position, because another organisation may have submitted a transaction with the same ID.
+    const summaries = yield* load(rows.summaries(asked, withKeysShown(view)));
+    const positions = new Map(summaries.map((one) => [traceName(one.channel, one.txId), transactionOf(one)]));
+    const shown = asked.flatMap((key) => {
+      const at = positions.get(traceName(key.channel, key.txId));
+      return at ? [{ ...key, at }] : [];
+    });
+    return (yield* loadKeySets(rows, shown)).filter((set) => set !== null);
+  },
+
+  *keys(rows, { channel, namespace, prefix = '', isWhole = false, limit: asked, cursor }, view) {
+    const limit = pageLimit(asked);
+    const query = { channel, namespace, prefix: prefix.toWellFormed(), isWhole, shown: withKeysShown(view) };
+    const found: ListedKey[] = [];
+    let after = cursor === undefined ? null : readName(cursor);
+    // A cursor must not name a hidden key, so the page is filled however many keys that skips.
+    do {
+      const step: { readonly items: readonly ListedKey[]; readonly last: KeyName | null } = yield* load(
+        rows.keyNames({ ...query, after, limit: Math.max(limit + 1, 20) }),
+      );
+      found.push(...step.items);
+      after = step.last;
+      yield PAUSE;
+    } while (after !== null && found.length <= limit);
+    const last = found.length > limit ? found[limit - 1] : undefined;
+    return { items: found.slice(0, limit), next: last ? writeCursor([last.key, scopeOf(last.channel, last)]) : null };
+  },
+
+  *keyState(rows, name, before, view) {
+    const gaps: KeyGap[] = [];
+    for (let cursor: string | undefined; ; ) {
+      const limit = cursor === undefined ? 1 : 100;
+      const page = yield* keyHistory(rows, { ...name, before, only: 'versions', limit, cursor }, view);
+      const version = page.items.find(({ action }) => action !== 'policy') ?? null;
+      gaps.push(...page.gaps.filter(({ after }) => version === null || (after && placeAt(after) >= placeAt(version))));
+      if (version !== null || page.next === null) {
+        return { version, gaps };
+      }
+      cursor = page.next;
+      yield PAUSE;
+    }
+  },
+
+  *keyCounts(rows, name, view) {
+    const key = shownKey(name, view);
+    const versions = yield* load(rows.countKeyUsers(key, 'applied', MAX_KEY_COUNT));
+    yield PAUSE;
+    return { versions, failed: yield* load(rows.countKeyUsers(key, 'failed', MAX_KEY_COUNT)) };
+  },
+};
+
+function readName(cursor: string): KeyName {
+  const [key, scope] = readCursor(cursor);
+  if (typeof key === 'string' && typeof scope === 'string') {
+    return nameIn(scope.toWellFormed(), key.toWellFormed());
+  }
+  throw foreignCursor();
+}

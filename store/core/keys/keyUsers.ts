@@ -1,0 +1,129 @@
+import type { KeyEntry, KeyTransaction, Position } from '#trace/keys/keyHistory.ts';
+import { isSameKey, type KeySet } from '#trace/keys/keySet.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import { compareTerms } from '../order.ts';
+import { placeOf, POSITIONS } from '../keyUses.ts';
+import { load, type Task } from '../task.ts';
+import type { Between, KeyIndexRows, KeyRole, ShownKey } from './keyIndexRows.ts';
+import { loadKeySets } from './keySets.ts';
+
+/** Higher than the place of any transaction in the index of keys, which has 2^34 blocks. */
+export const END = 2 ** 50;
+
+/** The place before which a position lies, also if no transaction can be there. */
+export const placeAt = ({ block, index }: Position): number =>
+  Math.min(END, block * POSITIONS + Math.min(index, POSITIONS - 1) + 1);
+
+export const versionOf = ({ block, index }: Position): string => `${block}:${index}`;
+export const positionOf = ({ block, index }: Position): Position => ({ block, index });
+
+/** 0 for a key that did not exist, and for a text that is not a version. */
+export function placeOfVersion(version: string | null | undefined): number {
+  const [, block, index] = /^(\d+):(\d+)$/.exec(version ?? '') ?? [];
+  return block === undefined ? 0 : placeOf(Number(block), Number(index));
+}
+
+/** What a transaction did with a key. */
+export interface KeyUser extends Pick<KeyEntry, 'action' | 'read'> {
+  readonly transaction: KeyTransaction;
+  readonly place: number;
+  readonly set: KeySet;
+}
+
+/** Null if its position is unknown. */
+export function transactionOf(summary: TraceSummary): KeyTransaction | null {
+  const { txId, block, startedAt: time, chaincode, creator, endorsers, code } = summary;
+  return block === null || block.index === null
+    ? null
+    : {
+        txId,
+        block: block.number,
+        index: block.index,
+        time,
+        chaincode,
+        function: summary.function,
+        creator,
+        endorsers,
+        code,
+      };
+}
+
+/** The first `limit` transactions that used the key in this role, as their records confirm it. */
+export function* keyUsers(
+  rows: KeyIndexRows,
+  key: ShownKey,
+  role: KeyRole,
+  { order = 'desc', limit, ...between }: Between & { readonly order?: 'asc' | 'desc'; readonly limit: number },
+): Task<KeyUser[]> {
+  const { name } = key;
+  const users = new Map<string, KeyUser>();
+  let range = between;
+  for (let size = limit; users.size < limit; size = Math.max(limit, 100)) {
+    const summaries = yield* load(rows.keyUsers(key, role, { ...range, order, limit: size }));
+    const found = summaries.flatMap((summary) => transactionOf(summary) ?? []);
+    const sets = yield* loadKeySets(
+      rows,
+      found.map((at) => ({ channel: name.channel, txId: at.txId, at })),
+    );
+    for (const [n, transaction] of found.entries()) {
+      const set = sets[n];
+      const read = set?.reads.find((one) => isSameKey(one, name));
+      const action = set?.writes.find((one) => isSameKey(one, name))?.action ?? 'read';
+      const fits = action === 'read' ? read !== undefined && (role === 'read' || role === 'failed') : role !== 'read';
+      const place = placeAt(transaction);
+      if (set && (fits || role === 'truncated') && place > between.after && place < between.before) {
+        users.set(transaction.txId, { transaction, place, set, action, ...(read && { read: read.version }) });
+      }
+    }
+    const last = found.at(-1);
+    const edge = last === undefined ? 0 : placeAt(last);
+    if (summaries.length < size || edge <= range.after || edge >= range.before) {
+      break;
+    }
+    range = { ...range, [order === 'asc' ? 'after' : 'before']: edge };
+  }
+  return inOrder([...users.values()], order).slice(0, limit);
+}
+
+/** After a fork, two transactions can have one place. */
+export const inOrder = (users: readonly KeyUser[], order: 'asc' | 'desc'): KeyUser[] =>
+  users.toSorted(
+    (a, b) => (order === 'asc' ? 1 : -1) * (a.place - b.place) || compareTerms(a.transaction.txId, b.transaction.txId),
+  );
+
+/** Finds the versions of a key from the latest to the earliest, reading them in batches. */
+export class Versions {
+  readonly #rows: KeyIndexRows;
+  readonly #key: ShownKey;
+  readonly #batch: number;
+  /** The last versions before `#before`. */
+  #loaded: readonly KeyUser[] = [];
+  #before = 0;
+
+  constructor(rows: KeyIndexRows, key: ShownKey, batch: number) {
+    this.#rows = rows;
+    this.#key = key;
+    this.#batch = batch;
+  }
+
+  *batchBefore(before: number): Task<readonly KeyUser[]> {
+    this.#loaded = yield* keyUsers(this.#rows, this.#key, 'applied', { after: 0, before, limit: this.#batch });
+    this.#before = before;
+    return this.#loaded;
+  }
+
+  *before(place: number): Task<KeyUser | null> {
+    const found = this.#loaded.find((version) => version.place < place) ?? null;
+    const isKnown = place <= this.#before && (found !== null || this.#loaded.length < this.#batch);
+    return isKnown ? found : ((yield* this.batchBefore(place))[0] ?? null);
+  }
+
+  /** A new endorsement policy leaves the value as it is. */
+  *valueBefore(place: number): Task<KeyUser | null> {
+    let version = yield* this.before(place);
+    while (version?.action === 'policy') {
+      version = yield* this.before(version.place);
+    }
+    return version;
+  }
+}

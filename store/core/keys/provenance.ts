@@ -1,0 +1,91 @@
+import type { KeyTransaction } from '#trace/keys/keyHistory.ts';
+import type { KeyInChannel } from '#trace/keys/keySet.ts';
+import type { Direction, Provenance, ProvenanceLink } from '#trace/keys/provenance.ts';
+import type { TraceKey } from '#trace/search/traceQuery.ts';
+import type { View } from '#trace/search/view.ts';
+import { normalId } from '../normalId.ts';
+import { load, PAUSE, type Task, together } from '../task.ts';
+import { hidesKeys, shownKey, withKeysShown } from './keyHistory.ts';
+import type { KeyIndexRows, ShownKey } from './keyIndexRows.ts';
+import { loadKeySets } from './keySets.ts';
+import { END, inOrder, keyUsers, placeAt, placeOfVersion, transactionOf, versionOf } from './keyUsers.ts';
+
+const MAX_LINKS = 100;
+/** For each key. */
+const MAX_READERS = 20;
+/** Keys that are looked up at the same time. */
+const AT_ONCE = 10;
+
+type OtherEnd = Pick<ProvenanceLink, 'transactions' | 'hasMore'>;
+
+export function* provenance(
+  rows: KeyIndexRows,
+  asked: TraceKey,
+  direction: Direction,
+  view?: View,
+): Task<Provenance | null> {
+  const [channel, txId] = [normalId(asked.channel), normalId(asked.txId)];
+  const [summary] = yield* load(rows.summaries([{ channel, txId }], withKeysShown(view)));
+  const transaction = summary && transactionOf(summary);
+  const [set] = transaction ? yield* loadKeySets(rows, [{ channel, txId, at: transaction }]) : [];
+  if (!transaction || !set) {
+    return null;
+  }
+  const isSources = direction === 'sources';
+  const isApplied = transaction.code === 'VALID';
+  const written = isApplied ? set.writes.filter(({ action }) => action !== 'delete') : [];
+  const used: readonly (KeyInChannel & { readonly version: string | null })[] = isSources
+    ? set.reads
+    : written.map(({ action: _action, ...name }) => Object.assign(name, { version: versionOf(transaction) }));
+  const links: ProvenanceLink[] = [];
+  for (let at = 0; at < Math.min(used.length, MAX_LINKS); at += AT_ONCE) {
+    const some = used.slice(at, at + AT_ONCE);
+    const ends = yield* together(
+      some.map((one) => {
+        const key = shownKey({ ...one, channel }, view);
+        return isSources ? writerOf(rows, key, one.version) : readersOf(rows, key, transaction);
+      }),
+    );
+    links.push(...some.map((one, n) => ({ ...one, ...ends[n]! })));
+    yield PAUSE;
+  }
+  const limits = [
+    (set.truncated || used.length > MAX_LINKS) && ('truncated' as const),
+    isSources && set.ranges.length > 0 && ('ranges' as const),
+    !isSources && !isApplied && ('not_applied' as const),
+    hidesKeys(view) && ('hidden' as const),
+  ].filter((limit) => limit !== false);
+  return { channel, transaction, direction, links, limits };
+}
+
+/** That its version was read shows that a write in a block without validation codes was applied. */
+function* writerOf(rows: KeyIndexRows, key: ShownKey, version: string | null): Task<OtherEnd> {
+  const place = placeOfVersion(version);
+  for (const role of place === 0 ? [] : (['applied', 'unvalidated'] as const)) {
+    const writers = yield* keyUsers(rows, key, role, { after: place - 1, before: place + 1, limit: 2 });
+    if (writers.length > 0) {
+      return { transactions: writers.map(({ transaction }) => transaction), hasMore: false };
+    }
+  }
+  return { transactions: [], hasMore: false };
+}
+
+/** Valid readers precede the next version or write it. Invalid ones may come later, which is why they failed. */
+function* readersOf(rows: KeyIndexRows, key: ShownKey, writer: KeyTransaction): Task<OtherEnd> {
+  const version = versionOf(writer);
+  const range = { after: placeAt(writer), before: END, order: 'asc', limit: MAX_READERS + 1 } as const;
+  const next = yield* keyUsers(rows, key, 'applied', { ...range, limit: 1 });
+  const untilNext = { ...range, before: next[0]?.place ?? END };
+  const lists = yield* together([
+    keyUsers(rows, key, 'read', untilNext),
+    keyUsers(rows, key, 'unvalidated', untilNext),
+    keyUsers(rows, key, 'failed', range),
+  ]);
+  // The next writer comes first, so that it is never cut off.
+  const readers = [...next, ...lists.flat()].filter(({ read }) => read === version);
+  const isCut = lists.some((list) => list.length > MAX_READERS && list.at(-1)?.read === version);
+  return {
+    transactions: inOrder(readers.slice(0, MAX_READERS), 'asc').map(({ transaction }) => transaction),
+    hasMore: isCut || readers.length > MAX_READERS,
+  };
+}

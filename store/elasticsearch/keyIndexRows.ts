@@ -1,0 +1,180 @@
+import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
+import { type ListedKey, MAX_LISTED_VERSIONS } from '#trace/keys/keyHistory.ts';
+import { among } from '#trace/search/condition.ts';
+import { SEPARATOR } from '../core/keys/indexedUses.ts';
+import {
+  type KeyIndexRows,
+  type KeyNameQuery,
+  type KeyRole,
+  type ShownKey,
+  usersCondition,
+} from '../core/keys/keyIndexRows.ts';
+import { END } from '../core/keys/keyUsers.ts';
+import { readCheckpoints } from './checkpoints.ts';
+import { anyOf, not } from './clause.ts';
+import type { Cluster } from './cluster.ts';
+import { clauseOf, RUNTIME_FIELDS } from './conditionClauses.ts';
+import type { SummaryDocument } from './documents.ts';
+import { INDEXED, keyTerm, nameOfTerm, namespaceTerm, WRITE } from './keyTerms.ts';
+import type { Parts } from './parts.ts';
+import { unwrap } from './recordDocument.ts';
+import { SHOWN, toSummary } from './validity.ts';
+
+type Shown = Pick<SummaryDocument, (typeof SHOWN)[number]>;
+
+/** Of a trace with two documents, the one that holds if no more records arrive. They have the same keys. */
+const SETTLED = not({ exists: { field: 'until' } });
+const IN_BLOCK = { range: { place: { gt: 0, lt: END } } };
+
+const KEY_FIELDS = ['channel', 'tx_id', 'block.number', 'tx_index', 'code', 'rw_sets', 'conflict', 'tx_bytes'];
+
+/** An index that has become complete stays so. */
+const COMPLETE = new WeakSet<Cluster>();
+
+export function keyIndexRows(parts: Parts): KeyIndexRows {
+  const { cluster } = parts;
+  const summaries = async (filter: readonly object[], body: object) =>
+    (await searchSummaries(cluster, filter, { _source: SHOWN, ...body })).hits.map(({ source }) =>
+      toSummary(source, parts.now()),
+    );
+  return {
+    async areKeysIndexed() {
+      if (!COMPLETE.has(cluster)) {
+        const { hits } = await searchSummaries(cluster, [not({ term: { keyUses: INDEXED } })], {
+          size: 1,
+          _source: false,
+        });
+        if (hits.length === 0) {
+          COMPLETE.add(cluster);
+        }
+      }
+      return COMPLETE.has(cluster);
+    },
+
+    keyUsers: async (key, role, { after, before, order, limit }) =>
+      summaries([...usersOf(key, role), { range: { place: { gt: after, lt: before } } }], {
+        size: limit,
+        sort: [{ place: order }],
+      }),
+
+    async countKeyUsers(key, role, limit) {
+      const { total } = await searchSummaries(cluster, [...usersOf(key, role), IN_BLOCK], { track_total_hits: limit });
+      return Math.min(total, limit);
+    },
+
+    keyNames: async (query) => keyNames(cluster, query),
+
+    summaries: async (keys, shown) => summaries([clauseOf(among(keys)), clauseOf(shown)], { size: keys.length }),
+
+    async keyRecords(keys) {
+      const { records } = cluster.names;
+      await cluster.show(records);
+      // Each peer may log a verdict about each transaction.
+      const conflict = {
+        bool: { filter: [{ term: { 'ftl.point': 'validate.tx' } }, not({ term: { 'ftl.code': 'VALID' } })] },
+      };
+      const filter = [
+        { terms: { 'ftl.tx_id': [...new Set(keys.map(({ txId }) => txId))] } },
+        anyOf([{ term: { 'ftl.point': 'block.tx' } }, conflict]),
+      ];
+      const hits = await cluster.all(records, {
+        query: { bool: { filter } },
+        _source: ['ftl_record', ...KEY_FIELDS.map((field) => `ftl.${field}`)],
+      });
+      return hits
+        .map((hit) => unwrap(hit).record)
+        .filter(({ ftl }) => ftl.rw_sets !== undefined || ftl.conflict !== undefined);
+    },
+
+    async collectedBlocks(channel, first, last) {
+      const inRange = (field: string) => ({ range: { [field]: { gte: first, lte: last } } });
+      const filter = [{ term: { channel } }, anyOf([inRange('opens'), inRange('reopens')])];
+      const { aggregations } = await searchSummaries(cluster, filter, {
+        aggs: {
+          once: { filter: inRange('opens'), aggs: { blocks: { stats: { field: 'opens' } } } },
+          again: { terms: { field: 'reopens', size: 10_000 } },
+        },
+      });
+      const { once, again } = aggregations as Partial<Opened>;
+      const { count = 0, min = null, max = null } = once?.blocks ?? {};
+      const more = (again?.buckets ?? []).map(({ key }) => key).filter((key) => key >= first && key <= last);
+      const ends = [min, max, ...more].filter((number) => number !== null).toSorted((a, b) => a - b);
+      return { count: count + more.length, first: ends[0] ?? null, last: ends.at(-1) ?? null };
+    },
+
+    retentionMark: async () => (await readCheckpoints(parts, RETENTION_MARK)).get(RETENTION_MARK) ?? null,
+  };
+}
+
+interface Opened {
+  readonly once: {
+    readonly blocks: { readonly count: number; readonly min: number | null; readonly max: number | null };
+  };
+  readonly again: { readonly buckets: readonly { readonly key: number }[] };
+}
+
+const usersOf = (key: ShownKey, role: KeyRole) => [
+  { term: { keyUses: keyTerm(key.name, role) } },
+  clauseOf(usersCondition(key, role)),
+];
+
+async function searchSummaries(cluster: Cluster, filter: readonly object[], body: object) {
+  await cluster.show(cluster.names.traces);
+  const query = { bool: { filter: [SETTLED, ...filter] } };
+  return cluster.search<Shown>(cluster.names.traces, {
+    size: 0,
+    track_total_hits: false,
+    query,
+    ...RUNTIME_FIELDS,
+    ...body,
+  });
+}
+
+interface KeyBucket {
+  readonly key: { readonly term: string };
+  readonly valid: {
+    readonly doc_count: number;
+    readonly last: { readonly hits: { readonly hits: readonly { readonly _source: Shown }[] } };
+  };
+}
+
+/** The buckets also have the other keys of the matching transactions. */
+async function keyNames(cluster: Cluster, { channel, namespace, prefix, isWhole, after, limit, shown }: KeyNameQuery) {
+  const start = WRITE + prefix + (isWhole ? SEPARATOR : '');
+  const from = after === null ? start : keyTerm(after, 'applied');
+  const filter = [
+    IN_BLOCK,
+    clauseOf(shown),
+    ...(start === WRITE ? [] : [{ prefix: { keyUses: start } }]),
+    ...(channel === undefined ? [] : [{ term: { channel } }]),
+    ...(namespace === undefined ? [] : [{ term: { keyUses: namespaceTerm(namespace) } }]),
+  ];
+  const last = { top_hits: { size: 1, sort: [{ place: 'desc' }], _source: ['summary.block', 'summary.startedAt'] } };
+  const { aggregations } = await searchSummaries(cluster, filter, {
+    aggs: {
+      keys: {
+        composite: {
+          size: limit,
+          sources: [{ term: { terms: { field: 'keyUses' } } }],
+          after: { term: Buffer.compare(Buffer.from(from), Buffer.from(start)) < 0 ? start : from },
+        },
+        aggs: { valid: { filter: { term: { code: 'VALID' } }, aggs: { last } } },
+      },
+    },
+  });
+  const { buckets = [] } = (aggregations['keys'] ?? {}) as { readonly buckets?: readonly KeyBucket[] };
+  const found = buckets
+    .filter(({ key }) => key.term.startsWith(start))
+    .map(({ key, valid }): ListedKey => {
+      const [{ _source: document } = { _source: null }] = valid.last.hits.hits;
+      return Object.assign(nameOfTerm(key.term), {
+        versions: Math.min(valid.doc_count, MAX_LISTED_VERSIONS),
+        lastBlock: document?.summary.block?.number ?? null,
+        lastAt: document?.summary.startedAt ?? null,
+      });
+    });
+  return {
+    items: found.filter((one) => namespace === undefined || one.namespace === namespace),
+    last: found.length < limit ? null : (found.at(-1) ?? null),
+  };
+}

@@ -1,0 +1,55 @@
+import type { KeyName } from '#trace/keys/keyHistory.ts';
+import type { StoredRecord } from '#trace/record.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import { nameIn, scopeOf, SEPARATOR, truncatedNamespaces } from '../core/keys/indexedUses.ts';
+import type { KeyRole } from '../core/keys/keyIndexRows.ts';
+import { keyUsesOf } from '../core/keyUses.ts';
+
+// A term of the field `keyUses` is a letter for the role, the key and its scope. The terms of writes sort last, and by key.
+
+export const WRITE = 'w';
+const LETTERS = { applied: WRITE, unvalidated: WRITE, failed: 'f', read: 'r' } as const;
+
+const termOf = (letter: string, channel: string, use: Omit<KeyName, 'channel'>) =>
+  `${letter}${use.key}${SEPARATOR}${scopeOf(channel, use)}`.toWellFormed();
+
+export const keyTerm = (name: KeyName, role: KeyRole): string =>
+  role === 'truncated' ? `t${name.namespace}`.toWellFormed() : termOf(LETTERS[role], name.channel, name);
+
+/** Of the transactions that write into a namespace. */
+export const namespaceTerm = (namespace: string): string => `s${namespace}`.toWellFormed();
+
+export function nameOfTerm(term: string): KeyName {
+  const parts = term.slice(1).split(SEPARATOR);
+  return nameIn(parts.slice(-3).join(SEPARATOR), parts.slice(0, -3).join(SEPARATOR));
+}
+
+/** Every summary has it, unless an earlier release wrote it. */
+export const INDEXED = 'i';
+
+/** Only the records about the transaction's own position count, not those about a duplicate. */
+export function keyTermsOf(records: readonly StoredRecord[], { channel, code, block }: TraceSummary): string[] {
+  const terms = new Set([INDEXED]);
+  const isFailed = code !== null && code !== 'VALID';
+  for (const { record } of block === null ? [] : records) {
+    const { ftl } = record;
+    if (ftl.block?.number !== block?.number || ftl.tx_index !== block?.index) {
+      continue;
+    }
+    const uses = keyUsesOf(record);
+    if (isFailed) {
+      uses.forEach((use) => terms.add(termOf(LETTERS.failed, channel, use)));
+    } else if ((ftl.code ?? 'VALID') === 'VALID') {
+      for (const use of uses.filter(({ isWrite }) => isWrite)) {
+        terms.add(termOf(WRITE, channel, use)).add(namespaceTerm(use.namespace));
+      }
+      for (const use of uses.filter((one) => !one.isWrite && !terms.has(termOf(WRITE, channel, one)))) {
+        terms.add(termOf(LETTERS.read, channel, use));
+      }
+      for (const namespace of truncatedNamespaces(record, uses)) {
+        terms.add(keyTerm({ channel, namespace, key: '' }, 'truncated'));
+      }
+    }
+  }
+  return [...terms];
+}

@@ -1,0 +1,41 @@
+import { setImmediate } from 'node:timers/promises';
+import type { KeySet } from '#trace/keys/keySet.ts';
+import type { TraceReader } from '#trace/reader.ts';
+import type { TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import { allTraces } from './allTraces.ts';
+
+export interface ScannedTransaction {
+  readonly summary: TraceSummary;
+  /** Null if its keys are unknown or hidden. */
+  readonly keys: KeySet | null;
+}
+
+export interface Scan {
+  /** Number of transactions that were visited. */
+  readonly scanned: number;
+  /** Further transactions match, but the scan stopped at its maximum. */
+  readonly isCut: boolean;
+}
+
+const nameOf = ({ channel, txId }: TraceKey) => `${channel}\0${txId}`;
+
+/** Visits the first `max` transactions of a query with their keys, in pages of at most 1,000. Other requests run between the pages. */
+export async function scanTransactions(
+  store: Pick<TraceReader, 'traces' | 'keySets'>,
+  query: TraceQuery,
+  { max, signal }: { readonly max: number; readonly signal?: AbortSignal },
+  visit: (page: readonly ScannedTransaction[]) => void | Promise<void>,
+): Promise<Scan> {
+  let found = 0;
+  for await (const all of allTraces(store, query, max + 1)) {
+    const page = all.slice(0, max - found);
+    found += all.length;
+    await setImmediate(undefined, signal && { signal });
+    const sets = await store.keySets(page.filter(({ block }) => block !== null));
+    const byName = new Map(sets.map((set) => [nameOf(set), set]));
+    await visit(page.map((summary) => ({ summary, keys: byName.get(nameOf(summary)) ?? null })));
+    await setImmediate();
+  }
+  return { scanned: Math.min(found, max), isCut: found > max };
+}

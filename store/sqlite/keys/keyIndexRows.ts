@@ -1,0 +1,130 @@
+import type { SQLInputValue } from 'node:sqlite';
+import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
+import { type KeyName, type ListedKey, MAX_LISTED_VERSIONS } from '#trace/keys/keyHistory.ts';
+import type { TraceKey } from '#trace/search/traceQuery.ts';
+import { nameIn, scopeOf, SEPARATOR } from '../../core/keys/indexedUses.ts';
+import {
+  type Between,
+  type KeyIndexRows,
+  type KeyNameQuery,
+  type KeyRole,
+  type ShownKey,
+  usersCondition,
+} from '../../core/keys/keyIndexRows.ts';
+import { END } from '../../core/keys/keyUsers.ts';
+import { POSITIONS } from '../../core/keyUses.ts';
+import { readCounter } from '../counters.ts';
+import { IN_LIST } from '../database.ts';
+import { textHash } from '../dictionary.ts';
+import { EncodedRecords } from '../encodedRecords.ts';
+import { listedKeys } from '../listedKeys.ts';
+import type { Parts } from '../parts.ts';
+import { SUMMARY_COLUMNS, toSummary } from '../search.ts';
+import type { Sql } from '../shapeSql.ts';
+import { AFTER_PREFIX, BANDS, hasKeyTables, scopeBits, unlistedHash } from './keyTables.ts';
+
+/** Names per step of a list, which takes a few milliseconds. */
+const WINDOW = 20_000;
+const EVERYWHERE = { after: 0, before: END };
+const FIELDS = ['rw_sets', 'conflict'] as const;
+
+export function keyIndexRows(parts: Parts): KeyIndexRows {
+  const { db, channels, decoder, transactions } = parts;
+  const rowsOf = (keys: readonly TraceKey[]) => listedKeys(parts, [...keys]);
+  return {
+    areKeysIndexed: () => hasKeyTables(db) && readCounter(db, 'unindexed') === 0,
+    keyUsers: (key, role, range) => users(parts, key, role, range),
+    countKeyUsers: (key, role, limit) => countUsers(parts, key, role, limit),
+    keyNames: (query) => keyNames(parts, query),
+
+    keyRecords(keys) {
+      const rows = JSON.parse(rowsOf(keys)) as number[];
+      const records = new EncodedRecords(parts, 'tx', rows);
+      return transactions.byKeys(rows).flatMap((tx) =>
+        records
+          .bytesOf(tx.key)
+          .filter((bytes) => decoder.mayHold(bytes, FIELDS))
+          .map((bytes) => decoder.decode('', bytes, tx).record)
+          .filter(({ ftl }) => ftl.rw_sets !== undefined || ftl.conflict !== undefined),
+      );
+    },
+
+    summaries(keys, shown) {
+      const shapes = parts.shapeSets.select(shown);
+      const sql = `SELECT ${SUMMARY_COLUMNS}, NULL FROM summary CROSS JOIN tx ON tx.key = summary.tx
+        WHERE summary.tx ${IN_LIST} AND +shape IN (${shapes.sql})`;
+      return db.all(sql, rowsOf(keys), ...shapes.values).map((row) => toSummary(parts, row));
+    },
+
+    collectedBlocks(channel, from, to) {
+      const sql =
+        'SELECT count(*), min(number), max(number) FROM collected WHERE channel = ? AND number BETWEEN ? AND ?';
+      const [count, first, last] = db.get(sql, channels.keyOf(channel), from, to) as [number, number, number];
+      return { count, first, last };
+    },
+
+    retentionMark: () =>
+      (db.get('SELECT value FROM checkpoint WHERE name = ?', RETENTION_MARK)?.[0] as string | undefined) ?? null,
+  };
+}
+
+/** `FROM` and `WHERE` for the summaries of a key's users. A row for a copy of the transaction in another block does not count. */
+function usersSql(parts: Parts, key: ShownKey, role: KeyRole, { after, before }: Between, join = ''): Sql {
+  const { channel, namespace } = key.name;
+  const isUnlisted = role === 'truncated';
+  const band = BANDS[role];
+  const shapes = parts.shapeSets.select(usersCondition(key, role));
+  const scopes = hasKeyTables(parts.db) ? [scopeBits(scopeOf(channel, isUnlisted ? { namespace } : key.name))] : [];
+  return {
+    sql: `FROM key_use CROSS JOIN summary ON summary.tx = key_use.tx ${join}
+      WHERE hash = ? AND place > ? AND place < ? ${scopes.length === 0 ? '' : 'AND ~scope & ? = 0'}
+        AND summary.block = (place - (${band})) / ${POSITIONS} AND +shape IN (${shapes.sql})`,
+    values: [
+      isUnlisted ? unlistedHash(namespace) : textHash(key.name.key),
+      band + after,
+      band + before,
+      ...scopes,
+      ...shapes.values,
+    ],
+  };
+}
+
+function users(parts: Parts, ...[key, role, range]: Parameters<KeyIndexRows['keyUsers']>) {
+  const { sql, values } = usersSql(parts, key, role, range, 'CROSS JOIN tx ON tx.key = summary.tx');
+  const select = `SELECT ${SUMMARY_COLUMNS}, NULL ${sql} ORDER BY place ${range.order} LIMIT ?`;
+  return parts.db.all(select, ...values, range.limit).map((row) => toSummary(parts, row));
+}
+
+function countUsers(parts: Parts, key: ShownKey, role: KeyRole, limit: number): number {
+  const { sql, values } = usersSql(parts, key, role, EVERYWHERE);
+  return parts.db.number(`SELECT count(*) FROM (SELECT 1 ${sql} LIMIT ?)`, ...values, limit);
+}
+
+function keyNames(parts: Parts, { channel, namespace, prefix, isWhole, after, limit, shown }: KeyNameQuery) {
+  const { db } = parts;
+  const start = after === null || Buffer.compare(Buffer.from(after.key), Buffer.from(prefix)) < 0 ? null : after;
+  const range = `(name, scope) > (?, ?) AND ${isWhole ? 'name <= ?' : `name < ${AFTER_PREFIX}`}`;
+  const bounds: SQLInputValue[] = [...(start ? [start.key, scopeOf(start.channel, start)] : [prefix, '']), prefix];
+  const window = `SELECT name, scope FROM key_name WHERE ${range} ORDER BY name, scope`;
+  const inScope = [
+    channel === undefined ? '' : channel + SEPARATOR,
+    namespace === undefined ? '' : SEPARATOR + namespace + SEPARATOR,
+  ];
+  const sql = `SELECT name, scope FROM (${window} LIMIT ${WINDOW}) WHERE instr(scope, ?) = 1 AND instr(scope, ?) > 0 LIMIT ?`;
+  const rows = db.all(sql, ...bounds, ...inScope, limit) as [string, string][];
+  const last = rows.length === limit ? rows.at(-1) : db.get(`${window} LIMIT 1 OFFSET ${WINDOW - 1}`, ...bounds);
+  return {
+    items: rows.flatMap(([key, scope]) => listed(parts, { name: nameIn(scope, key), shown }) ?? []),
+    last: last === undefined ? null : (nameIn(last[1] as string, last[0] as string) satisfies KeyName),
+  };
+}
+
+function listed(parts: Parts, key: ShownKey): ListedKey | null {
+  const [last] = users(parts, key, 'applied', { ...EVERYWHERE, order: 'desc', limit: 1 });
+  if (last === undefined) {
+    const isWritten = countUsers(parts, key, 'unvalidated', 1) > 0;
+    return isWritten ? { ...key.name, versions: 0, lastBlock: null, lastAt: null } : null;
+  }
+  const versions = countUsers(parts, key, 'applied', MAX_LISTED_VERSIONS);
+  return { ...key.name, versions, lastBlock: last.block?.number ?? null, lastAt: last.startedAt };
+}

@@ -1,0 +1,60 @@
+import { hash } from 'node:crypto';
+import type { TextTest } from '#trace/search/condition.ts';
+import { END } from '../../core/keys/keyUsers.ts';
+import type { Database } from '../database.ts';
+import { textHash } from '../dictionary.ts';
+import type { Sql } from '../shapeSql.ts';
+
+export const KEY_SCOPES = `
+-- scope: the bits (scopeBits) of each channel, namespace and collection in which the key was used. All bits in rows of earlier releases.
+ALTER TABLE key_use ADD COLUMN scope INTEGER NOT NULL DEFAULT -1;
+`;
+
+export const KEY_TABLES = (schema: 'main' | 'temp') => `
+-- The keys of key_use in their order, for lists and prefixes.
+CREATE TABLE ${schema}.key_name (name TEXT NOT NULL, scope TEXT NOT NULL, hash INTEGER NOT NULL, PRIMARY KEY (name, scope)) WITHOUT ROWID;
+-- Blocks whose transactions were read from the block itself.
+CREATE TABLE ${schema}.collected (channel INTEGER NOT NULL, number INTEGER NOT NULL, PRIMARY KEY (channel, number)) WITHOUT ROWID;
+`;
+
+/** False only for a read-only file that an earlier release wrote. */
+export const hasKeyTables = (db: Database): boolean =>
+  db.get(`SELECT 1 FROM main.sqlite_schema WHERE name = 'key_name'`) !== undefined;
+
+/**
+ * `key_use.place` is the sum of one of these and the transaction's place, so each role of a key is one range of rows. A record without a
+ * validation code has a row for each role that it can turn out to have. Its summary decides.
+ */
+export const BANDS = { applied: 0, truncated: 0, failed: -END, read: -2 * END, unvalidated: -3 * END } as const;
+
+/** Ten of 31 bits, as in a Bloom filter, because one row stands for all scopes in which a transaction used keys of the same text. */
+export function scopeBits(scope: string): number {
+  const bits = new Set<number>();
+  for (const byte of hash('sha512', scope, 'buffer')) {
+    if (bits.size < 10) {
+      bits.add(2 ** (byte % 31));
+    }
+  }
+  return bits.values().reduce((sum, bit) => sum + bit, 0);
+}
+
+/** Stands for all keys of a namespace that a record does not list. */
+export const unlistedHash = (namespace: string): number => textHash(`\0${namespace}`);
+
+/** SQLite compares bytes, and no text in UTF-8 contains this one. */
+export const AFTER_PREFIX = "? || x'ff'";
+
+/** Selects `tx` of the transactions that used one of the keys, or a key with one of the beginnings. */
+export function usersOfKeys({ kind, values }: TextTest): Sql {
+  if (kind === 'is') {
+    return {
+      sql: `SELECT tx FROM key_use WHERE hash IN (${values.map(() => '?').join(', ')})`,
+      values: values.map(textHash),
+    };
+  }
+  const names = values.map(() => `name >= ? AND name < ${AFTER_PREFIX}`).join(' OR ');
+  return {
+    sql: `SELECT tx FROM key_name CROSS JOIN key_use ON key_use.hash = key_name.hash WHERE ${names}`,
+    values: values.flatMap((prefix) => [prefix, prefix]),
+  };
+}

@@ -1,0 +1,47 @@
+/** A composite key, as `CreateCompositeKey` of a chaincode makes it. The parts are written as keys are in traces. */
+export interface KeyParts {
+  readonly objectType: string;
+  readonly attributes: string[];
+}
+
+/** How traces show the character that separates the parts. */
+const SEPARATOR = String.raw`\u0000`;
+
+/** Null if the key is not composite. */
+export function keyParts(key: string): KeyParts | null {
+  if (!key.startsWith(SEPARATOR)) {
+    return null;
+  }
+  const parts = [''];
+  // A doubled backslash is one token, so that the `u0000` after it stays text.
+  for (const [token] of key.slice(SEPARATOR.length).matchAll(/\\u0000|\\\\|[^\\]+|\\/g)) {
+    if (token === SEPARATOR) {
+      parts.push('');
+    } else {
+      parts[parts.length - 1] += token;
+    }
+  }
+  const rest = parts.pop();
+  const [objectType, ...attributes] = parts;
+  return rest !== '' || objectType === undefined ? null : { objectType, attributes };
+}
+
+/** The composite key of these parts. It is also the prefix of all keys with further attributes. */
+export const compositeKey = (objectType: string, attributes: readonly string[] = []): string =>
+  ['', objectType, ...attributes, ''].join(SEPARATOR);
+
+/** A key for people: `color~name / blue / marble1` for a composite one. */
+export function keyLabel(key: string): string {
+  const parts = keyParts(key);
+  return parts === null ? key : [parts.objectType, ...parts.attributes].join(' / ');
+}
+
+/**
+ * The prefix that a key shares with others of its kind: the object type of a composite key, otherwise what precedes the first digit or
+ * ends with the first punctuation mark (`item` of `item22`, `order:` of `order:a7`). It is the whole key if there is neither, and
+ * empty if the key begins with one of them.
+ */
+export function keyPrefix(key: string): string {
+  const parts = keyParts(key);
+  return parts === null ? (/^[^\d:_~/.|#-]+[:_~/.|#-]?/.exec(key)?.[0] ?? '') : compositeKey(parts.objectType);
+}

@@ -1,0 +1,38 @@
+import type { Page, TraceKey } from '../search/traceQuery.ts';
+import type { View } from '../search/view.ts';
+import type {
+  KeyCounts,
+  KeyHistory,
+  KeyHistoryQuery,
+  KeyListQuery,
+  KeyName,
+  KeyState,
+  ListedKey,
+  Position,
+} from './keyHistory.ts';
+import type { KeySet } from './keySet.ts';
+import type { Direction, Provenance } from './provenance.ts';
+
+export interface KeySetReader {
+  /**
+   * What at most `MAX_KEY_SETS` transactions read and wrote, in the order of `keys`. Left out are those of which no keys are known, and for
+   * a limited user those that other organisations started.
+   */
+  keySets(keys: readonly TraceKey[], view?: View): Promise<readonly KeySet[]>;
+}
+
+/**
+ * The keys of the ledger, from the summarised transactions. A view leaves only the transactions that its organisations started. A limited
+ * reader applies its own.
+ */
+export interface KeyReader extends KeySetReader {
+  /** The keys that were written, sorted by key, channel and namespace. */
+  keys(query: KeyListQuery, view?: View): Promise<Page<ListedKey>>;
+  keyHistory(query: KeyHistoryQuery, view?: View): Promise<KeyHistory>;
+  /** The key just before a position, or now. With a transaction's own position, this is the state that it changed. */
+  keyState(name: KeyName, before?: Position, view?: View): Promise<KeyState>;
+  /** Each up to `MAX_KEY_COUNT`. */
+  keyCounts(name: KeyName, view?: View): Promise<KeyCounts>;
+  /** Null if the keys of the transaction are unknown or hidden. */
+  provenance(key: TraceKey, direction: Direction, view?: View): Promise<Provenance | null>;
+}

@@ -1,0 +1,48 @@
+/** A key in its channel. `key` is written as in traces: unprintable characters as `\u0000`, and a backslash doubled. */
+export interface KeyInChannel {
+  /** The chaincode that owns the key. */
+  readonly namespace: string;
+  /** For private data. `key` is then the hash of the key in hex. */
+  readonly collection?: string | undefined;
+  readonly key: string;
+}
+
+export interface KeyRead extends KeyInChannel {
+  /** `block:position` of the write that was read, or null if the key did not exist. */
+  readonly version: string | null;
+}
+
+export interface KeyChange extends KeyInChannel {
+  /** `policy`: only the key's endorsement policy changed. That gives it a new version too. */
+  readonly action: 'write' | 'delete' | 'policy';
+}
+
+/** From `startKey` up to, but without, `endKey`. An empty end is open. Records do not list the keys that it returned. */
+export interface RangeQuery {
+  readonly namespace: string;
+  readonly startKey: string;
+  readonly endKey: string;
+}
+
+/** What a transaction read and wrote, or would have written if it were valid. */
+export interface KeySet {
+  readonly channel: string;
+  readonly txId: string;
+  /** Position in the channel. Of a transaction that was ordered twice, that of the valid or else the first copy. */
+  readonly block: number;
+  readonly index: number;
+  /** Without the read of the chaincode's definition, which every transaction has. */
+  readonly reads: readonly KeyRead[];
+  readonly writes: readonly KeyChange[];
+  readonly ranges: readonly RangeQuery[];
+  /** Size of the envelope. Null if an earlier release collected the block. */
+  readonly bytes: number | null;
+  /** Keys are missing: a list had more than 100, or the block was not collected and `reads` has only the conflict that a peer logged. */
+  readonly truncated: boolean;
+}
+
+/** Maximum number of transactions in one call of `keySets`. */
+export const MAX_KEY_SETS = 1000;
+
+export const isSameKey = (a: KeyInChannel, b: KeyInChannel): boolean =>
+  a.key === b.key && a.namespace === b.namespace && a.collection === b.collection;
