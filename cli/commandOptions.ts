@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { z } from 'zod';
-import { type LoadedOptions, loadOptions } from '#config/loadOptions.ts';
+import { type LoadedOptions, loadOptions, splitList } from '#config/loadOptions.ts';
 import { environmentName, flagsOf, flagUsage, OPTIONS, type OptionKey, type OptionSpec } from '#config/options.ts';
 import { OTLP_EXPORT_OPTIONS as OTLP_EXPORT_TABLE } from '#config/options/otlpExportOptions.ts';
 
@@ -12,6 +12,9 @@ export const STORE_OPTIONS: readonly OptionKey[] = [
   'elasticsearchPasswordFile',
   'elasticsearchCa',
 ];
+
+/** Whose contents to collect, and how. */
+export const CONTENTS_OPTIONS: readonly OptionKey[] = ['contents', 'contentsMask', 'contentsLimit'];
 
 /** Where to send spans, and how. */
 export const OTLP_EXPORT_OPTIONS: readonly OptionKey[] = flagsOf(OTLP_EXPORT_TABLE);
@@ -31,6 +34,10 @@ export function addOptions(command: Command, keys: readonly OptionKey[]): Comman
     const choices = choicesOf(spec.type);
     if (choices.length > 0) {
       option.argChoices = choices;
+    }
+    // A flag with several arguments would take the files that follow it.
+    if (spec.list === true && !option.variadic) {
+      option.argParser((text, earlier: string[] = []) => [...earlier, ...splitList(text)]);
     }
     command.addOption(option);
   }

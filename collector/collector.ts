@@ -2,6 +2,8 @@ import { hash } from 'node:crypto';
 import { hostname } from 'node:os';
 import { SummaryLoop } from '#store/summaryLoop.ts';
 import type { BeatsStatus } from './beats/beatsSource.ts';
+import { CONTENTS_MARK_PREFIX } from '#trace/checkpoints/contentsMarks.ts';
+import { ContentsBackfill } from './contents/contentsBackfill.ts';
 import { type CollectorContext, createContext, type ModulesWithSummaries } from './context.ts';
 import { DELIVER_DEFAULTS, DELIVER_KEY_PREFIX, DeliverSource, type DeliverStatus } from './deliver/deliverSource.ts';
 import { type Inputs, startInputs, stopInputs } from './inputs.ts';
@@ -104,13 +106,19 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     { pipeline, checkpoints: await store.checkpoints(TAIL_KEY_PREFIX), metrics, logger, clock },
   );
   tails.push(tail);
+  const checkpoints = new Map([
+    ...(await store.checkpoints(BLOCK_KEY_PREFIX)),
+    ...(await store.checkpoints(DELIVER_KEY_PREFIX)),
+    ...(await store.checkpoints(CONTENTS_MARK_PREFIX)),
+  ]);
+  const backfill = new ContentsBackfill(options, { ...context, checkpoints, logger });
   const blockFiles = new BlockFiles(
     { patterns: options.blocks ?? [], pollMs: options.discoverMs ?? FILE_TAIL_DEFAULTS.discoverMs },
-    { ...context, checkpoints: await store.checkpoints(BLOCK_KEY_PREFIX), logger },
+    { ...context, checkpoints, logger },
   );
   const deliver = new DeliverSource(
     { ...DELIVER_DEFAULTS, targets: options.deliver ?? [] },
-    { ...context, checkpoints: await store.checkpoints(DELIVER_KEY_PREFIX), logger },
+    { ...context, checkpoints, logger },
   );
 
   const heartbeats = await store.checkpoints(HEARTBEAT_PREFIX);
@@ -124,10 +132,12 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
   let inputs: Inputs = {};
   try {
     inputs = await startInputs(options, { ...context, ...modules });
+    await backfill.start();
     await tail.start();
   } catch (error) {
     await stopInputs(inputs);
     pipeline.abort();
+    await backfill.stop();
     removeCollectorMetrics(modules.registry);
     throw error;
   }
@@ -151,6 +161,7 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     tail.caughtUp &&
     ((options.blocks ?? []).length === 0 || blockFiles.caughtUp) &&
     deliver.caughtUp &&
+    backfill.caughtUp &&
     (beats?.caughtUp ?? true) &&
     (inbox?.caughtUp ?? true) &&
     (otlp?.caughtUp ?? true) &&
@@ -219,7 +230,14 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
       heartbeat.stop();
       // Stop the sources first, then drain the pipeline.
       stopping.abort();
-      await Promise.all([tail.stop(), blockFiles.stop(), deliver.stop(), stopInputs(inputs), stdinDone]);
+      await Promise.all([
+        tail.stop(),
+        blockFiles.stop(),
+        deliver.stop(),
+        backfill.stop(),
+        stopInputs(inputs),
+        stdinDone,
+      ]);
       await pipeline.drain();
     } finally {
       signal?.removeEventListener('abort', abort);

@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
 import type { Summaries } from '#store/summaryLoop.ts';
-import { BlockSource } from './blocks/blockSource.ts';
+import { type BlockOptions, BlockSource } from './blocks/blockSource.ts';
 import { createStreamDecoder } from './decoders/registry.ts';
 import { type CollectorMetrics, createCollectorMetrics, type FileLag } from './metrics.ts';
 import { type NodeEntry, parseNodes } from './nodesFile.ts';
@@ -63,8 +63,12 @@ export function createContext(
     },
   );
   gauges.queued = () => pipeline.queued;
-  const blocks = new BlockSource(options.blockChannel === undefined ? {} : { channel: options.blockChannel });
+  const blocks = new BlockSource(blockOptions(options));
   return { nodes, metrics, deadLetters, pipeline, blocks, ignore: ownFiles(letters?.path), clock };
+}
+
+export function blockOptions({ blockChannel, contents }: CommonOptions): BlockOptions {
+  return { ...(blockChannel !== undefined && { channel: blockChannel }), ...(contents && { contents }) };
 }
 
 /** Excludes the collector's own dead-letter files. */

@@ -4,6 +4,7 @@ import type { Registry } from 'prom-client';
 import type { Inbox } from '#store/inbox.ts';
 import type { Summaries } from '#store/summaryLoop.ts';
 import type { BeatsListen, BeatsOptions } from './beats/beatsOptions.ts';
+import type { ContentsOptions } from './contents/contentsSettings.ts';
 import type { StreamFormat } from './decoders/registry.ts';
 import type { DeliverTarget } from './deliver/targets.ts';
 import type { OtlpOptions } from './otlp/otlpOptions.ts';
@@ -40,6 +41,8 @@ export interface CommonOptions {
   readonly checkRecords?: boolean;
   /** Channel of blocks without a channel name. */
   readonly blockChannel?: string;
+  /** Without it, the contents of transactions are not collected. */
+  readonly contents?: ContentsOptions;
 }
 
 export interface CollectorOptions extends CommonOptions {

@@ -107,7 +107,7 @@ function firstSet(
   return undefined;
 }
 
-function splitList(text: string): string[] {
+export function splitList(text: string): string[] {
   return text
     .split(',')
     .map((part) => part.trim())

@@ -3,10 +3,10 @@
  *
  * `scope` is the subject of a record: a transaction (`tx`), a block (`block`, shared by all its transactions), the network (`network`:
  * identities, leaders and policies), a node's record stream (`stream`, not needed for traces), or a span of OpenTelemetry (`span`), which
- * belongs to the transactions that its trace names.
+ * belongs to the transactions that its trace names. The `contents` of a transaction are kept apart from its trace.
  */
 export interface PointInfo {
-  readonly scope: 'tx' | 'block' | 'network' | 'stream' | 'span';
+  readonly scope: 'tx' | 'block' | 'network' | 'stream' | 'span' | 'contents';
   readonly writtenBy: string;
   readonly hop: string;
   readonly meaning: string;
@@ -180,6 +180,13 @@ export const POINTS = {
     hop: 'client → (none)',
     meaning:
       'Content of a transaction in a block: creator (`sender`), endorsers, chaincode, function, keys read and written, validation code.',
+  },
+  'block.contents': {
+    scope: 'contents',
+    writtenBy: 'block source',
+    hop: '(none)',
+    meaning:
+      'Arguments, written values, return value and event of a transaction (`contents`). Only written if asked for, and never part of a trace.',
   },
   'config.update': {
     scope: 'block',

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { z } from 'zod';
+import { RecordedContents } from './contents/contents.ts';
 import { PartialIdentity } from './identity.ts';
 import { NODE_EVENT_KINDS } from './nodeEvents.ts';
 import { POINT_NAMES } from './points.ts';
@@ -338,6 +339,10 @@ export const FtlFields = z.looseObject({
   /** Time that the client put into the channel header. */
   client_time: Timestamp.optional(),
   rw_sets: z.array(ReadWriteSummary).optional(),
+  /** Of a `block.tx`: the size of the transaction's envelope. */
+  tx_bytes: z.int().min(0).optional(),
+  /** Of a `block.contents`. */
+  contents: RecordedContents.optional(),
   /** For `validate.tx`: the read that made the transaction invalid. */
   conflict: ReadConflict.optional(),
   /** Of an `endorse.mismatch`. */

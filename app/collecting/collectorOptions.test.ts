@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { loadOptions } from '#config/loadOptions.ts';
 import type { OptionKey } from '#config/options.ts';
-import { otlpListen } from './collectorOptions.ts';
+import { commonCollectorOptions, otlpListen } from './collectorOptions.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ftl-otlp-options-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -22,6 +22,21 @@ const certificate = {
   otlpCertificate: file('cert.pem', '-----BEGIN CERTIFICATE-----'),
   otlpKey: file('key.pem', '-----BEGIN PRIVATE KEY-----'),
 };
+
+const contentsOf = (flags: Partial<Record<OptionKey, unknown>>, environment = {}) =>
+  commonCollectorOptions(loadOptions({ flags, environment }).options).contents;
+
+describe('options of contents', () => {
+  it('are off unless a chaincode is named', () => {
+    expect(contentsOf({ contentsMask: ['Owner'] })).toBeUndefined();
+    expect(contentsOf({}, { FTL_CONTENTS: 'a,b' })).toMatchObject({ chaincodes: ['a', 'b'], maxValueBytes: 8192 });
+  });
+
+  it.each(['basci:Owner', 'items[0].name', 'items.*.name', '$.Owner', 'a..b', 'basic:', 'basic: Owner'])(
+    'refuse the mask %s, which would mask nothing',
+    (mask) => expect(() => contentsOf({ contents: ['basic'], contentsMask: [mask] })).toThrow(mask),
+  );
+});
 
 describe('OTLP listen addresses', () => {
   it.each<[string, string, number, 'TLS' | 'plain text', object]>([

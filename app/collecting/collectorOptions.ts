@@ -6,6 +6,7 @@ import { readDeliver } from '#config/readDeliver.ts';
 import { readNodes } from '#config/readNodes.ts';
 import { readOtlpFiles, readOtlpToken } from '#config/readOtlp.ts';
 import { parseBeatsAddress } from '#collector/beats/beatsOptions.ts';
+import { parseMask } from '#collector/contents/contentsSettings.ts';
 import { type DeliverTarget, parseTargets } from '#collector/deliver/targets.ts';
 import type { CollectorOptions, CommonOptions } from '#collector/options.ts';
 import { isLoopback, type OtlpListen, parseOtlpAddress } from '#collector/otlp/otlpOptions.ts';
@@ -20,7 +21,28 @@ export function commonCollectorOptions(options: CollectorSettings & StorePlace):
     format: options.format,
     checkRecords: options.checkRecords,
     deadLetters: { path: deadLetterPath(options) },
+    ...contentsOptions(options),
   };
+}
+
+/** @throws ConfigError for the mask of a chaincode that is not collected, because a typing error would leave its field unmasked */
+function contentsOptions({
+  contents,
+  contentsMask,
+  contentsLimit,
+}: CollectorSettings): Pick<CommonOptions, 'contents'> {
+  if (contents.length === 0) {
+    return {};
+  }
+  for (const mask of contents.includes('*') ? [] : contentsMask) {
+    const { chaincode } = parseMask(mask);
+    if (chaincode !== null && !contents.includes(chaincode)) {
+      throw new ConfigError(
+        `The mask ${mask} is for the chaincode ${chaincode}, but \`contents\` names ${contents.join(', ')}.`,
+      );
+    }
+  }
+  return { contents: { chaincodes: contents, masks: contentsMask, maxValueBytes: contentsLimit } };
 }
 
 /** @throws ConfigError, CollectorError for a list that cannot be read or used */

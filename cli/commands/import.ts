@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { codeOf } from '#collector/errors.ts';
-import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
+import { addOptions, CONTENTS_OPTIONS, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { linesOfReports } from '../fileReports.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 import { useColor } from '../useColor.ts';
@@ -14,13 +14,22 @@ export function importCommand(): Command {
     )
     .option('--json', 'print the result as JSON, with a report for each file')
     .option('--quiet', 'no progress bar');
-  addOptions(command, [...STORE_OPTIONS, 'nodes', 'format', 'deadLetters', 'checkRecords', 'logLevel'])
+  addOptions(command, [
+    ...STORE_OPTIONS,
+    ...CONTENTS_OPTIONS,
+    'nodes',
+    'format',
+    'deadLetters',
+    'checkRecords',
+    'logLevel',
+  ])
     .addHelpText(
       'after',
       `
 Examples:
   ftl import --store sqlite:audit.db logs/ blocks/
   ftl import --store sqlite:audit.db --nodes nodes.yaml peer0.log.gz orderer.log.gz
+  ftl import --store sqlite:audit.db --contents basic blocks/
 
 Importing the same file again adds no records. The output ends with the verdict of ftl status, which does not change the exit status.
 

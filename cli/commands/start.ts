@@ -141,11 +141,15 @@ async function createPlan(
   if (recording === true && network === true) {
     throw new ConfigError('--recording and --network cannot be used together.');
   }
+  // The demonstrations have nothing to hide. Contents stay off if the user's own blocks are read as well.
+  const isOwnData = !loaded.defaulted.has('blocks') || !loaded.defaulted.has('deliver');
+  const shown =
+    loaded.defaulted.has('contents') && !isOwnData ? { ...loaded.options, contents: ['*'] } : loaded.options;
   if (recording === true) {
-    return withRecording(loaded.options);
+    return withRecording(shown);
   }
   if (network === true || nothingAsked(loaded)) {
-    return withNetwork(loaded.options);
+    return withNetwork(shown);
   }
   return { options: loaded.options };
 }
@@ -241,6 +245,8 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
   }
   // Loaded on demand to keep `--help` and `trace` fast.
   const { startService } = await import('#app/service.ts');
+  const { printBackfill } = await import('../backfillProgress.ts');
+  const endProgress: (() => void)[] = [];
   let service: Service | undefined;
   // From here on, a signal triggers an orderly shutdown.
   const interrupted = waitForInterrupt();
@@ -254,10 +260,17 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
     } else {
       announceNetworks(options, service);
     }
+    for (const { name, network } of roles.collect ? service.networks() : []) {
+      const own = networks.named.find((one) => one.name === name)?.options ?? options;
+      if (network && own.contents.length > 0) {
+        endProgress.push(printBackfill(network.store, (line) => print(name === null ? line : `${name}: ${line}`)));
+      }
+    }
     const stopped = untilStopped(plan, interrupted);
     // The web page remains useful after all input has been read.
     await (roles.serve || collector === null ? stopped : Promise.race([stopped, collector.ended]));
   } finally {
+    endProgress.forEach((end) => end());
     await service?.stop();
     plan.cleanUp?.();
   }

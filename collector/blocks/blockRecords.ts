@@ -8,6 +8,7 @@ import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { definitionsOf, LIFECYCLE_NAMESPACE } from '#node/protos/lifecycleView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import { type CertificateView, IdentityView } from '#node/protos/serializedIdentity.ts';
+import { CONTENTS_POINT, contentsRecord } from '#trace/contents/contentsRecord.ts';
 import type { PartialIdentity } from '#trace/identity.ts';
 import {
   type ConfigUpdate,
@@ -17,6 +18,8 @@ import {
   type StoredRecord,
   traceIdOf,
 } from '#trace/record.ts';
+import type { ContentsSettings } from '../contents/contentsSettings.ts';
+import { transactionContents } from '../contents/transactionContents.ts';
 import { identityOf, viewOf } from './blockIdentity.ts';
 import { type CertificatePlace, certificateFields } from './certificateFields.ts';
 import { configUpdateOf } from './configUpdate.ts';
@@ -91,9 +94,16 @@ export class BlockMemory {
   }
 }
 
-/** Returns all records of a valid block: the header, the transactions, and facts about the network that are new to `memory`. */
-export function blockRecords(block: BlockView, channel: string, memory: BlockMemory): StoredRecord[] {
-  return new Writer(block, channel, memory).write();
+/** Returns all records of a valid block: the header, the transactions, facts about the network that are new to `memory`, and contents. */
+export function blockRecords(
+  block: BlockView,
+  channel: string,
+  memory: BlockMemory,
+  { contents, onlyContents = false }: { readonly contents?: ContentsSettings; readonly onlyContents?: boolean } = {},
+): StoredRecord[] {
+  const writer = new Writer(block, channel, memory);
+  const records = onlyContents ? [] : writer.write();
+  return contents === undefined ? records : [...records, ...writer.contents(contents)];
 }
 
 class Writer {
@@ -130,6 +140,22 @@ class Writer {
       this.#holder(signer);
     }
     return [this.#header(signers), ...this.#transactions.map((one) => this.#transaction(one)), ...this.#facts];
+  }
+
+  contents(settings: ContentsSettings): StoredRecord[] {
+    return this.#transactions.flatMap(({ fields, time, action }, txIndex) => {
+      const { tx_id: txId, chaincode = '', sender } = fields;
+      const contents = action && transactionContents(action, chaincode, settings);
+      if (contents === null) {
+        return [];
+      }
+      const place = { channel: this.#channel, txId, block: this.#block.number, txIndex };
+      return {
+        // With other masks it is another record, which replaces the earlier one.
+        id: this.#idOf(CONTENTS_POINT, `${txIndex}\0${settings.fingerprint}`),
+        record: contentsRecord({ ...place, chaincode, msp: sender?.msp, time: time ?? this.#time, ...contents }),
+      };
+    });
   }
 
   #header(signers: PartialIdentity[]): StoredRecord {
@@ -180,6 +206,7 @@ class Writer {
     if (update !== null) {
       ftl.config_update = update;
     }
+    ftl.tx_bytes = this.#block.data[fields.tx_index ?? 0]?.length ?? 0;
     ftl.block = this.#place;
     ftl.source = 'block';
     const traceId = traceIdOf(this.#channel, fields.tx_id);

@@ -1,5 +1,6 @@
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { StoredRecord } from '#trace/record.ts';
+import { type ContentsOptions, ContentsSettings } from '../contents/contentsSettings.ts';
 import { blockOf } from './blockContent.ts';
 import { BlockError } from './blockError.ts';
 import { BlockMemory, blockRecords } from './blockRecords.ts';
@@ -10,6 +11,10 @@ export interface BlockOptions {
   readonly channel?: string;
   /** Maximum size of a block (128 MiB). */
   readonly maxBytes?: number;
+  /** Without it, no contents are read. */
+  readonly contents?: ContentsOptions;
+  /** For blocks whose other records have been stored before. */
+  readonly onlyContents?: boolean;
 }
 
 /** Fabric's limit for channel names. */
@@ -23,11 +28,14 @@ export function decodeBlock(bytes: Uint8Array, options: BlockOptions = {}): Stor
 /** Converts blocks to records. It remembers facts about the network, so that they are not repeated. */
 export class BlockSource {
   readonly #options: BlockOptions;
+  readonly #what: Parameters<typeof blockRecords>[3];
   readonly #memory = new BlockMemory();
   readonly #fabricX = new FabricXGuard();
 
   constructor(options: BlockOptions = {}) {
+    const { contents, onlyContents = false } = options;
     this.#options = options;
+    this.#what = { onlyContents, ...(contents && { contents: new ContentsSettings(contents) }) };
   }
 
   /**
@@ -61,6 +69,6 @@ export class BlockSource {
       throw new BlockError('no_channel', `block ${block.number}: ${why}`);
     }
     this.#fabricX.check(block, channel);
-    return blockRecords(block, channel, this.#memory);
+    return blockRecords(block, channel, this.#memory, this.#what);
   }
 }

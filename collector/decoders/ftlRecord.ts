@@ -1,3 +1,4 @@
+import { CONTENTS_POINT } from '#trace/contents/contentsRecord.ts';
 import { POINTS } from '#trace/points.ts';
 import { markUnchecked, RECORD_VERSION, TraceRecord } from '#trace/record.ts';
 import type { Decoded, DecoderFactory, LineOrigin, StreamDecoder } from './decoder.ts';
@@ -32,11 +33,12 @@ const MAX_RECORD = 4_000_000;
 
 const NOTHING: Decoded = Object.freeze({ records: Object.freeze([]) });
 
-/** Rejects `stream.check` records in the input, because only collectors may create them. */
+/** Rejects records that only collectors may create. Contents from a log would bypass the masks. */
 function decodeLine(text: string): Decoded {
   const decoded = decodeRecord(text);
-  return decoded.records[0]?.ftl.point === 'stream.check'
-    ? dead('bad_record', 'stream.check records are created by collectors and not accepted as input')
+  const point = decoded.records[0]?.ftl.point;
+  return point === 'stream.check' || point === CONTENTS_POINT
+    ? dead('bad_record', `${point} records are created by collectors and not accepted as input`)
     : decoded;
 }
 
@@ -250,6 +252,7 @@ function isPlainFtl(ftl: Record<string, unknown>): boolean {
         break;
       case 'tx_index':
       case 'tx_count':
+      case 'tx_bytes':
       case 'seq':
         if (!isCount(value)) {
           return false;
@@ -304,6 +307,7 @@ function isPlainFtl(ftl: Record<string, unknown>): boolean {
         }
         break;
       case 'rw_sets':
+      case 'contents':
       case 'config':
       case 'definition':
       case 'refused_certificate':

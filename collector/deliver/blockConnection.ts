@@ -86,13 +86,21 @@ export class BlockConnection implements Disposable {
       from,
       to,
       headersOnly,
-    }: { readonly channel: string; readonly from: number; readonly to: number; readonly headersOnly: boolean },
+      signal,
+    }: {
+      readonly channel: string;
+      readonly from: number;
+      readonly to: number;
+      readonly headersOnly: boolean;
+      readonly signal?: AbortSignal;
+    },
     timeoutMs: number,
   ): AsyncGenerator<BlockView, void> {
     const abort = new AbortController();
     const timer = setTimeout(() => abort.abort(new Error(`no block within ${timeoutMs} ms`)), timeoutMs);
     try {
-      const request = { ...this.#request(channel, abort.signal), from, to, headersOnly, failIfNotReady: true };
+      const either = signal === undefined ? abort.signal : AbortSignal.any([abort.signal, signal]);
+      const request = { ...this.#request(channel, either), from, to, headersOnly, failIfNotReady: true };
       for await (const block of deliverBlocks(request)) {
         timer.refresh();
         yield block;

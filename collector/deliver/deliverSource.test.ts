@@ -17,8 +17,10 @@ import { NO_TRACER } from '#node/tracing/tracer.ts';
 import { BlockMaker, readWriteSet, signedTransaction } from '#test/kit/blocks/signedBlocks.ts';
 import { channelConfig, genesisEnvelope, makeOrganization } from '#test/kit/channel/signedChannel.ts';
 import { until } from '#test/kit/until.ts';
+import { backfillPercent } from '#trace/checkpoints/contentsMarks.ts';
+import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import { decodeBlock } from '../blocks/blockSource.ts';
-import { type RunningCollector, startCollector } from '../collector.ts';
+import { type CollectorOptions, type RunningCollector, startCollector } from '../collector.ts';
 import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';
 import { probeTarget } from './probe.ts';
 import { type DeliverTarget, parseTargets } from './targets.ts';
@@ -122,9 +124,9 @@ function targetOf(server: Pick<GrpcServer, 'port'>, more: Partial<DeliverTarget>
   };
 }
 
-async function collect(target: DeliverTarget): Promise<RunningCollector> {
+async function collect(target: DeliverTarget, more: Partial<CollectorOptions> = {}): Promise<RunningCollector> {
   const running = await startCollector(
-    { logs: [], deliver: [target], batchMs: 5 },
+    { logs: [], deliver: [target], batchMs: 5, ...more },
     { store, registry: new Registry(), logger: pino({ level: 'silent' }) },
   );
   open.push(() => running.stop());
@@ -162,6 +164,20 @@ describe('the blocks of a peer', () => {
     const expected = blocks.flatMap((block) => decodeBlock(block)).map(({ id }) => id);
     expect([...store.records.keys()].toSorted()).toEqual([...new Set(expected)].toSorted());
     expect(headers()).toEqual([0, 1, 2, 3, 4, 5]);
+  });
+
+  it('reads earlier blocks again for their contents, beside the new ones', async () => {
+    const { chain, next } = ledger(4);
+    const target = targetOf(await peer(chain));
+    const first = await collect(target);
+    await first.untilCaughtUp();
+    await first.stop();
+    chain.add(next());
+    const second = await collect(target, { contents: { chaincodes: ['basic'] } });
+    await second.untilCaughtUp();
+    const blocks = [...store.records.values()].flatMap(({ record }) => contentsOf(record)?.block ?? []);
+    expect(blocks.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4]);
+    expect(backfillPercent(store.saved)).toBeNull();
   });
 
   it('resumes after the last stored block, without duplicates', async () => {

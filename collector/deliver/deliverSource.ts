@@ -13,6 +13,8 @@ import { DeliverFault } from './explain.ts';
 import { alternativesOf, type DeliverTarget } from './targets.ts';
 
 export const DELIVER_KEY_PREFIX = 'deliver:';
+export const deliverKey = ({ address }: DeliverTarget, channel: string): string =>
+  `${DELIVER_KEY_PREFIX}${channel}@${address}`;
 
 export interface DeliverSourceOptions {
   readonly targets: readonly DeliverTarget[];
@@ -111,7 +113,7 @@ class ChannelFollower {
     this.#channel = channel;
     this.#options = options;
     this.#modules = modules;
-    this.#key = `${DELIVER_KEY_PREFIX}${channel}@${target.address}`;
+    this.#key = deliverKey(target, channel);
     this.#last = parseCheckpoint(modules.checkpoints.get(this.#key));
   }
 
@@ -227,7 +229,7 @@ class ChannelFollower {
 }
 
 /** Returns null for an invalid checkpoint. The channel is then read from the start, which adds no records. */
-function parseCheckpoint(text: string | undefined): Checkpoint | null {
+export function parseCheckpoint(text: string | undefined): Checkpoint | null {
   try {
     const parsed = Checkpoint.safeParse(JSON.parse(text ?? ''));
     return parsed.success ? parsed.data : null;

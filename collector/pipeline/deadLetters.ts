@@ -2,6 +2,7 @@ import { appendFile, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Logger } from 'pino';
 import { makeFolder } from '#base/makeFolder.ts';
+import { CONTENTS_POINT } from '#trace/contents/contentsRecord.ts';
 import type { CollectorMetrics } from '../metrics.ts';
 
 /** The origin of an invalid line. */
@@ -80,7 +81,7 @@ export class DeadLetters {
       code: entry.code,
       reason: entry.reason,
       length: entry.length,
-      line: entry.line.length > MAX_LETTER_LINE ? entry.line.slice(0, MAX_LETTER_LINE) : entry.line,
+      line: entry.line.includes(`"${CONTENTS_POINT}"`) ? '' : entry.line.slice(0, MAX_LETTER_LINE),
     })}\n`;
     this.#waiting.push(text);
     this.#waitingLength += text.length;

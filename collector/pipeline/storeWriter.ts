@@ -1,4 +1,5 @@
 import type { Logger } from 'pino';
+import { CONTENTS_POINT } from '#trace/contents/contentsRecord.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import { StoreError } from '#store/errors.ts';
 import type { Summaries } from '#store/summaryLoop.ts';
@@ -148,10 +149,12 @@ export class StoreWriter {
     }
     if (records.length === 1) {
       const { id, record } = records[0]!;
+      // The store's message may quote the value that it refuses.
+      const hasContents = record.ftl.point === CONTENTS_POINT;
       this.#modules.deadLetters.add({
         origin: { file: record['service.node.name'] ?? '' },
         code: error.code,
-        reason: `record ${id}: ${error.message}`,
+        reason: `record ${id}: ${hasContents ? `the store refused the contents of ${record.ftl.tx_id}` : error.message}`,
         line: JSON.stringify(record),
       });
       await this.#modules.deadLetters.flush();

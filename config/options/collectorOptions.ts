@@ -2,6 +2,9 @@ import { z } from 'zod';
 import { DeliverTarget } from '#base/settings/deliverTarget.ts';
 import { Duration, option, Strings } from './optionSpec.ts';
 
+/** JSONPath's `$`, `*` and positions are refused, because such a mask would match nothing. */
+const MASK = /^((\*|[\w-]+):)?(?!\$\.|\s)[^.*[\]:]+(\.[^.*[\]:]+)*(?<!\s)$/;
+
 /** The sources of records, and how to read them. */
 export const COLLECTOR_OPTIONS = {
   logs: option({
@@ -26,6 +29,28 @@ export const COLLECTOR_OPTIONS = {
     placeholder: '<file>',
     meaning:
       'Peers to pull blocks from: a YAML file with a list of `{address, tlsRoots, mspId, msp, channels}`. In the configuration file also the list itself.',
+  }),
+  contents: option({
+    type: z.array(z.string().regex(/^(\*|[\w-]+)$/, 'must be the name of a chaincode, or *')),
+    fallback: [] as string[],
+    placeholder: '<name>',
+    list: true,
+    meaning:
+      'Chaincodes whose contents are stored: arguments, written values, return values and events. Separate names with commas; `*` stands for all. Needs blocks. By default, none.',
+  }),
+  contentsMask: option({
+    type: z.array(z.string().regex(MASK, 'must be PATH or CHAINCODE:PATH')),
+    fallback: [] as string[],
+    placeholder: '<path>',
+    list: true,
+    meaning:
+      'Fields of JSON that are masked before contents are stored, such as `Owner` or `basic:buyer.name`. A path has names and dots, and matches at any depth, also in lists.',
+  }),
+  contentsLimit: option({
+    type: z.coerce.number().int().min(64).max(65_536),
+    fallback: 8192,
+    placeholder: '<bytes>',
+    meaning: 'Values of contents are cut after this many bytes, from 64 to 65536.',
   }),
   beats: option({
     type: z.string(),

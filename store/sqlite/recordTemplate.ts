@@ -51,6 +51,7 @@ export const KNOWN_FTL: Readonly<Record<string, string>> = {
   tx_index: 'u',
   txs: 'L',
   tx_count: 'u',
+  tx_bytes: 'u',
   tx_type: 'k',
   status: 'c',
   code: 'k',

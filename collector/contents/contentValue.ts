@@ -1,0 +1,50 @@
+import { isUtf8 } from 'node:buffer';
+import type { ContentValue } from '#trace/contents/contents.ts';
+
+/** Control characters, except tabs and line breaks. Protobuf is often valid UTF-8, but hardly without them. */
+const BINARY = /[^\P{Cc}\t\n\r]/u;
+const OPENS_JSON = /^\s*[[{]/;
+
+/** Tells JSON, text and other bytes apart, and keeps at most `limit` bytes. */
+export function contentValue(value: Uint8Array, limit: number): ContentValue {
+  const size = value.length;
+  const bytes = Buffer.from(value.buffer, value.byteOffset, Math.min(size, limit));
+  const whole = size > limit ? bytes.subarray(0, characterStart(value, limit)) : bytes;
+  const text = isUtf8(whole) ? whole.toString() : null;
+  if (size <= limit && text !== null && isJson(text)) {
+    return { form: 'json', text, size };
+  }
+  const kept: ContentValue =
+    text === null || BINARY.test(text)
+      ? { form: 'bytes', text: bytes.toString('hex'), size }
+      : { form: 'text', text, size };
+  return size > limit ? { ...kept, cut: true } : kept;
+}
+
+/** Cuts a value after it has been masked. */
+export function cutValue(value: ContentValue, limit: number): ContentValue {
+  return Buffer.byteLength(value.text) <= limit
+    ? value
+    : { ...value, ...contentValue(Buffer.from(value.text), limit), size: value.size };
+}
+
+function isJson(text: string): boolean {
+  if (!OPENS_JSON.test(text)) {
+    return false;
+  }
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The start of the UTF-8 sequence that contains the position. */
+function characterStart(bytes: Uint8Array, position: number): number {
+  let at = position;
+  while (at > Math.max(0, position - 3) && ((bytes[at] as number) & 0xc0) === 0x80) {
+    at--;
+  }
+  return at;
+}

@@ -1,0 +1,108 @@
+import type { Logger } from 'pino';
+import { CONTENTS_MARK_PREFIX, type ContentsMark, parseContentsMark } from '#trace/checkpoints/contentsMarks.ts';
+import { BlockSource } from '../blocks/blockSource.ts';
+import { blockOptions } from '../context.ts';
+import { DELIVER_DEFAULTS } from '../deliver/deliverSource.ts';
+import { messageOf } from '../errors.ts';
+import type { CollectorOptions } from '../options.ts';
+import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
+import { sleep } from '../pipeline/storeWriter.ts';
+import { ContentsSettings } from './contentsSettings.ts';
+import { type EarlierBlocks, earlierOfChannel, earlierOfFiles } from './earlierBlocks.ts';
+
+interface Modules {
+  readonly pipeline: RecordPipeline;
+  /** Those of the sources of blocks, and the marks of earlier runs. */
+  readonly checkpoints: ReadonlyMap<string, string>;
+  readonly logger: Logger;
+  readonly clock: () => number;
+}
+
+/**
+ * Reads earlier blocks again when contents are switched on, or their settings change. It runs beside the sources, so that new blocks do
+ * not wait, and writes only contents, so that records which retention has deleted do not return.
+ */
+export class ContentsBackfill {
+  readonly #options: CollectorOptions;
+  readonly #modules: Modules;
+  readonly #stop = new AbortController();
+  readonly #running: Promise<void>[] = [];
+  readonly #reading = new Set<EarlierBlocks>();
+
+  constructor(options: CollectorOptions, modules: Modules) {
+    this.#options = options;
+    this.#modules = modules;
+  }
+
+  /** Must end before the sources start, so that no block is stored with settings that the marks do not know of. */
+  async start(): Promise<void> {
+    const { contents, deliver = [], blocks = [] } = this.#options;
+    const { checkpoints, pipeline } = this.#modules;
+    const settings = contents && new ContentsSettings(contents).fingerprint;
+    for (const source of [
+      ...deliver.flatMap((target) => target.channels.map((channel) => earlierOfChannel(target, channel, checkpoints))),
+      ...blocks.map((pattern) => earlierOfFiles(pattern, checkpoints)),
+    ]) {
+      const key = CONTENTS_MARK_PREFIX + source.key;
+      const saved = parseContentsMark(checkpoints.get(key));
+      const mark =
+        settings === undefined
+          ? null
+          : saved?.settings === settings
+            ? saved
+            : { settings, read: 0, total: await source.total() };
+      if (mark !== saved) {
+        pipeline.mark({ checkpoint: () => [key, mark === null ? '' : JSON.stringify(mark)] });
+      }
+      if (mark !== null && mark.read < mark.total) {
+        this.#running.push(this.#run(source, key, mark));
+      }
+    }
+  }
+
+  /** Like the sources, it does not count a node that is unreachable. */
+  get caughtUp(): boolean {
+    return this.#reading.size === 0;
+  }
+
+  async stop(): Promise<void> {
+    this.#stop.abort();
+    await Promise.all(this.#running);
+  }
+
+  /** Never rejects. */
+  async #run(source: EarlierBlocks, key: string, from: ContentsMark): Promise<void> {
+    const { pipeline, logger, clock } = this.#modules;
+    const { signal } = this.#stop;
+    const blocks = new BlockSource({ ...blockOptions(this.#options), onlyContents: true });
+    const keepMs = this.#options.contents?.keepMs ?? Infinity;
+    let [mark, failures] = [from, 0];
+    logger.info({ source: source.key }, 'reading earlier blocks again for their contents');
+    while (!signal.aborted && mark.read < mark.total) {
+      this.#reading.add(source);
+      try {
+        for await (const { records, progress } of source.read(mark, blocks, signal)) {
+          [mark, failures] = [{ settings: mark.settings, ...progress }, 0];
+          const kept = records.filter(({ record }) => clock() - Date.parse(record['@timestamp']) <= keepMs);
+          pipeline.addRecords(kept, [key, JSON.stringify(mark)]);
+          await pipeline.room();
+          signal.throwIfAborted();
+        }
+        logger.info({ source: source.key }, 'read all earlier blocks for their contents');
+      } catch (error) {
+        // A node that starts together with FTL needs a moment.
+        if (++failures === WARN_AT_FAILURE && !signal.aborted) {
+          logger.warn(
+            { source: source.key, reason: messageOf(error) },
+            'failed to read earlier blocks again, retrying',
+          );
+        }
+        this.#reading.delete(source);
+        await sleep(Math.min(DELIVER_DEFAULTS.retryMs * 2 ** failures, DELIVER_DEFAULTS.maxRetryMs), signal);
+      }
+    }
+    this.#reading.delete(source);
+  }
+}
+
+const WARN_AT_FAILURE = 5;

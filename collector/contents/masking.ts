@@ -1,0 +1,93 @@
+import type { ContentValue } from '#trace/contents/contents.ts';
+import { type JsonScalar, MASK, scalarsOf } from '#trace/contents/flatten.ts';
+
+/** Shorter values, and these words, are so common that masking their copies would tell what is masked. */
+const MIN_COPY_BYTES = 3;
+const LITERALS: ReadonlySet<string> = new Set(['true', 'false', 'null']);
+/** Only so many masked values are looked for inside other texts, because the time grows with both numbers. */
+const MAX_SOUGHT = 256;
+
+/**
+ * Applies masks to the values of one transaction. A path alone is not enough: `Transfer(asset1, Zoe)` has the new owner in an argument and
+ * may return the previous one. So a value without a field name is only kept if the transaction shows it anyway, as a key or in a field
+ * that is not masked.
+ */
+export class Masking {
+  /** In lower case, because Go's chaincodes accept names of fields in any case. */
+  readonly #paths: readonly string[];
+  /** The last name of each path as it ends in JSON that is quoted in a string. */
+  readonly #quoted: readonly string[];
+  readonly #scalars = new Map<ContentValue, readonly JsonScalar[]>();
+  readonly #secrets = new Set<string>();
+  readonly #sought: readonly string[];
+  readonly #shown: Set<string>;
+
+  /** @param keys those that the transaction read or wrote, which its trace shows */
+  constructor(paths: readonly string[], values: readonly ContentValue[], keys: readonly string[]) {
+    this.#paths = paths.map((path) => path.toLowerCase());
+    this.#quoted = this.#paths.flatMap((path) => ['"', '\\'].map((end) => `${path.split('.').at(-1)}${end}`));
+    this.#shown = new Set(keys.flatMap((key) => [key, ...key.split('\0')]));
+    for (const value of values.filter(({ form }) => form === 'json')) {
+      const scalars = scalarsOf(value.text, (names) => this.#isMasked(names));
+      this.#scalars.set(value, scalars);
+      for (const { names, text, start, end } of scalars) {
+        if (this.#isMasked(names)) {
+          scalarsOf(value.text.slice(start, end)).forEach((inner) => this.#secrets.add(inner.text));
+        } else if (names.length > 0 && !this.#quotesMasked(text)) {
+          this.#shown.add(text);
+        }
+      }
+    }
+    this.#sought = [...this.#secrets].filter((one) => isTelling(one) && Number.isNaN(Number(one))).slice(0, MAX_SOUGHT);
+  }
+
+  /** @param value one of those that the constructor got */
+  apply(value: ContentValue): ContentValue {
+    const { form, text, size } = value;
+    const scalars = this.#scalars.get(value);
+    if (scalars === undefined) {
+      const isKept = size === 0 || (form === 'text' && !value.cut && this.#keepsUnnamed(text));
+      return isKept ? value : { form: 'masked', text: '', size };
+    }
+    const masked = new Set<string>();
+    let [kept, from] = ['', 0];
+    for (const scalar of scalars.filter((one) => this.#hides(one, text))) {
+      masked.add(scalar.names.join('.'));
+      kept += `${text.slice(from, scalar.start)}"${MASK}"`;
+      from = scalar.end;
+    }
+    return masked.size === 0 ? value : { form, text: kept + text.slice(from), size, masked: [...masked] };
+  }
+
+  /** Whether a text repeats a masked value. */
+  repeats(text: string): boolean {
+    return (this.#secrets.has(text) && isTelling(text)) || this.#sought.some((secret) => text.includes(secret));
+  }
+
+  #hides({ names, text, start }: JsonScalar, json: string): boolean {
+    if (this.#isMasked(names)) {
+      return true;
+    }
+    if (json[start] === '{' || json[start] === '[') {
+      // Either empty, or nested too deeply to be scanned.
+      return text.slice(1, -1).trim() !== '';
+    }
+    return names.length === 0 ? !this.#keepsUnnamed(text) : this.repeats(text) || this.#quotesMasked(text);
+  }
+
+  #keepsUnnamed(text: string): boolean {
+    return this.#shown.has(text) && !this.#secrets.has(text) && !this.repeats(text);
+  }
+
+  /** A path matches at any depth, because an event or a return value often wraps the asset. */
+  #isMasked(names: readonly string[]): boolean {
+    const own = `.${names.join('.').toLowerCase()}`;
+    return this.#paths.some((path) => own.endsWith(`.${path}`));
+  }
+
+  #quotesMasked(text: string): boolean {
+    return text.includes('"') && this.#quoted.some((name) => text.toLowerCase().includes(name));
+  }
+}
+
+const isTelling = (text: string): boolean => Buffer.byteLength(text) >= MIN_COPY_BYTES && !LITERALS.has(text);

@@ -1,0 +1,180 @@
+import { readFileSync } from 'node:fs';
+import { peer } from '@hyperledger/fabric-protos';
+import { describe, expect, it } from 'vitest';
+import { vendoredRecording } from '#test/kit/blocks/recordedBlocks.ts';
+import { BlockMaker, type NamespaceWrites, readWriteSet, signedTransaction } from '#test/kit/blocks/signedBlocks.ts';
+import { makeOrganization } from '#test/kit/channel/signedChannel.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
+import { contentsOf } from '#trace/contents/contentsRecord.ts';
+import { TraceRecord } from '#trace/record.ts';
+import { BlockSource, decodeBlock } from '../blocks/blockSource.ts';
+import type { ContentsOptions } from './contentsSettings.ts';
+
+const { blocks } = vendoredRecording('v3.1.5');
+function recorded(contents?: ContentsOptions) {
+  const source = new BlockSource(contents && { contents });
+  return blocks.flatMap(({ bytes }) => source.decode(bytes));
+}
+
+describe('contents of the recorded Go network', () => {
+  const records = recorded({ chaincodes: ['*'] });
+  const all = records.flatMap(({ record }) => contentsOf(record) ?? []);
+
+  it('end with the values of the peer’s state database', () => {
+    const state = new Map<string, unknown>();
+    for (const { block, txIndex, writes } of all) {
+      for (const { key, value } of blocks[block]?.transactions[txIndex]?.validationCode === 'VALID' ? writes : []) {
+        state.set(key, JSON.parse(value?.text ?? 'null'));
+      }
+    }
+    const assets = JSON.parse(readFileSync(vectorPath('fabric-v3.1.5/statedb.json'), 'utf8')) as { ID: string }[];
+    expect(state).toEqual(new Map(assets.map((asset) => [asset.ID, asset])));
+  });
+
+  it('have arguments, the written value and the creator’s organisation', () => {
+    expect(all.find(({ block }) => block === 37)).toMatchObject({
+      chaincode: 'basic',
+      msp: 'Org1MSP',
+      time: '2026-11-21T00:21:01.612000Z',
+      arguments: [{ form: 'text', text: 'asset20' }, { form: 'text' }],
+      writes: [{ namespace: 'basic', key: 'asset20', value: { form: 'json' } }],
+    });
+    expect(new Set(all.map(({ chaincode }) => chaincode))).toEqual(new Set(['basic']));
+    expect(records.map(({ record }) => TraceRecord.parse(record))).toEqual(records.map(({ record }) => record));
+  });
+
+  it('change no other record, and are absent unless their chaincode is named', () => {
+    const others = records.filter(({ record }) => contentsOf(record) === null);
+    expect(recorded()).toEqual(others);
+    expect(recorded({ chaincodes: ['other'] })).toEqual(others);
+  });
+
+  it('contain no owner anywhere if Owner is masked, although arguments and return values name owners', () => {
+    const owners = new RegExp(`\\b(${[...new Set(JSON.stringify(all).match(/(?<=Owner\\":\\")\w+/g))].join('|')})\\b`);
+    expect(JSON.stringify(all.map((one) => one.arguments))).toMatch(owners);
+    expect(JSON.stringify(all.map((one) => one.response))).toMatch(owners);
+    expect(JSON.stringify(recorded({ chaincodes: ['basic'], masks: ['basic:owner'] }))).not.toMatch(owners);
+  });
+});
+
+const { node: signer } = makeOrganization('Org1MSP', 'peer');
+
+interface Call {
+  readonly args?: readonly string[];
+  readonly value?: Uint8Array | string | null;
+  readonly sets?: readonly NamespaceWrites[];
+  readonly event?: readonly [name: string, payload: string];
+}
+
+function contents({ args = [], value = '', sets, event }: Call, options: Partial<ContentsOptions> = {}) {
+  const sent = new peer.ChaincodeEvent();
+  sent.setEventName(event?.[0] ?? '');
+  sent.setPayload(Buffer.from(event?.[1] ?? ''));
+  const transaction = signedTransaction({
+    channelId: 'trade',
+    creator: signer,
+    endorsers: [],
+    chaincode: 'basic',
+    args: ['Put', ...args],
+    results: readWriteSet(sets ?? [{ namespace: 'basic', writes: [{ key: 'item1', value }] }]),
+    event: sent.serializeBinary(),
+  });
+  const records = decodeBlock(new BlockMaker(signer).next([transaction]), {
+    contents: { chaincodes: ['basic'], ...options },
+  });
+  return records.flatMap(({ record }) => contentsOf(record) ?? [])[0];
+}
+
+const written = (value: Uint8Array | string | null, options?: Partial<ContentsOptions>) =>
+  contents({ value }, options)?.writes[0]?.value;
+
+describe('values of a transaction', () => {
+  it.each([
+    ['{"a": 1}', { form: 'json', text: '{"a": 1}', size: 8 }],
+    ['{broken', { form: 'text', text: '{broken', size: 7 }],
+    ['张三\n', { form: 'text', text: '张三\n', size: 7 }],
+    [Uint8Array.of(0), { form: 'bytes', text: '00', size: 1 }],
+    [Uint8Array.of(0xff, 0x41), { form: 'bytes', text: 'ff41', size: 2 }],
+    [null, null],
+  ])('are told apart by form: %j', (value, expected) => expect(written(value)).toEqual(expected));
+
+  it('are cut between characters, and keep their size', () => {
+    expect(written('张三李四', { maxValueBytes: 7 })).toEqual({ form: 'text', text: '张三', size: 12, cut: true });
+    expect(written('x'.repeat(9000))).toMatchObject({ text: 'x'.repeat(8192), size: 9000, cut: true });
+  });
+
+  it('are limited in number and total size, and say so', () => {
+    const writes = Array.from({ length: 1002 }, (_, n) => ({ key: `k${n}`, value: 'x'.repeat(1024) }));
+    const found = contents({ sets: [{ namespace: 'basic', writes }] });
+    expect(found?.omitted).toBe(2);
+    expect(found?.writes.filter(({ value }) => !value?.cut)).toHaveLength(256);
+    expect(found?.writes.at(-1)?.value).toEqual({ form: 'text', text: '', size: 1024, cut: true });
+  });
+
+  it('include the event', () => {
+    const payload = { form: 'json', text: '[1]', size: 3 };
+    expect(contents({ event: ['Sold', '[1]'] })?.event).toEqual({ name: 'Sold', payload });
+  });
+
+  it('include nothing of private data', () => {
+    const collections = [{ name: 'prices', keys: ['secret'], privateHash: new Uint8Array(32) }];
+    expect(contents({ sets: [{ namespace: 'basic', collections }] })?.writes).toEqual([]);
+  });
+
+  it('are only the writes of a called chaincode if the caller is not named', () => {
+    const sets = ['basic', 'coins'].map((namespace) => ({ namespace, writes: [{ key: 'k', value: namespace }] }));
+    const found = contents({ args: ['secret'], sets, event: ['Sold', 'secret'] }, { chaincodes: ['coins'] });
+    expect(found?.writes.map(({ namespace }) => namespace)).toEqual(['coins']);
+    expect(JSON.stringify(found)).not.toContain('secret');
+  });
+});
+
+describe('masks', () => {
+  const masks = ['Owner', 'buyer.iban'];
+
+  it.each([
+    ['{"Owner":"Zoe","n":12345678901234567891}', '{"Owner":"***","n":12345678901234567891}'],
+    ['{"assets":[{"owner":{"name":"Zoe"}}]}', '{"assets":[{"owner":"***"}]}'],
+    ['{"buyer":{"iban":"DE1"},"bank":{"iban":"FR2"}}', '{"buyer":{"iban":"***"},"bank":{"iban":"FR2"}}'],
+    ['{"\\u004fwner":"Zoe","Owner":"Max"}', '{"\\u004fwner":"***","Owner":"***"}'],
+    ['{"Owner":"Zoe","note":"sold to Zoe"}', '{"Owner":"***","note":"***"}'],
+    ['{"data":"{\\"Owner\\":\\"Zoe\\"}"}', '{"data":"***"}'],
+    ['["item1","Zoe"]', '["item1","***"]'],
+  ])('turn %s into %s', (value, text) => expect(written(value, { masks })?.text).toBe(text));
+
+  it('keep an argument without a name only if it is a key or the value of a visible field', () => {
+    const found = contents(
+      { args: ['item1', 'blue', 'Zoe', 'Max'], value: '{"Color":"blue","Owner":"Zoe"}' },
+      { masks },
+    );
+    expect(found?.arguments?.map(({ form, text }) => text || form)).toEqual(['item1', 'blue', 'masked', 'masked']);
+    expect(found?.writes[0]?.value?.masked).toEqual(['Owner']);
+  });
+
+  it('apply to the name and the payload of the event', () => {
+    const { event } = contents({ value: '{"Owner":"Zoe"}', event: ['To-Zoe', '{"to":"Zoe"}'] }, { masks }) ?? {};
+    expect(event).toMatchObject({ name: '***', payload: { text: '{"to":"***"}' } });
+  });
+
+  it('apply before the cut', () => {
+    const value = `{"note":"Zoe","pad":"${'x'.repeat(100)}","Owner":"Zoe"}`;
+    const expected = { form: 'text', text: '{"note":"***","p', cut: true, size: value.length };
+    expect(written(value, { masks, maxValueBytes: 16 })).toMatchObject(expected);
+  });
+
+  it.each([
+    ['bytes', Buffer.from('\n\u0003Zoe')],
+    ['invalid JSON', '{"Owner":"Zoe"'],
+    ['JSON too large to be scanned', `{"Owner":"Zoe","pad":"${'x'.repeat(300_000)}"}`],
+  ])('leave out %s', (_, value) => {
+    expect(written(value, { masks })).toEqual({ form: 'masked', text: '', size: value.length });
+  });
+
+  it('hide what is nested too deeply to be scanned', () => {
+    expect(written(`${'{"a":'.repeat(30)}{"Owner":"Zoe"}${'}'.repeat(30)}`, { masks })?.text).not.toContain('Zoe');
+  });
+
+  it('of another chaincode change nothing', () => {
+    expect(written('{"Owner":"Zoe"}', { masks: ['coins:Owner'] })?.text).toBe('{"Owner":"Zoe"}');
+  });
+});

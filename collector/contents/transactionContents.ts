@@ -1,0 +1,97 @@
+import { peer } from '@hyperledger/fabric-protos';
+import { decodeMessage } from '#node/protos/decodeMessage.ts';
+import { ProtoError } from '#node/protos/protoError.ts';
+import type { NamespaceView } from '#node/protos/readWriteSetView.ts';
+import type { TransactionActionView } from '#node/protos/transactionView.ts';
+import type { ContentValue, RecordedContents } from '#trace/contents/contents.ts';
+import { MASK, valuesOf } from '#trace/contents/flatten.ts';
+import { printable } from '../blocks/printable.ts';
+import type { ContentsSettings } from './contentsSettings.ts';
+import { contentValue, cutValue } from './contentValue.ts';
+import { Masking } from './masking.ts';
+
+const MAX_ARGUMENTS = 100;
+const MAX_WRITES = 1000;
+/** Bytes of all values of a transaction. Later values are cut to nothing, and keep their size. */
+const MAX_TOTAL_BYTES = 256 * 1024;
+
+/**
+ * Returns what a transaction did, masked and cut. Null if it touches no chaincode whose contents are collected, and if it cannot be decoded.
+ * @param chaincode the one that the client called
+ */
+export function transactionContents(
+  action: TransactionActionView,
+  chaincode: string,
+  settings: ContentsSettings,
+): RecordedContents | null {
+  try {
+    const { namespaces } = action.readWriteSet;
+    const isOwn = settings.collects(chaincode);
+    const written = namespaces.filter(({ namespace, writes }) => settings.collects(namespace) && writes.length > 0);
+    if (!isOwn && written.length === 0) {
+      return null;
+    }
+    const paths = settings.maskedPaths([chaincode, ...namespaces.map(({ namespace }) => namespace)]);
+    // Masks need whole JSON, so they come before the cut.
+    const contents = read(isOwn ? action : null, written, paths.length > 0 ? MAX_TOTAL_BYTES : settings.maxValueBytes);
+    if (paths.length === 0) {
+      return contents;
+    }
+    const keys = namespaces.flatMap(({ reads, writes }) => [...reads, ...writes].map(({ key }) => key));
+    return masked(contents, new Masking(paths, valuesOf(contents), keys), settings.maxValueBytes);
+  } catch (error) {
+    // The transaction's own record names the error.
+    if (error instanceof ProtoError) {
+      return null;
+    }
+    throw error;
+  }
+}
+
+function read(call: TransactionActionView | null, written: readonly NamespaceView[], limit: number): RecordedContents {
+  let left = MAX_TOTAL_BYTES;
+  const valueOf = (bytes: Uint8Array): ContentValue => {
+    const taken = Math.min(bytes.length, limit, left);
+    left -= taken;
+    return contentValue(bytes, taken);
+  };
+  const contents: RecordedContents = { writes: [] };
+  let omitted = 0;
+  // Writes come first, because they are what the ledger keeps.
+  for (const { namespace, writes } of written) {
+    for (const { key, isDelete, value } of writes) {
+      if (contents.writes.length < MAX_WRITES) {
+        const kept = isDelete ? null : valueOf(value);
+        contents.writes.push({ namespace: printable(namespace), key: printable(key), value: kept });
+      } else {
+        omitted++;
+      }
+    }
+  }
+  if (call !== null) {
+    const given = call.invocation.args.slice(call.functionName === null ? 0 : 1);
+    contents.arguments = given.slice(0, MAX_ARGUMENTS).map(valueOf);
+    omitted += given.length - contents.arguments.length;
+    const returned = call.response?.payload;
+    if (returned !== undefined && returned.length > 0) {
+      contents.response = valueOf(returned);
+    }
+    if (call.eventBytes.length > 0) {
+      const event = decodeMessage(peer.ChaincodeEvent, call.eventBytes, 'protos.ChaincodeEvent');
+      contents.event = { name: printable(event.getEventName()), payload: valueOf(event.getPayload_asU8()) };
+    }
+  }
+  return omitted === 0 ? contents : { ...contents, omitted };
+}
+
+function masked(contents: RecordedContents, masking: Masking, limit: number): RecordedContents {
+  const { arguments: given, writes, response, event } = contents;
+  const apply = (value: ContentValue) => cutValue(masking.apply(value), limit);
+  return {
+    ...contents,
+    writes: writes.map(({ namespace, key, value }) => ({ namespace, key, value: value && apply(value) })),
+    ...(given && { arguments: given.map(apply) }),
+    ...(response && { response: apply(response) }),
+    ...(event && { event: { name: masking.repeats(event.name) ? MASK : event.name, payload: apply(event.payload) } }),
+  };
+}

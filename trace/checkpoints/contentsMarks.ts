@@ -1,0 +1,34 @@
+import { z } from 'zod';
+
+/** Checkpoints that say for each source of blocks with which settings its contents are collected. Empty while they are not. */
+export const CONTENTS_MARK_PREFIX = 'contents:';
+
+const ContentsMark = z.object({
+  /** Fingerprint of chaincodes, masks and limit. */
+  settings: z.string(),
+  /** How much of what the source had delivered before these settings has been read again, in blocks or in bytes of files. */
+  read: z.number(),
+  total: z.number(),
+  /** Where reading continues: a file and the position in it. */
+  file: z.string().optional(),
+  offset: z.number().optional(),
+});
+export type ContentsMark = z.infer<typeof ContentsMark>;
+
+export function parseContentsMark(text: string | undefined): ContentsMark | null {
+  try {
+    return ContentsMark.parse(JSON.parse(text ?? ''));
+  } catch {
+    return null;
+  }
+}
+
+/** How far earlier blocks have been read again for their contents, from 0 to 99. Null if none are left. */
+export function backfillPercent(checkpoints: ReadonlyMap<string, string>): number | null {
+  const shares = [...checkpoints].flatMap(([key, text]) => {
+    const mark = key.startsWith(CONTENTS_MARK_PREFIX) ? parseContentsMark(text) : null;
+    return mark === null || mark.total === 0 ? [] : [Math.min(1, mark.read / mark.total)];
+  });
+  const mean = shares.reduce((sum, share) => sum + share, 0) / shares.length;
+  return shares.every((share) => share === 1) ? null : Math.min(99, Math.floor(100 * mean));
+}

@@ -1,0 +1,35 @@
+import type { TraceRecord } from '../record.ts';
+import type { Contents } from './contents.ts';
+
+/** Records of this point are kept apart from all others, and are never part of a trace. */
+export const CONTENTS_POINT = 'block.contents';
+
+/** Returns the contents in a record; null for any other record, and for an incomplete one. */
+export function contentsOf({ '@timestamp': time, ftl }: TraceRecord): Contents | null {
+  const { channel, tx_id: txId, tx_index: txIndex, block, chaincode = '', contents } = ftl;
+  if (ftl.point !== CONTENTS_POINT || !contents || !channel || !txId || !block || txIndex === undefined) {
+    return null;
+  }
+  const msp = ftl.sender?.msp;
+  return { channel, txId, block: block.number, txIndex, chaincode, ...(msp && { msp }), time, ...contents };
+}
+
+/** The inverse of `contentsOf`. */
+export function contentsRecord(of: Contents): TraceRecord {
+  const { channel, txId, block, txIndex, chaincode, msp, time, ...contents } = of;
+  return {
+    '@timestamp': time,
+    ftl: {
+      version: 1,
+      point: CONTENTS_POINT,
+      channel,
+      tx_id: txId,
+      tx_index: txIndex,
+      block: { number: block },
+      chaincode,
+      ...(msp !== undefined && { sender: { msp } }),
+      contents,
+      source: 'block',
+    },
+  };
+}
