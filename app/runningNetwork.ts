@@ -80,8 +80,9 @@ export async function startNetwork(
     const plan = collects ? collectorPlan(options, store) : null;
     if (!isReadOnly) {
       const keepMs = options.retention === '' ? null : durationMs(options.retention);
+      const keepContentsMs = options.contentsRetention === '' ? null : durationMs(options.contentsRetention);
       const when = isSharedStore(options) ? { pollMs: SHARED_POLL_MS } : { once: !collects };
-      upkeep = new StoreUpkeep({ keepMs, ...when }, { store, logger, registry, onWritten });
+      upkeep = new StoreUpkeep({ keepMs, keepContentsMs, ...when }, { store, logger, registry, onWritten });
       const { summaries } = upkeep;
       collector = plan && (await MovableCollector.start(plan, { store, logger, summaries, onWritten }, registry));
     }

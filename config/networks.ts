@@ -47,6 +47,7 @@ const INHERITED: ReadonlySet<OptionKey> = new Set([
   'checkRecords',
   ...(Object.keys(OTLP_EXPORT_OPTIONS) as OptionKey[]),
   'retention',
+  'contentsRetention',
 ]);
 /** Valid only for the cluster at the top, so that no other one receives them. */
 const CREDENTIALS: ReadonlySet<OptionKey> = new Set([
@@ -81,8 +82,12 @@ export function networksOf({ options, defaulted, fromFile, configFile }: LoadedO
   const { networks } = options;
   const isList = Array.isArray(networks);
   // A file that happens to be in the working directory must not delete records from stores that a flag names.
-  const isApart = !fromFile.has('networks') && fromFile.has('retention');
-  const top = isApart ? { ...options, retention: '' } : options;
+  const isApart = (key: 'retention' | 'contentsRetention') => !fromFile.has('networks') && fromFile.has(key);
+  const top = {
+    ...options,
+    ...(isApart('retention') && { retention: '' }),
+    ...(isApart('contentsRetention') && { contentsRetention: '' }),
+  };
   // Flags and the environment can only contain a list.
   const where = isList ? 'networks' : `networks in ${configFile}`;
   const entries = isList ? networks.map(splitEntry) : Object.entries(networks);

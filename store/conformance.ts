@@ -3,6 +3,7 @@ import { activitySuite } from './conformance/activitySuite.ts';
 import { arrivalSuite } from './conformance/arrivalSuite.ts';
 import { certificateSuite } from './conformance/certificateSuite.ts';
 import { changesSuite } from './conformance/changesSuite.ts';
+import { contentsSuite } from './conformance/contentsSuite.ts';
 import { eventSuite } from './conformance/eventSuite.ts';
 import { exportSuite } from './conformance/exportSuite.ts';
 import { journalSuite } from './conformance/journalSuite.ts';
@@ -62,6 +63,7 @@ export function traceStoreConformance(
     streamSuite(newStore);
     eventSuite(newStore);
     spanSuite(newStore);
+    contentsSuite(newStore);
     exportSuite(newStore);
     journalSuite(newStore);
   });

@@ -49,7 +49,8 @@ export interface StoreInfo {
 export interface RecordWriter extends Pick<WholeReader, 'checkpoints'> {
   /**
    * Adds records and checkpoints in one atomic step. After a crash, either all of them are stored or none. Idempotent, because records with
-   * a known ID are ignored. If writing fails, rejects with `StoreError` and leaves the store unchanged.
+   * a known ID are ignored. If writing fails, rejects with `StoreError` and leaves the store unchanged. The only records
+   * that change are contents: those of the same transaction and position replace the stored ones, and count as known.
    */
   append(records: readonly StoredRecord[], checkpoints?: ReadonlyMap<string, string>): Promise<AppendResult>;
   /** Returns a new reader of the inbox. Only stores that Logstash can write to have one. */
@@ -84,6 +85,8 @@ export interface StoreMaintenance {
    * Retention: deletes traces, blocks and records older than `time` (ISO 8601). Keeps facts about the network, and the journal.
    */
   dropBefore(time: string): Promise<{ readonly records: number; readonly traces: number }>;
+  /** Deletes the contents of transactions older than `time`, and nothing else. Returns their number. `dropBefore` deletes them too. */
+  dropContentsBefore(time: string): Promise<number>;
   info(): Promise<StoreInfo>;
   close(): Promise<void>;
 }

@@ -1,4 +1,5 @@
 import type { BlockDetails, BlockOverview } from './block.ts';
+import type { Contents } from './contents/contents.ts';
 import type { IncidentReport } from './incidents/incident.ts';
 import type { KeyReader } from './keys/keyReader.ts';
 import type { StoredRecord } from './record.ts';
@@ -61,6 +62,17 @@ export interface TraceLookup {
   spans(key: TraceKey): Promise<SpanList>;
 }
 
+/** What transactions did. No method checks the right to see it, so routes use `server/contents/` instead. */
+export interface ContentsLookup {
+  /**
+   * The stored contents of at most 1,000 transactions, sorted by channel, block and position. A transaction that is in the ledger twice has
+   * an entry for each copy. A limited reader returns only those of transactions that its organisations started.
+   */
+  contents(keys: readonly TraceKey[]): Promise<readonly Contents[]>;
+  /** Whether any contents are stored that this visibility shows. A limited reader uses its own. */
+  hasContents(visibility?: Visibility): Promise<boolean>;
+}
+
 /** Many transactions, from their summaries. */
 export interface TraceSearch {
   traces(query: TraceQuery): Promise<Page<TraceSummary>>;
@@ -99,7 +111,7 @@ export interface ChangeFeed {
 }
 
 /** The questions that every user may ask, also one with a limited visibility. */
-export interface TraceReader extends TraceLookup, KeyReader, TraceSearch, NetworkReader, ChangeFeed {
+export interface TraceReader extends TraceLookup, KeyReader, ContentsLookup, TraceSearch, NetworkReader, ChangeFeed {
   /** What the store is limited to. Undefined if it shows everything. */
   readonly visibility?: Visibility;
 }

@@ -4,33 +4,41 @@ import { applyRetention } from '#store/applyRetention.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
 export interface RetentionOptions {
-  /** Retention time in milliseconds. */
-  readonly keepMs: number;
+  /** Retention time in milliseconds; null for no limit. */
+  readonly keepMs: number | null;
+  /** The same for contents, which are never kept longer than their traces. */
+  readonly keepContentsMs?: number | null;
   /** Interval between two deletions in milliseconds (default: ten minutes). */
   readonly everyMs?: number;
 }
 
 interface Modules {
-  readonly store: Pick<TraceStore, 'append' | 'dropBefore'>;
+  readonly store: Pick<TraceStore, 'append' | 'dropBefore' | 'dropContentsBefore'>;
   readonly logger: Logger;
 }
+
+const ago = (ms: number): string => new Date(Date.now() - ms).toISOString();
 
 /**
  * Deletes old records regularly. Several processes may do this at the same time; the store ensures that only one does the work.
  * @returns a function that stops it; a pending deletion ends when the store is closed
  */
 export function startRetention(
-  { keepMs, everyMs = 600_000 }: RetentionOptions,
+  { keepMs, keepContentsMs = null, everyMs = 600_000 }: RetentionOptions,
   { store, logger }: Modules,
 ): () => void {
   const ending = new AbortController();
   const { signal } = ending;
   void (async () => {
-    while (!signal.aborted) {
+    while (!signal.aborted && (keepMs ?? keepContentsMs) !== null) {
       try {
-        const { records, traces } = await applyRetention(store, new Date(Date.now() - keepMs).toISOString());
-        if (records > 0) {
-          logger.info({ records, traces }, 'deleted records older than the retention time');
+        const contents = keepContentsMs === null ? 0 : await store.dropContentsBefore(ago(keepContentsMs));
+        if (contents > 0) {
+          logger.info({ records: contents }, 'deleted contents older than their retention time');
+        }
+        const dropped = keepMs === null ? null : await applyRetention(store, ago(keepMs));
+        if (dropped !== null && dropped.records > 0) {
+          logger.info(dropped, 'deleted records older than the retention time');
         }
       } catch (error) {
         if (!signal.aborted) {

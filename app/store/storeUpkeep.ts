@@ -10,6 +10,8 @@ import { startRetention } from './retention.ts';
 export interface UpkeepOptions extends SummaryLoopOptions {
   /** Retention time in milliseconds; null for no limit. */
   readonly keepMs: number | null;
+  /** The same for contents. */
+  readonly keepContentsMs?: number | null;
 }
 
 interface Modules {
@@ -37,13 +39,17 @@ export const createRefreshErrors = (registry: Registry): Counter =>
 export class StoreUpkeep {
   readonly summaries: SummaryLoop;
   readonly #endRetention: () => void;
-  #moved: Pick<StoreMaintenance, 'refresh' | 'dropBefore' | 'close'> | null = null;
+  #moved: Pick<StoreMaintenance, 'refresh' | 'dropBefore' | 'dropContentsBefore' | 'close'> | null = null;
 
-  constructor({ keepMs, ...options }: UpkeepOptions, { store, logger, registry, onWritten }: Modules) {
+  constructor(
+    { keepMs, keepContentsMs = null, ...options }: UpkeepOptions,
+    { store, logger, registry, onWritten }: Modules,
+  ) {
     const errors = createRefreshErrors(registry);
-    const placed: Pick<TraceStore, 'append' | 'dropBefore' | 'refresh'> = {
+    const placed: Pick<TraceStore, 'append' | 'dropBefore' | 'dropContentsBefore' | 'refresh'> = {
       append: (...values) => store.append(...values),
       dropBefore: (time) => (this.#moved ?? store).dropBefore(time),
+      dropContentsBefore: (time) => (this.#moved ?? store).dropContentsBefore(time),
       refresh: async (how) => {
         if (this.#moved !== null) {
           return this.#moved.refresh(how);
@@ -59,7 +65,7 @@ export class StoreUpkeep {
       },
     };
     this.summaries = new SummaryLoop(options, { store: placed, logger, onFailure: () => errors.inc() });
-    this.#endRetention = keepMs === null ? () => {} : startRetention({ keepMs }, { store: placed, logger });
+    this.#endRetention = startRetention({ keepMs, keepContentsMs }, { store: placed, logger });
   }
 
   get isMoved(): boolean {
@@ -72,6 +78,7 @@ export class StoreUpkeep {
     this.#moved = {
       refresh: (how) => thread.call('refresh', network, how),
       dropBefore: (time) => thread.call('dropBefore', network, time),
+      dropContentsBefore: (time) => thread.call('dropContentsBefore', network, time),
       close: () => thread.call('close', network),
     };
   }

@@ -14,6 +14,7 @@ const api = {
   refresh: async (network: number, ...values: Parameters<TraceStore['refresh']>) =>
     stores.get(network)!.refresh(...values),
   dropBefore: async (network: number, time: string) => stores.get(network)!.dropBefore(time),
+  dropContentsBefore: async (network: number, time: string) => stores.get(network)!.dropContentsBefore(time),
   async close(network: number): Promise<void> {
     await stores.get(network)?.close();
     stores.delete(network);

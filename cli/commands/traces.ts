@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { type Command, Option } from 'commander';
 import { unknownNamesOfSearch } from '#server/names/knownNames.ts';
+import { contentsNotices } from '#server/traces/contentsNotices.ts';
 import { readTraceQuery } from '#server/traces/traceConditions.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { namesOrganization } from '#trace/search/tokens.ts';
@@ -44,6 +45,7 @@ export function tracesCommand(): Command {
 Filters of a search, which must all match:
 ${filterExamples()}
 Other words must appear in the ID, chaincode, function, participants, code or findings, or be a key that the transaction used.
+If contents are collected, a word may also be in them, or test one of their fields: Owner:Zoe, 'Value>1000'.
 Separate several values with commas; any of them may match. A minus excludes values: -code:VALID.
 Put the whole search in single quotes if it contains >, < or double quotes.
 
@@ -78,9 +80,15 @@ and with --send if the destination does not accept all traces.`,
       const { options } = optionsOf(command, OPTIONS);
       await withStore(options, async (store) => {
         const mspIds = namesOrganization(command.searchText) ? await organizationsOf(store) : null;
-        const asked = await readTraceQuery(store, mspIds === null ? query : command.readSearch(mspIds));
+        const asked = await readTraceQuery(store, mspIds === null ? query : command.readSearch(mspIds), {
+          // Whoever can open the store can read its contents.
+          search: async (_, named) => ({ ...named, withContents: true }),
+        });
         const isEmpty = (await store.traces({ ...asked, limit: 1 })).items.length === 0;
-        const unknown = await unknownNamesOfSearch(store, asked, isEmpty);
+        const unknown = [
+          ...(await unknownNamesOfSearch(store, asked, isEmpty)),
+          ...(await contentsNotices(store, asked, { isAllowed: true, isEmpty })),
+        ];
         const label = strict ? 'error' : 'Note';
         const misspelling = isEmpty ? command.misspelling() : null;
         const notes = [command.issueText(unknown, label), misspelling && `${label}: ${misspelling}`].filter(Boolean);

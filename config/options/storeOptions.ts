@@ -59,4 +59,10 @@ export const STORE_OPTIONS = {
     placeholder: '<duration>',
     meaning: 'Delete records older than this, such as `30d`. Empty: keep all.',
   }),
+  contentsRetention: option({
+    type: z.union([z.literal(''), Duration]),
+    fallback: '',
+    placeholder: '<duration>',
+    meaning: 'Delete the contents of transactions older than this, and keep their traces. Empty: like `retention`.',
+  }),
 } as const;

@@ -1,7 +1,7 @@
 import { approximateTime, formatTime } from '#base/timestamps.ts';
 import { conditionOf } from '#store/core/searchQuery.ts';
 import type { TraceStore } from '#store/traceStore.ts';
-import { relaxed } from '#trace/search/condition.ts';
+import { not, relaxed, type Test } from '#trace/search/condition.ts';
 import { predicateOf } from '#trace/search/predicate.ts';
 import type { TraceConditions, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -11,6 +11,8 @@ export type { TraceConditions };
 /** Traces that began within so many microseconds of each other are searched together. */
 const STRETCH_US = 10_000_000;
 const PAGE = 1000;
+
+const isInSummary = ({ attribute }: Test): boolean => attribute !== 'keys' && attribute !== 'contents';
 
 /** Decides like the store's search which traces fit, by their summaries. */
 export class TraceFilter {
@@ -26,13 +28,13 @@ export class TraceFilter {
   constructor(query: TraceConditions) {
     const condition = conditionOf(query);
     this.#query = query;
-    this.#fits = predicateOf(condition);
-    this.#mayFitByKeys = predicateOf(relaxed(condition, ({ attribute }) => attribute !== 'keys'));
+    this.#fits = predicateOf(not(relaxed(not(condition), isInSummary)));
+    this.#mayFitByKeys = predicateOf(relaxed(condition, isInSummary));
     this.mayFit = predicateOf(relaxed(condition, ({ attribute }) => attribute === 'channel' || attribute === 'txId'));
     this.isOnChannel = predicateOf(relaxed(condition, ({ attribute }) => attribute === 'channel'));
   }
 
-  /** Those that fit. Only a text that summaries do not hold needs the store, as it may be a key that a transaction used. */
+  /** Those that fit. Only keys and contents need the store, because summaries do not hold them. */
   async select(traces: readonly TraceSummary[], store: Pick<TraceStore, 'traces'>): Promise<Set<TraceSummary>> {
     const candidates = traces.filter(this.#mayFitByKeys);
     const { true: fitting = [], false: open = [] } = Object.groupBy(candidates, (trace) => `${this.#fits(trace)}`);

@@ -13,9 +13,23 @@ const TYPES = new Map<string, ValueType>(FIELDS.map(([name, { value }]) => [name
 
 type Parameters = Omit<z.output<typeof TraceListQuery>, 'count'>;
 
-/** The store's query for the parameters of a search, with full names. @throws ApiProblem `incident_not_found` */
-export async function readTraceQuery(store: UserStore, { incident, ...parameters }: Parameters): Promise<TraceQuery> {
-  const query = await completeNames(store, traceQueryOf(parameters));
+/** Decides whether a search may look into contents. For a request, that is its `ContentsAccess`. */
+export interface ContentsSearch {
+  search(store: UserStore, query: TraceQuery): Promise<TraceQuery>;
+}
+
+/**
+ * The store's query for the parameters of a search, with full names.
+ * @param contents without it, the search does not look into contents
+ * @throws ApiProblem `incident_not_found`, `forbidden`
+ */
+export async function readTraceQuery(
+  store: UserStore,
+  { incident, ...parameters }: Parameters,
+  contents?: ContentsSearch,
+): Promise<TraceQuery> {
+  const named = await completeNames(store, traceQueryOf(parameters));
+  const query = (await contents?.search(store, named)) ?? named;
   if (incident === undefined) {
     return query;
   }

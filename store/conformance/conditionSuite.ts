@@ -56,19 +56,22 @@ function queriesFor(
     }
     return list === undefined ? one : fc.oneof(one, some(one));
   };
-  const conditions = FIELDS.filter(([, field]) => field.condition !== null).flatMap(([name, field]) => {
-    const values = valuesFor(name, field);
-    const wanted = values.map((value): object => ({ [name]: value }));
-    // Views change what these two select.
-    const arbitrary =
-      field.isExcludable === true
-        ? fc.oneof(
-            wanted,
-            wanted.map((not) => ({ not })),
-          )
-        : wanted;
-    return { arbitrary, weight: name === 'text' || name === 'participant' ? 6 : 1 };
-  });
+  // contentsSuite.ts has the fields that need contents.
+  const conditions = FIELDS.filter(([, field]) => field.condition !== null && !field.needsContents).flatMap(
+    ([name, field]) => {
+      const values = valuesFor(name, field);
+      const wanted = values.map((value): object => ({ [name]: value }));
+      // Views change what these two select.
+      const arbitrary =
+        field.isExcludable === true
+          ? fc.oneof(
+              wanted,
+              wanted.map((not) => ({ not })),
+            )
+          : wanted;
+      return { arbitrary, weight: name === 'text' || name === 'participant' ? 6 : 1 };
+    },
+  );
   const among = fc.subarray([...traces]).map((listed) => ({ among: listed }));
   return some(fc.oneof(...conditions, among)).map((all) => Object.assign({}, ...all) as TraceConditions);
 }

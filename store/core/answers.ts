@@ -1,4 +1,5 @@
 import type { TraceStore } from '../traceStore.ts';
+import { CONTENTS_RULES } from './contents.ts';
 import { KEY_RULES } from './keys/keyRules.ts';
 import { BLOCK_RULES } from './listings/blockRules.ts';
 import { NETWORK_RULES } from './listings/networkRules.ts';
@@ -6,7 +7,7 @@ import { LOOKUP_RULES } from './lookup.ts';
 import type { Rows } from './rows.ts';
 import type { Task } from './task.ts';
 
-const RULES = { ...LOOKUP_RULES, ...BLOCK_RULES, ...NETWORK_RULES, ...KEY_RULES };
+const RULES = { ...LOOKUP_RULES, ...BLOCK_RULES, ...NETWORK_RULES, ...KEY_RULES, ...CONTENTS_RULES };
 
 /** The part of a store that depends on how its data is kept. */
 export interface Backend extends Omit<TraceStore, keyof typeof RULES> {

@@ -10,6 +10,7 @@ import type { Resolution } from './resolution.ts';
 // - A trace is kept if it is active or in a block that is kept.
 // - The records of an ID in a channel are kept if one of them is recent, or if a trace that is kept needs them (see below).
 // - Facts about the network are kept, except for the problems that nodes reported. Any other record is kept while it is recent.
+//   That includes contents.
 
 /** Returns the time in microseconds. @throws StoreError `invalid_query` */
 export function retentionTime(time: string): number {

@@ -1,8 +1,11 @@
 import type { KeyWriter } from '#trace/assemble/context.ts';
 import type { ReadMark } from '#trace/checkpoints/readMarks.ts';
+import type { Contents } from '#trace/contents/contents.ts';
 import type { StoredRecord } from '#trace/record.ts';
+import type { TraceKey } from '#trace/search/traceQuery.ts';
 import type { Network } from '#trace/topology/network.ts';
 import type { StreamSeen } from '#trace/topology/summaries.ts';
+import type { Visibility } from '#trace/visibility.ts';
 import type { Position } from './conflictQuestion.ts';
 import type { Evidence } from './evidence.ts';
 import type { KeyIndexRows } from './keys/keyIndexRows.ts';
@@ -11,7 +14,7 @@ import type { Resolution, Row } from './resolution.ts';
 import type { Loaded, Task } from './task.ts';
 
 /** What a back end loads for the rules. An object serves one question or one step of a refresh. All times are in microseconds. */
-export interface Rows extends TransactionRows, BlockRows, KeyRows, KeyIndexRows, NetworkRows {
+export interface Rows extends TransactionRows, BlockRows, KeyRows, KeyIndexRows, ContentsRows, NetworkRows {
   now(): number;
   /** @param channels whose heights are needed */
   world(channels: readonly string[]): Loaded<World>;
@@ -50,6 +53,12 @@ export interface TransactionRows {
     of: { readonly txId: string } | { readonly traceIds: readonly string[] },
     limit: number,
   ): Loaded<Iterable<StoredRecord>>;
+}
+
+export interface ContentsRows {
+  /** In any order. The keys are distinct. */
+  contents(keys: readonly TraceKey[]): Loaded<readonly Contents[]>;
+  hasContents(visibility: Visibility): Loaded<boolean>;
 }
 
 export interface BlockKey {

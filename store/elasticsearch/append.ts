@@ -1,9 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record.ts';
 import { StoreError } from '../errors.ts';
 import type { AppendResult } from '../traceStore.ts';
 import { writeCheckpoints } from './checkpoints.ts';
 import { itemError } from './clientErrors.ts';
+import { type StoredContents, writeContents } from './contents.ts';
 import type { Parts } from './parts.ts';
 import { needsWrapping, wrap } from './recordDocument.ts';
 import { kindOf } from '../core/recordKind.ts';
@@ -52,11 +54,17 @@ export class Appender {
     const { names } = cluster;
     const ofTraces: Item[] = [];
     const facts: Item[] = [];
+    const contents: StoredContents[] = [];
     const watermarks = new Watermarks();
     this.#keepHalfDone();
     for (const { id, record } of records) {
       if (!RECORD_ID.test(id)) {
         throw new StoreError('invalid_record', `"${id}" is not a valid record ID.`);
+      }
+      const done = contentsOf(record);
+      if (done !== null) {
+        contents.push({ id, record, contents: done });
+        continue;
       }
       const isWrapped = needsWrapping(record);
       const item = { id, record, line: lineOf(id, isWrapped ? wrap(record) : record), isWrapped };
@@ -66,6 +74,7 @@ export class Appender {
     const written = await settled([
       this.#create(names.records, ofTraces),
       this.#create(names.network, facts),
+      writeContents(cluster, contents),
       cluster.write(watermarks.lines(names), [names.state, names.blocks]).then(() => 0),
     ]);
     const added = written.reduce((sum, count) => sum + count, 0);

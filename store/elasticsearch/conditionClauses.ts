@@ -2,7 +2,7 @@ import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { unnamedClient } from '#trace/organizationOf.ts';
 import { traceIdOf } from '#trace/record.ts';
 import { ASKED_IN, type TextAttribute } from '#trace/search/attributes.ts';
-import type { Condition, Test, TextTest } from '#trace/search/condition.ts';
+import type { Condition, ContentsTest, Test, TextTest } from '#trace/search/condition.ts';
 import { SEVERITIES } from '#trace/severities.ts';
 import type { TxState } from '#trace/states.ts';
 import { all, anyOf, type Clause, literal, not } from './clause.ts';
@@ -64,16 +64,20 @@ export const RUNTIME_FIELDS = {
   ) as object,
 };
 
+/** The trace IDs whose contents pass a test. Contents are in another index, which a query cannot join. */
+export type PassingIds = (test: ContentsTest) => readonly string[];
+
 /** Compiles a condition to a query on the documents of summaries. */
-export function clauseOf(condition: Condition): Clause {
+export function clauseOf(condition: Condition, passing: PassingIds = () => []): Clause {
   if ('of' in condition) {
-    const clauses = condition.of.map(clauseOf);
+    const clauses = condition.of.map((one) => clauseOf(one, passing));
     return condition.kind === 'all' ? all(...clauses) : anyOf(clauses);
   }
-  return condition.isNegated === true ? not(testClause(condition)) : testClause(condition);
+  const clause = condition.kind === 'contents' ? { terms: { traceId: passing(condition) } } : testClause(condition);
+  return condition.isNegated === true ? not(clause) : clause;
 }
 
-function testClause(test: Test): Clause {
+function testClause(test: Exclude<Test, ContentsTest>): Clause {
   if (test.kind === 'between') {
     const { attribute, min, max } = test;
     return { range: { [attribute]: { gte: min, ...(max !== Infinity && { lte: max }) } } };

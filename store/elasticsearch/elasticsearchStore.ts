@@ -24,6 +24,7 @@ import { BacklogReader } from './backlog.ts';
 import { changesAfter, newestRevision } from './changes.ts';
 import { readCheckpoints } from './checkpoints.ts';
 import type { Connection } from './connection.ts';
+import { dropContents } from './contents.ts';
 import { exportRecords } from './exportRecords.ts';
 import { ElasticsearchInbox } from './inbox.ts';
 import { readInfo } from './info.ts';
@@ -157,7 +158,13 @@ class ElasticsearchBackend implements Backend {
   }
 
   async dropBefore(time: string): Promise<{ readonly records: number; readonly traces: number }> {
-    return dropBefore(this.#writing().#parts, this.#refresher, time);
+    const contents = await this.dropContentsBefore(time);
+    const { records, traces } = await dropBefore(this.#writing().#parts, this.#refresher, time);
+    return { records: records + contents, traces };
+  }
+
+  async dropContentsBefore(time: string): Promise<number> {
+    return dropContents(this.#writing().#parts.cluster, time);
   }
 
   async info(): Promise<StoreInfo> {

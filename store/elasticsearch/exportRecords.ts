@@ -2,6 +2,7 @@ import { foreignCursor, writeCursor } from '../core/cursor.ts';
 import { exportLimit, readExportCursor } from '../core/exportCursor.ts';
 import type { ExportPage } from '../traceStore.ts';
 import type { Cluster, Hit } from './cluster.ts';
+import { contentsRecordOf } from './contents.ts';
 import { behind, within } from './indices.ts';
 import type { Parts } from './parts.ts';
 import { unwrap } from './recordDocument.ts';
@@ -24,7 +25,7 @@ export async function exportRecords(
   const start = after === null ? null : placeOf(after);
   const { names } = cluster;
   if (start === null) {
-    await cluster.refresh(names.network, names.records);
+    await cluster.refresh(names.network, names.records, names.contents);
   }
   const shards = await shardsOf(cluster);
   // Skips an index that was deleted in the meantime.
@@ -32,6 +33,7 @@ export async function exportRecords(
   if (from === -1) {
     return { records: [], next: null };
   }
+  const recordOf = (hit: Hit) => (hit.index === names.contents ? contentsRecordOf(hit) : unwrap(hit));
   const records: Hit[] = [];
   for (const [n, shard] of shards.slice(from).entries()) {
     const seqNo = n === 0 && start !== null && compare(shard, start, names.network) === 0 ? start.seqNo : -1;
@@ -44,11 +46,11 @@ export async function exportRecords(
     }
     const last = page.at(-1)?.sort?.[0] ?? seqNo;
     return {
-      records: records.map((hit) => unwrap(hit)),
+      records: records.map(recordOf),
       next: writeCursor([shard.index, shard.shard, Number(last)]),
     };
   }
-  return { records: records.map((hit) => unwrap(hit)), next: null };
+  return { records: records.map(recordOf), next: null };
 }
 
 async function hitsOf(cluster: Cluster, { index, shard }: Shard, seqNo: number, size: number): Promise<readonly Hit[]> {
@@ -72,6 +74,7 @@ async function withoutDoubles(
   }
   const earlier = new Set(shards.map(({ index }) => index).filter((index) => index < first.index));
   earlier.delete(cluster.names.network);
+  earlier.delete(cluster.names.contents);
   if (earlier.size === 0 || first.index === cluster.names.network) {
     return hits;
   }
@@ -89,7 +92,7 @@ async function shardsOf(cluster: Cluster): Promise<Shard[]> {
     Readonly<Record<string, { readonly settings: { readonly index: { readonly number_of_shards: string } } }>>
   >({
     method: 'GET',
-    path: `/${names.network},${behind(names.records)}/_settings/index.number_of_shards`,
+    path: `/${names.network},${names.contents},${behind(names.records)}/_settings/index.number_of_shards`,
     query: { ignore_unavailable: true },
   });
   return Object.entries(body)

@@ -5,11 +5,11 @@ export const DEFAULT_PREFIX = 'ftl';
 /**
  * Version of the documents and mappings. A store with a newer version is rejected, and one with an older version is upgraded (prepare.ts).
  */
-export const SCHEMA_VERSION = 5;
+export const SCHEMA_VERSION = 6;
 
 /**
  * Names of a store's indices. `records` and `traces` are aliases. Writes go to the newest index behind them (`ftl-records-000001`, …), and
- * reads cover all. The others are small indices that are never rolled over.
+ * reads cover all. The other indices are never rolled over.
  */
 export interface IndexNames {
   readonly prefix: string;
@@ -19,6 +19,7 @@ export interface IndexNames {
   readonly blocks: string;
   readonly state: string;
   readonly journal: string;
+  readonly contents: string;
   /** Exists only if a collector reads it. */
   readonly inbox: string;
 }
@@ -33,6 +34,7 @@ export function indexNames(prefix: string = DEFAULT_PREFIX): IndexNames {
     blocks: `${prefix}-blocks`,
     state: `${prefix}-state`,
     journal: `${prefix}-journal`,
+    contents: `${prefix}-contents`,
     inbox: `${prefix}-inbox`,
   };
 }

@@ -7,10 +7,10 @@ import { holdsAt } from './validity.ts';
 export async function readInfo(parts: Parts): Promise<StoreInfo> {
   const { cluster } = parts;
   const { names, connection } = cluster;
-  await cluster.show(names.records, names.network, names.traces);
+  await cluster.show(names.records, names.network, names.traces, names.contents);
   const body = { size: 0, track_total_hits: true };
-  const [records, network, traces] = await cluster.searches(
-    [names.records, names.network, names.traces].map((index) => ({
+  const [records, network, traces, contents] = await cluster.searches(
+    [names.records, names.network, names.traces, names.contents].map((index) => ({
       index,
       body: index === names.traces ? { ...body, query: holdsAt(parts.now()) } : body,
     })),
@@ -22,6 +22,7 @@ export async function readInfo(parts: Parts): Promise<StoreInfo> {
     names.blocks,
     names.state,
     names.journal,
+    names.contents,
   ];
   const { body: stats } = await cluster.send<{
     readonly _all?: { readonly total?: { readonly store?: { readonly size_in_bytes?: number } } };
@@ -35,7 +36,7 @@ export async function readInfo(parts: Parts): Promise<StoreInfo> {
     kind: 'elasticsearch',
     location: connection.location,
     schemaVersion: SCHEMA_VERSION,
-    records: (records?.total ?? 0) + (network?.total ?? 0),
+    records: (records?.total ?? 0) + (network?.total ?? 0) + (contents?.total ?? 0),
     traces: traces?.total ?? 0,
     bytes: all?.total?.store?.size_in_bytes ?? 0,
   };

@@ -184,6 +184,12 @@ const JOURNAL_MAPPING: Mapping = {
   },
 };
 
+const term = { type: 'keyword', doc_values: false };
+const CONTENTS_MAPPING: Mapping = {
+  dynamic: false,
+  properties: { traceId: id, channel: keyword, msp: keyword, time: long, texts: term, fields: term, numbers: term },
+};
+
 interface Template {
   readonly name: string;
   readonly body: Readonly<Record<string, unknown>>;
@@ -217,6 +223,7 @@ export function templatesOf(names: IndexNames = indexNames()): {
     { name: names.blocks, pattern: names.blocks, mappings: BLOCK_MAPPING, refresh: '1s' },
     { name: names.state, pattern: names.state, mappings: STATE_MAPPING, refresh: '1s' },
     { name: names.journal, pattern: names.journal, mappings: JOURNAL_MAPPING, refresh: '1s' },
+    { name: names.contents, pattern: names.contents, mappings: CONTENTS_MAPPING, refresh: '1s' },
   ];
   const custom = `${prefix}-custom`;
   return {

@@ -18,8 +18,8 @@ interface Lack {
   /** Aliases without a write index, and the index to create for each of them. */
   readonly aliases: readonly { readonly alias: string; readonly next: string; readonly isEmpty: boolean }[];
   readonly indices: readonly string[];
-  /** Stores of earlier releases have no journal. Nothing else depends on it. */
-  readonly isWithoutJournal: boolean;
+  /** Stores of earlier releases have no journal and no contents. Nothing else depends on these indices. */
+  readonly optional: readonly string[];
 }
 
 /**
@@ -51,9 +51,9 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
   const lack = await lackOf(cluster, follower?.positions ?? {});
   const isWhole = version !== undefined && lack.aliases.length === 0 && lack.indices.length === 0;
   if (isWhole && !isOlder) {
-    if (lack.isWithoutJournal && !options.readOnly) {
+    if (lack.optional.length > 0 && !options.readOnly) {
       await putTemplates(cluster);
-      await createIndex(cluster, names.journal, {});
+      await Promise.all(lack.optional.map((index) => createIndex(cluster, index, {})));
     }
     return;
   }
@@ -68,7 +68,7 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
   for (const { alias, next } of lack.aliases) {
     await createIndex(cluster, next, { aliases: { [alias]: { is_write_index: true } } });
   }
-  for (const index of [...lack.indices, ...(lack.isWithoutJournal ? [names.journal] : [])]) {
+  for (const index of [...lack.indices, ...lack.optional]) {
     await createIndex(cluster, index, {});
   }
   // This comes last, so that a process that finds the follower document finds everything else too.
@@ -155,15 +155,16 @@ async function lackOf(cluster: Cluster, positions: FollowerDocument['positions']
   const { names, connection } = cluster;
   const rolled = [names.records, names.traces];
   const single = [names.network, names.blocks, names.state];
+  const optional = [names.journal, names.contents];
   const { body, status } = await cluster.send<Readonly<Record<string, { readonly aliases: Aliases }>>>({
     method: 'GET',
-    path: `/${[...rolled, ...single, names.journal].join()}/_alias`,
+    path: `/${[...rolled, ...single, ...optional].join()}/_alias`,
     query: { ignore_unavailable: true },
     accept: [403, 404],
   });
   // A user who is not allowed to read aliases is not allowed to create indices either.
   if (status === 403) {
-    return { aliases: [], indices: [], isWithoutJournal: false };
+    return { aliases: [], indices: [], optional: [] };
   }
   const there = status === 404 ? {} : body;
   const aliases = rolled.flatMap((alias) => {
@@ -180,7 +181,7 @@ async function lackOf(cluster: Cluster, positions: FollowerDocument['positions']
   return {
     aliases,
     indices: single.filter((index) => !Object.hasOwn(there, index)),
-    isWithoutJournal: !Object.hasOwn(there, names.journal),
+    optional: optional.filter((index) => !Object.hasOwn(there, index)),
   };
 }
 

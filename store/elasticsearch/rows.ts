@@ -2,6 +2,7 @@ import { evidenceOf } from '../core/evidence.ts';
 import type { BlockKey, BlockRows, Rows, World } from '../core/rows.ts';
 import { blockRecords } from './blockRecords.ts';
 import type { Cluster } from './cluster.ts';
+import { contentsRows } from './contents.ts';
 import type { BlockDocument, HeightDocument } from './documents.ts';
 import { heightSearch, heightsOf, loadEvidence, readMarkOf, readMarkSearch } from './evidence.ts';
 import { channelTotals, readWatermarks } from './networkRows.ts';
@@ -34,6 +35,7 @@ export function rowsOf(parts: Parts): Rows {
   return {
     ...keyRows(cluster),
     ...keyIndexRows(parts),
+    ...contentsRows(cluster),
     now: () => parts.now(),
     network: async () => facts.network(),
     certificates: async () => facts.certificates(),

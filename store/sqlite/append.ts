@@ -1,4 +1,5 @@
 import { approximateTime } from '#base/timestamps.ts';
+import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import { changesSummaries } from '#trace/points.ts';
 import type { StoredRecord, TraceRecord, TxRef } from '#trace/record.ts';
 import { normalId } from '../core/normalId.ts';
@@ -6,6 +7,7 @@ import { kindOf } from '../core/recordKind.ts';
 import { StoreError } from '../errors.ts';
 import type { AppendResult } from '../traceStore.ts';
 import type { BlockRow } from './blocks.ts';
+import { addContents } from './contents.ts';
 import { readCounter, writeCounter } from './counters.ts';
 import type { Parts } from './parts.ts';
 import { RowBuffer } from './rowBuffer.ts';
@@ -98,6 +100,10 @@ class Batch {
     // The spans of a node are not its record stream.
     if (ftl.point === 'span') {
       return ftl.span === undefined ? this.#addLoose(id, record) : addSpan(this.#parts.db, id, record, ftl.span);
+    }
+    const contents = contentsOf(record);
+    if (contents !== null) {
+      return addContents(this.#parts.db, id, record, contents);
     }
     this.#watermarks.stream(record);
     const kind = kindOf(record);

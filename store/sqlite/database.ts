@@ -82,9 +82,9 @@ export class Database {
     return statement;
   }
 
-  /** Adds a function of one argument to SQL. */
-  define(name: string, compute: (value: unknown) => SQLInputValue): void {
-    this.#db.function(name, { deterministic: true }, compute);
+  /** Adds a function to SQL. */
+  define(name: string, compute: (...values: unknown[]) => SQLInputValue): void {
+    this.#db.function(name, { deterministic: true, varargs: true }, compute);
   }
 
   /** Runs statements that are not performance-critical. */

@@ -54,6 +54,13 @@ const SECTIONS: readonly Section[] = [
     columns: 'key, id, json',
     record: (_, [, id, json]) => fromJson(id, json),
   },
+  {
+    name: 'contents',
+    table: 'contents',
+    key: ['key'],
+    columns: 'key, id, json',
+    record: (_, [, id, json]) => fromJson(id, json),
+  },
   { name: 'loose', table: 'loose', key: ['id'], columns: 'id, json', record: (_, [id, json]) => fromJson(id, json) },
 ];
 

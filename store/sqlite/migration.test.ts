@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { exampleContents, storedContents } from '../conformance/contentsSuite.ts';
 import { readEverything, refreshAll } from '../conformance/readEverything.ts';
 import { exampleSpan, traceId } from '../conformance/exampleSpans.ts';
 import { openSqliteStore } from './sqliteStore.ts';
@@ -43,7 +44,7 @@ const schemaVersion = () => {
 test('migrates a version 1 store to the same answers as a new store with its records', async () => {
   expect(schemaVersion()).toBe(1);
   const store = await openSqliteStore(path);
-  expect(schemaVersion()).toBe(6);
+  expect(schemaVersion()).toBe(7);
   // Whole at once, with the states that follow from the codes.
   expect(await store.info()).toMatchObject({ records: 555, traces: 71 });
   expect(Object.keys((await store.statistics({})).states).toSorted()).toEqual(['invalid', 'unknown', 'valid']);
@@ -101,7 +102,7 @@ test('a store of version 2 gets a journal and spans, and keeps everything else',
   expect(await reader.spans({ channel: 'mychannel', txId: LOST })).toEqual({ items: [], truncated: false });
   await reader.close();
   const store = await openSqliteStore(path);
-  expect(schemaVersion()).toBe(6);
+  expect(schemaVersion()).toBe(7);
   expect(rows()).toEqual(before);
   expect(await store.addToJournal(DECISION)).toEqual({ seq: 1, ...DECISION });
   const added = exampleSpan({ trace: traceId('a'), id: 1, txId: 'shop' });
@@ -142,4 +143,22 @@ test("moves seals that an earlier release stored as facts, except each node's ne
   await (await openSqliteStore(path)).close();
   expect([count('fact'), count('loose')]).toEqual([facts - 28, others + 28]);
   db.close();
+});
+
+test('a store of version 6 has no contents when it is read, and gets a table for them when it is written', async () => {
+  await (await openSqliteStore(path)).close();
+  const db = new DatabaseSync(path);
+  db.exec('DROP TABLE contents; PRAGMA user_version = 6');
+  db.close();
+  const contents = exampleContents('aa', { Owner: 'Zoe' });
+  const reader = await openSqliteStore(path, { readOnly: true });
+  expect(await reader.contents([contents])).toEqual([]);
+  expect(await reader.countTraces({ text: 'CreateAsset', withContents: true }, 10)).toBe(10);
+  await reader.close();
+  expect(schemaVersion()).toBe(6);
+  const store = await openSqliteStore(path);
+  await store.append([storedContents(contents)]);
+  expect(await store.contents([contents])).toEqual([contents]);
+  expect(await store.info()).toMatchObject({ schemaVersion: 7, records: 556, traces: 71 });
+  await store.close();
 });

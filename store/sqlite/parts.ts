@@ -1,5 +1,6 @@
 import { Blocks } from './blocks.ts';
 import { Channels } from './channels.ts';
+import { hasNumber } from './contents.ts';
 import type { Database } from './database.ts';
 import { Dictionary } from './dictionary.ts';
 import { Dirty } from './dirty.ts';
@@ -36,6 +37,7 @@ export class Parts {
   constructor(db: Database, clock: () => number = Date.now) {
     this.db = db;
     this.#clock = clock;
+    db.define('has_number', hasNumber);
     this.channels = new Channels(db);
     this.dictionary = new Dictionary(db);
     this.transactions = new Transactions(db, this.channels);

@@ -1,4 +1,5 @@
 import { retentionTime } from '../core/retention.ts';
+import { dropContents } from './contents.ts';
 import { readCounter, writeCounter } from './counters.ts';
 import { IN_LIST } from './database.ts';
 import { markSelected, NORMAL } from './dirty.ts';
@@ -25,7 +26,8 @@ export class Retention {
   readonly #parts: Parts;
   readonly #before: number;
   readonly #chunk: number;
-  #phase: 'blocks' | 'transactions' | 'spans' | 'rest' | 'space' | 'done' = 'blocks';
+  #phase: 'contents' | 'blocks' | 'transactions' | 'spans' | 'rest' | 'space' | 'done' = 'contents';
+  #afterContents: 'blocks' | 'space' = 'blocks';
   #after = 0;
   /** Prefixes whose rows were examined and partly kept. */
   readonly #examined = new Set<string>();
@@ -36,6 +38,13 @@ export class Retention {
     this.#parts = parts;
     this.#before = retentionTime(before);
     this.#chunk = chunk;
+  }
+
+  /** A retention that deletes nothing but contents. */
+  static ofContents(parts: Parts, before: string): Retention {
+    const retention = new Retention(parts, before);
+    retention.#afterContents = 'space';
+    return retention;
   }
 
   /** Performs a step. Returns whether more steps are needed. After an error, a new retention continues. */
@@ -63,7 +72,9 @@ export class Retention {
   }
 
   #work(): void {
-    if (this.#phase === 'blocks') {
+    if (this.#phase === 'contents') {
+      this.#contents();
+    } else if (this.#phase === 'blocks') {
       this.#blocks();
     } else if (this.#phase === 'transactions') {
       this.#transactions();
@@ -74,9 +85,17 @@ export class Retention {
     }
   }
 
-  #next(phase: 'transactions' | 'spans' | 'rest' | 'space'): void {
+  #next(phase: 'blocks' | 'transactions' | 'spans' | 'rest' | 'space'): void {
     this.#phase = phase;
     this.#after = 0;
+  }
+
+  #contents(): void {
+    const dropped = dropContents(this.#parts.db, this.#before, this.#chunk);
+    this.records += dropped;
+    if (dropped === 0) {
+      this.#next(this.#afterContents);
+    }
   }
 
   #blocks(): void {

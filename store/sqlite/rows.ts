@@ -5,6 +5,7 @@ import { evidenceOf } from '../core/evidence.ts';
 import { compareTerms } from '../core/order.ts';
 import type { BlockKey, Rows } from '../core/rows.ts';
 import { BlockTimes } from './blockTimes.ts';
+import { contentsRows } from './contents.ts';
 import { EvidenceReader } from './evidence.ts';
 import { keyIndexRows } from './keys/keyIndexRows.ts';
 import type { Parts } from './parts.ts';
@@ -21,6 +22,7 @@ export function rowsOf(parts: Parts, reader = new EvidenceReader(parts)): Rows {
   return {
     ...keyRows(parts),
     ...keyIndexRows(parts),
+    ...contentsRows(db),
     now: () => parts.now(),
     network: () => facts.network(),
     certificates: () => facts.certificates(),

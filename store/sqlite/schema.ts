@@ -123,6 +123,20 @@ CREATE INDEX ${schema}.span_time ON span (time);
 CREATE INDEX ${schema}.span_tx ON span (tx, time, id) WHERE tx IS NOT NULL;
 `;
 
+/** Version 7. */
+const VERSION_7 = (schema: 'main' | 'temp') => `
+-- What transactions did (contents.ts). They are no evidence, so nothing refers to the table tx. tx: as in txId.ts. id: 8 bytes.
+-- numbers, texts, fields: what searches find, a line for each. They come before json, so that searches do not read it.
+CREATE TABLE IF NOT EXISTS ${schema}.contents (
+  key INTEGER PRIMARY KEY, tx NOT NULL, channel TEXT NOT NULL, block INTEGER NOT NULL, position INTEGER NOT NULL,
+  id BLOB NOT NULL, time INTEGER NOT NULL, msp TEXT NOT NULL, numbers TEXT NOT NULL, texts TEXT NOT NULL, fields TEXT NOT NULL,
+  json TEXT NOT NULL
+);
+CREATE UNIQUE INDEX IF NOT EXISTS ${schema}.contents_tx ON contents (tx, channel, block, position);
+CREATE INDEX IF NOT EXISTS ${schema}.contents_time ON contents (time);
+CREATE INDEX IF NOT EXISTS ${schema}.contents_owner ON contents (msp, channel);
+`;
+
 const countDeletions = (table: string) => `
 CREATE TRIGGER ${table}_deleted AFTER DELETE ON ${table} BEGIN
   UPDATE sqlite_sequence SET seq = seq + 1 WHERE name = 'deletions';
@@ -169,6 +183,7 @@ const MIGRATIONS: readonly string[] = [
   VERSION_5('main'),
   // In version 6, summaries have the state `lost`, and a fail-over is no finding.
   SUMMARISE_ANEW,
+  VERSION_7('main'),
 ];
 export const SCHEMA_VERSION = MIGRATIONS.length;
 
@@ -198,6 +213,9 @@ export function migrate(db: Database): void {
     }
     if (version < 5) {
       db.exec(VERSION_5('temp'));
+    }
+    if (version < 7) {
+      db.exec(VERSION_7('temp'));
     }
     if (!hasKeyTables(db)) {
       db.exec(KEY_TABLES('temp'));

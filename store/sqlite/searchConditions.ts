@@ -8,6 +8,7 @@ import {
   replaceTests,
   type Test,
 } from '#trace/search/condition.ts';
+import { contentsSql } from './contents.ts';
 import { textHash } from './dictionary.ts';
 import { digitsCondition, type FoundIds } from './idScan.ts';
 import { usersOfKeys } from './keys/keyTables.ts';
@@ -31,6 +32,9 @@ export function withoutFutileTests({ db }: Parts, condition: Condition): Conditi
   const isUsed = (key: string) => db.get('SELECT 1 FROM key_use WHERE hash = ? LIMIT 1', textHash(key)) !== undefined;
   const mayBeInId = (word: string) => HEX.test(word) || db.get(`${TEXT_IDS_WITH} LIMIT 1`, word) !== undefined;
   return replaceTests(condition, (test) => {
+    if (test.kind === 'contents') {
+      return db.get('SELECT 1 FROM contents LIMIT 1') === undefined ? NEVER : test;
+    }
     if (test.attribute === 'keys' && test.kind === 'is') {
       return test.values.some(isUsed) ? test : NEVER;
     }
@@ -92,6 +96,9 @@ const amongSql = ({ sql, values }: Sql, isNarrow = true): Where => ({
 function testSql(parts: Parts, test: Test, ids: FoundIds | null): Where {
   if (test.kind === 'between') {
     return rangeSql(test);
+  }
+  if (test.kind === 'contents') {
+    return contentsSql(test);
   }
   if (test.kind === 'among') {
     return amongSql({ sql: 'SELECT value FROM json_each(?)', values: [listedKeys(parts, test.keys)] });

@@ -211,7 +211,14 @@ class SqliteBackend implements Backend {
   }
 
   async dropBefore(time: string): Promise<{ readonly records: number; readonly traces: number }> {
-    const retention = this.#do(() => new Retention(this.#parts, time));
+    return this.#drop(this.#do(() => new Retention(this.#parts, time)));
+  }
+
+  async dropContentsBefore(time: string): Promise<number> {
+    return (await this.#drop(this.#do(() => Retention.ofContents(this.#parts, time)))).records;
+  }
+
+  async #drop(retention: Retention): Promise<{ readonly records: number; readonly traces: number }> {
     while (this.#do(() => retention.step())) {
       await setImmediate();
     }

@@ -1,3 +1,4 @@
+import type { Contents } from '#trace/contents/contents.ts';
 import { withoutWriter } from '#trace/findings/readConflict.ts';
 import { identityId } from '#trace/identity.ts';
 import type { IncidentReport } from '#trace/incidents/incident.ts';
@@ -148,6 +149,17 @@ export class VisibleStore implements LimitedReader, JournalStore {
       return found;
     }
     return this.#isOwn(trace) ? spansSeenBy(this.visibility, this.#store, found) : HIDDEN_SPANS;
+  }
+
+  async contents(keys: readonly TraceKey[]): Promise<readonly Contents[]> {
+    const { channels } = this.visibility;
+    return (await this.#store.contents(keys)).filter(
+      ({ channel, msp = null }) => channels?.includes(channel) !== false && isOwn(this.visibility, msp),
+    );
+  }
+
+  hasContents(): Promise<boolean> {
+    return this.#store.hasContents(this.visibility);
   }
 
   #isOwn({ creator, participants }: Trace): boolean {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { exampleContents, storedContents } from '#store/conformance/contentsSuite.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { readEverything, refreshAll } from '#store/conformance/readEverything.ts';
 import { callKey } from '#store/core/statistics/traceCounts.ts';
@@ -138,4 +139,25 @@ it('adds a journal to a store that lacks one, without rebuilding its summaries',
   expect(await store.journal(0)).toHaveLength(1);
   expect(await readEverything(store)).toEqual(expected);
   await store.close();
+});
+
+it('reads a format 5 store as one without contents, and adds their index when it opens it for writing', async () => {
+  const place = newPlace();
+  const before = await place.open();
+  await before.append(exampleRecords());
+  const expected = await readEverything(before);
+  await before.close();
+  for (const path of ['', '_index_template/']) {
+    await askCluster('DELETE', `${path}${place.prefix}-contents`);
+  }
+  await makeOlder(place.prefix, 5);
+  const contents = exampleContents('aa', { Owner: 'Zoe' });
+  const reader = await openStore(place.url, { readOnly: true });
+  expect([await reader.contents([contents]), await reader.hasContents()]).toEqual([[], false]);
+  expect(await reader.countTraces({ text: 'CreateAsset', withContents: true }, 1)).toBe(1);
+  await reader.close();
+  const store = await place.open();
+  expect(await readEverything(store)).toEqual(expected);
+  await store.append([storedContents(contents)]);
+  expect(await store.contents([contents])).toEqual([contents]);
 });

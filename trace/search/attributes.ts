@@ -1,4 +1,5 @@
 import { approximateTime } from '#base/timestamps.ts';
+import type { Contents } from '../contents/contents.ts';
 import type { FindingCode } from '../findings/codes.ts';
 import { mspIdOf, starterIdOf, unnamedClient } from '../organizationOf.ts';
 import type { TraceSummary } from '../trace.ts';
@@ -18,8 +19,8 @@ export type Shape = Pick<
   | 'findings'
 >;
 
-/** A summary has no keys, so a predicate finds them only if they are added. */
-export type Searched = TraceSummary & { readonly keys?: readonly string[] };
+/** A summary has no keys and no contents, so a predicate finds them only if they are added. */
+export type Searched = TraceSummary & { readonly contents?: readonly Contents[]; readonly keys?: readonly string[] };
 
 export type Texts = string | null | readonly string[];
 

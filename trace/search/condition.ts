@@ -1,4 +1,5 @@
 import type { NumberAttribute, TextAttribute } from './attributes.ts';
+import type { ContentsMatch } from './contentsMatch.ts';
 
 export interface TraceKey {
   readonly channel: string;
@@ -17,7 +18,7 @@ export interface Junction {
 }
 
 /** An attribute without a value fails every test, and so passes every negated one. */
-export type Test = (TextTest | RangeTest | AmongTest) & { readonly isNegated?: boolean };
+export type Test = (TextTest | RangeTest | AmongTest | ContentsTest) & { readonly isNegated?: boolean };
 
 /** `contains` ignores case. `memberOf` compares the MSP ID of an identity ID. */
 export type Match = 'is' | 'startsWith' | 'endsWith' | 'contains' | 'memberOf';
@@ -43,6 +44,14 @@ export interface AmongTest {
   readonly keys: readonly TraceKey[];
 }
 
+export interface ContentsTest {
+  readonly kind: 'contents';
+  readonly attribute: 'contents';
+  readonly match: ContentsMatch;
+  /** Only the contents of what these organisations created count. Another one may have used the same transaction ID. */
+  readonly organizations?: readonly string[];
+}
+
 export const ALWAYS: Condition = { kind: 'all', of: [] };
 export const NEVER: Condition = { kind: 'any', of: [] };
 
@@ -65,6 +74,8 @@ export const between = (attribute: NumberAttribute, min: number, max = Infinity)
 });
 
 export const among = (keys: readonly TraceKey[]): Condition => ({ kind: 'among', attribute: 'traceKey', keys });
+
+export const inContents = (match: ContentsMatch): Condition => ({ kind: 'contents', attribute: 'contents', match });
 
 export const all = (...conditions: readonly Condition[]): Condition => join('all', conditions);
 export const any = (...conditions: readonly Condition[]): Condition => join('any', conditions);

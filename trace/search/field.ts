@@ -73,6 +73,10 @@ export interface Field<Type extends ValueType = ValueType, Value = never> {
   readonly list?: 'commas' | 'repeated';
   /** Has the parameter `not.NAME`, and its filter takes a minus. */
   readonly isExcludable?: boolean;
+  /** Each of its values is a condition of its own: all must hold, and each excluded one must not. */
+  readonly isCumulative?: true;
+  /** Looks into the contents of transactions, which needs `withContents`. */
+  readonly needsContents?: true;
   /** Of the API's parameter. */
   readonly description?: string;
   /** The option of `ftl traces`, which is named after the field: its placeholder, and its help. */

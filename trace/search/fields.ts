@@ -3,7 +3,8 @@ import { FINDING_CODES } from '../findings/codes.ts';
 import { SEVERITIES, type Severity } from '../severities.ts';
 import { FAILED_STATES, TX_STATES } from '../states.ts';
 import { VALIDATION_CODES } from '../validationCodes.ts';
-import { all, any, between, type Condition, has, InvalidCondition, not } from './condition.ts';
+import { all, any, between, type Condition, has, inContents, InvalidCondition, NEVER, not } from './condition.ts';
+import { folded, quotedIn, readFieldMatch, wordsOf } from './contentsMatch.ts';
 import { excludable, type Field, type Filter, several, single } from './field.ts';
 import { readCalled, readDurations, readValues } from './writtenValues.ts';
 
@@ -304,12 +305,49 @@ export const SEARCH_FIELDS = {
   }),
   /**
    * Words that must all appear in ID, chaincode, function, creator, participants, code or findings (case-insensitive), or be a key that the
-   * transaction read or wrote (exactly as the trace shows it). The whole text may also be a single key.
+   * transaction read or wrote (exactly as the trace shows it). The whole text may also be a single key. With `withContents`, a
+   * word may also be in the contents, or be a condition on one of their fields.
    */
   text: single({
     value: NAME,
     flag: ['<words>', 'filter by words in the trace, or by the name of a key that it used'],
     condition: textCondition,
+  }),
+  field: excludable({
+    value: NAME,
+    list: 'repeated',
+    isCumulative: true,
+    needsContents: true,
+    description:
+      'Condition on a field of the contents, such as `Owner:Zoe` or `Value>1000`. All must hold. Requires the right to see contents',
+    flag: ['<condition>', "filter by a field of the contents, such as Owner:Zoe or 'Value>1000'"],
+    filter: {
+      keys: ['field'],
+      selects: 'a [field of the contents](#contents). `field:` can be left out unless the name is that of a filter',
+      example: 'Owner:Zoe',
+      read: ({ value }) => (readFieldMatch(value) === null ? null : { field: [value] }),
+      invalid: {
+        kind: 'field',
+        text: [
+          '{token} is not a condition on a field. Try Owner:Zoe, Value>1000 or Value:10..20.',
+          '{token} 不是字段条件。例如 Owner:Zoe、Value>1000 或 Value:10..20。',
+        ],
+      },
+    },
+    condition: (written) => all(...written.map(fieldCondition)),
+  }),
+  content: excludable({
+    value: NAME,
+    list: 'repeated',
+    needsContents: true,
+    description: 'Text in the contents, in any case. Requires the right to see contents',
+    flag: ['<text>', 'filter by text in the contents'],
+    filter: {
+      keys: ['content', 'contents'],
+      selects: 'text in the [contents](#contents): arguments, written values, return value and event',
+      example: 'Zoe',
+    },
+    condition: (texts) => any(...texts.filter((text) => text !== '').map((text) => inContents({ text: folded(text) }))),
   }),
   incident: single({
     value: { type: 'text', maxLength: 512 },
@@ -349,16 +387,33 @@ function atLeast(lowest: Severity): readonly Severity[] {
   return SEVERITIES.slice(SEVERITIES.indexOf(lowest));
 }
 
+function fieldCondition(written: string): Condition {
+  const match = readFieldMatch(written);
+  if (match === null) {
+    throw new InvalidCondition(`"${written}" is not a condition on a field: write Owner:Zoe or Value>1000`);
+  }
+  return inContents(match);
+}
+
 /** Further words are ignored, because each requires a scan of the summaries. */
 const MAX_WORDS = 16;
 
 function textCondition(text: string): Condition {
-  const words = [...new Set(text.match(/\S+/g))].slice(0, MAX_WORDS);
-  const eachWord = all(
-    ...words.map((word) =>
-      any(has('keys', 'is', [word]), has('txId', 'contains', [word]), has('words', 'contains', [word])),
-    ),
-  );
+  const words = [...new Set(wordsOf(text))].slice(0, MAX_WORDS);
+  const eachWord = all(...words.map(wordCondition));
   // A key may contain spaces.
   return words.length < 2 ? eachWord : any(eachWord, has('keys', 'is', [text.trim()]));
+}
+
+const inTrace = (word: string): Condition =>
+  any(has('keys', 'is', [word]), has('txId', 'contains', [word]), has('words', 'contains', [word]));
+
+/** Only the data can tell whether `user:42` is a key, a text, or a field with its value. */
+function wordCondition(word: string): Condition {
+  const match = readFieldMatch(word);
+  const asField = match === null ? NEVER : inContents(match);
+  const quoted = quotedIn(word)?.match(/\S+/g)?.slice(0, MAX_WORDS);
+  return quoted === undefined
+    ? any(inTrace(word), inContents({ text: folded(word) }), asField)
+    : any(all(...quoted.map(inTrace)), has('keys', 'is', [quoted.join(' ')]), asField);
 }

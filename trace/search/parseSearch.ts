@@ -1,7 +1,7 @@
 import { instantOf, offsetOf } from '#base/timeZone.ts';
 import type { SearchContext, SearchParameters } from './field.ts';
 import { invalidValueOf, type SearchProblem } from './problems.ts';
-import { ALIASES, FILTERS, type Token, tokenise, tokenValue, tokenValues, valuesOf } from './tokens.ts';
+import { ALIASES, FILTERS, type Token, tokenise, tokenValue, tokenValues, valuesOf, writeToken } from './tokens.ts';
 import type { FieldParameters } from './traceQuery.ts';
 import { readValue, readValues, TODAY } from './writtenValues.ts';
 
@@ -40,7 +40,8 @@ export function parseSearch(text: string, context: SearchContext): ParsedSearch 
         // Any of them may match.
         found['txId'] = [...((found['txId'] ?? []) as readonly string[]), ...ids];
       } else if (/[^,;"'[\]]/.test(value)) {
-        words.push(value);
+        // The name of `Owner:"Zoe Smith"` may be that of a field.
+        words.push(key === null ? value : writeToken(token));
       }
       continue;
     }

@@ -1,6 +1,7 @@
 import { mspIdOf } from '../organizationOf.ts';
 import { NUMBER_ATTRIBUTES, type Searched, TEXT_ATTRIBUTES, type Texts } from './attributes.ts';
 import type { Condition, Match, Test } from './condition.ts';
+import { matchesContents } from './searchedContents.ts';
 
 export const MATCHES: Readonly<Record<Match, (text: string, value: string) => boolean>> = {
   is: (text, value) => text === value,
@@ -25,6 +26,11 @@ export function predicateOf(condition: Condition): (trace: Partial<Searched>) =>
 function testOf(test: Test): (trace: Searched) => boolean {
   if (test.kind === 'among') {
     return (trace) => test.keys.some(({ channel, txId }) => txId === trace.txId && channel === trace.channel);
+  }
+  if (test.kind === 'contents') {
+    const { match, organizations } = test;
+    return ({ contents = [] }) =>
+      contents.some((one) => organizations?.includes(one.msp ?? '') !== false && matchesContents(match, one));
   }
   if (test.kind === 'between') {
     const read = NUMBER_ATTRIBUTES[test.attribute];

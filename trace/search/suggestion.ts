@@ -43,6 +43,10 @@ export function suggestion(text: string): string | null {
     .replaceAll(/(?<!\S)AND\s+(?=-?[a-z]+:)/g, '')
     // Keys are searched as plain words.
     .replaceAll(/(?<!\S)key:(?=\S)/gi, '')
+    // A word cannot be excluded, but a field can.
+    .replaceAll(/(?<!\S)-(?=([a-z]+)[:<>][^\s"])/gi, (minus, name: string) =>
+      ALIASES[name.toLowerCase()] === undefined ? '-field:' : minus,
+    )
     // A transaction has the code of its first copy, and a finding for further ones.
     .replaceAll(/(?<!\S)code:DUPLICATE_TXID(?!\S)/gi, 'finding:duplicate_txid');
   return meant === text || parseSearch(meant, { timeZone: 'UTC' }).problems.length > 0 ? null : meant;

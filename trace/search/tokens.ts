@@ -45,6 +45,7 @@ const SPACES: readonly (readonly [RegExp, string])[] = [
     /\b(duration|took|since|from|until|to):\s*([<>]=?)?\s*(\d+(?:\.\d+)?)\s*([uµm]?s|m|min|h|d|w)(?: ago)?(?=\s|$)/gi,
     '$1:$2$3$4',
   ],
+  [/(?<!\S)(\p{L}[\p{L}\d_.]*) *([<>]=?) *(?=-?\d)/gu, '$1$2'],
 ];
 const FULL_WIDTH_FILTER = new RegExp(String.raw`(?<!\S)[-－]?[a-zａ-ｚ]+[:：]\S+`, 'gi');
 /** The signs that have a meaning in a filter, letters and digits. Others can be part of a name. */
@@ -69,7 +70,9 @@ function usualForm(text: string): string {
 /** Tokens in the order of the text. An open quote extends to the end. */
 export function tokenise(text: string): Token[] {
   const tokens: Token[] = [];
-  for (const match of usualForm(text).matchAll(/(?:(-?)([A-Za-z]+):)?(?:"((?:[^"]|"")*)"?|(\S+))/g)) {
+  for (const match of usualForm(text).matchAll(
+    /(?:(-?)([A-Za-z]+|\p{L}[\p{L}\d_.]*(?=:")):)?(?:"((?:[^"]|"")*)"?|(\S+))/gu,
+  )) {
     const [all, minus, name, quoted, plain = ''] = match;
     const bare = /^(-?)([a-z]+):$/i.exec(plain);
     const key = (name ?? bare?.[2])?.toLowerCase() ?? null;
@@ -135,7 +138,7 @@ export function withToken(text: string, key: string, value: string | readonly st
   return [...kept.map(writeToken), ...written].join(' ');
 }
 
-function writeToken({ key, value, isNegated, isQuoted }: Token): string {
+export function writeToken({ key, value, isNegated, isQuoted }: Token): string {
   const written = isQuoted === true || /[\s"]/.test(value) || value === '' ? `"${value.replaceAll('"', '""')}"` : value;
   return key === null ? written : `${isNegated === true ? '-' : ''}${key}:${written}`;
 }

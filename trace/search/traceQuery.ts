@@ -1,4 +1,14 @@
-import { all, ALWAYS, among, type Condition, not, type TraceKey } from './condition.ts';
+import {
+  all,
+  ALWAYS,
+  among,
+  type Condition,
+  InvalidCondition,
+  NEVER,
+  not,
+  replaceTests,
+  type TraceKey,
+} from './condition.ts';
 import { ungrouped, type ValueOf } from './field.ts';
 import { type FieldName, FIELDS, type SEARCH_FIELDS } from './fields.ts';
 import { type View, withinView } from './view.ts';
@@ -32,6 +42,11 @@ export interface TraceConditions extends Omit<FieldValues, 'incident'> {
   readonly not?: NamedConditions;
   /** Selects what the view shows. All conditions apply to the transactions as it shows them; the results contain them whole. */
   readonly view?: View;
+  /**
+   * Allows conditions on contents, and lets the words of `text` look into them. No parameter sets it: the server does, for users with the
+   * right.
+   */
+  readonly withContents?: boolean | undefined;
   /** Selects only these transactions. The list may be long. A store may keep what it looked up for it, so make a new one for a new search. */
   readonly among?: readonly TraceKey[];
 }
@@ -58,14 +73,37 @@ export function queryCondition(query: TraceConditions): Condition {
     ...fieldConditions(query.not ?? {}).map(not),
     query.among === undefined ? ALWAYS : among(query.among),
   );
-  return query.view === undefined ? condition : withinView(query.view, condition);
+  const allowed = query.withContents === true ? condition : withoutContents(query, condition);
+  return query.view === undefined ? allowed : withinView(query.view, allowed);
+}
+
+/** The parameters of a query that cannot be decided without contents, such as `field` and `not.content`. */
+export const contentsParameters = (query: TraceConditions): string[] =>
+  FIELDS.filter(([, field]) => field.needsContents).flatMap(([name]) => [
+    ...(isSet(query, name) ? [name] : []),
+    ...(isSet(query.not ?? {}, name) ? [`not.${name}`] : []),
+  ]);
+
+const isSet = (values: object, name: string): boolean => (values as Record<string, unknown>)[name] !== undefined;
+
+function withoutContents(query: TraceConditions, condition: Condition): Condition {
+  const [parameter] = contentsParameters(query);
+  if (parameter !== undefined) {
+    throw new InvalidCondition(`${parameter} looks into the contents of transactions, which this search may not do`);
+  }
+  return query.text === undefined
+    ? condition
+    : replaceTests(condition, (test) => (test.kind === 'contents' ? NEVER : test));
 }
 
 function fieldConditions(values: Readonly<Record<string, unknown>>): Condition[] {
-  return FIELDS.flatMap(([name, { value: type, list, condition }]) => {
+  return FIELDS.flatMap(([name, { value: type, list, isCumulative, condition }]) => {
     const value = values[name];
     if (value === undefined || condition === null) {
       return [];
+    }
+    if (isCumulative) {
+      return [value].flat().map((one) => condition([one] as never, values));
     }
     return [condition((list === undefined ? value : ungrouped(type, [value].flat() as string[])) as never, values)];
   });

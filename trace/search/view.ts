@@ -70,6 +70,8 @@ function asShown(view: View, test: Test): Condition {
     case 'function':
     case 'keys':
       return all(test, whole);
+    case 'contents':
+      return all({ ...test, organizations: view.organizations ?? [] }, whole);
     case 'creator':
     case 'unnamedCreator':
       return all(test, any(whole, has('creator', 'is', view.orderers)));

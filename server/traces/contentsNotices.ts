@@ -1,0 +1,64 @@
+import type { ContentsLookup } from '#trace/reader.ts';
+import { fieldWordsOf, readFieldMatch } from '#trace/search/contentsMatch.ts';
+import { suggestion } from '#trace/search/suggestion.ts';
+import { contentsParameters, type TraceQuery } from '#trace/search/traceQuery.ts';
+import { messageOf } from '#trace/texts/render.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { InputIssue } from '../http/parseInput.ts';
+
+const TEXTS = defineTexts('contentsNotices', {
+  noRight: [
+    '{word} was not looked up in the contents of transactions, because that needs the right to see contents',
+    '未在交易内容中查找 {word}，因为这需要查看交易内容的权限',
+  ],
+  noneStored: [
+    'no contents of transactions are stored that you could search. FTL collects them only for the chaincodes named by --contents',
+    '没有可供您搜索的交易内容。FTL 只为 --contents 指定的链码收集交易内容',
+  ],
+  noNumber: [
+    '{word} is not a valid condition on a field. Compare with a number, as in Value>1000 or Value:10..20',
+    '{word} 不是有效的字段条件。请与数字比较，例如 Value>1000 或 Value:10..20',
+  ],
+  asField: [
+    '{word} was also looked up as a field of the stored contents, except for masked fields',
+    '也已在存储的交易内容中将 {word} 作为字段查找（已屏蔽的字段除外）',
+  ],
+});
+
+/** Says why a search could not use the contents that it asks about. Otherwise, an empty list would read as "it never happened". */
+export async function contentsObstacles(
+  store: Pick<ContentsLookup, 'hasContents'>,
+  query: TraceQuery,
+  isAllowed: boolean,
+): Promise<InputIssue[]> {
+  const words = fieldWordsOf(query.text ?? '');
+  const [path = words.length > 0 ? 'text' : null] = contentsParameters(query);
+  if (path === null) {
+    return [];
+  }
+  if (!isAllowed) {
+    return [{ path, ...messageOf(TEXTS.noRight({ word: words.join(' ') })) }];
+  }
+  if (!(await store.hasContents())) {
+    return [{ path, ...messageOf(TEXTS.noneStored()) }];
+  }
+  const word = words.find((one) => readFieldMatch(one) === null);
+  return word === undefined ? [] : [{ path: 'text', ...messageOf(TEXTS.noNumber({ word })) }];
+}
+
+/** The notices about contents for the first page of a search. A misspelt filter gets none, because it has its own correction. */
+export async function contentsNotices(
+  store: Pick<ContentsLookup, 'hasContents'>,
+  query: TraceQuery,
+  { isAllowed, isEmpty }: { readonly isAllowed: boolean; readonly isEmpty: boolean },
+): Promise<InputIssue[]> {
+  const text = query.text ?? '';
+  if (contentsParameters(query).length === 0 && (!isEmpty || suggestion(text) !== null)) {
+    return [];
+  }
+  const obstacles = await contentsObstacles(store, query, isAllowed);
+  const word = fieldWordsOf(text).find((one) => /^[a-z]+:/i.test(one));
+  return obstacles.length > 0 || !isEmpty || word === undefined
+    ? obstacles
+    : [{ path: 'text', ...messageOf(TEXTS.asField({ word })) }];
+}

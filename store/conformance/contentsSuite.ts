@@ -1,0 +1,183 @@
+import { describe, expect, it } from 'vitest';
+import type { Contents, ContentValue } from '#trace/contents/contents.ts';
+import { contentsRecord } from '#trace/contents/contentsRecord.ts';
+import { predicateOf } from '#trace/search/predicate.ts';
+import { queryCondition, type TraceConditions } from '#trace/search/traceQuery.ts';
+import type { View } from '#trace/search/view.ts';
+import type { TraceStore } from '../traceStore.ts';
+import { VisibleStore } from '../visible/visibleStore.ts';
+import { at, blockRecords, stored, txIdOf } from './exampleRecords.ts';
+import { readEverything, refreshAll } from './readEverything.ts';
+import type { NewStore } from './storeUnderTest.ts';
+
+const channel = 'mychannel';
+const NAMES = ['aa', 'bb', 'cc', 'dd', 'ee'] as const;
+const keyOf = (name: string) => ({ channel, txId: txIdOf(name) });
+const text = (value: string): ContentValue => ({ form: 'text', text: value, size: value.length });
+const json = (value: object): ContentValue => ({ ...text(JSON.stringify(value)), form: 'json' });
+
+/** The contents of the transaction whose ID begins with `name`, which has written `value`. */
+export function exampleContents(name: string, value: object, more: Partial<Contents> = {}): Contents {
+  const writes = [{ namespace: 'basic', key: 'item22', value: json(value) }];
+  return { ...keyOf(name), block: 1, txIndex: 0, chaincode: 'basic', msp: 'Org1MSP', time: at(1000), writes, ...more };
+}
+export const storedContents = (contents: Contents) => stored(contentsRecord(contents));
+
+/** `ee` has none. */
+const CONTENTS = [
+  exampleContents('aa', { Owner: 'Zoe', Value: 1000 }, { arguments: [text('item22'), text('250')] }),
+  exampleContents(
+    'bb',
+    { Owner: 'Zoe Smith, Jr.', Value: '1000.5', items: [{ price: -3 }, { price: 0 }] },
+    { txIndex: 1, event: { name: 'Transfer', payload: json({ value: 7, to: '张三' }) } },
+  ),
+  exampleContents(
+    'cc',
+    { CoOwner: 'Zoe', note: 'a*b\towner\tmax\n' },
+    { txIndex: 2, time: at(3000), response: { ...text(`${'x'.repeat(3995)}needle${'y'.repeat(4000)}`), cut: true } },
+  ),
+  exampleContents(
+    'dd',
+    {},
+    {
+      txIndex: 3,
+      arguments: [
+        { ...text('99'), cut: true },
+        { form: 'bytes', text: 'c0ffee', size: 3 },
+      ],
+      response: { ...json({ Owner: '***' }), masked: ['Owner'] },
+    },
+  ),
+];
+const TRANSACTIONS = blockRecords({ number: 1, txs: Object.fromEntries(NAMES.map((name) => [txIdOf(name), 'VALID'])) });
+
+const SEARCHES: readonly (readonly [TraceConditions, string])[] = [
+  [{ field: 'Owner:Zoe' }, 'aa'],
+  [{ field: 'OWNER=zoe' }, 'aa'],
+  [{ field: 'Owner:Max,Zoe' }, 'aa'],
+  [{ field: 'Owner:"Zoe Smith, Jr."' }, 'bb'],
+  [{ field: 'Owner:Max' }, ''],
+  [{ field: 'Owner:***' }, ''],
+  [{ field: 'Value>1000' }, 'bb'],
+  [{ field: 'Value>=1,000' }, 'aa bb'],
+  [{ field: 'Value<1000' }, 'bb'],
+  [{ field: 'write.Value<1000' }, ''],
+  [{ field: 'Value:8..1000' }, 'aa'],
+  [{ field: ['Value>=1000', 'Owner:Zoe'] }, 'aa'],
+  [{ field: 'items.price<0' }, 'bb'],
+  [{ field: 'price<-3' }, ''],
+  [{ field: 'price>0' }, ''],
+  [{ field: 'price>=0' }, 'bb'],
+  [{ field: 'arg2>200' }, 'aa'],
+  [{ field: 'arg1:99' }, ''],
+  [{ field: 'event:Transfer' }, 'bb'],
+  [{ field: 'event.to:张三' }, 'bb'],
+  [{ not: { field: ['Owner:Zoe', 'Value>1000'] } }, 'cc dd ee'],
+  [{ content: 'zOe' }, 'aa bb cc'],
+  [{ content: ['zoe smith', 'needle'] }, 'bb cc'],
+  [{ content: 'a*b' }, 'cc'],
+  [{ content: ['z*e', 'z%e', '***', 'c0ffee', 'CoOwner'] }, ''],
+  [{ text: 'Zoe TransferAsset' }, 'aa cc'],
+  [{ text: 'Owner:Zoe' }, 'aa'],
+  [{ text: 'Owner:"Zoe Smith, Jr." Value>1000' }, 'bb'],
+  [{ text: 'CoOwner:"Zoe Smith"' }, ''],
+];
+
+async function found(store: TraceStore, query: TraceConditions): Promise<string> {
+  const { items } = await store.traces({ ...query, order: 'asc' });
+  expect(await store.countTraces(query, 100)).toBe(items.length);
+  return items.map(({ txId }) => txId.slice(0, 2)).join(' ');
+}
+
+export function contentsSuite(newStore: NewStore): void {
+  const filled = async (contents: readonly Contents[] = CONTENTS) => {
+    const { store } = await newStore();
+    await store.append([...contents.map(storedContents), ...TRANSACTIONS]);
+    await refreshAll(store);
+    return store;
+  };
+
+  describe('contents', () => {
+    it('loads contents in bulk, exports them, and changes no trace, record or listing with them', async () => {
+      const store = await filled([]);
+      const [before, revision] = [await readEverything(store), await store.revision()];
+      expect(await store.hasContents()).toBe(false);
+      const copy = exampleContents('aa', { Owner: 'Max' }, { block: 2 });
+      const alone = exampleContents('ff', {}, { channel: 'other' });
+      const records = [alone, copy, ...CONTENTS].map(storedContents);
+      expect(await store.append(records)).toEqual({ added: 6, known: 0 });
+      expect(await store.append(records)).toEqual({ added: 0, known: 6 });
+      expect(await store.hasContents()).toBe(true);
+      expect(await store.contents(['ff', 'aa', ...NAMES].map(keyOf))).toEqual([...CONTENTS, copy]);
+      expect(await readEverything(store)).toEqual({ ...(before as object), records: TRANSACTIONS.length + 6 });
+      expect(await store.revision()).toBe(revision);
+      expect(await store.find(alone.txId)).toEqual([]);
+      expect(JSON.stringify(await store.records(keyOf('aa')))).not.toContain('Zoe');
+      const exported = (await store.exportRecords(null)).records;
+      expect(exported).toEqual(expect.arrayContaining(records));
+      expect(exported).toHaveLength(TRANSACTIONS.length + 6);
+      await expect(store.contents(Array(1001).fill(keyOf('aa')))).rejects.toMatchObject({ code: 'invalid_query' });
+    });
+
+    it('replaces the contents of a transaction that is read again with a mask', async () => {
+      const store = await filled();
+      const value = { ...json({ Owner: '***' }), masked: ['Owner'] };
+      const masked = exampleContents('aa', {}, { writes: [{ namespace: 'basic', key: 'item22', value }] });
+      expect(await store.append([storedContents(masked)])).toEqual({ added: 0, known: 1 });
+      expect(await store.contents([keyOf('aa')])).toEqual([masked]);
+      expect(await found(store, { field: 'Owner:Zoe', withContents: true })).toBe('');
+    });
+
+    it('finds transactions by text and by fields of their contents, like the predicate', async () => {
+      const store = await filled();
+      const traces = (await store.traces({ order: 'asc' })).items.map((trace) =>
+        Object.assign({ contents: CONTENTS.filter(({ txId }) => txId === trace.txId) }, trace),
+      );
+      for (const [conditions, expected] of SEARCHES) {
+        const query = { ...conditions, withContents: true };
+        const inMemory = traces.filter(predicateOf(queryCondition(query))).map(({ txId }) => txId.slice(0, 2));
+        expect([conditions, await found(store, query), inMemory.join(' ')]).toEqual([conditions, expected, expected]);
+      }
+      await expect(store.traces({ field: 'Value>x', withContents: true })).rejects.toThrow('Value>1000');
+    });
+
+    it('does not search contents unless the query allows it', async () => {
+      const store = await filled();
+      expect(await found(store, { text: 'Zoe' })).toBe('');
+      expect(await found(store, { text: 'Owner:Zoe' })).toBe('');
+      for (const query of [{ field: 'Owner:Zoe' }, { content: 'Zoe' }, { not: { content: 'Zoe' } }]) {
+        await expect(store.countTraces(query, 1)).rejects.toMatchObject({ code: 'invalid_query' });
+      }
+    });
+
+    it('shows and searches in a view only the contents that its organisations created', async () => {
+      const foreign = exampleContents('ee', { Owner: 'Zoe' }, { block: 2, msp: 'Org2MSP' });
+      const store = await filled([...CONTENTS, foreign]);
+      const seenBy = async (organizations: string[] | null, channels: string[] | null = null) => {
+        // An orderer's organisation sees all of these transactions, and has started none.
+        const view: View = { organizations, channels, orderers: ['OrdererMSP/orderer1.example.com'] };
+        const visible = new VisibleStore(store, view, { shown: async () => [], check: async () => {} });
+        return [
+          await found(store, { view, withContents: true, text: 'Owner:Zoe' }),
+          await found(store, { view, withContents: true, not: { content: 'Zoe' } }),
+          (await visible.contents(NAMES.map(keyOf))).length,
+          await visible.hasContents(),
+        ];
+      };
+      expect(await seenBy(null, [channel])).toEqual(['aa ee', 'dd', 5, true]);
+      expect(await seenBy(['Org1MSP'])).toEqual(['aa', 'dd ee', 4, true]);
+      expect(await seenBy(['OrdererMSP'])).toEqual(['', 'aa bb cc dd ee', 0, false]);
+      expect(await seenBy(['Org1MSP'], ['other'])).toEqual(['', '', 0, false]);
+    });
+
+    it('deletes old contents by their own retention and keeps the traces, and deletes them with the traces', async () => {
+      const store = await filled();
+      expect(await store.dropContentsBefore(at(2000))).toBe(3);
+      expect(await store.contents(NAMES.map(keyOf))).toEqual([CONTENTS[2]]);
+      expect(await found(store, { content: 'Zoe', withContents: true })).toBe('cc');
+      expect(await store.info()).toMatchObject({ records: TRANSACTIONS.length + 1, traces: 5 });
+      expect(await store.dropBefore(at(9000))).toEqual({ records: TRANSACTIONS.length + 1, traces: 5 });
+      expect(await store.hasContents()).toBe(false);
+    });
+  });
+}

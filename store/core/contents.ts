@@ -1,0 +1,36 @@
+import type { Contents } from '#trace/contents/contents.ts';
+import type { ContentsLookup } from '#trace/reader.ts';
+import { normalId } from './normalId.ts';
+import { compareTerms } from './order.ts';
+import type { Rules } from './rows.ts';
+import { invalidQuery } from './searchQuery.ts';
+import { load, PAUSE } from './task.ts';
+
+const MAX_KEYS = 1000;
+/** The contents of a transaction can have 256 KiB. */
+const KEYS_AT_ONCE = 250;
+
+export const CONTENTS_RULES: Rules<ContentsLookup> = {
+  *contents(rows, keys) {
+    if (keys.length > MAX_KEYS) {
+      throw invalidQuery('Ask for the contents of at most 1,000 transactions at a time');
+    }
+    const distinct = new Map(keys.map(({ channel, txId }) => [`${channel}\0${txId}`, { channel, txId }]));
+    const wanted = [...distinct.values()].map(({ channel, txId }) => ({
+      channel: normalId(channel),
+      txId: normalId(txId),
+    }));
+    const found: Contents[] = [];
+    for (let at = 0; at < wanted.length; at += KEYS_AT_ONCE) {
+      if (at > 0) {
+        yield PAUSE;
+      }
+      found.push(...(yield* load(rows.contents(wanted.slice(at, at + KEYS_AT_ONCE)))));
+    }
+    return found.toSorted((a, b) => compareTerms(a.channel, b.channel) || a.block - b.block || a.txIndex - b.txIndex);
+  },
+
+  *hasContents(rows, visibility = { organizations: null, channels: null }) {
+    return yield* load(rows.hasContents(visibility));
+  },
+};

@@ -1,0 +1,91 @@
+import type { RecordedContents } from '#trace/contents/contents.ts';
+import type { ContentsTest, Test } from '#trace/search/condition.ts';
+import type { ContentsMatch } from '#trace/search/contentsMatch.ts';
+import { MAX_SEARCHED_LENGTH, searchedContents } from '#trace/search/searchedContents.ts';
+import { all, type Clause, literal } from './clause.ts';
+import { type Cluster, type Hit, PAGE } from './cluster.ts';
+
+/** A term has at most 32,766 bytes, so long texts are stored in pieces. They overlap by more than any search is long. */
+const PIECE = 4000;
+const OVERLAP = 4 * MAX_SEARCHED_LENGTH;
+const ONLY_IDS = { _source: false, docvalue_fields: ['traceId'] } as const;
+
+/** The terms by which a transaction's contents are found. A field has one for each end of its path: `owner`, `write.owner`. */
+export function searchedTerms(contents: RecordedContents): Record<'texts' | 'fields' | 'numbers', string[]> {
+  const searched = searchedContents(contents);
+  const [fields, numbers] = [new Set<string>(), new Set<string>()];
+  for (const { path, text, number } of searched.fields) {
+    for (let dot = 0; dot !== -1; dot = path.indexOf('.', dot + 1)) {
+      const name = path.slice(dot + 1);
+      fields.add(`${name}\t${text}`);
+      if (number !== undefined) {
+        numbers.add(`${name}\t${sortable(number)}`);
+      }
+    }
+  }
+  return { texts: searched.texts.flatMap(piecesOf), fields: [...fields], numbers: [...numbers] };
+}
+
+function piecesOf(text: string): string[] {
+  const pieces: string[] = [];
+  for (let at = 0; at === 0 || at + OVERLAP < text.length; at += PIECE - OVERLAP) {
+    pieces.push(text.slice(at, at + PIECE).toWellFormed());
+  }
+  return pieces;
+}
+
+const FLOAT = new DataView(new ArrayBuffer(8));
+
+/** 16 hex digits that sort like the numbers. A term then holds both name and number, which spares a nested document for each field. */
+function sortable(number: number): string {
+  // Makes 0 of -0.
+  FLOAT.setFloat64(0, number + 0);
+  const bits = FLOAT.getBigUint64(0);
+  return BigInt.asUintN(64, number < 0 ? ~bits : bits | (1n << 63n))
+    .toString(16)
+    .padStart(16, '0');
+}
+
+function matchClause(match: ContentsMatch): Clause {
+  if ('text' in match) {
+    return { wildcard: { texts: `*${literal(match.text)}*` } };
+  }
+  const start = `${match.name}\t`;
+  return 'values' in match
+    ? { terms: { fields: match.values.map((value) => start + value) } }
+    : { range: { numbers: { gte: start + sortable(match.min), lte: start + sortable(match.max) } } };
+}
+
+const testClause = ({ match, organizations: msp }: ContentsTest): Clause =>
+  all(matchClause(match), ...(msp === undefined ? [] : [{ terms: { msp } }]));
+
+const traceIdsOf = (hits: readonly Hit[]): string[] => hits.map(({ fields }) => String(fields['traceId']?.[0]));
+
+/** The trace IDs that pass each test. A test that a page or more of them pass is absent. */
+export async function listPassing(cluster: Cluster, tests: readonly ContentsTest[]): Promise<Map<Test, string[]>> {
+  const { contents: index } = cluster.names;
+  if (tests.length > 0) {
+    await cluster.show(index);
+  }
+  const answers = await cluster.searches(
+    tests.map((test) => ({
+      index,
+      body: { size: PAGE, track_total_hits: false, sort: ['_doc'], ...ONLY_IDS, query: testClause(test) },
+    })),
+  );
+  return new Map(answers.flatMap(({ hits }, n) => (hits.length < PAGE ? [[tests[n] as Test, traceIdsOf(hits)]] : [])));
+}
+
+/** Those of the trace IDs that pass each test. */
+export async function passingAmong(
+  cluster: Cluster,
+  tests: readonly ContentsTest[],
+  traceId: readonly string[],
+): Promise<Map<Test, string[]>> {
+  const passing = new Map<Test, string[]>();
+  for (const test of tests) {
+    const query = all({ terms: { traceId } }, testClause(test));
+    passing.set(test, traceIdsOf(await cluster.all(cluster.names.contents, { ...ONLY_IDS, query })));
+  }
+  return passing;
+}

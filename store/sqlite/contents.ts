@@ -1,0 +1,101 @@
+import { approximateTime } from '#base/timestamps.ts';
+import type { Contents } from '#trace/contents/contents.ts';
+import { contentsOf } from '#trace/contents/contentsRecord.ts';
+import type { TraceRecord } from '#trace/record.ts';
+import type { ContentsTest } from '#trace/search/condition.ts';
+import type { ContentsMatch } from '#trace/search/contentsMatch.ts';
+import { searchedContents } from '#trace/search/searchedContents.ts';
+import { normalId } from '../core/normalId.ts';
+import type { ContentsRows } from '../core/rows.ts';
+import { type Database, IN_LIST } from './database.ts';
+import { joinSql, type Sql } from './shapeSql.ts';
+import { toStoredId } from './txId.ts';
+
+/** Returns whether the transaction had no contents at this position. Another record replaces those that it had. */
+export function addContents(db: Database, id: Uint8Array, record: TraceRecord, contents: Contents): boolean {
+  const { texts, fields } = searchedContents(contents);
+  const place = [toStoredId(normalId(contents.txId)), normalId(contents.channel), contents.block, contents.txIndex];
+  const insert = () =>
+    db.run(
+      `INSERT OR IGNORE INTO contents (tx, channel, block, position, id, time, msp, numbers, texts, fields, json)
+       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+      ...place,
+      id,
+      approximateTime(contents.time),
+      normalId(contents.msp ?? ''),
+      fields.map(({ path, number }) => (number === undefined ? '' : `${path}\t${number}\n`)).join(''),
+      texts.join('\n'),
+      fields.map(({ path, text }) => `${path}\t${text}\n`).join(''),
+      JSON.stringify(record),
+    );
+  if (insert() === 1) {
+    return true;
+  }
+  const replaced = 'DELETE FROM contents WHERE tx = ? AND channel = ? AND block = ? AND position = ? AND id <> ?';
+  if (db.run(replaced, ...place, id) > 0) {
+    insert();
+  }
+  return false;
+}
+
+/** Returns the number of deleted records, at most `limit`. Requires a write transaction. */
+export function dropContents(db: Database, before: number, limit: number): number {
+  return db.run('DELETE FROM contents WHERE key IN (SELECT key FROM contents WHERE time < ? LIMIT ?)', before, limit);
+}
+
+export function contentsRows(db: Database): ContentsRows {
+  return {
+    contents: (keys) =>
+      keys.flatMap(({ channel, txId }) =>
+        db
+          .all('SELECT json FROM contents WHERE tx = ? AND channel = ?', toStoredId(txId), channel)
+          .flatMap(([json]) => contentsOf(JSON.parse(json as string) as TraceRecord) ?? []),
+      ),
+    hasContents({ organizations, channels }) {
+      const { sql, values } = joinSql('all', [...within('msp', organizations), ...within('channel', channels)]);
+      const index = organizations === null && channels === null ? '' : 'INDEXED BY contents_owner';
+      return db.get(`SELECT 1 FROM contents ${index} WHERE ${sql} LIMIT 1`, ...values) !== undefined;
+    },
+  };
+}
+
+const within = (column: string, names: readonly string[] | null | undefined): Sql[] =>
+  names ? [{ sql: `contents.${column} ${IN_LIST}`, values: [JSON.stringify(names)] }] : [];
+
+/** A condition on `tx`. Contents have no index of their values, which would cost more than storing them. */
+export function contentsSql({ match, organizations }: ContentsTest): Sql {
+  const { sql, values } = joinSql('all', [...within('msp', organizations), matchSql(match)]);
+  return {
+    sql: `EXISTS (SELECT 1 FROM contents INDEXED BY contents_tx WHERE contents.tx = tx.id AND ${sql}
+      AND contents.channel = (SELECT name FROM channel WHERE channel.key = tx.channel))`,
+    values,
+  };
+}
+
+function matchSql(match: ContentsMatch): Sql {
+  if ('text' in match) {
+    return { sql: 'instr(texts, ?) > 0', values: [match.text] };
+  }
+  const start = `.${match.name}\t`;
+  if ('values' in match) {
+    const sql = 'instr(fields, ?) > 0';
+    return joinSql(
+      'any',
+      match.values.map((value) => ({ sql, values: [`${start}${value}\n`] })),
+    );
+  }
+  const sql = 'instr(numbers, ?) > 0 AND has_number(numbers, ?, ?, ?)';
+  return { sql, values: [start, start, match.min, match.max] };
+}
+
+/** The function `has_number` of SQL: whether a line whose path ends like `start` has a number in the range. */
+export function hasNumber(...values: unknown[]): number {
+  const [lines, start, min, max] = values as [string, string, number, number];
+  for (let at = lines.indexOf(start); at !== -1; at = lines.indexOf(start, at + 1)) {
+    const number = Number(lines.slice(at + start.length, lines.indexOf('\n', at)));
+    if (number >= min && number <= max) {
+      return 1;
+    }
+  }
+  return 0;
+}

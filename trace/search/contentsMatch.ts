@@ -1,0 +1,71 @@
+/** What a search wants of a transaction's contents. Names and texts are as `folded` returns them. */
+export type ContentsMatch =
+  /** A value contains the text. */
+  | { readonly text: string }
+  /** A field whose path ends with the name has one of the values. */
+  | { readonly name: string; readonly values: readonly string[] }
+  /** Such a field is a number in this range, which includes both ends. */
+  | { readonly name: string; readonly min: number; readonly max: number };
+
+/** Of a field's path, a search can name so many members, counted from its end. */
+export const MAX_PATH_NAMES = 4;
+
+const NAME = String.raw`[\p{L}_@$][\p{L}\p{N}_@$-]*(?:\.[\p{L}\p{N}_@$-]+){0,${MAX_PATH_NAMES - 1}}`;
+const FIELD_CONDITION = new RegExp(`^(${NAME})(:?[<>]=?|[:=：])(.+)$`, 'su');
+const QUOTED_FIELD = new RegExp(`^${NAME}:"(.*)"$`, 'su');
+const WORD = new RegExp(String.raw`${NAME}:"(?:[^"]|"")*"(?!\S)|\S+`, 'gu');
+const NUMBER = /^-?(?:\d+|\d{1,3}(?:,\d{3})+)(?:\.\d+)?$/;
+
+/** Searches ignore case. Stores use control characters as separators, and keep texts in UTF-8. */
+export const folded = (text: string): string =>
+  text
+    .toLowerCase()
+    .replaceAll(/\p{Cc}/gu, ' ')
+    .toWellFormed();
+
+/** Reads `Owner:Zoe`, `Owner:Zoe,Max`, `Owner:"Zoe, Jr."`, `Value>1000` or `Value:10..20`. Null for any other text. */
+export function readFieldMatch(written: string): ContentsMatch | null {
+  const [, path, sign = '', value = ''] = FIELD_CONDITION.exec(written) ?? [];
+  if (path === undefined) {
+    return null;
+  }
+  const name = folded(path);
+  if (/[<>]/.test(sign)) {
+    const bound = numberOf(value);
+    const isAbove = sign.includes('>');
+    const end = bound === null || sign.endsWith('=') ? bound : neighbour(bound, isAbove ? 1 : -1);
+    return end === null ? null : { name, min: isAbove ? end : -Infinity, max: isAbove ? Infinity : end };
+  }
+  const [min = null, max = null, ...more] = value.split('..').map(numberOf);
+  if (min !== null && max !== null && more.length === 0) {
+    return min <= max ? { name, min, max } : null;
+  }
+  const quoted = /^"(.*)"$/s.exec(value)?.[1];
+  const values = quoted === undefined ? value.split(',').filter((one) => one !== '') : [quoted.replaceAll('""', '"')];
+  return values.length === 0 ? null : { name, values: values.map(folded) };
+}
+
+/** The words of a search's text. `Owner:"Zoe Smith"` is one. */
+export const wordsOf = (text: string): string[] => text.match(WORD) ?? [];
+
+/** The words that begin like a condition on a field, even if their value is invalid. */
+export const fieldWordsOf = (text: string): string[] => wordsOf(text).filter((word) => FIELD_CONDITION.test(word));
+
+/** The text within the quotes of `name:"…"`; null for any other word. */
+export const quotedIn = (word: string): string | null => QUOTED_FIELD.exec(word)?.[1]?.replaceAll('""', '"') ?? null;
+
+function numberOf(text: string): number | null {
+  const number = Number(text.replaceAll(',', ''));
+  return NUMBER.test(text) && Number.isFinite(number) ? number : null;
+}
+
+/** The next larger or smaller number that exists, with which `>` becomes `>=`. */
+function neighbour(number: number, direction: 1 | -1): number {
+  if (number === 0) {
+    return direction * Number.MIN_VALUE;
+  }
+  const float = Float64Array.of(number);
+  const bits = new BigInt64Array(float.buffer);
+  bits[0] = (bits[0] as bigint) + BigInt(direction * Math.sign(number));
+  return float[0] as number;
+}

@@ -1,0 +1,72 @@
+import type { ContentValue, RecordedContents } from '../contents/contents.ts';
+import { flatten } from '../contents/flatten.ts';
+import { type ContentsMatch, folded, MAX_PATH_NAMES } from './contentsMatch.ts';
+
+export interface SearchedField {
+  /** Each name follows a dot: `.write.owner`. */
+  readonly path: string;
+  readonly text: string;
+  readonly number: number | undefined;
+}
+
+/** What searches find in a transaction's contents, without repetitions. */
+export interface SearchedContents {
+  readonly texts: readonly string[];
+  readonly fields: readonly SearchedField[];
+}
+
+/** No search is longer. */
+export const MAX_SEARCHED_LENGTH = 256;
+/** Clients choose the number of fields, and each is stored with its path. */
+const MAX_FIELDS = 5000;
+
+/** Defines what the stores search. Masked values and bytes are left out. */
+export function searchedContents({
+  arguments: given = [],
+  writes,
+  response,
+  event,
+}: RecordedContents): SearchedContents {
+  const texts = new Set<string>();
+  const fields = new Map<string, SearchedField>();
+  const add = (root: string, value: ContentValue | null | undefined) => {
+    for (const { path: names, text: written, number, masked } of value ? flatten(value) : []) {
+      if (masked) {
+        continue;
+      }
+      const text = folded(written);
+      texts.add(text);
+      // The beginning of a value is not the value.
+      if (written.length <= MAX_SEARCHED_LENGTH && fields.size < MAX_FIELDS && !(value?.cut && names === '')) {
+        const path = pathOf(root, names);
+        fields.set(`${path}\t${text}`, { path, text, number });
+      }
+    }
+  };
+  given.forEach((value, n) => add(`arg${n + 1}`, value));
+  add('event', event && { form: 'text', text: event.name, size: 0 });
+  add('event', event?.payload);
+  writes.forEach(({ value }) => add('write', value));
+  add('response', response);
+  return { texts: [...texts], fields: [...fields.values()] };
+}
+
+function pathOf(root: string, names: string): string {
+  const path = names === '' ? `.${root}` : `.${root}.${folded(names)}`;
+  return names.includes('.') ? `.${path.slice(1).split('.').slice(-MAX_PATH_NAMES).join('.')}` : path;
+}
+
+/** Decides in memory, as the stores do. */
+export function matchesContents(match: ContentsMatch, contents: RecordedContents): boolean {
+  const { texts, fields } = searchedContents(contents);
+  if ('text' in match) {
+    return texts.some((text) => text.includes(match.text));
+  }
+  return fields.some(
+    ({ path, text, number }) =>
+      path.endsWith(`.${match.name}`) &&
+      ('values' in match
+        ? match.values.includes(text)
+        : number !== undefined && number >= match.min && number <= match.max),
+  );
+}
