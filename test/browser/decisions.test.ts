@@ -34,7 +34,7 @@ test('a finding is acknowledged, followed up, and both are kept with the name', 
   await page.getByText('Ann Meyer (name not verified)').first().waitFor();
   await page.getByRole('button', { name: 'Follow up' }).first().click();
   await dialog.getByLabel('Note').fill('=2+2');
-  await dialog.getByRole('button', { name: 'In progress' }).click();
+  await dialog.getByRole('radiogroup').getByText('In progress').click();
   await dialog.getByRole('button', { name: 'Save' }).click();
   await page.getByRole('button', { name: 'Follow up In progress' }).waitFor();
 

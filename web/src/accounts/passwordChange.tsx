@@ -1,6 +1,7 @@
 import { Button } from 'antd';
 import { useState } from 'react';
 import { paths } from '../shared/api/client.ts';
+import { ErrorAlert } from '../shared/parts/errorAlert.tsx';
 import { AccountError } from '../shared/session/accountError.tsx';
 import { fieldTexts } from '../shared/session/fieldTexts.ts';
 import { PasswordField } from '../shared/session/passwordField.tsx';
@@ -39,9 +40,7 @@ export function PasswordChange({ name }: { readonly name: string }) {
         <PasswordField label={text('currentPassword')} value={current} onChange={setCurrent} />
         <PasswordField label={fieldText('newPassword')} isNew value={password} onChange={setPassword} />
         {error?.problem.code === 'wrong_password' ? (
-          <p className="inline-error" role="alert">
-            {text('wrongPassword')}
-          </p>
+          <ErrorAlert>{text('wrongPassword')}</ErrorAlert>
         ) : (
           error !== null && <AccountError error={error} />
         )}

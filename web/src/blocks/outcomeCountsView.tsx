@@ -1,3 +1,4 @@
+import { Tag } from 'antd';
 import type { OutcomeCounts } from './model/txRows.ts';
 import { blockTexts } from './texts.ts';
 
@@ -7,16 +8,16 @@ export function OutcomeCountsView({ counts: { valid, invalid } }: { readonly cou
   return (
     <span className="block-outcomes">
       {valid > 0 && (
-        <span className="outcome good">
+        <Tag className="outcome good" data-outcome="valid">
           <span aria-hidden="true">✔ </span>
           {text('valid', { count: valid })}
-        </span>
+        </Tag>
       )}
       {invalid > 0 && (
-        <span className="outcome bad">
+        <Tag className="outcome bad" data-outcome="invalid">
           <span aria-hidden="true">✘ </span>
           {text('invalid', { count: invalid })}
-        </span>
+        </Tag>
       )}
     </span>
   );

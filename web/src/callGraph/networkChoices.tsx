@@ -1,4 +1,4 @@
-import { Segmented, Select } from 'antd';
+import { Button, Segmented, Select } from 'antd';
 import { useChannels } from '../shared/api/channels.ts';
 import { CALL_KINDS, type CallKind } from './model/calls.ts';
 import { ALL_STEPS, type NetworkRange } from './model/networkRange.ts';
@@ -44,9 +44,9 @@ export function NetworkChoices({ channel, show, range, put, onRange }: Props) {
         options={SHOWS.map((one) => ({ value: one, label: text(`show_${one}`) }))}
       />
       {range.until !== null && (
-        <button type="button" className="to-now" onClick={() => onRange({ until: null, steps: ALL_STEPS })}>
+        <Button size="small" onClick={() => onRange({ until: null, steps: ALL_STEPS })}>
           {text('backToLatest')}
-        </button>
+        </Button>
       )}
     </div>
   );

@@ -139,7 +139,7 @@ function WholeTime({ statistics, names, participants, leading, health, ...time }
                 <SearchLink {...time} token={token}>
                   {count}
                 </SearchLink>{' '}
-                <span className={`${look.tone}-text`} title={look.plain}>
+                <span className="state-text" data-outcome={look.state} title={look.plain}>
                   {look.symbol} {look.label}
                 </span>
               </li>

@@ -1,4 +1,4 @@
-import { Button, Skeleton } from 'antd';
+import { Button, Segmented, Skeleton } from 'antd';
 import { useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { paths } from '../shared/api/client.ts';
@@ -10,7 +10,6 @@ import { decisionTexts } from '../shared/decisions/texts.ts';
 import { useFollowUps } from '../shared/decisions/useDecisions.ts';
 import { useSubjectWords } from '../shared/decisions/useSubjectWords.ts';
 import { userText } from '../shared/model/userText.ts';
-import { Choice } from '../shared/parts/choice.tsx';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
@@ -63,8 +62,8 @@ export function FollowUpPage() {
     <div className="follow-up-page">
       <div className="follow-up-head">
         <h1>{text('title')}</h1>
-        <Choice
-          label={stateText('state')}
+        <Segmented
+          aria-label={stateText('state')}
           value={filter}
           options={FILTERS.map((value) => ({
             value,

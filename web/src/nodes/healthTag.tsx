@@ -1,3 +1,4 @@
+import { Tag } from 'antd';
 import type { NodeHealth } from '../shared/api/types.ts';
 import { healthLook } from '../shared/model/health.ts';
 
@@ -5,8 +6,8 @@ import { healthLook } from '../shared/model/health.ts';
 export function HealthTag({ health }: { readonly health: NodeHealth['health'] | 'hidden' | null | undefined }) {
   const look = healthLook(health);
   return (
-    <span className={`outcome ${look.tone}`} title={look.plain} data-health={look.state}>
+    <Tag className={`outcome ${look.tone}`} title={look.plain} data-health={look.state}>
       <span aria-hidden="true">{look.symbol}</span> {look.word}
-    </span>
+    </Tag>
   );
 }

@@ -14,6 +14,7 @@ import { withToken } from '../shared/model/query.ts';
 import { problemText } from '../shared/model/serverText.ts';
 import { formatClock, formatDateTime } from '../shared/model/time.ts';
 import { NetworkFindings } from '../shared/networkFindings/networkFindings.tsx';
+import { ErrorAlert } from '../shared/parts/errorAlert.tsx';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NodeAlerts } from '../shared/parts/nodeAlerts.tsx';
 import { NodeEvents } from '../shared/parts/nodeEvents.tsx';
@@ -182,12 +183,12 @@ function Reasons({ health: { failedChecks, problem, health } }: { readonly healt
     return null;
   }
   return (
-    <section className="inline-error reasons" role="alert" aria-label={text('problems')}>
+    <ErrorAlert aria-label={text('problems')}>
       <p>
         <b>{healthLook(health).plain}</b> {problem}
       </p>
       {failedChecks.length > 0 && (
-        <ul>
+        <ul className="reasons">
           {failedChecks.map(({ component, reason }) => (
             <li key={component}>
               <code>{component}</code>: {reason}
@@ -195,7 +196,7 @@ function Reasons({ health: { failedChecks, problem, health } }: { readonly healt
           ))}
         </ul>
       )}
-    </section>
+    </ErrorAlert>
   );
 }
 

@@ -1,3 +1,4 @@
+import { Segmented } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import type { Statistics } from '../shared/api/types.ts';
@@ -9,7 +10,6 @@ import { formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
-import { Choice } from '../shared/parts/choice.tsx';
 import { longerThan } from './figureTiles.tsx';
 import { FAILED, searchFor } from '../shared/range/searchFor.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
@@ -37,8 +37,8 @@ export function BreakdownPanel({ current: { statistics, range } }: { readonly cu
   return (
     <section className="panel overview-panel breakdown" aria-label={text('breakdown')}>
       <header>
-        <Choice
-          label={text('breakdown')}
+        <Segmented
+          aria-label={text('breakdown')}
           value={kind}
           options={KINDS.map((value) => ({ value, label: text(value) }))}
           onChange={(value) => put({ by: value === 'function' ? null : value })}

@@ -8,11 +8,11 @@ import { DAY_MS } from '../../../base/timeUnits.ts';
 import { TIME_STEPS, timeTicks } from '../shared/metrics/timeTicks.ts';
 import { formatClock, formatDateTime, isoOf } from '../shared/model/time.ts';
 import { useHeight, useWidth } from '../shared/parts/useWidth.ts';
-import { PALETTES, useDark } from '../shared/theme.ts';
+import { PALETTES, stateColours, useDark } from '../shared/theme.ts';
 import { formatRate } from './figureTiles.tsx';
 import { searchFor } from '../shared/range/searchFor.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
-import { type Column, totalOf } from './model/throughput.ts';
+import { type Column, heightOf, STACKED, totalOf } from './model/throughput.ts';
 import { overviewTexts } from './texts.ts';
 
 interface Props {
@@ -32,7 +32,7 @@ const HALF_LABEL = 2.6;
 const [TOP, BOTTOM, LEFT] = [1.8, 2.2, 3.6];
 const RIGHT_PX = 2;
 
-/** Failed, valid and other transactions on top of each other. A click opens the transactions of a bar. */
+/** The transactions of each state on top of each other. A click opens the transactions of a bar. */
 export function ThroughputChart({ columns, before, range, label, fontSize, children }: Props) {
   const text = overviewTexts.useText();
   const palette = PALETTES[useDark() ? 'dark' : 'light'];
@@ -45,9 +45,8 @@ export function ThroughputChart({ columns, before, range, label, fontSize, child
   const { from, to, bucketMs } = range;
   const data: uPlot.AlignedData = [
     columns.map(({ at }) => at),
-    columns.map(totalOf),
-    columns.map(({ failed, valid }) => failed + valid),
-    columns.map(({ failed }) => failed),
+    // The highest layer is drawn first, and the lower ones over it.
+    ...STACKED.map((_, layer) => columns.map((column) => heightOf(column, layer))).toReversed(),
     columns.map((_, index) =>
       before.length === 0 ? null : before[index] === undefined ? null : totalOf(before[index]),
     ),
@@ -87,9 +86,7 @@ export function ThroughputChart({ columns, before, range, label, fontSize, child
         },
         series: [
           {},
-          bar(palette.unknown),
-          bar(palette.good),
-          bar(palette.bad),
+          ...STACKED.map((state) => bar(stateColours(palette)[state])).toReversed(),
           {
             stroke: palette.accent,
             dash: [4, 3],

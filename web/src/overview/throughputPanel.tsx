@@ -72,7 +72,8 @@ function Outcomes({ states, outcomes, range }: OutcomesProps) {
     <ul className="outcome-counts" aria-label={text('outcomes')}>
       {STATES.filter((state) => (states[state] ?? 0) > 0 && (state !== 'invalid' || codes.length === 0)).map(
         (state) => (
-          <li key={state} className={stateLook(state).tone}>
+          <li key={state} data-outcome={state}>
+            <i aria-hidden="true">{stateLook(state).symbol}</i>
             <Link to={searchFor(range, { state })}>
               <b>{formatCount(states[state] ?? 0)}</b> {stateLook(state).label}
             </Link>
@@ -80,7 +81,8 @@ function Outcomes({ states, outcomes, range }: OutcomesProps) {
         ),
       )}
       {codes.map(([code, number]) => (
-        <li key={code} className="bad">
+        <li key={code} data-outcome="invalid">
+          <i aria-hidden="true">{codeLook(code).symbol}</i>
           <Link to={searchFor(range, { code })} title={codeLook(code).plain}>
             <b>{formatCount(number)}</b> {code}
           </Link>

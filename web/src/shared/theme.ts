@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react';
+import type { TxState } from './api/types.ts';
 
 const dark = window.matchMedia('(prefers-color-scheme: dark)');
 
@@ -25,6 +26,9 @@ export interface Palette {
   readonly bad: string;
   readonly unknown: string;
   readonly accent: string;
+  readonly rejected: string;
+  readonly lost: string;
+  readonly inProgress: string;
   readonly hulls: readonly string[];
   /** Grid lines of a chart. */
   readonly grid: string;
@@ -42,6 +46,9 @@ export const PALETTES: Readonly<Record<'light' | 'dark', Palette>> = {
     bad: '#c42b2b',
     unknown: '#5f6a79',
     accent: '#2257c9',
+    rejected: '#946300',
+    lost: '#8a3fc0',
+    inProgress: '#0b7285',
     hulls: ['#e9effb', '#f3ecfa', '#e6f4f1', '#fbf1e0', '#fae9ee', '#edf1e2'],
     grid: '#e8ecf1',
     lines: ['#2257c9', '#b4501a', '#187a60', '#8a3fc0', '#a06a00', '#b8336f'],
@@ -56,8 +63,22 @@ export const PALETTES: Readonly<Record<'light' | 'dark', Palette>> = {
     bad: '#ff7f77',
     unknown: '#9ca8b8',
     accent: '#82adff',
+    rejected: '#e2b04a',
+    lost: '#c69bf5',
+    inProgress: '#5ccfe0',
     hulls: ['#1c2740', '#2a2140', '#16302f', '#33291a', '#351f29', '#272e1c'],
     grid: '#263140',
     lines: ['#82adff', '#f29a62', '#4fc5a2', '#c69bf5', '#e2b04a', '#f58ab8'],
   },
 };
+
+/** The colour of each state of a transaction. */
+export const stateColours = (palette: Palette): Readonly<Record<TxState, string>> => ({
+  valid: palette.good,
+  invalid: palette.bad,
+  rejected: palette.rejected,
+  lost: palette.lost,
+  query: palette.accent,
+  in_progress: palette.inProgress,
+  unknown: palette.unknown,
+});

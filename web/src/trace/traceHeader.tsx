@@ -6,8 +6,8 @@ import type { Trace } from '../shared/api/types.ts';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { completenessOf } from '../shared/model/completeness.ts';
-import { hiddenNote } from '../shared/model/hidden.ts';
-import { shortTxId } from '../shared/model/names.ts';
+import { hiddenNote, isHidden } from '../shared/model/hidden.ts';
+import { commonName, mspOf, organisation, shortTxId } from '../shared/model/names.ts';
 import { blockPath, channelPath, comparePath, reportPath } from '../shared/model/paths.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDateTime, formatDuration, ordinal } from '../shared/model/time.ts';
@@ -22,7 +22,7 @@ import { SaveButtons } from './picture/saveButtons.tsx';
 import { traceTexts } from './texts.ts';
 import { useBlockSize } from './traceQueries.ts';
 
-/** A summary in one line: the transaction, its outcome, and how many peers have committed it. */
+/** The transaction, its outcome, how many peers have committed it, when it began and who created it. */
 export function TraceHeader({ trace }: { readonly trace: Trace }) {
   const text = traceTexts.useText();
   const linked = useContext(AreLinked);
@@ -66,11 +66,7 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
         ) : (
           <Link to={blockPath(trace.channel, trace.block.number)}>{placeOf(trace, size)}</Link>
         )}
-        {trace.durationUs !== null && (
-          <span title={text('began', { time: formatDateTime(trace.startedAt) })}>
-            {formatDuration(trace.durationUs)}
-          </span>
-        )}
+        {trace.durationUs !== null && <span>{formatDuration(trace.durationUs)}</span>}
         {ordered && (
           <span className={peers.lacking ? 'bad-text' : ''} title={peers.plain}>
             <Pie committed={peers.committed} known={peers.known} /> {peers.label}
@@ -85,6 +81,14 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
             {policy.words}
           </span>
         )}
+      </div>
+      <div className="header-line">
+        {trace.startedAt === null ? (
+          <span className="muted">{text('timeUnknown')}</span>
+        ) : (
+          <time dateTime={trace.startedAt}>{text('began', { time: formatDateTime(trace.startedAt) })}</time>
+        )}
+        <span className="creator">{creatorOf(trace)}</span>
         <span className="actions">
           {file === null && (
             <>
@@ -104,6 +108,18 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
       {trace.txIdPrefix && <p className="verdict muted">{text('onlyPrefix', { prefix: trace.txIdPrefix })}</p>}
     </section>
   );
+}
+
+function creatorOf(trace: Trace): string {
+  const { text } = traceTexts;
+  if (isHidden(trace, 'creator')) {
+    return text('creatorHidden');
+  }
+  if (trace.creator === null) {
+    return text('creatorUnknown');
+  }
+  const [name, own] = [userText(commonName(trace.creator)), organisation(mspOf(trace.creator))];
+  return own === null ? text('createdBy', { name }) : text('createdByOf', { name, organisation: userText(own) });
 }
 
 /** @param size transactions of the block, if known */

@@ -1,3 +1,4 @@
+import { Tabs } from 'antd';
 import { useContext } from 'react';
 import { Link } from 'react-router';
 import { hiddenTexts, isHidden } from '../shared/model/hidden.ts';
@@ -9,7 +10,6 @@ import { codeLook, type Outcome } from '../shared/model/outcome.ts';
 import { formatDateTime, formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { AreLinked, NodeLink } from '../shared/parts/nodeLink.tsx';
-import { Tabs } from '../shared/parts/tabs.tsx';
 import { OpenedFile } from './file/openedFile.ts';
 import { type Arrival, arrivalsOf, methodWords } from './model/blockPath.ts';
 import { namesOf } from './model/sentences.ts';
@@ -35,29 +35,29 @@ export function TraceTabs({ trace, selected, onSelect, tab, onTab }: Props) {
   const keys = trace.readWriteSets.reduce((sum, set) => sum + set.reads.length + set.writes.length, 0);
   return (
     <section className="panel tabs" aria-label={text('details')}>
-      <Tabs<TabName>
-        label={text('details')}
-        active={tab}
-        onChange={onTab}
-        tabs={[
+      <Tabs
+        destroyOnHidden
+        activeKey={file !== null && tab === 'metrics' ? 'commits' : tab}
+        onChange={(key) => onTab(key as TabName)}
+        items={[
           {
-            name: 'commits',
+            key: 'commits',
             label: text('tabCommits'),
-            content: <CommitTable trace={trace} selected={selected} onSelect={onSelect} />,
+            children: <CommitTable trace={trace} selected={selected} onSelect={onSelect} />,
           },
           {
-            name: 'rwset',
+            key: 'rwset',
             label: isHidden(trace, 'readWriteSets') ? text('tabRwsetHidden') : text('tabRwset', { count: keys }),
-            content: <ReadWriteSets trace={trace} />,
+            children: <ReadWriteSets trace={trace} />,
           },
           {
-            name: 'records',
+            key: 'records',
             label: text('tabRecords', { count: trace.recordCount }),
-            content: <Records trace={trace} selected={selected} onSelect={onSelect} />,
+            children: <Records trace={trace} selected={selected} onSelect={onSelect} />,
           },
           // A file contains no metrics, and those of this FTL's nodes have nothing to do with it.
           ...(file === null
-            ? [{ name: 'metrics' as const, label: text('tabMetrics'), content: <TraceMetrics trace={trace} /> }]
+            ? [{ key: 'metrics', label: text('tabMetrics'), children: <TraceMetrics trace={trace} /> }]
             : []),
         ]}
       />
@@ -69,6 +69,7 @@ type Part = Pick<Props, 'trace' | 'selected' | 'onSelect'>;
 
 /** For a peer that committed the block, but whose records do not mention this transaction. */
 const noVerdict = (): Outcome => ({
+  state: 'unknown',
   tone: 'unknown',
   symbol: '?',
   label: traceTexts.text('noVerdict'),

@@ -1,4 +1,4 @@
-import type { Statistics } from '../../shared/api/types.ts';
+import type { Statistics, TxState } from '../../shared/api/types.ts';
 import { countFailed, countSubmitted } from '../../shared/model/outcome.ts';
 import type { TimeWindow } from '../../shared/model/range.ts';
 import type { PageRange } from '../../shared/range/pageRange.ts';
@@ -7,11 +7,12 @@ import type { PageRange } from '../../shared/range/pageRange.ts';
 export interface Column {
   /** Start of the bucket in milliseconds since 1970. The first bucket may begin before the range, and the last end after it. */
   readonly at: number;
-  readonly failed: number;
-  readonly valid: number;
-  /** Queries, transactions in progress, and those with an unknown outcome. */
-  readonly other: number;
+  /** In the order of `STACKED`. */
+  readonly rates: readonly number[];
 }
+
+/** From the bottom of a bar to its top. Failures come first, because the axis makes even a few of them visible. */
+export const STACKED: readonly TxState[] = ['lost', 'rejected', 'invalid', 'valid', 'query', 'in_progress', 'unknown'];
 
 /** A bar that has only just begun would show a random rate. */
 const LEAST_PART = 0.25;
@@ -38,19 +39,16 @@ export function columnsOf(
       observedMs({ from: Math.max(at, from), to: Math.min(at + bucketMs, to) }, observed),
     );
     const counts = states.get(at) ?? {};
-    const { valid = 0, query = 0, in_progress: open = 0, unknown = 0 } = counts;
-    const perSecond = (count: number) => (count * 1000) / ms;
-    columns.push({
-      at,
-      failed: perSecond(countFailed(counts)),
-      valid: perSecond(valid),
-      other: perSecond(query + open + unknown),
-    });
+    columns.push({ at, rates: STACKED.map((state) => ((counts[state] ?? 0) * 1000) / ms) });
   }
   return columns;
 }
 
-export const totalOf = ({ failed, valid, other }: Column): number => failed + valid + other;
+/** The height of a bar up to and including a layer. */
+export const heightOf = ({ rates }: Column, layer: number): number =>
+  rates.slice(0, layer + 1).reduce((sum, rate) => sum + rate, 0);
+
+export const totalOf = (column: Column): number => heightOf(column, STACKED.length);
 
 /** Counts of all transactions of a range. */
 export interface Totals {

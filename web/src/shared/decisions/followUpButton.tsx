@@ -1,8 +1,7 @@
-import { Button } from 'antd';
+import { Button, Segmented } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import type { FollowUpState, Subject } from '../api/types.ts';
-import { Choice } from '../parts/choice.tsx';
 import { useMayOperate } from '../session/useSession.ts';
 import { DecisionDialog } from './decisionDialog.tsx';
 import { DecisionHistory } from './decisionHistory.tsx';
@@ -74,8 +73,8 @@ export function FollowUpDialog({ subject, onClose }: { readonly subject: Subject
         </>
       }
     >
-      <Choice
-        label={text('state')}
+      <Segmented
+        aria-label={text('state')}
         value={state}
         options={FOLLOW_UP_STATES.map((value) => ({ value, label: text(value) }))}
         onChange={setChosen}

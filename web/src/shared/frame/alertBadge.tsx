@@ -1,3 +1,4 @@
+import { Tag } from 'antd';
 import { useAlerts, useAlertsWatched } from '../api/monitoring.ts';
 import { ALERT_SYMBOLS, alertCount } from '../model/alerts.ts';
 import { severityWord } from '../model/outcome.ts';
@@ -14,9 +15,9 @@ export function AlertBadge() {
   if (alerts.isError) {
     const { title, detail } = problemWords(alerts.error.problem);
     return (
-      <span className="alert-badge unknown" title={detail ?? title}>
+      <Tag className="alert-badge unknown" title={detail ?? title}>
         ?<span className="visually-hidden">{text('alertsFailed')}</span>
-      </span>
+      </Tag>
     );
   }
   if (alerts.data === undefined) {
@@ -25,14 +26,14 @@ export function AlertBadge() {
   if (watched === false) {
     const unknown = text(isLimited ? 'noneMonitored' : 'notMonitored');
     return (
-      <span className="alert-badge none" title={unknown}>
+      <Tag className="alert-badge none" title={unknown}>
         –<span className="visually-hidden"> {unknown}</span>
-      </span>
+      </Tag>
     );
   }
   const { count, gravest } = alertCount(alerts.data.items);
   return (
-    <span className={`alert-badge ${gravest ?? 'none'}`} data-count={count}>
+    <Tag className={`alert-badge ${gravest ?? 'none'}`} data-count={count}>
       {gravest !== null && <span aria-hidden="true">{ALERT_SYMBOLS[gravest]} </span>}
       {count}
       <span className="visually-hidden">
@@ -40,6 +41,6 @@ export function AlertBadge() {
           ? text(isLimited ? 'activeVisible' : 'active')
           : text('activeWithSeverity', { severity: severityWord(gravest) })}
       </span>
-    </span>
+    </Tag>
   );
 }

@@ -1,3 +1,4 @@
+import { Tag } from 'antd';
 import { useStatus } from '../api/incidents.ts';
 import { incidentTexts } from '../incidents/texts.ts';
 
@@ -7,9 +8,9 @@ export function IncidentBadge() {
   const { data, isError } = useStatus();
   if (isError) {
     return (
-      <span className="incident-badge" title={text('notLoaded')}>
+      <Tag className="incident-badge" title={text('notLoaded')}>
         ?<span className="visually-hidden"> {text('notLoaded')}</span>
-      </span>
+      </Tag>
     );
   }
   const open = data?.open ?? [];
@@ -18,9 +19,9 @@ export function IncidentBadge() {
   }
   const isGrave = open.some(({ severity }) => severity !== 'warning');
   return (
-    <span className={`incident-badge ${isGrave ? 'critical' : 'warning'}`} data-count={open.length}>
+    <Tag className={`incident-badge ${isGrave ? 'critical' : 'warning'}`} data-count={open.length}>
       <span aria-hidden="true">{open.length}</span>
       <span className="visually-hidden">{text('openCount', { count: open.length })}</span>
-    </span>
+    </Tag>
   );
 }

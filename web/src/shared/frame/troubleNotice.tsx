@@ -1,5 +1,6 @@
 import { useServerHealth } from '../api/health.ts';
 import { serverText } from '../model/serverText.ts';
+import { ErrorAlert } from '../parts/errorAlert.tsx';
 import { frameTexts } from './texts.ts';
 
 /** Problems that do not keep records from being collected and shown. */
@@ -11,15 +12,9 @@ export function TroubleNotice() {
   const { troubles, isGone } = useServerHealth();
   if (isGone) {
     return (
-      <div className="inline-error" role="alert">
-        <p>
-          <b>
-            <span aria-hidden="true">✘ </span>
-            {text('gone')}
-          </b>{' '}
-          <span>{text('outdated')}</span>
-        </p>
-      </div>
+      <ErrorAlert>
+        <b>{text('gone')}</b> <span>{text('outdated')}</span>
+      </ErrorAlert>
     );
   }
   if (troubles.length === 0) {
@@ -30,14 +25,9 @@ export function TroubleNotice() {
   );
   const isComplete = troubles.every(({ component }) => HARMLESS_TO_DATA.has(component));
   return (
-    <div className="inline-error" role="alert">
-      <p>
-        <b>
-          <span aria-hidden="true">✘ </span>
-          {text('unhealthy')}
-        </b>{' '}
-        <span>{text(isComplete ? 'troublesOnly' : 'troubles', { troubles: reasons.join('; ') })}</span>
-      </p>
-    </div>
+    <ErrorAlert>
+      <b>{text('unhealthy')}</b>{' '}
+      <span>{text(isComplete ? 'troublesOnly' : 'troubles', { troubles: reasons.join('; ') })}</span>
+    </ErrorAlert>
   );
 }

@@ -16,6 +16,10 @@ test('each state has its own word, and is never told by its colour alone', () =>
   expect(codeLook('SOMETHING_NEW').plain).toBe('Invalid: the peers marked it SOMETHING_NEW. Nothing was written.');
 });
 
+test('no two states share a symbol', () => {
+  expect(new Set(TX_STATES.map((state) => stateLook(state).symbol)).size).toBe(TX_STATES.length);
+});
+
 test('an unknown outcome names what to fetch', () => {
   const block = { number: 42, hash: null, index: 0 };
   const unknown = { state: 'unknown', code: null } as const;

@@ -8,6 +8,8 @@ export type Tone = 'good' | 'bad' | 'unknown';
 export type OutcomeTone = Tone | 'calm';
 
 export interface Outcome {
+  /** Each has its own symbol, colour and shape of tag. */
+  readonly state: TxState;
   readonly tone: OutcomeTone;
   readonly symbol: string;
   readonly label: string;
@@ -21,8 +23,8 @@ const STATE_LOOKS: Readonly<Record<TxState, Pick<Outcome, 'tone' | 'symbol'>>> =
   in_progress: { tone: 'calm', symbol: '…' },
   valid: { tone: 'good', symbol: '✔' },
   invalid: { tone: 'bad', symbol: '✘' },
-  rejected: { tone: 'bad', symbol: '✘' },
-  lost: { tone: 'bad', symbol: '✘' },
+  rejected: { tone: 'bad', symbol: '⊘' },
+  lost: { tone: 'bad', symbol: '⚠' },
   query: { tone: 'calm', symbol: '○' },
   unknown: { tone: 'unknown', symbol: '?' },
 };
@@ -40,6 +42,7 @@ export const countSubmitted = (states: Readonly<Partial<Record<TxState, number>>
 
 /** The outcome for a state without a transaction, as in a filter. */
 export const stateLook = (state: TxState): Outcome => ({
+  state,
   ...STATE_LOOKS[state],
   label: text(state),
   plain: text(`${state}_plain`),
@@ -51,11 +54,11 @@ export function codeLook(code: string): Outcome {
     return stateLook('valid');
   }
   if (code === 'NONE') {
-    return { tone: 'unknown', symbol: '○', label: text('noCode'), plain: text('noCodePlain') };
+    return { state: 'unknown', tone: 'unknown', symbol: '–', label: text('noCode'), plain: text('noCodePlain') };
   }
   const reason = reasonOf(code) ?? text('otherCode', { code });
   return {
-    ...STATE_LOOKS.invalid,
+    ...stateLook('invalid'),
     label: text('invalidWith', { code }),
     plain: text('invalidBecause', { reason }),
   };

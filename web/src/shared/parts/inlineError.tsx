@@ -1,6 +1,7 @@
 import { Button } from 'antd';
 import type { ApiError } from '../api/client.ts';
 import { problemWords } from '../model/problemWords.ts';
+import { ErrorAlert } from './errorAlert.tsx';
 import { partsTexts } from './texts.ts';
 
 interface Props {
@@ -17,20 +18,18 @@ export function InlineError({ error: { problem }, onRetry, rest }: Props) {
   // Names the server that did not respond, instead of all possible ones.
   const told = problem.code === 'monitoring_unavailable' && detail !== undefined && detailLanguage === undefined;
   return (
-    <div className="inline-error" role="alert">
-      <p>
-        <b>
-          <span aria-hidden="true">✘ </span>
-          {told ? detail : title}
-        </b>
-        {!told && detail && <span lang={detailLanguage}> {detail}</span>}
-        {rest && <span className="muted"> {rest}</span>}
-      </p>
-      {onRetry && (
-        <Button size="small" onClick={onRetry}>
-          {text('tryAgain')}
-        </Button>
-      )}
-    </div>
+    <ErrorAlert
+      action={
+        onRetry && (
+          <Button size="small" onClick={onRetry}>
+            {text('tryAgain')}
+          </Button>
+        )
+      }
+    >
+      <b>{told ? detail : title}</b>
+      {!told && detail && <span lang={detailLanguage}> {detail}</span>}
+      {rest && <span className="muted"> {rest}</span>}
+    </ErrorAlert>
   );
 }

@@ -1,4 +1,4 @@
-import { Choice } from '../parts/choice.tsx';
+import { Segmented } from 'antd';
 import { usePutAddress } from '../parts/usePutAddress.ts';
 import type { Against } from './pageRange.ts';
 import './range.css';
@@ -13,8 +13,8 @@ export function AgainstChoice({ against }: { readonly against: Against }) {
       <span className="muted" aria-hidden="true">
         {text('against')}
       </span>
-      <Choice
-        label={text('against')}
+      <Segmented<Against>
+        aria-label={text('against')}
         value={against}
         options={[
           { value: 'day', label: text('againstDay') },

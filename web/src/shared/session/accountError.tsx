@@ -1,4 +1,5 @@
 import type { ApiError } from '../api/client.ts';
+import { ErrorAlert } from '../parts/errorAlert.tsx';
 import { InlineError } from '../parts/inlineError.tsx';
 import { useNow } from '../parts/useNow.ts';
 import { fieldTexts } from './fieldTexts.ts';
@@ -9,20 +10,14 @@ export function AccountError({ error }: { readonly error: ApiError }) {
   const { code, issues } = error.problem;
   if (code === 'too_many_attempts') {
     return (
-      <p className="inline-error">
-        <span>
-          <b role="alert">{text('tooManyAttempts')}</b> {error.retryAt !== null && <Wait until={error.retryAt} />}
-        </span>
-      </p>
+      <ErrorAlert role="none">
+        <b role="alert">{text('tooManyAttempts')}</b> {error.retryAt !== null && <Wait until={error.retryAt} />}
+      </ErrorAlert>
     );
   }
   const path = issues?.[0]?.path;
   if (path === 'password' || path === 'name') {
-    return (
-      <p className="inline-error" role="alert">
-        {text(path === 'name' ? 'badName' : 'badPassword')}
-      </p>
-    );
+    return <ErrorAlert>{text(path === 'name' ? 'badName' : 'badPassword')}</ErrorAlert>;
   }
   return <InlineError error={error} />;
 }
