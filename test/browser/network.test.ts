@@ -68,10 +68,11 @@ afterEach(() => opened[Symbol.asyncDispose]());
 
 const at = (path: string) => `${ftl.url.replace(/\/$/, '')}${path}`;
 
+/** With every node and call. */
 async function open(query = '', options: BrowserContextOptions = {}): Promise<void> {
   opened = await openPage(browser, ftl.url, options);
   ({ page } = opened);
-  await page.goto(at(`/network${query}`));
+  await page.goto(at(`/network${query === '' ? '?' : `${query}&`}open=all`));
   await page.locator('.graph[data-fitted="true"]').waitFor();
 }
 
@@ -138,13 +139,16 @@ async function drawsOnly(kind: string): Promise<void> {
 }
 
 describe('the network', () => {
-  test('opens from the menu and draws every node, with edges that match the API’s counts', async () => {
+  test('opens from the menu and unfolds to every node, with edges that match the API’s counts', async () => {
     opened = await openPage(browser, ftl.url);
     ({ page } = opened);
     await page.goto(ftl.url);
     await openEntry(page, 'Network');
     await page.locator('.graph[data-fitted="true"]').waitFor();
+    await expect.poll(() => stateOf('organization Org9MSP'), { timeout: 20_000 }).toEqual(['health-unreachable']);
+    await page.getByRole('button', { name: 'unfold all' }).click();
     await drawsWhatTheApiTells();
+    await page.locator('.graph[data-fitted="true"]').waitFor();
     const { nodes, edges } = await graph();
     const known = (await (await fetch(at('/api/v1/nodes'))).json()) as { items: { id: string; kind: string }[] };
     // The one at whose address nothing listens is known, too, once FTL has put that on record.
@@ -209,7 +213,7 @@ describe('the network', () => {
       'peer0.org1.example.com': 'peer',
     });
     await page.goto(
-      at('/network?until=2026-11-21T00:23:15.000Z&from=2026-11-21T00:22:45.000Z&to=2026-11-21T00:23:15.000Z'),
+      at('/network?open=all&until=2026-11-21T00:23:15.000Z&from=2026-11-21T00:22:45.000Z&to=2026-11-21T00:23:15.000Z'),
     );
     await expect.poll(captions).toMatchObject({
       'orderer2.example.com': 'orderer',

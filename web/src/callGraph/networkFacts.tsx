@@ -5,18 +5,27 @@ import { NodeHealthWords } from '../shared/parts/nodeHealthWords.tsx';
 import { type Call, errorShare, type Participant } from './model/calls.ts';
 import { formatShare, kindWord, pointWords } from './model/callWords.ts';
 import { type Leading, leadingLines } from './model/leading.ts';
+import type { Way } from './model/networkPicture.ts';
 import { networkTexts } from './texts.ts';
+
+export type Line = Pick<Way, 'kind' | 'from' | 'to' | 'isPair'>;
 
 interface CallFactsProps {
   /** Statistics of the selected time range; null without calls. */
   readonly call: Call | null;
-  readonly line: Pick<Call, 'kind' | 'from' | 'to'>;
+  readonly line: Line;
   readonly names: ReadonlyMap<string, string>;
 }
 
-/** The details of a line. */
+/** The details of a line; for a pair, those of each kind and direction. */
 export function CallFacts({ call, line, names }: CallFactsProps) {
   const text = networkTexts.useText();
+  if (call?.parts !== undefined) {
+    return call.parts.map((part) => <CallFacts key={part.key} call={part} line={part} names={names} />);
+  }
+  if (line.isPair === true) {
+    return <p>{text('noCalls')}</p>;
+  }
   return (
     <dl className="facts">
       <dt>{kindWord(line.kind)}</dt>

@@ -4,12 +4,12 @@ import { GraphCanvas, type Hovered } from '../shared/graph/graphCanvas.tsx';
 import { healthState } from '../shared/graph/graphElements.ts';
 import { PointerCard } from '../shared/graph/pointerCard.tsx';
 import { healthLook } from '../shared/model/health.ts';
-import { organisation } from '../shared/model/names.ts';
 import { modelTexts } from '../shared/model/texts.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { PALETTES, useDark } from '../shared/theme.ts';
 import { type Call, errorShare, type Participant } from './model/calls.ts';
 import { formatShare, kindWord } from './model/callWords.ts';
+import { foldName } from './model/folding.ts';
 import type { Leading } from './model/leading.ts';
 import { countsText, type NetworkPicture, networkLooks } from './model/networkPicture.ts';
 import { CallFacts, NodeFacts } from './networkFacts.tsx';
@@ -35,6 +35,8 @@ interface Props {
   /** Called with the MSP ID when a folded organisation or the area of an open one is clicked. */
   readonly onFold: (msp: string) => void;
 }
+
+type Counted = Exclude<Participant['kind'], 'organization'>;
 
 /** Number of lines in the text for screen readers. The table contains all of them. */
 const MOST_SPOKEN = 12;
@@ -78,7 +80,8 @@ export function NetworkGraph({ picture, calls, leading, health, chosen, onChoose
       drawing={drawing}
       size={picture}
       minHeight={300}
-      maxHeight={760}
+      // A folded graph keeps the size of its labels, and the page scrolls.
+      maxHeight={picture.nodes.some(({ participant }) => participant.kind === 'organization') ? 2400 : 760}
       label={spoken()}
       states={states}
       data={data}
@@ -98,9 +101,8 @@ export function NetworkGraph({ picture, calls, leading, health, chosen, onChoose
 
   function spoken(): string {
     const folded = picture.nodes.flatMap(({ participant: { counts } }) => counts ?? []);
-    const inFolded = (kind: Participant['kind']) =>
-      folded.reduce((sum, { peers, clients }) => sum + (kind === 'peer' ? peers : kind === 'client' ? clients : 0), 0);
-    const count = (kind: Participant['kind']) =>
+    const inFolded = (kind: Counted) => folded.reduce((sum, counts) => sum + counts[`${kind}s`], 0);
+    const count = (kind: Counted) =>
       picture.nodes
         .filter(({ participant }) => participant.kind === kind)
         .reduce((sum, { participant }) => sum + Math.max(1, participant.together.length), 0) + inFolded(kind);
@@ -109,17 +111,18 @@ export function NetworkGraph({ picture, calls, leading, health, chosen, onChoose
       return one === undefined ? [] : [`${name} ${healthLook(one.health).word}`];
     });
     const leaders = picture.nodes.filter(({ id }) => leading.get(id)?.some(({ last }) => last)).map(({ name }) => name);
+    const between = calls.filter(({ from, to }) => from !== to);
     const comma = modelTexts.text('comma');
     return [
       text('spoken', {
         peers: count('peer'),
         orderers: count('orderer'),
         clients: count('client'),
-        lines: calls.length,
+        lines: between.length,
       }),
       ...(leaders.length === 0 ? [] : [text('spokenLeaders', { names: leaders.join(comma) })]),
       ...(told.length === 0 ? [] : [text('spokenHealth', { nodes: told.join(comma) })]),
-      calls
+      between
         .slice(0, MOST_SPOKEN)
         .map((call) => callWords(call, names))
         .join(text('separator')),
@@ -136,7 +139,7 @@ export function NetworkGraph({ picture, calls, leading, health, chosen, onChoose
     if (node?.participant.counts !== undefined) {
       return (
         <>
-          <b>{organisation(node.participant.msp)}</b> {countsText(node.participant.counts)}
+          <b>{foldName(node.participant.msp ?? '')}</b> {countsText(node.participant.counts)}
           <p className="muted">{text('folded')}</p>
         </>
       );
@@ -145,8 +148,11 @@ export function NetworkGraph({ picture, calls, leading, health, chosen, onChoose
   }
 }
 
-function callWords({ from, to, kind, count, errors, medianUs }: Call, names: ReadonlyMap<string, string>): string {
-  return text('spokenCall', {
+function callWords(
+  { from, to, kind, count, errors, medianUs, parts }: Call,
+  names: ReadonlyMap<string, string>,
+): string {
+  return text(parts === undefined ? 'spokenCall' : 'spokenPair', {
     from: names.get(from) ?? from,
     to: names.get(to) ?? to,
     number: count,

@@ -2,7 +2,7 @@ import { HealthSigns } from '../shared/graph/healthSigns.tsx';
 import { networkTexts } from './texts.ts';
 
 /** The legend of the network graph. */
-export function NetworkLegend({ health }: { readonly health: boolean }) {
+export function NetworkLegend({ health, isFolded }: { readonly health: boolean; readonly isFolded: boolean }) {
   const text = networkTexts.useText();
   return (
     <span className="legend" aria-hidden="true">
@@ -10,7 +10,7 @@ export function NetworkLegend({ health }: { readonly health: boolean }) {
       <Line width={3} tone="good" words={text('noErrors')} />
       <Line width={3} tone="warn" words={text('fewErrors')} />
       <Line width={3} tone="bad" words={text('manyErrors')} />
-      <Line width={2} dash="8 5" words={text('gossip')} />
+      {isFolded ? <span>{text('pairLegend')}</span> : <Line width={2} dash="8 5" words={text('gossip')} />}
       <Line width={1.5} dash="2 5" words={text('noCallsLegend')} />
       <span>{text('leaderLegend')}</span>
       {health && <HealthSigns />}

@@ -1,6 +1,7 @@
 import type { EdgeData, GraphOptions, NodeData } from '@antv/g6';
 import type { GraphData } from '../shared/graph/graphCanvas.tsx';
 import { faceStyle, hullData, nodeStates, routeStyle, STILL } from '../shared/graph/graphElements.ts';
+import { LABEL_SIZE } from '../shared/graph/nodeSize.ts';
 import type { Palette } from '../shared/theme.ts';
 import type { ErrorTone } from './model/calls.ts';
 import type {
@@ -41,7 +42,7 @@ export function networkOptions(picture: NetworkPicture, palette: Palette): Graph
           haloStrokeOpacity: 0.45,
           haloLineWidth: 16,
           label: hasLabel,
-          labelFontSize: 11.5,
+          labelFontSize: LABEL_SIZE,
           labelFontWeight: 400,
           labelBackgroundStroke: palette.accent,
           labelBackgroundLineWidth: 1.5,
@@ -59,7 +60,7 @@ export function networkData(picture: NetworkPicture, looks: NetworkLooks, palett
   };
 }
 
-const QUIET_NODE: NodeLook = { caption: '', quiet: true };
+const QUIET_NODE: NodeLook = { caption: '', tone: 'none', quiet: true };
 const QUIET_LINE: LineLook = {
   width: 1,
   tone: 'none',
@@ -81,7 +82,7 @@ function nodeData({ id, name, participant, x, y }: PictureNode, look: NodeLook, 
       ),
       stroke: palette.line,
       lineWidth: 1.5,
-      labelFill: palette.muted,
+      labelFill: look.tone === 'none' ? palette.muted : toneColour(look.tone, palette),
       labelFontWeight: look.caption.startsWith('★') ? 700 : 400,
     },
   };
@@ -96,15 +97,19 @@ export const TONES = { none: 'good', few: 'warn', many: 'bad' } as const satisfi
 
 function edgeData({ way, route }: PictureLine, look: LineLook, palette: Palette): EdgeData {
   const colour = look.quiet ? palette.line : toneColour(look.tone, palette);
+  const leadsTo = (id: string) => (way.isPair === true ? (look.call?.parts ?? []) : [way]).some(({ to }) => to === id);
   const style = {
     ...routeStyle(route, palette),
     stroke: colour,
-    strokeOpacity: look.quiet ? 0.55 : 0.9,
+    strokeOpacity: look.quiet || (way.isPair === true && look.tone === 'none') ? 0.55 : 0.9,
     lineWidth: look.width,
     lineDash: look.quiet ? [2, 5] : way.gossip ? [9, 5] : 0,
     lineCap: 'butt',
-    endArrow: true,
+    endArrow: leadsTo(way.to),
     endArrowSize: 7 + look.width,
+    startArrow: leadsTo(way.from),
+    startArrowType: 'triangle',
+    startArrowSize: 7 + look.width,
     label: look.labelled,
     labelText: look.label,
     labelFill: look.tone === 'many' ? palette.bad : palette.text,

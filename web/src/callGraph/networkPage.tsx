@@ -4,6 +4,7 @@ import { useSearchParams } from 'react-router';
 import { useLeaders } from '../shared/api/leaders.ts';
 import { useHealthNow, useNodes } from '../shared/api/monitoring.ts';
 import { useNewest } from '../shared/api/recorded.ts';
+import type { Statistics } from '../shared/api/types.ts';
 import { FoldButtons } from '../shared/graph/foldButtons.tsx';
 import { readOpen, writeOpen } from '../shared/graph/openFolds.ts';
 import { worstHealth } from '../shared/model/health.ts';
@@ -14,11 +15,11 @@ import { useNow } from '../shared/parts/useNow.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { CallTable } from './callTable.tsx';
-import { callsOf, participantsOf } from './model/calls.ts';
-import { foldNetwork } from './model/folding.ts';
+import { type Call, callsOf, type Participant, participantsOf } from './model/calls.ts';
+import { type Folding, foldNetwork } from './model/folding.ts';
 import { withOrganizations } from './model/groupHealth.ts';
 import { leadingIn } from './model/leading.ts';
-import { countsText, namesOf } from './model/networkPicture.ts';
+import { countsText, MOST_LINES, namesOf } from './model/networkPicture.ts';
 import {
   firstPlayed,
   type NetworkRange,
@@ -30,6 +31,7 @@ import {
   windowOfSteps,
   writeNetworkRange,
 } from './model/networkRange.ts';
+import { drawnPairs, pairKey, pairsOf } from './model/pairs.ts';
 import { NetworkChoices, type Show, showOf } from './networkChoices.tsx';
 import { type Choice, NetworkGraph } from './networkGraph.tsx';
 import { NetworkLegend } from './networkLegend.tsx';
@@ -107,6 +109,30 @@ function choiceOf(params: URLSearchParams): Choice | null {
   return call === null ? null : { element: 'edge', id: call };
 }
 
+/** The calls of the chosen kind. A folded graph has one line for each pair of boxes. */
+function linesOf(
+  edges: Statistics['edges'],
+  participants: readonly Participant[],
+  show: Show,
+  asPairs: boolean,
+): Call[] {
+  const calls = callsOf(edges, participants).filter(({ kind }) => show === 'all' || kind === show);
+  return asPairs ? pairsOf(calls) : calls;
+}
+
+/** The box or line that contains a node or call which the table or an address selects. */
+function markedIn(drawnAs: Folding['drawnAs'], chosen: Choice | null, foldedCalls: readonly Call[]): Choice | null {
+  if (chosen?.element === 'node') {
+    return { element: 'node', id: drawnAs(chosen.id) };
+  }
+  const call = foldedCalls.find(({ key }) => key === chosen?.id);
+  if (call === undefined) {
+    return chosen;
+  }
+  const [from, to] = [drawnAs(call.from), drawnAs(call.to)];
+  return from === to ? { element: 'node', id: from } : { element: 'edge', id: pairKey(from, to) };
+}
+
 interface ViewProps {
   readonly channel: string | null;
   readonly show: Show;
@@ -119,7 +145,7 @@ interface ViewProps {
   /** Milliseconds since 1970. */
   readonly now: number;
   readonly put: (changes: Readonly<Record<string, string | null>>) => void;
-  /** The open organisations of a large network, as in the URL. */
+  /** The open organisations, as in the URL. */
   readonly open: string | null;
 }
 
@@ -148,27 +174,23 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
     const others = [...health.values()].filter(({ id }) => !(known ?? []).some((one) => one.id === id));
     return participantsOf([...told, ...others], allEdges ?? []);
   }, [known, health, allEdges, channel]);
-  const { participants: drawn, organizations } = useMemo(
-    () => foldNetwork(participants, readOpen(open)),
-    [participants, open],
-  );
-  const allCalls = callsOf(allEdges ?? [], drawn).filter(({ kind }) => show === 'all' || kind === show);
-  const picture = usePicture(drawn, allCalls);
+  const {
+    participants: drawn,
+    organizations,
+    drawnAs,
+  } = useMemo(() => foldNetwork(participants, readOpen(open)), [participants, open]);
+  const isFolded = drawn !== participants;
+  const allCalls = linesOf(allEdges ?? [], drawn, show, isFolded);
+  const picture = usePicture(drawn, isFolded ? drawnPairs(allCalls, drawn) : allCalls);
   const throughput = all.data?.statistics.throughput;
   const counts = useMemo(() => stepCounts(throughput ?? [], reach), [throughput, reach]);
   // Calls within a folded organisation are not omitted, but folded.
   const omitted = allCalls.filter(({ from, to }) => from !== to).length - picture.lines.length;
   const edges = shown.data?.statistics.edges;
-  const calls = useMemo(
-    () => callsOf(edges ?? [], participants).filter(({ kind }) => show === 'all' || kind === show),
-    [edges, participants, show],
-  );
+  const calls = useMemo(() => linesOf(edges ?? [], participants, show, false), [edges, participants, show]);
   const drawnCalls = useMemo(
-    () =>
-      drawn === participants
-        ? calls
-        : callsOf(edges ?? [], drawn).filter(({ kind }) => show === 'all' || kind === show),
-    [calls, edges, drawn, participants, show],
+    () => (isFolded ? linesOf(edges ?? [], drawn, show, true) : calls),
+    [calls, edges, drawn, isFolded, show],
   );
   const drawnHealth = useMemo(() => withOrganizations(health, drawn), [health, drawn]);
   const terms = leaders.data?.items;
@@ -209,6 +231,8 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
 
   const fold = (msp: string) => put({ open: writeOpen(organizations, msp), node: null, call: null });
 
+  const marked = useMemo(() => markedIn(drawnAs, chosen, isFolded ? calls : []), [drawnAs, chosen, isFolded, calls]);
+
   const failed = [all, part, nodes, leaders].find((one) => one.isError);
   const rows = calls.filter(({ from, to }) => chosen?.element !== 'node' || from === chosen.id || to === chosen.id);
   return (
@@ -244,16 +268,17 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
         <div className="network-main" aria-busy={!arrived}>
           <section className="panel" aria-labelledby="h-calls">
             <h2 id="h-calls" className="panel-title">
-              {text('callsBetween')} <NetworkLegend health={health.size > 0} />
+              {text('callsBetween')} <NetworkLegend health={health.size > 0} isFolded={isFolded} />
             </h2>
             <FoldButtons
-              folds={organizations.map(({ id, name, isOpen, peers, clients, nodes: own }) => ({
+              folds={organizations.map(({ id, name, isOpen, peers, clients, orderers, nodes: own }) => ({
                 id,
                 name,
                 isOpen,
-                contents: countsText({ peers, clients }),
+                contents: countsText({ peers, clients, orderers }),
                 health: worstHealth(own.flatMap((node) => health.get(node)?.health ?? [])),
               }))}
+              isWhole={!isFolded}
               onToggle={fold}
               onAll={(on) => put({ open: on ? 'all' : null, node: null, call: null })}
             />
@@ -265,19 +290,26 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
                 calls={drawnCalls}
                 leading={leading}
                 health={drawnHealth}
-                chosen={chosen}
+                chosen={marked}
                 onChoose={choose}
                 onFold={fold}
               />
             )}
-            {omitted > 0 && <p className="muted pad">{text('busiest', { drawn: picture.lines.length, omitted })}</p>}
+            {omitted > 0 && (
+              <p className="muted pad">
+                {text(isFolded && picture.lines.length < MOST_LINES ? 'busiestPairs' : 'busiest', {
+                  drawn: picture.lines.length,
+                  omitted,
+                })}
+              </p>
+            )}
           </section>
           <NetworkSide
             statistics={shown.data?.statistics}
             window={window}
             channel={channel}
             chosen={chosen}
-            calls={drawn === participants ? calls : [...drawnCalls, ...calls]}
+            calls={isFolded ? [...drawnCalls, ...calls] : calls}
             lines={picture.lines}
             participants={byId}
             names={names}

@@ -13,7 +13,7 @@ import type { Call, Participant } from './model/calls.ts';
 import { type Leading, leadingLines } from './model/leading.ts';
 import type { PictureLine } from './model/networkPicture.ts';
 import { outcomeCounts } from './model/outcomeCounts.ts';
-import { CallFacts, NodeFacts } from './networkFacts.tsx';
+import { CallFacts, type Line, NodeFacts } from './networkFacts.tsx';
 import type { Choice } from './networkGraph.tsx';
 import { networkTexts } from './texts.ts';
 import { Who } from './who.tsx';
@@ -92,7 +92,7 @@ function ChosenNode({ node, names, leading, health, ...time }: Props & { readonl
 const MOST_NAMED = 50;
 
 interface CallProps extends Props {
-  readonly line: Pick<Call, 'kind' | 'from' | 'to'>;
+  readonly line: Line;
   readonly call: Call | null;
 }
 
@@ -101,11 +101,12 @@ function ChosenCall({ line, call, names, participants, ...time }: CallProps) {
   const from = participants.get(line.from);
   // For a client, its own transactions; else those of the called node.
   const whose = from?.kind === 'client' && from.together.length === 0 ? line.from : line.to;
+  const isPair = line.isPair === true || call?.parts !== undefined;
   const isFolded = participants.get(whose)?.kind === 'organization';
   return (
     <section className="panel pad network-side" aria-labelledby="h-side">
       <h2 id="h-side">
-        <Who id={line.from} participants={participants} names={names} /> →{' '}
+        <Who id={line.from} participants={participants} names={names} /> {isPair ? '↔' : '→'}{' '}
         <Who id={line.to} participants={participants} names={names} />
       </h2>
       <CallFacts call={call} line={line} names={names} />

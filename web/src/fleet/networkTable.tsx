@@ -1,3 +1,4 @@
+import { Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { ListedNetwork } from '../shared/api/types.ts';
 import { VERDICT_SYMBOLS } from '../shared/incidents/incidentWords.ts';
@@ -174,9 +175,9 @@ function Figures({ figures, path, range, now }: FigureProps) {
 function Warning({ href, children }: { readonly href: string; readonly children: string }) {
   return (
     <p>
-      <a href={href} className="alert-badge warning">
+      <Tag href={href} className="alert-badge warning">
         <span aria-hidden="true">{ALERT_SYMBOLS.warning}</span> {children}
-      </a>
+      </Tag>
     </p>
   );
 }
@@ -207,8 +208,8 @@ function Alerts({ alerts }: { readonly alerts: NonNullable<ListedNetwork['figure
     return text(isLimited ? 'noVisibleAlerts' : 'noAlerts');
   }
   return active.map((severity) => (
-    <span key={severity} className={`alert-badge ${severity}`}>
+    <Tag key={severity} className={`alert-badge ${severity}`}>
       <span aria-hidden="true">{ALERT_SYMBOLS[severity]}</span> {text(severity, { count: alerts[severity] })}
-    </span>
+    </Tag>
   ));
 }

@@ -5,31 +5,31 @@ import { PointerCard } from '../shared/graph/pointerCard.tsx';
 import { completenessOf } from '../shared/model/completeness.ts';
 import { NodeHealthWords } from '../shared/parts/nodeHealthWords.tsx';
 import { EdgeFacts } from './edgeDetails.tsx';
-import type { Group } from './model/foldTrace.ts';
-import { identitiesOf } from './model/graphLayout.ts';
-import { edgeId } from './model/graphModel.ts';
+import { edgeId, type ModelNode } from './model/graphModel.ts';
 import { recordLine } from './model/recordLine.ts';
+import { namesOf } from './model/sentences.ts';
 import { roleWord } from './model/terms.ts';
 import { traceTexts } from './texts.ts';
 import { useRecords } from './traceQueries.ts';
 
 const MOST_RECORDS = 3;
+const MOST_MEMBERS = 20;
 
 interface Props {
   readonly trace: Trace;
   readonly hovered: Hovered;
-  /** The folded nodes under the pointer. */
-  readonly group: Group | null;
+  /** The box under the pointer. */
+  readonly drawn: ModelNode | undefined;
   readonly health: ReadonlyMap<string, HealthNow>;
 }
 
 /** The details of the hovered element. */
-export function HoverCard({ trace, hovered, group, health }: Props) {
+export function HoverCard({ trace, hovered, drawn, health }: Props) {
   const text = traceTexts.useText();
   const edge = trace.edges.find((one) => edgeId(one.seq) === hovered.id);
   const records = useRecords(trace, edge !== undefined);
   const own = records.data?.items.filter((item) => edge?.records.includes(item.id)) ?? [];
-  const identity = identitiesOf(trace).get(hovered.id);
+  const identity = drawn?.group === undefined ? drawn?.identity : undefined;
   const node = identity?.kind === 'peer' || identity?.kind === 'orderer';
   return (
     <PointerCard at={hovered}>
@@ -45,9 +45,16 @@ export function HoverCard({ trace, hovered, group, health }: Props) {
       {own.length > MOST_RECORDS && (
         <p className="hover-record muted">{text('moreRecords', { count: own.length - MOST_RECORDS })}</p>
       )}
-      {group !== null && (
+      {drawn?.group !== undefined && (
         <>
-          <b>{group.name}</b> {group.caption}
+          <b>{drawn.name}</b> {drawn.caption}
+          <p>
+            {drawn.members
+              .slice(0, MOST_MEMBERS)
+              .map((id) => namesOf(trace).get(id) ?? id)
+              .join(', ')}
+            {drawn.members.length > MOST_MEMBERS && ', …'}
+          </p>
           <p className="muted">{text('groupOpens')}</p>
         </>
       )}

@@ -15,8 +15,8 @@ import { spanTexts } from './spans/texts.ts';
 import { traceTexts } from './texts.ts';
 import { useSpans } from './traceQueries.ts';
 
-const LANE = 18;
-const ROW_PAD = 8;
+const LANE = 21;
+const ROW_PAD = 5;
 const AXIS = 24;
 /** Height of a line with a name or the correction of a clock above the bars. */
 const NAME_LINE = 15;
@@ -37,7 +37,7 @@ function stacked(rows: readonly Row[], isNarrow: boolean) {
     bottom = top + height;
     const middle = top + height / 2;
     const nameAt = isNarrow ? line + NAME_LINE : middle + (row.clockOffsetUs === null ? 4 : -1);
-    return { row, line, top, height, nameAt, clockAt: nameAt + 12 };
+    return { row, line, top, nameAt, clockAt: nameAt + 12 };
   });
   return { rows: placed, bottom };
 }
@@ -55,7 +55,6 @@ export function TimelineView({ trace, selected, until, onSelect }: Props) {
   const text = traceTexts.useText();
   const spanText = spanTexts.useText();
   const { data: spans = NO_SPANS, error } = useSpans(trace);
-  const timeline = useMemo(() => timelineOf(trace, spans.items.map(periodOf)), [trace, spans]);
   const names = useMemo(() => namesOf(trace), [trace]);
   const sentences = useMemo(
     () => new Map(sentencesOf(trace).map((sentence) => [sentence.seq, sentence.text])),
@@ -63,10 +62,11 @@ export function TimelineView({ trace, selected, until, onSelect }: Props) {
   );
   const box = useRef<HTMLDivElement>(null);
   const nameOf = (id: string) => names.get(id) ?? id;
-  const longest = Math.max(0, ...timeline.rows.map(({ id }) => lettersIn(nameOf(id))));
+  const longest = Math.max(0, ...trace.edges.map(({ to }) => lettersIn(nameOf(to))));
   const space = timelineSpace(useWidth(box) || USUAL_WIDTH, longest);
   const { width, left: axisLeft, right: axisRight, isNarrow } = space;
   const inner = axisRight - axisLeft;
+  const timeline = useMemo(() => timelineOf(trace, spans.items.map(periodOf), inner), [trace, spans, inner]);
   const x = (share: number) => axisLeft + share * inner;
   const { rows, bottom: y } = stacked(timeline.rows, isNarrow);
   const gaps = timeline.folds.map((fold) =>
@@ -80,6 +80,7 @@ export function TimelineView({ trace, selected, until, onSelect }: Props) {
     const room = lanes === 1 ? LANE - 4 : LANE - 5;
     const on = bar.seq === selected;
     const label = sentences.get(bar.seq) ?? text('handOver', { seq: bar.seq });
+    const wordsAt = { inside: left + 6, after: left + long + 5, before: left - 9 }[bar.side];
     const choose = () => onSelect(on ? null : bar.seq);
     return (
       <g
@@ -100,7 +101,7 @@ export function TimelineView({ trace, selected, until, onSelect }: Props) {
         }}
       >
         <title>{label}</title>
-        <rect className="bar-hit" x={left - 4} y={barTop - 3} width={long + 26} height={room + 6} />
+        <rect className="bar-hit" x={left - 4} y={barTop - 3} width={long + 12} height={room + 6} />
         {bar.kind === 'work' ? (
           <rect className="bar-fill" x={left} y={barTop} width={long} height={room} rx="2" />
         ) : (
@@ -110,8 +111,8 @@ export function TimelineView({ trace, selected, until, onSelect }: Props) {
           />
         )}
         {bar.critical && <rect className="critical" x={left - 1} y={barTop + room + 2} width={long + 2} height="2" />}
-        <text x={left + (bar.kind === 'mark' ? 9 : long + 4)} y={barTop + room - 3}>
-          {bar.seq}
+        <text className={bar.side} x={wordsAt} y={barTop + room - 4}>
+          {bar.words}
         </text>
       </g>
     );
@@ -171,7 +172,7 @@ export function TimelineView({ trace, selected, until, onSelect }: Props) {
                 <title>{text('gap', { duration: formatDuration(fold.durationUs) })}</title>
               </g>
             ))}
-            {rows.map(({ row, line, top, height, nameAt, clockAt }) => (
+            {rows.map(({ row, line, top, nameAt, clockAt }) => (
               <g key={row.id}>
                 <line className="row-line" x1="0" x2={width} y1={line} y2={line} />
                 <text className="row-name" x="8" y={nameAt}>
@@ -195,8 +196,12 @@ export function TimelineView({ trace, selected, until, onSelect }: Props) {
                       height={row.lanes * LANE - 8}
                     />
                     <title>{wait.label}</title>
-                    {(wait.to - wait.from) * inner > wait.label.length * 6 + 40 && (
-                      <text className="wait-label" x={(x(wait.from) + x(wait.to)) / 2} y={top + height / 2 + 4}>
+                    {wait.lane !== null && (
+                      <text
+                        className="wait-label"
+                        x={(x(wait.from) + x(wait.to)) / 2}
+                        y={top + ROW_PAD + wait.lane * LANE + 15}
+                      >
                         {wait.label}
                       </text>
                     )}

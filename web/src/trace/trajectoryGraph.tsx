@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import type { HealthNow } from '../shared/api/monitoring.ts';
 import type { Trace } from '../shared/api/types.ts';
-import { type Fold, FoldButtons } from '../shared/graph/foldButtons.tsx';
+import { FoldButtons } from '../shared/graph/foldButtons.tsx';
 import { readOpen, writeOpen } from '../shared/graph/openFolds.ts';
 import { GraphCanvas, type Hovered } from '../shared/graph/graphCanvas.tsx';
 import { healthState, isNode } from '../shared/graph/graphElements.ts';
@@ -10,12 +10,15 @@ import { healthLook, worstHealth } from '../shared/model/health.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { PALETTES, useDark } from '../shared/theme.ts';
 import { HoverCard } from './hoverCard.tsx';
-import { foldTrace } from './model/foldTrace.ts';
+import { isLarge, shownFolded } from './model/foldTrace.ts';
 import { graphModelOf } from './model/graphModel.ts';
-import { sentencesOf } from './model/sentences.ts';
+import { namesOf, sentencesOf } from './model/sentences.ts';
 import { reachedNodes } from './model/steps.ts';
 import { traceTexts } from './texts.ts';
 import { trajectoryOptions } from './trajectoryOptions.ts';
+
+/** A higher graph is scaled down. Up to here, the page scrolls, and the labels keep their size. Pixels. */
+const MAX_HEIGHT = 2400;
 
 interface Props {
   readonly trace: Trace;
@@ -40,25 +43,28 @@ export function TrajectoryGraph({ trace, selected, until, onSelect, health, onNo
   const [params] = useSearchParams();
   const put = usePutAddress();
   const open = params.get('open');
-  const folded = useMemo(() => foldTrace(trace, readOpen(open)), [trace, open]);
+  const folded = useMemo(() => shownFolded(trace, readOpen(open)), [trace, open]);
   const model = useMemo(() => graphModelOf(trace, folded), [trace, folded]);
-  const groups = [...folded.groups.values()];
+  const groups = folded?.groups ?? [];
   const options = useMemo(() => trajectoryOptions(model, palette), [model, palette]);
   const [hovered, setHovered] = useState<Hovered | null>(null);
 
   const states = useMemo(() => {
-    const edge = trace.edges.find((one) => one.seq === selected);
+    const steps = trace.edges.map((one) => ({
+      seq: one.seq,
+      ...(folded?.endsOf(one) ?? { from: one.from, to: one.to }),
+    }));
+    const edge = steps.find((one) => one.seq === selected);
     const found: Record<string, string[]> = {};
-    const reached = until === null ? null : new Set([...reachedNodes(trace.edges, until)].map(folded.drawnAs));
-    const touching = edge === undefined ? [] : [edge.from ?? edge.to, edge.to].map(folded.drawnAs);
+    const touching = edge === undefined ? [] : [edge.from, edge.to];
+    const reached = until === null ? null : reachedNodes(steps, until);
     for (const one of model.edges) {
       const active = hovered?.id === one.id ? ['active'] : [];
       const later = until !== null && one.edge.seq > until ? ['later'] : [];
       found[one.id] = selected !== null && one.steps.includes(selected) ? ['selected'] : [...later, ...active];
     }
     for (const node of model.nodes) {
-      const members = folded.groups.get(node.id)?.members ?? [node.id];
-      const state = worstHealth(members.flatMap((id) => health.get(id)?.health ?? []));
+      const state = worstHealth(node.members.flatMap((id) => health.get(id)?.health ?? []));
       const touched = touching.includes(node.id) ? ['selected'] : [];
       const later = reached === null || reached.has(node.id) ? [] : ['later'];
       found[node.id] = [...(state === undefined ? [] : [healthState(state)]), ...later, ...touched];
@@ -66,8 +72,8 @@ export function TrajectoryGraph({ trace, selected, until, onSelect, health, onNo
     return found;
   }, [model, folded, trace, selected, until, hovered?.id, health]);
 
-  const told = model.nodes.flatMap(({ id, name }) => {
-    const one = health.get(id);
+  const told = [...namesOf(trace)].flatMap(([id, name]) => {
+    const one = model.nodes.some(({ members }) => members.includes(id)) ? health.get(id) : undefined;
     return one === undefined ? [] : [`${name} ${healthLook(one.health).word}`];
   });
   const label = [
@@ -78,11 +84,12 @@ export function TrajectoryGraph({ trace, selected, until, onSelect, health, onNo
 
   const toggle = (id: string) => put({ open: writeOpen(groups, id) });
   function choose(id: string | null, element: 'node' | 'edge' | null): void {
-    if (id !== null && folded.groups.has(id)) {
-      toggle(id);
-    } else if (element === 'node') {
-      if (isNode(model.nodes.find((node) => node.id === id)?.identity.kind) && id !== null) {
-        onNode(id);
+    const node = element === 'node' ? model.nodes.find((one) => one.id === id) : undefined;
+    if (node?.group !== undefined) {
+      toggle(node.group);
+    } else if (node !== undefined) {
+      if (isNode(node.identity.kind)) {
+        onNode(node.identity.id);
       }
     } else {
       // Repeated clicks go through the steps of a folded edge.
@@ -90,31 +97,35 @@ export function TrajectoryGraph({ trace, selected, until, onSelect, health, onNo
       onSelect(steps[(steps.indexOf(selected ?? -1) + 1) % Math.max(1, steps.length)] ?? null);
     }
   }
-  const folds = groups.map(
-    ({ id, name, kind, members, caption, isOpen }): Fold => ({
-      id,
-      name,
-      isOpen,
-      contents: kind === 'orderer' ? text('groupOrderers', { of: members.length }) : caption,
-    }),
-  );
   return (
     <>
-      <FoldButtons folds={folds} onToggle={toggle} onAll={(all) => put({ open: all ? 'all' : null })} />
+      {isLarge(trace) && (
+        <FoldButtons
+          folds={groups}
+          isWhole={folded === null}
+          onToggle={toggle}
+          onAll={(all) => put({ open: all ? 'all' : null })}
+        />
+      )}
       <GraphCanvas
         options={options}
         // A full redraw, because another trace or colour scheme shares nothing with this one.
         drawing={`${trace.traceId} ${dark ? 'dark' : 'light'} ${open ?? ''}`}
         size={model}
         minHeight={260}
-        maxHeight={groups.length > 0 ? 860 : 640}
+        maxHeight={MAX_HEIGHT}
         label={label}
         states={states}
         onChoose={choose}
         onHover={setHovered}
       >
         {hovered !== null && (
-          <HoverCard trace={trace} group={folded.groups.get(hovered.id) ?? null} hovered={hovered} health={health} />
+          <HoverCard
+            trace={trace}
+            drawn={model.nodes.find(({ id }) => id === hovered.id)}
+            hovered={hovered}
+            health={health}
+          />
         )}
       </GraphCanvas>
     </>

@@ -1,5 +1,6 @@
 import type { EdgeData, GraphOptions, NodeData } from '@antv/g6';
 import { FONT, faceStyle, hullData, nodeStates, routeStyle, STILL } from '../shared/graph/graphElements.ts';
+import { LABEL_SIZE } from '../shared/graph/nodeSize.ts';
 import type { Palette } from '../shared/theme.ts';
 import { type GraphModel, hullId, type ModelEdge, type ModelNode } from './model/graphModel.ts';
 
@@ -23,7 +24,7 @@ export function trajectoryOptions(model: GraphModel, palette: Palette): GraphOpt
           haloStroke: palette.accent,
           haloStrokeOpacity: 0.35,
           haloLineWidth: 14,
-          labelFontSize: 11.5,
+          labelFontSize: LABEL_SIZE,
           labelFontWeight: (edge: EdgeData) => (edge.data?.['tone'] === 'bad' ? 600 : 400),
           labelBackgroundStroke: palette.accent,
           labelBackgroundLineWidth: 1.5,
@@ -49,7 +50,8 @@ const NODE_SHOWN = { strokeOpacity: 1, iconFillOpacity: 1, labelFillOpacity: 1 }
 const EDGE_SHOWN = { labelFillOpacity: 1, badgeFillOpacity: 1, badgeBackgroundFillOpacity: 1 };
 
 function nodeData(node: ModelNode, palette: Palette): NodeData {
-  const { name, caption, x, y, state } = node;
+  const { name, caption, x, y, state, tone } = node;
+  const result = tone === undefined ? undefined : palette[tone];
   const hollow = state !== 'seen';
   const colour = state === 'missing' ? palette.bad : hollow ? palette.unknown : palette.text;
   return {
@@ -60,10 +62,10 @@ function nodeData(node: ModelNode, palette: Palette): NodeData {
       ...faceStyle({ name, caption, kind: node.identity.kind, x, y, colour }, palette),
       ...NODE_SHOWN,
       fillOpacity: hollow ? 0 : 1,
-      stroke: hollow ? colour : palette.line,
+      stroke: hollow ? colour : (result ?? palette.line),
       lineWidth: hollow ? 2 : 1.5,
       lineDash: hollow ? [5, 4] : 0,
-      labelFill: hollow ? colour : palette.muted,
+      labelFill: hollow ? colour : (result ?? palette.muted),
     },
   };
 }
@@ -94,11 +96,11 @@ function edgeData({ id, edge, route, tone, label }: ModelEdge, palette: Palette)
     badgeText: String(edge.seq),
     badgePlacement: 'prefix',
     badgeFill: palette.panel,
-    badgeFontSize: 10.5,
+    badgeFontSize: LABEL_SIZE,
     badgeFontWeight: 700,
     badgeFontFamily: FONT,
     badgeBackgroundFill: colour,
-    badgePadding: [2, 6, 2, 6],
+    badgePadding: [1, 5, 1, 5],
     badgeCursor: 'pointer',
     zIndex: dock ? 4 : 2 + route.height,
   };

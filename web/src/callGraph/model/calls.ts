@@ -33,6 +33,14 @@ export interface Call {
   readonly invalid: number;
   /** Null if no duration is known. For several trace points or callers, the median of their medians, weighted by their counts. */
   readonly medianUs: number | null;
+  /** For the line of a pair in a folded graph: its calls of each kind and direction, busiest first. */
+  readonly parts?: readonly Call[];
+}
+
+export interface Counts {
+  readonly peers: number;
+  readonly clients: number;
+  readonly orderers: number;
 }
 
 export interface Participant {
@@ -43,7 +51,7 @@ export interface Participant {
   /** IDs of the identities that are shown as one participant: an organisation's clients, or all of it. `id` is then not an identity's ID. */
   readonly together: readonly string[];
   /** Of a folded organisation. */
-  readonly counts?: { readonly peers: number; readonly clients: number };
+  readonly counts?: Counts;
 }
 
 /** If an organisation has more clients, they are shown as one participant. */
@@ -186,7 +194,8 @@ export const errorShare = ({ count, errors }: Pick<Call, 'count' | 'errors'>): n
 /** Share of errors from which a line is marked as failing: one in twenty. */
 const MANY_ERRORS = 0.05;
 export type ErrorTone = 'none' | 'few' | 'many';
-export function errorTone(call: Pick<Call, 'count' | 'errors'>): ErrorTone {
-  const share = errorShare(call);
+/** For a pair, that of its worst part, so that many blocks do not hide failing proposals. */
+export function errorTone(call: Pick<Call, 'count' | 'errors' | 'parts'>): ErrorTone {
+  const share = Math.max(...(call.parts ?? [call]).map(errorShare));
   return share === 0 ? 'none' : share < MANY_ERRORS ? 'few' : 'many';
 }

@@ -1,65 +1,64 @@
+import type { OpenFolds } from '../../shared/graph/openFolds.ts';
 import { organisation } from '../../shared/model/names.ts';
-import type { Participant } from './calls.ts';
+import { networkTexts } from '../texts.ts';
+import type { Counts, Participant } from './calls.ts';
 
-/** From this number of participants on, organisations are folded. */
-const CROWD = 40;
+/** The ID of the orderers of all organisations, which are folded together because most lines lead to them. */
+export const ORDERING = 'ordering service';
 
-/** An organisation that can be folded into one box. */
-export interface Foldable {
-  /** Its MSP ID. */
+/** An organisation, or the ordering service, that can be folded into one box. */
+export interface Foldable extends Counts {
+  /** Its MSP ID, or `ORDERING`. */
   readonly id: string;
   readonly name: string;
   readonly isOpen: boolean;
-  readonly peers: number;
-  readonly clients: number;
-  /** IDs of its peers. */
+  /** IDs of its peers or orderers. */
   readonly nodes: readonly string[];
 }
 
 export interface Folding {
   /** Participants to draw. Those of a folded organisation are one participant of the kind `organization`. */
   readonly participants: readonly Participant[];
-  /** Empty if the network is small enough to show everything. */
   readonly organizations: readonly Foldable[];
+  /** The ID of the box that shows a participant. */
+  readonly drawnAs: (id: string) => string;
 }
 
-const idOf = (msp: string): string => `organization ${msp}`;
+const idOf = (fold: string): string => `organization ${fold}`;
 
-/**
- * In a large network, folds each organisation that is not open. Orderers stay, because most lines lead to them.
- * @param open MSP IDs, or `all`
- */
-export function foldNetwork(participants: readonly Participant[], open: ReadonlySet<string> | 'all'): Folding {
-  if (participants.length < CROWD) {
-    return { participants, organizations: [] };
-  }
-  const members = Map.groupBy(
-    participants.filter(({ kind, msp }) => kind !== 'orderer' && msp !== null),
-    ({ msp }) => msp ?? '',
-  );
+export const foldName = (fold: string): string =>
+  fold === ORDERING ? networkTexts.text('orderingBox') : (organisation(fold) ?? fold);
+
+/** Folds each organisation that is not open. Participants without a known organisation stay. */
+export function foldNetwork(participants: readonly Participant[], open: OpenFolds): Folding {
+  const members = Map.groupBy(participants, ({ kind, msp }) => (kind === 'orderer' ? ORDERING : msp));
   const organizations = [...members]
-    .filter(([, own]) => own.length > 1)
-    .map(([msp, own]): Foldable => {
-      const nodes = own.flatMap(({ kind, id }) => (kind === 'peer' ? [id] : []));
-      const clients = own.reduce((sum, { kind, together }) => sum + (kind === 'client' ? together.length || 1 : 0), 0);
-      const isOpen = open === 'all' || open.has(msp);
-      return { id: msp, name: organisation(msp) ?? msp, isOpen, peers: nodes.length, clients, nodes };
+    .flatMap(([id, own]): Foldable[] => {
+      const count = (wanted: Participant['kind']) =>
+        own.reduce((sum, { kind, together }) => sum + (kind === wanted ? together.length || 1 : 0), 0);
+      const counts = { peers: count('peer'), clients: count('client'), orderers: count('orderer') };
+      const nodes = own.flatMap((one) => (one.kind === 'client' ? [] : [one.id]));
+      return id === null ? [] : [{ id, name: foldName(id), isOpen: open === 'all' || open.has(id), nodes, ...counts }];
     })
-    .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-  const folded = new Set(organizations.filter(({ isOpen }) => !isOpen).map(({ id }) => id));
-  const isFolded = ({ kind, msp }: Participant) => kind !== 'orderer' && folded.has(msp ?? '');
+    .toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
+  const folded = organizations.filter(({ isOpen }) => !isOpen);
+  const boxes = new Map(folded.flatMap(({ id }) => (members.get(id) ?? []).map((one) => [one.id, idOf(id)] as const)));
+  const drawnAs = (id: string) => boxes.get(id) ?? id;
+  if (folded.length === 0) {
+    return { participants, organizations, drawnAs };
+  }
   return {
     participants: [
-      ...participants.filter((one) => !isFolded(one)),
-      ...organizations
-        .filter(({ isOpen }) => !isOpen)
-        .map(({ id: msp, peers, clients }): Participant => {
-          const together = (members.get(msp) ?? []).flatMap((one) =>
-            one.together.length > 0 ? one.together : [one.id],
-          );
-          return { id: idOf(msp), kind: 'organization', msp, together, counts: { peers, clients } };
-        }),
+      ...participants.filter(({ id }) => !boxes.has(id)),
+      ...folded.map(({ id, peers, clients, orderers }): Participant => {
+        const together = (members.get(id) ?? []).flatMap((one) => (one.together.length > 0 ? one.together : [one.id]));
+        return { id: idOf(id), kind: 'organization', msp: id, together, counts: { peers, clients, orderers } };
+      }),
     ],
     organizations,
+    drawnAs,
   };
 }
+
+export const isOrdering = ({ kind, msp }: Participant): boolean =>
+  kind === 'orderer' || (kind === 'organization' && msp === ORDERING);

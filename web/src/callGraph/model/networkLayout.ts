@@ -2,15 +2,8 @@ import { NODE_HEIGHT } from '../../shared/graph/nodeSize.ts';
 import { organisation } from '../../shared/model/names.ts';
 import { networkTexts } from '../texts.ts';
 import type { Participant } from './calls.ts';
+import { layoutFolded, type Placed } from './foldedLayout.ts';
 
-/** Position of a participant: the centre, in pixels at zoom 1. */
-export interface Placed {
-  readonly participant: Participant;
-  readonly x: number;
-  readonly y: number;
-  /** Hull that contains it; null without a known organisation. */
-  readonly hull: string | null;
-}
 export interface Hull {
   readonly id: string;
   readonly label: string;
@@ -28,8 +21,6 @@ interface Pitch {
 const WIDE: Pitch = { middle: 330, column: 236, row: 116, aside: 26 };
 /** For large networks, whose names are readable only when zoomed in. */
 const DENSE: Pitch = { middle: 290, column: 170, row: 68, aside: 14 };
-/** For folded organisations, whose boxes have no hulls. */
-const FOLDED: Pitch = { middle: 250, column: 160, row: 92, aside: 0 };
 const CROWD = 40;
 const BAND_GAP = 48;
 const LANE_GAP = 60;
@@ -57,8 +48,11 @@ export function layoutNetwork(participants: readonly Participant[]): {
   readonly placed: Placed[];
   readonly hulls: Hull[];
 } {
-  const isFolded = participants.length <= CROWD && participants.some(({ kind }) => kind === 'organization');
-  const pitch = isFolded ? FOLDED : participants.length > CROWD ? DENSE : WIDE;
+  const hulls: Hull[] = [];
+  if (participants.some(({ kind }) => kind === 'organization')) {
+    return { placed: layoutFolded(participants, hullOf), hulls };
+  }
+  const pitch = participants.length > CROWD ? DENSE : WIDE;
   const lanes = lanesOf(bandsOf(participants.filter(({ kind }) => kind !== 'orderer')), pitch);
   const ordering = [
     ...Map.groupBy(
@@ -67,7 +61,6 @@ export function layoutNetwork(participants: readonly Participant[]): {
     ),
   ];
   const placed: Placed[] = [];
-  const hulls: Hull[] = [];
   const middleHeight = heightOf(
     ordering.map(([, own]) => own.length),
     pitch,
@@ -87,8 +80,7 @@ export function layoutNetwork(participants: readonly Participant[]): {
     const from = inner[side] ?? 0;
     let edge = (height - laneHeight(bands, pitch)) / 2;
     for (const { msp, clients, peers, rows } of bands) {
-      // The box of a folded organisation has its name already.
-      const hull = peers.some(({ kind }) => kind === 'organization') ? null : hullOf(msp, '');
+      const hull = hullOf(msp, '');
       const put = (participant: Participant, column: number, row: number, of: number) => {
         const y = edge + ((rows - of) / 2 + row) * pitch.row;
         const x = from + column * pitch.column + (of > 2 && row % 2 === 1 ? pitch.aside : 0);
@@ -136,7 +128,7 @@ const laneWidth = (bands: readonly Band[], pitch: Pitch) =>
 function bandsOf(participants: readonly Participant[]): Band[] {
   const bands = [...Map.groupBy(participants, ({ msp }) => msp ?? '')].map(([msp, own]): Band => {
     const clients = own.filter(({ kind }) => kind === 'client');
-    const peers = own.filter(({ kind }) => kind === 'peer' || kind === 'organization');
+    const peers = own.filter(({ kind }) => kind === 'peer');
     const columns = columnsOf(peers);
     const rows = Math.max(1, clients.length, Math.ceil(peers.length / Math.max(1, columns)));
     return { msp, clients, peers, rows, columns: columns + (clients.length > 0 ? 1 : 0) };

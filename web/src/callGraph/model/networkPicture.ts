@@ -1,21 +1,35 @@
-import { pointAt, type Route, routeEdges } from '../../shared/graph/edgeRoutes.ts';
-import { NODE_HEIGHT, NODE_WIDTH } from '../../shared/graph/nodeSize.ts';
-import { displayNames, organisation } from '../../shared/model/names.ts';
+import { type Route, routeEdges } from '../../shared/graph/edgeRoutes.ts';
+import { graphSize } from '../../shared/graph/graphSize.ts';
+import { displayNames } from '../../shared/model/names.ts';
+import { modelTexts } from '../../shared/model/texts.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { networkTexts } from '../texts.ts';
-import { type Call, type CallKind, type ErrorTone, errorShare, errorTone, type Participant } from './calls.ts';
+import {
+  type Call,
+  type CallKind,
+  type Counts,
+  type ErrorTone,
+  errorShare,
+  errorTone,
+  type Participant,
+} from './calls.ts';
 import { formatShare } from './callWords.ts';
+import type { Placed } from './foldedLayout.ts';
+import { foldName } from './folding.ts';
 import type { Leading } from './leading.ts';
-import { type Hull, layoutNetwork, type Placed } from './networkLayout.ts';
+import { type Hull, layoutNetwork } from './networkLayout.ts';
+import { pairKey } from './pairs.ts';
 
 const { text } = networkTexts;
 
 /** Only the busiest calls are drawn. The table contains all of them. */
-const MOST_LINES = 240;
+export const MOST_LINES = 240;
 
 /** The parts of a call that do not change with its statistics. */
 export interface Way extends Pick<Call, 'key' | 'kind' | 'from' | 'to'> {
   readonly gossip: boolean;
+  /** Whether it stands for calls of all kinds in both directions. */
+  readonly isPair?: true;
   /** A text as long as its label, for which the routes leave space. */
   readonly sample: string;
 }
@@ -46,9 +60,20 @@ export function waysOf(calls: readonly Call[]): Way[] {
   return calls
     .filter(({ from, to }) => from !== to)
     .slice(0, MOST_LINES)
-    .map(({ key, kind, from, to, points, errors, medianUs }): Way => {
+    .map(({ key, kind, from, to, points, errors, medianUs, parts }): Way => {
       const sample = `${medianUs === null ? '000×' : '0.00 ms'}${errors === 0 ? '' : ' ✘ 00 %'}`;
-      return { key, kind, from, to, gossip: points.includes('gossip'), sample };
+      // The kind of a pair's busiest part may change, and the graph must not be drawn again for that.
+      return parts === undefined
+        ? { key, kind, from, to, gossip: points.includes('gossip'), sample }
+        : {
+            key,
+            kind: 'proposals',
+            from,
+            to,
+            gossip: false,
+            sample: errors === 0 ? '000×' : '000× ✘ 000',
+            isPair: true,
+          };
     })
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));
 }
@@ -70,16 +95,14 @@ export function networkPictureOf(participants: readonly Participant[], ways: rea
     const way = drawn[route.seq];
     return way === undefined ? [] : [{ way, route }];
   });
-  // Lines that bend around others may need more room than the nodes.
-  const bends = lines.flatMap(({ route }) => [0.25, 0.5, 0.75].map((ratio) => pointAt(route, ratio)));
-  const xs = [...nodes.map(({ x }) => x), ...bends.map(([x]) => x)];
-  const ys = [...nodes.map(({ y }) => y), ...bends.map(([, y]) => y)];
   return {
     nodes,
     lines,
     hulls,
-    width: Math.max(0, ...xs) - Math.min(0, ...xs) + NODE_WIDTH + 90,
-    height: Math.max(0, ...ys) - Math.min(0, ...ys) + NODE_HEIGHT + 110,
+    ...graphSize(
+      nodes,
+      lines.map(({ route }) => route),
+    ),
   };
 
   /** Routes the shortest lines first. They are straight, and the longer ones can bend around them. */
@@ -101,7 +124,7 @@ export function namesOf(participants: readonly Participant[]): Map<string, strin
   const names = displayNames(participants.filter(({ together }) => together.length === 0).map(({ id }) => id));
   for (const { id, kind, msp, together } of participants) {
     if (kind === 'organization') {
-      names.set(id, `▸ ${organisation(msp) ?? msp}`);
+      names.set(id, `▸ ${foldName(msp ?? '')}`);
     } else if (together.length > 0) {
       names.set(id, text('countClients', { number: together.length }));
     }
@@ -123,6 +146,8 @@ export interface LineLook {
 }
 export interface NodeLook {
   readonly caption: string;
+  /** Of the calls within a folded organisation. */
+  readonly tone: ErrorTone;
   readonly quiet: boolean;
 }
 export interface NetworkLooks {
@@ -134,8 +159,11 @@ export interface NetworkLooks {
 
 /** If there are more lines, only those with errors or under the pointer have labels. */
 const MOST_LABELS = 80;
+const MOST_PAIR_LABELS = 24;
 const THIN = 1.2;
 const WIDE = 9;
+/** Many pairs are about equally busy, and as many wide lines would fill the graph. */
+const WIDE_PAIR = 4;
 
 /** The appearance of the graph in a part of its time range, to which `calls` belong. */
 export function networkLooks(
@@ -145,7 +173,8 @@ export function networkLooks(
 ): NetworkLooks {
   const now = new Map(calls.map((call) => [call.key, call]));
   const most = Math.max(1, ...lines.map(({ way: { key } }) => now.get(key)?.count ?? 0));
-  const few = lines.filter(({ way: { key } }) => now.has(key)).length <= MOST_LABELS;
+  const isFolded = lines.some(({ way }) => way.isPair === true);
+  const few = lines.filter(({ way: { key } }) => now.has(key)).length <= (isFolded ? MOST_PAIR_LABELS : MOST_LABELS);
   const busy = new Set(calls.flatMap(({ from, to }) => [from, to]));
   return {
     lines: new Map(
@@ -155,30 +184,44 @@ export function networkLooks(
           return [key, { width: THIN, tone: 'none', label: '', labelled: false, quiet: true, call: null }];
         }
         // The square root keeps lines visible that have a hundredth of the busiest line's calls.
-        const width = THIN + (WIDE - THIN) * Math.sqrt(call.count / most);
+        const width = THIN + ((isFolded ? WIDE_PAIR : WIDE) - THIN) * Math.sqrt(call.count / most);
         const tone = errorTone(call);
         const labelled = few || tone !== 'none';
         return [key, { width, tone, label: labelOf(call), labelled, quiet: false, call }];
       }),
     ),
     nodes: new Map(
-      nodes.map(({ id, participant }) => [
-        id,
-        { caption: captionOf(participant, leading.get(id)), quiet: !busy.has(id) },
-      ]),
+      nodes.map(({ id, participant }): [string, NodeLook] => {
+        // Folding must not hide errors.
+        const within = participant.kind === 'organization' ? now.get(pairKey(id, id)) : undefined;
+        return within === undefined || within.errors === 0
+          ? [id, { caption: captionOf(participant, leading.get(id)), tone: 'none', quiet: !busy.has(id) }]
+          : [id, { caption: text('errorsWithin', { count: within.errors }), tone: errorTone(within), quiet: false }];
+      }),
     ),
   };
 }
 
-/** The median latency, or the number of calls if it is unknown, and the share of errors. */
+/** The median latency, or the number of calls if it is unknown, and the share of errors. For a pair, the numbers of calls and errors. */
 export function labelOf(call: Call): string {
+  if (call.parts !== undefined) {
+    return call.errors === 0 ? `${call.count}×` : `${call.count}× ✘ ${call.errors}`;
+  }
   const size = call.medianUs === null ? `${call.count}×` : formatDuration(call.medianUs);
   return call.errors === 0 ? size : `${size} ✘ ${formatShare(errorShare(call))}`;
 }
 
 /** `5 peers, 30 clients`. */
-export const countsText = ({ peers, clients }: NonNullable<Participant['counts']>): string =>
-  text(clients === 0 ? 'countPeers' : 'countPeersClients', { peers, clients });
+export const countsText = ({ peers, clients, orderers }: Counts): string =>
+  (
+    [
+      ['boxOrderers', orderers],
+      ['boxPeers', peers],
+      ['boxClients', clients],
+    ] as const
+  )
+    .flatMap(([key, count]) => (count === 0 ? [] : text(key, { count })))
+    .join(modelTexts.text('comma'));
 
 function captionOf({ kind, together, counts }: Participant, leading: readonly Leading[] | undefined): string {
   if (counts !== undefined) {

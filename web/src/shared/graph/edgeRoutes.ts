@@ -1,6 +1,6 @@
 import type { Edge } from '../api/types.ts';
 import { drawingOrder } from './drawingOrder.ts';
-import { NODE_HEIGHT, NODE_WIDTH } from './nodeSize.ts';
+import { NODE_HEIGHT, NODE_WIDTH, PAGE_WIDTH } from './nodeSize.ts';
 import { lettersIn } from './textWidth.ts';
 
 export type Point = readonly [x: number, y: number];
@@ -51,6 +51,8 @@ const RATIOS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73, 0.2, 0.8];
 const LABEL_HEIGHT = 18;
 const LINE_HEIGHT = 15;
 const CLEARANCE = 8;
+/** Of a line or label that widens the graph, which makes all texts smaller. */
+const WIDENING_COST = 400;
 
 /**
  * Routes the edges. They are straight if nothing is in the way, and otherwise bend around other nodes. Edges between the same two nodes
@@ -69,6 +71,10 @@ export function routeEdges(
   );
   const taken: Box[] = [];
   const titles = hullTitles(nodes);
+  const xs = nodes.map(({ x }) => x);
+  const [leftmost, rightmost] = [Math.min(...xs), Math.max(...xs)];
+  const room = Math.max(PAGE_WIDTH, rightmost - leftmost + NODE_WIDTH + 2 * CLEARANCE);
+  const widening = ({ x, w }: Box) => (Math.abs(2 * x - leftmost - rightmost) + w > room ? WIDENING_COST : 0);
   const lines: Line[] = [];
   /** One for each of `lines`. */
   const placed: { readonly route: Route; readonly box: Box }[] = [];
@@ -143,7 +149,7 @@ export function routeEdges(
       const covers = count(taken, (box) => touches(line, box));
       const titled = count(titles, (box) => touches(line, box));
       const crossed = count(obstacles, (box) => touches(line, box));
-      const base = crossed * 1000 + (covers + titled) * 90 + bent;
+      const base = crossed * 1000 + (covers + titled) * 90 + bent + widening(line.bounds);
       if (best !== undefined && base >= best.cost) {
         continue;
       }
@@ -156,7 +162,7 @@ export function routeEdges(
             continue;
           }
           const box = { x: x + right, y: y + down, w: width, h: height };
-          const cost = near + placeCost(box, line, (best?.cost ?? Infinity) - near);
+          const cost = near + widening(box) + placeCost(box, line, (best?.cost ?? Infinity) - near);
           if (best !== undefined && cost >= best.cost) {
             continue;
           }
@@ -258,7 +264,7 @@ function isDocked(edge: RoutedEdge, carried: ReadonlySet<string>): boolean {
 /** Width of a label with its number, in pixels. */
 export function labelWidth(text: string): number {
   const longest = Math.max(0, ...text.split('\n').map(lettersIn));
-  return longest * 5.8 + 28;
+  return longest * 6.2 + 30;
 }
 
 const labelHeight = (text: string): number => LABEL_HEIGHT + LINE_HEIGHT * (text.split('\n').length - 1);

@@ -1,3 +1,4 @@
+import { Button } from 'antd';
 import type { NodeHealth } from '../api/types.ts';
 import { healthLook } from '../model/health.ts';
 import { graphTexts } from './texts.ts';
@@ -14,36 +15,45 @@ export interface Fold {
 
 interface Props {
   readonly folds: readonly Fold[];
+  /** Whether the graph shows every node and call. */
+  readonly isWhole: boolean;
   readonly onToggle: (id: string) => void;
   readonly onAll: (open: boolean) => void;
 }
 
+/** With more buttons, their contents would push the graph off the screen. */
+const MOST_DESCRIBED = 5;
+
 /** Buttons that unfold and fold the groups of a large graph, also by keyboard. */
-export function FoldButtons({ folds, onToggle, onAll }: Props) {
+export function FoldButtons({ folds, isWhole, onToggle, onAll }: Props) {
   const text = graphTexts.useText();
-  if (folds.length === 0) {
-    return null;
-  }
-  const all = folds.every(({ isOpen }) => isOpen);
   return (
     <section className="folds" aria-label={text('groups')}>
       {folds.map(({ id, name, isOpen, contents, health }) => {
         const look = health === undefined ? null : healthLook(health);
         return (
-          <button key={id} type="button" aria-expanded={isOpen} onClick={() => onToggle(id)}>
-            <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span> {name} <span className="muted">{contents}</span>
+          <Button
+            key={id}
+            size="small"
+            shape="round"
+            title={contents}
+            aria-expanded={isOpen}
+            onClick={() => onToggle(id)}
+          >
+            <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span> {name}
+            {folds.length <= MOST_DESCRIBED && <span className="muted">{contents}</span>}
             {look !== null && (
               <span className={`${look.tone}-text`} title={look.word}>
                 {` ${look.symbol}`}
                 <span className="visually-hidden">{look.word}</span>
               </span>
             )}
-          </button>
+          </Button>
         );
       })}
-      <button type="button" onClick={() => onAll(!all)}>
-        {text(all ? 'foldAll' : 'unfoldAll')}
-      </button>
+      <Button size="small" shape="round" onClick={() => onAll(!isWhole)}>
+        {text(isWhole ? 'foldAll' : 'unfoldAll')}
+      </Button>
     </section>
   );
 }

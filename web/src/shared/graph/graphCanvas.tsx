@@ -1,7 +1,7 @@
 /* oxlint-disable jsx-a11y/prefer-tag-over-role -- SVG and canvas have no such tags. */
 import type { Graph, GraphOptions, IElementEvent, IPointerEvent } from '@antv/g6';
 import { Button } from 'antd';
-import { type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { type CSSProperties, type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { loadedLater } from '../parts/loadedLater.tsx';
 import { useWidth } from '../parts/useWidth.ts';
 import { graphTexts } from './texts.ts';
@@ -25,6 +25,8 @@ declare global {
 
 /** Pixels below the drawing, so that the zoom buttons cover nothing. */
 const TOOLS_HEIGHT = 34;
+/** What remains of A4 between margins of 15 mm, and the empty margin of a drawing that need not be printed. Pixels. */
+const [PAPER_WIDTH, PAPER_SLACK] = [680, 28];
 
 /** The hovered element. */
 export interface Hovered {
@@ -71,6 +73,7 @@ export function GraphCanvas(props: Props) {
   const [ready, setReady] = useState(0);
   const [fitted, setFitted] = useState(false);
   const zoom = Math.min(1, width / size.width);
+  const paperZoom = Math.min(1, PAPER_WIDTH / Math.max(1, size.width * zoom - PAPER_SLACK));
   const height = Math.round(Math.min(maxHeight, Math.max(minHeight, size.height * zoom)));
 
   useEffect(() => {
@@ -133,8 +136,13 @@ export function GraphCanvas(props: Props) {
       void graph.zoomBy(factor);
     }
   };
+  const style = {
+    height: height + TOOLS_HEIGHT,
+    '--paper-zoom': paperZoom,
+    '--drawn-width': `${width}px`,
+  } as CSSProperties;
   return (
-    <div className="graph" ref={box} style={{ height: height + TOOLS_HEIGHT }} data-fitted={fitted}>
+    <div className="graph" ref={box} style={style} data-fitted={fitted}>
       <div role="img" aria-label={label}>
         {width > 0 && (
           <Graphin

@@ -3,7 +3,7 @@ import type { NodeHealth } from '../api/types.ts';
 import { healthLook } from '../model/health.ts';
 import type { Palette } from '../theme.ts';
 import type { Route } from './edgeRoutes.ts';
-import { NODE_HEIGHT, NODE_WIDTH, nameSize } from './nodeSize.ts';
+import { CAPTION_LETTERS, LABEL_SIZE, NAME_LETTERS, NODE_HEIGHT, NODE_WIDTH, nameSize } from './nodeSize.ts';
 import { shortened } from './textWidth.ts';
 
 export const FONT =
@@ -41,15 +41,15 @@ export function faceStyle({ name, caption, kind, x, y, colour }: Face, palette: 
     fill: palette.panel,
     cursor: isNode(kind) || kind === 'organization' ? ('pointer' as const) : ('default' as const),
     icon: true,
-    iconText: shortened(name, 16),
+    iconText: shortened(name, NAME_LETTERS),
     iconFill: colour,
     iconFontSize: nameSize(name),
     iconFontWeight: 600,
     iconFontFamily: FONT,
     iconY: -8,
     label: true,
-    labelText: shortened(caption, 22),
-    labelFontSize: 11,
+    labelText: shortened(caption, CAPTION_LETTERS),
+    labelFontSize: LABEL_SIZE,
     labelFontFamily: FONT,
     labelPlacement: 'center' as const,
     labelOffsetY: 11,
@@ -67,7 +67,7 @@ export function nodeStates(palette: Palette) {
       stroke: palette.accent,
       lineWidth: 3,
       labelFontWeight: 400,
-      labelFontSize: 11,
+      labelFontSize: LABEL_SIZE,
       halo: true,
       haloStroke: palette.accent,
       haloStrokeOpacity: 0.2,
@@ -94,7 +94,7 @@ function healthStates(palette: Palette) {
               text: symbol,
               placement: 'right-top' as const,
               fill: palette.panel,
-              fontSize: 10,
+              fontSize: LABEL_SIZE,
               fontWeight: 700,
               fontFamily: FONT,
               padding: [1, 5, 1, 5],
@@ -121,7 +121,7 @@ export function routeStyle(route: Route, palette: Palette) {
     increasedLineWidthForHitTesting: 12,
     cursor: 'pointer' as const,
     endArrowType: 'triangle' as const,
-    labelFontSize: 11.5,
+    labelFontSize: LABEL_SIZE,
     labelFontFamily: FONT,
     labelAutoRotate: false,
     labelPlacement: route.labelRatio,
@@ -155,7 +155,7 @@ export function hullData(
       lineWidth: 1,
       labelText: shortened(hull.label, 24),
       labelFill: palette.muted,
-      labelFontSize: 12,
+      labelFontSize: LABEL_SIZE,
       labelFontWeight: 700,
       labelFontFamily: FONT,
       labelPlacement: 'top-left',

@@ -3,7 +3,7 @@ import { Graphin } from '@antv/graphin';
 import type { Point } from './edgeRoutes.ts';
 
 /** From a label's left edge to the centre of its number, pixels. */
-const badgeRoom = (number: string) => 5 + 3 * number.length;
+const badgeRoom = (number: string) => 5 + 4 * number.length;
 
 interface RouteStyle extends BaseEdgeStyleProps {
   routeStart: Point;

@@ -3,8 +3,11 @@ interface Foldable {
   readonly isOpen: boolean;
 }
 
+/** The groups that are unfolded, or `all` for every node and call. */
+export type OpenFolds = ReadonlySet<string> | 'all';
+
 /** The unfolded groups in the URL's parameter: their IDs, separated by commas. */
-export function readOpen(parameter: string | null): ReadonlySet<string> | 'all' {
+export function readOpen(parameter: string | null): OpenFolds {
   return parameter === 'all'
     ? 'all'
     : new Set(

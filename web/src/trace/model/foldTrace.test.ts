@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest';
 import { fixtures, validMissingPeer } from '../../../../test/kit/web/fixtures.ts';
 import type { Edge, Trace } from '../../shared/api/types.ts';
-import { foldTrace } from './foldTrace.ts';
+import { NODE_HEIGHT, NODE_WIDTH } from '../../shared/graph/nodeSize.ts';
+import { foldTrace, shownFolded } from './foldTrace.ts';
 import { graphModelOf } from './graphModel.ts';
 
 const peersOf = (org: number) => Array.from({ length: 5 }, (_, n) => `Big${org}MSP/peer${n}.big${org}.example.com`);
 
-/** The trace with another 12 organisations of five peers, of which the first has the block from the orderer and forwards it. */
-function large(): Trace {
+/** The trace with further organisations of five peers, of which the first has the block from the orderer and forwards it. */
+function large(organisations: number): Trace {
   const orderer = validMissingPeer.edges.find(({ point }) => point === 'deliver')?.from ?? '';
-  const all = Array.from({ length: 12 }, (_, org) => peersOf(org));
+  const all = Array.from({ length: organisations }, (_, org) => peersOf(org));
   let seq = validMissingPeer.edges.length;
   const edge = (point: Edge['point'], from: string, to: string): Edge => ({
     ...validMissingPeer.edges[0]!,
@@ -36,42 +37,90 @@ function large(): Trace {
   };
 }
 
-test.each(fixtures)('$txId: a small trace is not folded', (trace) => {
-  const folded = foldTrace(trace, new Set());
-  expect(folded.trace).toBe(trace);
-  expect(graphModelOf(trace, folded)).toEqual(graphModelOf(trace));
+const PEER = 'Big3MSP/peer2.big3.example.com';
+const boxesOf = (trace: Trace, ...open: string[]) =>
+  graphModelOf(trace, foldTrace(trace, new Set(open))).nodes.map(({ name, caption }) => `${name}: ${caption}`);
+const withCommit = (trace: Trace, change: Partial<Trace['commits'][number]>): Trace => ({
+  ...trace,
+  commits: trace.commits.map((commit) => (commit.peer === PEER ? { ...commit, ...change } : commit)),
+});
+const finding = (code: Trace['findings'][number]['code']) => ({
+  findings: [{ code, severity: 'warning' as const, message: '', records: [], identities: [PEER] }],
 });
 
-test('a large trace shows who took part, and each other organisation as one box that says what its peers did', () => {
-  const trace = large();
-  const folded = foldTrace(trace, new Set());
-  const model = graphModelOf(trace, folded);
-  const names = model.nodes.map(({ name }) => name);
-  expect(names).toEqual(expect.arrayContaining(['User1@org1', 'peer0.org1', '▸ Big0', '▸ Big11']));
-  expect(model.nodes.find(({ name }) => name === '▸ Big3')?.caption).toBe('✔ 5 peers committed');
-  expect(model.nodes.length).toBeLessThan(25);
-  // Saved as a picture, it is readable on a printed page.
-  expect(Math.max(model.width, model.height)).toBeLessThan(2000);
-  // Two nodes never cover each other.
-  const places = model.nodes.map(({ x, y }) => `${x} ${y}`);
-  expect(new Set(places).size).toBe(places.length);
-  // Every step up to the delivery is drawn with its own number.
-  expect(model.edges.flatMap(({ steps }) => steps)).toEqual(expect.arrayContaining([1, 2, 3]));
+test.each(fixtures)('$txId: a trace of three organisations starts unfolded', (trace) => {
+  expect(shownFolded(trace, new Set())).toBeNull();
 });
 
-test('a group unfolds; its nodes are found by their own IDs', () => {
-  const trace = large();
-  const id = 'peers of Big3MSP';
-  const peer = 'Big3MSP/peer2.big3.example.com';
-  expect(foldTrace(trace, new Set()).drawnAs(peer)).toBe(id);
-  const open = foldTrace(trace, new Set([id]));
-  expect(open.drawnAs(peer)).toBe(peer);
-  expect(graphModelOf(trace, open).nodes.map((node) => node.id)).toContain(peer);
-  expect(foldTrace(trace, 'all').trace).toBe(trace);
+test('a folded trace shows who endorsed, one box for the peers of an organisation that did the same, and the exceptions', () => {
+  expect(boxesOf(large(4))).toEqual([
+    'User1@org1: client',
+    'peer0.org1: endorser, gateway',
+    'peer1.org2: endorser',
+    'orderer1: orderer',
+    ...[0, 1, 2, 3].map((org) => `▸ Big${org}: ✔ 5 peers: valid`),
+    '▸ Org1: ✔ 2 peers: valid',
+    '▸ Org2: ✔ 2 peers: valid',
+    'peer0.org3: ✘ no block',
+    'peer1.org3: ? no log',
+  ]);
 });
 
-test('the worst of a group is said first', () => {
-  const trace = large();
-  const bad = { ...trace, missing: [...trace.missing, 'Big3MSP/peer2.big3.example.com'] };
-  expect(foldTrace(bad, new Set()).groups.get('peers of Big3MSP')?.caption).toBe('✘ 1 of 5 lack it');
+test('many organisations that did the same are one box, which unfolds into organisations and then into peers', () => {
+  const trace = large(18);
+  expect(boxesOf(trace)).toContain('20 organisations: ✔ 94 peers: valid');
+  expect(boxesOf(trace, 'result valid VALID')).toContain('▸ Big3: ✔ 5 peers: valid');
+  expect(boxesOf(trace, 'result valid VALID', 'peers of Big3MSP')).toContain('peer2.big3: ✔ valid');
+  expect(shownFolded(trace, 'all')).toBeNull();
 });
+
+test('the address of an unfolded organisation shows its peers, also among many organisations', () => {
+  expect(boxesOf(large(18), 'peers of Big3MSP')).toEqual(
+    expect.arrayContaining(['peer2.big3: ✔ valid', '19 organisations: ✔ 89 peers: valid']),
+  );
+});
+
+test.each([
+  ['✘ invalid', withCommit(large(18), { code: 'MVCC_READ_CONFLICT' })],
+  ['? no code', withCommit(large(18), { code: null })],
+  ['⚠ late +7 s', { ...withCommit(large(18), { delayUs: 7e6 }), ...finding('late_commit') }],
+  ['‼ hash conflict', { ...large(18), ...finding('block_hash_diverges') }],
+  ['? unknown', { ...large(18), commits: large(18).commits.filter(({ peer }) => peer !== PEER) }],
+])('a peer with the result "%s" is not folded with those that committed it as valid', (caption, trace) => {
+  expect(boxesOf(trace)).toEqual(
+    expect.arrayContaining([`peer2.big3: ${caption}`, '20 organisations: ✔ 93 peers: valid']),
+  );
+});
+
+test('many endorsers are one box, except one that failed, and not if their responses differ', () => {
+  const trace = large(12);
+  const asked = trace.edges[1]!;
+  const endorsements = Array.from({ length: 12 }, (_, org) => ({
+    ...asked,
+    seq: 1000 + org,
+    to: peersOf(org)[0]!,
+    ...(org === 3 && { status: 500, error: 'no' }),
+  }));
+  const endorsed = { ...trace, edges: [...trace.edges, ...endorsements] };
+  expect(boxesOf(endorsed)).toEqual(
+    expect.arrayContaining(['▸ 12 endorsers: 12 organisations', 'peer0.big3: endorser']),
+  );
+  expect(boxesOf({ ...endorsed, ...finding('endorsements_differ') })).toContain('peer0.big7: endorser');
+});
+
+test.each([...fixtures, large(4), large(18)])(
+  'folded trace %#: boxes keep apart, and every call has its ends in boxes',
+  (trace) => {
+    const folded = foldTrace(trace);
+    const { nodes, edges } = graphModelOf(trace, folded);
+    for (const [index, a] of nodes.entries()) {
+      const covered = nodes
+        .slice(index + 1)
+        .filter((b) => Math.abs(a.x - b.x) < NODE_WIDTH && Math.abs(a.y - b.y) < NODE_HEIGHT);
+      expect(covered).toEqual([]);
+    }
+    const ends = trace.edges.map(folded.endsOf).flatMap(({ from, to }) => (from === null ? [to] : [from, to]));
+    expect(nodes.map(({ id }) => id)).toEqual(expect.arrayContaining(ends));
+    expect(edges.flatMap(({ steps }) => steps)).toEqual(expect.arrayContaining([1, 2]));
+  },
+);

@@ -1,130 +1,212 @@
 import type { Edge, Identity, Trace } from '../../shared/api/types.ts';
-import { mspOf, organisation } from '../../shared/model/names.ts';
+import type { OpenFolds } from '../../shared/graph/openFolds.ts';
+import { organisation } from '../../shared/model/names.ts';
 import { toneOfEdge } from '../../shared/model/outcome.ts';
+import { userText } from '../../shared/model/userText.ts';
 import { traceTexts } from '../texts.ts';
-import { identitiesOf } from './graphLayout.ts';
+import { identitiesOf, rolesOf } from './graphLayout.ts';
+import { isOfBlock, type PeerResult, peerResults, resultWords } from './peerResults.ts';
 
 const { text } = traceTexts;
 
-/** From this number of participants on, nodes that only received or delivered the block are folded by organisation. */
-const CROWD = 30;
+/** With more organisations of peers, or more participants, the graph of all nodes does not fit a laptop's screen. */
+const MOST_ORGANISATIONS = 3;
+const MOST_PARTICIPANTS = 12;
+/** If more endorsers, or more organisations, did the same, they become one box. */
+const MOST_ALIKE = 6;
 
-/** Several nodes of one organisation that are drawn as one. */
+/** One participant, or several that did the same. A peer that endorsed is also in a box of the stage `block`. */
+export interface Box {
+  readonly id: string;
+  readonly stage: 'sender' | 'endorser' | 'orderer' | 'block';
+  readonly members: readonly [Identity, ...Identity[]];
+  /** For several members: their texts, and the ID of the group that a click unfolds. */
+  readonly folded?: { readonly name: string; readonly caption: string; readonly group: string };
+  /** In the stage `block`. */
+  readonly result?: PeerResult;
+}
+
+/** Participants that can be unfolded. */
 export interface Group {
   readonly id: string;
-  readonly msp: string;
   readonly name: string;
-  readonly kind: 'peer' | 'orderer';
-  /** IDs of its nodes. */
-  readonly members: readonly string[];
-  /** How many of them have committed the block, or what is wrong. */
-  readonly caption: string;
+  readonly contents: string;
   readonly isOpen: boolean;
 }
 
+/** A trace from left to right: who sent it, who endorsed and ordered it, and what each organisation did with its block. */
 export interface FoldedTrace {
-  /** The trace with one participant for each folded group, and one edge for all calls of a kind between two participants. */
-  readonly trace: Trace;
-  readonly groups: ReadonlyMap<string, Group>;
-  /** The numbers of the calls that an edge stands for, by its own number. */
-  readonly steps: ReadonlyMap<number, readonly number[]>;
-  /** The participant that is drawn for a node. */
-  readonly drawnAs: (id: string) => string;
+  readonly boxes: readonly Box[];
+  readonly groups: readonly Group[];
+  /** Between boxes: one for all calls of a kind with the same result, with the number and the details of the first. */
+  readonly edges: readonly Edge[];
+  /** The calls that an edge stands for, by its number. */
+  readonly calls: ReadonlyMap<number, readonly Edge[]>;
+  /** The IDs of the boxes at the ends of a call. */
+  readonly endsOf: (call: Edge) => { readonly from: string | null; readonly to: string };
+}
+
+/** Whether the graph starts folded. */
+export function isLarge(trace: Trace): boolean {
+  const all = [...identitiesOf(trace).values()];
+  const organisations = new Set(all.flatMap(({ kind, msp }) => (kind === 'peer' && msp !== null ? [msp] : [])));
+  return all.length > MOST_PARTICIPANTS || organisations.size > MOST_ORGANISATIONS;
+}
+
+/** The trace as the page shows it; null if that is every node and call. */
+export const shownFolded = (trace: Trace, open: OpenFolds): FoldedTrace | null =>
+  open === 'all' || !isLarge(trace) ? null : foldTrace(trace, open);
+
+/** @param open IDs of the groups that are unfolded */
+export function foldTrace(trace: Trace, open: ReadonlySet<string> = new Set()): FoldedTrace {
+  const identities = [...identitiesOf(trace).values()].toSorted((a, b) =>
+    a.id.localeCompare(b.id, 'en', { numeric: true }),
+  );
+  const groups = new Map<string, Group>();
+  const unfolds: Unfolds = (id, name, contents) => {
+    groups.set(id, { id, name, contents, isOpen: open.has(id) });
+    return open.has(id);
+  };
+  const results = peerResults(trace);
+  const before = submissionBoxes(trace, identities, results, unfolds);
+  const after = blockBoxes(identities, results, new Set(before.map(({ id }) => id)), open, unfolds);
+  const [early, late] = [boxIds(before), boxIds(after)];
+  const endsOf: FoldedTrace['endsOf'] = (call) => {
+    const [first, second] = isOfBlock(call) ? [late, early] : [early, late];
+    const boxOf = (id: string) => first.get(id) ?? second.get(id) ?? id;
+    return { from: call.from === null ? null : boxOf(call.from), to: boxOf(call.to) };
+  };
+  return { boxes: [...before, ...after], groups: [...groups.values()], ...mergedCalls(trace, endsOf), endsOf };
+}
+
+/** Notes a group, and says whether it is unfolded. */
+type Unfolds = (id: string, name: string, contents: string) => boolean;
+
+const boxIds = (boxes: readonly Box[]) =>
+  new Map(boxes.flatMap(({ id, members }) => members.map((member) => [member.id, id] as const)));
+const single =
+  (stage: Box['stage']) =>
+  (one: Identity): Box => ({ id: one.id, stage, members: [one] });
+const nameOf = (msp: string | null) =>
+  msp === null ? text('groupNoOrganisation') : userText(organisation(msp) ?? msp);
+const peersOf = (msp: string | null) => `peers of ${msp ?? ''}`;
+/** Groups of `Map.groupBy` are never empty. */
+const membersOf = (group: readonly Identity[]) => group as Box['members'];
+const countOrganisations = (group: readonly Identity[]) => new Set(group.map(({ msp }) => msp)).size;
+
+function submissionBoxes(
+  trace: Trace,
+  identities: readonly Identity[],
+  results: ReadonlyMap<string, PeerResult>,
+  unfolds: Unfolds,
+): Box[] {
+  const roles = rolesOf(trace);
+  const calls = trace.edges.filter((edge) => !isOfBlock(edge));
+  const involved = new Set(calls.flatMap(({ from, to }) => [from, to]));
+  const stages = Map.groupBy(identities, ({ id, kind }) => {
+    if (kind === 'client' || roles.get(id)?.has('gateway') === true) {
+      return kind === 'client' ? 'client' : 'gateway';
+    }
+    return kind === 'orderer' ? 'orderer' : involved.has(id) || !results.has(id) ? 'endorser' : 'none';
+  });
+  const of = (stage: 'client' | 'gateway' | 'orderer' | 'endorser') => stages.get(stage) ?? [];
+
+  const differ = trace.findings.some(({ code }) => code === 'endorsements_differ');
+  const answersOf = ({ id }: Identity) =>
+    JSON.stringify(calls.flatMap(({ point, to, status, error }) => (to === id ? [point, status, error] : [])));
+  const endorsers = [...Map.groupBy(of('endorser'), answersOf)].flatMap(([answers, alike], index): Box[] => {
+    const [group, name] = [`endorsers ${index + 1}`, text('groupEndorsers', { of: alike.length })];
+    const caption = text('groupOrganisations', { count: countOrganisations(alike) });
+    return differ || answers === '[]' || alike.length <= MOST_ALIKE || unfolds(group, name, caption)
+      ? alike.map(single('endorser'))
+      : [{ id: group, stage: 'endorser', members: membersOf(alike), folded: { name: `▸ ${name}`, caption, group } }];
+  });
+
+  const troubled = new Set(
+    calls
+      .filter((call) => toneOfEdge(call) === 'bad' || call.held !== undefined || call.repeated === true)
+      .flatMap(({ from, to }) => [from, to]),
+  );
+  const calm = of('orderer').filter(({ id }) => !troubled.has(id));
+  const [group, name, caption] = ['orderers', text('groupOrderers', { of: calm.length }), text('groupOrdering')];
+  const orderers: Box[] =
+    calm.length < 2 || unfolds(group, name, '')
+      ? of('orderer').map(single('orderer'))
+      : [
+          ...of('orderer')
+            .filter(({ id }) => troubled.has(id))
+            .map(single('orderer')),
+          { id: group, stage: 'orderer', members: membersOf(calm), folded: { name: `▸ ${name}`, caption, group } },
+        ];
+  return [...[...of('client'), ...of('gateway')].map(single('sender')), ...endorsers, ...orderers];
 }
 
 /**
- * Folds a large trace. Whoever endorsed, submitted or ordered the transaction is always shown.
- * @param open IDs of groups that are unfolded, or `all`
+ * One box for the peers of an organisation that did the same, and one for many organisations that did the same.
+ * @param taken IDs of the boxes of earlier stages
  */
-export function foldTrace(trace: Trace, open: ReadonlySet<string> | 'all'): FoldedTrace {
-  const identities = identitiesOf(trace);
-  const groups = identities.size < CROWD ? [] : groupsOf(trace, identities, open);
-  const folded = groups.filter(({ isOpen }) => !isOpen);
-  const groupOf = new Map(folded.flatMap((group) => group.members.map((id) => [id, group.id] as const)));
-  const drawnAs = (id: string) => groupOf.get(id) ?? id;
-  const steps = new Map<number, number[]>();
-  const found = new Map(groups.map((group) => [group.id, group]));
-  if (folded.length === 0) {
-    return { trace, groups: found, steps, drawnAs };
-  }
-  const merged = new Map<string, Edge>();
-  for (const edge of trace.edges) {
-    const [from, to] = [edge.from === null ? null : drawnAs(edge.from), drawnAs(edge.to)];
-    // What happened within a group, and its commits, are in its caption.
-    if (edge.redundant === true || from === to || (edge.point === 'commit' && found.has(to))) {
-      continue;
-    }
-    const isMerged = from !== edge.from || to !== edge.to;
-    const key = isMerged ? `${edge.point} ${from} ${to} ${toneOfEdge(edge)}` : String(edge.seq);
-    const first = merged.get(key);
-    if (first === undefined) {
-      merged.set(key, { ...edge, from, to });
-      steps.set(edge.seq, [edge.seq]);
-    } else {
-      merged.set(key, { ...first, durationUs: null });
-      steps.get(first.seq)?.push(edge.seq);
+function blockBoxes(
+  identities: readonly Identity[],
+  results: ReadonlyMap<string, PeerResult>,
+  taken: ReadonlySet<string>,
+  open: ReadonlySet<string>,
+  unfolds: Unfolds,
+): Box[] {
+  const peers = identities.filter(({ id }) => results.has(id));
+  const resultOf = ({ id }: Identity) => results.get(id)!;
+  const together: Box[] = [];
+  const apart = new Set(peers);
+  // An unfolded organisation is not folded with others.
+  const closed = peers.filter(({ msp }) => !open.has(peersOf(msp)));
+  for (const [key, alike] of Map.groupBy(closed, (peer) => resultOf(peer).key)) {
+    const [members, count, group] = [membersOf(alike), countOrganisations(alike), `result ${key}`];
+    const result = resultOf(members[0]);
+    const [name, caption] = [text('groupOrganisations', { count }), resultWords(result, alike.length)];
+    if (count > MOST_ALIKE && !unfolds(group, name, caption)) {
+      together.push({ id: group, stage: 'block', members, result, folded: { name, caption, group } });
+      alike.forEach((peer) => apart.delete(peer));
     }
   }
-  const isShown = (id: string) => !groupOf.has(id);
-  const some = (ids: readonly string[]) => folded.filter(({ members }) => members.some((id) => ids.includes(id)));
-  const every = (ids: readonly string[]) => folded.filter(({ members }) => members.every((id) => ids.includes(id)));
-  const active = new Set([...identities.values()].filter(({ id }) => isShown(id)).map(({ msp }) => msp));
-  return {
-    trace: {
-      ...trace,
-      participants: [
-        ...[...identities.values()].filter(({ id }) => isShown(id)),
-        // Without a known MSP, it is drawn outside of hulls: its own name says which organisation it is.
-        ...folded.map(({ id, kind, msp }): Identity => ({ id, kind, msp: active.has(msp) ? msp : null })),
-      ],
-      edges: [...merged.values()],
-      commits: trace.commits.filter(({ peer }) => isShown(peer)),
-      missing: [...trace.missing.filter(isShown), ...some(trace.missing).map(({ id }) => id)],
-      unobserved: [...trace.unobserved.filter(isShown), ...every(trace.unobserved).map(({ id }) => id)],
-    },
-    groups: found,
-    steps,
-    drawnAs,
-  };
+  const own = [...Map.groupBy(apart, ({ msp }) => msp)].flatMap(([msp, all]) =>
+    [...Map.groupBy(all, (peer) => resultOf(peer).key)].flatMap(([key, alike]): Box[] => {
+      const [members, group] = [membersOf(alike), peersOf(msp)];
+      const result = resultOf(members[0]);
+      if (alike.length > 1 && !unfolds(group, nameOf(msp), text('groupPeers', { of: all.length }))) {
+        const folded = { name: `▸ ${nameOf(msp)}`, caption: resultWords(result, alike.length), group };
+        return [{ id: `${group} ${key}`, stage: 'block', members, result, folded }];
+      }
+      return alike.map((peer) => ({
+        id: taken.has(peer.id) ? `block at ${peer.id}` : peer.id,
+        stage: 'block',
+        members: [peer],
+        result: resultOf(peer),
+      }));
+    }),
+  );
+  return [...own, ...together];
 }
 
-function groupsOf(trace: Trace, identities: ReadonlyMap<string, Identity>, open: ReadonlySet<string> | 'all'): Group[] {
-  const active = new Set(
-    trace.edges.flatMap(({ point, from, to }) =>
-      point === 'deliver' || point === 'gossip' || point === 'commit' ? [] : [from, to],
-    ),
+function mergedCalls(trace: Trace, endsOf: FoldedTrace['endsOf']): Pick<FoldedTrace, 'edges' | 'calls'> {
+  const between = trace.edges
+    .filter(({ redundant }) => redundant !== true)
+    .map((call) => ({ call, ...endsOf(call) }))
+    // What happened within a box is in its caption. A gateway that asks itself is one node, and keeps its call.
+    .filter(({ call, from, to }) => (from !== to || call.from === call.to) && (from !== null || !isOfBlock(call)));
+  const reachedBy = (point: Edge['point']) =>
+    new Set(between.flatMap(({ call, to }) => (call.point === point ? to : [])));
+  const [delivered, gossiped] = [reachedBy('deliver'), reachedBy('gossip')];
+  // A box needs one kind of line that says where its block came from. Its commits are in its caption.
+  const drawn = between.filter(({ call, from, to }) =>
+    call.point === 'commit'
+      ? from !== to && !delivered.has(to) && !gossiped.has(to)
+      : call.point !== 'gossip' || !delivered.has(to) || toneOfEdge(call) === 'bad',
   );
-  const idle = [...identities.values()].filter(
-    ({ id, kind }) => !active.has(id) && (kind === 'peer' || kind === 'orderer'),
+  const alike = Map.groupBy(drawn, ({ call, from, to }) =>
+    JSON.stringify([call.point, from, to, call.status, call.source === 'record', call.error, call.repeated, call.held]),
   );
-  return [...Map.groupBy(idle, ({ id, kind, msp }) => `${kind}s of ${msp ?? mspOf(id) ?? ''}`)]
-    .filter(([, own]) => own.length > 1)
-    .map(([id, own]): Group => {
-      const [first] = own;
-      const msp = first?.msp ?? '';
-      const kind = first?.kind === 'orderer' ? 'orderer' : 'peer';
-      const members = own.map((one) => one.id);
-      const name = organisation(msp) ?? msp;
-      const isOpen = open === 'all' || open.has(id);
-      return { id, msp, name, kind, members, caption: captionOf(trace, kind, members), isOpen };
-    })
-    .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-}
-
-/** The worst first. */
-function captionOf(trace: Trace, kind: Group['kind'], members: readonly string[]): string {
-  const of = members.length;
-  if (kind === 'orderer') {
-    return text('orderer');
-  }
-  const own = trace.commits.filter(({ peer }) => members.includes(peer));
-  const missing = members.filter((id) => trace.missing.includes(id)).length;
-  const invalid = own.filter(({ code }) => code !== null && code !== 'VALID').length;
-  if (missing > 0) {
-    return text('groupMissing', { number: missing, of });
-  }
-  if (invalid > 0) {
-    return text('groupInvalid', { number: invalid, of });
-  }
-  return own.length < of ? text('groupUnknown', { number: of - own.length, of }) : text('groupCommitted', { of });
+  const merged = [...alike.values()].map((all) => {
+    const { call, from, to } = all[0]!;
+    return { edge: { ...call, from, to }, calls: all.map((one) => one.call) };
+  });
+  return { edges: merged.map(({ edge }) => edge), calls: new Map(merged.map(({ edge, calls }) => [edge.seq, calls])) };
 }

@@ -25,7 +25,9 @@ test('left to right: client, endorsers and gateway, orderer, leaders, peers; eac
     ['Org3MSP/peer1.org3.example.com', 'unobserved'],
   ]);
   const x = (column: string) => nodes.find((node) => node.column === column && node.state === 'seen')?.x ?? 0;
-  expect([x('client'), x('endorser'), x('orderer'), x('leader'), x('peer')]).toEqual([0, 246, 492, 738, 984]);
+  expect([x('client'), x('endorser'), x('orderer'), x('leader'), x('peer')]).toEqual(
+    [0, 204, 326.4, 408, 612].map((at) => expect.closeTo(at)),
+  );
 });
 
 test('organisations are bands: the creator’s first, the ordering service in the middle, none crossing another', () => {

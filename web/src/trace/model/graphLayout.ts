@@ -3,7 +3,7 @@ import { completenessOf } from '../../shared/model/completeness.ts';
 import { mspOf } from '../../shared/model/names.ts';
 
 /** In pixels at zoom 1. */
-const COLUMN_PITCH = 246;
+const COLUMN_PITCH = 204;
 const ROW_PITCH = 100;
 const BAND_GAP = 34;
 const WRAP_AFTER = 6;
@@ -14,7 +14,6 @@ interface Placed {
 /** Gateways first, then by name. */
 const byRank = (a: Placed, b: Placed) =>
   Number(b.own.has('gateway')) - Number(a.own.has('gateway')) || (a.identity.id < b.identity.id ? -1 : 1);
-const isAside = ({ id, kind, msp }: Identity) => msp === null && kind === 'peer' && id.startsWith('peers of ');
 const wrap = (count: number) => Math.max(1, Math.ceil(count / WRAP_AFTER));
 
 /** Left to right, in the order of a transaction's steps. */
@@ -55,12 +54,10 @@ export function layoutNodes(trace: Trace): GraphNode[] {
     trace,
     placed.map((one) => one.identity),
   );
-  // Folded organisations of which nobody else took part are in a grid below.
-  const grid = placed.filter(({ identity }) => isAside(identity));
 
   // Each cell contains the participants of one band and column, gateways first. A long column wraps into several.
   const cells = new Map<string, typeof placed>();
-  for (const one of placed.filter(({ identity }) => !isAside(identity)).toSorted(byRank)) {
+  for (const one of placed.toSorted(byRank)) {
     const key = `${bandOf(one.identity)}|${one.column}`;
     cells.set(key, [...(cells.get(key) ?? []), one]);
   }
@@ -77,7 +74,16 @@ export function layoutNodes(trace: Trace): GraphNode[] {
 
   const left = new Map<Column, number>();
   let width = 0;
+  // In bands of their own, orderers need no column, and the graph stays narrow enough to be read.
+  const hasOwnBands = bands.every(
+    (band) =>
+      cell(band, 'orderer').length === 0 || present.every((one) => one === 'orderer' || cell(band, one).length === 0),
+  );
   for (const column of present) {
+    if (column === 'orderer' && hasOwnBands) {
+      left.set(column, Math.max(0, width - 0.4));
+      continue;
+    }
     left.set(column, width);
     width += Math.max(...bands.map((band) => wrap(cell(band, column).length)));
   }
@@ -109,19 +115,6 @@ export function layoutNodes(trace: Trace): GraphNode[] {
     }
     top += rows * ROW_PITCH + BAND_GAP;
   }
-  const gridColumns = Math.max(width, Math.ceil(Math.sqrt(grid.length)));
-  grid.forEach(({ identity, own, column }, index) =>
-    nodes.push({
-      id: identity.id,
-      identity,
-      column,
-      msp: null,
-      state: stateOf(identity.id),
-      roles: [...own],
-      x: (index % gridColumns) * COLUMN_PITCH,
-      y: top + Math.floor(index / gridColumns) * ROW_PITCH,
-    }),
-  );
   return nodes;
 
   function stateOf(id: string): NodeState {
@@ -163,7 +156,7 @@ export function identitiesOf(trace: Trace): Map<string, Identity> {
   return found;
 }
 
-function rolesOf(trace: Trace): Map<string, Set<string>> {
+export function rolesOf(trace: Trace): Map<string, Set<string>> {
   const roles = new Map<string, Set<string>>();
   const add = (id: string | null, role: string) => {
     if (id === null) {

@@ -1,21 +1,29 @@
 import type { Edge, Trace } from '../../shared/api/types.ts';
 import { type Route, routeEdges } from '../../shared/graph/edgeRoutes.ts';
-import { NODE_HEIGHT, NODE_WIDTH } from '../../shared/graph/nodeSize.ts';
+import { graphSize } from '../../shared/graph/graphSize.ts';
 import { organisation } from '../../shared/model/names.ts';
 import { type Tone, toneOfEdge } from '../../shared/model/outcome.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { traceTexts } from '../texts.ts';
 import { methodWords } from './blockPath.ts';
+import { layoutFolded } from './foldedLayout.ts';
 import type { FoldedTrace } from './foldTrace.ts';
-import { type GraphNode, layoutNodes } from './graphLayout.ts';
+import { type GraphNode, layoutNodes, rolesOf } from './graphLayout.ts';
+import { type ResultTone, resultWords } from './peerResults.ts';
 import { namesOf } from './sentences.ts';
 import { pointWord, roleWord } from './terms.ts';
 
-export interface ModelNode extends GraphNode {
+export interface ModelNode extends Omit<GraphNode, 'column' | 'roles'> {
   readonly name: string;
   /** Second line of text: its role, or that it did nothing. */
   readonly caption: string;
+  /** Of a caption that says what peers did with the block. */
+  readonly tone?: ResultTone;
+  /** IDs of the participants that it stands for; `identity` is the first. */
+  readonly members: readonly string[];
+  /** The group that a click unfolds. */
+  readonly group?: string;
 }
 export interface ModelEdge {
   readonly id: string;
@@ -49,84 +57,94 @@ export const edgeId = (seq: number): string => `edge-${seq}`;
 export const hullId = (msp: string): string => `org:${msp}`;
 
 /** @param folded the same trace, folded, if the graph is to be smaller */
-export function graphModelOf(whole: Trace, folded: FoldedTrace | null = null): GraphModel {
-  const names = namesOf(whole);
-  const trace = folded?.trace ?? whole;
-  const places = layoutNodes(trace);
-  const committed = new Set(trace.commits.map((commit) => commit.peer));
-  const nodes = places.map((node) => ({ ...node, name: nameOf(node), caption: captionOf(node) }));
-  const drawn = trace.edges.filter((edge) => edge.redundant !== true);
-  const labels = new Map(drawn.map((edge) => [edge.seq, severally(edge, labelOf(edge, trace))]));
-  const routes = new Map(routeEdges(places, drawn, labels).map((route) => [route.seq, route]));
+export function graphModelOf(trace: Trace, folded: FoldedTrace | null = null): GraphModel {
+  const nodes = folded === null ? allNodes(trace) : foldedNodes(trace, folded);
+  const drawn = folded?.edges ?? trace.edges.filter((edge) => edge.redundant !== true);
+  const callsOf = (edge: Edge) => folded?.calls.get(edge.seq) ?? [edge];
+  const labels = new Map(drawn.map((edge) => [edge.seq, labelOfAll(callsOf(edge), trace)]));
+  const routes = new Map(routeEdges(nodes, drawn, labels).map((route) => [route.seq, route]));
   const edges = drawn.flatMap((edge): ModelEdge[] => {
     const route = routes.get(edge.seq);
     if (route === undefined) {
       return [];
     }
     const tone = toneOfEdge(edge);
-    const steps = stepsOf(edge);
+    const steps = callsOf(edge).map(({ seq }) => seq);
     return [{ id: edgeId(edge.seq), edge, steps, route, tone, label: labels.get(edge.seq) ?? '' }];
   });
-  const msps = [...new Set(places.flatMap((node) => (node.msp === null ? [] : [node.msp])))];
+  const msps = [...new Set(nodes.flatMap((node) => (node.msp === null ? [] : [node.msp])))];
   const hulls = msps.map((msp) => ({ id: hullId(msp), label: organisation(msp) ?? msp }));
-  const xs = places.map((node) => node.x);
-  const ys = places.map((node) => node.y);
-  return {
-    nodes,
-    edges,
-    hulls,
-    width: Math.max(0, ...xs) - Math.min(0, ...xs) + NODE_WIDTH + 60,
-    height: Math.max(0, ...ys) - Math.min(0, ...ys) + NODE_HEIGHT + 100,
-  };
+  return { nodes, edges, hulls, ...graphSize(nodes, [...routes.values()]) };
+}
 
-  function stepsOf({ seq }: Edge): readonly number[] {
-    return folded?.steps.get(seq) ?? [seq];
-  }
+const raftLeaderOf = ({ edges }: Trace) =>
+  edges.findLast(({ consensus }) => consensus !== undefined)?.consensus?.leader;
 
-  function severally(edge: Edge, label: string): string {
-    const { length } = stepsOf(edge);
-    return length === 1 ? label : text('severalCalls', { count: length, label });
-  }
-
-  function nameOf({ id, msp }: GraphNode): string {
-    const group = folded?.groups.get(id);
-    if (group === undefined) {
-      return names.get(id) ?? id;
-    }
-    // Within its organisation's hull, the organisation need not be named again.
-    const count = text(group.kind === 'peer' ? 'groupPeers' : 'groupOrderers', { of: group.members.length });
-    return `▸ ${msp === null ? group.name : count}`;
-  }
+function allNodes(trace: Trace): ModelNode[] {
+  const names = namesOf(trace);
+  const committed = new Set(trace.commits.map((commit) => commit.peer));
+  const leader = raftLeaderOf(trace);
+  return layoutNodes(trace).map((node) =>
+    Object.assign(node, { name: names.get(node.id) ?? node.id, caption: captionOf(node), members: [node.id] }),
+  );
 
   function captionOf(node: GraphNode): string {
-    const group = folded?.groups.get(node.id);
-    if (group !== undefined) {
-      return group.caption;
-    }
-    if (node.state === 'missing') {
-      return text('blockMissing');
-    }
-    if (node.state === 'awaited') {
-      return text('noCommitYet');
-    }
-    if (node.state === 'unobserved') {
-      return text('logNotSeen');
+    if (node.state !== 'seen') {
+      return text(({ missing: 'blockMissing', awaited: 'noCommitYet', unobserved: 'logNotSeen' } as const)[node.state]);
     }
     if (node.column === 'leader') {
       return text('peerFromOrderer');
     }
-    if (node.id === trace.edges.findLast(({ consensus }) => consensus !== undefined)?.consensus?.leader) {
+    if (node.id === leader) {
       return text('raftLeader');
     }
-    const roles = node.roles.filter((role) => role !== 'leader');
-    if (roles.length === 0) {
-      return roleWord(node.identity.kind);
-    }
+    const roles = rolesText(node.roles, node.identity.kind);
     const silent = node.identity.kind === 'peer' && trace.block !== null && !committed.has(node.id);
-    return silent && trace.settlesAt === null
-      ? text('noCommitSeen', { roles: roles.map(roleWord).join(', ') })
-      : roles.map(roleWord).join(', ');
+    return silent && trace.settlesAt === null && node.column === 'endorser' && node.roles.length > 0
+      ? text('noCommitSeen', { roles })
+      : roles;
   }
+}
+
+function rolesText(roles: readonly string[], kind: string): string {
+  const own = roles.filter((role) => role !== 'leader');
+  return (own.length === 0 ? [kind] : own).map(roleWord).join(', ');
+}
+
+function foldedNodes(trace: Trace, folded: FoldedTrace): ModelNode[] {
+  const [names, roles, leader] = [namesOf(trace), rolesOf(trace), raftLeaderOf(trace)];
+  return layoutFolded(folded).map(({ box: { id, members, folded: several, result }, x, y }): ModelNode => {
+    const [identity] = members;
+    const role = id === leader ? text('raftLeader') : rolesText([...(roles.get(id) ?? [])], identity.kind);
+    return {
+      id,
+      identity,
+      members: members.map((member) => member.id),
+      msp: null,
+      x,
+      y,
+      state: result?.state ?? 'seen',
+      name: several?.name ?? names.get(identity.id) ?? id,
+      caption: several?.caption ?? (result === undefined ? role : resultWords(result, 1)),
+      ...(result !== undefined && { tone: result.tone }),
+      ...(several !== undefined && { group: several.group }),
+    };
+  });
+}
+
+/** For several calls, their number, and only what they have in common. */
+function labelOfAll(calls: readonly Edge[], trace: Trace): string {
+  const first = calls[0]!;
+  if (calls.length === 1) {
+    return labelOf(first, trace);
+  }
+  const { method, ...rest } = first;
+  const common = {
+    ...rest,
+    durationUs: null,
+    ...(method !== undefined && calls.every((call) => call.method === method) && { method }),
+  };
+  return text('severalCalls', { count: calls.length, label: labelOf(common, { commits: [] }) });
 }
 
 /** Label of an edge: the trace point, or how gossip delivered the block, and its duration; for a failed call, status and message; for a commit, the validation code. */

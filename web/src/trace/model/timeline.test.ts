@@ -79,3 +79,13 @@ test('the axis also covers the applications around the transaction, unless they 
     ticks: alone.ticks,
   });
 });
+
+test('each bar says what happened, on the side of it where the words have room', () => {
+  const bars = timelineOf(validMissingPeer).rows.flatMap((row) => row.bars);
+  expect([3, 8].map((seq) => bars.find((bar) => bar.seq === seq))).toMatchObject([
+    { words: '3 broadcast 3.8 ms', side: 'after' },
+    { words: '8 commit ✔ valid', side: 'before' },
+  ]);
+  const failed = timelineOf(endorsementFailed).rows.flatMap((row) => row.bars);
+  expect(failed.map(({ words }) => words)).toContain('2 endorse 18.1 ms ✘ failed');
+});

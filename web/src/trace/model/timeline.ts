@@ -3,6 +3,7 @@ import { niceStep } from '../../shared/model/niceStep.ts';
 import { type Tone, toneOfEdge } from '../../shared/model/outcome.ts';
 import { formatDuration, microsOf } from '../../shared/model/time.ts';
 import { traceTexts } from '../texts.ts';
+import { barWords, type LabelSide, Lanes, placeLabel, shareOf } from './barLabels.ts';
 import { identitiesOf, layoutNodes } from './graphLayout.ts';
 
 export interface Bar {
@@ -16,11 +17,15 @@ export interface Bar {
   /** Lane within its row, from 0, so that bars do not cover each other. */
   readonly lane: number;
   readonly critical: boolean;
+  readonly words: string;
+  readonly side: LabelSide;
 }
 export interface Wait {
   readonly from: number;
   readonly to: number;
   readonly label: string;
+  /** Of its label; null if the label is longer than the wait. */
+  readonly lane: number | null;
 }
 export interface Row {
   readonly id: string;
@@ -75,8 +80,9 @@ const REACH = 2;
  * The trace on one time axis, with one row per participant and one bar per request that it handled. Leaves out redundant copies of the block.
  *
  * @param others periods around the transaction that the axis also covers
+ * @param pixels length of the axis, which decides where labels have room
  */
-export function timelineOf(trace: Trace, others: readonly Period[] = []): Timeline {
+export function timelineOf(trace: Trace, others: readonly Period[] = [], pixels = 700): Timeline {
   const edges = trace.edges.filter((edge) => edge.redundant !== true);
   const spans = edges.flatMap((edge): TimedEdge[] => {
     const start = microsOf(edge.at) ?? microsOf(edge.respondedAt);
@@ -111,31 +117,35 @@ export function timelineOf(trace: Trace, others: readonly Period[] = []): Timeli
   const rows = [...new Set([...rowOrder, ...identities.keys()])]
     .filter((id) => spans.some((span) => span.edge.to === id))
     .map((id): Row => {
-      const ends: number[] = [];
+      const lanes = new Lanes();
       const bars = spans
         .filter((span) => span.edge.to === id)
         .toSorted((a, b) => a.start - b.start || a.edge.seq - b.edge.seq)
         .map(({ edge, start, end }): Bar => {
           const [from, to] = [place(start), place(end)];
-          // Marks and short bars are drawn a few pixels wide, so they need that much space.
-          const free = ends.findIndex((busy) => busy + 0.016 <= from);
-          const lane = free < 0 ? ends.length : free;
-          ends[lane] = Math.max(to, from + 0.008);
+          const words = barWords(edge);
+          const { side, extent } = placeLabel([from, to], words, pixels);
           return {
             seq: edge.seq,
             tone: toneOfEdge(edge),
             kind: end > start ? 'work' : 'mark',
             from,
             to,
-            lane,
+            words,
+            side,
+            lane: lanes.take(extent),
             critical: critical.has(edge.seq),
           };
         });
+      const waits = waitsOf(id).map(({ from, to, label }): Wait => {
+        const [middle, half] = [(from + to) / 2, shareOf(label, pixels) / 2];
+        return { from, to, label, lane: 2 * half > to - from ? null : lanes.take([middle - half, middle + half]) };
+      });
       return {
         id,
         bars,
-        waits: waitsOf(id),
-        lanes: Math.max(1, ends.length),
+        waits,
+        lanes: Math.max(1, lanes.count),
         clockOffsetUs: trace.clockOffsets[id] ?? null,
       };
     });
@@ -143,11 +153,11 @@ export function timelineOf(trace: Trace, others: readonly Period[] = []): Timeli
   const period = { start: first, end: first + durationUs };
   return { rows, ticks, folds, durationUs, period, origin, place, untimed };
 
-  function waitsOf(id: string): Wait[] {
+  function waitsOf(id: string): Omit<Wait, 'lane'>[] {
     const broadcast = spans.find(
       ({ edge }) => edge.point === 'broadcast' && edge.to === id && toneOfEdge(edge) !== 'bad',
     );
-    const waits: Wait[] = [];
+    const waits: Omit<Wait, 'lane'>[] = [];
     const forwards = spans.filter(({ edge }) => edge.point === 'forward');
     const last = forwards.at(-1);
     // Until its last forward, the orderer that accepted the transaction had no leader that would order it.

@@ -1,6 +1,13 @@
 import type { Curve, Point } from '../../shared/graph/edgeRoutes.ts';
 import { pointAt } from '../../shared/graph/edgeRoutes.ts';
-import { NODE_HEIGHT, NODE_WIDTH, nameSize } from '../../shared/graph/nodeSize.ts';
+import {
+  CAPTION_LETTERS,
+  LABEL_SIZE,
+  NAME_LETTERS,
+  NODE_HEIGHT,
+  NODE_WIDTH,
+  nameSize,
+} from '../../shared/graph/nodeSize.ts';
 import { lettersIn, shortened } from '../../shared/graph/textWidth.ts';
 import { userText } from '../../shared/model/userText.ts';
 import type { Palette } from '../../shared/theme.ts';
@@ -18,7 +25,7 @@ export interface Picture {
 }
 
 export const FONT = "system-ui, 'Segoe UI', Roboto, 'Noto Sans', 'DejaVu Sans', sans-serif";
-const MARGIN = 24;
+const MARGIN = 10;
 const CAPTION_LINE = 20;
 const LEAST_WIDTH = 640;
 const ERROR_SIZE = 12;
@@ -105,20 +112,25 @@ function hullOf({ nodes }: GraphModel, hull: GraphModel['hulls'][number], fill =
   return { x, y, w, h, markup: `${rect({ x, y, w, h }, 12, `fill="${fill}" stroke="#d3dae3"`)}${title}` };
 }
 
-function nodeOf({ name, caption, identity, state, x, y }: ModelNode, palette: Palette): string {
+function nodeOf({ name, caption, members, identity, state, tone, x, y }: ModelNode, palette: Palette): string {
+  const result = tone === undefined ? undefined : palette[tone];
   const hollow = state !== 'seen';
   const colour = state === 'missing' ? palette.bad : hollow ? palette.unknown : palette.text;
   const radius = identity.kind === 'client' ? NODE_HEIGHT / 2 : identity.kind === 'orderer' ? 2 : 8;
   const look = hollow
     ? `fill="none" stroke="${colour}" stroke-width="2" stroke-dasharray="5 4"`
-    : `fill="${palette.panel}" stroke="${palette.line}" stroke-width="1.5"`;
+    : `fill="${palette.panel}" stroke="${result ?? palette.line}" stroke-width="1.5"`;
   const middle = { anchor: 'middle' } as const;
   return [
     '<g>',
-    `<title>${escaped(identity.id)}</title>`,
+    `<title>${escaped(members.join(', '))}</title>`,
     rect(boxOfNode({ x, y }), radius, look),
-    text(shortened(name, 16), x, y - 8, { ...middle, size: nameSize(name), weight: 600, fill: colour }),
-    text(shortened(caption, 22), x, y + 11, { ...middle, size: 11, fill: hollow ? colour : palette.muted }),
+    text(shortened(name, NAME_LETTERS), x, y - 8, { ...middle, size: nameSize(name), weight: 600, fill: colour }),
+    text(shortened(caption, CAPTION_LETTERS), x, y + 11, {
+      ...middle,
+      size: LABEL_SIZE,
+      fill: hollow ? colour : (result ?? palette.muted),
+    }),
     '</g>',
   ].join('');
 }
@@ -160,8 +172,8 @@ function labelOf({ edge, route, tone, label }: ModelEdge, palette: Palette, meas
   const colour = palette[tone];
   const weight = tone === 'bad' ? 600 : 400;
   const rows = label.split('\n');
-  const badge = Math.max(18, measure(String(edge.seq), 10.5, 700) + 12);
-  const wide = Math.max(...rows.map((row) => measure(row, 11.5, weight)));
+  const badge = Math.max(18, measure(String(edge.seq), LABEL_SIZE, 700) + 12);
+  const wide = Math.max(...rows.map((row) => measure(row, LABEL_SIZE, weight)));
   const [middleX, middleY] = pointAt(route, route.labelRatio);
   const w = badge + 4 + wide + 6;
   const h = 18 + 15 * (rows.length - 1);
@@ -173,11 +185,11 @@ function labelOf({ edge, route, tone, label }: ModelEdge, palette: Palette, meas
     rect({ x, y: y + h / 2 - 8.5, w: badge, h: 17 }, 8.5, `fill="${colour}"`),
     text(String(edge.seq), x + badge / 2, y + h / 2, {
       anchor: 'middle',
-      size: 10.5,
+      size: LABEL_SIZE,
       weight: 700,
       fill: palette.panel,
     }),
-    ...rows.map((row, index) => text(row, x + badge + 4, y + 9 + 15 * index, { size: 11.5, weight, fill })),
+    ...rows.map((row, index) => text(row, x + badge + 4, y + 9 + 15 * index, { size: LABEL_SIZE, weight, fill })),
     '</g>',
   ].join('');
   return { x, y, w, h, markup };

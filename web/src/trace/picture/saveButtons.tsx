@@ -6,7 +6,7 @@ import type { Trace } from '../../shared/api/types.ts';
 import { EvidenceButton } from '../../shared/evidence/evidenceButton.tsx';
 import { readOpen } from '../../shared/graph/openFolds.ts';
 import { OpenedFile } from '../file/openedFile.ts';
-import { foldTrace } from '../model/foldTrace.ts';
+import { shownFolded } from '../model/foldTrace.ts';
 import { savePicture } from './savePicture.ts';
 import { pictureTexts } from './texts.ts';
 
@@ -20,7 +20,7 @@ export function SaveButtons({ trace }: { readonly trace: Trace }) {
   const [failed, setFailed] = useState(false);
   const save = (format: (typeof FORMATS)[number]) => {
     setFailed(false);
-    const folded = foldTrace(trace, readOpen(params.get('open')));
+    const folded = shownFolded(trace, readOpen(params.get('open')));
     savePicture(trace, folded, format === 'PNG' ? 'png' : 'svg').catch(() => setFailed(true));
   };
   return (

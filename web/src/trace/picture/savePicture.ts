@@ -17,7 +17,7 @@ const PNG_SCALE = 2;
 const LARGEST_SIDE = 16_000;
 
 /** Saves the whole graph of a trace, folded as on the page, in light colours because it may be printed. */
-export async function savePicture(trace: Trace, folded: FoldedTrace, format: 'svg' | 'png'): Promise<void> {
+export async function savePicture(trace: Trace, folded: FoldedTrace | null, format: 'svg' | 'png'): Promise<void> {
   const picture = pictureSvg(graphModelOf(trace, folded), captionOf(trace), PALETTES.light, measureText());
   const svg = new Blob([picture.svg], { type: 'image/svg+xml' });
   saveFile(format === 'svg' ? svg : await pngOf(picture, svg), `${trace.txId.slice(0, 16)}.${format}`);
@@ -40,7 +40,7 @@ function utcOf(iso: string | null): string {
     : `${new Date(iso).toISOString().slice(0, -1).replace('T', ' ')} UTC`;
 }
 
-function measureText(): Measure {
+export function measureText(): Measure {
   const context = document.createElement('canvas').getContext('2d');
   return (value, size, weight) => {
     if (context === null) {

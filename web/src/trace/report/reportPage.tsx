@@ -19,6 +19,7 @@ import { useRecords, useTrace } from '../traceQueries.ts';
 import { Applications } from './applications.tsx';
 import { protectionOf } from './protection.ts';
 import { ReportedFinding } from './reportedFinding.tsx';
+import { ReportPicture } from './reportPicture.tsx';
 import { reportTexts } from './texts.ts';
 
 /** `/report/:channel/:txId`: everything that is known about a transaction, as a document for the file of an audit. */
@@ -156,9 +157,11 @@ function Steps({ trace }: { readonly trace: Trace }) {
   const edges = new Map(trace.edges.map((edge) => [edge.seq, edge]));
   return (
     <ReportPart title={text('steps')}>
+      {trace.edges.length > 0 && <ReportPicture trace={trace} />}
       <table>
         <thead>
           <tr>
+            <th scope="col">{text('stepNumber')}</th>
             <th scope="col">{text('time')}</th>
             <th scope="col">{text('step')}</th>
           </tr>
@@ -169,6 +172,7 @@ function Steps({ trace }: { readonly trace: Trace }) {
             const at = edge?.at ?? edge?.respondedAt ?? null;
             return (
               <tr key={`${seq} ${sentence}`}>
+                <td className="report-time">{seq}</td>
                 <td className="report-time">{at === null ? '' : formatExact(at).slice(11)}</td>
                 <td>{sentence}</td>
               </tr>

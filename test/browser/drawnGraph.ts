@@ -1,0 +1,60 @@
+import type { Page } from 'playwright-core';
+
+interface Shape {
+  readonly nodeName: string;
+  readonly children: readonly Shape[];
+  readonly style: { readonly text?: string; readonly fontSize?: number };
+}
+interface Box {
+  readonly id: string;
+  readonly style: { readonly x: number; readonly y: number; readonly iconText: string; readonly labelText: string };
+}
+declare const window: {
+  __ftlGraph?: {
+    readonly rendered: boolean;
+    getNodeData(): Box[];
+    getEdgeData(): object[];
+    getZoom(): number;
+    getCanvas(): { getRoot(): Shape };
+    getClientByCanvas(at: number[]): number[];
+  };
+};
+
+/** The graph as it is on the canvas: its boxes as `name: caption`, its number of lines, and its smallest text in pixels of the screen. */
+export async function drawnGraph(page: Page): Promise<{ boxes: string[]; lines: number; smallestText: number }> {
+  await page.locator('.graph[data-fitted="true"]').waitFor();
+  return page.evaluate(() => {
+    const graph = window['__ftlGraph'];
+    if (graph?.rendered !== true) {
+      return { boxes: [], lines: 0, smallestText: 0 };
+    }
+    const shapes = [graph.getCanvas().getRoot()];
+    for (const shape of shapes) {
+      shapes.push(...shape.children);
+    }
+    const sizes = shapes.flatMap(({ nodeName, style }) =>
+      nodeName === 'text' && style.text ? [Number(style.fontSize)] : [],
+    );
+    return {
+      boxes: graph.getNodeData().map(({ style }) => `${style.iconText}: ${style.labelText}`),
+      lines: graph.getEdgeData().length,
+      smallestText: sizes.length === 0 ? 0 : Math.round(Math.min(...sizes) * graph.getZoom() * 100) / 100,
+    };
+  });
+}
+
+/** Clicks the box with this name. */
+export async function clickBox(page: Page, name: string): Promise<void> {
+  const canvas = page.locator('.graph [role="img"]');
+  await canvas.scrollIntoViewIfNeeded();
+  const [x = 0, y = 0] = await page.evaluate((wanted) => {
+    const graph = window['__ftlGraph'];
+    const box = graph?.getNodeData().find(({ style }) => style.iconText === wanted);
+    if (graph === undefined || box === undefined) {
+      throw new Error(`no box is named ${wanted}`);
+    }
+    return graph.getClientByCanvas([box.style.x, box.style.y]);
+  }, name);
+  const corner = (await canvas.boundingBox()) ?? { x: 0, y: 0 };
+  await canvas.click({ position: { x: x - corner.x, y: y - corner.y } });
+}

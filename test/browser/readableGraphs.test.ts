@@ -1,0 +1,124 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openStore } from '#store/openStore.ts';
+import { storeIn } from '#test/kit/processes/importedStore.ts';
+import { spawnServing } from '#test/kit/processes/servingFtl.ts';
+import { consortiumChannel, consortiumRecords, consortiumTxId } from '#test/kit/web/consortium.ts';
+import { launchChromium } from './chromium.ts';
+import { clickBox, drawnGraph } from './drawnGraph.ts';
+import { openPage } from './watchedPage.ts';
+
+const LAPTOP = { width: 1280, height: 800 };
+/** What remains of A4 between margins of 15 mm, in CSS pixels. */
+const PRINTED_WIDTH = 680;
+const POINTS_A_PIXEL = 0.75;
+/** For whoever wants to see what the test saw. */
+const PICTURES = fileURLToPath(new URL('../../dist/pictures', import.meta.url));
+
+const CASES = [
+  {
+    organisations: 6,
+    locale: 'en-GB',
+    creator: 'created by User1@org1 (Org1)',
+    bar: '1 endorse 8 ms',
+    boxes: ['peer0.org4: endorser', '▸ Org1: ✔ 3 peers: valid', '▸ Org5: ✔ 2 peers: valid', 'peer2.org5: ⚠ late +7 s'],
+    // Every pair, and each with the ordering service.
+    lines: 15 + 6,
+  },
+  {
+    organisations: 20,
+    locale: 'zh-CN',
+    creator: '创建者 User1@org1（Org1）',
+    bar: '1 背书 8 ms',
+    boxes: ['▸ 10 个背书节点: 10 个组织', '20 个组织: ✔ 59 节点：有效', 'peer2.org5: ⚠ 延迟 +7 s'],
+    // The busiest pairs, and each with the ordering service.
+    lines: 15 + 20,
+  },
+] as const;
+
+const stack = new AsyncDisposableStack();
+let browser: Browser;
+let url: string;
+
+beforeAll(async () => {
+  mkdirSync(PICTURES, { recursive: true });
+  const folder = mkdtempSync(join(tmpdir(), 'ftl-graphs-'));
+  stack.defer(() => rmSync(folder, { recursive: true, force: true }));
+  const store = await openStore(storeIn(folder));
+  await store.append(CASES.flatMap(({ organisations }) => consortiumRecords(organisations)));
+  await store.refresh({ limit: 100 });
+  await store.close();
+  const ftl = spawnServing(['serve', '--store', storeIn(folder)]);
+  stack.defer(async () => void (await ftl.end()));
+  browser = await launchChromium();
+  stack.defer(() => browser.close());
+  url = await ftl.url;
+});
+afterAll(() => stack.disposeAsync());
+
+/** Waits for a graph with this box, and checks the size of its texts on the screen. */
+async function readableWith(page: Page, box: string, picture: string) {
+  await expect.poll(async () => (await drawnGraph(page)).boxes.join('\n'), { timeout: 60_000 }).toContain(box);
+  await page.screenshot({ path: `${PICTURES}/${picture}.png`, fullPage: picture.endsWith('open') });
+  await expect.poll(async () => (await drawnGraph(page)).smallestText, { timeout: 20_000 }).toBeGreaterThanOrEqual(12);
+  return drawnGraph(page);
+}
+
+/** The size of the smallest text of an SVG document that is printed at this width, in points. */
+function printedPoints(svg: string, width: number): number {
+  const sizes = Array.from(svg.matchAll(/font-size="([\d.]+)"/g), ([, size]) => Number(size));
+  expect(sizes).not.toEqual([]);
+  return Math.min(...sizes) * Math.min(1, width / Number(/width="(\d+)"/.exec(svg)?.[1])) * POINTS_A_PIXEL;
+}
+
+test.for(CASES)(
+  'a trace of $organisations organisations shows what differs, at 12 px on a laptop and 8 pt on A4 ($locale)',
+  async ({ organisations, locale, creator, bar, boxes }) => {
+    await using opened = await openPage(browser, url, { viewport: LAPTOP, locale });
+    const { page, complaints } = opened;
+    const path = `${consortiumChannel(organisations)}/${consortiumTxId(organisations, 0)}`;
+    await page.goto(`${url}/trace/${path}`);
+    const graph = await readableWith(page, boxes[0], `trace-${organisations}`);
+    expect(graph.boxes).toEqual(expect.arrayContaining([...boxes]));
+    expect(await page.locator('.trace-header time').textContent()).toContain('2026-01-01 00:00:00.000');
+    expect(await page.locator('.trace-header .creator').textContent()).toBe(creator);
+    expect(await page.locator('.bar[data-seq="1"] text').textContent()).toBe(bar);
+
+    const [saved] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'SVG' }).click(),
+    ]);
+    expect(printedPoints(readFileSync(await saved.path(), 'utf8'), PRINTED_WIDTH)).toBeGreaterThanOrEqual(8);
+
+    await clickBox(page, organisations === 6 ? '▸ Org2' : '20 个组织');
+    await readableWith(page, organisations === 6 ? 'peer1.org2: ✔ valid' : '▸ Org20', `trace-${organisations}-open`);
+
+    await page.setViewportSize({ width: PRINTED_WIDTH, height: 1000 });
+    await page.emulateMedia({ media: 'print' });
+    await page.goto(`${url}/report/${path}`);
+    const picture = page.locator('.report-picture');
+    const svg = decodeURIComponent((await picture.getAttribute('src')) ?? '');
+    expect(printedPoints(svg, (await picture.boundingBox())?.width ?? 0)).toBeGreaterThanOrEqual(8);
+    expect(complaints).toEqual([]);
+  },
+);
+
+test.for(CASES)(
+  'the network of $organisations organisations has one box each at 12 px on a laptop, and a click opens a box ($locale)',
+  async ({ organisations, locale, lines }) => {
+    await using opened = await openPage(browser, url, { viewport: LAPTOP, locale });
+    const { page, complaints } = opened;
+    await page.goto(`${url}/network?channel=${consortiumChannel(organisations)}`);
+    const graph = await readableWith(page, `▸ Org${organisations}`, `network-${organisations}`);
+    expect(graph.boxes).toHaveLength(organisations + 1);
+    expect(graph.lines).toBe(lines);
+    await clickBox(page, '▸ Org2');
+    const { boxes } = await readableWith(page, 'peer2.org2', `network-${organisations}-open`);
+    expect(boxes).toHaveLength(organisations + 4);
+    expect(complaints).toEqual([]);
+  },
+);

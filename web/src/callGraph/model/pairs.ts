@@ -1,0 +1,44 @@
+import { type Call, errorTone, type Participant } from './calls.ts';
+import { isOrdering } from './folding.ts';
+
+/** All pairs of six organisations. More lines between them could not be told apart. */
+const MOST_BETWEEN = 15;
+
+export const pairKey = (a: string, b: string): string => `pair ${[a, b].toSorted().join(' ↔ ')}`;
+
+/** One line for all calls between two boxes, busiest first. The calls within a box are a pair too. */
+export function pairsOf(calls: readonly Call[]): Call[] {
+  return [...Map.groupBy(calls, ({ from, to }) => pairKey(from, to))]
+    .map(([key, parts]): Call => {
+      const sum = (what: 'count' | 'errors' | 'invalid') => parts.reduce((total, part) => total + part[what], 0);
+      const { kind, from, to, medianUs } = parts[0]!;
+      const points = [...new Set(parts.flatMap((part) => part.points))].toSorted();
+      return {
+        key,
+        kind,
+        // Independent of which direction is busier, so that the line keeps its route.
+        from: from < to ? from : to,
+        to: from < to ? to : from,
+        points,
+        count: sum('count'),
+        errors: sum('errors'),
+        invalid: sum('invalid'),
+        medianUs: parts.length === 1 ? medianUs : null,
+        parts,
+      };
+    })
+    .toSorted((a, b) => b.count - a.count || (a.key < b.key ? -1 : 1));
+}
+
+/**
+ * The pairs to draw. Between folded organisations, only the busiest and those with errors are. All lines of the ordering service and of
+ * open organisations are drawn.
+ */
+export function drawnPairs(pairs: readonly Call[], participants: readonly Participant[]): Call[] {
+  const folded = new Set(
+    participants.flatMap((one) => (one.kind === 'organization' && !isOrdering(one) ? one.id : [])),
+  );
+  const between = pairs.filter(({ from, to }) => from !== to && folded.has(from) && folded.has(to));
+  const omitted = new Set(between.slice(MOST_BETWEEN).filter((pair) => errorTone(pair) === 'none'));
+  return pairs.filter((pair) => !omitted.has(pair));
+}

@@ -1,0 +1,80 @@
+import type { Trace } from '../../shared/api/types.ts';
+import { completenessOf } from '../../shared/model/completeness.ts';
+import { formatDuration } from '../../shared/model/time.ts';
+import { traceTexts } from '../texts.ts';
+import type { NodeState } from './graphLayout.ts';
+
+const LOOKS = {
+  valid: { symbol: '✔', tone: 'good', state: 'seen' },
+  invalid: { symbol: '✘', tone: 'bad', state: 'seen' },
+  /** Without a known validation code. */
+  committed: { symbol: '?', tone: 'unknown', state: 'seen' },
+  late: { symbol: '⚠', tone: 'warn', state: 'seen' },
+  diverging: { symbol: '‼', tone: 'bad', state: 'seen' },
+  /** The block was sent to it, and no commit is known. */
+  uncommitted: { symbol: '?', tone: 'unknown', state: 'seen' },
+  missing: { symbol: '✘', tone: 'bad', state: 'missing' },
+  awaited: { symbol: '…', tone: 'unknown', state: 'awaited' },
+  unobserved: { symbol: '?', tone: 'unknown', state: 'unobserved' },
+} as const satisfies Record<string, { symbol: string; tone: string; state: NodeState }>;
+
+export type ResultTone = (typeof LOOKS)[keyof typeof LOOKS]['tone'];
+
+/** What a peer did with the transaction's block. */
+export interface PeerResult {
+  /** Equal for peers that did the same. */
+  readonly key: string;
+  readonly kind: keyof typeof LOOKS;
+  readonly tone: ResultTone;
+  readonly state: NodeState;
+  /** After the first commit; null if unknown. */
+  readonly delayUs: number | null;
+}
+
+/** The results of all peers that have the block or should have it, by their IDs. */
+export function peerResults(trace: Trace): Map<string, PeerResult> {
+  const named = (code: string) =>
+    new Set(trace.findings.flatMap((one) => (one.code === code ? (one.identities ?? []) : [])));
+  const [late, diverging] = [named('late_commit'), named('block_hash_diverges')];
+  const results = new Map<string, PeerResult>();
+  const set = (peer: string, kind: PeerResult['kind'], detail = '', delayUs: number | null = null) =>
+    results.set(peer, {
+      key: `${kind} ${detail}`.trim(),
+      kind,
+      tone: LOOKS[kind].tone,
+      state: LOOKS[kind].state,
+      delayUs,
+    });
+  for (const { to } of trace.edges.filter(isOfBlock)) {
+    set(to, 'uncommitted');
+  }
+  const { lacking } = completenessOf(trace);
+  trace.unobserved.forEach((peer) => set(peer, 'unobserved'));
+  trace.missing.forEach((peer) => set(peer, lacking ? 'missing' : 'awaited'));
+  for (const { peer, code, delayUs, catchUp, commitHash } of trace.commits) {
+    if (diverging.has(peer)) {
+      set(peer, 'diverging', `${code} ${commitHash}`, delayUs);
+    } else if (late.has(peer) || catchUp === true) {
+      set(peer, 'late', code ?? '', delayUs);
+    } else {
+      set(peer, code === null ? 'committed' : code === 'VALID' ? 'valid' : 'invalid', code ?? '', delayUs);
+    }
+  }
+  return results;
+}
+
+/** Whether a step concerns the block, not the transaction's way into it. */
+export const isOfBlock = ({ point }: Pick<Trace['edges'][number], 'point'>): boolean =>
+  point === 'deliver' || point === 'gossip' || point === 'commit';
+
+/** `✔ 5 peers: valid`; for one peer with its delay, `⚠ late +7.2 s`. */
+export function resultWords({ kind, delayUs }: PeerResult, peers: number): string {
+  const { text } = traceTexts;
+  const [{ symbol }, result] = [LOOKS[kind], text(`result_${kind}`)];
+  if (peers > 1) {
+    return `${symbol} ${text('groupResult', { of: peers, result })}`;
+  }
+  return delayUs === null || delayUs === 0 || kind === 'diverging'
+    ? `${symbol} ${result}`
+    : `${symbol} ${result} +${formatDuration(delayUs)}`;
+}
