@@ -23,7 +23,7 @@ const CASES = [
   {
     organisations: 6,
     locale: 'en-GB',
-    creator: 'created by User1@org1 (Org1)',
+    creator: 'created by User1@org1.example.com (Org1)',
     bar: '1 endorse 8 ms',
     boxes: ['peer0.org4: endorser', '▸ Org1: ✔ 3 peers: valid', '▸ Org5: ✔ 2 peers: valid', 'peer2.org5: ⚠ late +7 s'],
     // Every pair, and each with the ordering service.
@@ -32,7 +32,7 @@ const CASES = [
   {
     organisations: 20,
     locale: 'zh-CN',
-    creator: '创建者 User1@org1（Org1）',
+    creator: '创建者 User1@org1.example.com（Org1）',
     bar: '1 背书 8 ms',
     boxes: ['▸ 10 个背书节点: 10 个组织', '20 个组织: ✔ 59 节点：有效', 'peer2.org5: ⚠ 延迟 +7 s'],
     // The busiest pairs, and each with the ordering service.
@@ -63,8 +63,8 @@ afterAll(() => stack.disposeAsync());
 /** Waits for a graph with this box, and checks the size of its texts on the screen. */
 async function readableWith(page: Page, box: string, picture: string) {
   await expect.poll(async () => (await drawnGraph(page)).boxes.join('\n'), { timeout: 60_000 }).toContain(box);
-  await page.screenshot({ path: `${PICTURES}/${picture}.png`, fullPage: picture.endsWith('open') });
   await expect.poll(async () => (await drawnGraph(page)).smallestText, { timeout: 20_000 }).toBeGreaterThanOrEqual(12);
+  await page.locator('.graph').screenshot({ path: `${PICTURES}/${picture}.png` });
   return drawnGraph(page);
 }
 

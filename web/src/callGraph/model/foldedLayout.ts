@@ -1,5 +1,5 @@
 import type { Participant } from './calls.ts';
-import { isOrdering } from './folding.ts';
+import { isOrdering, isUnfolded } from './folding.ts';
 
 /** Position of a participant: the centre, in pixels at zoom 1. */
 export interface Placed {
@@ -17,44 +17,43 @@ type HullOf = (msp: string, what: 'orderers' | '') => string | null;
 const OUTERMOST = 298;
 /** Of the highest and lowest boxes of the ring, from its middle. */
 const INNERMOST = 165;
-const RING_HEIGHT = 340;
+const RING_HEIGHT = 280;
 const FOLDED_ROW = 56;
 const OPEN_ROW = 96;
 const HULL_GAP = 24;
 /** Columns while an organisation is open. */
-const [CLIENTS, PEERS, ORDERERS] = [-OUTERMOST + 10, -95, 110];
+const [CLIENTS, PEERS] = [-OUTERMOST + 10, -80];
 
 /**
- * Folded organisations form a ring around the ordering service. While some are open, these are on the left and the folded ones on the
+ * Folded organisations form a ring around the ordering service. While some are open, these are on the left and all others on the
  * right. The graph gets higher with more organisations, never wider, so that its labels keep their size.
  */
 export function layoutFolded(participants: readonly Participant[], hullOf: HullOf): Placed[] {
   const parts = Map.groupBy(participants, (one) =>
-    isOrdering(one) ? 'ordering' : one.kind === 'organization' || one.msp === null ? 'folded' : 'open',
+    isOrdering(one) ? 'ordering' : isUnfolded(one) ? 'open' : 'folded',
   );
   const [ordering = [], folded = [], open = []] = [parts.get('ordering'), parts.get('folded'), parts.get('open')];
   const orderers = stacked(
     ordering,
     (msp) => hullOf(msp, 'orderers'),
-    () => (open.length === 0 ? 0 : ORDERERS),
+    () => 0,
   );
   if (open.length === 0) {
     return [...orderers, ...ring(folded)];
   }
-  const row = Math.max(FOLDED_ROW, Math.min(OPEN_ROW, RING_HEIGHT / folded.length));
+  const below = Math.max(0, ...orderers.map(({ y }) => y)) + OPEN_ROW;
+  const others = [
+    ...orderers,
+    ...folded.map((participant, row) => ({ participant, y: below + row * FOLDED_ROW, hull: null })),
+  ];
+  const middle = ((others[0]?.y ?? 0) + (others.at(-1)?.y ?? 0)) / 2;
   return [
     ...stacked(
       open,
       (msp) => hullOf(msp, ''),
       ({ kind }) => (kind === 'client' ? CLIENTS : PEERS),
     ),
-    ...orderers,
-    ...folded.map((participant, index) => ({
-      participant,
-      x: OUTERMOST,
-      y: centred(index, folded.length) * row,
-      hull: null,
-    })),
+    ...others.map(({ participant, y, hull }) => ({ participant, x: OUTERMOST - 10, y: y - middle, hull })),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { type Call, errorTone, type Participant } from './calls.ts';
-import { isOrdering } from './folding.ts';
+import { isOrdering, isUnfolded } from './folding.ts';
 
 /** All pairs of six organisations. More lines between them could not be told apart. */
 const MOST_BETWEEN = 15;
@@ -31,14 +31,15 @@ export function pairsOf(calls: readonly Call[]): Call[] {
 }
 
 /**
- * The pairs to draw. Between folded organisations, only the busiest and those with errors are. All lines of the ordering service and of
- * open organisations are drawn.
+ * The pairs to draw: always those with errors. While organisations are open, their lines. Else those of the ordering service, and the
+ * busiest between organisations.
  */
 export function drawnPairs(pairs: readonly Call[], participants: readonly Participant[]): Call[] {
-  const folded = new Set(
-    participants.flatMap((one) => (one.kind === 'organization' && !isOrdering(one) ? one.id : [])),
+  const open = participants.filter(isUnfolded);
+  const focus = new Set((open.length > 0 ? open : participants.filter(isOrdering)).map(({ id }) => id));
+  const others = pairs.filter(({ from, to }) => from !== to && !focus.has(from) && !focus.has(to));
+  const omitted = new Set(
+    others.slice(open.length > 0 ? 0 : MOST_BETWEEN).filter((pair) => errorTone(pair) === 'none'),
   );
-  const between = pairs.filter(({ from, to }) => from !== to && folded.has(from) && folded.has(to));
-  const omitted = new Set(between.slice(MOST_BETWEEN).filter((pair) => errorTone(pair) === 'none'));
   return pairs.filter((pair) => !omitted.has(pair));
 }

@@ -1,17 +1,10 @@
 import type { Edge } from '../api/types.ts';
+import { border, branch, type Curve, curve, type Point, SWEEP } from './curves.ts';
 import { drawingOrder } from './drawingOrder.ts';
 import { NODE_HEIGHT, NODE_WIDTH, PAGE_WIDTH } from './nodeSize.ts';
 import { lettersIn } from './textWidth.ts';
 
-export type Point = readonly [x: number, y: number];
-
-/** A cubic curve; straight lines are curves too. */
-export interface Curve {
-  readonly start: Point;
-  readonly control1: Point;
-  readonly control2: Point;
-  readonly end: Point;
-}
+export type { Curve, Point };
 
 export interface Route extends Curve {
   readonly seq: number;
@@ -34,7 +27,10 @@ export interface RoutedNode {
   /** MSP of the hull, whose title is at its upper left; null without a hull. */
   readonly msp: string | null;
 }
-export type RoutedEdge = Pick<Edge, 'seq' | 'point' | 'from' | 'to'>;
+export interface RoutedEdge extends Pick<Edge, 'seq' | 'point' | 'from' | 'to'> {
+  /** One of many lines to the next column on the right. They branch like a tree, with their labels at their ends. */
+  readonly isBranch?: boolean;
+}
 
 interface Box {
   readonly x: number;
@@ -43,8 +39,6 @@ interface Box {
   readonly h: number;
 }
 
-/** Marks, among the bends, the curve that leaves and arrives horizontally. */
-const SWEEP = 1e6;
 const SWEEP_COST = 24;
 const BENDS = [0, SWEEP, 30, -30, 60, -60, 95, -95, 135, -135, 190, -190, 250, -250];
 const RATIOS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.27, 0.73, 0.2, 0.8];
@@ -133,6 +127,13 @@ export function routeEdges(
     const text = labels.get(edge.seq) ?? '';
     const width = labelWidth(text);
     const height = labelHeight(text);
+    if (edge.isBranch === true && !used.has(SWEEP)) {
+      // On the side from which the line does not come.
+      const labelShift: Point = [-width / 2 - 6, (to.y > from.y ? 1 : -1) * (height / 2 + 5)];
+      const route: Route = { seq: edge.seq, shape: 'line', ...branch(from, to), labelRatio: 1, labelShift, height: 0 };
+      const box = { x: route.end[0] + route.labelShift[0], y: to.y + route.labelShift[1], w: width, h: height };
+      return keep({ bend: SWEEP, route, box, line: sampled(route) });
+    }
     const shifts = shiftsOf(width, height);
     let best: { cost: number; bend: number; route: Route; box: Box; line: Line } | undefined;
     for (const bend of tidy ? BENDS : BENDS.slice(0, 7)) {
@@ -194,11 +195,15 @@ export function routeEdges(
         height: 0,
       };
     }
-    bends.set(pair, used.add(keyOf(best.bend, turn)));
-    taken.push(best.box);
-    lines.push(best.line);
-    placed.push(best);
-    return best.route;
+    return keep(best);
+
+    function keep(chosen: { bend: number; route: Route; box: Box; line: Line }): Route {
+      bends.set(pair, used.add(keyOf(chosen.bend, turn)));
+      taken.push(chosen.box);
+      lines.push(chosen.line);
+      placed.push(chosen);
+      return chosen.route;
+    }
   }
 
   /**
@@ -340,43 +345,4 @@ function touches(line: Line, box: Box): boolean {
     }
   }
   return false;
-}
-
-/**
- * The curve between two nodes, bent to the side by this many pixels. `SWEEP` leaves and arrives horizontally, through the gap between
- * columns.
- */
-function curve(from: RoutedNode, to: RoutedNode, bend: number): Curve | null {
-  if (bend === SWEEP) {
-    const side = Math.sign(to.x - from.x) * (NODE_WIDTH / 2 + 2);
-    if (Math.abs(to.x - from.x) < NODE_WIDTH * 1.5 || Math.abs(to.y - from.y) < NODE_HEIGHT) {
-      return null;
-    }
-    const start: Point = [from.x + side, from.y];
-    const end: Point = [to.x - side, to.y];
-    const middle = (start[0] + end[0]) / 2;
-    return { start, control1: [middle, from.y], control2: [middle, to.y], end };
-  }
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const length = Math.hypot(dx, dy) || 1;
-  // Moves the control points so that the curve's apex has this distance from the chord.
-  const pull: Point = [(from.x + to.x) / 2 - (dy / length) * bend * 2, (from.y + to.y) / 2 + (dx / length) * bend * 2];
-  const start = border(from, pull);
-  const end = border(to, pull);
-  const towards = ([x, y]: Point): Point => [x + ((pull[0] - x) * 2) / 3, y + ((pull[1] - y) * 2) / 3];
-  if (bend !== 0) {
-    return { start, control1: towards(start), control2: towards(end), end };
-  }
-  const third = (share: number): Point => [
-    start[0] + (end[0] - start[0]) * share,
-    start[1] + (end[1] - start[1]) * share,
-  ];
-  return { start, control1: third(1 / 3), control2: third(2 / 3), end };
-}
-
-/** The point where the line from a node's centre to another point leaves the node. */
-function border(node: RoutedNode, [x, y]: Point): Point {
-  const [dx, dy] = [x - node.x, y - node.y];
-  const scale = 1 / Math.max(Math.abs(dx) / (NODE_WIDTH / 2 + 2), Math.abs(dy) / (NODE_HEIGHT / 2 + 2), 1e-9);
-  return scale >= 1 ? [node.x, node.y] : [node.x + dx * scale, node.y + dy * scale];
 }

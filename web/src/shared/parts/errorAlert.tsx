@@ -1,7 +1,8 @@
 import { Alert, type AlertProps } from 'antd';
 import type { ReactNode } from 'react';
 
-interface Props extends Pick<AlertProps, 'action' | 'role' | 'aria-label'> {
+interface Props extends Pick<AlertProps, 'action' | 'role'> {
+  readonly 'aria-label'?: string;
   readonly children: ReactNode;
 }
 

@@ -2,7 +2,7 @@ import type { Box, FoldedTrace } from './foldTrace.ts';
 
 /** Pixels at zoom 1. Three columns fit `PAGE_WIDTH`. */
 const COLUMN_PITCH = 294;
-const ROW_PITCH = 68;
+const ROW_PITCH = 66;
 /** Leaves room for the line from a client down to its gateway. */
 const SENDER_PITCH = 110;
 const STAGE_GAP = 26;

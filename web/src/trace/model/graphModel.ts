@@ -62,7 +62,17 @@ export function graphModelOf(trace: Trace, folded: FoldedTrace | null = null): G
   const drawn = folded?.edges ?? trace.edges.filter((edge) => edge.redundant !== true);
   const callsOf = (edge: Edge) => folded?.calls.get(edge.seq) ?? [edge];
   const labels = new Map(drawn.map((edge) => [edge.seq, labelOfAll(callsOf(edge), trace)]));
-  const routes = new Map(routeEdges(nodes, drawn, labels).map((route) => [route.seq, route]));
+  const deliveries =
+    folded === null ? [] : drawn.filter((edge) => edge.point === 'deliver' && toneOfEdge(edge) !== 'bad');
+  const isTree = deliveries.length > 1 && new Set(deliveries.map(({ from }) => from)).size === 1;
+  const routed = drawn.map(({ seq, point, from, to }, index) => ({
+    seq,
+    point,
+    from,
+    to,
+    isBranch: isTree && deliveries.includes(drawn[index]!),
+  }));
+  const routes = new Map(routeEdges(nodes, routed, labels).map((route) => [route.seq, route]));
   const edges = drawn.flatMap((edge): ModelEdge[] => {
     const route = routes.get(edge.seq);
     if (route === undefined) {
