@@ -22,6 +22,7 @@ it('reads a list from a file, with secrets beside it', () => {
     session: 30m
     rights:
       - { claim: groups, value: 7, role: reader, organizations: { claim: msp }, networks: ['-', trade] }
+      - { claim: groups, value: auditors, role: reader, contents: true }
 `,
   );
   expect(readOpenid(file, {})).toMatchObject([
@@ -32,6 +33,7 @@ it('reads a list from a file, with secrets beside it', () => {
       sessionMs: 1_800_000,
       rights: [
         { claim: 'groups', value: '7', organizations: { claim: 'msp' }, channels: null, networks: [null, 'trade'] },
+        { value: 'auditors', contents: true },
       ],
     },
   ]);

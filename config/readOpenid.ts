@@ -39,7 +39,7 @@ export function readOpenid(
       { where: `${where}: ${one.name}`, folder, environment },
     ),
     rights: one.rights.map(
-      ({ claim = null, value = null, role, organizations = null, channels = null, networks = null }) => ({
+      ({ claim = null, value = null, role, organizations = null, channels = null, networks = null, contents }) => ({
         claim,
         value,
         role,
@@ -47,6 +47,7 @@ export function readOpenid(
         channels,
         // As in `ftl user add --networks`, `-` is the unnamed network.
         networks: Array.isArray(networks) ? networks.map((name) => (name === '-' ? null : name)) : networks,
+        contents,
       }),
     ),
     assumesVerified: one.assumeVerified,

@@ -6,6 +6,7 @@ import { certificateRoutes } from './access/certificate/certificateSignIn.ts';
 import { accessControl } from './access/accessControl.ts';
 import { recordRequests } from './access/recordRequests.ts';
 import { operationsRouter } from './http/mount.ts';
+import { ContentsAccess } from './contents/contentsAccess.ts';
 import type { ApiContext, ServerContext } from './context.ts';
 import { OPERATIONS } from './operations.ts';
 import { healthz, healthzOfNetworks } from './service/routes.ts';
@@ -88,7 +89,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
     ? OPERATIONS.map((operation) => (operation === healthz ? healthzOfNetworks : operation))
     : OPERATIONS;
   app.use(
-    operationsRouter(operations, ({ scope, coversEverything = false, isPublic = false }, principal) => {
+    operationsRouter(operations, ({ scope, coversEverything = false, isPublic = false }, principal, request) => {
       // Public operations tell visitors nothing about the network.
       const isWhole = coversEverything || (isPublic && principal === VISITOR);
       const seen = isWhole ? networks : networks.seenBy(principal);
@@ -96,6 +97,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
       return {
         ...(scope === 'server' ? (context as unknown as ApiContext) : seen.running(null).context),
         networks: seen,
+        contents: new ContentsAccess(principal, request, access),
       };
     }),
   );
@@ -106,7 +108,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
     app.use(certificateRoutes(options.certificateSignIn, access, basePath));
   }
   app.use('/api', unknownAddress);
-  app.use('/networks/:network', networkOperations(networks));
+  app.use('/networks/:network', networkOperations(networks, access));
   if (networks.unnamed === null) {
     app.use(firstPage(networks, basePath));
   }
@@ -121,13 +123,19 @@ const unknownAddress: RequestHandler = () => {
 };
 
 /** The operations of a named network. Other addresses below its own are pages. */
-function networkOperations(networks: ServedNetworks): RequestHandler<{ network: string }> {
+function networkOperations(
+  networks: ServedNetworks,
+  access: ServerContext['access'],
+): RequestHandler<{ network: string }> {
   const here = OPERATIONS.filter(({ scope }) => scope !== 'server');
-  const router = operationsRouter(here, ({ coversEverything = false }, principal, { baseUrl }) => {
-    const name = networkIn(baseUrl);
+  const router = operationsRouter(here, ({ coversEverything = false }, principal, request) => {
+    const name = networkIn(request.baseUrl);
     const seen = networks.seenBy(principal);
     const visible = seen.running(name);
-    return coversEverything ? { ...networks.running(name).context, networks } : { ...visible.context, networks: seen };
+    const contents = new ContentsAccess(principal, request, access);
+    return coversEverything
+      ? { ...networks.running(name).context, networks, contents }
+      : { ...visible.context, networks: seen, contents };
   });
   router.use('/api', (request, response) => {
     networks.seenBy(principalOf(response.locals)).running(networkIn(request.baseUrl));

@@ -1,4 +1,5 @@
 import { addAccount, changeAccount, listAccounts, removeAccount, setPassword } from './access/routes/accounts.ts';
+import type { ContentsContext } from './contents/contentsAccess.ts';
 import type { ApiContext } from './context.ts';
 import { addAcknowledgement, listAcknowledgements } from './decisions/acknowledgementRoutes.ts';
 import type { FleetContext } from './fleet/servedNetworks.ts';
@@ -47,7 +48,7 @@ import { addToken, listTokens, revokeToken } from './access/routes/tokens.ts';
 import { exportTracesAsCsv, exportTracesAsNdjson } from './traces/exportRoutes.ts';
 import { getTrace, listRecords, listSpans, searchTraces } from './traces/routes.ts';
 
-const DATA: readonly Operation<ApiContext & FleetContext>[] = [
+const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = [
   getStatus,
   listIncidents,
   getIncident,
@@ -122,7 +123,7 @@ const DATA: readonly Operation<ApiContext & FleetContext>[] = [
 ];
 
 /** All operations. The router and the OpenAPI document are built from this list. */
-export const OPERATIONS: readonly Operation<ApiContext & FleetContext>[] = [
+export const OPERATIONS: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = [
   ...DATA,
   ...contractOperations(() => OPERATIONS),
 ];

@@ -66,6 +66,7 @@ describe('sign-in with a certificate', () => {
         name: 'Org1MSP/ann',
         role: 'reader',
         organizations: ['Org1MSP'],
+        contents: false,
         via: 'certificate',
       });
     }
@@ -118,6 +119,15 @@ describe('certificate sign-in configuration', () => {
   ])('rejects the entry %j', (entry, message) => {
     const options = { certificateSignIn: [entry], tlsCertificate: files.certificate };
     expect(() => certificateSignIn(options)).toThrow(message);
+  });
+
+  it('gives the members of an organisation the right to see contents', () => {
+    const list = [{ mspId: 'Org1MSP', msp: join(folder, 'org1'), contents: true }];
+    const signIn = certificateSignIn({ certificateSignIn: list, tlsCertificate: files.certificate });
+    expect(signIn?.identify(Buffer.from(ann.pem).toString()).identity).toMatchObject({
+      organizations: ['Org1MSP'],
+      contents: true,
+    });
   });
 
   it('requires --tls-certificate', () => {

@@ -117,7 +117,7 @@ function denialReason({ certificate, msp: owner, units }: X509Identity, { nodes 
 function external(
   { label, mspId }: X509Identity,
   pem: string,
-  { role, organizations, channels, networks }: CertificateEntry,
+  { role, organizations, channels, networks, contents }: CertificateEntry,
 ): ReturnType<CertificateSignIn['identify']>['identity'] {
   const { issuer, subject } = new X509Certificate(pem);
   return {
@@ -128,5 +128,6 @@ function external(
     organizations: organizations ?? (role === 'administrator' ? null : [mspId]),
     channels: channels ?? null,
     networks: networks?.map((name) => (name === '-' ? null : name)) ?? null,
+    ...(contents === true && { contents }),
   };
 }

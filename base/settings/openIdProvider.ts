@@ -43,4 +43,6 @@ export interface RightsRule {
   readonly organizations: Limit;
   readonly channels: Limit;
   readonly networks: Limit<string | null>;
+  /** The right to see the contents of transactions. Defaults to false. */
+  readonly contents?: boolean | undefined;
 }

@@ -57,7 +57,14 @@ export const PARTS: Readonly<Record<string, Part>> = {
   },
   'web/': {
     contains: 'the page, one folder per page, over `src/shared/`',
-    imports: ['base/duration.ts', 'base/timeUnits.ts', 'base/timeZone.ts', 'trace/search/', 'trace/spans/spanTree.ts'],
+    imports: [
+      'base/duration.ts',
+      'base/timeUnits.ts',
+      'base/timeZone.ts',
+      'trace/contents/difference.ts',
+      'trace/search/',
+      'trace/spans/spanTree.ts',
+    ],
     types: ['server/', 'trace/'],
   },
   'app/': { contains: 'the running service: starts and connects stores, collectors and the server', imports: RUNNING },
@@ -110,6 +117,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'topology',
   'statistics',
   'incidents',
+  'contents',
   'traces',
   'decisions',
   'evidence',

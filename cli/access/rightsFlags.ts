@@ -7,6 +7,7 @@ export interface RightsFlags {
   readonly organizations?: readonly string[];
   readonly channels?: readonly string[];
   readonly networks?: readonly string[];
+  readonly contents?: boolean;
 }
 
 export function addRightsFlags(command: Command): Command {
@@ -14,26 +15,29 @@ export function addRightsFlags(command: Command): Command {
     .addOption(new Option('--role <role>', 'what the account may do').choices(ROLES))
     .option('--organizations <msp...>', 'MSP IDs of the only organisations that it may see')
     .option('--channels <channel...>', 'the only channels that it may see')
-    .option('--networks <network...>', 'names of the only networks that it may see; `-` is the unnamed one');
+    .option('--networks <network...>', 'names of the only networks that it may see; `-` is the unnamed one')
+    .option('--contents', 'give it the right to see the contents of transactions')
+    .option('--no-contents', 'take that right away');
 }
 
 /** The given flags replace what the account has. */
-export function rightsWith(before: Rights, { role, organizations, channels, networks }: RightsFlags): Rights {
+export function rightsWith(before: Rights, { role, organizations, channels, networks, contents }: RightsFlags): Rights {
   return {
     role: role ?? before.role,
     organizations: organizations ?? before.organizations,
     channels: channels ?? before.channels,
     networks: networks?.map((name) => (name === '-' ? null : name)) ?? before.networks,
+    contents: contents ?? before.contents ?? false,
   };
 }
 
-/** Such as `organisations Org1MSP, Org2MSP; channels trade`. */
-export function describeLimits({ organizations, channels, networks }: Rights): string {
+/** Such as `organisations Org1MSP, Org2MSP; channels trade, with contents`. */
+export function describeLimits({ organizations, channels, networks, contents }: Rights): string {
   const limits = [
     ['organisations', organizations],
     ['channels', channels],
     ['networks', networks?.map((name) => name ?? '-') ?? null],
   ] as const;
   const shown = limits.flatMap(([what, names]) => (names === null ? [] : [`${what} ${names.join(', ') || 'none'}`]));
-  return shown.length === 0 ? 'everything' : shown.join('; ');
+  return (shown.length === 0 ? 'everything' : shown.join('; ')) + (contents === true ? ', with contents' : '');
 }

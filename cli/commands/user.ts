@@ -71,7 +71,7 @@ standard input.
 Examples:
   ftl user add ann
   ftl user add ben@org1.example.com --role operator --organizations Org1MSP
-  ftl user add audit --channels trade < password.txt`,
+  ftl user add audit --channels trade --contents < password.txt`,
   );
 }
 

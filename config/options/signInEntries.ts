@@ -19,6 +19,7 @@ const Rule = z
     organizations: Limit,
     channels: Limit,
     networks: Limit,
+    contents: z.boolean().optional().describe('Whether they may see the contents of transactions.'),
   })
   .refine(({ claim, value }) => value === undefined || claim !== undefined, {
     path: ['value'],
@@ -75,6 +76,7 @@ export const CertificateEntry = z
     ),
     channels: Texts.optional(),
     networks: Texts.optional(),
+    contents: z.boolean().optional().describe('Whether its members may see the contents of transactions.'),
     nodes: z.boolean().default(false).describe('Whether peers and orderers may sign in too.'),
   })
   .refine(

@@ -5,7 +5,7 @@ import type { AccountsFile } from './accountsFile.ts';
 import { type Actor, appendToTrail, type AuditAction } from './auditTrail.ts';
 import { hashPassword, isPassword } from './passwordHash.ts';
 import { passwordProblem } from './passwordRules.ts';
-import { checkRights, invalidField, jsonOrNull, type Rights, rightsOf } from './rights.ts';
+import { checkRights, invalidField, jsonOrNull, type Rights, RIGHTS_COLUMNS, rightsOf } from './rights.ts';
 
 const TEXTS = defineTexts('accounts', {
   invalidName: [
@@ -19,7 +19,7 @@ const TEXTS = defineTexts('accounts', {
   lastAdministrator: ['Make another account administrator first.', '请先将另一个账户设为管理员。'],
 });
 
-export interface Account extends Rights {
+export interface Account extends Required<Rights> {
   readonly name: string;
   readonly isDisabled: boolean;
   /** Milliseconds since 1970. */
@@ -38,8 +38,9 @@ export interface AccountSettings extends Rights {
 export const ACCOUNT_NAME = /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._@+-]{0,63}$/u;
 const MOST_CLIENTS = 10;
 
-const COLUMNS = `a.name, a.role, a.organizations, a.channels, a.networks, a.disabled, a.created, a.signed_in,
-  (SELECT count(*) FROM session s WHERE s.account = a.id AND s.expires > ?), (SELECT count(*) FROM token t WHERE t.account = a.id AND t.expires > ?)`;
+const COLUMNS = `a.name, a.disabled, a.created, a.signed_in,
+  (SELECT count(*) FROM session s WHERE s.account = a.id AND s.expires > ?), (SELECT count(*) FROM token t WHERE t.account = a.id AND t.expires > ?),
+  ${RIGHTS_COLUMNS}`;
 
 /** Names that differ only in case or in the encoding of their characters are the same. */
 export function keyOfName(name: string): string {
@@ -115,15 +116,16 @@ export class Accounts {
           detail: TEXTS.justAdded(),
         });
       }
-      const { role, organizations, channels, networks } = rights;
+      const { role, organizations, channels, networks, contents } = rights;
       db.run(
-        `INSERT INTO account (key, name, role, password, disabled, organizations, channels, networks, clients, created)
-         VALUES (?, ?, ?, ?, 0, ?, ?, ?, '[]', ?)`,
+        `INSERT INTO account (key, name, role, password, disabled, organizations, channels, networks, contents, clients, created)
+         VALUES (?, ?, ?, ?, 0, ?, ?, ?, ?, '[]', ?)`,
         keyOfName(name),
         name,
         role,
         hash,
         ...[organizations, channels, networks].map(jsonOrNull),
+        contents === true ? 1 : 0,
         now,
       );
       this.#record(db, actor, 'account_added', name, describeSettings({ ...rights, isDisabled: false }));
@@ -139,12 +141,13 @@ export class Accounts {
     checkRights(settings);
     this.#file.write((db) => {
       const id = requiredId(db, name);
-      const { role, organizations, channels, networks, isDisabled } = settings;
+      const { role, organizations, channels, networks, contents, isDisabled } = settings;
       const values = [role, ...[organizations, channels, networks].map(jsonOrNull), isDisabled ? 1 : 0];
       const changed = db.run(
-        `UPDATE account SET role = ?1, organizations = ?2, channels = ?3, networks = ?4, disabled = ?5 WHERE id = ?6
-         AND NOT (role = ?1 AND organizations IS ?2 AND channels IS ?3 AND networks IS ?4 AND disabled = ?5)`,
+        `UPDATE account SET role = ?1, organizations = ?2, channels = ?3, networks = ?4, disabled = ?5, contents = ?6 WHERE id = ?7
+         AND NOT (role = ?1 AND organizations IS ?2 AND channels IS ?3 AND networks IS ?4 AND disabled = ?5 AND contents = ?6)`,
         ...values,
+        contents === true ? 1 : 0,
         id,
       );
       if (changed > 0) {
@@ -251,17 +254,17 @@ function requireAdministrator(db: Database): void {
   }
 }
 
-function describeSettings({ role, organizations, channels, networks, isDisabled }: AccountSettings): string {
+function describeSettings({ role, organizations, channels, networks, contents, isDisabled }: AccountSettings): string {
   const limits = Object.entries({ organizations, channels, networks }).filter(([, values]) => values !== null);
   const limited = limits.map(([what, values]) => `${what} ${JSON.stringify(values)}`);
-  return [role, ...limited, ...(isDisabled ? ['disabled'] : [])].join(', ');
+  return [role, ...limited, ...(contents === true ? ['contents'] : []), ...(isDisabled ? ['disabled'] : [])].join(', ');
 }
 
 function accountOf(row: Row): Account {
-  const [name, role, organizations, channels, networks, disabled, created, signedIn, sessions, tokens] = row;
+  const [name, disabled, created, signedIn, sessions, tokens, ...rights] = row;
   return {
     name: name as string,
-    ...rightsOf(role, organizations, channels, networks),
+    ...rightsOf(rights),
     isDisabled: disabled === 1,
     created: created as number,
     signedIn: signedIn as number | null,

@@ -8,7 +8,7 @@ import { firstChain } from './auditChain.ts';
 
 /** `PRAGMA application_id` of the file, "FTLa", which distinguishes it from other SQLite databases. */
 const APPLICATION_ID = 0x46544c61;
-const FORMAT = 1;
+const FORMAT = 2;
 
 /** Format 1. Times are in milliseconds since 1970, lists are JSON, and a list that is null stands for everything. */
 const SCHEMA = `
@@ -42,6 +42,9 @@ CREATE TABLE trail (
 );
 CREATE INDEX trail_at ON trail (at);
 `;
+
+/** Format 2 adds the column `contents` to these tables: the right to see contents, which nobody has in an earlier file. */
+const WITH_CONTENTS = ['account', 'token'];
 
 /**
  * The times of files are exact to some milliseconds, so a second change at nearly the same time may not show. What is read this long after
@@ -282,18 +285,36 @@ function prepareFormat(db: Database): void {
   if (version === FORMAT) {
     return;
   }
-  // Without a write-ahead log, which would be applied to a backup that replaces the file.
-  db.write(() => {
-    // Another process may have created it in the meantime.
-    if (db.number('PRAGMA user_version') === 0) {
-      db.exec(`${SCHEMA} PRAGMA application_id = ${APPLICATION_ID}; PRAGMA user_version = ${FORMAT};`);
-      const id = randomBytes(4).toString('hex');
-      db.run('INSERT INTO meta (name, value) VALUES (?, ?)', 'id', id);
-      db.run(
-        'INSERT INTO meta (name, value) VALUES (?, ?)',
-        'trail',
-        JSON.stringify({ seq: 0, chain: firstChain(id) }),
-      );
+  try {
+    // Without a write-ahead log, which would be applied to a backup that replaces the file.
+    db.write(() => upgrade(db));
+  } catch (error) {
+    if (version === 0 || asStoreError(error, db.path).code !== 'read_only') {
+      throw error;
     }
-  });
+    // A backup that cannot be written is read as if it had been upgraded.
+    for (const table of withoutContents(db)) {
+      db.exec(`CREATE TEMP VIEW ${table} AS SELECT *, 0 AS contents FROM main.${table}`);
+    }
+  }
+}
+
+function upgrade(db: Database): void {
+  // Another process may have created it in the meantime.
+  if (db.number('PRAGMA user_version') === 0) {
+    db.exec(`${SCHEMA} PRAGMA application_id = ${APPLICATION_ID};`);
+    const id = randomBytes(4).toString('hex');
+    db.run('INSERT INTO meta (name, value) VALUES (?, ?)', 'id', id);
+    db.run('INSERT INTO meta (name, value) VALUES (?, ?)', 'trail', JSON.stringify({ seq: 0, chain: firstChain(id) }));
+  }
+  for (const table of withoutContents(db)) {
+    db.exec(`ALTER TABLE ${table} ADD COLUMN contents INTEGER NOT NULL DEFAULT 0`);
+  }
+  db.exec(`PRAGMA user_version = ${FORMAT}`);
+}
+
+/** The format's number does not tell, because an earlier FTL that still has the file open sets it back when it probes the file. */
+function withoutContents(db: Database): string[] {
+  const sql = "SELECT count(*) FROM pragma_table_info(?) WHERE name = 'contents'";
+  return WITH_CONTENTS.filter((table) => db.get(sql, table)?.[0] === 0);
 }

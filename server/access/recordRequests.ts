@@ -1,6 +1,8 @@
 import type { Request, RequestHandler, Response } from 'express';
+import { contentsUses, withoutSought } from '../http/soughtContents.ts';
 import type { Access } from './access.ts';
 import type { AuditAction } from './auditTrail.ts';
+import { recordContents } from './recordContents.ts';
 import { TOKEN_PREFIX } from './tokens.ts';
 
 const READING = new Set(['GET', 'HEAD', 'OPTIONS']);
@@ -18,18 +20,23 @@ export function recordRequests(access: Access, selfRecorded: ReadonlySet<string>
     // The router rewrites the path.
     const subject = `${request.method.slice(0, 16)} ${request.path.slice(0, 500)}`;
     beforeDownload(response, () => {
-      const { query } = request;
+      const uses = contentsUses(response);
+      const query = withoutSought(request.query, uses.has('contents_searched'));
       // Operations that export accept no other parameters than their own, so these contain no secrets.
       const detail = detailOf(response, Object.keys(query).length === 0 ? undefined : query);
       access.recordBefore({ ...access.actorOf(request), action: 'export', subject, detail });
+      if (uses.has('contents_viewed')) {
+        recordContents(access, request, 'contents_exported');
+      }
     });
     // A download already adds as many listeners as Node allows without a warning.
     response.setMaxListeners(response.getMaxListeners() + 1);
     response.once('close', () => {
       const action = actionOf(request, response, selfRecorded);
       if (action !== null) {
-        // Contains no secrets, because operations with passwords record themselves.
-        const detail = detailOf(response, action === 'change' ? response.locals['body'] : undefined);
+        // Contains no secrets, because operations with passwords record themselves. A search in contents is left out.
+        const hasBody = action === 'change' && !contentsUses(response).has('contents_searched');
+        const detail = detailOf(response, hasBody ? response.locals['body'] : undefined);
         access.record({ ...access.actorOf(request), action, subject, detail });
       }
     });

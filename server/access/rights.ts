@@ -25,6 +25,8 @@ export interface Rights {
   readonly channels: readonly string[] | null;
   /** Names of networks, null for the unnamed one. */
   readonly networks: readonly (string | null)[] | null;
+  /** The right to see the contents of transactions. Defaults to false. */
+  readonly contents?: boolean;
 }
 
 export function isBound({ organizations, channels, networks }: Omit<Rights, 'role'>): boolean {
@@ -58,22 +60,26 @@ export function invalidField(path: string, message: Text): ApiProblem {
   return new ApiProblem('invalid_request', { detail, issues: [{ path, ...messageOf(message) }] });
 }
 
-export function principalWith(name: string, { role, organizations, channels, networks }: Rights): Principal {
+export function principalWith(name: string, { role, organizations, channels, networks, contents }: Rights): Principal {
   return {
     name,
     role,
     ...(organizations !== null || channels !== null ? { visibility: { organizations, channels } } : {}),
     ...(networks !== null ? { networks } : {}),
+    ...(contents === true ? { contents } : {}),
   };
 }
 
-/** The columns of a table that hold the limits, as JSON. */
-export function rightsOf(role: unknown, organizations: unknown, channels: unknown, networks: unknown): Rights {
+/** The columns of the table `account a` that `rightsOf` reads. They come last in a row. */
+export const RIGHTS_COLUMNS = 'a.role, a.organizations, a.channels, a.networks, a.contents';
+
+export function rightsOf([role, organizations, channels, networks, contents]: readonly unknown[]): Required<Rights> {
   return {
     role: role as Role,
     organizations: list(organizations) as readonly string[] | null,
     channels: list(channels) as readonly string[] | null,
     networks: list(networks),
+    contents: contents === 1,
   };
 }
 

@@ -21,10 +21,15 @@ export const Limits = {
     .describe('Names of the visible networks, in which null is the unnamed one; null for all'),
 };
 
+export const ContentsRight = z
+  .boolean()
+  .describe('The right to see and search the contents of transactions, within the limits. No role includes it');
+
 export const Account = z.object({
   name: AccountName,
   role: Role,
   ...Limits,
+  contents: ContentsRight,
   isDisabled: z.boolean(),
   createdAt: z.iso.datetime(),
   lastSignInAt: z.iso.datetime().nullable(),
@@ -36,6 +41,7 @@ export const Session = z.object({
   name: z.string().nullable().describe('Null if nobody is signed in'),
   role: Role.nullable().describe('What this client may do; null if it has to sign in first'),
   ...Limits,
+  contents: ContentsRight,
   via: z
     .enum([...SIGN_IN_METHODS, 'token'])
     .nullable()
@@ -72,6 +78,7 @@ export const Token = z.object({
   account: AccountName.describe('The account whose rights the token has, limited by its scope'),
   label: z.string(),
   scope: z.enum(TOKEN_SCOPES),
+  contents: z.boolean().describe('Whether it may see the contents of transactions, as long as its account may'),
   createdAt: z.iso.datetime(),
   expiresAt: z.iso.datetime(),
   lastUsedAt: z.iso.datetime().nullable().describe('Exact to a minute'),

@@ -2,7 +2,7 @@ import type { Database, Row } from '#store/sqlite/database.ts';
 import { accountNotFound, idOf, keyOfName, noteSignIn } from './accounts.ts';
 import type { AccountsFile } from './accountsFile.ts';
 import { type Actor, appendToTrail } from './auditTrail.ts';
-import { principalWith, rightsOf } from './rights.ts';
+import { principalWith, RIGHTS_COLUMNS, rightsOf } from './rights.ts';
 import { hashOfSecret, newSecret } from './secret.ts';
 import type { ExternalIdentity, SignedIn, SignInMethod } from './signedIn.ts';
 
@@ -13,7 +13,7 @@ export const LONGEST_SESSION_MS = 7 * 24 * 3_600_000;
 export const USE_PRECISION_MS = 60_000;
 
 const FIND = `
-SELECT s.method, s.used, s.expires, s.external, a.name, a.role, a.organizations, a.channels, a.networks, a.disabled
+SELECT s.method, s.used, s.expires, s.external, a.name, a.disabled, ${RIGHTS_COLUMNS}
 FROM session s LEFT JOIN account a ON a.id = s.account WHERE s.hash = ?`;
 
 const LIST = `
@@ -83,7 +83,7 @@ export class Sessions {
     if (row === null || row === undefined) {
       return null;
     }
-    const [method, used, expires, external, name, role, organizations, channels, networks, disabled] = row;
+    const [method, used, expires, external, name, disabled, ...ofAccount] = row;
     const now = this.#now();
     if (now >= (expires as number) || now - (used as number) >= SESSION_IDLE_MS || disabled === 1) {
       return null;
@@ -92,7 +92,7 @@ export class Sessions {
       this.#file.writeIfPossible((db) => db.run('UPDATE session SET used = ? WHERE hash = ?', now, hash));
     }
     const identity = external === null ? null : (JSON.parse(external as string) as ExternalIdentity);
-    const rights = identity ?? rightsOf(role, organizations, channels, networks);
+    const rights = identity ?? rightsOf(ofAccount);
     return {
       principal: principalWith(identity?.name ?? (name as string), rights),
       rights,

@@ -7,13 +7,18 @@ import { ApiProblem } from '../http/problems.ts';
 import { keyOfName, requiredId } from './accounts.ts';
 import type { AccountsFile } from './accountsFile.ts';
 import { type Actor, appendToTrail } from './auditTrail.ts';
-import { checkMetricsReader, principalWith, rightsOf } from './rights.ts';
+import { checkMetricsReader, invalidField, principalWith, RIGHTS_COLUMNS, rightsOf } from './rights.ts';
 import { hashOfSecret, newSecret } from './secret.ts';
 import { USE_PRECISION_MS } from './sessions.ts';
 import type { SignedIn, TokenScope } from './signedIn.ts';
 
 const TEXTS = defineTexts('tokens', {
   unknown: ['There is no token {id}.', '没有令牌 {id}。'],
+  moreThanOwner: [
+    'The account “{name}” does not have the right to see contents, so its tokens cannot have it.',
+    '账户“{name}”没有查看交易内容的权限，因此其令牌也不能拥有该权限。',
+  ],
+  onlyMetrics: ['cannot be combined with the scope `metrics`', '不能与范围 `metrics` 同时使用'],
 });
 
 /** A recognisable beginning, by which programs find tokens that were published by mistake. */
@@ -25,6 +30,8 @@ export interface Token {
   readonly account: string;
   readonly label: string;
   readonly scope: TokenScope;
+  /** Whether it may see contents, as long as its account may. */
+  readonly contents: boolean;
   /** Milliseconds since 1970. */
   readonly created: number;
   readonly expires: number;
@@ -35,6 +42,8 @@ export interface NewToken {
   readonly label: string;
   readonly scope: TokenScope;
   readonly days: number;
+  /** Defaults to false. */
+  readonly contents?: boolean;
 }
 
 const ROLES: Readonly<Record<TokenScope, Role>> = {
@@ -44,9 +53,9 @@ const ROLES: Readonly<Record<TokenScope, Role>> = {
   administer: 'administrator',
 };
 
-const LIST = `SELECT t.id, a.name, t.label, t.scope, t.created, t.expires, t.used FROM token t JOIN account a ON a.id = t.account`;
+const LIST = `SELECT t.id, a.name, t.label, t.scope, t.created, t.expires, t.used, t.contents FROM token t JOIN account a ON a.id = t.account`;
 const FIND = `
-SELECT t.id, t.scope, t.expires, t.used, a.name, a.role, a.organizations, a.channels, a.networks, a.disabled
+SELECT t.id, t.scope, t.expires, t.used, t.contents, a.name, a.disabled, ${RIGHTS_COLUMNS}
 FROM token t JOIN account a ON a.id = t.account WHERE t.hash = ?`;
 
 /** Tokens with which programs authenticate. They have the rights of an account, limited by their scope. */
@@ -68,28 +77,39 @@ export class Tokens {
 
   /**
    * Returns the token with its secret, which is not stored.
-   * @throws ApiProblem `account_not_found`, `forbidden` for the scope `metrics` if the account may not read metrics
+   * @throws ApiProblem `account_not_found`, `invalid_request`, `forbidden` for metrics or contents that the account may not read
    */
-  add(actor: Actor, account: string, { label, scope, days }: NewToken): Token & { readonly token: string } {
+  add(
+    actor: Actor,
+    account: string,
+    { label, scope, days, contents = false }: NewToken,
+  ): Token & { readonly token: string } {
+    if (contents && scope === 'metrics') {
+      throw invalidField('contents', TEXTS.onlyMetrics());
+    }
     const token = TOKEN_PREFIX + newSecret();
     const now = this.#now();
     const added = this.#file.write((db) => {
       const id = requiredId(db, account);
+      const owner = rightsOf(db.get(`SELECT ${RIGHTS_COLUMNS} FROM account a WHERE a.id = ?`, id) ?? []);
       if (scope === 'metrics') {
-        const owner = db.get('SELECT role, organizations, channels, networks FROM account WHERE id = ?', id) ?? [];
-        checkMetricsReader(rightsOf(owner[0], owner[1], owner[2], owner[3]));
+        checkMetricsReader(owner);
+      }
+      if (contents && !owner.contents) {
+        throw new ApiProblem('forbidden', { detail: TEXTS.moreThanOwner({ name: account }) });
       }
       db.run(
-        'INSERT INTO token (hash, account, label, scope, created, expires) VALUES (?, ?, ?, ?, ?, ?)',
+        'INSERT INTO token (hash, account, label, scope, contents, created, expires) VALUES (?, ?, ?, ?, ?, ?, ?)',
         hashOfSecret(token),
         id,
         label,
         scope,
+        contents ? 1 : 0,
         now,
         now + days * DAY_MS,
       );
       const stored = tokenOf(db.get(`${LIST} WHERE t.id = last_insert_rowid()`) ?? []);
-      const detail = `“${label}” with scope ${scope} for ${days} ${days === 1 ? 'day' : 'days'}`;
+      const detail = `“${label}” with scope ${scope}${contents ? ' and contents' : ''} for ${days} ${days === 1 ? 'day' : 'days'}`;
       appendToTrail(db, now, { ...actor, action: 'token_added', subject: `${account}/${stored.id}`, detail });
       return stored;
     });
@@ -121,7 +141,7 @@ export class Tokens {
     if (row === null || row === undefined) {
       return null;
     }
-    const [id, given, expires, used, name, role, organizations, channels, networks, disabled] = row;
+    const [id, given, expires, used, contents, name, disabled, ...ofAccount] = row;
     const now = this.#now();
     if (now >= (expires as number) || disabled === 1) {
       return null;
@@ -129,9 +149,10 @@ export class Tokens {
     if (now - ((used as number | null) ?? 0) >= USE_PRECISION_MS) {
       this.#file.writeIfPossible((db) => db.run('UPDATE token SET used = ? WHERE id = ?', now, id as number));
     }
-    const own = rightsOf(role, organizations, channels, networks);
+    const own = rightsOf(ofAccount);
     const scope = given as TokenScope;
-    const rights = { ...own, role: hasRole(own.role, ROLES[scope]) ? ROLES[scope] : own.role };
+    const role = hasRole(own.role, ROLES[scope]) ? ROLES[scope] : own.role;
+    const rights = { ...own, role, contents: own.contents && contents === 1 };
     return {
       principal: principalWith(name as string, rights),
       rights,
@@ -144,12 +165,13 @@ export class Tokens {
   }
 }
 
-function tokenOf([id, account, label, scope, created, expires, used]: Row): Token {
+function tokenOf([id, account, label, scope, created, expires, used, contents]: Row): Token {
   return {
     id: id as number,
     account: account as string,
     label: label as string,
     scope: scope as TokenScope,
+    contents: contents === 1,
     created: created as number,
     expires: expires as number,
     used: used as number | null,

@@ -7,6 +7,10 @@ import { ApiProblem } from './problems.ts';
 const TEXTS = defineTexts('principal', {
   changeNodes: ['change nodes', '更改节点'],
   onlyOperators: ['Only operators can {what}.', '只有运维人员可以 {what}。'],
+  noContents: [
+    'This needs the right to see contents. An administrator gives it on the page Accounts.',
+    '此操作需要查看交易内容的权限。管理员可以在“账户”页面授予该权限。',
+  ],
 });
 
 /** The authenticated user of a request. */
@@ -24,6 +28,8 @@ export interface Principal {
   readonly visibility?: Visibility;
   /** Names of the networks that the user may see, null for the unnamed one. Defaults to all. */
   readonly networks?: readonly (string | null)[];
+  /** Whether the user may see and search the contents of transactions, within the visibility. No role includes it. Defaults to false. */
+  readonly contents?: boolean;
 }
 
 /**
@@ -34,12 +40,12 @@ export type Authorize = (request: Request) => Principal | Promise<Principal>;
 
 /**
  * The default without accounts. Every client is an operator on a loopback address. On any other address, which other machines can reach,
- * every client is a reader.
+ * every client is a reader. All see the contents that were collected.
  */
 export function everybody(loopback: boolean): Authorize {
   const principal: Principal = loopback
-    ? { name: 'operator', role: 'operator', isAnonymous: true }
-    : { name: 'anybody', role: 'reader', isAnonymous: true };
+    ? { name: 'operator', role: 'operator', isAnonymous: true, contents: true }
+    : { name: 'anybody', role: 'reader', isAnonymous: true, contents: true };
   return () => principal;
 }
 
@@ -65,6 +71,13 @@ export function requireOperator({ role }: Principal, what = TEXTS.changeNodes())
     throw new ApiProblem('forbidden', {
       detail: TEXTS.onlyOperators({ what }),
     });
+  }
+}
+
+/** @throws ApiProblem `forbidden` */
+export function requireContents({ contents }: Principal): void {
+  if (contents !== true) {
+    throw new ApiProblem('forbidden', { detail: TEXTS.noContents() });
   }
 }
 

@@ -22,7 +22,7 @@ import {
 import { readTraceQuery } from './traceConditions.ts';
 import { resolveKey, traceNotFound } from './traceKeys.ts';
 
-const TX_ID_DESCRIPTION = `\`txId\` is a full transaction ID or at least its first 8 characters. If several transactions match, the response is 409 with the
+export const TX_ID_DESCRIPTION = `\`txId\` is a full transaction ID or at least its first 8 characters. If several transactions match, the response is 409 with the
 candidates. \`channel\` restricts the search to one channel. \`exact=true\` selects a transaction whose records contain only this shortened ID.`;
 
 export const searchTraces = jsonOperation({
@@ -140,7 +140,7 @@ export const listSpans = jsonOperation({
   },
 });
 
-function scopeOf(query: { channel?: string | undefined; exact?: 'true' | 'false' | undefined }) {
+export function scopeOf(query: { channel?: string | undefined; exact?: 'true' | 'false' | undefined }) {
   return given({ channel: query.channel, exact: query.exact === 'true' });
 }
 

@@ -47,7 +47,8 @@ export function claimedRights(claims: Claims, provider: OpenIdProvider): Rights 
     if (absent.length === 0) {
       const [organizations = null, channels = null, networks = null] = limits;
       const named = networks?.map((name) => (name === '-' ? null : name)) ?? null;
-      return { role: rule.role, organizations, channels, networks: named } as Rights;
+      const contents = rule.contents === true && { contents: true };
+      return { role: rule.role, organizations, channels, networks: named, ...contents } as Rights;
     }
     for (const limit of absent) {
       const { claim } = limit as { readonly claim: string };

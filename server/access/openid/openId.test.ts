@@ -32,7 +32,7 @@ beforeAll(async () => {
     nameClaim: null,
     rights: [
       { claim: 'groups', value: 'operators', role: 'operator', ...ALL },
-      { claim: 'groups', value: 'auditors', role: 'reader', ...ALL, organizations: ['Org1MSP'] },
+      { claim: 'groups', value: 'auditors', role: 'reader', ...ALL, organizations: ['Org1MSP'], contents: true },
     ],
     sessionMs: 3_600_000,
     endsProviderSession: true,
@@ -71,6 +71,7 @@ it('signs a person in with the rights of the claims, and returns to the page', a
     role: 'reader',
     organizations: ['Org1MSP'],
     channels: null,
+    contents: true,
     via: 'openid',
   });
 });

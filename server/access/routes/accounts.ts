@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { accountAnswer } from './answers.ts';
 import { type AccessContext, accessOf, requireAdministrator } from './context.ts';
-import { Account, AccountName, Limits, Password, Role } from '../schemas.ts';
+import { Account, AccountName, ContentsRight, Limits, Password, Role } from '../schemas.ts';
 import { NoInput } from '../../http/noInput.ts';
 import { jsonOperation } from '../../http/operation.ts';
 
@@ -11,6 +11,7 @@ const EXAMPLE: z.infer<typeof Account> = {
   organizations: ['Org1MSP'],
   channels: null,
   networks: null,
+  contents: false,
   isDisabled: false,
   createdAt: '2026-11-20T09:30:00.000Z',
   lastSignInAt: '2026-11-21T08:12:05.310Z',
@@ -65,6 +66,7 @@ export const addAccount = jsonOperation({
       organizations: Limits.organizations.default(null),
       channels: Limits.channels.default(null),
       networks: Limits.networks.default(null),
+      contents: ContentsRight.default(false),
     }),
     example: { name: 'ann.meyer', password: 'kiwi garden lamp', role, organizations },
   },
@@ -91,8 +93,8 @@ export const changeAccount = jsonOperation({
   exampleParams,
   body: {
     name: 'AccountSettings',
-    schema: z.strictObject({ role: Role, ...Limits, isDisabled: z.boolean() }),
-    example: { role, organizations, channels, networks, isDisabled: false },
+    schema: z.strictObject({ role: Role, ...Limits, contents: ContentsRight.default(false), isDisabled: z.boolean() }),
+    example: { role, organizations, channels, networks, contents: false, isDisabled: false },
   },
   answer,
   problems: [

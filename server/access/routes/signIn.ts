@@ -14,6 +14,7 @@ const EXAMPLE: z.infer<typeof Session> = {
   organizations: ['Org1MSP'],
   channels: null,
   networks: null,
+  contents: false,
   via: 'password',
   hasPassword: true,
   expiresAt: '2026-11-28T08:12:05.310Z',
@@ -162,7 +163,7 @@ export const createFirstAccount = jsonOperation({
 
 function sessionOf(
   request: Request,
-  { name, role = 'reader', visibility, networks, isAnonymous }: Principal,
+  { name, role = 'reader', visibility, networks, contents = false, isAnonymous }: Principal,
   { access, options }: AccessContext,
 ): Frozen<z.infer<typeof Session>> {
   const signedIn = access?.signedInOf(request) ?? null;
@@ -175,6 +176,7 @@ function sessionOf(
     organizations: visibility?.organizations ?? null,
     channels: visibility?.channels ?? null,
     networks: networks ?? null,
+    contents,
     via: signedIn?.via ?? null,
     hasPassword: signedIn !== null && signedIn.account !== null,
     expiresAt: isoTimeOrNull(signedIn?.expires ?? null),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { LONGEST_TOKEN_DAYS, TOKEN_SCOPES } from '../signedIn.ts';
-import { hasRole } from '../../http/principal.ts';
+import { hasRole, requireContents } from '../../http/principal.ts';
 import { tokenAnswer } from './answers.ts';
 import { type AccessContext, accessOf, ownAccount, requireAdministrator } from './context.ts';
 import { AccountName, Token } from '../schemas.ts';
@@ -12,6 +12,7 @@ const EXAMPLE: z.infer<typeof Token> = {
   account: 'ann.meyer',
   label: 'Nightly report',
   scope: 'read',
+  contents: false,
   createdAt: '2026-11-21T08:12:05.310Z',
   expiresAt: '2027-02-19T08:12:05.310Z',
   lastUsedAt: null,
@@ -57,6 +58,7 @@ export const addToken = jsonOperation({
     schema: z.strictObject({
       label: z.string().trim().min(1).max(100).describe('What it is for'),
       scope: z.enum(TOKEN_SCOPES),
+      contents: Token.shape.contents.default(false),
       days: z.int().min(1).max(LONGEST_TOKEN_DAYS).default(90).describe('Days until it expires'),
       account: AccountName.optional().describe('Another account, for which only administrators can create tokens'),
     }),
@@ -73,6 +75,9 @@ export const addToken = jsonOperation({
     const access = accessOf(context);
     if (account !== undefined) {
       requireAdministrator(principal);
+    } else if (wanted.contents) {
+      // A token without the right must not create one with it.
+      requireContents(principal);
     }
     const owner = account ?? ownAccount(access, request).account;
     const { token, ...added } = access.tokens.add(access.actorOf(request), owner, wanted);

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { RequestHandler } from 'express';
 import type { Logger } from 'pino';
 import type { ServerMetrics } from '../metrics.ts';
+import { contentsUses, queryWithoutSought } from '../soughtContents.ts';
 
 const ACCEPTED_ID = /^[\w.-]{1,64}$/;
 /** Logged at level debug, because monitoring requests them every few seconds. */
@@ -34,12 +35,13 @@ export function requestLog(logger: Logger, metrics: ServerMetrics): RequestHandl
       );
       const level = status >= 500 ? 'error' : QUIET.has(path) ? 'debug' : 'info';
       const problem = response.locals['problem'] as string | undefined;
+      const isTextSought = contentsUses(response).has('contents_searched');
       logger[level](
         {
           'http.request.id': id,
           'http.request.method': method,
           'url.path': path,
-          ...(query === undefined ? {} : { 'url.query': query }),
+          ...(query === undefined ? {} : { 'url.query': queryWithoutSought(query, isTextSought) }),
           'http.response.status_code': status,
           'event.duration': nanoseconds,
           'client.address': address,

@@ -10,6 +10,7 @@ import { PasswordField } from '../shared/session/passwordField.tsx';
 import { sessionTexts } from '../shared/session/texts.ts';
 import { AccountActions } from './accountActions.tsx';
 import { type Change, useChange } from './accountQueries.ts';
+import { ContentsCheckbox } from './contentsRight.tsx';
 import { LimitFields, type Limits } from './limitFields.tsx';
 import { accountTexts } from './texts.ts';
 
@@ -50,11 +51,12 @@ function AccountForm({ account, isLast, onClose }: Props) {
   const [password, setPassword] = useState('');
   const [role, setRole] = useState<Role>(account?.role ?? 'reader');
   const [limits, setLimits] = useState<Limits>(account ?? EVERYTHING);
+  const [contents, setContents] = useState(account?.contents ?? false);
   const [isDisabled, setDisabled] = useState(account?.isDisabled ?? false);
   const save = useChange();
   const isAdministrator = role === 'administrator';
   const { organizations, channels, networks } = isAdministrator ? EVERYTHING : limits;
-  const rights = { role, organizations, channels, networks };
+  const rights = { role, organizations, channels, networks, contents };
   const change: Change =
     account === null
       ? { method: 'POST', path: paths.accounts(), body: { name: name.trim(), password, ...rights } }
@@ -92,13 +94,14 @@ function AccountForm({ account, isLast, onClose }: Props) {
         />
       </fieldset>
       {!isAdministrator && <LimitFields limits={limits} onChange={setLimits} />}
+      <ContentsCheckbox checked={contents} onChange={setContents} />
       {account !== null && (
         <Checkbox checked={isDisabled} disabled={isLast} onChange={({ target }) => setDisabled(target.checked)}>
           {text('isDisabled')}
         </Checkbox>
       )}
       {save.error !== null && <AccountError error={save.error} />}
-      {!isLast && (
+      {(!isLast || contents !== account?.contents) && (
         <div className="account-actions">
           <Button type="primary" htmlType="submit" loading={save.isPending}>
             {text(account === null ? 'add' : 'save')}

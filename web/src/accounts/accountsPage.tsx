@@ -10,6 +10,7 @@ import { sessionTexts } from '../shared/session/texts.ts';
 import { AccountDialog } from './accountDialog.tsx';
 import { useAccounts } from './accountQueries.ts';
 import './accounts.css';
+import { ContentsTag } from './contentsRight.tsx';
 import { accountTexts } from './texts.ts';
 import { ExternalPeople } from './externalPeople.tsx';
 import { TokenSection } from './tokenSection.tsx';
@@ -102,7 +103,10 @@ function Row({ account, isOwn, onOpen }: RowProps) {
         <b>{name}</b> {isOwn && <span className="muted">({text('you')})</span>}
       </td>
       <td>{roleText(role)}</td>
-      <td data-label={text('limits')}>{limitWords(account)}</td>
+      <td data-label={text('limits')}>
+        {limitWords(account)}
+        <ContentsTag of={account} />
+      </td>
       <td data-label={text('lastSignIn')}>
         {lastSignInAt === null ? <span className="muted">{text('never')}</span> : formatMinute(lastSignInAt)}
       </td>

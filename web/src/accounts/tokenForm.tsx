@@ -4,6 +4,7 @@ import { paths } from '../shared/api/client.ts';
 import type { TokenScope } from '../shared/api/types.ts';
 import { AccountError } from '../shared/session/accountError.tsx';
 import { useChange } from './accountQueries.ts';
+import { ContentsCheckbox } from './contentsRight.tsx';
 import type { AddedToken } from './newToken.tsx';
 import { accountTexts } from './texts.ts';
 
@@ -12,16 +13,20 @@ const USUAL_DAYS = 90;
 
 interface Props {
   readonly scopes: readonly TokenScope[];
+  /** Whether the account may, without which its tokens cannot. */
+  readonly maySeeContents: boolean;
   readonly onAdded: (token: AddedToken) => void;
   readonly onClose: () => void;
 }
 
-export function TokenForm({ scopes, onAdded, onClose }: Props) {
+export function TokenForm({ scopes, maySeeContents, onAdded, onClose }: Props) {
   const text = accountTexts.useText();
   const id = useId();
   const [label, setLabel] = useState('');
   const [scope, setScope] = useState<TokenScope>('read');
   const [days, setDays] = useState(USUAL_DAYS);
+  const [contents, setContents] = useState(false);
+  const offersContents = maySeeContents && scope !== 'metrics';
   const add = useChange<AddedToken>();
   return (
     <form
@@ -29,7 +34,11 @@ export function TokenForm({ scopes, onAdded, onClose }: Props) {
       onSubmit={(event) => {
         event.preventDefault();
         add.mutate(
-          { method: 'POST', path: paths.tokens(), body: { label: label.trim(), scope, days } },
+          {
+            method: 'POST',
+            path: paths.tokens(),
+            body: { label: label.trim(), scope, days, contents: offersContents && contents },
+          },
           { onSuccess: onAdded },
         );
       }}
@@ -70,6 +79,7 @@ export function TokenForm({ scopes, onAdded, onClose }: Props) {
           />
         </div>
       </div>
+      {offersContents && <ContentsCheckbox checked={contents} onChange={setContents} />}
       {add.error !== null && <AccountError error={add.error} />}
       <div className="account-actions">
         <Button type="primary" htmlType="submit" loading={add.isPending}>

@@ -7,6 +7,7 @@ import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { useChange, useTokens } from './accountQueries.ts';
+import { ContentsTag } from './contentsRight.tsx';
 import { tokenScopes } from './model/tokenScopes.ts';
 import { type AddedToken, NewToken } from './newToken.tsx';
 import { Sure } from './sure.tsx';
@@ -15,7 +16,7 @@ import { TokenForm } from './tokenForm.tsx';
 
 interface Props {
   /** Whose tokens are shown; null for those of all accounts, which cannot be created here. */
-  readonly owner: (Parameters<typeof tokenScopes>[0] & { readonly name: string }) | null;
+  readonly owner: (Parameters<typeof tokenScopes>[0] & { readonly name: string; readonly contents: boolean }) | null;
 }
 
 /** Tokens for programs. */
@@ -38,6 +39,7 @@ export function TokenSection({ owner }: Props) {
       {owner !== null && isOpen && (
         <TokenForm
           scopes={tokenScopes(owner)}
+          maySeeContents={owner.contents}
           onClose={() => setOpen(false)}
           onAdded={(token) => {
             setAdded(token);
@@ -70,7 +72,10 @@ function TokenItem({ token, isOwn }: { readonly token: Token; readonly isOwn: bo
       <div className="token-line">
         <b>{label}</b>
         {!isOwn && <span>{userText(token.account)}</span>}
-        <span className="muted">{text(token.scope)}</span>
+        <span className="muted">
+          {text(token.scope)}
+          <ContentsTag of={token} />
+        </span>
         <span className={isExpired ? 'warn-text' : 'muted'}>
           {text('expires')} {formatDate(token.expiresAt)}
           {isExpired && ` (${text('expired')})`}

@@ -1,0 +1,70 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { Accounts } from './accounts.ts';
+import { AccountsFile } from './accountsFile.ts';
+import { AuditTrail } from './auditTrail.ts';
+import { Sessions } from './sessions.ts';
+import { Tokens } from './tokens.ts';
+
+const BYTES = gunzipSync(readFileSync(vectorPath('stores/accounts-1.db.gz')));
+/** The secrets of that file, and a time at which they are valid. */
+const TOKEN = 'ftl_UqYmne5szwKpbjTiU8J-99nqA4E2wvLdaLQSD2cOkeE';
+const SESSIONS = ['rJ-EMSSYWviUYGGLzno5RT7-3cBbxDrLfVST2MwBGk0', 'Lk-lZ9e2v-UfA318SuGc-QP0h8CdcLAzhHPbkX1GyS8'];
+const now = () => Date.UTC(2026, 4, 1, 12);
+const ACTOR = { by: 'root', via: 'command_line', client: null };
+
+const folder = temporaryFolder();
+afterAll(folder.remove);
+
+function open(name: string, bytes?: Buffer): AccountsFile {
+  const file = new AccountsFile(join(folder.path, name));
+  if (bytes !== undefined) {
+    writeFileSync(file.path, bytes);
+  }
+  onTestFinished(() => file.close());
+  return file;
+}
+
+it.each([
+  ['writable', BYTES],
+  // Permissions do not bind root. SQLite also treats a file as read-only whose write version it does not know.
+  ['read-only', Buffer.from(BYTES).fill(3, 18, 19)],
+])('opens a %s accounts file of format 1 whole, and gives nobody the right to see contents', async (name, bytes) => {
+  const file = open(name, bytes);
+  const accounts = new Accounts(file, now);
+  expect(accounts.list()).toMatchObject([
+    { name: 'ann', role: 'administrator', organizations: null, contents: false, tokens: 1 },
+    { name: 'ben', role: 'operator', organizations: ['Org1MSP'], contents: false, sessions: 1 },
+  ]);
+  expect(await accounts.idFor('ben', 'seven quiet otters')).toBe(2);
+  const signedIn = [new Tokens(file, now).find(TOKEN), ...SESSIONS.map((one) => new Sessions(file, now).find(one))];
+  expect(signedIn.map((one) => one?.principal)).toEqual([
+    { name: 'ann', role: 'administrator' },
+    { name: 'ben', role: 'operator', visibility: { organizations: ['Org1MSP'], channels: null } },
+    { name: 'eve (company)', role: 'reader' },
+  ]);
+  expect(await new AuditTrail(file).check()).toMatchObject({ entries: 5, brokenAt: null });
+  expect(file.probe() === null).toBe(name === 'writable');
+});
+
+it('keeps the right from the tokens of format 1 when their account gets it', () => {
+  const file = open('given', BYTES);
+  const accounts = new Accounts(file, now);
+  expect(accounts.change(ACTOR, 'ann', { ...accounts.get('ann'), contents: true }).contents).toBe(true);
+  expect(new Tokens(file, now).find(TOKEN)?.principal).toEqual({ name: 'ann', role: 'administrator' });
+});
+
+it('opens an upgraded accounts file whose format number an earlier FTL has set back', () => {
+  const file = open('set back', BYTES);
+  const accounts = new Accounts(file, now);
+  accounts.change(ACTOR, 'ben', { ...accounts.get('ben'), contents: true });
+  const earlier = new DatabaseSync(file.path);
+  earlier.exec('PRAGMA user_version = 1');
+  earlier.close();
+  expect(new Accounts(open('set back'), now).get('ben').contents).toBe(true);
+});

@@ -1,0 +1,39 @@
+import type { Request, Response } from 'express';
+import { LRUCache } from 'lru-cache';
+import { type ContentsUse, contentsUses, withoutSought } from '../http/soughtContents.ts';
+import type { Access } from './access.ts';
+
+/** An open page asks again whenever something changes. The same request of the same client is recorded once in this time. */
+const REPEATED_MS = 60_000;
+const LONGEST_DETAIL = 1000;
+const recent = new WeakMap<Access, LRUCache<string, number>>();
+
+/**
+ * Records, once for each request, that it is about to use contents. Reading them for a download is an export.
+ * @throws ApiProblem `audit_trail_unavailable`
+ */
+export function recordContents(access: Access | null, request: Request, use: ContentsUse): void {
+  const response = request.res as Response;
+  const action = use === 'contents_viewed' && response.hasHeader('Content-Disposition') ? 'contents_exported' : use;
+  const uses = contentsUses(response);
+  if (access !== null && !uses.has(action)) {
+    recordUnlessRepeated(access, request, action);
+  }
+  uses.add(action);
+}
+
+function recordUnlessRepeated(access: Access, request: Request, action: ContentsUse): void {
+  const { method, originalUrl, baseUrl, path } = request;
+  const actor = access.actorOf(request);
+  const times = recent.get(access) ?? new LRUCache<string, number>({ max: 1000 });
+  recent.set(access, times);
+  const key = JSON.stringify([actor, action, originalUrl]);
+  const elapsed = access.now() - (times.get(key) ?? Number.NEGATIVE_INFINITY);
+  if (method === 'GET' && action !== 'contents_exported' && elapsed >= 0 && elapsed < REPEATED_MS) {
+    return;
+  }
+  const query = withoutSought(request.query, true);
+  const detail = Object.keys(query).length === 0 ? null : JSON.stringify(query).slice(0, LONGEST_DETAIL);
+  access.recordBefore({ ...actor, action, subject: `${method} ${(baseUrl + path).slice(0, 500)}`, detail });
+  times.set(key, access.now());
+}

@@ -1,0 +1,82 @@
+import type { Request } from 'express';
+import type { Contents } from '#trace/contents/contents.ts';
+import type { TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
+import type { Access } from '../access/access.ts';
+import { recordContents } from '../access/recordContents.ts';
+import { type Principal, requireContents } from '../http/principal.ts';
+
+interface ContentsLookup {
+  contents(keys: readonly TraceKey[]): Promise<readonly Contents[]>;
+  hasContents(): Promise<boolean>;
+}
+
+/** What a handler declares to get at contents. */
+export interface ContentsContext {
+  readonly contents: ContentsAccess;
+}
+
+/**
+ * The only way from a request to the contents of transactions. It checks the right, and writes the audit trail before it hands anything
+ * out. The store of the request limits the contents to the user's channels and organisations.
+ */
+export class ContentsAccess {
+  /** Whether the user has the right to see contents. */
+  readonly isAllowed: boolean;
+  readonly #principal: Principal;
+  readonly #request: Request;
+  readonly #access: Access | null;
+
+  constructor(principal: Principal, request: Request, access: Access | null) {
+    this.isAllowed = principal.contents === true;
+    this.#principal = principal;
+    this.#request = request;
+    this.#access = access;
+  }
+
+  /**
+   * Returns the contents of at most 1,000 transactions, as far as they are stored and the user may see them: none without the right.
+   * @throws ApiProblem `audit_trail_unavailable`
+   */
+  async read(store: ContentsLookup, keys: readonly TraceKey[]): Promise<readonly Contents[]> {
+    const found = this.isAllowed && keys.length > 0 ? await store.contents(keys) : [];
+    if (found.length > 0) {
+      this.noteShown();
+    }
+    return found;
+  }
+
+  /**
+   * Records that the response shows something that was derived from contents earlier, such as a finding with a value. `read` does this
+   * by itself.
+   * @throws ApiProblem `forbidden`, `audit_trail_unavailable`
+   */
+  noteShown(): void {
+    this.require();
+    recordContents(this.#access, this.#request, 'contents_viewed');
+  }
+
+  /**
+   * Returns the query as the store may run it for this user. Without the right, free text does not look into contents.
+   * @throws ApiProblem `forbidden` for a condition on contents without the right, `audit_trail_unavailable`
+   */
+  async search<Q extends TraceQuery>(store: ContentsLookup, query: Q): Promise<Q> {
+    const hasCondition = hasContentsCondition(query);
+    if (hasCondition) {
+      this.require();
+    }
+    if (!this.isAllowed || !(hasCondition || (query.text !== undefined && (await store.hasContents())))) {
+      return { ...query, withContents: undefined };
+    }
+    recordContents(this.#access, this.#request, 'contents_searched');
+    return { ...query, withContents: true };
+  }
+
+  /** @throws ApiProblem `forbidden` */
+  require(): void {
+    requireContents(this.#principal);
+  }
+}
+
+function hasContentsCondition(query: TraceQuery): boolean {
+  return [query, query.not ?? {}].some((part) => 'field' in part || 'content' in part);
+}

@@ -1,0 +1,39 @@
+import { parse, type ParsedUrlQueryInput, stringify } from 'node:querystring';
+import type { Response } from 'express';
+
+export type ContentsUse = 'contents_viewed' | 'contents_searched' | 'contents_exported';
+
+/** Parameters that can hold a condition on contents. `q` and `search` are whole searches, as people type them. */
+const CONDITIONS = /^(not\.)?(field|content|q|search)$/;
+const OMITTED = '(omitted)';
+
+/** What a request has done with contents so far. */
+export function contentsUses(response: Response): Set<ContentsUse> {
+  return (response.locals['contentsUses'] ??= new Set()) as Set<ContentsUse>;
+}
+
+/**
+ * Returns parameters without the values that were sought in contents. Logs and the audit trail are read by people without the right to
+ * see contents, and outlive their retention. The name of a field stays: `Owner:(omitted)`.
+ *
+ * @param isTextSought whether the free text looked into contents
+ */
+export function withoutSought(parameters: object, isTextSought: boolean): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.entries(parameters).map(([name, value]: [string, unknown]) => {
+      if (!CONDITIONS.test(name) && !(isTextSought && name === 'text')) {
+        return [name, value];
+      }
+      const omit = (one: unknown) =>
+        (name.endsWith('field') ? (/^[^:<>=]*[:<>=]/.exec(String(one))?.[0] ?? '') : '') + OMITTED;
+      return [name, Array.isArray(value) ? value.map(omit) : omit(value)];
+    }),
+  );
+}
+
+/** The same for the query of an address. One that seeks nothing stays as it was sent. */
+export function queryWithoutSought(query: string, isTextSought: boolean): string {
+  const parameters = parse(query, '&', '=', { maxKeys: 0 });
+  const kept = stringify(withoutSought(parameters, isTextSought) as ParsedUrlQueryInput);
+  return kept === stringify(parameters) ? query : kept;
+}

@@ -1,0 +1,118 @@
+import type { ContentValue } from './contents.ts';
+import { flatten, type JsonScalar, scalarsOf } from './flatten.ts';
+
+/** One field of a JSON value, before and after a write. */
+export interface FieldChange {
+  /** `Owner`, `items[2].price` */
+  readonly place: string;
+  /** `masked`: both values have the field, and a mask hides whether it changed. */
+  readonly kind: 'added' | 'removed' | 'changed' | 'same' | 'masked';
+  /** A string without its quotes, unless it could be taken for another type. Absent if the value has no such field. */
+  readonly before?: string;
+  readonly after?: string;
+  /** The sides whose text is only the mask. */
+  readonly masked?: readonly ('before' | 'after')[];
+}
+
+/** A side of a write: a value, null if the key does not exist, undefined if that is unknown. */
+export type Side = ContentValue | null | undefined;
+
+/**
+ * Compares JSON field by field, in the order of `after`, with the removed fields last. Arrays are compared by position. Returns null
+ * unless each side is JSON or null.
+ */
+export function fieldChanges(before: Side, after: Side): FieldChange[] | null {
+  if (!isJsonOrNull(before) || !isJsonOrNull(after) || (before === null && after === null)) {
+    return null;
+  }
+  const [old, now] = [fieldsOf(before), fieldsOf(after)];
+  return [...new Set([...now.keys(), ...old.keys()])].map((place) => changeOf(place, old.get(place), now.get(place)));
+}
+
+function changeOf(place: string, before: Field | undefined, after: Field | undefined): FieldChange {
+  const masked = [...(before?.isMasked ? (['before'] as const) : []), ...(after?.isMasked ? (['after'] as const) : [])];
+  const about = { place, ...(masked.length > 0 && { masked }) };
+  if (before === undefined || after === undefined) {
+    return {
+      ...about,
+      kind: before ? 'removed' : 'added',
+      ...(before && { before: before.text || '""' }),
+      ...(after && { after: after.text || '""' }),
+    };
+  }
+  if (masked.length > 0) {
+    return { ...about, kind: 'masked', before: before.text, after: after.text };
+  }
+  // 5 and "5" differ only in their quotes.
+  const isSameType = before.isString === after.isString;
+  const shown = ({ text, isString }: Field) => (text === '' || (isString && !isSameType) ? `"${text}"` : text);
+  const kind = isSameType && before.text === after.text ? 'same' : 'changed';
+  return { ...about, kind, before: shown(before), after: shown(after) };
+}
+
+/** Whether two values are known to be equal. What is cut or masked may differ. */
+export function isUnchanged(before: Side, after: Side): boolean {
+  return isWhole(before) && isWhole(after) && before.form === after.form && before.text === after.text;
+}
+
+const isWhole = (value: Side): value is ContentValue =>
+  value !== null && value !== undefined && value.form !== 'masked' && !value.cut && !value.masked?.length;
+
+/** A write in one line, for terminals and tables: `Owner: Max → Zoe`. The caller escapes it. */
+export function changeLine(before: Side, after: Side): string {
+  if (after === null || after === undefined) {
+    return after === null ? 'deleted' : '';
+  }
+  if (before === null || before === undefined) {
+    return valueLine(after);
+  }
+  if (isUnchanged(before, after)) {
+    return 'unchanged';
+  }
+  const fields = fieldChanges(before, after);
+  if (fields === null) {
+    return `${valueLine(before)} → ${valueLine(after)}`;
+  }
+  const changed = fields
+    .filter(isChange)
+    .map((one) => `${one.place}: ${one.before ?? '(none)'} → ${one.after ?? '(none)'}`);
+  const hasMasked = fields.some(({ kind }) => kind === 'masked');
+  return changed.join(', ') || (hasMasked ? 'no change outside the masked fields' : 'same fields, written differently');
+}
+
+export const isChange = ({ kind }: FieldChange): boolean => kind !== 'same' && kind !== 'masked';
+
+/** A value with what is missing of it. The caller escapes it. */
+export function valueLine({ form, text, size, cut }: ContentValue): string {
+  const bytes = `${size} ${size === 1 ? 'byte' : 'bytes'}`;
+  if (form === 'masked') {
+    return `(masked, ${bytes})`;
+  }
+  const shown = form === 'bytes' ? `0x${text}` : text;
+  return cut ? `${shown}… (cut, ${bytes} in all)` : form === 'bytes' ? `${shown} (${bytes})` : shown || '(empty)';
+}
+
+interface Field {
+  readonly text: string;
+  readonly isString: boolean;
+  readonly isMasked: boolean;
+}
+
+const isJsonOrNull = (value: Side): value is ContentValue | null => value === null || value?.form === 'json';
+
+/** Places can repeat: a name may be there twice, and `{"a.b":1}` has the same place as `{"a":{"b":1}}`. Repetitions are numbered. */
+function fieldsOf(value: ContentValue | null): Map<string, Field> {
+  const fields = new Map<string, Field>();
+  if (value === null) {
+    return fields;
+  }
+  const scalars = scalarsOf(value.text);
+  const counts = new Map<string, number>();
+  for (const [at, { place, text, masked }] of flatten(value).entries()) {
+    const count = (counts.get(place) ?? 0) + 1;
+    counts.set(place, count);
+    const isString = value.text[(scalars[at] as JsonScalar).start] === '"';
+    fields.set(count === 1 ? place : `${place} (${count})`, { text, isString, isMasked: masked === true });
+  }
+  return fields;
+}

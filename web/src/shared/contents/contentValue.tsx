@@ -1,0 +1,67 @@
+import { Button, Tag } from 'antd';
+import { useState } from 'react';
+import type { ContentValue as Value } from '../../../../trace/contents/contents.ts';
+import { userText } from '../model/userText.ts';
+import './contents.css';
+import { contentsTexts } from './texts.ts';
+
+/** Characters that are shown in one line of a table, and before "Show all". */
+const COMPACT_LENGTH = 80;
+const FOLDED_LENGTH = 400;
+
+interface Props {
+  readonly value: Value;
+  /** At most one short line, for rows of tables. */
+  readonly compact?: boolean;
+}
+
+/** A value from a block: JSON and text as they are, other bytes in hex with their size. It says what is cut or masked. */
+export function ContentValue({ value: { form, text: stored, size, cut, masked }, compact = false }: Props) {
+  const text = contentsTexts.useText();
+  const bytes = text('bytes', { count: size, size: size.toLocaleString('en') });
+  if (form === 'masked') {
+    return <MaskedTag label={text('maskedValue', { bytes })} />;
+  }
+  return (
+    <span className="content-value">
+      {size === 0 ? (
+        <i className="muted">{text('empty')}</i>
+      ) : (
+        <LongText text={cut ? `${stored}…` : stored} compact={compact} />
+      )}
+      {form === 'bytes' && <Tag>{text('hex', { bytes })}</Tag>}
+      {cut && <Tag title={text('cutHint')}>{text('cut', { bytes })}</Tag>}
+      {masked !== undefined && masked.length > 0 && (
+        <MaskedTag label={`${text('masked')}: ${userText(masked.join(', '))}`} />
+      )}
+    </span>
+  );
+}
+
+export function MaskedTag({ label }: { readonly label?: string }) {
+  const text = contentsTexts.useText();
+  return (
+    <Tag className="content-masked" title={text('maskedHint')}>
+      {label ?? text('masked')}
+    </Tag>
+  );
+}
+
+/** Text of a user, of which a long one is folded. */
+export function LongText({ text: whole, compact }: { readonly text: string; readonly compact: boolean }) {
+  const text = contentsTexts.useText();
+  const [isOpen, setOpen] = useState(false);
+  const length = compact ? COMPACT_LENGTH : FOLDED_LENGTH;
+  const isLong = whole.length > length;
+  const shown = isLong && !isOpen ? `${whole.slice(0, length).replace(/[\ud800-\udbff]$/, '')}…` : whole;
+  return (
+    <>
+      <bdi className={compact && !isOpen ? 'content-text compact' : 'content-text'}>{userText(shown)}</bdi>
+      {isLong && (
+        <Button type="link" size="small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {text(isOpen ? 'showLess' : 'showAll')}
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,19 @@
+import './contents.css';
+import { contentsTexts } from './texts.ts';
+
+interface Props {
+  readonly reason: 'no_right' | 'not_stored' | 'hidden';
+  readonly chaincode?: string | null | undefined;
+}
+
+/** People copy the flag into a shell, so it names a chaincode only if Fabric allows that name. */
+const CHAINCODE_NAME = /^\w[\w-]*$/;
+
+/** Says why there are no contents, and what would show them. */
+export function ContentsHint({ reason, chaincode }: Props) {
+  contentsTexts.useText();
+  const name = CHAINCODE_NAME.test(chaincode ?? '') ? chaincode : 'NAME';
+  return (
+    <p className="muted contents-hint">{contentsTexts.rich(reason, { flag: <code>{`--contents ${name}`}</code> })}</p>
+  );
+}
