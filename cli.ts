@@ -13,6 +13,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   incidents: async () => (await import('./cli/commands/incidents.ts')).incidentsCommand(),
   trace: async () => (await import('./cli/commands/trace.ts')).traceCommand(),
   traces: async () => (await import('./cli/commands/traces.ts')).tracesCommand(),
+  key: async () => (await import('./cli/commands/key.ts')).keyCommand(),
   explain: async () => (await import('./cli/commands/explain.ts')).explainCommand(),
   import: async () => (await import('./cli/commands/import.ts')).importCommand(),
   store: async () => (await import('./cli/commands/store.ts')).storeCommand(),

@@ -90,6 +90,7 @@ export const Subject = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('transaction'), channel: Name, txId: Name }),
   z.object({ kind: z.literal('organization'), msp: Name, ...Period }),
   z.object({ kind: z.literal('period'), ...Period }),
+  z.object({ kind: z.literal('key'), channel: Name, namespace: Name, collection: Name.optional(), key: Name }),
 ]);
 export type Subject = z.infer<typeof Subject>;
 

@@ -2,7 +2,10 @@ import { approximateTime } from '#base/timestamps.ts';
 import type { BlockTransaction } from './blockTransaction.ts';
 import type { Subject } from './format.ts';
 
-export type PeriodSubject = Exclude<Subject, { readonly kind: 'transaction' }>;
+export type PeriodSubject = Extract<Subject, { readonly kind: 'period' | 'organization' }>;
+
+export const isPeriodSubject = (subject: Subject): subject is PeriodSubject =>
+  subject.kind === 'period' || subject.kind === 'organization';
 
 /** Which transactions of a block belong to a period or an organisation. The exporter and the verifier use this one rule. */
 export class Selection {

@@ -17,6 +17,7 @@ import { addFollowUp, exportFollowUps, listFollowUps } from './decisions/followU
 import { listLedgers } from './blocks/ledgerRoutes.ts';
 import { listCertificates } from './topology/certificateRoutes.ts';
 import { getIncident, getStatus, listIncidents } from './incidents/routes.ts';
+import { exportKeyHistory, getKeyHistory, getKeyValue, getProvenance, listKeys } from './keys/routes.ts';
 import { live } from './live/routes.ts';
 import {
   deleteLogSpec,
@@ -62,6 +63,11 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   getTrace,
   listRecords,
   listSpans,
+  getProvenance,
+  listKeys,
+  getKeyHistory,
+  getKeyValue,
+  exportKeyHistory,
   getStatistics,
   listFindings,
   listNetworkFindings,

@@ -119,6 +119,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'incidents',
   'contents',
   'traces',
+  'keys',
   'decisions',
   'evidence',
   'live',

@@ -18,13 +18,15 @@ export function evidenceCommand(): Command {
 
 function exportCommand(): Command {
   const command = new Command('export')
-    .description('Write a transaction, an organisation or a period to one signed file')
+    .description('Write a transaction, an organisation, a period or the history of a key to one signed file')
     .argument('[txid]', 'transaction ID, or at least its first 8 characters')
     .option('--organization <msp-id>', 'transactions that this organisation started or endorsed')
     .option('--from <time>', 'transactions that started at this time or later, as for `ftl traces`', (text) =>
       moment(text, 'start'),
     )
     .option('--to <time>', 'transactions that started before this time', (text) => moment(text, 'end'))
+    .option('--state-key <key>', 'the versions and failed attempts of this key of the ledger, as `ftl key` shows them')
+    .option('--chaincode <name>', 'chaincode that owns the key of --state-key')
     .option('--channel <name>', 'channel')
     .option('--out <file>', 'file to write, which must not exist yet (default: evidence-….zip)')
     .option('--records <glob...>', "record files of FTL's own nodes, if the store no longer has all records")
@@ -41,6 +43,7 @@ Examples:
   ftl evidence export be8ab01d --blocks blocks/
   ftl evidence export be8ab01d --blocks /var/hyperledger/production
   ftl evidence export --organization Org2MSP --from 2026-11-01 --to 2026-11-30 --deliver peers.yaml
+  ftl evidence export --chaincode basic --state-key item22 --blocks blocks/
 
 The store has no whole blocks, so they are taken from --blocks (files, folders and ledger folders of peers) and --deliver. The file
 contains these blocks with all their transactions, also those of others, with arguments and values. Use --no-others to leave them out.
@@ -49,7 +52,12 @@ Exit status: 0 if the file was written. It says what is missing, and so does \`f
     )
     .action(async (txId: string | undefined) => {
       const flags = command.opts<ExportFlags>();
-      if ([txId, flags.organization, flags.from ?? flags.to].every((one) => one === undefined)) {
+      const hasOther = (txId ?? flags.organization ?? flags.from ?? flags.to) !== undefined;
+      if ((flags.stateKey ?? flags.chaincode) !== undefined) {
+        if (hasOther || flags.stateKey === undefined || flags.chaincode === undefined) {
+          command.error('error: use --state-key and --chaincode together, without a transaction, organisation or time');
+        }
+      } else if (!hasOther) {
         command.error('error: specify a transaction, --organization, --from or --to');
       }
       if (txId !== undefined) {

@@ -7,6 +7,7 @@ import { ConfigError } from '#config/loadOptions.ts';
 import { exportEvidence } from '#evidence/export/exportEvidence.ts';
 import { ownExporter, readExporter } from '#evidence/exporter.ts';
 import type { Subject } from '#evidence/format.ts';
+import { resolveKeyName } from '#server/keys/keyPages.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { deliverTargets } from '#app/collecting/collectorOptions.ts';
 import { lookUpTrace } from '../lookUpTrace.ts';
@@ -24,6 +25,8 @@ export interface ExportFlags {
   readonly from?: string;
   readonly to?: string;
   readonly channel?: string;
+  readonly chaincode?: string;
+  readonly stateKey?: string;
   readonly records?: readonly string[];
   readonly key?: string;
   readonly certificate?: string;
@@ -92,7 +95,10 @@ export async function exportToFile(txId: string | undefined, flags: ExportFlags,
 }
 
 async function subjectOf(store: TraceStore, txId: string | undefined, flags: ExportFlags): Promise<Subject | null> {
-  const { from, to, channel, organization } = flags;
+  const { from, to, channel, organization, chaincode, stateKey: key } = flags;
+  if (chaincode !== undefined && key !== undefined) {
+    return { kind: 'key', ...(await resolveKeyName(store, { channel, chaincode, key })) };
+  }
   if (txId !== undefined) {
     const trace = await lookUpTrace(store, txId, channel === '-' ? '' : channel);
     return trace === null ? null : { kind: 'transaction', channel: trace.channel, txId: trace.txId };
@@ -110,6 +116,9 @@ async function subjectOf(store: TraceStore, txId: string | undefined, flags: Exp
 function defaultName(subject: Subject): string {
   if (subject.kind === 'transaction') {
     return `evidence-${subject.txId.replaceAll(/\W/g, '_').slice(0, 16)}`;
+  }
+  if (subject.kind === 'key') {
+    return `evidence-${subject.key.replaceAll(/\W/g, '_').slice(0, 40)}`;
   }
   const day = new Date().toISOString().slice(0, 10);
   return subject.kind === 'organization' ? `evidence-${subject.msp.replaceAll(/\W/g, '_')}-${day}` : `evidence-${day}`;

@@ -33,8 +33,9 @@ export function verificationText(verification: Verification, isTrustGiven: boole
           verification.transactions === 1 ? '1 transaction' : `${verification.transactions} transactions`,
           ...(subject.kind === 'organization' ? [`of ${subject.msp}`] : []),
           ...(subject.channel === undefined ? [] : [`on ${subject.channel}`]),
-          ...(subject.from === undefined ? [] : [`from ${subject.from}`]),
-          ...(subject.to === undefined ? [] : [`until ${subject.to}`]),
+          ...(subject.kind === 'key' ? [`with key ${subject.key} of ${subject.namespace}`] : []),
+          ...(subject.kind === 'key' || subject.from === undefined ? [] : [`from ${subject.from}`]),
+          ...(subject.kind === 'key' || subject.to === undefined ? [] : [`until ${subject.to}`]),
         ].join(' ');
   const lines = [
     inert(`Evidence about ${about}, exported ${createdAt} by ${exporterText(exporter)}`),

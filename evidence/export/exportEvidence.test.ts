@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { BlockView } from '#node/protos/blockView.ts';
+import { block as givenBlock } from '#store/conformance/keyBlocks.ts';
 import { realBlock } from '#test/kit/blocks/changedBlock.ts';
 import { EvidenceFiles } from '#test/kit/evidence/changedEvidence.ts';
 import { recordedEvidence } from '#test/kit/evidence/recordedEvidence.ts';
@@ -45,6 +46,30 @@ describe('an export', () => {
     const block = BlockView.fromBytes(files.get('blocks/mychannel/37.block') as Buffer);
     expect(block.data.slice(1).every(({ length }) => length === 0)).toBe(true);
     expect(block.data.length).toBe(BlockView.fromBytes(realBlock(37)).data.length);
+  });
+
+  it('of a key has its versions and failed attempts, names its gaps, and is wrong for another key', async () => {
+    await using recorded = await recordedEvidence('v3.1.5', folder.path);
+    const [failed] = (await recorded.store.traces({ code: 'MVCC_READ_CONFLICT' })).items;
+    const { namespace, key, txId: winner } = (await recorded.store.trace(failed!))!.conflictingWrites![0]!;
+    const ofKey = { kind: 'key', channel: 'mychannel', namespace, key } as const;
+    const { path, manifest } = await recorded.write('key.zip', { subject: ofKey });
+    expect(manifest.transactions.map((one) => one.txId)).toEqual(expect.arrayContaining([winner, failed!.txId]));
+    const { result, statements } = await verifyEvidence(path);
+    expect(result).toBe('correct');
+    expect(statements).toContainEqual(expect.objectContaining({ verdict: 'stated', code: 'not_complete' }));
+
+    await recorded.store.append(givenBlock(90, []));
+    const withGap = await recorded.write('gap.zip', { subject: ofKey });
+    expect(withGap.manifest.missing).toMatchObject([{ text: expect.stringContaining('Blocks 82 to 90') as string }]);
+
+    const history = await recorded.store.keyHistory(ofKey);
+    Object.assign(recorded.store, { keyHistory: () => Promise.resolve(history) });
+    const forged = await recorded.write('forged.zip', { subject: { ...ofKey, key: 'another' } });
+    expect((await verifyEvidence(forged.path)).statements[0]).toMatchObject({
+      verdict: 'failed',
+      code: 'other_subject',
+    });
   });
 
   it('without blocks says so', async () => {

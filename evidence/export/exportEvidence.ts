@@ -19,7 +19,7 @@ export interface ExportOptions extends PlanOptions {
 export type ExportPhase = 'transactions' | 'blocks' | 'records';
 
 export interface ExportModules extends PlanModules {
-  readonly store: Pick<TraceStore, 'trace' | 'traces' | 'records'>;
+  readonly store: Pick<TraceStore, 'trace' | 'traces' | 'records' | 'keyHistory'>;
   /** All records of the nodes, in any order. A string says why they cannot be searched. */
   readonly records: (() => AsyncIterable<WrittenRecord>) | string;
   readonly exporter: Exporter;

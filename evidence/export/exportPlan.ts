@@ -5,6 +5,7 @@ import { Selection } from '../selection.ts';
 import type { BlockProvider } from './blockProvider.ts';
 import type { ChannelRequest, WantedBlock } from './exportBlocks.ts';
 import { findTransactions, type PlacedTransaction, requireAtMost } from './findTransactions.ts';
+import { keyTransactions } from './keyTransactions.ts';
 import { type BlockSearch, numbersFrom, searchBlocks } from './searchBlocks.ts';
 
 export interface PlanOptions {
@@ -23,7 +24,7 @@ export interface PlanOptions {
 }
 
 export interface PlanModules {
-  readonly store: Pick<TraceStore, 'trace' | 'traces'>;
+  readonly store: Pick<TraceStore, 'trace' | 'traces' | 'keyHistory'>;
   readonly blocks: BlockProvider;
   readonly now?: () => Date;
 }
@@ -31,6 +32,7 @@ export interface PlanModules {
 /** Which transactions and blocks an evidence file gets. */
 export class ExportPlan {
   readonly transactions: readonly PlacedTransaction[];
+  readonly missing: readonly Missing[];
   readonly #options: PlanOptions;
   /** Null unless the file must list all transactions of its subject that its blocks contain. */
   readonly #search: (BlockSearch & { readonly selection: Selection }) | null;
@@ -39,7 +41,9 @@ export class ExportPlan {
     options: PlanOptions,
     fromStore: readonly PlacedTransaction[],
     search: (BlockSearch & { readonly selection: Selection }) | null,
+    missing: readonly Missing[] = search?.missing ?? [],
   ) {
+    this.missing = missing;
     this.#options = options;
     this.#search = search;
     this.transactions = [...fromStore, ...(search?.transactions ?? [])];
@@ -48,6 +52,10 @@ export class ExportPlan {
   /** @throws EvidenceError `not_found`, `too_large` */
   static async of(options: PlanOptions, { store, blocks, now }: PlanModules): Promise<ExportPlan> {
     const { subject, mostTransactions = LIMITS.transactions } = options;
+    if (subject.kind === 'key') {
+      const { transactions, missing } = await keyTransactions(store, subject, mostTransactions);
+      return new ExportPlan(options, transactions, null, missing);
+    }
     const fromStore = await findTransactions(store, subject, mostTransactions);
     if (subject.kind === 'transaction' || isWithoutOthers(options)) {
       return new ExportPlan(options, fromStore, null);
@@ -61,10 +69,6 @@ export class ExportPlan {
 
   get hasSearchedBlocks(): boolean {
     return this.#search !== null;
-  }
-
-  get missing(): readonly Missing[] {
-    return this.#search?.missing ?? [];
   }
 
   /** @param listed the transactions as the file lists them. On a running network, some have got into a block since the plan was made */

@@ -107,6 +107,10 @@ function subjectText(subject: Subject): string {
   if (subject.kind === 'transaction') {
     return `transaction ${plain(subject.txId)} of channel ${plain(subject.channel) || '(none)'}`;
   }
+  if (subject.kind === 'key') {
+    const { key, namespace, channel } = subject;
+    return `the transactions in the history of key ${plain(key)} of chaincode ${plain(namespace)} on channel ${plain(channel)}`;
+  }
   const { from, to, channel } = subject;
   const what =
     subject.kind === 'organization' ? `the transactions of organisation ${plain(subject.msp)}` : 'all transactions';

@@ -2,7 +2,7 @@ import { BlockView } from '#node/protos/blockView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import { type BlockTransaction, blockTransaction } from '../blockTransaction.ts';
 import { type ExportedTransaction, LIMITS, type Manifest, type Part } from '../format.ts';
-import { Selection } from '../selection.ts';
+import { isPeriodSubject, Selection } from '../selection.ts';
 import type { Authorities, Configuration } from './authorities.ts';
 import { ChannelBlocks } from './channelBlocks.ts';
 import { ChannelProof } from './channelProof.ts';
@@ -56,7 +56,7 @@ export async function verifyChannel(
   const { subject } = manifest;
   const blocks = new ChannelBlocks(channel, trust, report);
   const search = new TransactionSearch(listed, modules);
-  const completeness = subject.kind === 'transaction' ? null : new Completeness(new Selection(subject), manifest);
+  const completeness = isPeriodSubject(subject) ? new Completeness(new Selection(subject), manifest) : null;
   const blockParts = parts.filter(({ kind }) => kind === 'block');
   const check = async (bytes: Uint8Array | null, part: Part): Promise<void> => {
     const block = decoded(bytes, part, report);

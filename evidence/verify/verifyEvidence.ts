@@ -163,7 +163,9 @@ function reportClaims({ subject, missing }: Manifest, trust: Trust, report: Repo
       'A CA certificate does not say who orders the channel, or how many orderers must sign. Every certificate of a CA that you trust counts as an orderer unless it names another role. To rule this out, trust only the first block of the channel.',
     );
   }
-  if (subject.kind !== 'transaction') {
+  if (subject.kind === 'key') {
+    report.add('stated', 'not_complete', 'Nothing shows that no other transactions wrote the key.');
+  } else if (subject.kind !== 'transaction') {
     if ((subject.from ?? subject.to) !== undefined) {
       report.add(
         'stated',

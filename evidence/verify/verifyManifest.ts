@@ -99,7 +99,7 @@ function verifySubject({ subject, transactions }: Manifest, report: Report): voi
     }
     return;
   }
-  for (const time of [subject.from, subject.to]) {
+  for (const time of subject.kind === 'key' ? [] : [subject.from, subject.to]) {
     if (time !== undefined && Number.isNaN(timeOf(time))) {
       fail(`a period, but "${time}" is not a time`);
     }

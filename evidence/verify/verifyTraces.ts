@@ -1,9 +1,11 @@
 import { z } from 'zod';
+import { usesKey } from '#store/core/keyUses.ts';
+import type { KeyInChannel } from '#trace/keys/keySet.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { type Contents, endorsersText, readWriteHash } from '../blockTransaction.ts';
 import { EvidenceError } from '../evidenceError.ts';
 import { type ExportedTransaction, keyOf, type Manifest, TRACES } from '../format.ts';
-import { Selection, timeOf } from '../selection.ts';
+import { isPeriodSubject, Selection, timeOf } from '../selection.ts';
 import { START_DELAY_US } from './completeness.ts';
 import { inSentence, type Report, transactionName, type Verdict } from './report.ts';
 import type { KnownTransaction } from './verifyChannel.ts';
@@ -59,7 +61,7 @@ export async function verifyTraces(
   report: Report,
 ): Promise<void> {
   const listed = new Map<string, ExportedTransaction>(transactions.map((one) => [keyOf(one), one]));
-  const selection = subject.kind === 'transaction' ? null : new Selection(subject);
+  const selection = isPeriodSubject(subject) ? new Selection(subject) : null;
   for await (const line of lines) {
     const trace = parse(line);
     const [transaction, inFile] = [listed.get(keyOf(trace)), known.get(keyOf(trace))];
@@ -72,6 +74,8 @@ export async function verifyTraces(
     compareContents(trace, inFile, report);
     if (selection !== null) {
       compareSubject(trace, inFile, selection, report);
+    } else if (subject.kind === 'key') {
+      compareKey(trace, subject, report);
     }
   }
   for (const { txId } of listed.values()) {
@@ -195,6 +199,15 @@ function compareSubject(trace: TraceLine, { inBlock }: KnownTransaction, selecti
       (count) => `${count} transactions belong to the subject only by FTL's traces, and not by their blocks.`,
     );
   }
+}
+
+/** `compareContents` has compared the read-write sets with the block. A trace of an ID that was ordered twice has those of only one copy. */
+function compareKey({ txId, readWriteSets, duplicates }: TraceLine, name: KeyInChannel, report: Report): void {
+  if (usesKey(readWriteSets, name)) {
+    return;
+  }
+  const text = `${transactionName(txId)} does not show the key that the file says it is about.`;
+  report.add(readWriteSets.length === 0 || duplicates.length > 0 ? 'missing' : 'failed', 'other_subject', text);
 }
 
 function parse(line: string): TraceLine {

@@ -8,6 +8,8 @@ import { type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { issueMessage } from '../http/issueTexts.ts';
 import { asUtc } from '../http/given.ts';
+import { resolveKeyName } from '../keys/keyPages.ts';
+import { KeyQuery } from '../keys/schemas.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, rawOperation, type RequestContext } from '../http/operation.ts';
@@ -21,6 +23,14 @@ const TEXTS = defineTexts('evidenceExport', {
     '匹配的交易超过 {most} 笔。请选择更短的期间，或使用 `ftl evidence export`。',
   ],
   eitherOr: ['set either txId, or organization, from or to', '请只设置 txId，或者设置 organization、from 或 to'],
+  keyAlone: [
+    'set key and chaincode together, without txId, organization, from or to',
+    '请同时设置 key 和 chaincode，且不要设置 txId、organization、from 或 to',
+  ],
+  longHistory: [
+    'The history of the key has more than {most} transactions. `ftl evidence export` has a higher limit.',
+    '该键的历史中有超过 {most} 笔交易。`ftl evidence export` 的上限更高。',
+  ],
   exportWithoutSignIn: ['export evidence without signing in', '在未登录时导出证据'],
   noMatch: ['No transactions match.', '没有匹配的交易。'],
 });
@@ -42,10 +52,18 @@ const EvidenceQuery = StatisticsQuery.pick({ from: true, to: true, channel: true
     txId: z.string().min(1).max(256).describe('Transaction ID, or at least its first 8 characters').optional(),
     organization: z.string().min(1).max(256).describe('MSP ID: what it started or endorsed').optional(),
   })
+  .extend(KeyQuery.pick({ chaincode: true, collection: true, key: true }).partial().shape)
   .refine(
-    ({ txId, organization, from, to }) =>
+    ({ chaincode, collection, key, txId, organization, from, to }) =>
+      key === undefined
+        ? (chaincode ?? collection) === undefined
+        : chaincode !== undefined && (txId ?? organization ?? from ?? to) === undefined,
+    { path: ['key'], message: issueMessage(TEXTS.keyAlone()) },
+  )
+  .refine(
+    ({ txId, organization, from, to, key }) =>
       txId === undefined
-        ? (organization ?? from ?? to) !== undefined
+        ? (organization ?? from ?? to ?? key) !== undefined
         : organization === undefined && from === undefined && to === undefined,
     {
       path: ['txId'],
@@ -58,6 +76,7 @@ const PROBLEMS = [
   'forbidden',
   'trace_not_found',
   'ambiguous_trace',
+  'key_not_found',
   'evidence_too_large',
   'evidence_unavailable',
   'busy',
@@ -68,7 +87,7 @@ export const exportEvidence = rawOperation({
   path: '/api/v1/evidence.zip',
   tag: 'traces',
   summary: 'Transactions with their proofs',
-  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, like the one of \`ftl evidence export\`: a transaction, what an organisation started or endorsed, or all of a time range. At most ${MOST_TRANSACTIONS} transactions. Only for users who are signed in, and for operators, because blocks contain arguments and values. Users who may see only some organisations get blocks that contain only the transactions that these started. If the server cannot complete the file, it breaks the connection off.`,
+  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, like the one of \`ftl evidence export\`: a transaction, what an organisation started or endorsed, the history of a key, or all of a time range. At most ${MOST_TRANSACTIONS} transactions. Only for users who are signed in, and for operators, because blocks contain arguments and values. Users who may see only some organisations get blocks that contain only the transactions that these started. If the server cannot complete the file, it breaks the connection off.`,
   params: NoInput,
   query: EvidenceQuery,
   answer: { mediaType: 'application/zip', description: 'The evidence file' },
@@ -77,7 +96,7 @@ export const exportEvidence = rawOperation({
   async handle({ query, principal, request }, { store, options, logger }: EvidenceContext, response) {
     const evidence = admitted(principal, options);
     const subject = await subjectOf(query, store);
-    const name = `evidence-${(query.txId ?? query.organization ?? 'period').replaceAll(/\W/g, '_').slice(0, 16)}.zip`;
+    const name = `evidence-${(query.txId ?? query.organization ?? query.key ?? 'period').replaceAll(/\W/g, '_').slice(0, 16)}.zip`;
     if (request.method === 'HEAD') {
       response.status(200).attachment(name).type('application/zip').end();
       return;
@@ -156,9 +175,12 @@ function requestOf(subject: Subject, store: EvidenceRequest['store'], { visibili
 }
 
 async function subjectOf(
-  { txId, channel, organization, from, to }: z.output<typeof EvidenceQuery>,
+  { txId, channel, organization, from, to, chaincode, collection, key }: z.output<typeof EvidenceQuery>,
   store: Parameters<typeof resolveKey>[0],
 ): Promise<Subject> {
+  if (chaincode !== undefined && key !== undefined) {
+    return { kind: 'key', ...(await resolveKeyName(store, { channel, chaincode, collection, key })) };
+  }
   if (txId !== undefined) {
     return { kind: 'transaction', ...(await resolveKey(store, txId, channel === undefined ? {} : { channel })) };
   }
@@ -174,7 +196,7 @@ async function subjectOf(
 
 async function problemOf(
   error: unknown,
-  { channel }: z.output<typeof EvidenceQuery>,
+  { channel, key }: z.output<typeof EvidenceQuery>,
   store: Parameters<typeof resolveKey>[0],
 ): Promise<unknown> {
   if (!(error instanceof EvidenceError)) {
@@ -186,6 +208,8 @@ async function problemOf(
     return new ApiProblem('trace_not_found', { detail: TEXTS.noMatch() });
   }
   return error.code === 'too_large'
-    ? new ApiProblem('evidence_too_large', { detail: TOO_MANY })
+    ? new ApiProblem('evidence_too_large', {
+        detail: key === undefined ? TOO_MANY : TEXTS.longHistory({ most: MOST_TRANSACTIONS }),
+      })
     : new ApiProblem('evidence_unavailable', { cause: error });
 }

@@ -25,6 +25,7 @@ const ABSENCES: Partial<Readonly<Record<ProblemCode, Text>>> = {
   incident_not_found: NONE,
   channel_not_found: NONE,
   block_not_found: NONE,
+  key_not_found: NONE,
   node_not_monitored: TEXTS.notMonitored(),
 };
 

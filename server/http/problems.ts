@@ -22,6 +22,7 @@ export const PROBLEMS = {
   incident_not_found: { status: 404, title: 'Incident not found' },
   channel_not_found: { status: 404, title: 'Channel not found' },
   block_not_found: { status: 404, title: 'Block not found' },
+  key_not_found: { status: 404, title: 'Key not found' },
   account_not_found: { status: 404, title: 'Account not found' },
   token_not_found: { status: 404, title: 'Token not found' },
   log_spec_refused: { status: 400, title: 'The node rejected the log specification' },

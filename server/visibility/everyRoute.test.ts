@@ -114,6 +114,10 @@ const traces = (format: string) =>
     `${API}/traces${format}?text=secret-key`,
     `${API}/traces${format}?startedBy=Org2MSP`,
   );
+const keyCalls = (what: string): Expected => ({
+  ...get(...['secret-key', 'asset1', 'item22'].map((key) => `${API}/keys/${what}?chaincode=basic&key=${key}`)),
+  others: [404],
+});
 const nodePaths = (what: string) =>
   [OWN_NODE, OTHER_NODE].map((node) => `${API}/nodes/Org${node.at(9)}MSP/${node}/${what}`);
 const subject = (txId: string) => ({ type: 'transaction', channel: CHANNEL, txId });
@@ -147,6 +151,14 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   },
   listRecords: { ...get(...[OWN, SHARED, PRIVATE].map((id) => `${API}/traces/${id}/records`)), others: [404] },
   listSpans: { ...get(...[OWN, SHARED, PRIVATE].map((id) => `${API}/traces/${id}/spans`)), others: [404] },
+  getProvenance: {
+    ...get(...[OWN, SHARED, PRIVATE].map((id) => `${API}/traces/${id}/provenance?direction=sources`)),
+    others: [404],
+  },
+  listKeys: get(`${API}/keys?limit=1000`, `${API}/keys?prefix=secret`),
+  getKeyHistory: keyCalls('history'),
+  getKeyValue: keyCalls('value'),
+  exportKeyHistory: keyCalls('history.csv'),
   getStatistics: get(`${API}/statistics?by=function,organization,node,finding`),
   listFindings: get(`${API}/findings`),
   listNetworkFindings: get(`${API}/network-findings`),

@@ -1,3 +1,4 @@
+import { isSameKey, type KeyInChannel } from '#trace/keys/keySet.ts';
 import type { ReadWriteSummary, TraceRecord } from '#trace/record.ts';
 
 /** A read or write of a key by a transaction. */
@@ -51,6 +52,12 @@ export function keyUsesOf({ ftl }: TraceRecord): readonly KeyUse[] {
     uses.push({ namespace, collection: collection || undefined, key, isWrite: false, isDelete: false });
   }
   return uses;
+}
+
+/** Whether read-write sets from outside read or write a key. Never throws. */
+export function usesKey(sets: unknown, name: KeyInChannel): boolean {
+  const record = { ftl: { rw_sets: listOf(sets) } } as unknown as TraceRecord;
+  return keyUsesOf(record).some((use) => isSameKey(use, name));
 }
 
 /** Where a trace or a record places a transaction, and with which validation code. */

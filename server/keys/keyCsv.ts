@@ -1,0 +1,41 @@
+import type { z } from 'zod';
+import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
+import { changeLine, valueLine } from '#trace/contents/difference.ts';
+import type { KeyHistory, KeyName } from '#trace/keys/keyHistory.ts';
+import { withGaps } from '#trace/keys/withGaps.ts';
+import type { KeyChangeEntry, KeyHistoryPage } from './schemas.ts';
+
+type Cell = string | number | null;
+
+const COLUMNS: readonly (readonly [heading: string, value: (entry: KeyChangeEntry) => Cell])[] = [
+  ['Action', ({ action }) => action],
+  ['Block', ({ block }) => block],
+  ['Position', ({ index }) => index],
+  ['Started (UTC)', ({ time }) => time],
+  ['Transaction ID', ({ txId }) => txId],
+  ['Validation code', ({ code }) => code],
+  ['Function', (entry) => entry.function],
+  ['Creator', ({ creator }) => creator],
+  ['Endorsers', ({ endorsers }) => endorsers.join('; ')],
+  ['Lost to', ({ lostTo }) => lostTo?.txId ?? null],
+  ['Change', ({ valueBefore, value }) => changeLine(valueBefore, value)],
+  ['Value', ({ value }) => (value ? valueLine(value) : null)],
+];
+
+export const KEY_CSV_HEADING =
+  BYTE_ORDER_MARK +
+  csvLine(['Channel', 'Chaincode', 'Collection', 'Key', 'Outcome', ...COLUMNS.map(([name]) => name), 'Gap']);
+
+/** A gap has a row of its own, so that a file never looks complete when it is not. */
+export function keyCsvRows(
+  { channel, namespace, collection, key }: KeyName,
+  page: Pick<z.output<typeof KeyHistoryPage>, Exclude<keyof KeyHistory, 'next'>>,
+): string {
+  const cellsOf = (row: (typeof page.items)[number] | (typeof page.gaps)[number]): Cell[] =>
+    'outcome' in row
+      ? [row.outcome, ...COLUMNS.map(([, value]) => value(row)), null]
+      : ['gap', ...COLUMNS.map(() => null), row.message];
+  return withGaps(page)
+    .map((row) => csvLine([channel, namespace, collection ?? null, key, ...cellsOf(row)]))
+    .join('');
+}

@@ -1,0 +1,138 @@
+import type { z } from 'zod';
+import { gapText } from '#trace/keys/gapText.ts';
+import type { KeyEntry, KeyGap, KeyHistory, KeyName, Position } from '#trace/keys/keyHistory.ts';
+import { keyParts } from '#trace/keys/keyParts.ts';
+import type { TraceReader } from '#trace/reader.ts';
+import { messageOf } from '#trace/texts/render.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import { given } from '../http/given.ts';
+import { ApiProblem } from '../http/problems.ts';
+import type { DescribedGap, KeyChangeEntry, KeyHistoryPage, KeyHistoryQuery, KeyQuery, KeyValue } from './schemas.ts';
+import { type ReadContents, type Writer, writtenValues } from './writtenValues.ts';
+
+const TEXTS = defineTexts('keyPages', {
+  notFound: [
+    'No collected transaction wrote this key of the chaincode, or failed with it. Keys are case-sensitive, and FTL reads them from blocks.',
+    '已收集的交易均未写入该链码的这个键，也没有因它而失败。键区分大小写，FTL 从区块中读取键。',
+  ],
+  severalChannels: [
+    'Several channels have this key: {channels}. Set the channel.',
+    '多个通道有这个键：{channels}。请指定通道。',
+  ],
+});
+
+type KeyQuery = z.output<typeof KeyQuery>;
+type HistoryQuery = z.output<typeof KeyHistoryQuery>;
+
+/**
+ * Returns the key that a request names, in the only channel that has it unless it names one.
+ * @throws ApiProblem `key_not_found`, `invalid_request`
+ */
+export async function resolveKeyName(store: TraceReader, query: KeyQuery): Promise<KeyName> {
+  const { chaincode: namespace, collection, key } = query;
+  const found: KeyName[] = [];
+  for (const channel of query.channel === undefined ? await channelsFor(store, query) : [query.channel]) {
+    const name = { channel, namespace, ...given({ collection }), key };
+    if ((await store.keyHistory({ ...name, limit: 1 })).items.length > 0) {
+      found.push(name);
+    }
+  }
+  if (found.length > 1) {
+    const detail = TEXTS.severalChannels({ channels: { list: found.map(({ channel }) => channel) } });
+    throw new ApiProblem('invalid_request', { detail });
+  }
+  if (found[0] === undefined) {
+    throw new ApiProblem('key_not_found', { detail: TEXTS.notFound() });
+  }
+  return found[0];
+}
+
+/** Those in which the key was written. If there are none, attempts may have failed in any. */
+async function channelsFor(store: TraceReader, { chaincode, collection, key }: KeyQuery): Promise<Set<string>> {
+  const { items } = await store.keys({ namespace: chaincode, prefix: key, isWhole: true, limit: 1000 });
+  const written = items.filter((one) => one.collection === collection);
+  return new Set((written.length > 0 ? written : await store.channels()).map(({ channel }) => channel));
+}
+
+const endOf = (block: number | undefined): Position | undefined =>
+  block === undefined ? undefined : { block: block + 1, index: 0 };
+
+/** The key now, or after a block. */
+export async function keyValue(
+  store: TraceReader,
+  read: ReadContents,
+  name: KeyName,
+  block: number | undefined,
+): Promise<z.output<typeof KeyValue>> {
+  const { version, gaps } = await store.keyState(name, endOf(block));
+  const [shown = null] = await withValues(read, name, version === null ? [] : [version]);
+  return {
+    ...name,
+    parts: keyParts(name.key),
+    version: shown,
+    isCertain: gaps.length === 0,
+    contents: contentsState(read, name, shown === null ? [] : [shown]),
+    gaps: gaps.map(describeGap),
+  };
+}
+
+/** One page of entries and gaps, without the key's state. */
+export async function keyEntries(
+  store: TraceReader,
+  read: ReadContents,
+  name: KeyName,
+  { block, only, limit, cursor }: Pick<HistoryQuery, 'block' | 'only' | 'limit' | 'cursor'>,
+): Promise<Pick<z.output<typeof KeyHistoryPage>, keyof KeyHistory>> {
+  const { items, gaps, next } = await store.keyHistory({ ...name, before: endOf(block), only, limit, cursor });
+  return { items: await withValues(read, name, items), gaps: gaps.map(describeGap), next };
+}
+
+/** All that the page of a key shows at first. */
+export async function keyHistoryPage(
+  store: TraceReader,
+  read: ReadContents,
+  query: HistoryQuery,
+): Promise<z.output<typeof KeyHistoryPage>> {
+  const name = await resolveKeyName(store, query);
+  const [head, page, counts] = await Promise.all([
+    keyValue(store, read, name, query.block),
+    keyEntries(store, read, name, query),
+    query.cursor === undefined ? store.keyCounts(name) : undefined,
+  ]);
+  const contents = head.contents === 'not_stored' ? contentsState(read, name, page.items) : head.contents;
+  return { ...head, contents, ...given({ counts }), ...page };
+}
+
+const describeGap = (gap: KeyGap): z.output<typeof DescribedGap> => ({ ...gap, ...messageOf(gapText(gap)) });
+
+function contentsState(read: ReadContents, { collection }: KeyName, entries: readonly KeyChangeEntry[]) {
+  if (collection !== undefined || read === null) {
+    return collection === undefined ? 'no_right' : 'private';
+  }
+  return entries.some(({ value, valueBefore }) => value ?? valueBefore) ? 'shown' : 'not_stored';
+}
+
+async function withValues(read: ReadContents, name: KeyName, entries: readonly KeyEntry[]): Promise<KeyChangeEntry[]> {
+  const versions = new Map<string, Writer>(
+    entries
+      .flatMap((entry) => [entry.previous ?? [], entry.outcome === 'applied' ? entry : []].flat())
+      .map((version) => [`${version.block}:${version.index}`, version]),
+  );
+  const writers = [...entries.filter(({ action }) => action === 'write'), ...versions.values()];
+  const written = await writtenValues(name.collection === undefined ? read : null, name.channel, writers);
+  const before = ({ outcome, previous, followsPrevious, read: version }: KeyEntry) => {
+    if (version === null) {
+      return null;
+    }
+    if (outcome !== 'applied') {
+      const writer = versions.get(version ?? '');
+      return writer && written(writer, name);
+    }
+    if (followsPrevious !== true) {
+      return undefined;
+    }
+    return previous === null || previous.isDelete ? null : written(previous, name);
+  };
+  const after = (entry: KeyEntry) => ({ write: written(entry, name), delete: null })[entry.action as string];
+  return entries.map((entry) => ({ ...entry, ...given({ value: after(entry), valueBefore: before(entry) }) }));
+}

@@ -1,0 +1,92 @@
+import { z } from 'zod';
+import { ContentValue } from '#trace/contents/contents.ts';
+import { KeyCounts, KeyEntry, KeyGap, KeyName, ListedKey } from '#trace/keys/keyHistory.ts';
+import { DIRECTIONS, Provenance, ProvenanceLink } from '#trace/keys/provenance.ts';
+import { MAX_KEY_LENGTH } from '#trace/search/fields.ts';
+import { Translations } from '#trace/trace.ts';
+import { Limit, page } from '../http/schemas.ts';
+
+const Name = z.string().min(1).max(256);
+const Cursor = z.string().max(8192).describe('`next` of the previous page').optional();
+
+export const KeyListQuery = z.strictObject({
+  channel: Name.optional(),
+  chaincode: Name.describe('The chaincode that owns the keys').optional(),
+  prefix: z.string().max(MAX_KEY_LENGTH).describe('The beginning of the keys, as traces show it').optional(),
+  exact: z.enum(['true', 'false']).describe('Selects only the key that equals `prefix`').optional(),
+  limit: Limit.optional(),
+  cursor: Cursor,
+});
+
+export const KeyQuery = z.strictObject({
+  channel: Name.describe('Needed only if several channels have the key').optional(),
+  chaincode: Name.describe('The chaincode that owns the key'),
+  collection: Name.describe('For private data. `key` is then the hash of the key in hex').optional(),
+  key: z
+    .string()
+    .min(1)
+    .max(MAX_KEY_LENGTH)
+    .describe('As traces show it: `\\u0000` separates the parts of a composite key'),
+  block: z.coerce
+    .number()
+    .int()
+    .min(0)
+    .max(2 ** 34)
+    .describe('As it was after this block')
+    .optional(),
+});
+
+export const KeyHistoryQuery = KeyQuery.extend({
+  only: z.enum(['versions', 'failed']).describe('Selects only versions, or only failed attempts').optional(),
+  limit: Limit.optional(),
+  cursor: Cursor,
+});
+
+export const ProvenanceQuery = z.strictObject({
+  channel: Name.optional(),
+  direction: z.enum(DIRECTIONS).describe('`sources`: who wrote what it read. `readers`: who read what it wrote'),
+});
+
+export const KeyList = page(ListedKey);
+
+/** A value. Null if the key does not exist, and absent if the value is unknown or the user may not see it. */
+const Value = ContentValue.nullable().optional();
+
+export const KeyChangeEntry = KeyEntry.extend({
+  /** What it wrote or tried to write. Absent for `read` and `policy`. */
+  value: Value,
+  /** For a version: the value before it, only if that is certain. For a failed attempt: the value that it had read. */
+  valueBefore: Value,
+});
+export type KeyChangeEntry = z.infer<typeof KeyChangeEntry>;
+
+/** A gap with a sentence that says what is missing and what would tell. */
+export const DescribedGap = KeyGap.extend({ message: z.string(), translations: Translations });
+
+export const KeyValue = KeyName.extend({
+  /** Null unless the key is composite. */
+  parts: z.object({ objectType: z.string(), attributes: z.array(z.string()) }).nullable(),
+  /** The last known write or deletion up to `block`; null if there is none. */
+  version: KeyChangeEntry.nullable(),
+  /** No gap follows `version`, so it is the state of the key. */
+  isCertain: z.boolean(),
+  /** Whether values are shown, or why not. `private`: blocks have only hashes. */
+  contents: z.enum(['shown', 'no_right', 'not_stored', 'private']),
+  /** The gaps after `version`. */
+  gaps: z.array(DescribedGap),
+});
+
+export const KeyHistoryPage = KeyValue.extend({
+  /** Of the whole history, whatever `block` and `only` select. Each stops at 250,000. Only on the first page. */
+  counts: KeyCounts.optional(),
+  /** The latest first. */
+  items: z.array(KeyChangeEntry),
+  /** The gaps before each version of this page, and on the first page those after the latest version. The latest first. */
+  gaps: z.array(DescribedGap),
+  next: z.string().nullable(),
+});
+
+export const ProvenanceStep = Provenance.extend({
+  /** `value` is that of the version. */
+  links: z.array(ProvenanceLink.extend({ value: ContentValue.optional() })),
+});
