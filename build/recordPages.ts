@@ -34,6 +34,10 @@ ${table('stream')}
 ## Spans
 
 ${table('span')}
+
+## Contents
+
+${table('contents')}
 `;
 }
 

@@ -7,6 +7,7 @@ import { listAlerts, sendTestAlert } from './monitoring/alertRoutes.ts';
 import { exportAuditTrailAsCsv, exportAuditTrailAsNdjson, listAuditTrail } from './access/routes/auditTrail.ts';
 import { checkAuditTrail } from './access/routes/auditTrailCheck.ts';
 import { getBlock, listBlocks } from './blocks/routes.ts';
+import { listChanges } from './changes/routes.ts';
 import { getChannel, listConfigUpdates } from './topology/channelRoutes.ts';
 import { contractOperations } from './contract/routes.ts';
 import { searchErrorMessages } from './traces/errorMessageRoutes.ts';
@@ -77,6 +78,7 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   listChannels,
   getChannel,
   listConfigUpdates,
+  listChanges,
   listLeaders,
   listLedgers,
   listCertificates,

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { ConfigError } from '#config/loadOptions.ts';
-import { durationMs, flagName, type CollectorSettings, type StorePlace } from '#config/options.ts';
+import { durationMs, flagName, type CollectorSettings, type StorePlace, type StoreSettings } from '#config/options.ts';
 import { readBeatsFiles } from '#config/readBeats.ts';
 import { readDeliver } from '#config/readDeliver.ts';
 import { readNodes } from '#config/readNodes.ts';
@@ -26,11 +26,10 @@ export function commonCollectorOptions(options: CollectorSettings & StorePlace):
 }
 
 /** @throws ConfigError for the mask of a chaincode that is not collected, because a typing error would leave its field unmasked */
-function contentsOptions({
-  contents,
-  contentsMask,
-  contentsLimit,
-}: CollectorSettings): Pick<CommonOptions, 'contents'> {
+function contentsOptions(
+  { contents, contentsMask, contentsLimit }: CollectorSettings,
+  retentions: readonly string[] = [],
+): Pick<CommonOptions, 'contents'> {
   if (contents.length === 0) {
     return {};
   }
@@ -42,7 +41,8 @@ function contentsOptions({
       );
     }
   }
-  return { contents: { chaincodes: contents, masks: contentsMask, maxValueBytes: contentsLimit } };
+  const keepMs = Math.min(...retentions.filter((one) => one !== '').map(durationMs));
+  return { contents: { chaincodes: contents, masks: contentsMask, maxValueBytes: contentsLimit, keepMs } };
 }
 
 /** @throws ConfigError, CollectorError for a list that cannot be read or used */
@@ -63,11 +63,12 @@ function beatsListen(options: CollectorSettings): Pick<CollectorOptions, 'beats'
 
 /** @throws ConfigError, CollectorError */
 export function collectorPlan(
-  options: CollectorSettings & StorePlace,
+  options: CollectorSettings & StoreSettings,
   store: Pick<TraceStore, 'inbox'>,
 ): CollectorPlan {
   const collectorOptions = {
     ...commonCollectorOptions(options),
+    ...contentsOptions(options, [options.retention, options.contentsRetention]),
     logs: options.logs,
     blocks: options.blocks,
     deliver: deliverTargets(options),

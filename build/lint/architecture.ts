@@ -115,6 +115,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'monitoring',
   'blocks',
   'topology',
+  'changes',
   'statistics',
   'incidents',
   'contents',

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { peer } from '@hyperledger/fabric-protos';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { openStore } from '#store/openStore.ts';
+import { finalValues, recordedState } from '#test/kit/blocks/finalValues.ts';
 import { vendoredRecording } from '#test/kit/blocks/recordedBlocks.ts';
 import { BlockMaker, type NamespaceWrites, readWriteSet, signedTransaction } from '#test/kit/blocks/signedBlocks.ts';
 import { makeOrganization } from '#test/kit/channel/signedChannel.ts';
-import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import { TraceRecord } from '#trace/record.ts';
 import { BlockSource, decodeBlock } from '../blocks/blockSource.ts';
@@ -20,15 +20,10 @@ describe('contents of the recorded Go network', () => {
   const records = recorded({ chaincodes: ['*'] });
   const all = records.flatMap(({ record }) => contentsOf(record) ?? []);
 
-  it('end with the values of the peer’s state database', () => {
-    const state = new Map<string, unknown>();
-    for (const { block, txIndex, writes } of all) {
-      for (const { key, value } of blocks[block]?.transactions[txIndex]?.validationCode === 'VALID' ? writes : []) {
-        state.set(key, JSON.parse(value?.text ?? 'null'));
-      }
-    }
-    const assets = JSON.parse(readFileSync(vectorPath('fabric-v3.1.5/statedb.json'), 'utf8')) as { ID: string }[];
-    expect(state).toEqual(new Map(assets.map((asset) => [asset.ID, asset])));
+  it('give each key’s last version the value that the peer’s state database has', async () => {
+    const store = await openStore('sqlite::memory:');
+    onTestFinished(() => store.close());
+    expect(await finalValues(store)).toEqual(recordedState());
   });
 
   it('have arguments, the written value and the creator’s organisation', () => {

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
-import type { ChaincodeDefinition, ChannelConfig, PolicyRule } from '#trace/record.ts';
+import type { ChaincodeDefinition, ChannelConfig } from '#trace/record.ts';
+import { ruleText } from '#trace/topology/principals.ts';
 import type { FromBlock } from '#trace/topology/summaries.ts';
 import { isRevokedBy, revocationsOf, revokedIn } from '#trace/topology/revocations.ts';
 import type { UserStore } from '#store/traceStore.ts';
@@ -141,7 +142,7 @@ export const listConfigUpdates = jsonOperation({
 });
 
 /** The changes and signers are part of the transaction, which is alone in its block. */
-async function updateOf(
+export async function updateOf(
   store: UserStore,
   channel: string,
   { block, at, value: { sequence } }: FromBlock<ChannelConfig>,
@@ -204,16 +205,4 @@ function chaincodesOf(definitions: readonly FromBlock<ChaincodeDefinition>[]): D
       }
       return { name, definitions: written };
     });
-}
-
-/** In Fabric's policy language: `OR('A.peer','B.peer')`, `AND(…)`, `OutOf(2,…)`. */
-function ruleText(rule: PolicyRule): string {
-  if ('principal' in rule) {
-    return `'${rule.principal}'`;
-  }
-  const rules = rule.rules.map(ruleText).join(',');
-  if (rule.n === 1 && rule.rules.length > 0) {
-    return `OR(${rules})`;
-  }
-  return rule.n === rule.rules.length && rule.n > 0 ? `AND(${rules})` : `OutOf(${rule.n},${rules})`;
 }

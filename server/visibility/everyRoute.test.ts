@@ -167,6 +167,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   listNodes: get(`${API}/nodes`),
   listChannels: get(`${API}/channels`),
   getChannel: get(`${API}/channels/${CHANNEL}`),
+  listChanges: get(`${API}/changes`),
   listConfigUpdates: get(`${API}/channels/${CHANNEL}/config-updates`),
   listLeaders: get(`${API}/leaders`),
   listLedgers: get(`${API}/ledgers`),

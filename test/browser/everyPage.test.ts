@@ -37,6 +37,7 @@ const ADDRESSES: Readonly<Record<string, (example: Example) => string>> = {
   '/organizations': () => '/organizations',
   '/organizations/:msp': () => '/organizations/Org1MSP',
   '/certificates': () => '/certificates',
+  '/changes': () => '/changes',
   '/audit': () => '/audit',
   '/channels': () => '/channels',
   '/channels/:channel': () => '/channels/mychannel',

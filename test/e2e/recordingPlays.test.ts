@@ -17,6 +17,9 @@ test('start --recording plays the recorded network as if it ran now', async () =
     const outcomes = async () =>
       (await newest()).filter((trace) => trace.code === 'VALID' && trace.creator !== null).length;
     await expect.poll(outcomes, { timeout: 30_000 }).toBeGreaterThan(20);
+    // The demonstration has contents without being asked.
+    const owned = TraceList.parse(await (await fetch(`${url}/api/v1/traces?field=Owner:Tom`)).json());
+    expect(owned.items.length).toBeGreaterThan(0);
   } finally {
     await ftl.end('SIGINT');
   }

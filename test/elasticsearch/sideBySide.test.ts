@@ -17,6 +17,7 @@ import { TraceStatistics } from '#store/core/statistics/traceStatistics.ts';
 import type { TraceSource } from '#store/core/statistics/traceSource.ts';
 import { BREAKDOWNS, type Statistics } from '#trace/statistics.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { finalValues, recordedState } from '#test/kit/blocks/finalValues.ts';
 import { generateRecords } from '../perf/generateRecords.ts';
 import { largeNetworkRecords } from '../perf/largeNetwork.ts';
 import { askCluster } from './askCluster.ts';
@@ -46,6 +47,10 @@ async function both(records: readonly StoredRecord[]): Promise<void> {
 function block(number: number, ...more: readonly string[]): StoredRecord[] {
   return blockRecords({ number, txs: Object.fromEntries([txIdOf(`${number}-`), ...more].map((id) => [id, 'VALID'])) });
 }
+
+test('gives each key of the recorded Go network the final value that its state database has', async () => {
+  expect(await finalValues(elasticsearch)).toEqual(recordedState());
+});
 
 test('deletes an expired index whole, and carries over the records that newer traces need', async () => {
   const records = `${place.prefix}-records`;

@@ -13,3 +13,15 @@ export function roleOf(principal: string): { readonly msp: string; readonly role
 /** How many of the organisations an implicit meta policy requires. */
 export const thresholdOf = (implicit: 'ANY' | 'ALL' | 'MAJORITY', of: number): number =>
   implicit === 'ANY' ? Math.min(1, of) : implicit === 'ALL' ? of : Math.floor(of / 2) + 1;
+
+/** In Fabric's policy language: `OR('A.peer','B.peer')`, `AND(…)`, `OutOf(2,…)`. */
+export function ruleText(rule: PolicyRule): string {
+  if ('principal' in rule) {
+    return `'${rule.principal}'`;
+  }
+  const rules = rule.rules.map(ruleText).join(',');
+  if (rule.n === 1 && rule.rules.length > 0) {
+    return `OR(${rules})`;
+  }
+  return rule.n === rule.rules.length && rule.n > 0 ? `AND(${rules})` : `OutOf(${rule.n},${rules})`;
+}

@@ -51,6 +51,7 @@ const IncidentReportPage = page(async () => (await import('./incidents/incidentR
 const ChecksPage = page(async () => (await import('./findings/checksPage.tsx')).ChecksPage);
 const FindingsPage = page(async () => (await import('./findings/findingsPage.tsx')).FindingsPage);
 const FollowUpPage = page(async () => (await import('./followUp/followUpPage.tsx')).FollowUpPage);
+const ChangesPage = page(async () => (await import('./changes/changesPage.tsx')).ChangesPage);
 const AuditPage = page(async () => (await import('./audit/auditPage.tsx')).AuditPage);
 const AlertsPage = page(async () => (await import('./alerts/alertsPage.tsx')).AlertsPage);
 const AllBlocksPage = page(async () => (await import('./blocks/blocksPage.tsx')).AllBlocksPage);
@@ -207,6 +208,7 @@ function NetworkPages() {
               <Route path="/organizations" element={<OrganizationsPage />} />
               <Route path="/organizations/:msp" element={<OrganizationPage />} />
               <Route path="/certificates" element={<CertificatesPage />} />
+              <Route path="/changes" element={<ChangesPage />} />
               <Route path="/audit" element={<AuditPage />} />
               <Route path="/channels" element={<ChannelsPage />} />
               <Route path="/channels/:channel" element={<ChannelPage />} />

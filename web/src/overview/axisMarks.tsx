@@ -17,13 +17,14 @@ const MARK_PX = 25;
 /** Incidents as bands and changes as marks, over the plot of a chart. */
 export function AxisMarks({ axis, now }: { readonly axis: TimeWindow; readonly now: number }) {
   // Whole minutes, so that a range that ends now does not ask again with each step.
-  const { data } = useIncidents({
+  const range = {
     from: isoOf(Math.floor(axis.from / MINUTE) * MINUTE),
     to: isoOf(Math.ceil(axis.to / MINUTE) * MINUTE),
-  });
+  };
+  const { data } = useIncidents(range);
   const openAt = data?.isLive === true ? now : millisOf(data?.at);
   const box = useRef<HTMLDivElement>(null);
-  const marks = marksOf(useChanges(), axis, (100 * MARK_PX) / Math.max(1, useWidth(box)));
+  const marks = marksOf(useChanges(range), axis, (100 * MARK_PX) / Math.max(1, useWidth(box)));
   return (
     <div ref={box}>
       {data?.items.map((incident) => {
@@ -41,12 +42,14 @@ export function AxisMarks({ axis, now }: { readonly axis: TimeWindow; readonly n
       })}
       {marks.map(({ place, changes }) => {
         const words = changes.map((change) => `${formatSecond(change.at, now)} ${change.words}`).join('\n');
+        const weakening = changes.find(({ isWeakening }) => isWeakening);
         return (
           <Link
             key={place}
             className="change-mark"
             style={{ left: `${place}%` }}
-            to={changes[0]?.path ?? '/'}
+            data-weakened={weakening !== undefined}
+            to={(weakening ?? changes[0])?.path ?? '/'}
             title={words}
             aria-label={words}
           />

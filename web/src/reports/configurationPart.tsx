@@ -11,11 +11,11 @@ import { reportsTexts } from './texts.ts';
 interface Props {
   readonly channels: readonly string[];
   readonly period: TimeWindow;
-  readonly msp: string | null;
+  readonly msp: string;
 }
 
 /**
- * Who changed the configuration of the channels. An orderer creates the transactions with these changes, so they are not among those that
+ * The updates of configurations that an organisation requested or signed. An orderer creates the transactions with these changes, so they are not among those that
  * an organisation started.
  */
 export function ConfigurationPart({ channels, period, msp }: Props) {

@@ -1,5 +1,8 @@
 import { Navigate, useLocation, useParams, useSearchParams } from 'react-router';
+import { ChangesSummary, RuleUpdates } from '../shared/changes/ruleUpdates.tsx';
+import { changesTexts } from '../shared/changes/texts.ts';
 import { useLedgers } from '../shared/api/ledgers.ts';
+import { isWeakening, useRuleChanges } from '../shared/api/ruleChanges.ts';
 import { countFailed } from '../shared/model/outcome.ts';
 import { useNodes } from '../shared/api/monitoring.ts';
 import type { LedgerComparison } from '../shared/api/types.ts';
@@ -15,7 +18,7 @@ import { useNow } from '../shared/parts/useNow.ts';
 import { chosenWindow, type Recorded } from '../shared/range/pageRange.ts';
 import { readChoice, readPeriod } from '../shared/range/rangeAddress.ts';
 import { useRecorded } from '../shared/range/useRecorded.ts';
-import { ReportHead } from '../shared/report/reportHead.tsx';
+import { ReportHead, ReportPart } from '../shared/report/reportHead.tsx';
 import { ReportLoading } from '../shared/report/reportLoading.tsx';
 import { CertificatesPart } from './certificatesPart.tsx';
 import { ConfigurationPart } from './configurationPart.tsx';
@@ -85,7 +88,8 @@ function Report({ msp, period, recorded }: ReportProps) {
   );
   const certificates = useCertificates(msp === null ? {} : { organization: msp });
   const ofNetwork = useNetworkFindings();
-  const failed = [figures, incidents, nodes, ledgers, blocks, ofNetwork].find(
+  const changes = useRuleChanges({ from: isoOf(period.from), to: isoOf(period.to) });
+  const failed = [figures, incidents, changes, nodes, ledgers, blocks, ofNetwork].find(
     ({ error, data }) => error !== null && data === undefined,
   );
   if (failed?.error) {
@@ -94,6 +98,7 @@ function Report({ msp, period, recorded }: ReportProps) {
   if (
     !figures.data ||
     !incidents.data ||
+    !changes.data ||
     !nodes.data ||
     !own ||
     !blocks.data ||
@@ -142,12 +147,22 @@ function Report({ msp, period, recorded }: ReportProps) {
           {text(`all_${worstOf(own)}`)} {gapsIn(nodes.data.items, period).length > 0 && text('someGaps')}
         </p>
       </ReportHead>
+      <ReportPart title={changesTexts.text('title')}>
+        <ChangesSummary list={changes.data} hasRange />
+        <RuleUpdates updates={changes.data.items.toSorted((a, b) => Number(isWeakening(b)) - Number(isWeakening(a)))} />
+      </ReportPart>
       <IncidentsPart incidents={incidents.data} msp={msp} />
       <FiguresPart figures={figures.data} msp={msp} />
       <NetworkPart findings={ofNetwork.data.items} nodes={nodes.data.items} period={period} msp={msp} />
       <FailuresPart period={period} msp={msp} />
       <LedgersPart ledgers={own} blocks={blocks.data} />
-      <ConfigurationPart channels={ledgers.data?.items.map(({ channel }) => channel) ?? []} period={period} msp={msp} />
+      {msp !== null && (
+        <ConfigurationPart
+          channels={ledgers.data?.items.map(({ channel }) => channel) ?? []}
+          period={period}
+          msp={msp}
+        />
+      )}
       <CertificatesPart certificates={certificates.data} nodes={nodes.data.items} msp={msp} period={period} />
       <IntegrityPart nodes={nodes.data.items} ledgers={own} period={period} recorded={recorded} unknown={unknown} />
       <TransactionsPart period={period} msp={msp} />

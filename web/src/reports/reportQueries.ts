@@ -148,9 +148,9 @@ export function useLastBlocks(channels: readonly string[] | undefined, period: T
 
 export type ConfigChange = ConfigUpdateList['items'][number] & { readonly channel: string };
 
-/** Changes of the channels' configurations in the period, the latest first; of an organisation, those that its members requested or signed. */
-export function useConfigChanges(channels: readonly string[], period: TimeWindow, msp: string | null) {
-  const isOwn = (id: string | null) => msp === null || id?.startsWith(`${msp}/`) === true;
+/** Changes of the channels' configurations in the period, the latest first, that members of the organisation requested or signed. */
+export function useConfigChanges(channels: readonly string[], period: TimeWindow, msp: string) {
+  const isOwn = (id: string | null) => id?.startsWith(`${msp}/`) === true;
   return useQuery<readonly ConfigChange[], ApiError>({
     queryKey: ['report', 'configuration', channels, period, msp],
     queryFn: async ({ signal }) => {

@@ -7,6 +7,8 @@ export interface Change {
   readonly at: string;
   readonly words: string;
   readonly path: string;
+  /** It weakened a policy. */
+  readonly isWeakening?: boolean;
 }
 
 type Term = Pick<LeaderTerm, 'kind' | 'channel' | 'node' | 'from'>;

@@ -166,6 +166,12 @@ export const paths = {
   channel: (channel: string) => `${api()}/channels/${encodeURIComponent(channel)}`,
   configUpdates: (channel: string, before: number | null) =>
     `${api()}/channels/${encodeURIComponent(channel)}/config-updates${search({ before })}`,
+  changes: (query: {
+    readonly from?: string;
+    readonly to?: string;
+    readonly limit: number;
+    readonly cursor: string | null;
+  }) => `${api()}/changes${search(query)}`,
   status: () => `${api()}/status`,
   incidents: (query: IncidentListQuery) => `${api()}/incidents${search(query)}`,
   incident: (id: string) => `${api()}/incidents/${encodeURIComponent(id)}`,

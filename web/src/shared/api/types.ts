@@ -34,6 +34,7 @@ import type { Explanation as ExplanationSchema } from '../../../../server/traces
 import type { ErrorMessageList as ErrorMessageListSchema } from '../../../../server/traces/errorMessageRoutes.ts';
 import type { MissingEvidenceList as MissingEvidenceListSchema } from '../../../../server/evidence/routes.ts';
 import type { PeerSpeedList as PeerSpeedListSchema } from '../../../../server/statistics/peerSpeedRoutes.ts';
+import type { ChangeList as ChangeListSchema } from '../../../../server/changes/schemas.ts';
 import type {
   ChannelDetails as ChannelDetailsSchema,
   ConfigUpdateList as ConfigUpdateListSchema,
@@ -139,6 +140,7 @@ export type Block = BlockList['items'][number];
 export type BlockDetails = z.infer<typeof BlockDetailsSchema>;
 export type ChannelList = z.infer<typeof ChannelListSchema>;
 export type ChannelDetails = z.infer<typeof ChannelDetailsSchema>;
+export type ChangeList = z.infer<typeof ChangeListSchema>;
 export type ConfigUpdateList = z.infer<typeof ConfigUpdateListSchema>;
 export type FindingCatalogue = z.infer<typeof FindingCatalogueSchema>;
 export type Problem = z.infer<typeof ProblemSchema>;

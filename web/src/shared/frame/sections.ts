@@ -15,6 +15,7 @@ export interface SubPage {
     | 'nodes'
     | 'certificates'
     | 'register'
+    | 'changes'
     | 'reports'
     | 'followUp'
     | 'auditTrail';
@@ -71,6 +72,7 @@ export const SECTIONS: readonly Section[] = [
     path: '/audit',
     pages: [
       { name: 'register', path: '/audit' },
+      { name: 'changes', path: '/changes' },
       { name: 'reports', path: '/reports/period', also: ['/reports'] },
       { name: 'followUp', path: '/follow-up' },
       { name: 'auditTrail', path: '/audit-trail', isForAdministrators: true },

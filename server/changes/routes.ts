@@ -1,0 +1,167 @@
+import type { z } from 'zod';
+import type { UserStore } from '#store/traceStore.ts';
+import { configChanges } from '#trace/changes/configChanges.ts';
+import { approversOf, definitionChanges } from '#trace/changes/definitionChanges.ts';
+import type { RuleChange } from '#trace/changes/ruleChange.ts';
+import type { ChaincodeDefinition, ChannelConfig } from '#trace/record.ts';
+import { messageOf } from '#trace/texts/render.ts';
+import type { Certificate } from '#trace/topology/certificates.ts';
+import { isRevokedBy, revocationsOf } from '#trace/topology/revocations.ts';
+import type { ChannelHistory, FromBlock } from '#trace/topology/summaries.ts';
+import { NoInput } from '../http/noInput.ts';
+import { jsonOperation } from '../http/operation.ts';
+import { ApiProblem } from '../http/problems.ts';
+import { updateOf } from '../topology/channelRoutes.ts';
+import { ChangeList, ChangeQuery } from './schemas.ts';
+
+type Item = z.output<typeof ChangeList>['items'][number];
+
+/** A change before its transaction is loaded. */
+interface Entry {
+  /** Sorts by time, and is the cursor. */
+  readonly key: string;
+  readonly millis: number;
+  readonly load: (certificates: () => Promise<readonly Certificate[]>) => Promise<Item>;
+}
+
+const PAGE = 50;
+/** Of the lifecycle's transactions in one block. */
+const MAX_CANDIDATES = 20;
+
+export const listChanges = jsonOperation({
+  id: 'listChanges',
+  path: '/api/v1/changes',
+  tag: 'network',
+  summary: 'Changes of the rules, newest first, with who signed them',
+  description:
+    'Each item is a configuration block or a chaincode definition, with what it changed: policies, versions, members, consenters, revocations, collections and settings. Only collected blocks count.',
+  params: NoInput,
+  query: ChangeQuery,
+  answer: {
+    name: 'ChangeList',
+    schema: ChangeList,
+    description: 'A page of changes',
+    example: {
+      items: [
+        {
+          channel: 'mychannel',
+          block: 67,
+          at: '2026-11-21T00:22:05.000000Z',
+          chaincode: null,
+          txId: 'block:67:0',
+          author: 'Org2MSP/Admin@org2.example.com',
+          signers: ['Org1MSP/Admin@org1.example.com', 'Org2MSP/Admin@org2.example.com'],
+          approvedBy: [],
+          changes: [
+            {
+              kind: 'member',
+              message: 'Org3MSP joined the channel.',
+              translations: { 'zh-CN': 'Org3MSP 加入了通道。' },
+            },
+          ],
+        },
+      ],
+      total: 1,
+      next: null,
+      channelsWithoutBlocks: [],
+    },
+  },
+  problems: ['invalid_request', 'channel_not_found'],
+  async handle({ query: { channel: asked, from, to, limit = PAGE, cursor } }, { store }) {
+    const channels =
+      asked === undefined ? (await store.channels()).map(({ channel }) => channel).filter(Boolean) : [asked];
+    const histories = await Promise.all(channels.map((channel) => store.channelHistory(channel)));
+    if (
+      asked !== undefined &&
+      histories[0] === null &&
+      !(await store.channels()).some((one) => one.channel === asked)
+    ) {
+      throw new ApiProblem('channel_not_found');
+    }
+    const [start, end] = [from ? Date.parse(from) : -Infinity, to ? Date.parse(to) : Infinity];
+    const entries = channels
+      .flatMap((channel, at) => (histories[at] ? entriesOf(store, channel, histories[at]) : []))
+      .filter(({ millis }) => millis >= start && millis < end)
+      .toSorted((a, b) => (a.key < b.key ? 1 : -1));
+    const left = entries.filter(({ key }) => cursor === undefined || key < cursor);
+    let certificates: Promise<readonly Certificate[]> | undefined;
+    const items: Item[] = [];
+    for (const { load } of left.slice(0, limit)) {
+      items.push(await load(() => (certificates ??= store.certificates())));
+    }
+    const next = left.length > limit ? (left[limit - 1]?.key ?? null) : null;
+    const channelsWithoutBlocks = channels.filter((_, at) => histories[at] === null);
+    return { body: { items, total: entries.length, next, channelsWithoutBlocks } };
+  },
+});
+
+function entriesOf(store: UserStore, channel: string, history: ChannelHistory): Entry[] {
+  const entry = ({ at, block }: FromBlock<unknown>, name: string, load: Entry['load']): Entry => ({
+    key: `${at} ${channel} ${String(block).padStart(16, '0')} ${name}`,
+    millis: Date.parse(at),
+    load,
+  });
+  const entries = [
+    ...history.configs.map((one) =>
+      entry(one, '', (certificates) => configItem(store, channel, history, one, certificates)),
+    ),
+    ...history.definitions.map((one) => entry(one, one.value.name, () => definitionItem(store, channel, history, one))),
+  ];
+  // Copies of a block can give a fact twice.
+  return [...new Map(entries.map((one) => [one.key, one])).values()];
+}
+
+async function configItem(
+  store: UserStore,
+  channel: string,
+  { configs }: ChannelHistory,
+  config: FromBlock<ChannelConfig>,
+  certificates: () => Promise<readonly Certificate[]>,
+): Promise<Item> {
+  const { block, at, txId, author, signers, changes, truncated } = await updateOf(store, channel, config);
+  const revocations = revocationsOf(channel, configs);
+  const known = revocations.length === 0 ? [] : await certificates();
+  const found = configChanges({
+    config,
+    configs,
+    changes,
+    truncated,
+    revocations,
+    holderOf: (revocation) => known.find((one) => isRevokedBy(one, revocation))?.name ?? null,
+  });
+  return { channel, block, at, chaincode: null, txId, author, signers, approvedBy: [], changes: found.map(inWords) };
+}
+
+async function definitionItem(
+  store: UserStore,
+  channel: string,
+  history: ChannelHistory,
+  definition: FromBlock<ChaincodeDefinition>,
+): Promise<Item> {
+  const { block, at, value } = definition;
+  const { items } = await store.traces({
+    channel,
+    block,
+    chaincode: '_lifecycle',
+    state: 'valid',
+    limit: MAX_CANDIDATES,
+  });
+  const traces = await Promise.all(items.map(({ txId }) => store.trace({ channel, txId })));
+  const written = `namespaces/fields/${value.name}/Sequence`;
+  const trace = traces.find((one) =>
+    one?.readWriteSets.some(({ writes }) => writes.some(({ key }) => key === written)),
+  );
+  return {
+    channel,
+    block,
+    at,
+    chaincode: value.name,
+    txId: trace?.txId ?? null,
+    author: trace?.creator ?? null,
+    signers: [...(trace?.endorsers ?? [])],
+    approvedBy: approversOf(definition, history),
+    changes: definitionChanges(definition, history).map(inWords),
+  };
+}
+
+const inWords = ({ text, ...change }: RuleChange): Item['changes'][number] => ({ ...change, ...messageOf(text) });

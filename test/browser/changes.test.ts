@@ -1,0 +1,54 @@
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
+import { SHIPPED_RECORDING } from '#test/kit/setup/vectorPath.ts';
+import { launchChromium } from './chromium.ts';
+import { openPage } from './watchedPage.ts';
+
+let ftl: StartedFtl;
+let browser: Browser;
+beforeAll(async () => {
+  [ftl, browser] = await Promise.all([startFtl({ imports: [SHIPPED_RECORDING], command: 'serve' }), launchChromium()]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await ftl?.stop();
+});
+
+test.for([
+  {
+    locale: 'en-GB',
+    links: ['Audit', 'Changes', 'This month'],
+    weakened: 'one organisation is now enough',
+    joined: 'Org3MSP joined',
+  },
+  { locale: 'zh-CN', links: ['审计', '规则变更', '本月'], weakened: '现在一个组织即可', joined: 'Org3MSP 加入了通道' },
+])('shows in three clicks which rules changed this month, in $locale', async ({ locale, links, weakened, joined }) => {
+  await using opened = await openPage(browser, ftl.url, { locale });
+  const { page, complaints } = opened;
+  await page.clock.setFixedTime('2026-11-25T12:00:00Z');
+  await page.goto(ftl.url);
+  expect(await page.locator('.change-mark[data-weakened="true"]').getAttribute('aria-label')).toContain(weakened);
+  for (const name of links) {
+    await page.getByRole('link', { name, exact: true }).click();
+  }
+  await page.waitForURL(/from=2026-11-01&to=2026-11-30/);
+  const rows = page.locator('.rule-updates > li');
+  await rows
+    .filter({ hasText: joined })
+    .getByText('Org1MSP/Admin@org1.example.com, Org2MSP/Admin@org2.example.com')
+    .waitFor();
+  await rows.filter({ hasText: weakened }).getByText('Org1MSP, Org2MSP').waitFor();
+  expect(await rows.count()).toBe(4);
+  expect(complaints).toEqual([]);
+});
+
+test('prints a weakened policy on the first page of a report', async () => {
+  // What remains of A4 between margins of 15 mm, in CSS pixels.
+  await using opened = await openPage(browser, ftl.url, { viewport: { width: 680, height: 1000 } });
+  const { page } = opened;
+  await page.emulateMedia({ media: 'print' });
+  await page.goto(new URL('/reports/period?from=2026-11-01&to=2026-11-30', ftl.url).href);
+  const box = await page.locator('.rule-updates > [data-weakened="true"]').boundingBox();
+  expect(box!.y + box!.height).toBeLessThan(1000);
+});

@@ -1,0 +1,168 @@
+import type { ChannelConfig, ConfigChange } from '../record.ts';
+import type { Text } from '../texts/text.ts';
+import { ruleText, thresholdOf } from '../topology/principals.ts';
+import type { Revocation } from '../topology/revocations.ts';
+import type { FromBlock } from '../topology/summaries.ts';
+import { groupPolicyChange, policyChange } from './policyChange.ts';
+import { CHANNEL_ENDORSEMENT, resolvePolicy } from './resolvePolicy.ts';
+import type { RuleChange } from './ruleChange.ts';
+import { CHANGE_TEXTS as TEXTS } from './texts.ts';
+
+export interface ConfigEvidence {
+  readonly config: FromBlock<ChannelConfig>;
+  /** All collected ones of the channel. */
+  readonly configs: readonly FromBlock<ChannelConfig>[];
+  /** What the update's transaction lists; null if it is not in the store. */
+  readonly changes: readonly ConfigChange[] | null;
+  readonly truncated: boolean;
+  /** All of the channel. */
+  readonly revocations: readonly Revocation[];
+  readonly holderOf: (revocation: Revocation) => string | null;
+}
+
+const MAX_NAMED = 10;
+
+/**
+ * What a configuration block changed. Members, consenters and revocations come from comparing two configurations, which outlive retention.
+ * The rest comes from the update's transaction.
+ */
+export function configChanges(evidence: ConfigEvidence): RuleChange[] {
+  const { config, configs, changes, truncated } = evidence;
+  const now = config.value;
+  if (config.block === 0) {
+    const members = { list: [...new Set(now.organizations.map(({ msp }) => msp))] };
+    return [{ kind: 'member', text: TEXTS.created({ members }) }];
+  }
+  const old = configs.find(({ value }) => value.sequence === now.sequence - 1)?.value ?? null;
+  const compared = old === null ? [] : [...memberChanges(old, now), ...consenterChanges(old, now)];
+  const listed = changes ?? (old === null ? [] : endorsementChanges(old, now));
+  const gaps = [
+    old === null && TEXTS.noEarlierConfig(),
+    old !== null && changes === null && TEXTS.noUpdate(),
+    truncated && TEXTS.truncated(),
+  ];
+  return [
+    ...compared,
+    ...revocationChanges(evidence),
+    ...listed.filter((one) => !isAmong(compared, one)).map((one) => describe(one, old, now)),
+    ...gaps.flatMap((text) => (text === false ? [] : [{ kind: 'unknown', text } as const])),
+  ];
+}
+
+const membersOf = ({ organizations }: ChannelConfig, role: string): string[] =>
+  organizations.filter((one) => one.role === role).map(({ msp }) => msp);
+
+const without = (all: readonly string[], some: readonly string[]): string[] => all.filter((one) => !some.includes(one));
+
+function memberChanges(old: ChannelConfig, now: ChannelConfig): RuleChange[] {
+  const [was, is] = [membersOf(old, 'application'), membersOf(now, 'application')];
+  const [ordered, orders] = [membersOf(old, 'orderer'), membersOf(now, 'orderer')];
+  const texts = [
+    ...without(is, was).map((msp) => TEXTS.joined({ msp })),
+    ...without(was, is).map((msp) => TEXTS.left({ msp })),
+    ...without(orders, ordered).map((msp) => TEXTS.joinedOrdering({ msp })),
+    ...without(ordered, orders).map((msp) => TEXTS.leftOrdering({ msp })),
+  ];
+  const implicit = now.endorsement?.implicit;
+  if (implicit !== undefined && implicit === old.endorsement?.implicit && was.length !== is.length) {
+    const [needed, neededBefore] = [thresholdOf(implicit, is.length), thresholdOf(implicit, was.length)];
+    texts.push(TEXTS.threshold({ needed, count: is.length, neededBefore, countBefore: was.length }));
+  }
+  return texts.map((text) => ({ kind: 'member', text }));
+}
+
+function consenterChanges(old: ChannelConfig, now: ChannelConfig): RuleChange[] {
+  const [was = [], is = []] = [old, now].map(({ consenters = [] }) => consenters.map(({ address }) => address));
+  return [
+    ...without(is, was).map((address) => TEXTS.consenterAdded({ address })),
+    ...without(was, is).map((address) => TEXTS.consenterRemoved({ address })),
+  ].map((text) => ({ kind: 'consenter', text }));
+}
+
+function revocationChanges({ config: { block, value }, revocations, holderOf }: ConfigEvidence): RuleChange[] {
+  const byOrganization = (some: readonly Revocation[], sentence: typeof TEXTS.revoked): Text[] =>
+    [...Map.groupBy(some, ({ msp }) => msp)].map(([msp, own]) => {
+      const named = own.slice(0, MAX_NAMED).map((one) => holderOf(one) ?? TEXTS.serial({ serial: one.serial }));
+      const more = own.length > MAX_NAMED ? [TEXTS.more({ count: own.length - MAX_NAMED })] : [];
+      return sentence({ msp, names: { list: [...named, ...more] } });
+    });
+  const isMember = ({ msp }: Revocation) => value.organizations.some((one) => one.msp === msp);
+  return [
+    ...byOrganization(
+      revocations.filter((one) => one.isNew && one.block === block),
+      TEXTS.revoked,
+    ),
+    ...byOrganization(
+      revocations.filter((one) => one.lifted?.block === block && isMember(one)),
+      TEXTS.unrevoked,
+    ),
+  ].map((text) => ({ kind: 'revocation', text }));
+}
+
+/** The policies that the configurations themselves have. */
+function endorsementChanges(old: ChannelConfig, now: ChannelConfig): ConfigChange[] {
+  const policiesOf = ({ endorsement, organizations }: ChannelConfig) =>
+    new Map([
+      [CHANNEL_ENDORSEMENT, endorsement?.expression],
+      ...organizations
+        .filter(({ role }) => role === 'application')
+        .map(
+          (one) =>
+            [`/Channel/Application/${one.msp}/Endorsement`, one.endorsement && ruleText(one.endorsement)] as const,
+        ),
+    ]);
+  const earlier = policiesOf(old);
+  return [...policiesOf(now)].flatMap(([path, after]) => {
+    const before = earlier.get(path);
+    return before && after && before !== after ? [{ path, kind: 'policy', change: 'changed', before, after }] : [];
+  });
+}
+
+const ORGANIZATION = /^\/Channel\/(Application|Orderer)\/[^/]+$/;
+const CONSENTERS = /^\/Channel\/Orderer\/(ConsensusType|Orderers)$/;
+/** The type and state of the consensus, without the addresses of its consenters. */
+const consensusOf = (text = ''): string => text.replaceAll(/, [^,]+:\d+/g, '');
+
+/** Whether the comparison has said it already, in better words. */
+function isAmong(compared: readonly RuleChange[], { path, kind, change, before, after }: ConfigChange): boolean {
+  const has = (wanted: RuleChange['kind']) => compared.some((one) => one.kind === wanted);
+  return kind === 'group'
+    ? change !== 'changed' && ORGANIZATION.test(path) && has('member')
+    : CONSENTERS.test(path) && has('consenter') && consensusOf(before) === consensusOf(after);
+}
+
+function describe(of: ConfigChange, old: ChannelConfig | null, now: ChannelConfig): RuleChange {
+  const { path, kind, change, before, after } = of;
+  const values = { ...(before !== undefined && { before }), ...(after !== undefined && { after }) };
+  const [parent = '', name] = path.split('/').slice(-2);
+  if (kind === 'policy') {
+    const policy = path === CHANNEL_ENDORSEMENT ? TEXTS.ofChannel() : TEXTS.ofPath({ path });
+    if (before !== undefined && after !== undefined) {
+      const resolved = (expression: string, config: ChannelConfig | null) => ({
+        expression,
+        rule: resolvePolicy(expression, path, config),
+      });
+      const [was, is] = [resolved(before, old), resolved(after, now)];
+      return parent === 'Channel' ? groupPolicyChange(policy, was, is) : policyChange(policy, was, is);
+    }
+    // Equal texts are left out. Without the previous configuration, only the new one is there.
+    const changed = after === undefined ? TEXTS.policyRewritten : TEXTS.unknown;
+    const sentence = change === 'added' ? TEXTS.policyAdded : change === 'removed' ? TEXTS.policyRemoved : changed;
+    return { kind, text: sentence({ policy }), ...values };
+  }
+  if (kind === 'group') {
+    return change === 'changed'
+      ? { kind: 'policy', text: TEXTS.group({ path }) }
+      : { kind: ORGANIZATION.test(path) ? 'member' : 'setting', text: TEXTS[change]({ path }) };
+  }
+  if (name === 'MSP' || name === 'ACLs') {
+    return name === 'MSP'
+      ? { kind: 'member', text: TEXTS.msp({ name: parent }) }
+      : { kind: 'policy', text: TEXTS.acls() };
+  }
+  if (CONSENTERS.test(path)) {
+    const isDetail = old !== null && change === 'changed' && after === undefined;
+    return { kind: 'consenter', text: isDetail ? TEXTS.consenterDetails() : TEXTS[change]({ path }), ...values };
+  }
+  return { kind: 'setting', text: TEXTS[change]({ path }), ...values };
+}

@@ -1,0 +1,103 @@
+import type { ChaincodeDefinition, ChannelConfig } from '../record.ts';
+import type { ChannelHistory, FromBlock } from '../topology/summaries.ts';
+import { type Policy, policyChange } from './policyChange.ts';
+import { CHANNEL_ENDORSEMENT, resolvePolicy } from './resolvePolicy.ts';
+import type { RuleChange } from './ruleChange.ts';
+import { CHANGE_TEXTS as TEXTS } from './texts.ts';
+
+type Committed = FromBlock<ChaincodeDefinition>;
+
+/** What a chaincode definition changed. The first entry is always about the chaincode itself. */
+export function definitionChanges({ block, value: now }: Committed, history: ChannelHistory): RuleChange[] {
+  const { name, sequence, version = TEXTS.unknownVersion() } = now;
+  const own = history.definitions.map(({ value }) => value).filter((one) => one.name === name);
+  const numbered = (wanted: number) => own.findLast((one) => one.sequence === wanted);
+  const config = configAt(block, history.configs);
+  const policy = policyOf(now, config);
+  const old = numbered(sequence - 1);
+  if (old === undefined) {
+    const text = sequence === 1 ? TEXTS.deployed({ name, version }) : TEXTS.defined({ name, sequence, version });
+    return [
+      { kind: 'chaincode', text, ...(policy && { after: policy.expression }) },
+      ...collectionChanges(now, []),
+      ...(sequence === 1 ? [] : [{ kind: 'unknown', text: TEXTS.noEarlierDefinition() } as const]),
+    ];
+  }
+  let inForce: ChaincodeDefinition | undefined = old;
+  while (inForce?.expression === 'unchanged') {
+    inForce = numbered(inForce.sequence - 1);
+  }
+  const isUpgrade = old.version !== undefined && now.version !== undefined && old.version !== now.version;
+  const text = isUpgrade
+    ? TEXTS.upgraded({ name, before: old.version ?? '', after: version })
+    : TEXTS.defined({ name, sequence, version: now.version ?? old.version ?? version });
+  const changes: RuleChange[] = [{ kind: 'chaincode', text }];
+  const earlier = inForce && policyOf(inForce, config);
+  if (policy && !earlier) {
+    changes.push({ kind: 'unknown', text: TEXTS.noEarlierDefinition(), after: policy.expression });
+  } else if (policy && earlier && now.expression !== inForce?.expression) {
+    changes.push(policyChange(TEXTS.ofChaincode({ name }), earlier, policy));
+  }
+  return [...changes, ...collectionChanges(now, old.collections ?? [])];
+}
+
+/** The organisations that had approved this definition when it was committed. */
+export function approversOf({ block, value }: Committed, { approvals = [] }: ChannelHistory): string[] {
+  const own = approvals.filter(
+    (one) => one.block <= block && one.value.name === value.name && one.value.sequence === value.sequence,
+  );
+  // A later approval replaces an earlier one.
+  return [...new Map(own.map((one) => [one.value.msp, one.value])).values()]
+    .filter(
+      ({ version, expression }) =>
+        version === (value.version ?? version) && ['unchanged', expression].includes(value.expression),
+    )
+    .map(({ msp }) => msp)
+    .toSorted();
+}
+
+/** Null also if a configuration that was not collected may have been in force. */
+function configAt(block: number, configs: ChannelHistory['configs']): ChannelConfig | null {
+  const at = configs.findLastIndex((one) => one.block < block);
+  const [found, next] = [configs[at]?.value, configs[at + 1]?.value];
+  return found !== undefined && (next === undefined || next.sequence === found.sequence + 1) ? found : null;
+}
+
+function policyOf({ expression, rule, reference }: ChaincodeDefinition, config: ChannelConfig | null): Policy | null {
+  if (expression === 'unchanged') {
+    return null;
+  }
+  const shared = reference === CHANNEL_ENDORSEMENT ? config?.endorsement : undefined;
+  return shared === undefined
+    ? { expression, rule: rule ?? null }
+    : {
+        expression: shared.expression,
+        rule: shared.rule ?? resolvePolicy(shared.expression, CHANNEL_ENDORSEMENT, config),
+      };
+}
+
+/** Fabric does not let a definition remove a collection. */
+function collectionChanges(
+  { name, collections = [] }: ChaincodeDefinition,
+  earlier: NonNullable<ChaincodeDefinition['collections']>,
+): RuleChange[] {
+  return collections
+    .flatMap(({ name: collection, members, required_peer_count: after }) => {
+      const old = earlier.find((one) => one.name === collection);
+      if (old === undefined) {
+        const shown = members.length === 0 ? TEXTS.unknownMembers() : { list: members };
+        return [TEXTS.collectionAdded({ name, collection, members: shown })];
+      }
+      const added = members.filter((msp) => !old.members.includes(msp));
+      const removed = old.members.filter((msp) => !members.includes(msp));
+      const before = old.required_peer_count;
+      const areKnown = members.length > 0 && old.members.length > 0;
+      return [
+        areKnown && added.length > 0 && TEXTS.collectionOpened({ name, collection, members: { list: added } }),
+        areKnown && removed.length > 0 && TEXTS.collectionClosed({ name, collection, members: { list: removed } }),
+        !areKnown && added.length + removed.length > 0 && TEXTS.collectionMembers({ name, collection }),
+        before !== after && TEXTS.collectionPeers({ name, collection, before, after }),
+      ].filter((text) => text !== false);
+    })
+    .map((text) => ({ kind: 'collection', text }));
+}

@@ -1,0 +1,33 @@
+import type { PolicyRule } from '../record.ts';
+import type { Text } from '../texts/text.ts';
+import { comparePolicies } from './policyStrength.ts';
+import type { RuleChange } from './ruleChange.ts';
+import { CHANGE_TEXTS as TEXTS } from './texts.ts';
+
+export interface Policy {
+  readonly expression: string;
+  /** Null if unknown. */
+  readonly rule: PolicyRule | null;
+}
+
+/** @param policy its name, as the subject of a sentence */
+export function policyChange(policy: Text, old: Policy, now: Policy): RuleChange {
+  const { strength, before, after } = comparePolicies(old.rule, now.rule);
+  let text = TEXTS[strength]({ policy });
+  if (before !== null && after !== null && after < before) {
+    text = after === 1 ? TEXTS.weakenedToOne({ policy, before }) : TEXTS.weakenedTo({ policy, before, after });
+  } else if (before !== null && after !== null && after > before && strength === 'strengthened') {
+    text = TEXTS.strengthenedTo({ policy, before, after });
+  }
+  return { kind: 'policy', text, strength, before: old.expression, after: now.expression };
+}
+
+/** An implicit policy of the whole channel counts groups, not organisations, so it is only compared with one of its own form. */
+export function groupPolicyChange(policy: Text, old: Policy, now: Policy): RuleChange {
+  const implicit = [old, now].filter(({ expression }) => /^(ANY|ALL|MAJORITY) /.test(expression)).length;
+  if (implicit === 0) {
+    return policyChange(policy, old, now);
+  }
+  const strength = implicit === 2 ? comparePolicies(old.rule, now.rule).strength : 'unknown';
+  return { kind: 'policy', text: TEXTS[strength]({ policy }), strength, before: old.expression, after: now.expression };
+}

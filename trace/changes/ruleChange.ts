@@ -1,0 +1,25 @@
+import type { Text } from '../texts/text.ts';
+import type { Strength } from './policyStrength.ts';
+
+/** `unknown` says what the evidence lacks. */
+export const CHANGE_KINDS = [
+  'policy',
+  'chaincode',
+  'member',
+  'consenter',
+  'revocation',
+  'collection',
+  'setting',
+  'unknown',
+] as const;
+
+/** One thing that a configuration update or a chaincode definition changed. */
+export interface RuleChange {
+  readonly kind: (typeof CHANGE_KINDS)[number];
+  readonly text: Text;
+  /** Of a policy that replaced another. */
+  readonly strength?: Strength;
+  /** A policy or setting in Fabric's notation. */
+  readonly before?: string;
+  readonly after?: string;
+}

@@ -1,0 +1,130 @@
+import { describe, expect, it } from 'vitest';
+import type { ChaincodeDefinition, ChannelConfig, ConfigChange } from '../record.ts';
+import { english } from '../texts/render.ts';
+import { revocationsOf } from '../topology/revocations.ts';
+import { configChanges } from './configChanges.ts';
+import { definitionChanges } from './definitionChanges.ts';
+
+const inBlock = <T>(block: number, value: T) => ({ block, at: '2026-11-21T00:00:00.000000Z', value });
+const member = (msp: string) => ({ msp, role: 'application', endorsement: { principal: `${msp}.peer` } }) as const;
+const config = (sequence: number, more: Partial<ChannelConfig> = {}): ChannelConfig => ({
+  sequence,
+  organizations: ['A', 'B', 'C'].map(member),
+  consenters: [{ node: 1, address: 'o1:7050' }],
+  endorsement: { expression: 'MAJORITY Endorsement', implicit: 'MAJORITY' },
+  ...more,
+});
+
+function updated(now: ChannelConfig, changes: readonly ConfigChange[] | null, old = config(0)) {
+  const configs = [inBlock(0, old), inBlock(9, now)];
+  const revocations = revocationsOf('c', configs);
+  const holderOf = ({ serial }: { serial: string }) => (serial === '0a' ? 'User2' : null);
+  const found = configChanges({ config: configs[1]!, configs, changes, truncated: false, revocations, holderOf });
+  return found.map(({ kind, text }) => `${kind}: ${english(text)}`);
+}
+
+describe('a configuration update', () => {
+  it('names a member that was removed, and the new majority', () => {
+    const change = { path: '/Channel/Application/OrgC', kind: 'group', change: 'removed' } as const;
+    expect(updated(config(1, { organizations: ['A', 'B'].map(member) }), [change])).toEqual([
+      'member: C was removed from the channel.',
+      expect.stringContaining('needs 2 of 2 organisations. Before, it needed 2 of 3.'),
+    ]);
+  });
+
+  it.each(['ANY Admins', "OR('A.admin')"])(
+    'marks the change of a majority of administrators to %s as weakened',
+    (after) => {
+      const change = { path: '/Channel/Application/Admins', kind: 'policy', change: 'changed' } as const;
+      expect(updated(config(1), [{ ...change, before: 'MAJORITY Admins', after }])).toEqual([
+        'policy: The policy /Channel/Application/Admins was weakened: one organisation is now enough. Before, 2 were needed.',
+      ]);
+    },
+  );
+
+  it('marks the change of a policy of the whole channel from MAJORITY to ANY as weakened', () => {
+    const change = { path: '/Channel/Admins', kind: 'policy', change: 'changed' } as const;
+    expect(updated(config(1), [{ ...change, before: 'MAJORITY Admins', after: 'ANY Admins' }])[0]).toContain(
+      'was weakened',
+    );
+  });
+
+  it('names a new consenter once, and keeps a switch to maintenance in the same update', () => {
+    const now = config(1, { consenters: [1, 2].map((node) => ({ node, address: `o${node}:7050` })) });
+    const change = {
+      path: '/Channel/Orderer/ConsensusType',
+      kind: 'value',
+      change: 'changed',
+      before: 'etcdraft, o1:7050',
+    } as const;
+    expect(updated(now, [{ ...change, after: 'etcdraft, o1:7050, o2:7050' }])).toEqual([
+      'consenter: o2:7050 became a consenter.',
+    ]);
+    expect(updated(now, [{ ...change, after: 'etcdraft, in maintenance, o1:7050, o2:7050' }])).toHaveLength(2);
+  });
+
+  it('names revoked certificates by holder or serial number, and revocations that were lifted', () => {
+    const revoking = (sequence: number, ...serials: string[]) =>
+      config(sequence, { organizations: [{ ...member('A'), revoked: serials.map((serial) => ({ serial })) }] });
+    expect(updated(revoking(1, '0a', '0b'), [], revoking(0, '0c'))).toEqual([
+      'revocation: A revoked certificates: User2 and serial number 0b.',
+      'revocation: A no longer lists these certificates as revoked: serial number 0c.',
+    ]);
+  });
+
+  it('still shows a weakened endorsement policy after retention has deleted its transaction', () => {
+    expect(updated(config(1, { endorsement: { expression: 'ANY Endorsement', implicit: 'ANY' } }), null)).toEqual([
+      expect.stringContaining('default endorsement policy was weakened'),
+      expect.stringMatching(/^unknown: The transaction of this update is not in the store/),
+    ]);
+  });
+
+  it('is not blamed for what an update that was not collected may have changed', () => {
+    expect(updated(config(2, { organizations: [member('A')] }), [])).toEqual([
+      expect.stringMatching(/^unknown: The previous configuration was not collected/),
+    ]);
+  });
+});
+
+describe('a chaincode definition', () => {
+  const reference = '/Channel/Application/Endorsement';
+  const first: ChaincodeDefinition = { name: 'basic', sequence: 1, version: '1', expression: reference, reference };
+  const alone = { expression: "'A.peer'", rule: { principal: 'A.peer' } };
+  function committed(values: readonly ChaincodeDefinition[], configs = [inBlock(0, config(0))]) {
+    const definitions = values.map((value) => inBlock(value.sequence, value));
+    return definitionChanges(definitions.at(-1)!, { configs, definitions }).map(({ text }) => english(text));
+  }
+
+  it('is compared with the last policy that is known to have been in force', () => {
+    const second = { name: 'basic', sequence: 2, version: '2', expression: 'unchanged' };
+    expect(committed([first, second])).toEqual(['The chaincode basic changed from version 1 to 2.']);
+    expect(committed([first, second, { name: 'basic', sequence: 3, ...alone }])[1]).toContain('was weakened');
+  });
+
+  it('is not called weakened if the channel’s policy at that time is unknown', () => {
+    const configs = [inBlock(0, config(0)), inBlock(9, config(2))];
+    expect(committed([first, { name: 'basic', sequence: 2, ...alone }], configs)[1]).toContain('cannot tell');
+  });
+
+  it('says that the previous definition is missing', () => {
+    expect(committed([first, { name: 'basic', sequence: 3, ...alone }])[1]).toContain('was not collected');
+  });
+
+  it('names new collections, and the organisations that gain or lose access to one', () => {
+    const prices = { name: 'prices', members: ['A', 'B'], required_peer_count: 1 };
+    const collections = [
+      { ...prices, members: ['A', 'C'] },
+      { ...prices, name: 'bids' },
+    ];
+    expect(
+      committed([
+        { ...first, collections: [prices] },
+        { ...first, sequence: 2, collections },
+      ]).slice(1),
+    ).toEqual([
+      'The private data collection prices of basic was opened to C.',
+      'The private data collection prices of basic was closed to B.',
+      'The chaincode basic has the private data collection bids, for A and B.',
+    ]);
+  });
+});

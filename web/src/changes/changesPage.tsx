@@ -1,0 +1,84 @@
+import { Segmented, Skeleton } from 'antd';
+import { useEffect, useState } from 'react';
+import { Link, useSearchParams } from 'react-router';
+import { type RuleUpdate, useRuleChanges } from '../shared/api/ruleChanges.ts';
+import { formatDay, isoOf } from '../shared/model/time.ts';
+import { ErrorNotice } from '../shared/parts/states.tsx';
+import { useNow } from '../shared/parts/useNow.ts';
+import { chosenWindow } from '../shared/range/pageRange.ts';
+import { readChoice } from '../shared/range/rangeAddress.ts';
+import { PartialNote } from '../shared/session/partialNote.tsx';
+import { ChangesSummary, RuleUpdates } from '../shared/changes/ruleUpdates.tsx';
+import { changesTexts } from '../shared/changes/texts.ts';
+
+const FILTERS = [
+  'all',
+  'weakened',
+  'policy',
+  'chaincode',
+  'member',
+  'consenter',
+  'revocation',
+  'collection',
+  'setting',
+] as const;
+type Filter = (typeof FILTERS)[number];
+
+const matching = (updates: readonly RuleUpdate[], filter: Filter) =>
+  updates.filter(
+    ({ changes }) => filter === 'all' || changes.some(({ kind, strength }) => filter === kind || filter === strength),
+  );
+
+/** The first and the last day of a month in the page's time zone, which the time picker does not offer. */
+function monthSearch(now: number, monthsLater: number): string {
+  const [year = 0, month = 0] = formatDay(now).split('-').map(Number);
+  const day = (later: number, date: number) => isoOf(Date.UTC(year, month - 1 + later, date)).slice(0, 10);
+  return `?from=${day(monthsLater, 1)}&to=${day(monthsLater + 1, 0)}`;
+}
+
+/** `/changes?range=7d`: the changes of the rules on all channels. */
+export function ChangesPage() {
+  const text = changesTexts.useText();
+  const [params] = useSearchParams();
+  const [chosen, setChosen] = useState<Filter>('all');
+  const choice = readChoice(params);
+  const now = useNow(60_000);
+  const window = chosenWindow(choice, now);
+  const changes = useRuleChanges({
+    ...(window !== null && { from: isoOf(window.from) }),
+    ...(choice.own !== null && { to: isoOf(choice.own.to) }),
+  });
+  useEffect(() => {
+    document.title = text('pageTitle');
+  }, [text]);
+  if (changes.data === undefined) {
+    return changes.error === null ? (
+      <Skeleton active className="panel pad" paragraph={{ rows: 6 }} />
+    ) : (
+      <ErrorNotice error={changes.error} onRetry={() => void changes.refetch()} />
+    );
+  }
+  const { items } = changes.data;
+  const offered = FILTERS.filter((one) => matching(items, one).length > 0);
+  const filter = offered.includes(chosen) ? chosen : 'all';
+  return (
+    <section className="panel pad changes-page">
+      <div className="header-line">
+        <h1>{text('title')}</h1>
+        <Link to={monthSearch(now, 0)}>{text('thisMonth')}</Link>
+        <Link to={monthSearch(now, -1)}>{text('lastMonth')}</Link>
+      </div>
+      <PartialNote />
+      <ChangesSummary list={changes.data} hasRange={window !== null} />
+      {items.length > 1 && (
+        <Segmented
+          aria-label={text('show')}
+          value={filter}
+          options={offered.map((value) => ({ value, label: `${text(value)} ${matching(items, value).length}` }))}
+          onChange={setChosen}
+        />
+      )}
+      <RuleUpdates updates={matching(items, filter)} />
+    </section>
+  );
+}

@@ -1,0 +1,31 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { type ApiError, getJson, paths } from './client.ts';
+import { SELDOM } from './monitoring.ts';
+import type { ChangeList } from './types.ts';
+
+export type RuleUpdate = ChangeList['items'][number];
+
+const PAGE = 200;
+const MOST = 1000;
+
+/** The changes of the rules in a time range, newest first. Beyond 1,000, `next` is not null. */
+export function useRuleChanges(range: { readonly from?: string; readonly to?: string }) {
+  return useQuery<ChangeList, ApiError>({
+    queryKey: ['channels', { changes: range }],
+    queryFn: async ({ signal }) => {
+      const read = (cursor: string | null) =>
+        getJson<ChangeList>(paths.changes({ ...range, limit: PAGE, cursor }), signal);
+      let list = await read(null);
+      while (list.next !== null && list.items.length < MOST) {
+        const page = await read(list.next);
+        list = { ...page, items: list.items.concat(page.items) };
+      }
+      return list;
+    },
+    placeholderData: keepPreviousData,
+    meta: SELDOM,
+  });
+}
+
+export const isWeakening = ({ changes }: RuleUpdate): boolean =>
+  changes.some(({ strength }) => strength === 'weakened');
