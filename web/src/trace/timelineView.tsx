@@ -145,6 +145,7 @@ export function TimelineView({ trace, selected, until, onSelect }: Props) {
           <svg
             width={width}
             height={y + 6}
+            viewBox={`0 0 ${width} ${y + 6}`}
             role="group"
             aria-label={text('timelineOver', { duration: formatDuration(timeline.durationUs) })}
           >

@@ -159,7 +159,8 @@ export interface NetworkLooks {
 
 /** If there are more lines, only those with errors or under the pointer have labels. */
 const MOST_LABELS = 80;
-const MOST_PAIR_LABELS = 24;
+/** All pairs of six organisations and the ordering service. */
+const MOST_PAIR_LABELS = 21;
 const THIN = 1.2;
 const WIDE = 9;
 /** Many pairs are about equally busy, and as many wide lines would fill the graph. */

@@ -82,11 +82,13 @@ test('the address of an unfolded organisation shows its peers, also among many o
 
 test.each([
   ['✘ invalid', withCommit(large(18), { code: 'MVCC_READ_CONFLICT' })],
+  ['↻ catch-up', withCommit(large(18), { catchUp: true })],
+  ['✘ invalid', { ...withCommit(large(18), { catchUp: true, code: 'DUPLICATE_TXID' }), ...finding('codes_diverge') }],
   ['? no code', withCommit(large(18), { code: null })],
   ['⚠ late +7 s', { ...withCommit(large(18), { delayUs: 7e6 }), ...finding('late_commit') }],
   ['‼ hash conflict', { ...large(18), ...finding('block_hash_diverges') }],
   ['? unknown', { ...large(18), commits: large(18).commits.filter(({ peer }) => peer !== PEER) }],
-])('a peer with the result "%s" is not folded with those that committed it as valid', (caption, trace) => {
+])('a peer with the result "%s" (%#) is not folded with those that committed it as valid', (caption, trace) => {
   expect(boxesOf(trace)).toEqual(
     expect.arrayContaining([`peer2.big3: ${caption}`, '20 organisations: ✔ 93 peers: valid']),
   );

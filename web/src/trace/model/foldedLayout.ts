@@ -2,9 +2,9 @@ import type { Box, FoldedTrace } from './foldTrace.ts';
 
 /** Pixels at zoom 1. Three columns fit `PAGE_WIDTH`. */
 const COLUMN_PITCH = 294;
-const ROW_PITCH = 66;
-/** Leaves room for the line from a client down to its gateway. */
-const SENDER_PITCH = 110;
+const ROW_PITCH = 62;
+/** Between two boxes of a column that a line connects, for its label. */
+const LINE_GAP = 44;
 const STAGE_GAP = 26;
 /** For a label under a box, which may have two lines. */
 const DOCK = 36;
@@ -22,21 +22,23 @@ export function layoutFolded({ boxes, edges }: FoldedTrace): PlacedBox[] {
     edges.filter(({ from, to }) => from === null || from === to),
     ({ to }) => to,
   );
-  const stack = (stages: readonly Box['stage'][], pitch: number) => {
+  const gapBetween = (above: Box, below: Box) =>
+    edges.some(({ from, to }) => (from === above.id && to === below.id) || (from === below.id && to === above.id))
+      ? LINE_GAP
+      : above.stage === below.stage
+        ? 0
+        : STAGE_GAP;
+  const stack = (...stages: Box['stage'][]) => {
     let next = 0;
     return boxes
       .filter(({ stage }) => stages.includes(stage))
       .map((box, index, all) => {
-        const y = next + (index > 0 && all[index - 1]?.stage !== box.stage ? STAGE_GAP : 0);
-        next = y + pitch + DOCK * (docks.get(box.id)?.length ?? 0);
+        const y = next + (index === 0 ? 0 : gapBetween(all[index - 1]!, box));
+        next = y + ROW_PITCH + DOCK * (docks.get(box.id)?.length ?? 0);
         return { box, y };
       });
   };
-  const [left, middle, right] = [
-    stack(['sender'], SENDER_PITCH),
-    stack(['endorser', 'orderer'], ROW_PITCH),
-    stack(['block'], ROW_PITCH),
-  ];
+  const [left, middle, right] = [stack('sender'), stack('endorser', 'orderer'), stack('block')];
   const heightOf = (column: typeof left) => column.at(-1)?.y ?? 0;
   const height = Math.max(heightOf(left), heightOf(middle), heightOf(right));
   const within = (column: typeof left, top: number) => Math.max(0, Math.min(top, height - heightOf(column)));

@@ -1,5 +1,6 @@
 import type { Trace } from '../../shared/api/types.ts';
 import { completenessOf } from '../../shared/model/completeness.ts';
+import { isDisputed } from '../../shared/model/outcome.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { traceTexts } from '../texts.ts';
 import type { NodeState } from './graphLayout.ts';
@@ -10,6 +11,8 @@ const LOOKS = {
   /** Without a known validation code. */
   committed: { symbol: '?', tone: 'unknown', state: 'seen' },
   late: { symbol: '⚠', tone: 'warn', state: 'seen' },
+  /** It got the block after it had started or joined, and no finding calls that late. */
+  catchUp: { symbol: '↻', tone: 'unknown', state: 'seen' },
   diverging: { symbol: '‼', tone: 'bad', state: 'seen' },
   /** The block was sent to it, and no commit is known. */
   uncommitted: { symbol: '?', tone: 'unknown', state: 'seen' },
@@ -54,8 +57,9 @@ export function peerResults(trace: Trace): Map<string, PeerResult> {
   for (const { peer, code, delayUs, catchUp, commitHash } of trace.commits) {
     if (diverging.has(peer)) {
       set(peer, 'diverging', `${code} ${commitHash}`, delayUs);
-    } else if (late.has(peer) || catchUp === true) {
-      set(peer, 'late', code ?? '', delayUs);
+    } else if ((late.has(peer) || catchUp === true) && !isDisputed(trace.findings)) {
+      // If the peers disagree, each one's validation code matters more than its delay.
+      set(peer, late.has(peer) ? 'late' : 'catchUp', code ?? '', delayUs);
     } else {
       set(peer, code === null ? 'committed' : code === 'VALID' ? 'valid' : 'invalid', code ?? '', delayUs);
     }
@@ -74,7 +78,7 @@ export function resultWords({ kind, delayUs }: PeerResult, peers: number): strin
   if (peers > 1) {
     return `${symbol} ${text('groupResult', { of: peers, result })}`;
   }
-  return delayUs === null || delayUs === 0 || kind === 'diverging'
+  return delayUs === null || delayUs === 0 || kind === 'diverging' || kind === 'catchUp'
     ? `${symbol} ${result}`
     : `${symbol} ${result} +${formatDuration(delayUs)}`;
 }
