@@ -88,7 +88,7 @@ export function TimelineView({ trace, selected, until, onSelect }: Props) {
         className={`bar ${bar.tone} ${bar.kind}${on ? ' selected' : ''}${until !== null && bar.seq > until ? ' later' : ''}`}
         role="button"
         tabIndex={0}
-        aria-label={`${bar.seq}. ${label}`}
+        aria-label={`${bar.words}. ${label}`}
         aria-pressed={on}
         data-seq={bar.seq}
         onClick={choose}
