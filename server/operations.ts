@@ -11,6 +11,7 @@ import { listChanges } from './changes/routes.ts';
 import { getChannel, listConfigUpdates } from './topology/channelRoutes.ts';
 import { contractOperations } from './contract/routes.ts';
 import { searchErrorMessages } from './traces/errorMessageRoutes.ts';
+import { getDifferences, getLatencyMap } from './differences/routes.ts';
 import { exportEvidence, listMissingEvidence } from './evidence/routes.ts';
 import { explainError } from './traces/explainRoutes.ts';
 import { listFindings } from './traces/findingRoutes.ts';
@@ -70,6 +71,8 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   getKeyValue,
   exportKeyHistory,
   getStatistics,
+  getLatencyMap,
+  getDifferences,
   listFindings,
   listNetworkFindings,
   listBlocks,

@@ -160,6 +160,12 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   getKeyValue: keyCalls('value'),
   exportKeyHistory: keyCalls('history.csv'),
   getStatistics: get(`${API}/statistics?by=function,organization,node,finding`),
+  getLatencyMap: get(`${API}/latency-map`, `${API}/latency-map?function=NoFunction`),
+  getDifferences: get(
+    `${API}/differences?slowest=50`,
+    `${API}/differences?block=900`,
+    `${API}/differences?startedBy=Org2MSP`,
+  ),
   listFindings: get(`${API}/findings`),
   listNetworkFindings: get(`${API}/network-findings`),
   listBlocks: get(`${API}/blocks?limit=1000`),

@@ -37,6 +37,11 @@ const OverviewPage = page(async () => (await import('./overview/overviewPage.tsx
 const SearchPage = page(async () => (await import('./search/searchPage.tsx')).SearchPage);
 const NetworkPage = page(async () => (await import('./callGraph/networkPage.tsx')).NetworkPage);
 const ComparePage = page(async () => (await import('./compare/comparePage.tsx')).ComparePage);
+const LatencyPage = page(async () => (await import('./differences/latencyPage.tsx')).LatencyPage);
+const KeysPage = page(async () => (await import('./keys/keysPage.tsx')).KeysPage);
+const KeyPage = page(async () => (await import('./keys/keyPage.tsx')).KeyPage);
+const KeyReportPage = page(async () => (await import('./keys/keyReportPage.tsx')).KeyReportPage);
+const ProvenancePage = page(async () => (await import('./provenance/provenancePage.tsx')).ProvenancePage);
 const TraceFilePage = page(async () => (await import('./trace/file/traceFilePage.tsx')).TraceFilePage);
 const ReportPage = page(async () => (await import('./trace/report/reportPage.tsx')).ReportPage);
 const PeriodReportPage = page(async () => (await import('./reports/reportPage.tsx')).ReportPage);
@@ -199,6 +204,11 @@ function NetworkPages() {
               <Route path="/reports/organizations/:msp" element={<PeriodReportPage />} />
               <Route path="/reports/incidents/:id" element={<IncidentReportPage />} />
               <Route path="/compare" element={<ComparePage />} />
+              <Route path="/latency" element={<LatencyPage />} />
+              <Route path="/keys" element={<KeysPage />} />
+              <Route path="/keys/:channel/:namespace" element={<KeyPage />} />
+              <Route path="/reports/keys/:channel/:namespace" element={<KeyReportPage />} />
+              <Route path="/provenance/:channel/:txId" element={<ProvenancePage />} />
               <Route path="/network" element={<NetworkPage />} />
               <Route path="/nodes" element={<NodesPage />} />
               <Route path="/nodes/:msp/:name" element={<NodePage />} />

@@ -5,6 +5,8 @@ import { TRANSACTION_ATTRIBUTES } from '#collector/otlp/transactionAttributes.ts
 import { FILE_TAIL_DEFAULTS } from '#collector/sources/fileTail.ts';
 import { MAX_TARGETS } from '#server/monitoring/nodes/nodeTarget.ts';
 import { LIMITS } from '#server/http/limits.ts';
+import { MAX_MAPPED } from '#server/differences/routes.ts';
+import { MAX_COMPARED } from '#server/differences/selection.ts';
 import { LIVE } from '#server/live/options.ts';
 import { readPage } from './pages.ts';
 
@@ -16,6 +18,10 @@ it.each([
   ['docs/operate/monitoring.md', `more than ${number(LIMITS.backlog)} traces`],
   ['docs/operate/performance.md', `follow ${number(FILE_TAIL_DEFAULTS.maxLogs)} log files, the maximum`],
   ['docs/internals/lifecycle-of-a-record.md', `${number(FILE_TAIL_DEFAULTS.maxLogs)} followed logs`],
+  [
+    'docs/operate/latency.md',
+    `at most ${number(MAX_MAPPED)} transactions, and a comparison at most ${number(MAX_COMPARED)}`,
+  ],
   ['docs/operate/monitoring.md', `scrapes up to ${MAX_TARGETS} nodes`],
   ['docs/operate/troubleshooting.md', `a window above ${number(BEATS_DEFAULTS.maxWindow)} events`],
   ['docs/operate/troubleshooting.md', `an event above ${BEATS_DEFAULTS.maxEventBytes / 1024 / 1024} MiB`],

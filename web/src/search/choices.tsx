@@ -1,14 +1,16 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
+import { keyLabel } from '../../../trace/keys/keyParts.ts';
 import type { ApiError } from '../shared/api/client.ts';
 import { nodePath, tracePath } from '../shared/api/client.ts';
 import { useChannels } from '../shared/api/channels.ts';
+import { useKeys } from '../shared/api/keys.ts';
 import { useNodes } from '../shared/api/monitoring.ts';
 import type { TraceListQuery } from '../shared/api/types.ts';
 import { shortTxId } from '../shared/model/names.ts';
 import { parseQuery } from '../shared/model/parseQuery.ts';
-import { blockPath, searchPath } from '../shared/model/paths.ts';
-import { choicesOf, statesNamed } from './model/choices.ts';
+import { blockPath, keyPath, keysPath, searchPath } from '../shared/model/paths.ts';
+import { choicesOf, keyNamed, statesNamed } from './model/choices.ts';
 import { filtersFor } from './model/plainWords.ts';
 import { userText } from '../shared/model/userText.ts';
 import { readPasted, shortIdText } from '../shared/model/pasted.ts';
@@ -46,7 +48,9 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
   const states = statesNamed(text);
   const { blocks, nodes: fitting, organizations } = choicesOf(text, pasted, { channels, nodes });
   const meant = filtersFor(text, mspIdsOf(nodes));
+  const keys = useKeyChoices(text);
   const links: readonly Choice[] = [
+    ...keys,
     ...(meant === null ? [] : [{ to: searchPath(meant), label: words('choiceSearch', { search: userText(meant) }) }]),
     // A list of IDs is a search for them already.
     ...(pasted.blockHash === null && isText ? txIds : []).map((id) => ({
@@ -95,6 +99,23 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
       {isNowhere && <span className="muted">{words('noBlock', { count: SEARCHED_BLOCKS })}</span>}
     </nav>
   );
+}
+
+const MAX_KEYS = 5;
+
+/** The keys with this name, or else the list of those that begin so. */
+function useKeyChoices(text: string): readonly Choice[] {
+  const words = searchTexts.useText();
+  const prefix = keyNamed(text);
+  const found = useKeys(prefix === null ? null : { prefix }, MAX_KEYS).data ?? [];
+  const named = found.filter(({ key }) => key === prefix || keyLabel(key) === prefix);
+  if (prefix !== null && found.length > 0 && named.length === 0) {
+    return [{ to: keysPath({ prefix }), label: words('choiceKeys', { prefix: userText(prefix) }) }];
+  }
+  return named.map((name) => ({
+    to: keyPath(name),
+    label: userText(words('choiceKey', { name: keyLabel(name.key), chaincode: name.namespace, channel: name.channel })),
+  }));
 }
 
 function Count({ of }: { readonly of: TraceListQuery }) {

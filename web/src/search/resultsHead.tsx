@@ -1,6 +1,8 @@
 import { Button } from 'antd';
+import { Link } from 'react-router';
 import { paths } from '../shared/api/client.ts';
 import type { TraceListQuery } from '../shared/api/types.ts';
+import { latencyPath } from '../shared/model/paths.ts';
 import { timeZone } from '../shared/model/timeZone.ts';
 import type { Sorting } from './resultsTable.tsx';
 import { useTotal } from './searchQueries.ts';
@@ -8,6 +10,8 @@ import { StageLegend } from './stageBarView.tsx';
 import { searchTexts } from './texts.ts';
 
 interface Props {
+  /** As in the search box. */
+  readonly search: string;
   /** The listed query, with absolute times. */
   readonly conditions: TraceListQuery;
   readonly sorting: Sorting;
@@ -16,10 +20,12 @@ interface Props {
 }
 
 /** The number of matches, and all of them as a file. */
-export function ResultsHead({ conditions, sorting, added }: Props) {
+export function ResultsHead({ search, conditions, sorting, added }: Props) {
   const text = searchTexts.useText();
   const total = useTotal(conditions).data;
   const number = (total?.count ?? 0) + added;
+  // Time and channel also limit the rest, so they alone leave nothing to compare with.
+  const isPart = Object.keys(conditions).some((name) => !['from', 'to', 'channel'].includes(name));
   return (
     <div className="results-head">
       <output className="total">
@@ -29,6 +35,7 @@ export function ResultsHead({ conditions, sorting, added }: Props) {
             ? text('total', { count: number })
             : text('totalOver', { number: total.count.toLocaleString('en') })}
       </output>
+      <Link to={latencyPath(search, isPart ? 'search' : 'slowest')}>{text(isPart ? 'differences' : 'whySlowest')}</Link>
       <StageLegend />
       <span className="downloads">
         {(['csv', 'ndjson'] as const).map((format) => (

@@ -15,6 +15,7 @@ import { tokenValue } from '../shared/model/query.ts';
 import { timeZone } from '../shared/model/timeZone.ts';
 import { userText } from '../shared/model/userText.ts';
 import { ErrorNotice, NothingYet } from '../shared/parts/states.tsx';
+import { useOrganizations } from '../shared/parts/useOrganizations.ts';
 import { Choices } from './choices.tsx';
 import { ErrorExplanation } from './explanation.tsx';
 import { fitForAddress } from './model/errorText.ts';
@@ -29,7 +30,6 @@ import { SearchBox } from './searchBox.tsx';
 import { SearchFilters } from './searchFilters.tsx';
 import { explanationQuery, isTransaction, useMissedRows, useTraces } from './searchQueries.ts';
 import { searchTexts } from './texts.ts';
-import { useOrganizations } from './useOrganizations.ts';
 import { useSettling } from './useSettling.ts';
 import './search.css';
 
@@ -223,7 +223,7 @@ export function SearchPage() {
         <NothingFound text={text} isUnknownError={asked.isSuccess} onShowAll={() => put({ q: null })} />
       )}
       {rows.length > 0 && conditions !== null && (
-        <ResultsHead conditions={conditions} sorting={sorting} added={liveState.admitted.length} />
+        <ResultsHead search={text} conditions={conditions} sorting={sorting} added={liveState.admitted.length} />
       )}
       {rows.length > 0 && (
         <ResultsTable

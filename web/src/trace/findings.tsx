@@ -9,6 +9,8 @@ import { findingTitle } from '../shared/model/findingTitles.ts';
 import { shortTxId } from '../shared/model/names.ts';
 import { isHidden } from '../shared/model/hidden.ts';
 import { gravestFirst, severityWord } from '../shared/model/outcome.ts';
+import { KeyLink } from '../shared/parts/keyLink.tsx';
+import { keysNamed } from './model/keysNamed.ts';
 import { transactionsIn } from './model/transactionsIn.ts';
 import { traceTexts } from './texts.ts';
 
@@ -32,7 +34,7 @@ export function Findings({ trace }: { readonly trace: Trace }) {
               showIcon
               type={({ info: 'info', warning: 'warning', error: 'error', critical: 'error' } as const)[severity]}
               title={<WithLinks text={name + title} channel={trace.channel} />}
-              description={<FindingDetails finding={finding} message={message} channel={trace.channel} />}
+              description={<FindingDetails finding={finding} message={message} trace={trace} />}
             />
             <FindingDecisions code={code} trace={trace} />
           </li>
@@ -45,11 +47,13 @@ export function Findings({ trace }: { readonly trace: Trace }) {
 interface DetailsProps {
   readonly finding: Finding;
   readonly message: ServerText;
-  readonly channel: string;
+  readonly trace: Trace;
 }
 
 /** Below a message that is in English only, the catalogue's explanation says in Chinese what it is about. */
-function FindingDetails({ finding: { code, severity }, message: { text, lang }, channel }: DetailsProps) {
+function FindingDetails({ finding, message: { text, lang }, trace }: DetailsProps) {
+  const { code, severity } = finding;
+  const { channel } = trace;
   return (
     <>
       {lang !== undefined && (
@@ -60,6 +64,11 @@ function FindingDetails({ finding: { code, severity }, message: { text, lang }, 
           <p>{CHINESE_EXPLANATIONS[code]}</p>
         </>
       )}
+      {keysNamed(finding, trace).map(({ namespace, key }) => (
+        <p key={`${namespace} ${key}`}>
+          {traceTexts.text('keyHistory')} <KeyLink channel={channel} namespace={namespace} name={key} />
+        </p>
+      ))}
       <span className="muted">{`${severityWord(severity)} · ${code}`}</span>
     </>
   );

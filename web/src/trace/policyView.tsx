@@ -1,4 +1,6 @@
 import type { Trace } from '../shared/api/types.ts';
+import { KeyLink } from '../shared/parts/keyLink.tsx';
+import { userText } from '../shared/model/userText.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { type Answer, answersOf, differenceLines, policyLines } from './model/endorsements.ts';
@@ -102,9 +104,18 @@ function Differences({ trace, count }: { readonly trace: Trace; readonly count: 
     <>
       <h3>{text('differences')}</h3>
       <ul className="differences">
-        {lines.map(({ key, place, type, values }) => (
+        {lines.map(({ key, place, stateKey, type, values }) => (
           <li key={key}>
-            <code>{place}</code> <span className="muted">{type}</span>
+            <code>
+              {stateKey === null ? (
+                place
+              ) : (
+                <>
+                  {userText(stateKey.namespace)} / <KeyLink channel={trace.channel} {...stateKey} />
+                </>
+              )}
+            </code>{' '}
+            <span className="muted">{type}</span>
             <dl className="facts">
               {values.map(({ id, name, value }) => (
                 <div key={id} className="fact">

@@ -8,7 +8,7 @@ import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { completenessOf } from '../shared/model/completeness.ts';
 import { hiddenNote, isHidden } from '../shared/model/hidden.ts';
 import { commonName, mspOf, organisation, shortTxId } from '../shared/model/names.ts';
-import { blockPath, channelPath, comparePath, reportPath } from '../shared/model/paths.ts';
+import { blockPath, channelPath, comparePath, provenancePath, reportPath } from '../shared/model/paths.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDateTime, formatDuration, ordinal } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
@@ -96,6 +96,9 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
                 {copied === 'link' ? text('copied') : text('copyLink')}
               </Button>
               <FollowUpButton subject={{ type: 'transaction', channel: trace.channel, txId: trace.txId }} />
+              {trace.readWriteSets.length > 0 && trace.block !== null && (
+                <Link to={provenancePath(trace.channel, trace.txId)}>{text('provenance')}</Link>
+              )}
               <Link to={comparePath(trace.channel, trace.txId)}>{text('compare')}</Link>
               <Link to={reportPath(trace.channel, trace.txId)}>{text('report')}</Link>
             </>

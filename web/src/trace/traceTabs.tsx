@@ -8,7 +8,7 @@ import { completenessOf } from '../shared/model/completeness.ts';
 import { commonName, shortTxId } from '../shared/model/names.ts';
 import { codeLook, type Outcome } from '../shared/model/outcome.ts';
 import { formatDateTime, formatDuration } from '../shared/model/time.ts';
-import { userText } from '../shared/model/userText.ts';
+import { KeyLink } from '../shared/parts/keyLink.tsx';
 import { AreLinked, NodeLink } from '../shared/parts/nodeLink.tsx';
 import { OpenedFile } from './file/openedFile.ts';
 import { type Arrival, arrivalsOf, methodWords } from './model/blockPath.ts';
@@ -219,7 +219,7 @@ function ReadWriteSets({ trace }: { readonly trace: Trace }) {
               {set.reads.map((read) => (
                 <tr key={`r ${read.key}`}>
                   <th scope="row" className="mono">
-                    {userText(read.key)}
+                    <KeyLink channel={trace.channel} namespace={set.namespace} name={read.key} />
                   </th>
                   <td>{text('read')}</td>
                   <td>
@@ -231,7 +231,7 @@ function ReadWriteSets({ trace }: { readonly trace: Trace }) {
               {set.writes.map((write) => (
                 <tr key={`w ${write.key}`}>
                   <th scope="row" className="mono">
-                    {userText(write.key)}
+                    <KeyLink channel={trace.channel} namespace={set.namespace} name={write.key} />
                   </th>
                   <td>{text(write.is_delete ? 'deleted' : 'written')}</td>
                   <td className="muted">–</td>

@@ -1,5 +1,6 @@
 import type { ChannelList, NodeList, TxState } from '../../shared/api/types.ts';
 import { parseQuery } from '../../shared/model/parseQuery.ts';
+import { tokenValue } from '../../shared/model/query.ts';
 import { stateLook, TX_STATES } from '../../shared/model/outcome.ts';
 import type { Pasted } from '../../shared/model/pasted.ts';
 import { mspIdsOf } from '../../shared/model/mspIds.ts';
@@ -19,6 +20,7 @@ interface Choices {
 
 const MOST = 5;
 const LEAST_LETTERS = 3;
+const MAX_KEY_TEXT = 200;
 
 /** The blocks, nodes and organisations of the network that a search text may mean. */
 export function choicesOf(text: string, { blocks }: Pick<Pasted, 'blocks'>, { channels, nodes }: Known): Choices {
@@ -52,4 +54,10 @@ export function statesNamed(text: string): readonly (TxState | 'failed')[] {
   const labelled = TX_STATES.filter((state) => stateLook(state).label === word);
   const { state } = parseQuery(`state:"${word}"`).filter;
   return labelled.length > 0 ? labelled : [state ?? []].flat();
+}
+
+/** The key, or the beginning of keys, that a search text may mean; null if it has none. */
+export function keyNamed(text: string): string | null {
+  const name = tokenValue(text, 'key')?.replace(/\*$/, '') ?? parseQuery(text).filter.text ?? '';
+  return name === '' || name.length > MAX_KEY_TEXT ? null : name;
 }

@@ -99,9 +99,10 @@ function isProblem(body: unknown): body is Problem {
 }
 
 type Value = string | number | boolean;
+type Query = Readonly<Record<string, Value | readonly string[] | null | undefined>>;
 
 /** Several values of a parameter are repeated, because some names contain commas. */
-function search(query: Readonly<Record<string, Value | readonly string[] | null | undefined>>): string {
+function search(query: Query): string {
   const params = new URLSearchParams();
   for (const [key, value] of Object.entries(query)) {
     for (const one of [value ?? []].flat()) {
@@ -115,7 +116,9 @@ function search(query: Readonly<Record<string, Value | readonly string[] | null 
 /** A page about one name shows an error with the known names if no record contains it, and not an empty list. */
 const strictFor = (name: string | undefined) => (name === undefined ? {} : { strict: true });
 
-type EvidenceQuery = Readonly<Partial<Record<'txId' | 'channel' | 'organization' | 'from' | 'to', string>>>;
+type EvidenceQuery = Readonly<
+  Partial<Record<'txId' | 'channel' | 'organization' | 'from' | 'to' | 'chaincode' | 'collection' | 'key', string>>
+>;
 
 /** The API of the network whose pages are shown. */
 const api = (): string => `${BASE_PATH}${networkAddress()}/api/v1`;
@@ -202,6 +205,13 @@ export const paths = {
   explain: (text: string) => `${api()}/explain?${new URLSearchParams({ text })}`,
   peerSpeeds: () => `${api()}/peer-speeds`,
   statistics: (query: StatisticsQuery) => `${api()}/statistics${search(query)}`,
+  keys: (query: Query) => `${api()}/keys${search(query)}`,
+  keyHistory: (query: Query) => `${api()}/keys/history${search(query)}`,
+  keyHistoryCsv: (query: Query) => `${api()}/keys/history.csv${search(query)}`,
+  provenance: (txId: string, channel: string, direction: string) =>
+    `${api()}/traces/${encodeURIComponent(txId)}/provenance${search({ channel, direction })}`,
+  latencyMap: (query: TraceListQuery) => `${api()}/latency-map${search(query)}`,
+  differences: (query: TraceListQuery) => `${api()}/differences${search(query)}`,
   monitoring: () => `${api()}/monitoring`,
   endedAlerts: () => `${api()}/alerts?state=ended`,
   alertTest: () => `${api()}/alerts/test`,

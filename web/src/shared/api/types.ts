@@ -73,6 +73,8 @@ import type {
   Trace as TraceSchema,
   TraceSummary as TraceSummarySchema,
 } from '../../../../server/traces/schemas.ts';
+import type { Differences as DifferencesSchema, LatencyMapAnswer } from '../../../../server/differences/schemas.ts';
+import type { KeyHistoryPage, KeyList as KeyListSchema, ProvenanceStep } from '../../../../server/keys/schemas.ts';
 import type { Health as HealthSchema } from '../../../../server/health/schemas.ts';
 import type { LiveQuery as LiveQuerySchema } from '../../../../server/live/schemas.ts';
 import type { Problem as ProblemSchema } from '../../../../server/http/schemas.ts';
@@ -150,6 +152,12 @@ export type LeaderList = z.infer<typeof LeaderListSchema>;
 export type LeaderTerm = LeaderList['items'][number];
 export type StatisticsQuery = z.infer<typeof StatisticsQuerySchema>;
 export type Statistics = z.infer<typeof StatisticsSchema>;
+export type KeyList = z.infer<typeof KeyListSchema>;
+export type KeyHistory = z.infer<typeof KeyHistoryPage>;
+export type Provenance = z.infer<typeof ProvenanceStep>;
+export type LatencyMap = z.infer<typeof LatencyMapAnswer>;
+export type Differences = z.infer<typeof DifferencesSchema>;
+export type Dimension = Differences['selectedBy'][number];
 export type MonitoringState = z.infer<typeof MonitoringStateSchema>;
 export type NodeHealth = z.infer<typeof NodeHealthSchema>;
 export type NodeMetrics = z.infer<typeof NodeMetricsSchema>;

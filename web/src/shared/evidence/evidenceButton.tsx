@@ -17,7 +17,7 @@ interface Props {
 export function EvidenceButton({ about, size }: Props) {
   const text = evidenceTexts.useText();
   const { data: session } = useSession();
-  const name = (about.txId ?? about.organization ?? 'period').slice(0, 16);
+  const name = (about.txId ?? about.organization ?? about.key?.replaceAll(/\W+/g, '_') ?? 'period').slice(0, 16);
   // Resolves with what the file would lack, or with nothing once it is saved.
   const {
     mutate,

@@ -8,6 +8,8 @@ export interface SubPage {
     | 'findings'
     | 'checks'
     | 'transactionSearch'
+    | 'latency'
+    | 'keys'
     | 'blocks'
     | 'channels'
     | 'graph'
@@ -46,7 +48,12 @@ export const SECTIONS: readonly Section[] = [
     name: 'transactions',
     path: '/transactions',
     pages: [
-      { name: 'transactionSearch', path: '/transactions', also: ['/trace', '/trace-file', '/report', '/compare'] },
+      {
+        name: 'transactionSearch',
+        path: '/transactions',
+        also: ['/trace', '/trace-file', '/report', '/compare', '/provenance'],
+      },
+      { name: 'latency', path: '/latency' },
     ],
   },
   {
@@ -55,6 +62,7 @@ export const SECTIONS: readonly Section[] = [
     pages: [
       { name: 'blocks', path: '/blocks' },
       { name: 'channels', path: '/channels' },
+      { name: 'keys', path: '/keys' },
     ],
   },
   {

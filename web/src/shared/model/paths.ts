@@ -1,9 +1,15 @@
+import type { KeyName } from '../../../../trace/keys/keyHistory.ts';
+
 /** Addresses of pages, for links between them. Those of transactions and nodes are in `api/client.ts`. */
 
 /** @param text as in the search box, such as `state:invalid since:1h` */
 export function searchPath(text = ''): string {
   return text === '' ? '/transactions' : `/transactions?q=${encodeURIComponent(text)}`;
 }
+
+/** The heat map of a search, with its matches or the slowest of them compared with the rest. */
+export const latencyPath = (text: string, select: 'search' | 'slowest'): string =>
+  `/latency?${new URLSearchParams({ ...(text !== '' && { q: text }), select })}`;
 
 export function blocksPath(channel: string): string {
   return `/blocks/${encodeURIComponent(channel)}`;
@@ -67,16 +73,9 @@ export function comparePath(channel: string, txId: string): string {
   return `/compare?tx=${encodeURIComponent(`${channel || '-'}/${txId}`)}`;
 }
 
-/** A key of the world state. `key` is written as traces write it, with `\u0000` between the parts of a composite key. */
-export interface KeyName {
-  readonly channel: string;
-  readonly namespace: string;
-  readonly key: string;
-}
-
 /** The key is a parameter, because browsers and proxies change `/`, `\` and `..` in a path. */
-const keyAddress = ({ channel, namespace, key }: KeyName): string =>
-  `${encodeURIComponent(channel)}/${encodeURIComponent(namespace)}?${new URLSearchParams({ key })}`;
+const keyAddress = ({ channel, namespace, collection, key }: KeyName): string =>
+  `${encodeURIComponent(channel)}/${encodeURIComponent(namespace)}?${new URLSearchParams({ ...(collection !== undefined && { collection }), key })}`;
 
 /** The history of a key. */
 export const keyPath = (name: KeyName): string => `/keys/${keyAddress(name)}`;

@@ -10,7 +10,7 @@ const SEARCH = searchPath();
 /** The pages that have a time range, by what they show without a choice: a range that fits their data, or everything. */
 const USUAL = {
   automatic: /^\/(?:|findings|network|nodes\/[^/]+\/[^/]+|reports\/(?:period|organizations\/[^/]+))\/?$/,
-  anyTime: /^\/(?:incidents|changes|transactions|organizations(?:\/[^/]+)?|audit-trail)\/?$/,
+  anyTime: /^\/(?:incidents|changes|transactions|latency|organizations(?:\/[^/]+)?|audit-trail)\/?$/,
 } as const;
 export type Usual = keyof typeof USUAL;
 
@@ -18,7 +18,8 @@ export type Usual = keyof typeof USUAL;
 export const usualOf = (pathname: string): Usual | null =>
   (['automatic', 'anyTime'] as const).find((name) => USUAL[name].test(pathname)) ?? null;
 
-export const isSearch = (pathname: string): boolean => pathname.startsWith(SEARCH);
+/** Whether the page has a search text, which also holds its time range. */
+export const isSearch = (pathname: string): boolean => pathname.startsWith(SEARCH) || pathname.startsWith('/latency');
 
 export interface PageChoice extends RangeChoice {
   /** A range that the time picker does not offer, as it is written: `since:today`. Otherwise null. */

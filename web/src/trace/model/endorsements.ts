@@ -95,6 +95,8 @@ export function answersOf(trace: Trace): Answer[] {
 export interface DifferenceLine {
   readonly key: string;
   readonly place: string;
+  /** The public key that differs, if one does. */
+  readonly stateKey: { readonly namespace: string; readonly name: string } | null;
   /** Fabric's own word for the difference. */
   readonly type: string;
   readonly values: readonly { readonly id: string; readonly name: string; readonly value: string | null }[];
@@ -105,6 +107,8 @@ export function differenceLines(trace: Trace): DifferenceLine[] {
   return (trace.endorsementDifferences ?? []).map(({ type, namespace, collection, key, endorsers, record }, index) => ({
     key: `${record} ${index}`,
     place: userText([namespace, collection, key].filter((part) => part !== undefined).join(' / ')),
+    stateKey:
+      namespace === undefined || key === undefined || collection !== undefined ? null : { namespace, name: key },
     type: userText(type),
     values: endorsers.map(({ id, value }) => ({
       id,

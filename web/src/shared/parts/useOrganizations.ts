@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { useNodes } from '../shared/api/monitoring.ts';
-import { mspIdsOf } from '../shared/model/mspIds.ts';
-import { namesOrganization } from '../shared/model/query.ts';
+import { useNodes } from '../api/monitoring.ts';
+import { mspIdsOf } from '../model/mspIds.ts';
+import { namesOrganization } from '../model/query.ts';
 
 /** MSP IDs of the network, in order. Null while they are loading and the search names an organisation, perhaps by its beginning. */
 export function useOrganizations(text: string): readonly string[] | null {

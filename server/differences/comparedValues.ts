@@ -1,0 +1,63 @@
+import { setImmediate } from 'node:timers/promises';
+import type { Compared } from '#trace/differences/compareGroups.ts';
+import { shownIncidents } from '#trace/incidents/shownIncidents.ts';
+import { keyPrefix } from '#trace/keys/keyParts.ts';
+import { type KeySet, MAX_KEY_SETS } from '#trace/keys/keySet.ts';
+import { starterOf } from '#trace/organizationOf.ts';
+import type { AnyReader } from '#trace/reader.ts';
+import type { TraceKey } from '#trace/search/traceQuery.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+
+export const idOf = ({ channel, txId }: TraceKey): string => `${channel} ${txId}`;
+
+/** The transactions with their values in all dimensions, as far as the reader shows them. */
+export async function withValues(store: AnyReader, traces: readonly TraceSummary[]): Promise<Compared[]> {
+  const [nodes, { affected }] = await Promise.all([store.nodes(), shownIncidents(store)]);
+  // Without facts about an orderer, the list has only its name.
+  const orderers = new Set(nodes.filter(({ kind }) => kind === 'orderer').map(({ id }) => id));
+  const isOrderer = (id: string) => orderers.has(id) || orderers.has(id.slice(id.indexOf('/') + 1));
+  const incidents = new Map([...affected].flatMap(([id, keys]) => keys.map((key) => [idOf(key), id] as const)));
+  const compared: Compared[] = [];
+  for (let start = 0; start < traces.length; start += MAX_KEY_SETS) {
+    const page = traces.slice(start, start + MAX_KEY_SETS);
+    const sets = await store.keySets(page.map(({ channel, txId }) => ({ channel, txId })));
+    const setOf = new Map(sets.map((set) => [idOf(set), set]));
+    for (const trace of page) {
+      const incident = incidents.get(idOf(trace));
+      const values = {
+        ...ofSummary(trace, isOrderer),
+        ...ofKeys(setOf.get(idOf(trace))),
+        incident: incident === undefined ? [] : [incident],
+      };
+      compared.push({ trace, values });
+    }
+    await setImmediate();
+  }
+  return compared;
+}
+
+function ofSummary(trace: TraceSummary, isOrderer: (id: string) => boolean): Compared['values'] {
+  const { channel, creator, chaincode, function: called, endorsers } = trace;
+  const organization = starterOf(trace);
+  const orderers = trace.participants.filter(isOrderer);
+  return {
+    ...(channel !== '' && { channel: [channel] }),
+    ...(creator !== null && { client: [creator] }),
+    ...(organization !== null && { organization: [organization] }),
+    ...(chaincode !== null && called !== null && { function: [`${chaincode}.${called}`] }),
+    ...(endorsers.length > 0 && { endorser: endorsers }),
+    ...(orderers.length > 0 && { orderer: orderers }),
+  };
+}
+
+function ofKeys(set: KeySet | undefined): Compared['values'] {
+  if (set === undefined) {
+    return {};
+  }
+  // Hashes of private keys have no prefix.
+  const keys = [...set.reads, ...set.writes].filter(({ collection }) => collection === undefined);
+  return {
+    keyPrefix: keys.map(({ namespace, key }) => `${namespace}/${keyPrefix(key)}`),
+    ...(set.bytes !== null && set.bytes > 0 && { size: [String(2 ** Math.floor(Math.log2(set.bytes)))] }),
+  };
+}

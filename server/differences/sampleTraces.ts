@@ -1,0 +1,95 @@
+import { setImmediate } from 'node:timers/promises';
+import { allTraces } from '#store/allTraces.ts';
+import type { TimeSlice } from '#trace/differences/latencyMap.ts';
+import type { TraceSearch } from '#trace/reader.ts';
+import type { TraceConditions } from '#trace/search/traceQuery.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+
+type Store = Pick<TraceSearch, 'traces' | 'countTraces'>;
+
+export interface Sample {
+  /** Number of all matching transactions. */
+  readonly total: number;
+  readonly traces: readonly TraceSummary[];
+  /** Of equal length, without gaps, from the first to the last transaction. */
+  readonly slices: readonly TimeSlice[];
+}
+
+const MAX_SLICES = 60;
+/** Round lengths of a slice, in seconds. */
+const LENGTHS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 21_600, 43_200, 86_400];
+const DAY_MS = 86_400_000;
+/** The most that Elasticsearch counts. */
+const ALL = 2 ** 31 - 1;
+
+const iso = (millis: number): string => new Date(millis).toISOString();
+
+/**
+ * The matching transactions whose start is known. Of more than `most`, each slice of time gives its newest ones, in proportion to how many
+ * it has. The newest of all would say nothing about the beginning of a long time range.
+ */
+export async function sampleTraces(store: Store, conditions: TraceConditions, most: number): Promise<Sample> {
+  const query = { from: iso(0), ...conditions };
+  const [first, last] = await Promise.all(
+    (['asc', 'desc'] as const).map(async (order) => (await store.traces({ ...query, order, limit: 1 })).items[0]),
+  );
+  if (first === undefined || last === undefined) {
+    return { total: 0, traces: [], slices: [] };
+  }
+  const bounds = sliceBounds(startOf(first), startOf(last));
+  if ((await store.countTraces(query, most + 1)) <= most) {
+    const traces = await read(store, query, most);
+    const bySlice = Map.groupBy(traces, (trace) => {
+      const start = startOf(trace);
+      // One may have arrived meanwhile.
+      return bounds.find(({ to }) => start < to) ?? bounds.at(-1);
+    });
+    const slices = bounds.map((slice) => {
+      const own = bySlice.get(slice) ?? [];
+      return { from: slice.from, to: slice.to, total: own.length, traces: own };
+    });
+    return { total: traces.length, traces, slices };
+  }
+  // The outer slices reach beyond the time range of the query.
+  const queries = bounds.map(({ from, to }, n) => ({
+    ...query,
+    ...(n > 0 && { from: iso(from) }),
+    ...(n < bounds.length - 1 && { to: iso(to) }),
+  }));
+  const totals: number[] = [];
+  for (const within of queries) {
+    totals.push(await store.countTraces(within, ALL));
+    await setImmediate();
+  }
+  const total = totals.reduce((sum, count) => sum + count, 0);
+  const slices: TimeSlice[] = [];
+  for (const [n, within] of queries.entries()) {
+    const traces = await read(store, within, Math.ceil((totals[n]! * (most - bounds.length)) / Math.max(1, total)));
+    slices.push({ ...bounds[n]!, total: totals[n]!, traces });
+  }
+  return { total, traces: slices.flatMap(({ traces }) => traces), slices };
+}
+
+const startOf = ({ startedAt }: TraceSummary): number => Date.parse(startedAt ?? '');
+
+function sliceBounds(first: number, last: number): { readonly from: number; readonly to: number }[] {
+  const countFor = (ms: number) => Math.floor(last / ms) - Math.floor(first / ms) + 1;
+  const length =
+    LENGTHS.map((seconds) => seconds * 1000).find((ms) => countFor(ms) <= MAX_SLICES) ??
+    Math.ceil((last - first) / DAY_MS / (MAX_SLICES - 2)) * DAY_MS;
+  const start = Math.floor(first / length) * length;
+  return Array.from({ length: countFor(length) }, (_, n) => ({
+    from: start + n * length,
+    to: start + (n + 1) * length,
+  }));
+}
+
+async function read(store: Store, query: TraceConditions, limit: number): Promise<TraceSummary[]> {
+  const traces: TraceSummary[] = [];
+  for await (const page of allTraces(store, query, limit)) {
+    traces.push(...page);
+    // SQLite answers without waiting, so other requests would not get a turn.
+    await setImmediate();
+  }
+  return traces;
+}

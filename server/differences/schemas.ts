@@ -1,0 +1,38 @@
+import { z } from 'zod';
+import { Comparison, DIMENSIONS, LatencyMap } from '#trace/differences/schemas.ts';
+import { Iso, Micros } from '../http/schemas.ts';
+import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
+import { FIELD_SCHEMAS } from '../traces/fieldSchemas.ts';
+
+export const LatencyMapQuery = z.strictObject({ ...FIELD_SCHEMAS, ...STRICT });
+
+export const DifferencesQuery = LatencyMapQuery.extend({
+  slowest: z.coerce.number().positive().max(50).describe('Selects the slowest of the matches, in percent').optional(),
+  'area.from': Iso.describe('Selects the matches that started at this time or later').optional(),
+  'area.to': Iso.describe('Selects the matches that started before this time').optional(),
+  'area.minDurationUs': Micros.describe('Selects the matches that took at least so long').optional(),
+  'area.maxDurationUs': Micros.describe('Selects the matches that took at most so long').optional(),
+});
+
+const Counted = z.object({
+  total: z.int().describe('Number of transactions'),
+  read: z.int().describe('Number of those that were read. If it is lower, they are a sample'),
+});
+
+export const LatencyMapAnswer = LatencyMap.extend({ ...Counted.shape, ...NAME_NOTICES });
+
+export const Differences = Comparison.extend({
+  selected: Counted,
+  rest: Counted,
+  area: z
+    .object({
+      from: z.string().optional(),
+      to: z.string().optional(),
+      minDurationUs: z.number().optional(),
+      maxDurationUs: z.number().optional(),
+    })
+    .nullable()
+    .describe('The selected area, also for `slowest`. Null if all matches are selected'),
+  selectedBy: z.array(z.enum(DIMENSIONS)).describe('Dimensions that are left out, because the search selects by them'),
+  ...NAME_NOTICES,
+});

@@ -1,0 +1,94 @@
+import { allTraces } from '#store/allTraces.ts';
+import { TIMED_STATES } from '#store/core/statistics/timedStates.ts';
+import { type Groups, percentileOf } from '#trace/differences/compareGroups.ts';
+import type { Dimension } from '#trace/differences/schemas.ts';
+import type { TraceSearch } from '#trace/reader.ts';
+import type { TraceConditions } from '#trace/search/traceQuery.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import { idOf } from './comparedValues.ts';
+import { type Sample, sampleTraces } from './sampleTraces.ts';
+
+/** Of each of the two groups. */
+export const MAX_COMPARED = 5000;
+
+/** A rectangle of the heat map. */
+export type Area = Pick<TraceConditions, 'from' | 'to' | 'minDurationUs' | 'maxDurationUs'>;
+
+export interface Selection extends Groups<Pick<Sample, 'total' | 'traces'>> {
+  /** Null if a whole search is selected. */
+  readonly area: Area | null;
+  /** The search selects by these, so a difference in them says nothing. */
+  readonly selectedBy: readonly Dimension[];
+}
+
+/** Those that have a latency: as in the statistics, the committed ones, unless the search names states. */
+export const timedOf = (search: TraceConditions): TraceConditions => ({
+  state: TIMED_STATES.total,
+  minDurationUs: 0,
+  ...search,
+});
+
+const SELECTED_BY = [
+  ['function', 'function'],
+  ['startedBy', 'organization'],
+  ['key', 'keyPrefix'],
+  ['among', 'incident'],
+] as const satisfies readonly (readonly [keyof TraceConditions, Dimension])[];
+
+/** The matches of a search, and the other transactions of its time range and its channels. */
+export async function selectSearch(store: TraceSearch, search: TraceConditions): Promise<Selection> {
+  const { from, to, channel } = search;
+  const scope = { ...(from && { from }), ...(to && { to }), ...(channel !== undefined && { channel }) };
+  const selectedBy = SELECTED_BY.filter(([field]) => search[field] !== undefined).map(([, dimension]) => dimension);
+  return { ...(await split(store, search, await sampleTraces(store, scope, MAX_COMPARED))), area: null, selectedBy };
+}
+
+/** An area of the heat map of a search, or its slowest transactions, and the rest of that heat map. */
+export async function selectArea(
+  store: TraceSearch,
+  search: TraceConditions,
+  { slowest, ...drawn }: Area & { readonly slowest?: number },
+): Promise<Selection> {
+  const timed = timedOf(search);
+  const all = await sampleTraces(store, timed, MAX_COMPARED);
+  const durations = all.traces.flatMap(({ durationUs }) => durationUs ?? []);
+  const limit = slowest === undefined ? null : percentileOf(durations, 1 - slowest / 100);
+  const area = limit === null ? drawn : within(drawn, { minDurationUs: Math.round(limit) + 1 });
+  return { ...(await split(store, { ...timed, ...within(timed, area) }, all)), area, selectedBy: [] };
+}
+
+function within(a: Area, b: Area): Area {
+  const times = (edge: 'from' | 'to') =>
+    [a[edge] ?? [], b[edge] ?? []].flat().toSorted((x, y) => Date.parse(x) - Date.parse(y));
+  const durations = (edge: 'minDurationUs' | 'maxDurationUs') =>
+    [a[edge] ?? [], b[edge] ?? []].flat().toSorted((x, y) => x - y);
+  const edges = {
+    from: times('from').at(-1),
+    to: times('to')[0],
+    minDurationUs: durations('minDurationUs').at(-1),
+    maxDurationUs: durations('maxDurationUs')[0],
+  };
+  return Object.fromEntries(Object.entries(edges).filter(([, value]) => value !== undefined));
+}
+
+/** The selected ones get a sample of their own, because that of all may have none of them. */
+async function split(store: TraceSearch, query: TraceConditions, all: Sample): Promise<Groups<Selection['rest']>> {
+  const selected = await sampleTraces(store, query, MAX_COMPARED);
+  const isWhole = selected.traces.length === selected.total;
+  const matching = new Set((isWhole ? selected.traces : await matchesAmong(store, query, all.traces)).map(idOf));
+  const traces = all.traces.filter((trace) => !matching.has(idOf(trace)));
+  const total = all.traces.length === all.total ? traces.length : Math.max(traces.length, all.total - selected.total);
+  return { selected, rest: { total, traces } };
+}
+
+async function matchesAmong(
+  store: TraceSearch,
+  query: TraceConditions,
+  traces: readonly TraceSummary[],
+): Promise<TraceSummary[]> {
+  const allowed = query.among && new Set(query.among.map(idOf));
+  const among = traces
+    .filter((one) => allowed?.has(idOf(one)) !== false)
+    .map(({ channel, txId }) => ({ channel, txId }));
+  return (await Array.fromAsync(allTraces(store, { ...query, among }))).flat();
+}

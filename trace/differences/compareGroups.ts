@@ -1,0 +1,169 @@
+import { STAGE_NAMES, type TraceSummary } from '../trace.ts';
+import { chanceOfAtLeast, type Proportion } from './fisherTest.ts';
+import {
+  type Comparison,
+  type Dimension,
+  type DimensionDifference,
+  type StageDifference,
+  type ValueDifference,
+} from './schemas.ts';
+
+/** A transaction with its values. A dimension is absent if its value is unknown or hidden. */
+export interface Compared {
+  readonly trace: Pick<TraceSummary, 'channel' | 'txId' | 'block' | 'durationUs' | 'stages'>;
+  readonly values: Partial<Record<Dimension, readonly string[]>>;
+}
+
+export interface Groups<T = readonly Compared[]> {
+  readonly selected: T;
+  readonly rest: T;
+}
+
+/** At most this share of comparisons reports any difference between groups that have none. */
+export const FALSE_ALARM_RATE = 0.05;
+/** With thousands of transactions, even less is beyond chance, but explains nothing. */
+export const MIN_DIFFERENCE = 0.05;
+export const MAX_VALUES = 6;
+/** A value in fewer blocks is not tested, so that thousands of rare values do not raise the bar for the others. */
+const MIN_BLOCKS = 3;
+const FEW_BLOCKS = 6;
+
+/** The values of a group, counted by transaction and by block. */
+interface Tally {
+  readonly transactions: number;
+  readonly blocks: number;
+  readonly values: ReadonlyMap<string, { transactions: number; blocks: number }>;
+}
+
+/**
+ * Finds the values that are more or less frequent in the selected transactions than in the rest, and the stages that take them longer.
+ * A difference is significant by Fisher's exact test, with Bonferroni's correction for the number of tests.
+ */
+export function compareGroups(groups: Groups, dimensions: readonly Dimension[]): Comparison {
+  const tallies = dimensions.map((dimension) => ({
+    dimension,
+    ...tallyBoth(groups, ({ values }) => values[dimension]),
+  }));
+  const tested = tallies.flatMap((both) => valuesIn(both).filter((value) => isTested(both, value))).length;
+  // Values are tested in both directions, and stages in one.
+  const level = FALSE_ALARM_RATE / (2 * tested + STAGE_NAMES.length + 1);
+  return {
+    dimensions: tallies
+      .map(({ dimension, ...both }) => dimensionDifference(dimension, both, level))
+      .toSorted((a, b) => largestFirst(a.values[0], b.values[0])),
+    stages: (['total', ...STAGE_NAMES] as const).map((stage) => stageDifference(stage, groups, level)),
+    blocks: fewBlocksOf(groups.selected),
+  };
+}
+
+/** So few blocks prove nothing about their clients or nodes, but each has a page that shows what happened to it. */
+function fewBlocksOf(group: readonly Compared[]): Comparison['blocks'] {
+  const blocks = [...Map.groupBy(group, blockOf).values()];
+  if (blocks.length > FEW_BLOCKS || group.some(({ trace }) => trace.block === null)) {
+    return [];
+  }
+  return blocks
+    .map((own) => ({ channel: own[0]!.trace.channel, number: own[0]!.trace.block!.number, transactions: own.length }))
+    .toSorted((a, b) => b.transactions - a.transactions || a.number - b.number);
+}
+
+const blockOf = ({ trace }: Compared): string => `${trace.channel} ${trace.block?.number ?? `tx ${trace.txId}`}`;
+
+function dimensionDifference(dimension: Dimension, both: Groups<Tally>, level: number): DimensionDifference {
+  const known = { selected: both.selected.transactions, rest: both.rest.transactions };
+  const values = (known.selected === 0 || known.rest === 0 ? [] : valuesIn(both)).map((value): ValueDifference => {
+    const selected = both.selected.values.get(value)?.transactions ?? 0;
+    const rest = both.rest.values.get(value)?.transactions ?? 0;
+    const difference = selected / known.selected - rest / known.rest;
+    const [more, fewer] = difference > 0 ? [both.selected, both.rest] : [both.rest, both.selected];
+    const isSignificant =
+      Math.abs(difference) >= MIN_DIFFERENCE && isTested(both, value) && chanceOfMore(value, more, fewer) < level;
+    return { value, transactions: { selected, rest }, difference, isSignificant };
+  });
+  return {
+    dimension,
+    known,
+    values: values.toSorted(largestFirst).slice(0, MAX_VALUES),
+    moreValues: Math.max(0, values.length - MAX_VALUES),
+  };
+}
+
+const rank = (one: ValueDifference | undefined) =>
+  one === undefined ? -1 : (one.isSignificant ? 2 : 0) + Math.abs(one.difference) + (one.difference > 0 ? 1e-9 : 0);
+
+/** Of two values that mirror each other, the one that the selected transactions have comes first. */
+function largestFirst(a: ValueDifference | undefined, b: ValueDifference | undefined): number {
+  return rank(b) - rank(a);
+}
+
+/** The median test: whether more of the selected transactions than of the rest take longer than the midpoint of both medians. */
+function stageDifference(stage: StageDifference['stage'], groups: Groups, level: number): StageDifference {
+  const durationOf = ({ trace }: Compared) => (stage === 'total' ? trace.durationUs : trace.stages[stage]);
+  const own = groups.selected.flatMap((one) => durationOf(one) ?? []);
+  const others = groups.rest.flatMap((one) => durationOf(one) ?? []);
+  const medianUs = { selected: percentileOf(own, 0.5), rest: percentileOf(others, 0.5) };
+  const meanUs = { selected: meanOf(own), rest: meanOf(others) };
+  if (medianUs.selected === null || medianUs.rest === null || medianUs.selected <= medianUs.rest) {
+    return { stage, medianUs, meanUs, isSignificant: false };
+  }
+  const midpoint = (medianUs.selected + medianUs.rest) / 2;
+  const { selected, rest } = tallyBoth(groups, (one) => {
+    const us = durationOf(one);
+    return us === null ? undefined : [us > midpoint ? 'longer' : 'shorter'];
+  });
+  return { stage, medianUs, meanUs, isSignificant: chanceOfMore('longer', selected, rest) < level };
+}
+
+/** The lowest value that this share of the values does not exceed; null without values. */
+export const percentileOf = (values: readonly number[], share: number): number | null =>
+  Float64Array.from(values).toSorted()[Math.max(0, Math.ceil(values.length * share) - 1)] ?? null;
+
+const meanOf = (values: readonly number[]): number | null =>
+  values.length === 0 ? null : Math.round(values.reduce((sum, value) => sum + value) / values.length);
+
+type ValuesOf = (one: Compared) => readonly string[] | undefined;
+
+const tallyBoth = ({ selected, rest }: Groups, valuesOf: ValuesOf): Groups<Tally> => ({
+  selected: tally(selected, valuesOf),
+  rest: tally(rest, valuesOf),
+});
+
+/**
+ * The transactions of a block wait for the same orderer and the same commit, so one slow block is one observation, however many it
+ * contains. Each has its part of the block's weight.
+ */
+function tally(group: readonly Compared[], valuesOf: ValuesOf): Tally {
+  const known = group.filter((one) => valuesOf(one) !== undefined);
+  const blocks = Map.groupBy(known, blockOf);
+  const values = new Map<string, { transactions: number; blocks: number }>();
+  for (const block of blocks.values()) {
+    for (const value of block.flatMap((one) => [...new Set(valuesOf(one))])) {
+      const counted = values.get(value) ?? { transactions: 0, blocks: 0 };
+      counted.transactions += 1;
+      counted.blocks += 1 / block.length;
+      values.set(value, counted);
+    }
+  }
+  return { transactions: known.length, blocks: blocks.size, values };
+}
+
+const valuesIn = ({ selected, rest }: Groups<Tally>): string[] =>
+  [...new Set([...selected.values.keys(), ...rest.values.keys()])].toSorted();
+
+const blocksWith = (value: string, { values }: Tally): number => values.get(value)?.blocks ?? 0;
+
+/** Sums of fractions are not exact. */
+const ROUNDING = 1e-6;
+
+/** A value that all have is not tested either. */
+function isTested({ selected, rest }: Groups<Tally>, value: string): boolean {
+  const having = blocksWith(value, selected) + blocksWith(value, rest);
+  return Math.min(having, selected.blocks + rest.blocks - having) + ROUNDING >= MIN_BLOCKS;
+}
+
+/** Parts of blocks are rounded against the difference. */
+function chanceOfMore(value: string, more: Tally, fewer: Tally): number {
+  const first: Proportion = { count: Math.floor(blocksWith(value, more) + ROUNDING), of: more.blocks };
+  const second: Proportion = { count: Math.abs(Math.ceil(blocksWith(value, fewer) - ROUNDING)), of: fewer.blocks };
+  return chanceOfAtLeast(first, second);
+}

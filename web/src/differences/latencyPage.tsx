@@ -1,0 +1,136 @@
+import { useQuery } from '@tanstack/react-query';
+import { Button, Input, Skeleton } from 'antd';
+import { useEffect, useMemo } from 'react';
+import { useSearchParams } from 'react-router';
+import { problemText } from '../../../trace/search/problems.ts';
+import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import type { Differences, LatencyMap, TraceListQuery } from '../shared/api/types.ts';
+import { currentLanguage } from '../shared/i18n/i18n.ts';
+import { formatCount } from '../shared/model/countWords.ts';
+import { apiQuery, parseQuery } from '../shared/model/parseQuery.ts';
+import { searchPath } from '../shared/model/paths.ts';
+import { userText } from '../shared/model/userText.ts';
+import { InlineError } from '../shared/parts/inlineError.tsx';
+import { ErrorNotice, ParameterIssues } from '../shared/parts/states.tsx';
+import { useOrganizations } from '../shared/parts/useOrganizations.ts';
+import { usePutAddress } from '../shared/parts/usePutAddress.ts';
+import { PartialNote } from '../shared/session/partialNote.tsx';
+import { Comparison } from './comparison.tsx';
+import { HeatMap } from './heatMap.tsx';
+import {
+  readSelection,
+  searchOfArea,
+  type Selection,
+  selectionQuery,
+  SLOWEST_PERCENT,
+  writeSelection,
+} from './model/area.ts';
+import { differenceTexts } from './texts.ts';
+import './differences.css';
+
+/** The map, and the conditions with which it was loaded, so that a comparison counts `since:1h` back from the same time. */
+interface Loaded {
+  readonly map: LatencyMap;
+  readonly conditions: TraceListQuery;
+}
+
+/** `/latency?q=…&select=slowest`: the heat map of a search, and what is different about a part of it. */
+export function LatencyPage() {
+  const text = differenceTexts.useText();
+  const [params] = useSearchParams();
+  const put = usePutAddress();
+  const search = params.get('q') ?? '';
+  const selection = readSelection(params.get('select'));
+  const organizations = useOrganizations(search);
+  const parsed = useMemo(() => parseQuery(search, { organizations: organizations ?? [] }), [search, organizations]);
+  const isValid = parsed.problems.length === 0;
+  const loaded = useQuery<Loaded, ApiError>({
+    queryKey: ['latencyMap', parsed.filter, parsed.since, parsed.until],
+    async queryFn({ signal }) {
+      const conditions = apiQuery(parsed, Date.now());
+      return { conditions, map: await getJson<LatencyMap>(paths.latencyMap(conditions), signal) };
+    },
+    enabled: isValid && organizations !== null,
+  });
+  const { map, conditions } = loaded.data ?? {};
+  const path = selection && conditions && paths.differences({ ...conditions, ...selectionQuery(selection) });
+  const found = useQuery<Differences, ApiError>({
+    queryKey: ['differences', path],
+    queryFn: ({ signal }) => getJson(path ?? '', signal),
+    enabled: typeof path === 'string',
+  });
+  useEffect(() => {
+    document.title = text('pageTitle');
+  }, [text]);
+  const select = (next: Selection | null) => put({ select: next && writeSelection(next) });
+  const choice = (own: Selection, label: string) => (
+    <Button
+      type={selection === own ? 'default' : 'primary'}
+      aria-pressed={selection === own}
+      onClick={() => select(own)}
+    >
+      {label}
+    </Button>
+  );
+  const area = found.data?.area ?? (typeof selection === 'string' ? null : selection);
+  const hasConditions = Object.keys(parsed.filter).some((name) => name !== 'channel');
+  return (
+    <div className="latency-page">
+      <section className="panel pad">
+        <div className="header-line">
+          <h1>{text('title')}</h1>
+          <Input.Search
+            key={search}
+            className="latency-search"
+            defaultValue={search}
+            aria-label={text('search')}
+            placeholder={text('searchHint')}
+            enterButton={<Button>{text('filter')}</Button>}
+            onSearch={(typed) => put({ q: typed.trim() || null, select: null })}
+          />
+          {hasConditions && choice('search', text('compareSearch'))}
+          {choice('slowest', text('whySlowest', { percent: SLOWEST_PERCENT }))}
+        </div>
+        <PartialNote />
+        {!isValid && (
+          <div role="alert" className="bad-text">
+            {parsed.problems.map(({ kind, token }) => (
+              <p key={token}>{problemText({ kind, token: userText(token) }, currentLanguage())}</p>
+            ))}
+          </div>
+        )}
+        {map?.notices !== undefined && <ParameterIssues issues={map.notices} />}
+        {loaded.isPending && isValid && <Skeleton active title={false} paragraph={{ rows: 8, width: '100%' }} />}
+        {map?.total === 0 && <p>{text('nothingTimed')}</p>}
+        {map !== undefined && map.read > 0 && (
+          <>
+            <p>
+              {text('mapped', { count: map.total, number: formatCount(map.total) })}{' '}
+              {map.read < map.total && text('mapSampled', { number: formatCount(map.read) })}
+            </p>
+            <HeatMap map={map} selected={area} onSelect={select} />
+          </>
+        )}
+      </section>
+      {loaded.isError && <ErrorNotice error={loaded.error} onRetry={() => void loaded.refetch()} />}
+      {selection !== null && conditions !== undefined && (
+        <section className="panel pad" aria-label={text('question')}>
+          <div className="header-line">
+            <h2>{text('question')}</h2>
+            <Button size="small" className="actions" onClick={() => select(null)}>
+              {text('clear')}
+            </Button>
+          </div>
+          {found.isPending && <Skeleton active title={false} paragraph={{ rows: 5 }} />}
+          {found.isError && <InlineError error={found.error} onRetry={() => void found.refetch()} />}
+          {found.data !== undefined && (
+            <Comparison
+              found={found.data}
+              listPath={searchPath(area === null ? search : searchOfArea(search, area, conditions))}
+            />
+          )}
+        </section>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,130 @@
+import { Link } from 'react-router';
+import { withGaps } from '../../../trace/keys/withGaps.ts';
+import type { KeyHistory } from '../shared/api/types.ts';
+import { ValueChange } from '../shared/contents/valueChange.tsx';
+import { displayNames } from '../shared/model/names.ts';
+import { blockPath, provenancePath } from '../shared/model/paths.ts';
+import { serverText } from '../shared/model/serverText.ts';
+import { formatDateTime } from '../shared/model/time.ts';
+import { TransactionLink, TransactionOutcome } from '../shared/parts/keyTransaction.tsx';
+import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { withCode } from '../shared/parts/withCode.tsx';
+import { deedOf, type Entry, type Gap } from './model/history.ts';
+import { keyTexts } from './texts.ts';
+
+interface Props {
+  readonly history: KeyHistory;
+  /** For paper: with whole IDs and all fields, and without links to provenance. */
+  readonly isPrinted?: boolean;
+}
+
+const COLUMNS = ['block', 'submittedBy', 'transaction', 'change', 'outcome', 'endorsedBy'] as const;
+
+/** The versions of a key, the attempts that failed, and the gaps between them. */
+export function HistoryTable({ history: { channel, items, gaps }, isPrinted = false }: Props) {
+  const text = keyTexts.useText();
+  const names = displayNames(
+    items.flatMap(({ creator, endorsers, lostTo }) => [creator ?? [], endorsers, lostTo?.creator ?? []].flat()),
+  );
+  return (
+    <div className="table-scroll">
+      <table className={isPrinted ? 'key-history' : 'plain-table key-history'}>
+        <thead>
+          <tr>
+            {COLUMNS.map((column) => (
+              <th key={column} scope="col">
+                {text(column)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {withGaps({ items, gaps }).map((row) =>
+            'kind' in row ? (
+              <GapRow key={JSON.stringify(row)} gap={row} />
+            ) : (
+              <EntryRow
+                key={`${row.block} ${row.index}`}
+                channel={channel}
+                entry={row}
+                names={names}
+                isPrinted={isPrinted}
+              />
+            ),
+          )}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function GapRow({ gap }: { readonly gap: Gap }) {
+  const text = keyTexts.useText();
+  const { text: message, lang } = serverText(gap.message, gap.translations);
+  return (
+    <tr className="key-gap">
+      <td colSpan={COLUMNS.length}>
+        <b>{text('gap')}</b> <span lang={lang}>{withCode(message)}</span>
+      </td>
+    </tr>
+  );
+}
+
+interface RowProps {
+  readonly channel: string;
+  readonly entry: Entry;
+  readonly names: ReadonlyMap<string, string>;
+  readonly isPrinted: boolean;
+}
+
+function EntryRow({ channel, entry, names, isPrinted }: RowProps) {
+  const text = keyTexts.useText();
+  const { txId, block, time, creator, endorsers, outcome, value, valueBefore, lostTo } = entry;
+  const deed = deedOf(entry);
+  const clientOf = (id: string | null) => names.get(id ?? '') ?? text('unknownClient');
+  return (
+    <tr className={`key-${outcome}`}>
+      <td className="key-when">
+        <Link to={blockPath(channel, block)}>{text('blockNumber', { block })}</Link>
+        <br />
+        {formatDateTime(time).slice(0, 19)}
+      </td>
+      <td title={creator ?? undefined}>{clientOf(creator)}</td>
+      <td>
+        <TransactionLink channel={channel} of={entry} />
+        <br />
+        {isPrinted ? (
+          <code className="key-tx-id">{txId}</code>
+        ) : (
+          <Link to={provenancePath(channel, txId)} className="muted node-link">
+            {text('provenance')}
+          </Link>
+        )}
+      </td>
+      <td className="key-change">
+        {(!value || deed !== 'applied_write') && <span className="key-deed">{text(deed)} </span>}
+        {value && <ValueChange before={valueBefore} after={value} compact={!isPrinted} />}
+      </td>
+      <td>
+        <TransactionOutcome of={entry} />
+        {lostTo !== undefined && (
+          <p>
+            {keyTexts.rich(
+              'lostTo',
+              { winner: <TransactionLink channel={channel} of={lostTo} /> },
+              { client: clientOf(lostTo.creator), block: lostTo.block },
+            )}
+          </p>
+        )}
+      </td>
+      <td>
+        {endorsers.map((id, n) => (
+          <span key={id}>
+            {n > 0 && ', '}
+            <NodeLink id={id}>{names.get(id)}</NodeLink>
+          </span>
+        ))}
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,34 @@
+import { Link } from 'react-router';
+import type { KeyName } from '../../../trace/keys/keyHistory.ts';
+import type { ApiError } from '../shared/api/client.ts';
+import { keysPath, searchPath } from '../shared/model/paths.ts';
+import { withToken } from '../shared/model/query.ts';
+import { KeyText } from '../shared/parts/keyLink.tsx';
+import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
+import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
+import { keyTexts } from './texts.ts';
+
+interface Props {
+  readonly name: KeyName;
+  readonly error: ApiError;
+  readonly onRetry: () => void;
+}
+
+/** Traces also link to keys that were only read, so a key without a history is no failure. */
+export function KeyError({ name: { channel, namespace, key }, error, onRetry }: Props) {
+  const text = keyTexts.useText();
+  const noneVisible = useNoneVisible();
+  if (error.problem.code !== 'key_not_found') {
+    return <ErrorNotice error={error} onRetry={onRetry} />;
+  }
+  return (
+    <Notice symbol="∅" title={text('notFound')}>
+      <p className="key-state">
+        <KeyText name={key} />
+      </p>
+      <p>{noneVisible ?? text('notFoundWhy')}</p>
+      <Link to={searchPath(withToken('', 'key', key))}>{text('searchUses')}</Link>
+      <Link to={keysPath({ channel, namespace })}>{text('otherKeys')}</Link>
+    </Notice>
+  );
+}

@@ -1,0 +1,140 @@
+import { Button, InputNumber, Segmented, Skeleton } from 'antd';
+import { useEffect } from 'react';
+import { Link, useSearchParams } from 'react-router';
+import type { KeyName } from '../../../trace/keys/keyHistory.ts';
+import { keyLabel } from '../../../trace/keys/keyParts.ts';
+import { paths } from '../shared/api/client.ts';
+import { EvidenceButton } from '../shared/evidence/evidenceButton.tsx';
+import { channelPath, keyReportPath, keysPath } from '../shared/model/paths.ts';
+import { userText } from '../shared/model/userText.ts';
+import { InlineError } from '../shared/parts/inlineError.tsx';
+import { KeyText } from '../shared/parts/keyLink.tsx';
+import { usePutAddress } from '../shared/parts/usePutAddress.ts';
+import { HistoryTable } from './historyTable.tsx';
+import { KeyError } from './keyError.tsx';
+import { keyQuery, useAddressedKey, useKeyHistory } from './keyQueries.ts';
+import { countsText, FieldTrails, KeyState } from './keyState.tsx';
+import { keyTexts } from './texts.ts';
+import '../shared/parts/plainTable.css';
+import './keys.css';
+
+const PAGE = 50;
+
+/** `/keys/:channel/:namespace?key=…&block=…&only=…`: the life of a key, up to now or to a block. */
+export function KeyPage() {
+  const text = keyTexts.useText();
+  const { name, block } = useAddressedKey();
+  const [params] = useSearchParams();
+  const put = usePutAddress();
+  const only = (['versions', 'failed'] as const).find((one) => one === params.get('only')) ?? null;
+  const listed = useKeyHistory(name, { block, only, limit: PAGE });
+  // Failed attempts can fill a whole page, and the values of the fields need the versions.
+  const versions = useKeyHistory(name, { block, only: 'versions', limit: PAGE });
+  useEffect(() => {
+    document.title = `FTL: ${keyLabel(name.key)}`;
+  }, [name.key]);
+  if (versions.isError && versions.data === undefined) {
+    return (
+      <KeyError
+        name={name}
+        error={versions.error}
+        onRetry={() => void Promise.all([versions.refetch(), listed.refetch()])}
+      />
+    );
+  }
+  return (
+    <div className="keys-page">
+      <section className="panel pad key-head">
+        <KeyHeader name={name} block={block} />
+        {versions.data === undefined ? (
+          <Skeleton active title={false} paragraph={{ rows: 2 }} />
+        ) : (
+          <>
+            <KeyState history={versions.data} block={block} />
+            <FieldTrails history={versions.data} />
+          </>
+        )}
+      </section>
+      <section className="panel" aria-label={text('history')}>
+        <div className="header-line pad">
+          <h2>{text('history')}</h2>
+          <span>{versions.data && countsText(versions.data)}</span>
+          <Segmented
+            aria-label={text('show')}
+            value={only ?? 'all'}
+            options={(['all', 'versions', 'failed'] as const).map((value) => ({ value, label: text(value) }))}
+            onChange={(value) => put({ only: value === 'all' ? null : value })}
+          />
+          <BlockChoice key={block} block={block} onChoose={(next) => put({ block: next })} />
+        </div>
+        {listed.isPending && <Skeleton active className="pad" title={false} paragraph={{ rows: 6, width: '100%' }} />}
+        {listed.data !== undefined && listed.data.items.length + listed.data.gaps.length > 0 && (
+          <HistoryTable history={listed.data} />
+        )}
+        {listed.data?.items.length === 0 && <p className="pad muted">{text('noEntries')}</p>}
+        {listed.isError && <InlineError error={listed.error} onRetry={() => void listed.refetch()} />}
+        {listed.hasNextPage && (
+          <div className="pages">
+            <Button loading={listed.isFetchingNextPage} onClick={() => void listed.fetchNextPage()}>
+              {text('older')}
+            </Button>
+          </div>
+        )}
+      </section>
+    </div>
+  );
+}
+
+function KeyHeader({ name, block }: { readonly name: KeyName; readonly block: number | null }) {
+  const text = keyTexts.useText();
+  const { channel, namespace, collection, key } = name;
+  return (
+    <div className="header-line">
+      <h1>
+        <Link to={keysPath({ channel, namespace })}>{userText(namespace)}</Link>
+        {collection !== undefined && ` / ${userText(collection)}`} / <KeyText name={key} />
+      </h1>
+      <Link to={channelPath(channel)} className="what">
+        {userText(channel)}
+      </Link>
+      <span className="actions key-actions">
+        <Button size="small" href={paths.keyHistoryCsv({ ...keyQuery(name), block })} download>
+          {text('csv')}
+        </Button>
+        <EvidenceButton size="small" about={keyQuery(name)} />
+        <Link to={`${keyReportPath(name)}${block === null ? '' : `&block=${block}`}`}>{text('report')}</Link>
+      </span>
+    </div>
+  );
+}
+
+interface BlockChoiceProps {
+  readonly block: number | null;
+  readonly onChoose: (block: string | null) => void;
+}
+
+function BlockChoice({ block, onChoose }: BlockChoiceProps) {
+  const text = keyTexts.useText();
+  return (
+    <form
+      className="actions key-actions"
+      onSubmit={(event) => {
+        event.preventDefault();
+        const typed = new FormData(event.currentTarget).get('block');
+        onChoose(typeof typed === 'string' && /^\d{1,10}$/.test(typed.trim()) ? typed.trim() : null);
+      }}
+    >
+      <label htmlFor="key-block">{text('valueAfterBlock')}</label>
+      <InputNumber
+        id="key-block"
+        name="block"
+        min={0}
+        precision={0}
+        controls={false}
+        {...(block !== null && { defaultValue: block })}
+      />
+      <Button htmlType="submit">{text('show')}</Button>
+      {block !== null && <Button onClick={() => onChoose(null)}>{text('backToNow')}</Button>}
+    </form>
+  );
+}

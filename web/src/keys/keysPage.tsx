@@ -1,0 +1,150 @@
+import { Button, Input, Select, Skeleton } from 'antd';
+import { useEffect } from 'react';
+import { Link, useSearchParams } from 'react-router';
+import type { MAX_LISTED_VERSIONS } from '../../../trace/keys/keyHistory.ts';
+import { useChannels } from '../shared/api/channels.ts';
+import { useKeys } from '../shared/api/keys.ts';
+import type { KeyList } from '../shared/api/types.ts';
+import { formatCount } from '../shared/model/countWords.ts';
+import { blockPath } from '../shared/model/paths.ts';
+import { formatDateTime } from '../shared/model/time.ts';
+import { userText } from '../shared/model/userText.ts';
+import { InlineError } from '../shared/parts/inlineError.tsx';
+import { KeyLink } from '../shared/parts/keyLink.tsx';
+import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
+import { usePutAddress } from '../shared/parts/usePutAddress.ts';
+import { PartialNote } from '../shared/session/partialNote.tsx';
+import { keyTexts } from './texts.ts';
+import '../shared/parts/plainTable.css';
+import './keys.css';
+
+const PAGE = 100;
+/** The API's count stops here. */
+const MAX_VERSIONS = 1000 satisfies typeof MAX_LISTED_VERSIONS;
+
+/** `/keys?prefix=…&channel=…&namespace=…`: the keys that were written. */
+export function KeysPage() {
+  const text = keyTexts.useText();
+  const [params] = useSearchParams();
+  const put = usePutAddress();
+  const prefix = params.get('prefix') ?? '';
+  const [channel, chaincode] = [params.get('channel') || undefined, params.get('namespace') || undefined];
+  const keys = useKeys({ prefix, channel, chaincode }, PAGE);
+  const channels = useChannels().data?.items.filter(({ height }) => height > 0) ?? [];
+  useEffect(() => {
+    document.title = text('listTitle');
+  }, [text]);
+  return (
+    <div className="keys-page">
+      <section className="panel pad key-head">
+        <div className="header-line">
+          <h1>{text('keys')}</h1>
+          <Input.Search
+            key={prefix}
+            className="key-search"
+            defaultValue={prefix}
+            maxLength={200}
+            spellCheck={false}
+            aria-label={text('prefix')}
+            placeholder={text('prefixHint')}
+            enterButton={text('find')}
+            onSearch={(typed) => put({ prefix: typed.replace(/\*$/, '') || null })}
+          />
+          <Input
+            key={`chaincode ${chaincode}`}
+            className="key-scope"
+            defaultValue={chaincode}
+            maxLength={200}
+            aria-label={text('chaincode')}
+            placeholder={text('allChaincodes')}
+            onPressEnter={({ currentTarget }) => put({ namespace: currentTarget.value.trim() || null })}
+            onBlur={({ currentTarget }) => put({ namespace: currentTarget.value.trim() || null })}
+          />
+          {(channels.length > 1 || channel !== undefined) && (
+            <Select
+              className="key-scope"
+              aria-label={text('channel')}
+              value={channel ?? ''}
+              options={[
+                { value: '', label: text('allChannels') },
+                ...channels.map((one) => ({ value: one.channel, label: userText(one.channel) })),
+              ]}
+              onChange={(next) => put({ channel: next || null })}
+            />
+          )}
+        </div>
+        <PartialNote />
+      </section>
+      {keys.isPending && (
+        <Skeleton active className="panel pad" title={false} paragraph={{ rows: 10, width: '100%' }} />
+      )}
+      {keys.isError && keys.data === undefined && (
+        <ErrorNotice error={keys.error} onRetry={() => void keys.refetch()} />
+      )}
+      {keys.data?.length === 0 && (
+        <Notice symbol="∅" title={text('noKeys')}>
+          <p>{text('noKeysWhy')}</p>
+        </Notice>
+      )}
+      {keys.data !== undefined && keys.data.length > 0 && (
+        <section className="panel" aria-label={text('keys')}>
+          <KeyTable keys={keys.data} />
+          {keys.isError && <InlineError error={keys.error} onRetry={() => void keys.refetch()} />}
+          {keys.hasNextPage && (
+            <div className="pages">
+              <Button loading={keys.isFetchingNextPage} onClick={() => void keys.fetchNextPage()}>
+                {text('moreKeys')}
+              </Button>
+            </div>
+          )}
+        </section>
+      )}
+    </div>
+  );
+}
+
+function KeyTable({ keys }: { readonly keys: KeyList['items'] }) {
+  const text = keyTexts.useText();
+  return (
+    <div className="table-scroll">
+      <table className="plain-table key-list">
+        <thead>
+          <tr>
+            {(['key', 'chaincode', 'channel', 'versions', 'lastChange'] as const).map((column) => (
+              <th key={column} scope="col">
+                {text(column)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {keys.map(({ channel, namespace, collection, key, versions, lastBlock, lastAt }) => (
+            <tr key={JSON.stringify([channel, namespace, collection, key])}>
+              <td>
+                <KeyLink channel={channel} namespace={namespace} collection={collection} name={key} />
+              </td>
+              <td>
+                {userText(namespace)}
+                {collection !== undefined && text('inCollection', { collection: userText(collection) })}
+              </td>
+              <td>{userText(channel)}</td>
+              <td>
+                {versions === 0
+                  ? text('unvalidated')
+                  : `${versions >= MAX_VERSIONS ? '≥ ' : ''}${formatCount(versions)}`}
+              </td>
+              <td>
+                {lastAt !== null && `${formatDateTime(lastAt).slice(0, 19)} · `}
+                {lastBlock !== null && (
+                  <Link to={blockPath(channel, lastBlock)} className="node-link">
+                    {text('blockNumber', { block: lastBlock })}
+                  </Link>
+                )}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
