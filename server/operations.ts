@@ -13,6 +13,7 @@ import { contractOperations } from './contract/routes.ts';
 import { searchErrorMessages } from './traces/errorMessageRoutes.ts';
 import { getDifferences, getLatencyMap } from './differences/routes.ts';
 import { exportEvidence, listMissingEvidence } from './evidence/routes.ts';
+import { getContents } from './traces/contentsRoutes.ts';
 import { explainError } from './traces/explainRoutes.ts';
 import { listFindings } from './traces/findingRoutes.ts';
 import { addFollowUp, exportFollowUps, listFollowUps } from './decisions/followUpRoutes.ts';
@@ -70,6 +71,7 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   getKeyHistory,
   getKeyValue,
   exportKeyHistory,
+  getContents,
   getStatistics,
   getLatencyMap,
   getDifferences,

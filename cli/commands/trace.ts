@@ -1,6 +1,8 @@
 import { Command } from 'commander';
+import { transactionContents } from '#server/contents/transactionContents.ts';
 import { withIncidents } from '#server/incidents/findIncidents.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
+import { drawContents } from '../contentsDrawing.ts';
 import { lookUpTrace, requireLongPrefix } from '../lookUpTrace.ts';
 import { withStore } from '../refreshedStore.ts';
 import { terminalJson } from '#base/terminalText.ts';
@@ -34,14 +36,25 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
         }
         const trace = await withIncidents(store, found);
         const spans = await store.spans(trace);
+        const { contents, missing } = await transactionContents(store, (keys) => store.contents(keys), trace);
         if (command.opts().json === true) {
           const withSpans = spans.items.length === 0 ? trace : { ...trace, spans };
-          process.stdout.write(`${terminalJson(withSpans, 2)}\n`);
+          process.stdout.write(`${terminalJson({ ...withSpans, ...(contents && { contents }) }, 2)}\n`);
           return;
         }
         const color = useColor();
-        const drawn = [drawTrace(trace, { color, width: process.stdout.columns ?? 120 }), drawSpans(spans, { color })];
+        const drawn = [
+          drawTrace(trace, { color, width: process.stdout.columns ?? 120 }),
+          drawContents(contents, { color }),
+          drawSpans(spans, { color }),
+        ];
         process.stdout.write(`${drawn.filter((text) => text !== '').join('\n\n')}\n`);
+        // Scripts that read the output, or take any text on standard error for a failure, get no hint.
+        if (missing === 'not_stored' && process.stdout.isTTY && trace.chaincode?.startsWith('_') === false) {
+          process.stderr.write(
+            '\nNo arguments and values are stored. `ftl start` and `ftl import` collect them with --contents NAME.\n',
+          );
+        }
       });
     });
   return command;

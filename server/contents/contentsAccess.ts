@@ -1,14 +1,11 @@
-import type { Request } from 'express';
+import type { Request, Response } from 'express';
 import type { Contents } from '#trace/contents/contents.ts';
-import type { TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
+import type { ContentsLookup } from '#trace/reader.ts';
+import { contentsParameters, type TraceKey, type TraceQuery } from '#trace/search/traceQuery.ts';
 import type { Access } from '../access/access.ts';
 import { recordContents } from '../access/recordContents.ts';
 import { type Principal, requireContents } from '../http/principal.ts';
-
-interface ContentsLookup {
-  contents(keys: readonly TraceKey[]): Promise<readonly Contents[]>;
-  hasContents(): Promise<boolean>;
-}
+import { contentsUses } from '../http/soughtContents.ts';
 
 /** What a handler declares to get at contents. */
 export interface ContentsContext {
@@ -60,23 +57,31 @@ export class ContentsAccess {
    * @throws ApiProblem `forbidden` for a condition on contents without the right, `audit_trail_unavailable`
    */
   async search<Q extends TraceQuery>(store: ContentsLookup, query: Q): Promise<Q> {
-    const hasCondition = hasContentsCondition(query);
+    const hasCondition = contentsParameters(query).length > 0;
     if (hasCondition) {
       this.require();
     }
     if (!this.isAllowed || !(hasCondition || (query.text !== undefined && (await store.hasContents())))) {
-      return { ...query, withContents: undefined };
+      return query.withContents === true ? { ...query, withContents: false } : query;
     }
     recordContents(this.#access, this.#request, 'contents_searched');
     return { ...query, withContents: true };
+  }
+
+  /**
+   * Admits a request for whole blocks, which would bypass the right. While no contents are stored, nobody has asked for that protection.
+   * A download is recorded as an export of contents.
+   * @throws ApiProblem `forbidden`
+   */
+  async admitBlocks(store: ContentsLookup): Promise<void> {
+    if (await store.hasContents()) {
+      this.require();
+      contentsUses(this.#request.res as Response).add('contents_viewed');
+    }
   }
 
   /** @throws ApiProblem `forbidden` */
   require(): void {
     requireContents(this.#principal);
   }
-}
-
-function hasContentsCondition(query: TraceQuery): boolean {
-  return [query, query.not ?? {}].some((part) => 'field' in part || 'content' in part);
 }

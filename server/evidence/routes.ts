@@ -3,6 +3,7 @@ import { EvidenceError } from '#evidence/evidenceError.ts';
 import { Missing, type Subject } from '#evidence/format.ts';
 import { isBound } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { ContentsContext } from '../contents/contentsAccess.ts';
 import type { EvidenceExport, EvidenceRequest } from './evidenceExport.ts';
 import { type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
@@ -43,7 +44,7 @@ let running = 0;
 const OTHERS = TEXTS.busy();
 const TOO_MANY = TEXTS.tooMany({ most: MOST_TRANSACTIONS });
 
-interface EvidenceContext extends RequestContext {
+interface EvidenceContext extends RequestContext, ContentsContext {
   readonly options: { readonly evidence?: EvidenceExport };
 }
 
@@ -87,13 +88,14 @@ export const exportEvidence = rawOperation({
   path: '/api/v1/evidence.zip',
   tag: 'traces',
   summary: 'Transactions with their proofs',
-  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, like the one of \`ftl evidence export\`: a transaction, what an organisation started or endorsed, the history of a key, or all of a time range. At most ${MOST_TRANSACTIONS} transactions. Only for users who are signed in, and for operators, because blocks contain arguments and values. Users who may see only some organisations get blocks that contain only the transactions that these started. If the server cannot complete the file, it breaks the connection off.`,
+  description: `A signed ZIP file that \`ftl evidence verify\` checks offline, like the one of \`ftl evidence export\`: a transaction, what an organisation started or endorsed, the history of a key, or all of a time range. At most ${MOST_TRANSACTIONS} transactions. Only for users who are signed in, and for operators, because blocks contain arguments and values. If contents are stored, it needs the right to see them. Users who may see only some organisations get blocks that contain only the transactions that these started. If the server cannot complete the file, it breaks the connection off.`,
   params: NoInput,
   query: EvidenceQuery,
   answer: { mediaType: 'application/zip', description: 'The evidence file' },
   problems: PROBLEMS,
   exampleQuery: 'txId=be8ab01d',
-  async handle({ query, principal, request }, { store, options, logger }: EvidenceContext, response) {
+  async handle({ query, principal, request }, { store, options, logger, contents }: EvidenceContext, response) {
+    await contents.admitBlocks(store);
     const evidence = admitted(principal, options);
     const subject = await subjectOf(query, store);
     const name = `evidence-${(query.txId ?? query.organization ?? query.key ?? 'period').replaceAll(/\W/g, '_').slice(0, 16)}.zip`;
@@ -142,7 +144,8 @@ export const listMissingEvidence = jsonOperation({
   },
   problems: PROBLEMS,
   exampleQuery: 'txId=be8ab01d',
-  async handle({ query, principal }, { store, options }: EvidenceContext) {
+  async handle({ query, principal }, { store, options, contents }: EvidenceContext) {
+    await contents.admitBlocks(store);
     const evidence = admitted(principal, options);
     running++;
     try {

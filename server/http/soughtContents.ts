@@ -16,7 +16,7 @@ export function contentsUses(response: Response): Set<ContentsUse> {
  * Returns parameters without the values that were sought in contents. Logs and the audit trail are read by people without the right to
  * see contents, and outlive their retention. The name of a field stays: `Owner:(omitted)`.
  *
- * @param isTextSought whether the free text looked into contents
+ * @param isTextSought whether the free text may have been sought in contents
  */
 export function withoutSought(parameters: object, isTextSought: boolean): Record<string, unknown> {
   return Object.fromEntries(

@@ -159,6 +159,8 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   getKeyHistory: keyCalls('history'),
   getKeyValue: keyCalls('value'),
   exportKeyHistory: keyCalls('history.csv'),
+  // None of these users has the right. contentsSweep.test.ts asks as those who have it.
+  getContents: { ...get(`${API}/traces/${OWN}/contents`), others: [403] },
   getStatistics: get(`${API}/statistics?by=function,organization,node,finding`),
   getLatencyMap: get(`${API}/latency-map`, `${API}/latency-map?function=NoFunction`),
   getDifferences: get(

@@ -2,7 +2,8 @@ import { randomUUID } from 'node:crypto';
 import type { RequestHandler } from 'express';
 import type { Logger } from 'pino';
 import type { ServerMetrics } from '../metrics.ts';
-import { contentsUses, queryWithoutSought } from '../soughtContents.ts';
+import type { Principal } from '../principal.ts';
+import { queryWithoutSought } from '../soughtContents.ts';
 
 const ACCEPTED_ID = /^[\w.-]{1,64}$/;
 /** Logged at level debug, because monitoring requests them every few seconds. */
@@ -35,7 +36,8 @@ export function requestLog(logger: Logger, metrics: ServerMetrics): RequestHandl
       );
       const level = status >= 500 ? 'error' : QUIET.has(path) ? 'debug' : 'info';
       const problem = response.locals['problem'] as string | undefined;
-      const isTextSought = contentsUses(response).has('contents_searched');
+      // The search page sends the same text to several operations, of which only some look into contents.
+      const isTextSought = (response.locals['principal'] as Principal | undefined)?.contents === true;
       logger[level](
         {
           'http.request.id': id,

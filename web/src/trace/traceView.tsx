@@ -10,6 +10,7 @@ import { NodeEvents } from '../shared/parts/nodeEvents.tsx';
 import { AreLinked } from '../shared/parts/nodeLink.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { ConfigUpdateView } from './configUpdateView.tsx';
+import { ContentsPanel, MissingContents } from './contents/contentsPanel.tsx';
 import { FileFindings } from './file/fileFindings.tsx';
 import { OpenedFile } from './file/openedFile.ts';
 import { Findings } from './findings.tsx';
@@ -74,6 +75,7 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
   return (
     <div className="trace-page">
       <TraceHeader trace={trace} />
+      <ContentsPanel trace={trace} />
       <div className="trace-main">
         <div className="trace-left">
           <section className="panel" aria-labelledby="h-trajectory">
@@ -114,6 +116,7 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
             <h2 id="h-findings">{text('findings')}</h2>
             {file === null ? <Findings trace={trace} /> : <FileFindings trace={trace} />}
           </section>
+          <MissingContents trace={trace} />
           <section className="panel what-happened" aria-labelledby="h-sentences">
             <h2 id="h-sentences">{text('whatHappened')}</h2>
             <SentenceList trace={trace} selected={selected} until={until} playing={walk.playing} onSelect={select} />

@@ -162,6 +162,8 @@ export const paths = {
     `${api()}/traces/${encodeURIComponent(txId)}/records${search({ channel: channel || '-', exact: exact ? 'true' : null })}`,
   spans: (txId: string, channel: string, exact = false) =>
     `${api()}/traces/${encodeURIComponent(txId)}/spans${search({ channel: channel || '-', exact: exact ? 'true' : null })}`,
+  contents: (txId: string, channel: string) =>
+    `${api()}/traces/${encodeURIComponent(txId)}/contents${search({ channel: channel || '-' })}`,
   blocks: (query: { readonly channel: string; readonly before: number | null; readonly limit: number }) =>
     `${api()}/blocks${search(query)}`,
   block: (channel: string, number: number) => `${api()}/blocks/${encodeURIComponent(channel)}/${number}`,

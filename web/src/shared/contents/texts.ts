@@ -28,10 +28,11 @@ export const contentsTexts = defineTexts('contents', {
     showFields_one: 'Show {{count}} more field',
     showFields_other: 'Show {{count}} more fields',
 
-    no_right: 'You do not have the right to see contents. An administrator can give it on the page Accounts.',
+    no_right:
+      'You do not have the right to see contents, such as arguments and written values. An administrator can give it on the page Accounts.',
     hidden: 'Another organisation started this transaction, so its contents are hidden.',
     not_stored:
-      'FTL has no contents of this: they are off for the chaincode, not read yet, or past their retention. To collect them, also from earlier blocks, start FTL with <flag/>.',
+      'Arguments and values are not stored: contents are off for this chaincode, not read yet, or past their retention. To collect them, also from earlier blocks, start FTL with <flag/>.',
   },
   zh: {
     bytes_other: '{{size}} 字节',
@@ -57,9 +58,9 @@ export const contentsTexts = defineTexts('contents', {
     moreChanges_other: '及另外 {{count}} 个字段',
     showFields_other: '显示另外 {{count}} 个字段',
 
-    no_right: '您没有查看交易内容的权限。管理员可以在“账户”页面授予该权限。',
+    no_right: '您没有查看交易内容（如参数和写入的值）的权限。管理员可以在“账户”页面授予该权限。',
     hidden: '此交易由其他组织发起，因此其内容已隐藏。',
     not_stored:
-      'FTL 没有相应的交易内容：该链码未启用内容收集、尚未读取，或已超过保留期。如需收集（包括之前的区块），请使用 <flag/> 启动 FTL。',
+      '未保存参数和值：该链码未启用内容收集、尚未读取，或已超过保留期。如需收集（包括之前的区块），请使用 <flag/> 启动 FTL。',
   },
 });

@@ -1,0 +1,56 @@
+import { styleText } from 'node:util';
+import { terminalText } from '#base/terminalText.ts';
+import { type EarlierValue, type Effects, MAX_EARLIER_VALUES } from '#server/contents/schemas.ts';
+import { changeLine, valueLine } from '#trace/contents/difference.ts';
+import { keyLabel } from '#trace/keys/keyParts.ts';
+
+const HEADINGS = {
+  applied: 'What it did',
+  failed: 'What it would have done (it is invalid, so the ledger did not change)',
+  unknown: 'What it asked for (its validation code is unknown)',
+} as const;
+
+const UNKNOWN: Readonly<Record<NonNullable<EarlierValue['unknown']>, string>> = {
+  not_stored: 'the contents of the previous write are not stored',
+  gap: "the key's history has a gap",
+  hidden: 'it is hidden',
+  limit: `only the first ${MAX_EARLIER_VALUES} are looked up`,
+};
+
+/** What a transaction did, for a terminal; empty if its contents are not stored. */
+export function drawContents(contents: Effects | null, { color }: { readonly color: boolean }): string {
+  if (contents === null) {
+    return '';
+  }
+  const rows = rowsOf(contents);
+  const width = Math.max(...rows.map(([name]) => name.length));
+  const heading = HEADINGS[contents.outcome];
+  return [
+    color ? styleText('bold', heading, { validateStream: false }) : heading,
+    ...rows.map(([name, text]) => `  ${name.padEnd(width)}  ${terminalText(text)}`),
+  ].join('\n');
+}
+
+function rowsOf(contents: Effects): (readonly [name: string, text: string])[] {
+  const { arguments: given = [], writes, response, event, omitted, privateWrites, otherChaincodes } = contents;
+  const rows = [
+    ...given.map((value, at) => [`argument ${at + 1}`, valueLine(value)] as const),
+    ...writes.map(writeRow),
+    privateWrites > 0 &&
+      (['private data', `${privateWrites} ${privateWrites === 1 ? 'key' : 'keys'}; blocks have only hashes`] as const),
+    otherChaincodes.length > 0 &&
+      (['other writes', `keys of ${otherChaincodes.join(', ')}; contents not stored`] as const),
+    response !== undefined && (['return value', valueLine(response)] as const),
+    event !== undefined && (['event', `${event.name}  ${valueLine(event.payload)}`] as const),
+    omitted !== undefined && (['left out', `${omitted} more arguments and writes`] as const),
+  ].filter((row) => row !== false);
+  return rows.length === 0 ? [['nothing', 'no arguments, and no written values']] : rows;
+}
+
+function writeRow({ namespace, key, value, before }: Effects['writes'][number]): readonly [string, string] {
+  const name = value === null ? 'delete' : before.value === null ? 'create' : 'write';
+  const was = before.value ? `was ${valueLine(before.value)}` : '';
+  const unknown = before.unknown === undefined ? '' : `(earlier value unknown: ${UNKNOWN[before.unknown]})`;
+  const parts = [`${namespace}/${keyLabel(key)}`, value === null ? was : changeLine(before.value, value), unknown];
+  return [name, parts.filter((part) => part !== '').join('  ')];
+}

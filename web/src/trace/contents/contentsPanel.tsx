@@ -1,0 +1,166 @@
+import { Button } from 'antd';
+import { useState } from 'react';
+import { Link } from 'react-router';
+import type { Effects } from '../../../../server/contents/schemas.ts';
+import { tracePath } from '../../shared/api/client.ts';
+import type { Trace } from '../../shared/api/types.ts';
+import { ContentsHint } from '../../shared/contents/contentsHint.tsx';
+import { ContentValue } from '../../shared/contents/contentValue.tsx';
+import { ValueChange } from '../../shared/contents/valueChange.tsx';
+import { userText } from '../../shared/model/userText.ts';
+import { InlineError } from '../../shared/parts/inlineError.tsx';
+import { KeyLink } from '../../shared/parts/keyLink.tsx';
+import './contentsPanel.css';
+import { effectTexts } from './texts.ts';
+import { useContents } from './useContents.ts';
+
+/** Written keys that are shown before "Show more", so that the trajectory stays near. */
+const FOLDED_WRITES = 3;
+
+/** What the transaction did. Nothing if its contents are missing. */
+export function ContentsPanel({ trace }: { readonly trace: Trace }) {
+  const text = effectTexts.useText();
+  const contents = useContents(trace).query.data?.contents;
+  if (contents === null || contents === undefined) {
+    return null;
+  }
+  const { outcome } = contents;
+  return (
+    <section className="panel pad effects" aria-labelledby="h-effects">
+      <header>
+        <h2 id="h-effects">{text(outcome)}</h2>
+        {outcome !== 'applied' && <span className="warn-text">{text(`${outcome}Note`)}</span>}
+      </header>
+      <Writes channel={trace.channel} contents={contents} />
+      <Call contents={contents} />
+    </section>
+  );
+}
+
+/** Why the page does not show what the transaction did. */
+export function MissingContents({ trace }: { readonly trace: Trace }) {
+  const text = effectTexts.useText();
+  const { query, missing } = useContents(trace);
+  const reason = missing === 'not_in_block' ? undefined : missing;
+  if (reason === undefined && !query.isLoadingError) {
+    return null;
+  }
+  return (
+    <section className="panel pad" aria-labelledby="h-contents">
+      <h2 id="h-contents">{text('contents')}</h2>
+      {reason !== undefined && <ContentsHint reason={reason} chaincode={trace.chaincode} />}
+      {query.isLoadingError && <InlineError error={query.error} onRetry={() => void query.refetch()} />}
+    </section>
+  );
+}
+
+function Writes({ channel, contents }: { readonly channel: string; readonly contents: Effects }) {
+  const text = effectTexts.useText();
+  const [isOpen, setOpen] = useState(false);
+  const { writes, privateWrites, otherChaincodes, omitted } = contents;
+  const more = isOpen ? 0 : writes.length - FOLDED_WRITES;
+  const notes = [
+    privateWrites > 0 && text('privateWrites', { count: privateWrites }),
+    otherChaincodes.length > 0 && text('otherChaincodes', { names: userText(otherChaincodes.join(', ')) }),
+    omitted !== undefined && text('omitted', { count: omitted }),
+  ].filter((note) => note !== false);
+  return (
+    <div className="effect-writes">
+      {(more > 0 ? writes.slice(0, FOLDED_WRITES) : writes).map((write) => (
+        <Write key={`${write.namespace} ${write.key}`} channel={channel} contents={contents} write={write} />
+      ))}
+      {more > 0 && (
+        <Button size="small" onClick={() => setOpen(true)}>
+          {text('moreWrites', { count: more })}
+        </Button>
+      )}
+      {writes.length + notes.length === 0 && <p className="muted">{text('noWrites')}</p>}
+      {notes.map((note) => (
+        <p key={note} className="muted">
+          {note}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+interface WriteProps {
+  readonly channel: string;
+  readonly contents: Effects;
+  readonly write: Effects['writes'][number];
+}
+
+function Write({ channel, contents: { outcome, chaincode }, write }: WriteProps) {
+  const text = effectTexts.useText();
+  const { namespace, key, value, before } = write;
+  const { writtenBy, unknown } = before;
+  return (
+    <div className="effect-write">
+      <p>
+        {text(`${outcome}${actionOf(write)}`)} {namespace !== chaincode && `${userText(namespace)} / `}
+        <b>
+          <KeyLink channel={channel} namespace={namespace} name={key} />
+        </b>
+        {writtenBy !== undefined && (
+          <Link className="muted" to={tracePath(channel, writtenBy.txId)}>
+            {text('writtenBy', { block: writtenBy.block })}
+          </Link>
+        )}
+      </p>
+      {(value !== null || before.value) && <ValueChange before={before.value} after={value} />}
+      {unknown !== undefined && <p className="muted">{text(unknown)}</p>}
+    </div>
+  );
+}
+
+function actionOf({ value, before }: WriteProps['write']) {
+  if (value === null) {
+    return 'Delete';
+  }
+  if (before.value === null) {
+    return 'Create';
+  }
+  return before.value === undefined || before.value.text === value.text ? 'Write' : 'Change';
+}
+
+function Call({ contents: { arguments: given, response, event, outcome } }: { readonly contents: Effects }) {
+  const text = effectTexts.useText();
+  return (
+    <dl className="effect-call">
+      {given !== undefined && (
+        <>
+          <dt>{text('arguments')}</dt>
+          <dd>
+            {given.length === 0 && <span className="muted">{text('noArguments')}</span>}
+            {given.length > 0 && (
+              <ol>
+                {[...given.entries()].map(([position, value]) => (
+                  <li key={position}>
+                    <ContentValue value={value} />
+                  </li>
+                ))}
+              </ol>
+            )}
+          </dd>
+        </>
+      )}
+      {response !== undefined && (
+        <>
+          <dt>{text('response')}</dt>
+          <dd>
+            <ContentValue value={response} />
+          </dd>
+        </>
+      )}
+      {event !== undefined && (
+        <>
+          <dt>{text('event')}</dt>
+          <dd>
+            <b>{userText(event.name)}</b> <ContentValue value={event.payload} />
+            {outcome === 'failed' && <p className="muted">{text('eventNotSent')}</p>}
+          </dd>
+        </>
+      )}
+    </dl>
+  );
+}
