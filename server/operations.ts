@@ -6,6 +6,8 @@ import type { FleetContext } from './fleet/servedNetworks.ts';
 import { listAlerts, sendTestAlert } from './monitoring/alertRoutes.ts';
 import { exportAuditTrailAsCsv, exportAuditTrailAsNdjson, listAuditTrail } from './access/routes/auditTrail.ts';
 import { checkAuditTrail } from './access/routes/auditTrailCheck.ts';
+import { getActivity } from './behaviour/activityRoutes.ts';
+import { listUnusual } from './behaviour/unusualRoutes.ts';
 import { getBlock, listBlocks } from './blocks/routes.ts';
 import { listChanges } from './changes/routes.ts';
 import { getChannel, listConfigUpdates } from './topology/channelRoutes.ts';
@@ -88,6 +90,8 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   listLedgers,
   listCertificates,
   listPeerSpeeds,
+  getActivity,
+  listUnusual,
   getRegister,
   exportRegister,
   addRegisterItems,

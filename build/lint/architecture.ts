@@ -126,6 +126,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'differences',
   'decisions',
   'evidence',
+  'behaviour',
   'live',
   'traceMetrics',
   'visibility',

@@ -186,6 +186,8 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   searchErrorMessages: get(`${API}/error-messages?text=secret-value`, `${API}/error-messages?text=rejected`),
   explainError: get(...[OWN, SHARED].map((id) => `${API}/explain?text=${id}+MVCC_READ_CONFLICT`)),
   listPeerSpeeds: get(`${API}/peer-speeds`),
+  getActivity: get(...['', '?organization=Org2MSP', `?identity=${spy.id}`].map((query) => `${API}/activity${query}`)),
+  listUnusual: get(`${API}/unusual`, `${API}/unusual?identity=${spy.id}`),
   getRegister: get(`${API}/register`),
   exportRegister: get(`${API}/register.csv`),
   addRegisterItems: {

@@ -41,6 +41,8 @@ const ADDRESSES: Readonly<Record<string, (example: Example) => string>> = {
   '/blocks/:channel/:number': () => '/blocks/mychannel/8',
   '/organizations': () => '/organizations',
   '/organizations/:msp': () => '/organizations/Org1MSP',
+  '/identities/:msp/:name': () => '/identities/Org1MSP/User1@org1.example.com',
+  '/unusual': () => '/unusual',
   '/certificates': () => '/certificates',
   '/changes': () => '/changes',
   '/audit': () => '/audit',

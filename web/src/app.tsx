@@ -49,6 +49,8 @@ const NodesPage = page(async () => (await import('./nodes/nodesPage.tsx')).Nodes
 const NodePage = page(async () => (await import('./nodes/nodePage.tsx')).NodePage);
 const OrganizationsPage = page(async () => (await import('./organizations/organizationsPage.tsx')).OrganizationsPage);
 const OrganizationPage = page(async () => (await import('./organizations/organizationPage.tsx')).OrganizationPage);
+const IdentityPage = page(async () => (await import('./identities/identityPage.tsx')).IdentityPage);
+const UnusualPage = page(async () => (await import('./behaviour/unusualPage.tsx')).UnusualPage);
 const CertificatesPage = page(async () => (await import('./identities/certificatesPage.tsx')).CertificatesPage);
 const IncidentsPage = page(async () => (await import('./incidents/incidentsPage.tsx')).IncidentsPage);
 const IncidentPage = page(async () => (await import('./incidents/incidentPage.tsx')).IncidentPage);
@@ -217,6 +219,8 @@ function NetworkPages() {
               <Route path="/blocks/:channel/:number" element={<BlockPage />} />
               <Route path="/organizations" element={<OrganizationsPage />} />
               <Route path="/organizations/:msp" element={<OrganizationPage />} />
+              <Route path="/identities/:msp/:name" element={<IdentityPage />} />
+              <Route path="/unusual" element={<UnusualPage />} />
               <Route path="/certificates" element={<CertificatesPage />} />
               <Route path="/changes" element={<ChangesPage />} />
               <Route path="/audit" element={<AuditPage />} />

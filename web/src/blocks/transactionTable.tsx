@@ -7,6 +7,7 @@ import { calledText, hiddenTexts, isHidden } from '../shared/model/hidden.ts';
 import { displayNames, shortTxId } from '../shared/model/names.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
+import { IdentityLink } from '../shared/parts/identityLink.tsx';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { useBlockTransactions } from './blockQueries.ts';
 import { fetchCommand } from './model/fetchCommand.ts';
@@ -61,8 +62,10 @@ export function TransactionTable({ block }: { readonly block: BlockDetails }) {
                   <td title={row.summary?.creator ?? undefined}>
                     {row.summary === null || row.summary.creator === null ? (
                       <span className="muted">{summaries.isPending ? '…' : creatorWord(row)}</span>
-                    ) : (
+                    ) : row.summary.type === 'CONFIG' ? (
                       names.get(row.summary.creator)
+                    ) : (
+                      <IdentityLink id={row.summary.creator}>{names.get(row.summary.creator)}</IdentityLink>
                     )}
                   </td>
                 </tr>

@@ -6,7 +6,7 @@ import { CertificateFacts } from '../shared/certificates/certificateFacts.tsx';
 import { ExpiryTag } from '../shared/certificates/expiryTag.tsx';
 import { certificateTexts } from '../shared/certificates/texts.ts';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
-import { organizationPath, searchPath } from '../shared/model/paths.ts';
+import { organizationPath, identityPath, searchPath } from '../shared/model/paths.ts';
 import { withToken } from '../shared/model/query.ts';
 import { formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
@@ -101,7 +101,6 @@ function Row({ certificate, now, isOpen, onToggle }: RowProps) {
   );
 }
 
-/** Nodes have a page. What clients did is found by a search. */
 function Owner({
   certificate: { identity, role },
   children,
@@ -113,7 +112,7 @@ function Owner({
     return <b>{children}</b>;
   }
   const isNode = role === 'peer' || role === 'orderer';
-  return <Link to={isNode ? nodePath(identity) : searchPath(withToken('', 'client', identity))}>{children}</Link>;
+  return <Link to={isNode ? nodePath(identity) : identityPath(identity)}>{children}</Link>;
 }
 
 function LastUsed({ certificate: { identity, role, issued, lastUsedAt } }: { readonly certificate: Certificate }) {

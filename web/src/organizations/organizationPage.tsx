@@ -1,10 +1,11 @@
 import { type ReactNode, useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
+import { ActivityPanels } from '../behaviour/activityPanels.tsx';
+import { UnusualPanel } from '../behaviour/unusualPanel.tsx';
 import type { Certificate } from '../shared/api/types.ts';
 import { ExpiryTag } from '../shared/certificates/expiryTag.tsx';
 import { commonName } from '../shared/model/names.ts';
-import { certificatesPath, organizationReportPath, searchPath } from '../shared/model/paths.ts';
-import { withToken } from '../shared/model/query.ts';
+import { certificatesPath, identityPath, organizationReportPath } from '../shared/model/paths.ts';
 import { formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NetworkFindings } from '../shared/networkFindings/networkFindings.tsx';
@@ -25,7 +26,7 @@ import { organizationsTexts } from './texts.ts';
 /** Longer lists continue on the page of the certificates. */
 const MOST_LISTED = 12;
 
-/** `/organizations/:msp?range=24h`: an organisation's nodes, clients and CAs, and its transactions. */
+/** `/organizations/:msp?range=24h`: what an organisation did, and its nodes, clients and CAs. */
 export function OrganizationPage() {
   const text = organizationsTexts.useText();
   const noneVisible = useNoneVisible();
@@ -89,6 +90,8 @@ function Details({ organization, now }: { readonly organization: Organization; r
         </dl>
       </section>
       <NetworkFindings of={({ organizations }) => organizations.includes(msp)} />
+      <UnusualPanel actor={{ organization: msp }} period={period} />
+      <ActivityPanels actor={{ organization: msp }} period={period} />
       <div className="organization-members">
         <Panel title={text('nodes')} nothing={text('noNodes')}>
           {nodes.map(({ id, lastSeenAt }) => (
@@ -163,7 +166,7 @@ function Certified({ title, nothing, certificates, now }: CertifiedProps) {
         const { identity, fingerprint, use } = certificate;
         return (
           <li key={`${fingerprint} ${use}`}>
-            {identity === null ? name : <Link to={searchPath(withToken('', 'client', identity))}>{name}</Link>}{' '}
+            {identity === null ? name : <Link to={identityPath(identity)}>{name}</Link>}{' '}
             <ExpiryTag certificate={certificate} now={now} />
           </li>
         );

@@ -7,6 +7,7 @@ import { commonName, mspOf, shortTxId } from '../shared/model/names.ts';
 import { blockPath } from '../shared/model/paths.ts';
 import { formatDateTime, formatDuration, formatWhen } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
+import { IdentityLink } from '../shared/parts/identityLink.tsx';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { stageBarOf } from './model/stageBar.ts';
 import { Findings, Peers } from './resultCells.tsx';
@@ -137,7 +138,12 @@ function Called({ row }: CellProps) {
 function Who({ row, names }: CellProps & Pick<RowContext, 'names'>) {
   const { creator, participants } = row;
   if (creator !== null) {
-    return <span title={creator}>{names.get(creator) ?? commonName(creator)}</span>;
+    const name = names.get(creator) ?? commonName(creator);
+    return row.type === 'CONFIG' ? (
+      <span title={creator}>{name}</span>
+    ) : (
+      <IdentityLink id={creator}>{name}</IdentityLink>
+    );
   }
   // Without its block, a log may name only the organisation of the creator.
   const client = participants.find((id) => commonName(id) === 'client' && id !== 'client');

@@ -1,6 +1,7 @@
 import { useDeferredValue, useEffect, useMemo, useRef } from 'react';
 import type { Trace } from '../shared/api/types.ts';
 import { formatDuration } from '../shared/model/time.ts';
+import { IdentityLink } from '../shared/parts/identityLink.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { EdgeDetails } from './edgeDetails.tsx';
 import { nodesOf } from './model/aroundTrace.ts';
@@ -14,6 +15,9 @@ const ENDING_SYMBOLS = { good: '✔', bad: '✘', calm: '–', unknown: '?' } as
 /** Of a longer list, only this many sentences are drawn at first. They are more than its panel shows without scrolling. */
 const FIRST = 50;
 
+const clientsOf = ({ participants, creator }: Trace): string[] =>
+  participants.filter(({ id, kind }) => kind === 'client' && id === creator).map(({ id }) => id);
+
 interface Props {
   readonly trace: Trace;
   readonly selected: number | null;
@@ -24,19 +28,24 @@ interface Props {
   readonly onSelect: (seq: number | null) => void;
 }
 
-/** The events of the trace as sentences, in order. The selected one expands and shows its evidence. Node names link to their pages. */
+/** The events of the trace as sentences, in order. The selected one expands and shows its evidence. Names of nodes and of the client link to their pages. */
 export function SentenceList({ trace, selected, until, playing, onSelect }: Props) {
   const text = traceTexts.useText();
   const sentences = useMemo(() => sentencesOf(trace), [trace]);
   const isWhole = useDeferredValue(true, selected !== null || sentences.length <= FIRST);
   const mentions = useMemo(() => {
     const all = namesOf(trace);
-    return mentionFinder(new Map(nodesOf(trace).map((id) => [id, all.get(id) ?? id])));
+    const ids = [...nodesOf(trace), ...clientsOf(trace)];
+    return mentionFinder(new Map(ids.map((id) => [id, all.get(id) ?? id])));
   }, [trace]);
   const linked = (sentence: string) =>
     mentions(sentence).map((part) =>
       typeof part === 'string' ? (
         part
+      ) : clientsOf(trace).includes(part.id) ? (
+        <IdentityLink key={part.at} id={part.id}>
+          {part.name}
+        </IdentityLink>
       ) : (
         <NodeLink key={part.at} id={part.id}>
           {part.name}

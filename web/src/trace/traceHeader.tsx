@@ -12,6 +12,7 @@ import { blockPath, channelPath, comparePath, provenancePath, reportPath } from 
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDateTime, formatDuration, ordinal } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
+import { IdentityLink } from '../shared/parts/identityLink.tsx';
 import { AreLinked } from '../shared/parts/nodeLink.tsx';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { OpenedFile } from './file/openedFile.ts';
@@ -88,7 +89,13 @@ export function TraceHeader({ trace }: { readonly trace: Trace }) {
         ) : (
           <time dateTime={trace.startedAt}>{text('began', { time: formatDateTime(trace.startedAt) })}</time>
         )}
-        <span className="creator">{creatorOf(trace)}</span>
+        <span className="creator">
+          {trace.creator === null || trace.type === 'CONFIG' ? (
+            creatorOf(trace)
+          ) : (
+            <IdentityLink id={trace.creator}>{creatorOf(trace)}</IdentityLink>
+          )}
+        </span>
         <span className="actions">
           {file === null && (
             <>

@@ -3,7 +3,7 @@ import type { IncidentSummary, NetworkFinding, NetworkNode, Subject } from '../a
 import { incidentText } from '../incidents/incidentWords.ts';
 import { findingTitle } from '../model/findingTitles.ts';
 import { shortTxId } from '../model/names.ts';
-import { incidentPath, searchPath } from '../model/paths.ts';
+import { incidentPath, identityPath, searchPath } from '../model/paths.ts';
 import { withToken } from '../model/query.ts';
 import { networkFindingPath } from '../networkFindings/networkFindingPath.ts';
 import { networkFindingWords } from '../networkFindings/networkFindingWords.ts';
@@ -35,9 +35,12 @@ export function subjectWords(subject: Subject, { titles, networkFindings, incide
     case 'transaction':
       return { kind, title: shortTxId(subject.txId), path: tracePath(subject.channel, subject.txId) };
     case 'identity': {
-      // Nodes have a page. What clients did is found by a search.
       const isNode = nodes.some(({ id, kind: what }) => id === subject.id && (what === 'peer' || what === 'orderer'));
-      const path = isNode ? nodePath(subject.id) : searchPath(withToken('', 'client', subject.id));
+      const path = isNode
+        ? nodePath(subject.id)
+        : subject.id.indexOf('/') > 0
+          ? identityPath(subject.id)
+          : searchPath(withToken('', 'client', subject.id));
       return { kind, title: subject.id, path };
     }
     case 'finding': {

@@ -19,6 +19,7 @@ export interface SubPage {
     | 'register'
     | 'changes'
     | 'reports'
+    | 'unusual'
     | 'followUp'
     | 'auditTrail';
   readonly path: string;
@@ -70,7 +71,7 @@ export const SECTIONS: readonly Section[] = [
     path: '/network',
     pages: [
       { name: 'graph', path: '/network' },
-      { name: 'organizations', path: '/organizations' },
+      { name: 'organizations', path: '/organizations', also: ['/identities'] },
       { name: 'nodes', path: '/nodes' },
       { name: 'certificates', path: '/certificates' },
     ],
@@ -82,6 +83,7 @@ export const SECTIONS: readonly Section[] = [
       { name: 'register', path: '/audit' },
       { name: 'changes', path: '/changes' },
       { name: 'reports', path: '/reports/period', also: ['/reports'] },
+      { name: 'unusual', path: '/unusual' },
       { name: 'followUp', path: '/follow-up' },
       { name: 'auditTrail', path: '/audit-trail', isForAdministrators: true },
     ],

@@ -27,6 +27,12 @@ export function organizationPath(msp: string): string {
   return `/organizations/${encodeURIComponent(msp)}`;
 }
 
+/** The page of a client. @param id `MSP/name` */
+export function identityPath(id: string): string {
+  const slash = id.indexOf('/');
+  return `/identities/${encodeURIComponent(id.slice(0, slash))}/${encodeURIComponent(id.slice(slash + 1))}`;
+}
+
 export function certificatesPath(msp?: string): string {
   return msp === undefined ? '/certificates' : `/certificates?organization=${encodeURIComponent(msp)}`;
 }

@@ -10,7 +10,8 @@ const SEARCH = searchPath();
 /** The pages that have a time range, by what they show without a choice: a range that fits their data, or everything. */
 const USUAL = {
   automatic: /^\/(?:|findings|network|nodes\/[^/]+\/[^/]+|reports\/(?:period|organizations\/[^/]+))\/?$/,
-  anyTime: /^\/(?:incidents|changes|transactions|latency|organizations(?:\/[^/]+)?|audit-trail)\/?$/,
+  anyTime:
+    /^\/(?:incidents|changes|transactions|latency|organizations(?:\/[^/]+)?|identities\/[^/]+\/[^/]+|unusual|audit-trail)\/?$/,
 } as const;
 export type Usual = keyof typeof USUAL;
 

@@ -1,0 +1,44 @@
+import { z } from 'zod';
+import { ranked, ranking } from '#trace/behaviour/activity.ts';
+import type { KeyReader } from '#trace/keys/keyReader.ts';
+import { DIRECTIONS } from '#trace/keys/provenance.ts';
+import type { TraceKey } from '#trace/search/traceQuery.ts';
+
+/** Each takes two questions to the store. */
+export const MAX_FOLLOWED = 40;
+const AT_ONCE = 5;
+
+export const Counterparts = ranking(
+  z.object({
+    identity: z.string(),
+    sources: z.int().describe('In how many of the transactions a value of this identity was read'),
+    readers: z.int().describe('Of how many of the transactions this identity read a value'),
+  }),
+).extend({ transactions: z.int().describe('Number of the newest valid transactions that were followed') });
+type Counterparts = z.infer<typeof Counterparts>;
+
+/** The others who wrote what these transactions read, or read what they wrote. */
+export async function counterpartsOf(
+  store: Pick<KeyReader, 'provenance'>,
+  keys: readonly TraceKey[],
+  isOwn: (identity: string) => boolean,
+): Promise<Counterparts> {
+  const found = new Map<string, Counterparts['items'][number]>();
+  for (let n = 0; n < keys.length; n += AT_ONCE) {
+    const steps = await Promise.all(
+      keys.slice(n, n + AT_ONCE).flatMap((key) => DIRECTIONS.map((direction) => store.provenance(key, direction))),
+    );
+    for (const { direction, links } of steps.filter((step) => step !== null)) {
+      // What a chaincode's definition says is not a dealing between clients.
+      const others = links.filter(({ namespace }) => namespace !== '_lifecycle').flatMap((link) => link.transactions);
+      for (const identity of new Set(others.map(({ creator }) => creator))) {
+        if (identity !== null && !isOwn(identity)) {
+          const counts = found.get(identity) ?? { identity, sources: 0, readers: 0 };
+          found.set(identity, counts);
+          counts[direction]++;
+        }
+      }
+    }
+  }
+  return { ...ranked([...found.values()], ({ sources, readers }) => sources + readers), transactions: keys.length };
+}

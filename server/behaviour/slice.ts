@@ -1,0 +1,110 @@
+import { DAY_MS } from '#base/timeUnits.ts';
+import { allTraces } from '#store/allTraces.ts';
+import { actOf, clientOf, isAct, numbersOf } from '#trace/behaviour/acts.ts';
+import { type Act, type Hour, hoursOf } from '#trace/behaviour/hours.ts';
+import type { Contents } from '#trace/contents/contents.ts';
+import { MAX_KEY_SETS } from '#trace/keys/keySet.ts';
+import type { TraceReader } from '#trace/reader.ts';
+import type { TraceKey } from '#trace/search/traceQuery.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+
+export interface Source {
+  readonly store: Pick<TraceReader, 'traces' | 'keySets' | 'changes' | 'revision'>;
+  /** Null if values are not compared. */
+  readonly contents: ((keys: readonly TraceKey[]) => Promise<readonly Contents[]>) | null;
+}
+
+/** The sums of the transactions that started in [from, to), in milliseconds since 1970. */
+export interface Slice {
+  readonly from: number;
+  readonly to: number;
+  /** Start of the oldest one; infinite if there is none. */
+  readonly oldestAt: number;
+  /** All that were read, also queries. */
+  readonly transactions: number;
+  readonly hours: readonly Hour[];
+  /** Hours, functions and ranges, as a measure of memory. */
+  readonly entries: number;
+  /** Days since 1970 with a transaction whose client FTL knows, also if the user may not see the name. */
+  readonly days: readonly number[];
+  /** Contents come and go without a new revision. These transactions, with the numbers that they had, tell when that has happened. */
+  readonly probes: readonly { readonly key: TraceKey; readonly numbers: string }[];
+}
+
+const startOf = ({ startedAt }: TraceSummary): number => Date.parse(startedAt!);
+const nameOf = ({ channel, txId }: TraceKey): string => `${channel} ${txId}`;
+const keyOf = ({ channel, txId }: TraceKey): TraceKey => ({ channel, txId });
+
+/** Reads the newest transactions of [from, to), about `size` of them. The slice ends at `to`, and begins at `from` if there are no more. */
+export async function readSlice(source: Source, from: number, to: number, size: number): Promise<Slice> {
+  const range = { from: new Date(from).toISOString(), ...(to < Infinity && { to: new Date(to).toISOString() }) };
+  let summaries: TraceSummary[] = [];
+  let begin = from;
+  for await (const page of allTraces(source.store, { ...range, sort: 'startedAt', order: 'desc' })) {
+    summaries.push(...page);
+    // Transactions of the same millisecond stay together.
+    const cut = summaries.length < size ? null : startOf(summaries[size - 1]!);
+    if (cut !== null && startOf(summaries.at(-1)!) < cut) {
+      summaries = summaries.filter((summary) => startOf(summary) >= cut);
+      begin = cut;
+      break;
+    }
+  }
+  const acts: Act[] = [];
+  const counted = summaries.filter(isAct);
+  for (let n = 0; n < counted.length; n += MAX_KEY_SETS) {
+    acts.push(...(await readActs(source, counted.slice(n, n + MAX_KEY_SETS))));
+  }
+  const hours = hoursOf(acts);
+  const named = summaries.filter((summary) => clientOf(summary) !== null || summary.hidden?.includes('creator'));
+  return {
+    from: begin,
+    to,
+    oldestAt: summaries.length === 0 ? Infinity : startOf(summaries.at(-1)!),
+    transactions: summaries.length,
+    hours,
+    entries: hours.reduce((sum, { calls, values }) => sum + 1 + calls.size + (values?.size ?? 0), 0),
+    days: [...new Set(named.map((summary) => Math.floor(startOf(summary) / DAY_MS)))],
+    probes: source.contents === null ? [] : probesOf(counted, acts),
+  };
+}
+
+async function readActs({ store, contents }: Source, summaries: readonly TraceSummary[]): Promise<Act[]> {
+  const [keySets, found] = await Promise.all([
+    store.keySets(summaries.filter(({ state }) => state === 'valid').map(keyOf)),
+    contents?.(summaries.filter(({ block }) => block !== null).map(keyOf)) ?? [],
+  ]);
+  const [keys, values] = [byName(keySets), byName(found)];
+  return summaries.map((summary) => actOf(summary, keys.get(nameOf(summary)), values.get(nameOf(summary))));
+}
+
+/** Of a transaction that was ordered twice, the first copy. */
+const byName = <T extends TraceKey>(items: readonly T[]) =>
+  new Map(items.toReversed().map((item) => [nameOf(item), item]));
+
+/** Retention deletes the oldest contents first, and reading blocks again reaches both ends of the slice. Both go by chaincode. */
+function probesOf(summaries: readonly TraceSummary[], acts: readonly Act[]): Slice['probes'] {
+  const inBlocks = acts.flatMap((act, n) => (summaries[n]!.block === null ? [] : { act, of: summaries[n]! }));
+  const chosen = [...Map.groupBy(inBlocks, ({ of }) => `${of.channel} ${of.chaincode}`).values()].flatMap((same) => {
+    const withNumbers = same.filter(({ act }) => act.numbers.length > 0);
+    return [same[0], same.at(-1), withNumbers[0], withNumbers.at(-1)].filter((one) => one !== undefined);
+  });
+  return [...new Set(chosen)].map(({ act }) => ({ key: keyOf(act), numbers: JSON.stringify(act.numbers) }));
+}
+
+/** The slices whose contents have changed since they were read. */
+export async function withOtherContents({ contents }: Source, slices: readonly Slice[]): Promise<Slice[]> {
+  const probes = slices.flatMap((slice) => slice.probes.map((probe) => ({ slice, ...probe })));
+  const changed: Slice[] = [];
+  for (let n = 0; contents !== null && n < probes.length; n += MAX_KEY_SETS) {
+    const some = probes.slice(n, n + MAX_KEY_SETS);
+    const found = byName(await contents(some.map(({ key }) => key)));
+    for (const { slice, key, numbers } of some) {
+      const now = found.get(nameOf(key));
+      if (JSON.stringify(now === undefined ? [] : numbersOf(now)) !== numbers) {
+        changed.push(slice);
+      }
+    }
+  }
+  return changed;
+}

@@ -1,0 +1,64 @@
+import { THRESHOLDS } from '#trace/behaviour/rules.ts';
+import { mspIdOf } from '#trace/organizationOf.ts';
+import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { NoInput } from '../http/noInput.ts';
+import { jsonOperation, type RequestContext } from '../http/operation.ts';
+import { UNUSUAL_EXAMPLE } from './examples.ts';
+import { Profiles } from './profiles.ts';
+import { UnusualList, UnusualQuery } from './schemas.ts';
+
+/**
+ * Each visibility has a store of its own, and so its own profiles. Those with values are apart, so that nothing in the answer to a user
+ * without the right depends on contents.
+ */
+const PROFILES = new WeakMap<object, { readonly plain: Profiles; readonly withValues: Profiles }>();
+
+export const listUnusual = jsonOperation({
+  id: 'listUnusual',
+  path: '/api/v1/unusual',
+  tag: 'traces',
+  summary: 'What clients did that differs from their own history',
+  description:
+    'Each observation has the numbers behind it. Unusual does not mean wrong. `from` and `to` select observations, and do not shorten the history that they are compared with. Observations of the kind `value` need the right to see contents. Repeat the request until `isComplete` is true.',
+  params: NoInput,
+  query: UnusualQuery,
+  answer: { name: 'UnusualList', schema: UnusualList, description: 'The observations', example: UNUSUAL_EXAMPLE },
+  problems: ['invalid_request'],
+  exampleQuery: 'organization=Org1MSP',
+  async handle({ query }, { store, contents }: RequestContext & ContentsContext) {
+    const { identity, organization, limit = 100 } = query;
+    const values = contents.isAllowed ? ((await store.hasContents()) ? 'compared' : 'not_stored') : 'no_right';
+    const profiles = PROFILES.get(store) ?? { plain: new Profiles(), withValues: new Profiles() };
+    PROFILES.set(store, profiles);
+    const { identities, ...read } = await (values === 'compared'
+      ? profiles.withValues.read({ store, contents: (keys) => contents.read(store, keys) })
+      : profiles.plain.read({ store, contents: null }));
+
+    const selected = (identities ?? []).filter(
+      ({ history }) =>
+        (identity === undefined || history.identity === identity) &&
+        (organization === undefined || mspIdOf(history.identity) === organization),
+    );
+    const [from, to] = [Date.parse(query.from ?? ''), Date.parse(query.to ?? '')];
+    const all = selected.flatMap(({ observations }) => observations);
+    const inRange = all.filter(({ at }) => !(Date.parse(at) < from || Date.parse(at) >= to));
+    const items = inRange.toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at)).slice(0, limit);
+    if (items.some(({ kind }) => kind === 'value')) {
+      contents.noteShown();
+    }
+    const compared = selected.filter(({ history }) => history.comparedFrom !== null).length;
+    return {
+      body: {
+        isComplete: identities !== null,
+        items,
+        total: inRange.length,
+        outside: all.length - inRange.length,
+        read,
+        needed: THRESHOLDS.history,
+        identities: { compared, tooNew: selected.length - compared },
+        history: identity === undefined ? null : (selected[0]?.history ?? null),
+        values,
+      } as const,
+    };
+  },
+});

@@ -1,0 +1,55 @@
+import { addValues, type Hour, type ValueRange } from './hours.ts';
+
+/** What an identity has done so far. Hours are added in the order of time. */
+export class Baseline {
+  /** Start of its first and of its last transaction, in milliseconds since 1970. */
+  firstAt = Infinity;
+  lastAt = -Infinity;
+  transactions = 0;
+  /** Transactions whose function is known. */
+  calls = 0;
+  decided = 0;
+  failed = 0;
+  withKeys = 0;
+  deletions = 0;
+  /** Hours, and days of UTC, with a transaction. */
+  activeHours = 0;
+  activeDays = 0;
+  /** The most in one hour. */
+  readonly most = { transactions: 0, failed: 0, deletions: 0 };
+  /** The longest time without a transaction, in milliseconds. Pauses within an hour do not count. */
+  longestPauseMs = 0;
+  /** Transactions by hour of the day in UTC. */
+  readonly byHourOfDay = Array.from({ length: 24 }, () => 0);
+  readonly functions = new Set<string>();
+  values: Map<string, ValueRange> | null = null;
+  #day = NaN;
+
+  add(hour: Hour): void {
+    if (this.transactions > 0) {
+      this.longestPauseMs = Math.max(this.longestPauseMs, hour.first.at - this.lastAt);
+    }
+    this.firstAt = Math.min(this.firstAt, hour.first.at);
+    this.lastAt = hour.lastAt;
+    for (const name of ['transactions', 'decided', 'failed', 'withKeys', 'deletions'] as const) {
+      this[name] += hour[name];
+    }
+    for (const name of ['transactions', 'failed', 'deletions'] as const) {
+      this.most[name] = Math.max(this.most[name], hour[name]);
+    }
+    const day = Math.floor(hour.hour / 24);
+    this.activeHours++;
+    this.activeDays += day === this.#day ? 0 : 1;
+    this.#day = day;
+    this.byHourOfDay[hourOfDay(hour.hour)]! += hour.transactions;
+    for (const [call, { count }] of hour.calls) {
+      this.functions.add(call);
+      this.calls += count;
+    }
+    for (const range of hour.values?.values() ?? []) {
+      addValues(this, range);
+    }
+  }
+}
+
+export const hourOfDay = (hour: number): number => ((hour % 24) + 24) % 24;

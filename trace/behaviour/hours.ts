@@ -1,0 +1,134 @@
+import { HOUR_MS } from '#base/timeUnits.ts';
+import type { TraceKey } from '../search/traceQuery.ts';
+
+/** A transaction and its start, in milliseconds since 1970. */
+export interface Moment extends TraceKey {
+  readonly at: number;
+}
+
+/** What the rules need to know of one transaction. */
+export interface Act extends Moment {
+  readonly identity: string;
+  /** `chaincode.function`; null if the function is unknown. */
+  readonly call: string | null;
+  /** `other`: in a block whose validation codes are unknown. */
+  readonly outcome: 'valid' | 'failed' | 'other';
+  /** Keys that it deleted from the ledger; null if its read-write set is unknown. */
+  readonly deletions: number | null;
+  /** The numbers in its contents, by field. */
+  readonly numbers: readonly (readonly [field: string, value: number])[];
+}
+
+/** The values of one field in the calls of one function. */
+export interface ValueRange {
+  readonly call: string;
+  readonly field: string;
+  count: number;
+  min: number;
+  minIn: Moment;
+  max: number;
+  maxIn: Moment;
+}
+
+/** What one identity did in one hour of UTC. The rules see nothing else, so memory grows with hours and not with transactions. */
+export interface Hour {
+  readonly identity: string;
+  /** Hours since 1970. */
+  readonly hour: number;
+  first: Moment;
+  lastAt: number;
+  transactions: number;
+  /** Transactions that are valid or have failed. */
+  decided: number;
+  failed: number;
+  /** Transactions whose deletions are known. */
+  withKeys: number;
+  deletions: number;
+  readonly calls: Map<string, { count: number; first: Moment }>;
+  values: Map<string, ValueRange> | null;
+}
+
+/** Adds up transactions, in any order. */
+export function hoursOf(acts: Iterable<Act>): Hour[] {
+  const hours = new Map<string, Hour>();
+  for (const act of acts) {
+    const { identity, call, outcome, deletions, channel, txId, at } = act;
+    const moment = { channel, txId, at };
+    const number = Math.floor(at / HOUR_MS);
+    const name = `${number} ${identity}`;
+    const hour = hours.get(name) ?? emptyHour(identity, number, moment);
+    hours.set(name, hour);
+    hour.first = earlier(hour.first, moment);
+    hour.lastAt = Math.max(hour.lastAt, at);
+    hour.transactions++;
+    hour.decided += outcome === 'other' ? 0 : 1;
+    hour.failed += outcome === 'failed' ? 1 : 0;
+    hour.withKeys += deletions === null ? 0 : 1;
+    hour.deletions += deletions ?? 0;
+    if (call !== null) {
+      addCalls(hour, call, 1, moment);
+      for (const [field, value] of act.numbers) {
+        addValues(hour, { call, field, count: 1, min: value, minIn: moment, max: value, maxIn: moment });
+      }
+    }
+  }
+  return [...hours.values()];
+}
+
+/** The hours of one identity in the order of time, with the parts of the same hour joined. Changes none of the parts. */
+export function inOrder(parts: readonly Hour[]): Hour[] {
+  return [...Map.groupBy(parts, ({ hour }) => hour).values()]
+    .map((same) => (same.length === 1 ? same[0]! : joined(same)))
+    .toSorted((a, b) => a.hour - b.hour);
+}
+
+function joined(parts: readonly Hour[]): Hour {
+  const { identity, hour, first } = parts[0]!;
+  const sum = emptyHour(identity, hour, first);
+  for (const part of parts) {
+    sum.first = earlier(sum.first, part.first);
+    sum.lastAt = Math.max(sum.lastAt, part.lastAt);
+    for (const name of ['transactions', 'decided', 'failed', 'withKeys', 'deletions'] as const) {
+      sum[name] += part[name];
+    }
+    for (const [call, calls] of part.calls) {
+      addCalls(sum, call, calls.count, calls.first);
+    }
+    for (const range of part.values?.values() ?? []) {
+      addValues(sum, range);
+    }
+  }
+  return sum;
+}
+
+function emptyHour(identity: string, hour: number, first: Moment): Hour {
+  const counts = { transactions: 0, decided: 0, failed: 0, withKeys: 0, deletions: 0 };
+  return { identity, hour, first, lastAt: first.at, ...counts, calls: new Map(), values: null };
+}
+
+const earlier = (a: Moment, b: Moment): Moment => (b.at < a.at || (b.at === a.at && b.txId < a.txId) ? b : a);
+
+function addCalls({ calls }: Hour, call: string, count: number, first: Moment): void {
+  const known = calls.get(call);
+  calls.set(call, { count: count + (known?.count ?? 0), first: earlier(known?.first ?? first, first) });
+}
+
+export const rangeName = ({ call, field }: ValueRange): string => `${call}\n${field}`;
+
+/** Widens the range of the same field in `to`, or adds a copy. */
+export function addValues(to: Pick<Hour, 'values'>, range: ValueRange): void {
+  to.values ??= new Map();
+  const name = rangeName(range);
+  const known = to.values.get(name);
+  if (known === undefined) {
+    to.values.set(name, { ...range });
+    return;
+  }
+  known.count += range.count;
+  if (range.min < known.min) {
+    [known.min, known.minIn] = [range.min, range.minIn];
+  }
+  if (range.max > known.max) {
+    [known.max, known.maxIn] = [range.max, range.maxIn];
+  }
+}

@@ -1,0 +1,153 @@
+import { DAY_MS, HOUR_MS } from '#base/timeUnits.ts';
+import { type Baseline, hourOfDay } from './baseline.ts';
+import { type Hour, type Moment, rangeName } from './hours.ts';
+import type { Observation } from './observation.ts';
+import type { Surroundings } from './surroundings.ts';
+
+/**
+ * Counts of transactions vary far more than a Poisson law allows, and amounts have heavy tails. So the rules assume no distribution. They
+ * compare with the most that the identity ever did, which a reader can also check. docs/audit/unusual.md repeats these numbers.
+ */
+export const THRESHOLDS = {
+  history: { days: 14, transactions: 30 },
+  burst: { least: 30, factor: 3.5, activeHours: 20, activeDays: 10 },
+  oddHour: { activeDays: 10, activeHours: 14, marginHours: 3 },
+  failures: { least: 10, factor: 3, share: 0.3, shareFactor: 4 },
+  deletions: { least: 10, factor: 3 },
+  value: { values: 30, widths: 15 },
+  return: { days: 14, factor: 3 },
+} as const;
+
+type Facts<O = Observation> = O extends unknown
+  ? Omit<O, 'identity' | 'at' | 'transaction' | 'history' | 'furtherHours'>
+  : never;
+
+export interface Match {
+  readonly facts: Facts;
+  readonly moment: Moment;
+  /** Of several hours in a row, the one with the highest is reported. */
+  readonly strength: number;
+  /** Tells apart matches of the same kind. */
+  readonly subject?: string;
+}
+
+export type Rule = (hour: Hour, before: Baseline, around: Surroundings) => Match[];
+
+/** A young identity has not shown its weekly rhythm, and one with few transactions not its functions. */
+export const isEnough = ({ firstAt, transactions }: Baseline, at: number): boolean =>
+  at - firstAt >= THRESHOLDS.history.days * DAY_MS && transactions >= THRESHOLDS.history.transactions;
+
+export const firstCall: Rule = ({ calls }, before) =>
+  before.calls < THRESHOLDS.history.transactions
+    ? []
+    : [...calls]
+        .filter(([call]) => !before.functions.has(call))
+        .map(([call, { count, first }]) => ({
+          facts: {
+            kind: 'first_call',
+            call,
+            count,
+            earlierCalls: before.calls,
+            earlierFunctions: before.functions.size,
+          },
+          moment: first,
+          strength: count,
+          subject: call,
+        }));
+
+export const burst: Rule = ({ transactions: count, first }, before) => {
+  const { least, factor, activeHours, activeDays } = THRESHOLDS.burst;
+  const most = before.most.transactions;
+  if (before.activeHours < activeHours && before.activeDays < activeDays) {
+    return [];
+  }
+  const mean = before.transactions / before.activeHours;
+  return count < Math.max(least, factor * most)
+    ? []
+    : [{ facts: { kind: 'burst', count, most, mean }, moment: first, strength: count }];
+};
+
+/** The margin allows for overtime and for daylight saving time. */
+export const oddHour: Rule = ({ hour, transactions: count, first }, before) => {
+  const { activeDays, activeHours, marginHours } = THRESHOLDS.oddHour;
+  const isQuiet = (other: number) => before.byHourOfDay[hourOfDay(other)] === 0;
+  if (before.activeDays < activeDays || before.activeHours < activeHours || !isQuiet(hour)) {
+    return [];
+  }
+  let [from, to] = [hour, hour];
+  while (isQuiet(from - 1)) {
+    from--;
+  }
+  while (isQuiet(to + 1)) {
+    to++;
+  }
+  if (Math.min(hour - from, to - hour) < marginHours) {
+    return [];
+  }
+  const quiet = { quietFrom: isoOf(from * HOUR_MS), quietTo: isoOf((to + 1) * HOUR_MS) };
+  return [
+    { facts: { kind: 'odd_hour', count, activeDays: before.activeDays, ...quiet }, moment: first, strength: count },
+  ];
+};
+
+export const failures: Rule = ({ hour, failed: count, decided, first }, before, around) => {
+  const { least, factor, share, shareFactor } = THRESHOLDS.failures;
+  const most = before.most.failed;
+  const earlierShare = before.failed / before.decided;
+  const isJump =
+    before.decided >= THRESHOLDS.history.transactions &&
+    count >= Math.max(least, factor * most) &&
+    count / decided >= Math.max(share, shareFactor * earlierShare);
+  return isJump && !around.outages.has(hour)
+    ? [{ facts: { kind: 'failures', count, decided, most, earlierShare }, moment: first, strength: count }]
+    : [];
+};
+
+export const deletions: Rule = ({ deletions: count, first }, before) => {
+  const { least, factor } = THRESHOLDS.deletions;
+  const most = before.most.deletions;
+  return before.withKeys < THRESHOLDS.history.transactions || count < Math.max(least, factor * most)
+    ? []
+    : [
+        {
+          facts: { kind: 'deletions', count, most, earlierDeletions: before.deletions },
+          moment: first,
+          strength: count,
+        },
+      ];
+};
+
+/** Far outside: many widths of the range away from it, or negative where no value was. */
+export const farValue: Rule = ({ values }, before) =>
+  [...(values?.values() ?? [])].flatMap((now): Match[] => {
+    const known = before.values?.get(rangeName(now));
+    if (known === undefined || known.count < THRESHOLDS.value.values) {
+      return [];
+    }
+    const { call, field, min, max, count: earlierValues } = known;
+    // A field that hardly varied would make every other value far.
+    const width = Math.max(max - min, Math.abs(max) / 10) || 1;
+    const [above, below] = [(now.max - max) / width, (min - now.min) / width];
+    const isHigh = above >= THRESHOLDS.value.widths;
+    if (!isHigh && below < THRESHOLDS.value.widths && !(min >= 0 && now.min < 0)) {
+      return [];
+    }
+    const [value, moment, strength] = isHigh ? [now.max, now.maxIn, above] : [now.min, now.minIn, below];
+    return [{ facts: { kind: 'value', call, field, value, min, max, earlierValues }, moment, strength, subject: call }];
+  });
+
+/** A pause counts only if FTL saw others act during it. Otherwise the network stood still, or its records are missing. */
+export const comeback: Rule = ({ first }, { lastAt, longestPauseMs }, around) => {
+  const { days, factor } = THRESHOLDS.return;
+  const pauseMs = first.at - lastAt;
+  if (pauseMs < Math.max(days * DAY_MS, factor * longestPauseMs)) {
+    return [];
+  }
+  const [from, to] = [Math.floor(lastAt / DAY_MS), Math.floor(first.at / DAY_MS)];
+  const observed = [...around.observedDays].filter((day) => day > from && day < to).length;
+  return observed < (to - from - 1) / 2
+    ? []
+    : [{ facts: { kind: 'return', pauseMs, longestPauseMs }, moment: first, strength: pauseMs }];
+};
+
+export const isoOf = (millis: number): string => new Date(millis).toISOString();

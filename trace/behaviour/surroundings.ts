@@ -1,0 +1,32 @@
+import type { Hour } from './hours.ts';
+
+/** What the whole network did. It never makes anything unusual, it only explains some things away. */
+export interface Surroundings {
+  /** Hours since 1970 in which most identities failed. That is an incident, and not the behaviour of one of them. */
+  readonly outages: ReadonlySet<number>;
+  /** Days since 1970 with a transaction whose creator FTL knows. */
+  readonly observedDays: ReadonlySet<number>;
+}
+
+const OUTAGE = { identities: 3, failedShare: 0.2 };
+
+/** @param histories the hours of each identity, each hour once */
+export function surroundingsOf(histories: Iterable<readonly Hour[]>, furtherDays: Iterable<number> = []): Surroundings {
+  const identities = new Map<number, { active: number; failing: number }>();
+  const observedDays = new Set(furtherDays);
+  for (const hours of histories) {
+    for (const { hour, decided, failed } of hours) {
+      observedDays.add(Math.floor(hour / 24));
+      if (decided > 0) {
+        const counts = identities.get(hour) ?? { active: 0, failing: 0 };
+        identities.set(hour, counts);
+        counts.active++;
+        counts.failing += failed / decided >= OUTAGE.failedShare ? 1 : 0;
+      }
+    }
+  }
+  const outages = [...identities]
+    .filter(([, { active, failing }]) => failing >= Math.max(OUTAGE.identities, active / 2))
+    .map(([hour]) => hour);
+  return { outages: new Set(outages), observedDays };
+}

@@ -1,0 +1,59 @@
+import type { ReactNode } from 'react';
+import '../shared/parts/plainTable.css';
+import { activityTexts } from './texts.ts';
+import { formatCount } from './words.ts';
+
+export interface Column<T> {
+  readonly title: string;
+  readonly cell: (row: T) => ReactNode;
+  readonly isNumber?: true;
+}
+
+interface Props<T> {
+  readonly title: string;
+  readonly rows: { readonly items: readonly T[]; readonly total: number };
+  readonly columns: readonly Column<T>[];
+  /** Shown instead of an empty table. */
+  readonly nothing?: string;
+  readonly hint?: ReactNode;
+}
+
+/** A panel with the first rows of a ranking. */
+export function ActivityTable<T>({ title, rows: { items, total }, columns, nothing, hint }: Props<T>) {
+  const text = activityTexts.useText();
+  const note =
+    items.length === 0 ? nothing : total > items.length && text('more', { n: formatCount(total - items.length) });
+  return (
+    <section className="panel behaviour-panel activity-table" aria-label={title}>
+      <h2>{title}</h2>
+      {hint && <p className="muted">{hint}</p>}
+      {items.length > 0 && (
+        <div className="table-scroll">
+          <table className="plain-table">
+            <thead>
+              <tr>
+                {columns.map((column) => (
+                  <th key={column.title} scope="col" className={column.isNumber && 'number'}>
+                    {column.title}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {items.map((row) => (
+                <tr key={JSON.stringify(row)}>
+                  {columns.map((column) => (
+                    <td key={column.title} className={column.isNumber && 'number'}>
+                      {column.cell(row)}
+                    </td>
+                  ))}
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
+      )}
+      {note && <p className="muted behaviour-note">{note}</p>}
+    </section>
+  );
+}

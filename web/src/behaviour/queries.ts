@@ -1,0 +1,45 @@
+import { useQuery } from '@tanstack/react-query';
+import type { z } from 'zod';
+import type {
+  Activity as ActivitySchema,
+  UnusualList as UnusualListSchema,
+} from '../../../server/behaviour/schemas.ts';
+import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import { isoOf } from '../shared/model/time.ts';
+import { chosenWindow, type RangeChoice } from '../shared/range/pageRange.ts';
+
+export type Activity = z.output<typeof ActivitySchema>;
+export type UnusualList = z.output<typeof UnusualListSchema>;
+export type Observation = UnusualList['items'][number];
+
+/** A client, an organisation, or with neither everybody. */
+export interface Actor {
+  readonly identity?: string;
+  readonly organization?: string;
+}
+
+const REFETCH_MS = 60_000;
+/** Each request continues the reading of the history. */
+const WHILE_READING_MS = 100;
+
+function queryOf(actor: Actor, period: RangeChoice) {
+  const window = chosenWindow(period, Date.now());
+  return { ...actor, ...(window && { from: isoOf(window.from) }), ...(period.own && { to: isoOf(period.own.to) }) };
+}
+
+export function useActivity(actor: Actor, period: RangeChoice) {
+  return useQuery<Activity, ApiError>({
+    queryKey: ['activity', actor, period],
+    queryFn: ({ signal }) => getJson<Activity>(paths.activity(queryOf(actor, period)), signal),
+    refetchInterval: REFETCH_MS,
+  });
+}
+
+export function useUnusual(actor: Actor, period: RangeChoice) {
+  return useQuery<UnusualList, ApiError>({
+    queryKey: ['unusual', actor, period],
+    queryFn: ({ signal }) => getJson<UnusualList>(paths.unusual({ ...queryOf(actor, period), limit: 1000 }), signal),
+    refetchInterval: ({ state }) =>
+      state.status === 'success' && state.data?.isComplete === false ? WHILE_READING_MS : REFETCH_MS,
+  });
+}

@@ -1,0 +1,48 @@
+import { useEffect } from 'react';
+import { Link, useParams, useSearchParams } from 'react-router';
+import { ActivityPanels } from '../behaviour/activityPanels.tsx';
+import { activityTexts } from '../behaviour/texts.ts';
+import { UnusualPanel } from '../behaviour/unusualPanel.tsx';
+import { ExpiryTag } from '../shared/certificates/expiryTag.tsx';
+import { useCertificates } from '../shared/certificates/useCertificates.ts';
+import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
+import { certificatesPath, organizationPath } from '../shared/model/paths.ts';
+import { userText } from '../shared/model/userText.ts';
+import { useNow } from '../shared/parts/useNow.ts';
+import { readChoice } from '../shared/range/rangeAddress.ts';
+import { PartialNote } from '../shared/session/partialNote.tsx';
+import './identities.css';
+
+/** `/identities/:msp/:name?range=24h`: what a client did, and what of it is unusual. */
+export function IdentityPage() {
+  const text = activityTexts.useText();
+  const { msp = '', name = '' } = useParams();
+  const [params] = useSearchParams();
+  const now = useNow(60_000);
+  const identity = `${msp}/${name}`;
+  const certificates = useCertificates({ identity }).data?.items ?? [];
+  const shown = { actor: { identity }, period: readChoice(params) };
+  useEffect(() => {
+    document.title = `FTL: ${name}`;
+  }, [name]);
+  return (
+    <div className="behaviour-page" key={identity}>
+      <section className="panel pad page-head">
+        <h1>{userText(name)}</h1>
+        <p className="identity-facts">
+          <Link to={organizationPath(msp)}>{userText(msp)}</Link>
+          {certificates.map((certificate) => (
+            <span key={`${certificate.fingerprint} ${certificate.use}`}>
+              <Link to={certificatesPath(msp)}>{text('certificate')}</Link>{' '}
+              <ExpiryTag certificate={certificate} now={now} />
+            </span>
+          ))}
+          <FollowUpButton subject={{ type: 'identity', id: identity }} />
+        </p>
+        <PartialNote />
+      </section>
+      <UnusualPanel {...shown} />
+      <ActivityPanels {...shown} />
+    </div>
+  );
+}
