@@ -141,6 +141,17 @@ export function contentsSuite(newStore: NewStore): void {
       await expect(store.traces({ field: 'Value>x', withContents: true })).rejects.toThrow('Value>1000');
     });
 
+    it('pages through a search by a field that thousands of contents have', async () => {
+      const others = Array.from({ length: 5000 }, (_, n) => exampleContents(`f${n}`, { Value: 2000 }));
+      const store = await filled([...others, ...CONTENTS]);
+      const query = { field: 'Value>=1000', withContents: true };
+      expect(await found(store, query)).toBe('aa bb');
+      expect(await found(store, { not: { field: query.field }, content: 'Zoe', withContents: true })).toBe('cc');
+      const first = await store.traces({ ...query, limit: 1 });
+      const second = await store.traces({ ...query, limit: 1, cursor: first.next ?? '' });
+      expect([first.items, second.items, second.next]).toMatchObject([[keyOf('bb')], [keyOf('aa')], null]);
+    });
+
     it('does not search contents unless the query allows it', async () => {
       const store = await filled();
       expect(await found(store, { text: 'Zoe' })).toBe('');
