@@ -1,6 +1,7 @@
 import type { Request } from 'express';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { unknownNames } from '../names/knownNames.ts';
 import { NOTICE_HEADER_DESCRIPTION, setNoticeHeader } from '../names/nameNotices.ts';
@@ -49,15 +50,15 @@ ${NOTICE_HEADER_DESCRIPTION} The stream sends matching transactions once the nam
   query: LiveQuery,
   headers: { 'Last-Event-ID': 'Last revision received' },
   answer: { mediaType: 'text/event-stream', description: 'The stream', example: EXAMPLE },
-  problems: ['invalid_request', 'too_many_listeners', 'shutting_down'],
+  problems: ['invalid_request', 'forbidden', 'too_many_listeners', 'shutting_down'],
   exampleQuery: 'channel=mychannel&state=invalid',
   async handle(
     { query, request },
-    { feed, store }: RequestContext & { readonly feed: Pick<LiveFeed, 'join'> },
+    { feed, store, contents }: RequestContext & ContentsContext & { readonly feed: Pick<LiveFeed, 'join'> },
     response,
   ) {
     const { after = null, events = ['trace', 'block'], ...parameters } = query;
-    const conditions = await readTraceQuery(store, parameters);
+    const conditions = await readTraceQuery(store, parameters, contents);
     const seen = lastEventId(request) ?? after;
     setNoticeHeader(response, await unknownNames(store, conditions), query.strict);
     if (request.method === 'HEAD') {

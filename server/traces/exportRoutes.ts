@@ -6,12 +6,14 @@ import { offsetOf, offsetText, timeZoneNamed } from '#base/timeZone.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { CSV_HEADING, csvRow } from '#trace/traceCsv.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { contentsNotices } from './contentsNotices.ts';
 import { issueMessage } from '../http/issueTexts.ts';
 import { SUMMARY_EXAMPLE } from './examples.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { NOTICE_HEADER_DESCRIPTION, setNoticeHeader } from '../names/nameNotices.ts';
 import { NoInput } from '../http/noInput.ts';
-import { rawOperation } from '../http/operation.ts';
+import { rawOperation, type RequestContext } from '../http/operation.ts';
 import { TraceListQuery } from './schemas.ts';
 import { readTraceQuery } from './traceConditions.ts';
 
@@ -86,16 +88,18 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
       description: 'All matching transactions',
       example: `${heading.trimStart()}${line(SUMMARY_EXAMPLE)}`,
     },
-    problems: ['invalid_request', 'incident_not_found'],
+    problems: ['invalid_request', 'forbidden', 'incident_not_found'],
     exampleQuery: 'hasProblem=true',
-    async handle({ query, request }, { store }, response) {
+    async handle({ query, request }, { store, contents }: RequestContext & ContentsContext, response) {
       const { timeZone = 'UTC', ...conditions } = query;
-      const asked = await readTraceQuery(store, conditions);
+      const asked = await readTraceQuery(store, conditions, contents);
       const pages = allTraces(store, asked);
       // Errors of the first page can still be reported as a problem document.
       const opened = await pages.next();
       const first = opened.done === true ? [] : opened.value;
-      setNoticeHeader(response, await unknownNamesOfSearch(store, asked, first.length === 0), query.strict);
+      const isEmpty = first.length === 0;
+      setNoticeHeader(response, await contentsNotices(store, asked, { isAllowed: contents.isAllowed, isEmpty }), false);
+      setNoticeHeader(response, await unknownNamesOfSearch(store, asked, isEmpty), query.strict);
       response
         .status(200)
         .attachment(`transactions-${fileTime(Date.now(), timeZone)}.${extension}`)

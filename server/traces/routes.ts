@@ -1,5 +1,7 @@
 import { SpanList } from '#trace/spans/span.ts';
 import type { Trace as TraceDocument } from '#trace/trace.ts';
+import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { contentsNotices } from './contentsNotices.ts';
 import { withIncidents } from '../incidents/findIncidents.ts';
 import { RECORD_EXAMPLE, SPAN_EXAMPLE, SUMMARY_EXAMPLE, TRACE_EXAMPLE } from './examples.ts';
 import { given } from '../http/given.ts';
@@ -7,7 +9,7 @@ import { INCIDENT_OF_TRACE_EXAMPLE } from '../incidents/examples.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { noticesOf } from '../names/nameNotices.ts';
 import { NoInput } from '../http/noInput.ts';
-import { jsonOperation } from '../http/operation.ts';
+import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import {
   MOST_COUNTED,
   RecordList,
@@ -34,7 +36,9 @@ export const searchTraces = jsonOperation({
 
 All conditions must hold. Of several values of one condition, any may match: \`code=MVCC_READ_CONFLICT,PHANTOM_READ_CONFLICT\`. The prefix \`not.\` excludes values: \`not.code=VALID\`.
 
-A channel, chaincode, function, participant or organisation that no record contains matches nothing, and \`notices\` of the first page lists the known ones.`,
+A channel, chaincode, function, participant or organisation that no record contains matches nothing, and \`notices\` of the first page lists the known ones.
+
+For a user with the right to see contents, the words of \`text\` are also searched in them. \`notices\` says if a condition on contents could not be tested.`,
   params: NoInput,
   query: TraceListQuery,
   answer: {
@@ -43,14 +47,21 @@ A channel, chaincode, function, participant or organisation that no record conta
     description: 'A page of transactions',
     example: { items: [SUMMARY_EXAMPLE], next: null },
   },
-  problems: ['invalid_request', 'incident_not_found'],
+  problems: ['invalid_request', 'forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel&code=VALID&limit=20',
-  async handle({ query: { count: isCounted = false, ...query } }, { store }) {
-    const asked = await readTraceQuery(store, query);
+  async handle(
+    { query: { count: isCounted = false, ...query } },
+    { store, contents }: RequestContext & ContentsContext,
+  ) {
+    const asked = await readTraceQuery(store, query, contents);
     const found = await store.traces(asked);
     const isEmpty = found.items.length === 0;
     const unknown = asked.cursor === undefined ? await unknownNamesOfSearch(store, asked, isEmpty) : [];
-    const page = { ...found, ...noticesOf(unknown, query.strict) };
+    const { isAllowed } = contents;
+    const ofContents = asked.cursor === undefined ? await contentsNotices(store, asked, { isAllowed, isEmpty }) : [];
+    // A word that looks like a field may be a key, so it is no error.
+    noticesOf([...unknown, ...ofContents.filter(({ path }) => path !== 'text')], query.strict);
+    const page = { ...found, ...noticesOf([...unknown, ...ofContents], false) };
     if (!isCounted) {
       return { body: page };
     }

@@ -29,7 +29,8 @@ export async function readTraceQuery(
   contents?: ContentsSearch,
 ): Promise<TraceQuery> {
   const named = await completeNames(store, traceQueryOf(parameters));
-  const query = (await contents?.search(store, named)) ?? named;
+  const { withContents } = (await contents?.search(store, named)) ?? {};
+  const query = withContents === true ? { ...named, withContents } : named;
   if (incident === undefined) {
     return query;
   }

@@ -44,7 +44,10 @@ export function NothingFound({ text, isUnknownError, onShowAll }: Props) {
           <Link to={tracePath(undefined, txId)}>{words('openAnyway')}</Link>
         </p>
       ) : (
-        <p>{words('noneHint')}</p>
+        <>
+          <p>{words('noneHint')}</p>
+          {parseQuery(text).filter.text !== undefined && <p>{words('contentsHint')}</p>}
+        </>
       )}
       <Elsewhere wanted={txId ?? wantedName(text)} />
       <OutsideRange text={text} />
