@@ -11,6 +11,7 @@ import { MovableCollector } from './collecting/movableCollector.ts';
 import { evidenceExport } from './evidence/evidenceExport.ts';
 import { type OtlpExport, startOtlpExport } from './otlpExport/otlpExport.ts';
 import { monitoringOptions } from './serving/monitoringOptions.ts';
+import { readRuleFile } from './serving/ruleFile.ts';
 import {
   hasSources,
   isReadOnlyFile,
@@ -129,6 +130,7 @@ export async function startNetwork(
       storeFailure,
       networkWarnings: warnings,
       monitoring: monitoringOptions(options, logger, name),
+      rules: options.rules === '' ? [] : readRuleFile(options.rules),
       evidence: evidenceExport(options, logger),
       metricsRegistry: registry,
     }),

@@ -1,13 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { INCIDENT_ALERT_NAMES } from '#server/monitoring/alerts/incidentAlerts.ts';
 import { OWN_ALERT_NAMES } from '#server/monitoring/alerts/ownAlerts.ts';
+import { RULE_ALERT_NAME } from '#server/monitoring/alerts/ruleAlerts.ts';
 import { ALERTS } from '#test/kit/monitoring/ruleFiles.ts';
 
 /** `docs/reference/alerts.md`: severities from the rules, meanings from the runbooks. */
 export function alertsPage(): string {
   const severities = new Map(ALERTS.map(({ alert, labels }) => [alert, labels?.['severity'] ?? '']));
   const rows = ALERTS.map(({ alert }) => `| ${linkTo(alert)} | ${severities.get(alert)} | ${meaningOf(alert)} |`);
-  const own = [...INCIDENT_ALERT_NAMES, ...OWN_ALERT_NAMES].map((name) => `| ${linkTo(name)} | ${meaningOf(name)} |`);
+  const own = [...INCIDENT_ALERT_NAMES, RULE_ALERT_NAME, ...OWN_ALERT_NAMES].map(
+    (name) => `| ${linkTo(name)} | ${meaningOf(name)} |`,
+  );
   return `<!-- Made by \`npm run docs\` from grafana/prometheus/rules and docs/runbooks; a test proves it current. -->
 # Alerts
 
@@ -19,7 +22,7 @@ ${rows.join('\n')}
 
 ## Without Prometheus
 
-FTL raises the [alerts of incidents](../operate/monitoring.md#alerts-of-incidents) itself, and can send them. It raises the others if it scrapes the nodes, and only shows them.
+FTL raises the [alerts of incidents](../operate/monitoring.md#alerts-of-incidents) and of [own rules](../audit/rules.md#alerts) itself, and can send them. It raises the others if it scrapes the nodes, and only shows them.
 
 | alert | fires when |
 | --- | --- |

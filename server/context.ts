@@ -8,6 +8,7 @@ import type { JournalContext } from './journal/journal.ts';
 import type { LiveFeed } from './live/liveFeed.ts';
 import type { MonitoringContext } from './monitoring/monitoring.ts';
 import type { ServerOptions } from './options.ts';
+import type { RulesContext } from './rules/ownRules.ts';
 
 /** What all networks of a server share. */
 export interface ServerContext {
@@ -23,6 +24,6 @@ export interface ServerContext {
 }
 
 /** All that the handlers of one network may need. It contains nothing but what the user of the request may see. */
-export interface ApiContext extends ServerContext, JournalContext, MonitoringContext {
+export interface ApiContext extends ServerContext, JournalContext, MonitoringContext, RulesContext {
   readonly feed: Pick<LiveFeed, 'join'>;
 }

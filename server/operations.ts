@@ -46,6 +46,7 @@ import {
   registerSeen,
   removeRegisterItems,
 } from './register/routes.ts';
+import { addRule, listRules, previewRule, removeRule } from './rules/routes.ts';
 import { healthz, metrics, version } from './service/routes.ts';
 import { changeOwnPassword, createFirstAccount, getSession, signIn, signOut } from './access/routes/signIn.ts';
 import { endSessions, listSessions } from './access/routes/sessions.ts';
@@ -98,6 +99,10 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   registerSeen,
   removeRegisterItems,
   listRegisterChanges,
+  listRules,
+  previewRule,
+  addRule,
+  removeRule,
   listOpenFindings,
   listAcknowledgements,
   addAcknowledgement,

@@ -12,6 +12,7 @@ import type { TlsOptions } from './http/transport/serverCertificate.ts';
 import type { Demonstration } from './incidents/demonstration.ts';
 import type { LiveOptions } from './live/options.ts';
 import type { MonitoringOptions } from './monitoring/monitoring.ts';
+import type { FileRule } from './rules/savedRules.ts';
 import type { TraceMetricsOptions } from './traceMetrics/traceMetrics.ts';
 
 /** Dependencies of the server. The caller closes them. */
@@ -23,7 +24,7 @@ export interface ServerModules {
 /** Options that each network has for itself. */
 export type NetworkServerOptions = Pick<
   ServerOptions,
-  'metricsRegistry' | 'storeFailure' | 'networkWarnings' | 'live' | 'monitoring' | 'traceMetrics' | 'evidence'
+  'metricsRegistry' | 'storeFailure' | 'networkWarnings' | 'live' | 'monitoring' | 'traceMetrics' | 'evidence' | 'rules'
 >;
 
 export interface ServerOptions extends HealthOptions {
@@ -63,6 +64,8 @@ export interface ServerOptions extends HealthOptions {
   readonly live?: Partial<LiveOptions>;
   /** Operations services of the nodes, Prometheus and Alertmanager. */
   readonly monitoring?: MonitoringOptions;
+  /** Own rules besides those that users save. */
+  readonly rules?: readonly FileRule[];
   /** Exports transactions with their proofs. Without it, the server refuses such requests. */
   readonly evidence?: EvidenceExport;
   /** Options of the metrics about traces; `off` disables them. */

@@ -124,6 +124,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'traces',
   'keys',
   'differences',
+  'rules',
   'decisions',
   'evidence',
   'behaviour',

@@ -48,6 +48,12 @@ export const MONITORING_OPTIONS = {
     secret: true,
     meaning: '`Authorization` header for Prometheus and Alertmanager, such as `Bearer …`.',
   }),
+  rules: option({
+    type: z.string(),
+    fallback: '',
+    placeholder: '<file>',
+    meaning: 'YAML file with own rules: searches whose matches become findings and alerts.',
+  }),
   alertPush: option({
     type: z.array(HttpUrl),
     fallback: [],

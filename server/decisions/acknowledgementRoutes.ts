@@ -9,8 +9,7 @@ import {
   type AcknowledgementEntry,
 } from '../journal/acknowledgements.ts';
 import { By, Decider, DecidedBy, deciderOf, Note, requireSeen, Seen } from '../journal/decisionSchemas.ts';
-import type { JournalContext } from '../journal/journal.ts';
-import { requireSubject } from './existingSubject.ts';
+import { type DecisionContext, requireShown, requireSubject } from './existingSubject.ts';
 import { FindingSubject, textOfSubject } from '../journal/subjects.ts';
 import { requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
@@ -89,9 +88,10 @@ export const listAcknowledgements = jsonOperation({
     example: { decider: { mayDecide: true, name: null }, items: [EXAMPLE] },
   },
   problems: ['invalid_request'],
-  async handle({ query: { txId }, principal }, { journal }: JournalContext) {
+  async handle({ query: { txId }, principal }, { journal, rules }: DecisionContext) {
+    const isShown = await rules.shownSubjects(principal);
     const all = [...(await journal.state(ACKNOWLEDGEMENTS)).values()].filter(
-      ({ subject }) => txId === undefined || subject.type !== 'finding' || subject.txId === txId,
+      ({ subject }) => isShown(subject) && (txId === undefined || subject.type !== 'finding' || subject.txId === txId),
     );
     const items = all.toSorted((a, b) => (latest(a) < latest(b) ? 1 : -1)).slice(0, MOST);
     return { body: { decider: deciderOf(principal), items: items.map(itemOf) } };
@@ -131,14 +131,16 @@ export const addAcknowledgement = jsonOperation({
     'body_not_json',
     'decision_not_saved',
   ],
-  async handle({ body, principal }, { store, journal }: JournalContext) {
+  async handle({ body, principal }, context: DecisionContext) {
+    const { store, journal } = context;
     requireOperator(principal, TEXTS.recordDecisions());
     const { subject, acknowledged = true, until, note, by, seen } = body;
+    await requireShown(context, principal, subject);
     const text = textOfSubject(subject);
     const known = (await journal.state(ACKNOWLEDGEMENTS)).get(text);
     requireSeen(known?.history, seen);
     if (acknowledged) {
-      await requireSubject(store, journal, subject);
+      await requireSubject(context, principal, subject);
     } else if ((known?.valid.length ?? 0) === 0) {
       throw new ApiProblem('nothing_acknowledged');
     }
@@ -148,6 +150,7 @@ export const addAcknowledgement = jsonOperation({
       ...(note !== undefined && { note }),
     };
     await journal.add(principal, { by, kind: ACKNOWLEDGEMENT, subject: text, content });
+    context.rules.invalidate();
     const after = (await journal.state(ACKNOWLEDGEMENTS)).get(text);
     return { body: itemOf(after ?? { subject, valid: [], history: [] }) };
   },

@@ -1,9 +1,11 @@
-import type { UserStore } from '#store/traceStore.ts';
+import { ruleIdOf } from '#trace/rules/ruleFindings.ts';
 import { shownIncidents } from '#trace/incidents/shownIncidents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { requireIncident } from '../incidents/findIncidents.ts';
 import { ApiProblem } from '../http/problems.ts';
-import type { Journal } from '../journal/journal.ts';
+import type { Principal } from '../http/principal.ts';
+import type { JournalContext } from '../journal/journal.ts';
+import type { RulesContext } from '../rules/ownRules.ts';
 import { networkFindings } from '../register/networkFindings.ts';
 import type { Subject } from '../journal/subjects.ts';
 
@@ -11,14 +13,30 @@ const TEXTS = defineTexts('existingSubject', {
   noTransaction: ['No collected record mentions this transaction.', '已收集的记录均未提到这笔交易。'],
   noFinding: ['The transaction has no finding {code}.', '该交易没有问题 {code}。'],
   noParticipant: ['No collected record mentions this node or client.', '已收集的记录均未提到该节点或客户端。'],
+  noRuleFinding: ['No rule that you may see has a finding with this ID.', '您可查看的规则中没有具有此 ID 的问题。'],
   noNetworkFinding: ['There is no finding about the network with this ID.', '没有具有此 ID 的网络问题。'],
 });
+
+export type DecisionContext = JournalContext & RulesContext;
+
+const noRuleFinding = () => new ApiProblem('finding_not_found', { detail: TEXTS.noRuleFinding() });
+
+/** Comes before all that looks at earlier decisions. @throws ApiProblem `finding_not_found` for a finding of a rule that is hidden */
+export async function requireShown({ rules }: RulesContext, principal: Principal, subject: Subject): Promise<void> {
+  if (!(await rules.shownSubjects(principal))(subject)) {
+    throw noRuleFinding();
+  }
+}
 
 /**
  * Checks that the store knows what a decision is about, so that no typing error is kept for ever.
  * @throws ApiProblem `trace_not_found`, `node_not_found`, `finding_not_found`, `incident_not_found`
  */
-export async function requireSubject(store: UserStore, journal: Journal, subject: Subject): Promise<void> {
+export async function requireSubject(
+  { store, journal, rules }: DecisionContext,
+  principal: Principal,
+  subject: Subject,
+): Promise<void> {
   switch (subject.type) {
     case 'transaction':
     case 'finding': {
@@ -60,6 +78,13 @@ export async function requireSubject(store: UserStore, journal: Journal, subject
     case 'incident':
       requireIncident(await shownIncidents(store), subject.id);
       return;
+    case 'rule_finding': {
+      const state = (await rules.states(principal)).find(({ rule }) => rule.id === ruleIdOf(subject.id));
+      if (state?.result?.findings.some(({ id }) => id === subject.id) !== true) {
+        throw noRuleFinding();
+      }
+      return;
+    }
     case 'finding_kind':
   }
 }

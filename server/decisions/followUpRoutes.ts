@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { BYTE_ORDER_MARK, csvLine } from '#base/csvLine.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { By, Decider, DecidedBy, deciderOf, Note, requireSeen, Seen } from '../journal/decisionSchemas.ts';
-import { requireSubject } from './existingSubject.ts';
+import { type DecisionContext, requireShown, requireSubject } from './existingSubject.ts';
 import {
   FOLLOW_UP,
   FOLLOW_UP_STATES,
@@ -11,9 +11,8 @@ import {
   type FollowUpContent,
   type FollowUpEntry,
 } from '../journal/followUps.ts';
-import type { Journal, JournalContext } from '../journal/journal.ts';
 import { Subject, textOfSubject } from '../journal/subjects.ts';
-import { requireOperator } from '../http/principal.ts';
+import { type Principal, requireOperator } from '../http/principal.ts';
 import { NoInput } from '../http/noInput.ts';
 import { type Frozen, jsonOperation, rawOperation } from '../http/operation.ts';
 
@@ -70,8 +69,8 @@ export const listFollowUps = jsonOperation({
   },
   problems: ['invalid_request'],
   exampleQuery: 'state=open,in_progress',
-  async handle({ query: { state }, principal }, { journal }: JournalContext) {
-    return { body: { decider: deciderOf(principal), items: await followUps(journal, state) } };
+  async handle({ query: { state }, principal }, context: DecisionContext) {
+    return { body: { decider: deciderOf(principal), items: await followUps(context, principal, state) } };
   },
 });
 
@@ -102,14 +101,16 @@ export const addFollowUp = jsonOperation({
     'body_not_json',
     'decision_not_saved',
   ],
-  async handle({ body: { subject, state, note, by, seen }, principal }, { store, journal }: JournalContext) {
+  async handle({ body: { subject, state, note, by, seen }, principal }, context: DecisionContext) {
+    const { journal } = context;
     requireOperator(principal, TEXTS.recordDecisions());
+    await requireShown(context, principal, subject);
     const text = textOfSubject(subject);
     const known = (await journal.state(FOLLOW_UPS)).get(text);
     requireSeen(known?.history, seen);
     // Retention may have deleted what is on the list already.
     if (known === undefined) {
-      await requireSubject(store, journal, subject);
+      await requireSubject(context, principal, subject);
     }
     const content: FollowUpContent = {
       state: state ?? known?.history.at(-1)?.state ?? 'open',
@@ -152,8 +153,8 @@ export const exportFollowUps = rawOperation({
   answer: { mediaType: 'text/csv', description: 'The follow-up list', example: HEADING.trimStart() + linesOf(EXAMPLE) },
   problems: ['invalid_request'],
   exampleQuery: 'state=open,in_progress',
-  async handle({ query: { state } }, { journal }: JournalContext, response) {
-    const items = await followUps(journal, state);
+  async handle({ query: { state }, principal }, context: DecisionContext, response) {
+    const items = await followUps(context, principal, state);
     const time = new Date().toISOString().replaceAll(/\.\d+|[-:]/g, '');
     response
       .status(200)
@@ -164,12 +165,14 @@ export const exportFollowUps = rawOperation({
 });
 
 async function followUps(
-  journal: Journal,
+  { journal, rules }: DecisionContext,
+  principal: Principal,
   states: readonly (typeof FOLLOW_UP_STATES)[number][] = FOLLOW_UP_STATES,
 ): Promise<FollowUp[]> {
   const items = [...(await journal.state(FOLLOW_UPS)).values()].map(itemOf);
+  const isShown = await rules.shownSubjects(principal);
   return items
-    .filter(({ state }) => states.includes(state))
+    .filter(({ subject, state }) => isShown(subject) && states.includes(state))
     .toSorted((a, b) => (latest(a) === latest(b) ? 0 : latest(a) < latest(b) ? 1 : -1));
 }
 

@@ -4,7 +4,7 @@ import type { Registry } from 'prom-client';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { ApiContext, ServerContext } from '../context.ts';
 import { VisibleStore } from '#store/visible/visibleStore.ts';
-import type { Visibility } from '#trace/visibility.ts';
+import { isBound, type Visibility } from '#trace/visibility.ts';
 import { createBacklogMetrics } from '../health/backlogMetrics.ts';
 import { Journal } from '../journal/journal.ts';
 import { LiveFeed } from '../live/liveFeed.ts';
@@ -16,6 +16,7 @@ import { visibleDecisions } from '../visibility/visibleDecisions.ts';
 import { visibleMonitoring } from '../visibility/visibleMonitoring.ts';
 import { LIVE } from '../live/options.ts';
 import type { NetworkServerOptions, ServerModules } from '../options.ts';
+import { OwnRules } from '../rules/ownRules.ts';
 import { TraceMetrics } from '../traceMetrics/traceMetrics.ts';
 import { FigureCache } from './figureCache.ts';
 import { type RangeName, readFigures } from './figures.ts';
@@ -62,17 +63,20 @@ export class NetworkApi implements SeenNetwork {
     const changes = new StoreChanges(store, live.batch);
     const { traceMetrics: how = {} } = options;
     const traceMetrics = how === 'off' ? null : new TraceMetrics(how, { store, changes, logger, registry });
+    const journal = new Journal(store);
+    const storeFor = (scope: Visibility) => (isBound(scope) ? this.seenBy(scope).context.store : store);
+    const rules = new OwnRules(options.rules ?? [], { store, journal, storeFor, logger });
     const monitoring = new Monitoring(options.monitoring ?? {}, {
       logger,
       registry,
       store,
+      ruleAlerts: () => rules.alertsToSend(),
       isRunning: () => (server.options.demonstration?.phase() ?? 'running') === 'running',
     });
     const all = { ...server.options, ...options };
-    const journal = new Journal(store);
-    const looks = looksAt({ store, journal, logger, monitoring, options: all, limits });
+    const looks = looksAt({ store, journal, rules, logger, monitoring, options: all, limits });
     const feed = new LiveFeed(live, { store, changes, looks, logger, metrics });
-    this.context = { ...server, store, journal, logger, feed, metrics, monitoring, options: all };
+    this.context = { ...server, store, journal, rules, logger, feed, metrics, monitoring, options: all };
     this.#store = store;
     this.#feed = feed;
     this.#monitoring = monitoring;

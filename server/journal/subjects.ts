@@ -30,6 +30,9 @@ export const FindingSubject = z.discriminatedUnion('type', [
     .strictObject({ type: z.literal('network_finding'), id: Name.describe('As in `/network-findings`') })
     .describe('A finding about the network'),
   z.strictObject({ type: z.literal('incident'), id: Name.describe('As in `/incidents`') }).describe('An incident'),
+  z
+    .strictObject({ type: z.literal('rule_finding'), id: Name.describe('As in `/rules`') })
+    .describe('A finding of an own rule'),
 ]);
 export const Subject = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('transaction'), ...transaction }),
@@ -47,6 +50,7 @@ const FIELDS = {
   finding_kind: ['code'],
   network_finding: ['id'],
   incident: ['id'],
+  rule_finding: ['id'],
 } as const satisfies Record<Subject['type'], readonly string[]>;
 
 /** The subject as the journal has it: `finding/mvcc_conflict/mychannel/be8ab01d…`. Equal subjects have equal texts. */

@@ -7,12 +7,14 @@ import type { Journal } from '../journal/journal.ts';
 import { activeAlerts } from '../monitoring/alerts/activeAlerts.ts';
 import type { MonitoringView } from '../monitoring/monitoring.ts';
 import type { ServerLimits } from '../http/limits.ts';
+import type { OwnRules } from '../rules/ownRules.ts';
 import type { Notice } from './eventNames.ts';
 import type { Look } from './notices.ts';
 
 interface Looked {
   readonly store: UserStore;
   readonly journal: Journal;
+  readonly rules: Pick<OwnRules, 'alerts'>;
   readonly logger: Logger;
   readonly monitoring: MonitoringView;
   readonly options: HealthOptions & { readonly demonstration?: Demonstration };
@@ -37,7 +39,8 @@ export function looksAt(modules: Looked): Readonly<Record<Notice, Look>> {
       return JSON.stringify([known, states, [...nodes], [...minuteAgo], [...changes]], withoutTimes);
     },
     async alerts() {
-      return JSON.stringify([await activeAlerts(modules), monitoring.push?.states()]);
+      const ofRules = await modules.rules.alerts({ contents: true });
+      return JSON.stringify([await activeAlerts(modules), ofRules, monitoring.push?.states()]);
     },
     /** New points come all the time, as long as there is a node to be read. */
     async metrics() {

@@ -6,6 +6,7 @@ import { activeAlerts } from './alerts/activeAlerts.ts';
 import { type Alert as ActiveAlert, sortAlerts } from './alerts/alerts.ts';
 import { type AlertSubject, concerns, subjectOf } from './alerts/alertSubject.ts';
 import { alertOfIncident } from './alerts/incidentAlerts.ts';
+import { type RuleAlertsContext, withRuleAlerts } from './alerts/ruleAlerts.ts';
 import { nodeRefsOf } from './metricsSource.ts';
 import { hasRole, requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
@@ -34,7 +35,7 @@ export const listAlerts = jsonOperation({
   tag: 'monitoring',
   summary: 'Active alerts, the most severe first',
   description:
-    'One alert for each open incident, and the alerts of rules: from Alertmanager, else from Prometheus, else from built-in rules (a node is unreachable, unhealthy, or behind in height). If a rule reports the same fault as an incident, its alert has the ID in `incident` and stands for both.',
+    'One alert for each open incident and for each own rule with new findings, and the alerts of rules: from Alertmanager, else from Prometheus, else from built-in rules (a node is unreachable, unhealthy, or behind in height). If a rule reports the same fault as an incident, its alert has the ID in `incident` and stands for both.',
   params: NoInput,
   query: AlertQuery,
   answer: {
@@ -45,10 +46,13 @@ export const listAlerts = jsonOperation({
   },
   problems: ['invalid_request', 'monitoring_unavailable'],
   exampleQuery: 'node=Org1MSP/peer0.org1.example.com',
-  async handle({ query: { node, state, strict }, principal }, context: MonitoringContext) {
+  async handle({ query: { node, state, strict }, principal }, context: MonitoringContext & RuleAlertsContext) {
     const { alerts: source, push } = context.monitoring;
     const { alerts, trouble } = await (state === 'ended' ? endedAlerts(context) : activeAlerts(context));
-    const all = await withSubjects(state === 'ended' ? alerts : sortAlerts(alerts), context);
+    const all = await withSubjects(
+      state === 'ended' ? alerts : sortAlerts(withRuleAlerts(alerts, await context.rules.alerts(principal))),
+      context,
+    );
     const found = node === undefined ? all : all.filter((alert) => concerns(alert, node));
     const unknown = node !== undefined && found.length === 0 ? await unknownNode(node, context) : [];
     return {

@@ -7,6 +7,7 @@ import type { RequestContext } from '../http/operation.ts';
 import type { AlertSource } from './alerts/alerts.ts';
 import { alertmanagerAlerts, prometheusAlerts } from './alerts/alertSources.ts';
 import { createIncidentGauge } from './alerts/incidentMetric.ts';
+import type { RuleAlert } from './alerts/ruleAlerts.ts';
 import type { ClientTls } from './nodes/ask.ts';
 import type { Heights } from './heights.ts';
 import { LogSpecFolder, InMemoryLogSpecs } from './logSpecs/savedLogSpecs.ts';
@@ -55,6 +56,8 @@ export interface MonitoringModules {
   readonly registry: Registry;
   /** Receives the records of probes, and has the incidents. */
   readonly store?: TraceStore;
+  /** The alerts of own rules, which are sent with those of incidents. */
+  readonly ruleAlerts?: () => readonly RuleAlert[];
   /** False while FTL itself starts or stops the network. */
   readonly isRunning?: (() => boolean) | undefined;
 }
@@ -79,7 +82,7 @@ export class Monitoring {
   readonly #scraper: Scraper | null;
   readonly #probes: NodeProbes | null;
 
-  constructor(options: MonitoringOptions, { logger, registry, store, isRunning }: MonitoringModules) {
+  constructor(options: MonitoringOptions, { logger, registry, store, isRunning, ruleAlerts }: MonitoringModules) {
     const { tls, nodeMs = NODE_MS, prometheus, alertmanager, authorization, logSpecFolder } = options;
     // Several lists may contain the same node.
     const targets = (): readonly NodeTarget[] => uniqueTargets(options.targets?.() ?? []);
@@ -101,7 +104,8 @@ export class Monitoring {
     if (store !== undefined) {
       const incidents = () => readIncidents(store);
       createIncidentGauge(registry, incidents);
-      this.push = options.push === undefined ? null : new AlertPush(options.push, { incidents, logger, registry });
+      this.push =
+        options.push === undefined ? null : new AlertPush(options.push, { incidents, ruleAlerts, logger, registry });
     }
     if (asked === null) {
       const own = alertmanager === undefined ? this.#ownAlerts(options) : null;

@@ -213,6 +213,17 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     needs: 'operator',
   },
   listRegisterChanges: get(`${API}/register/changes`),
+  listRules: get(`${API}/rules`),
+  previewRule: get(`${API}/rules/preview?search=state:failed`, `${API}/rules/preview?moreThan=1`),
+  // Each user after the first finds the name taken, unless the rule is hidden from them.
+  addRule: {
+    calls: [
+      { path: `${API}/rules`, body: { name: 'Failed', search: 'state:failed', severity: 'info', includesPast: true } },
+    ],
+    needs: 'operator',
+    others: [400],
+  },
+  removeRule: { calls: [{ path: `${API}/rules/removals`, body: { id: 'none' } }], needs: 'operator', others: [404] },
   listOpenFindings: get(`${API}/open-findings`),
   listAcknowledgements: get(`${API}/acknowledgements`),
   addAcknowledgement: {
@@ -320,6 +331,7 @@ beforeAll(async () => {
     await post('/follow-ups', { subject: subject(PRIVATE), note }),
     await post('/follow-ups', { subject: { type: 'identity', id: spy.id }, note }),
     await post('/acknowledgements', { subject: { type: 'finding_kind', code: 'mvcc_conflict' }, note }),
+    await post('/rules', { name: note, search: 'function:SecretFunction', severity: 'info', includesPast: true }),
     await post('/register', {
       items: [
         { kind: 'identity', name: spy.id },

@@ -2,6 +2,8 @@ import type { FindingCode } from '#trace/findings/codes.ts';
 import { isDeepStrictEqual } from 'node:util';
 import type { JournalEntry } from '#store/journal.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
+import { maySeeRule } from '#trace/rules/rule.ts';
+import { ruleIdOf } from '#trace/rules/ruleFindings.ts';
 import { approximateTime, formatTime } from '#base/timestamps.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
@@ -18,6 +20,7 @@ import { networkFindings } from '../register/networkFindings.ts';
 import { readActivity } from '../register/readActivity.ts';
 import { ADDED, type ChangeContent, type RegisterItem, registerKey, REMOVED } from '../register/register.ts';
 import { allSeen } from '../register/seen.ts';
+import { SAVED_RULES } from '../rules/savedRules.ts';
 
 const TEXTS = defineTexts('visibleDecisions', {
   notVisible: [
@@ -107,6 +110,7 @@ class SeenSubjects {
   #items: Promise<ReadonlySet<string>> | null = null;
   #findings: Promise<ReadonlySet<string>> | null = null;
   #incidents: Promise<ReadonlySet<string>> | null = null;
+  #rules: Promise<ReadonlySet<string>> | null = null;
   #identities: Promise<ReadonlySet<string>> | null = null;
 
   constructor(visibility: Visibility, store: UserStore, whole: Pick<UserStore, 'journal'>) {
@@ -118,6 +122,9 @@ class SeenSubjects {
   async has(subject: Exclude<Subject, { txId: string } | { type: 'finding_kind' }>): Promise<boolean> {
     if (subject.type === 'identity') {
       return this.#isOwn(mspIdOf(subject.id)) || (await (this.#identities ??= this.#readIdentities())).has(subject.id);
+    }
+    if (subject.type === 'rule_finding') {
+      return (await (this.#rules ??= this.#readRules())).has(ruleIdOf(subject.id));
     }
     if (subject.type === 'incident') {
       return (await (this.#incidents ??= this.#readIncidents())).has(subject.id);
@@ -183,6 +190,16 @@ class SeenSubjects {
   async #readIdentities(): Promise<ReadonlySet<string>> {
     const [nodes, { participants }] = await Promise.all([this.#store.nodes(), this.#store.activity()]);
     return new Set([...nodes, ...participants].map(({ id }) => id));
+  }
+
+  /** The right to see contents is not part of a visibility, so the routes check it. */
+  async #readRules(): Promise<ReadonlySet<string>> {
+    const journal: UserStore['journal'] = (after, options) => this.#whole.journal(after, options);
+    const saved = await new Journal({ journal, addToJournal: (entry) => this.#store.addToJournal(entry) }).state(
+      SAVED_RULES,
+    );
+    const viewer = { visibility: this.#visibility, contents: true };
+    return new Set([...saved].flatMap(([id, { rule }]) => (maySeeRule(viewer, rule) ? [id] : [])));
   }
 
   async #readIncidents(): Promise<ReadonlySet<string>> {

@@ -49,6 +49,7 @@ const ADDRESSES: Readonly<Record<string, (example: Example) => string>> = {
   '/channels': () => '/channels',
   '/channels/:channel': () => '/channels/mychannel',
   '/findings': () => '/findings',
+  '/rules': () => '/rules?search=state:failed',
   '/follow-up': () => '/follow-up',
   '/alerts': () => '/alerts',
   '/runbooks/:name': () => '/runbooks/FtlPeerDown',

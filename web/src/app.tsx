@@ -57,6 +57,7 @@ const IncidentPage = page(async () => (await import('./incidents/incidentPage.ts
 const IncidentReportPage = page(async () => (await import('./incidents/incidentReportPage.tsx')).IncidentReportPage);
 const ChecksPage = page(async () => (await import('./findings/checksPage.tsx')).ChecksPage);
 const FindingsPage = page(async () => (await import('./findings/findingsPage.tsx')).FindingsPage);
+const RulesPage = page(async () => (await import('./rules/rulesPage.tsx')).RulesPage);
 const FollowUpPage = page(async () => (await import('./followUp/followUpPage.tsx')).FollowUpPage);
 const ChangesPage = page(async () => (await import('./changes/changesPage.tsx')).ChangesPage);
 const AuditPage = page(async () => (await import('./audit/auditPage.tsx')).AuditPage);
@@ -227,6 +228,7 @@ function NetworkPages() {
               <Route path="/channels" element={<ChannelsPage />} />
               <Route path="/channels/:channel" element={<ChannelPage />} />
               <Route path="/findings" element={<FindingsPage />} />
+              <Route path="/rules" element={<RulesPage />} />
               <Route path="/follow-up" element={<FollowUpPage />} />
               <Route path="/alerts" element={<AlertsPage />} />
               <Route path="/runbooks/:name" element={<RunbookPage />} />

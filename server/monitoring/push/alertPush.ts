@@ -3,6 +3,7 @@ import type { Logger } from 'pino';
 import { Gauge, type Registry } from 'prom-client';
 import type { Incident, IncidentReport } from '#trace/incidents/incident.ts';
 import { describeAsAlert } from '../alerts/incidentAlerts.ts';
+import { RULE_ALERT_NAME, type RuleAlert } from '../alerts/ruleAlerts.ts';
 import { type DestinationOptions, type DestinationState, PushDestination } from './pushDestination.ts';
 import type { PushedAlert } from './pushFormats.ts';
 
@@ -18,15 +19,17 @@ export interface AlertPushOptions extends DestinationOptions {
 
 interface AlertPushModules {
   readonly incidents: () => Promise<IncidentReport>;
+  readonly ruleAlerts?: (() => readonly RuleAlert[]) | undefined;
   readonly logger: Logger;
   readonly registry: Registry;
   readonly now?: () => number;
 }
 
-/** Sends each open incident as an alert, repeats it while it is open, and resolves it when it ends. */
+/** Sends each open incident as an alert, repeats it while it is open, and resolves it when it ends. Alerts of own rules go the same way. */
 export class AlertPush {
   readonly #options: AlertPushOptions;
   readonly #incidents: AlertPushModules['incidents'];
+  readonly #ruleAlerts: () => readonly RuleAlert[];
   readonly #now: () => number;
   readonly #destinations: readonly PushDestination[];
   readonly #stop = new AbortController();
@@ -34,9 +37,13 @@ export class AlertPush {
   #reading: Promise<void> | null = null;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(options: AlertPushOptions, { incidents, logger, registry, now = Date.now }: AlertPushModules) {
+  constructor(
+    options: AlertPushOptions,
+    { incidents, ruleAlerts = () => [], logger, registry, now = Date.now }: AlertPushModules,
+  ) {
     this.#options = options;
     this.#incidents = incidents;
+    this.#ruleAlerts = ruleAlerts;
     this.#now = now;
     const modules = { logger, now, signal: this.#stop.signal };
     this.#destinations = options.urls.map((url) => new PushDestination(url, options, modules));
@@ -98,6 +105,9 @@ export class AlertPush {
     const open = incidents.filter(({ id, to }) => to === null && (isCurrent || this.#firing.has(id)));
     this.#firing = new Set(open.map(({ id }) => id));
     const resolve = (alert: PushedAlert): PushedAlert => {
+      if (alert.labels['alertname'] === RULE_ALERT_NAME) {
+        return { ...alert, endsAt: now };
+      }
       const to = incidents.find(({ id }) => id === alert.labels['incident'])?.to ?? null;
       if (to !== null) {
         return { ...alert, endsAt: Date.parse(to) };
@@ -110,19 +120,18 @@ export class AlertPush {
       };
       return { ...alert, annotations, endsAt: now };
     };
-    const firing = open.map((incident) => this.#alertOf(incident));
+    const firing = [...open.map(alertOfIncident), ...this.#ruleAlerts()].map((alert) => this.#pushed(alert));
     this.#destinations.forEach((destination) => destination.update(firing, resolve));
   }
 
-  #alertOf(incident: Incident): PushedAlert {
-    const { labels, annotations } = describeAsAlert(incident);
+  #pushed({ labels, annotations, startsAt, path }: RuleAlert): PushedAlert {
     const runbook = this.#link(`/runbooks/${labels['alertname']}`);
     return {
       labels: this.#withNetwork(labels),
       annotations: { ...annotations, ...(runbook !== '' && { runbook_url: runbook }) },
-      startsAt: Date.parse(incident.from),
+      startsAt,
       endsAt: null,
-      link: this.#link(`/incidents/${encodeURIComponent(incident.id)}`),
+      link: this.#link(path),
     };
   }
 
@@ -136,6 +145,12 @@ export class AlertPush {
     return pageUrl === '' ? '' : pageUrl + path;
   }
 }
+
+const alertOfIncident = (incident: Incident) => ({
+  ...describeAsAlert(incident),
+  startsAt: Date.parse(incident.from),
+  path: `/incidents/${encodeURIComponent(incident.id)}`,
+});
 
 export function createPushGauge(registry: Registry, states: () => readonly DestinationState[]): Gauge {
   return new Gauge({

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { OWN_ALERT_NAMES } from '#server/monitoring/alerts/ownAlerts.ts';
+import { RULE_ALERT_NAME } from '#server/monitoring/alerts/ruleAlerts.ts';
 import { DEFAULT_FOLDER } from '../../../cli/localnet/networkOptions.ts';
 import { alertOf } from '#server/monitoring/alerts/alerts.ts';
 import { ALERTS, GRAFANA, RULES, yamlFiles } from '../../kit/monitoring/ruleFiles.ts';
@@ -86,7 +87,7 @@ describe('docs/runbooks', () => {
   const pages = readdirSync(RUNBOOKS).filter((name) => name.endsWith('.md'));
 
   it('has no runbook for an alert that does not exist', () => {
-    const names = new Set([...ALERTS.map(({ alert }) => alert), ...OWN_ALERT_NAMES]);
+    const names = new Set([...ALERTS.map(({ alert }) => alert), ...OWN_ALERT_NAMES, RULE_ALERT_NAME]);
     expect(pages.filter((page) => !names.has(page.replace(/\.md$/, '')))).toEqual([]);
   });
 

@@ -92,7 +92,7 @@ interface ItemsProps {
 }
 
 function Items({ items, onChange }: ItemsProps) {
-  const wordsOf = useSubjectWords();
+  const wordsOf = useSubjectWords(items.map(({ subject }) => subject));
   return (
     <ul className="follow-ups">
       {items.map((item) => (

@@ -2,8 +2,10 @@ import { Button } from 'antd';
 import { Link } from 'react-router';
 import { paths } from '../shared/api/client.ts';
 import type { TraceListQuery } from '../shared/api/types.ts';
-import { latencyPath } from '../shared/model/paths.ts';
+import { latencyPath, newRulePath } from '../shared/model/paths.ts';
+import { withToken } from '../shared/model/query.ts';
 import { timeZone } from '../shared/model/timeZone.ts';
+import { useMayOperate } from '../shared/session/useSession.ts';
 import type { Sorting } from './resultsTable.tsx';
 import { useTotal } from './searchQueries.ts';
 import { StageLegend } from './stageBarView.tsx';
@@ -23,6 +25,8 @@ interface Props {
 export function ResultsHead({ search, conditions, sorting, added }: Props) {
   const text = searchTexts.useText();
   const total = useTotal(conditions).data;
+  const timeless = ['since', 'until', 'incident'].reduce((rest, key) => withToken(rest, key, null), search);
+  const mayOperate = useMayOperate();
   const number = (total?.count ?? 0) + added;
   // Time and channel also limit the rest, so they alone leave nothing to compare with.
   const isPart = Object.keys(conditions).some((name) => !['from', 'to', 'channel'].includes(name));
@@ -37,6 +41,7 @@ export function ResultsHead({ search, conditions, sorting, added }: Props) {
       </output>
       <Link to={latencyPath(search, isPart ? 'search' : 'slowest')}>{text(isPart ? 'differences' : 'whySlowest')}</Link>
       <StageLegend />
+      {mayOperate && timeless !== '' && <Link to={newRulePath(timeless)}>{text('saveAsRule')}</Link>}
       <span className="downloads">
         {(['csv', 'ndjson'] as const).map((format) => (
           <Button

@@ -40,6 +40,7 @@ export const searchTexts = defineTexts('search', {
     total_one: '{{count}} transaction',
     total_other: '{{count}} transactions',
     totalOver: 'more than {{number}} transactions',
+    saveAsRule: 'Make it a rule',
     csv: 'Download CSV',
     ndjson: 'NDJSON',
     ndjsonHint: 'All matching transactions for programs, one JSON object per line',
@@ -156,6 +157,7 @@ export const searchTexts = defineTexts('search', {
 
     total_other: '{{count}} 笔交易',
     totalOver: '超过 {{number}} 笔交易',
+    saveAsRule: '设为规则',
     csv: '下载 CSV',
     ndjson: 'NDJSON',
     ndjsonHint: '下载所有匹配的交易供程序使用，每行一个 JSON 对象',

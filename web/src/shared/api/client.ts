@@ -187,6 +187,9 @@ export const paths = {
   registerChanges: () => `${api()}/register/changes`,
   registerSeen: () => `${api()}/register/seen`,
   registerRemovals: () => `${api()}/register/removals`,
+  rules: () => `${api()}/rules`,
+  rulePreview: (query: Readonly<Record<string, Value | undefined>>) => `${api()}/rules/preview${search(query)}`,
+  ruleRemovals: () => `${api()}/rules/removals`,
   networkFindings: () => `${api()}/network-findings`,
   openFindings: ({ from, to }: TimeWindow) =>
     `${api()}/open-findings${search({ from: new Date(from).toISOString(), to: new Date(to).toISOString() })}`,

@@ -13,7 +13,12 @@ import { useSubjectWords } from './useSubjectWords.ts';
 
 type FindingSubject = Acknowledgement['subject'];
 
-const COVERS = { finding: 'coversOne', network_finding: 'coversNetwork', incident: 'coversIncident' } as const;
+const COVERS = {
+  finding: 'coversOne',
+  network_finding: 'coversNetwork',
+  incident: 'coversIncident',
+  rule_finding: 'coversNetwork',
+} as const;
 
 interface Props {
   readonly subject: FindingSubject;
@@ -60,7 +65,7 @@ function AcknowledgeDialog({ subject, until, isCovered, onClose }: Props & { rea
   const list = useAcknowledgements(subject.type === 'finding' ? subject.txId : undefined);
   const acknowledge = useAcknowledge();
   const known = list.data?.items.find((item) => isSameSubject(item.subject, subject));
-  const words = useSubjectWords()(subject);
+  const words = useSubjectWords([subject])(subject);
   // The decision stays the same if somebody else acknowledges meanwhile.
   const [wasCovered] = useState(isCovered);
   const takesBack = wasCovered && known?.current != null;

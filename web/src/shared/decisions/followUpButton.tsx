@@ -48,7 +48,7 @@ export function FollowUpDialog({ subject, onClose }: { readonly subject: Subject
   const known = list.data?.items.find((item) => isSameSubject(item.subject, subject));
   const [chosen, setChosen] = useState<FollowUpState | null>(null);
   const state = chosen ?? known?.state ?? 'open';
-  const words = useSubjectWords()(subject);
+  const words = useSubjectWords([subject])(subject);
   return (
     <DecisionDialog
       title={text('followUp')}

@@ -1,9 +1,11 @@
 import { nodePath, tracePath } from '../api/client.ts';
+import type { ListedRule } from '../api/rules.ts';
 import type { IncidentSummary, NetworkFinding, NetworkNode, Subject } from '../api/types.ts';
 import { incidentText } from '../incidents/incidentWords.ts';
 import { findingTitle } from '../model/findingTitles.ts';
 import { shortTxId } from '../model/names.ts';
-import { incidentPath, identityPath, searchPath } from '../model/paths.ts';
+import { incidentPath, identityPath, rulePath, searchPath } from '../model/paths.ts';
+import { formatMinute } from '../model/time.ts';
 import { withToken } from '../model/query.ts';
 import { networkFindingPath } from '../networkFindings/networkFindingPath.ts';
 import { networkFindingWords } from '../networkFindings/networkFindingWords.ts';
@@ -26,9 +28,13 @@ export interface Known {
   readonly networkFindings: readonly NetworkFinding[];
   readonly incidents: readonly IncidentSummary[];
   readonly nodes: readonly Pick<NetworkNode, 'id' | 'kind'>[];
+  readonly rules: readonly ListedRule[];
 }
 
-export function subjectWords(subject: Subject, { titles, networkFindings, incidents, nodes }: Known): SubjectWords {
+export function subjectWords(
+  subject: Subject,
+  { titles, networkFindings, incidents, nodes, rules }: Known,
+): SubjectWords {
   const { text } = decisionTexts;
   const kind = text(subject.type);
   switch (subject.type) {
@@ -61,6 +67,13 @@ export function subjectWords(subject: Subject, { titles, networkFindings, incide
       const incident = incidents.find(({ id }) => id === subject.id);
       const title = incident === undefined ? subject.id : incidentText(incident, 'title');
       return { kind, title, path: incidentPath(subject.id) };
+    }
+    case 'rule_finding': {
+      const [id = ''] = subject.id.split('-');
+      const rule = rules.find((one) => one.id === id);
+      const finding = rule?.outcome?.findings.find((one) => one.id === subject.id);
+      const which = finding === undefined ? [] : [finding.subject ?? [], formatMinute(finding.firstAt)].flat();
+      return { kind, title: [rule?.name ?? subject.id, ...which].join(' · '), path: rulePath(id) };
     }
     default: {
       const finding = networkFindings.find(({ id }) => id === subject.id);

@@ -8,6 +8,7 @@ export const decisionTexts = defineTexts('decisions', {
     finding_kind: 'Kind of finding',
     network_finding: 'Finding about the network',
     incident: 'Incident',
+    rule_finding: 'Finding of a rule',
     findingOf: '{{title}} ({{tx}})',
 
     acknowledge: 'Acknowledge',
@@ -49,6 +50,7 @@ export const decisionTexts = defineTexts('decisions', {
     finding_kind: '问题类型',
     network_finding: '网络问题',
     incident: '故障',
+    rule_finding: '规则问题',
     findingOf: '{{title}}（{{tx}}）',
 
     acknowledge: '确认',

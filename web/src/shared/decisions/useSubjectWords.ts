@@ -1,15 +1,17 @@
 import { useIncidents } from '../api/incidents.ts';
 import { useNodes } from '../api/monitoring.ts';
+import { useRules } from '../api/rules.ts';
 import type { Subject } from '../api/types.ts';
 import { useNetworkFindings } from '../networkFindings/useNetworkFindings.ts';
 import { type SubjectWords, subjectWords } from './subjects.ts';
 import { useFindingTitles } from './useFindingTitles.ts';
 
-/** Returns how to name and link subjects. */
-export function useSubjectWords(): (subject: Subject) => SubjectWords {
+/** Returns how to name and link these subjects. */
+export function useSubjectWords(subjects: readonly Subject[]): (subject: Subject) => SubjectWords {
   const titles = useFindingTitles();
   const networkFindings = useNetworkFindings().data?.items ?? [];
   const incidents = useIncidents({}).data?.items ?? [];
   const nodes = useNodes().data?.items ?? [];
-  return (subject) => subjectWords(subject, { titles, networkFindings, incidents, nodes });
+  const rules = useRules(subjects.some(({ type }) => type === 'rule_finding')).data?.items ?? [];
+  return (subject) => subjectWords(subject, { titles, networkFindings, incidents, nodes, rules });
 }

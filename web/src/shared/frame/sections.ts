@@ -20,6 +20,7 @@ export interface SubPage {
     | 'changes'
     | 'reports'
     | 'unusual'
+    | 'rules'
     | 'followUp'
     | 'auditTrail';
   readonly path: string;
@@ -84,6 +85,7 @@ export const SECTIONS: readonly Section[] = [
       { name: 'changes', path: '/changes' },
       { name: 'reports', path: '/reports/period', also: ['/reports'] },
       { name: 'unusual', path: '/unusual' },
+      { name: 'rules', path: '/rules' },
       { name: 'followUp', path: '/follow-up' },
       { name: 'auditTrail', path: '/audit-trail', isForAdministrators: true },
     ],

@@ -35,6 +35,7 @@ export const CHINESE_TITLES: Readonly<Record<string, string>> = {
   FtlPeerStuck: '节点停止提交区块',
   FtlRecordsAltered: '节点的记录被更改',
   FtlRecordsDropped: '追踪记录丢失',
+  FtlRuleMatched: '自定义规则有新的问题',
   FtlSourceFails: 'FTL 无法读取某个来源',
   FtlStateDatabaseSlow: '状态数据库写入缓慢',
   FtlStoreFails: 'FTL 的存储发生错误',

@@ -47,6 +47,10 @@ export const incidentReportPath = (id: string): string => `/reports/incidents/${
 export const checksPath = (): string => '/checks';
 
 /** The register of who and what is expected. */
+export const rulePath = (id: string): string => `/rules?${new URLSearchParams({ rule: id })}`;
+/** The form for a rule with this search. */
+export const newRulePath = (search: string): string => `/rules?${new URLSearchParams({ search })}`;
+
 export const auditPath = (): string => '/audit';
 
 /** The own account, with its password and tokens. */

@@ -4,6 +4,7 @@ import { alertTitle, hasRunbook } from '../model/alertTitles.ts';
 import { ALERT_SYMBOLS, firingFor } from '../model/alerts.ts';
 import { commonName } from '../model/names.ts';
 import { severityWord } from '../model/outcome.ts';
+import { rulePath } from '../model/paths.ts';
 import { serverText } from '../model/serverText.ts';
 import { formatDateTime, formatDuration } from '../model/time.ts';
 import { NodeLink } from './nodeLink.tsx';
@@ -43,6 +44,9 @@ export function AlertItems({ alerts, at, now }: Props) {
               <Since alert={alert} now={now} />
               {alert.incident !== undefined && (
                 <Link to={`/incidents/${encodeURIComponent(alert.incident)}`}>{text('alertIncident')}</Link>
+              )}
+              {alert.name === 'FtlRuleMatched' && (
+                <Link to={rulePath(alert.labels['rule'] ?? '')}>{text('alertRule')}</Link>
               )}
               <WhatToDo alert={alert} />
             </p>

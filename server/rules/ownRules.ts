@@ -1,0 +1,202 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Logger } from 'pino';
+import { approximateTime } from '#base/timestamps.ts';
+import type { TraceStore, UserStore } from '#store/traceStore.ts';
+import { EVERYTHING, maySeeRule, type Rule, type RuleViewer } from '#trace/rules/rule.ts';
+import { type RuleFinding, ruleIdOf } from '#trace/rules/ruleFindings.ts';
+import { isBound, type Visibility } from '#trace/visibility.ts';
+import { ACKNOWLEDGEMENTS } from '../journal/acknowledgements.ts';
+import type { Journal } from '../journal/journal.ts';
+import { type Subject, textOfSubject } from '../journal/subjects.ts';
+import type { RuleAlert } from '../monitoring/alerts/ruleAlerts.ts';
+import { alertOfRule } from './ruleAlert.ts';
+import { type RuleResult, RuleWatch } from './ruleWatch.ts';
+import { type FileRule, ruleOfFile, SAVED_RULES } from './savedRules.ts';
+
+/** Deleted transactions and contents that were read again are no changes of summaries, so only a whole search notices them. */
+const WHOLE_SEARCH_MS = 15 * 60_000;
+/** Alerts use results of this age. */
+const FRESH_MS = 5000;
+/** The list of alerts waits no longer for the rules. */
+const PATIENCE_MS = 1000;
+const CHANGES_AT_ONCE = 1000;
+
+export interface RuleState {
+  readonly rule: Rule;
+  /** Null if no search has succeeded yet. */
+  readonly result: RuleResult | null;
+  /** The latest search failed, so the result may be out of date. */
+  readonly hasFailed: boolean;
+  /** The findings that nobody has acknowledged, the latest first. */
+  readonly open: readonly RuleFinding[];
+}
+
+interface Modules {
+  readonly store: TraceStore;
+  /** Of the whole store. */
+  readonly journal: Journal;
+  readonly storeFor: (scope: Visibility) => UserStore;
+  readonly logger: Logger;
+  readonly now?: () => number;
+}
+
+export interface RulesContext {
+  readonly rules: OwnRules;
+}
+
+/** The rules that users have written for one network. It works only when it is asked, and every answer is limited to a viewer. */
+export class OwnRules {
+  readonly journal: Journal;
+  readonly storeFor: Modules['storeFor'];
+  readonly #modules: Modules;
+  readonly #ofFile: readonly Rule[];
+  readonly #now: () => number;
+  readonly #watches = new Map<string, { readonly watch: RuleWatch; wholeAt: number }>();
+  #states: readonly RuleState[] = [];
+  #revision: number | null = null;
+  /** Of the previous update. In Elasticsearch, contents can become visible a moment after their summary. */
+  #changedBefore = Infinity;
+  #updatedAt = -Infinity;
+  #running: Promise<unknown> = Promise.resolve();
+  #next: Promise<void> | null = null;
+
+  constructor(ofFile: readonly FileRule[], modules: Modules) {
+    this.#ofFile = ofFile.map(ruleOfFile);
+    this.#modules = modules;
+    this.#now = modules.now ?? Date.now;
+    this.journal = modules.journal;
+    this.storeFor = modules.storeFor;
+  }
+
+  /** Without a search. */
+  async rules(viewer: RuleViewer): Promise<Rule[]> {
+    return (await this.#current()).filter((rule) => maySeeRule(viewer, rule));
+  }
+
+  /** Includes all that the store had summarised before the call. */
+  async states(viewer: RuleViewer): Promise<RuleState[]> {
+    await this.#update();
+    return this.#states.filter(({ rule }) => maySeeRule(viewer, rule));
+  }
+
+  /** Returns whether a decision about a subject may be shown. Notes about a finding can repeat what the rule looks for. */
+  async shownSubjects(viewer: RuleViewer): Promise<(subject: Subject) => boolean> {
+    const saved = await this.journal.state(SAVED_RULES);
+    const ruleOf = (id: string) => saved.get(id)?.rule ?? this.#ofFile.find((rule) => rule.id === id);
+    return (subject) =>
+      subject.type !== 'rule_finding' ||
+      // Nothing is known of a rule that was taken out of the file.
+      maySeeRule(viewer, ruleOf(ruleIdOf(subject.id)) ?? { scope: EVERYTHING, usesContents: true });
+  }
+
+  /** Never rejects. */
+  async alerts(viewer: RuleViewer): Promise<RuleAlert[]> {
+    await Promise.race([this.#freshen(), sleep(PATIENCE_MS, undefined, { ref: false })]);
+    return this.#alertsOf((rule) => maySeeRule(viewer, rule));
+  }
+
+  /** What is known now, so that a slow rule delays no other alert. Users who see only a part cannot page the network's operators. */
+  alertsToSend(): RuleAlert[] {
+    void this.#freshen();
+    return this.#alertsOf(({ scope }) => !isBound(scope));
+  }
+
+  /** The next answer reads rules and decisions again. */
+  invalidate(): void {
+    this.#updatedAt = -Infinity;
+  }
+
+  #alertsOf(isWanted: (rule: Rule) => boolean): RuleAlert[] {
+    return this.#states.flatMap(({ rule, open }) => (isWanted(rule) && alertOfRule(rule, open, this.#now())) || []);
+  }
+
+  async #current(): Promise<Rule[]> {
+    const saved = [...(await this.journal.state(SAVED_RULES)).values()];
+    return [...this.#ofFile, ...saved.flatMap(({ rule, isRemoved }) => (isRemoved ? [] : [rule]))];
+  }
+
+  async #freshen(): Promise<void> {
+    if (this.#now() - this.#updatedAt >= FRESH_MS) {
+      // Other parts report a store that cannot be read. The known alerts keep firing.
+      await this.#update().catch(() => {});
+    }
+  }
+
+  /** One update at a time. Those who ask meanwhile share the next one. */
+  #update(): Promise<void> {
+    if (this.#next === null) {
+      this.#next = this.#running.then(() => {
+        this.#next = null;
+        return this.#evaluate();
+      });
+      this.#running = this.#next.catch(() => {});
+    }
+    return this.#next;
+  }
+
+  async #evaluate(): Promise<void> {
+    const rules = await this.#current();
+    const changed = rules.length === 0 ? Infinity : await this.#earliestChange();
+    const from = Math.min(changed, this.#changedBefore);
+    this.#changedBefore = changed;
+    const searched: Omit<RuleState, 'open'>[] = [];
+    for (const rule of rules) {
+      searched.push(await this.#search(rule, from));
+    }
+    const acknowledged = rules.length === 0 ? null : await this.journal.state(ACKNOWLEDGEMENTS);
+    const isOpen = ({ id }: RuleFinding) =>
+      !acknowledged?.get(textOfSubject({ type: 'rule_finding', id }))?.valid.length;
+    this.#states = searched.map((one) => Object.assign({ open: one.result?.findings.filter(isOpen) ?? [] }, one));
+    for (const id of this.#watches.keys()) {
+      if (!rules.some((rule) => rule.id === id)) {
+        this.#watches.delete(id);
+      }
+    }
+    this.#revision = rules.length === 0 ? null : this.#revision;
+    this.#updatedAt = this.#now();
+  }
+
+  async #search(rule: Rule, changedFrom: number): Promise<Omit<RuleState, 'open'>> {
+    const { logger } = this.#modules;
+    const known = this.#watches.get(rule.id) ?? {
+      watch: new RuleWatch(rule, this.storeFor(rule.scope)),
+      wholeAt: -Infinity,
+    };
+    this.#watches.set(rule.id, known);
+    const isWhole = this.#now() - known.wholeAt >= WHOLE_SEARCH_MS;
+    try {
+      if (isWhole || changedFrom !== Infinity) {
+        await known.watch.update(isWhole ? 0 : changedFrom);
+        known.wholeAt = isWhole ? this.#now() : known.wholeAt;
+      }
+      return { rule, result: known.watch.result, hasFailed: false };
+    } catch (error) {
+      if (!this.#states.some((one) => one.rule.id === rule.id && one.hasFailed)) {
+        // The message of the error may quote the search.
+        logger.warn({ rule: rule.id, reason: (error as { code?: unknown }).code }, 'failed to evaluate a rule');
+      }
+      known.wholeAt = -Infinity;
+      return { rule, result: known.watch.result, hasFailed: true };
+    }
+  }
+
+  /** Start of the earliest transaction that has changed since the last call, in microseconds. */
+  async #earliestChange(): Promise<number> {
+    const { store } = this.#modules;
+    const newest = await store.revision();
+    // After a long pause, a whole search is cheaper. A lower revision is that of another store.
+    const isFar = this.#revision === null || newest < this.#revision || newest - this.#revision > 100 * CHANGES_AT_ONCE;
+    let earliest = isFar && this.#watches.size > 0 ? 0 : Infinity;
+    for (let revision = isFar ? newest : (this.#revision as number); revision < newest; ) {
+      const changes = await store.changes(revision, { limit: CHANGES_AT_ONCE });
+      for (const { startedAt } of changes.traces) {
+        earliest = Math.min(earliest, startedAt === null ? Infinity : approximateTime(startedAt));
+      }
+      revision = changes.revision > revision ? changes.revision : newest;
+      // Other requests run between the pages.
+      await sleep(0);
+    }
+    this.#revision = newest;
+    return earliest;
+  }
+}

@@ -1,0 +1,198 @@
+import { randomBytes } from 'node:crypto';
+import type { z } from 'zod';
+import type { UserStore } from '#store/traceStore.ts';
+import { EVERYTHING, type Rule, type RuleDefinition } from '#trace/rules/rule.ts';
+import { messageOf } from '#trace/texts/render.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { NoInput } from '../http/noInput.ts';
+import { jsonOperation, type RequestContext } from '../http/operation.ts';
+import { requireOperator } from '../http/principal.ts';
+import { ApiProblem, invalidInput } from '../http/problems.ts';
+import { deciderOf } from '../journal/decisionSchemas.ts';
+import { unknownNamesOfSearch } from '../names/knownNames.ts';
+import { contentsObstacles } from '../traces/contentsNotices.ts';
+import type { RulesContext } from './ownRules.ts';
+import { mayUseContents, needsContents, readRuleSearch, ruleQuery } from './ruleSearch.ts';
+import { type RuleResult, RuleWatch } from './ruleWatch.ts';
+import { RULE_REMOVED, RULE_SAVED } from './savedRules.ts';
+import { NewRule, outcomeOf, PreviewQuery, RuleList, RuleOutcome, RuleRemoval, SavedRule } from './schemas.ts';
+
+const TEXTS = defineTexts('ruleRoutes', {
+  changeRules: ['change rules', '更改规则'],
+  tooMany: ['there are {count} rules already. Remove one first', '已有 {count} 条规则。请先移除一条'],
+  sameName: ['another rule has this name', '已有同名规则'],
+  ofFile: [
+    'This rule is kept in the file of --rules. Remove it there.',
+    '此规则保存在 --rules 指定的文件中，请在该文件中移除。',
+  ],
+});
+
+/** Of those that one user sees. */
+const MAX_RULES = 50;
+
+type Context = RequestContext & RulesContext & ContentsContext;
+
+const DEFINITION = {
+  name: 'Many failures of one client',
+  search: 'state:failed',
+  severity: 'warning',
+  threshold: { moreThan: 10, within: '1h', per: 'client' },
+} as const;
+const RULE: z.infer<typeof SavedRule> = {
+  id: '5f0c2a9be741',
+  ...DEFINITION,
+  from: '2026-11-21T08:12:05.310Z',
+  scope: { organizations: null, channels: null },
+  usesContents: false,
+  saved: { at: '2026-11-21T08:12:05.310Z', by: 'Ann Meyer', verified: false },
+};
+const OUTCOME = { matches: 4, examinedFrom: null, unattributed: 0, total: 0, open: 0, findings: [] };
+const CHANGE_PROBLEMS = [
+  'invalid_request',
+  'forbidden',
+  'body_too_large',
+  'body_not_json',
+  'decision_not_saved',
+] as const;
+
+export const listRules = jsonOperation({
+  id: 'listRules',
+  path: '/api/v1/rules',
+  tag: 'decisions',
+  summary: 'Own rules with their findings',
+  description:
+    'A user sees a rule only if they may see all that its author could, and contents if the rule looks into them. `notices` say why a rule cannot match.',
+  params: NoInput,
+  query: NoInput,
+  answer: {
+    name: 'RuleList',
+    schema: RuleList,
+    description: 'The rules of the file, then the saved ones, the oldest first',
+    example: { decider: { mayDecide: true, name: null }, items: [{ ...RULE, outcome: OUTCOME, hasFailed: false }] },
+  },
+  problems: ['invalid_request'],
+  async handle({ principal }, { rules, contents }: Context) {
+    const states = await rules.states(principal);
+    if (states.some(({ rule }) => rule.usesContents)) {
+      contents.noteShown();
+    }
+    const items = [];
+    for (const { rule, result, open, hasFailed } of states) {
+      const notices = result === null || hasFailed ? {} : await noticesOf(rules.storeFor(rule.scope), rule, result);
+      items.push({ ...rule, outcome: result && { ...outcomeOf(result, open), ...notices }, hasFailed });
+    }
+    return { body: { decider: deciderOf(principal), items } };
+  },
+});
+
+export const previewRule = jsonOperation({
+  id: 'previewRule',
+  path: '/api/v1/rules/preview',
+  tag: 'decisions',
+  summary: 'The findings that a rule would have raised',
+  description: 'Searches all stored transactions that the user may see, and saves nothing.',
+  params: NoInput,
+  query: PreviewQuery,
+  answer: { name: 'RuleOutcome', schema: RuleOutcome, description: 'Matches and findings', example: OUTCOME },
+  problems: ['invalid_request', 'forbidden'],
+  exampleQuery: 'search=state:failed&moreThan=10&within=1h&per=client',
+  async handle({ query: { search = '', moreThan, within = '1h', per = 'client' } }, context: Context) {
+    const definition = { search, ...(moreThan !== undefined && { threshold: { moreThan, within, per } }) };
+    const rule = { ...definition, id: 'preview', from: null, usesContents: await admit(definition, context) };
+    const result = await new RuleWatch(rule, context.store).update();
+    return { body: { ...outcomeOf(result, result.findings), ...(await noticesOf(context.store, rule, result)) } };
+  },
+});
+
+export const addRule = jsonOperation({
+  id: 'addRule',
+  path: '/api/v1/rules',
+  method: 'post',
+  tag: 'decisions',
+  summary: 'Save a rule',
+  description: `Only operators may do so, for at most ${MAX_RULES} rules. The rule looks at what its author may see now. A saved rule cannot be changed: save another one, and remove this one.`,
+  params: NoInput,
+  query: NoInput,
+  body: { name: 'NewRule', schema: NewRule, example: { ...DEFINITION, by: 'Ann Meyer' } },
+  answer: { name: 'Rule', schema: SavedRule, description: 'The saved rule', example: RULE },
+  problems: CHANGE_PROBLEMS,
+  async handle({ body: { by, includesPast = false, ...definition }, principal }, context: Context) {
+    requireOperator(principal, TEXTS.changeRules());
+    const { rules } = context;
+    const usesContents = await admit(definition, context);
+    const others = await rules.rules(principal);
+    if (others.length >= MAX_RULES || others.some(({ name }) => name === definition.name)) {
+      const message = others.length >= MAX_RULES ? TEXTS.tooMany({ count: others.length }) : TEXTS.sameName();
+      throw invalidInput([{ path: 'name', ...messageOf(message) }], 'body');
+    }
+    const id = randomBytes(6).toString('hex');
+    const from = includesPast ? null : new Date().toISOString();
+    const { organizations, channels } = principal.visibility ?? EVERYTHING;
+    const content = { ...definition, from, scope: { organizations, channels }, usesContents };
+    const entry = await rules.journal.add(principal, { by, kind: RULE_SAVED, subject: id, content });
+    rules.invalidate();
+    return { body: { id, ...content, saved: { at: entry.at, by: entry.by, verified: entry.verified } } };
+  },
+});
+
+export const removeRule = jsonOperation({
+  id: 'removeRule',
+  path: '/api/v1/rules/removals',
+  method: 'post',
+  tag: 'decisions',
+  summary: 'Remove a rule with its findings',
+  description: 'Only operators may do so. The journal keeps the rule, and who removed it.',
+  params: NoInput,
+  query: NoInput,
+  body: { name: 'RuleRemoval', schema: RuleRemoval, example: { id: RULE.id, by: 'Ann Meyer' } },
+  answer: { name: 'Rule', schema: SavedRule, description: 'The removed rule', example: RULE },
+  problems: [...CHANGE_PROBLEMS, 'rule_not_found'],
+  async handle({ body: { id, by }, principal }, { rules, contents }: Context) {
+    requireOperator(principal, TEXTS.changeRules());
+    const rule = (await rules.rules(principal)).find((one) => one.id === id);
+    if (rule === undefined) {
+      throw new ApiProblem('rule_not_found');
+    }
+    if (rule.saved === null) {
+      throw new ApiProblem('invalid_request', { detail: TEXTS.ofFile() });
+    }
+    if (rule.usesContents) {
+      contents.noteShown();
+    }
+    await rules.journal.add(principal, { by, kind: RULE_REMOVED, subject: id, content: {} });
+    rules.invalidate();
+    return { body: rule };
+  },
+});
+
+/**
+ * Checks a rule of this user, and returns whether it looks into contents. That does not depend on whether any are stored yet.
+ * @throws ApiProblem `invalid_request`, `forbidden`
+ */
+async function admit(
+  rule: Pick<RuleDefinition, 'search' | 'threshold'>,
+  { store, contents }: Context,
+): Promise<boolean> {
+  const parameters = readRuleSearch(rule);
+  const usesContents = needsContents(parameters) || (contents.isAllowed && mayUseContents(parameters));
+  if (usesContents) {
+    // Requires the right, and records a search in contents instead of the request's body.
+    await contents.search(store, { content: rule.search });
+  }
+  return usesContents;
+}
+
+/** Says why a rule may never match. */
+async function noticesOf(
+  store: UserStore,
+  rule: Pick<Rule, 'search' | 'threshold' | 'usesContents'>,
+  { matches }: RuleResult,
+) {
+  const query = await ruleQuery(store, rule, rule.usesContents);
+  const notices = [
+    ...(await unknownNamesOfSearch(store, query, matches.length === 0)),
+    ...(await contentsObstacles(store, query, rule.usesContents)),
+  ];
+  return notices.length === 0 ? {} : { notices };
+}

@@ -1,0 +1,34 @@
+import type { Rule } from '#trace/rules/rule.ts';
+import { lastOf, type RuleFinding } from '#trace/rules/ruleFindings.ts';
+import { RULE_ALERT_NAME, type RuleAlert } from '../monitoring/alerts/ruleAlerts.ts';
+
+/** Older findings are history, which must not wake anybody. */
+const FIRING_MS = 3_600_000;
+
+/**
+ * One alert for all recent findings of a rule that nobody has acknowledged; null if there are none. Its receivers have no right to see
+ * contents, so it names no search, client or transaction, and of a rule on contents not even the name or a number.
+ * @param open the latest first
+ */
+export function alertOfRule(rule: Rule, open: readonly RuleFinding[], now: number): RuleAlert | null {
+  const recent = open.filter((finding) => lastOf(finding).time / 1000 > now - FIRING_MS);
+  const oldest = recent.at(-1);
+  if (oldest === undefined) {
+    return null;
+  }
+  const { id, name, usesContents } = rule;
+  const raised = Math.floor(oldest.raised / 1000);
+  return {
+    // Alerts have no severity `error`.
+    labels: { alertname: RULE_ALERT_NAME, rule: id, severity: rule.severity === 'error' ? 'critical' : rule.severity },
+    annotations: {
+      summary: usesContents ? `Rule ${id} has new findings` : `Rule “${name}” has new findings: ${recent.length}`,
+      summary_zh: usesContents ? `规则 ${id} 有新的问题` : `规则“${name}”有新的问题：${recent.length} 个`,
+      description: 'Review and acknowledge them on the page Rules.',
+      description_zh: '请在“规则”页面查看并确认。',
+    },
+    // The exact time would identify the transaction.
+    startsAt: usesContents ? Math.floor(raised / FIRING_MS) * FIRING_MS : raised,
+    path: `/rules?rule=${id}`,
+  };
+}

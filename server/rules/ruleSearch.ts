@@ -1,0 +1,95 @@
+import type { z } from 'zod';
+import { conditionOf } from '#store/core/searchQuery.ts';
+import type { UserStore } from '#store/traceStore.ts';
+import type { RuleDefinition } from '#trace/rules/rule.ts';
+import { windowOf } from '#trace/rules/ruleFindings.ts';
+import { fieldWordsOf, readFieldMatch } from '#trace/search/contentsMatch.ts';
+import { parseSearch } from '#trace/search/parseSearch.ts';
+import { problemText } from '#trace/search/problems.ts';
+import { suggestion } from '#trace/search/suggestion.ts';
+import { contentsParameters, type TraceQuery } from '#trace/search/traceQuery.ts';
+import { verbatim } from '#trace/texts/phrases.ts';
+import { messageOf } from '#trace/texts/render.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
+import { parseInput } from '../http/parseInput.ts';
+import { invalidInput } from '../http/problems.ts';
+import { TraceListQuery } from '../traces/schemas.ts';
+import { readTraceQuery, traceQueryOf } from '../traces/traceConditions.ts';
+
+const TEXTS = defineTexts('ruleSearch', {
+  empty: ['must not be empty, unless the rule has a threshold', '不能为空，除非规则设有阈值'],
+  timeless: [
+    'a rule holds at all times, so remove since:, until: and incident:',
+    '规则始终有效，请去掉 since:、until: 和 incident:',
+  ],
+  misspelt: [
+    'did you mean {meant}? To test a field of the contents with this name, write field: before it',
+    '您是指 {meant} 吗？如需检查交易内容中的同名字段，请在前面加上 field:',
+  ],
+  noNumber: [
+    '{word} is not a valid condition on a field. Compare with a number, as in Value>1000',
+    '{word} 不是有效的字段条件。请与数字比较，例如 Value>1000',
+  ],
+  tooLong: ['has too many words outside its filters', '筛选条件之外的词过多'],
+  window: ['must be a duration from 1s to 31d, such as 15min or 1h', '必须是 1s 至 31d 的时长，例如 15min 或 1h'],
+});
+
+const [MIN_WINDOW_US, MAX_WINDOW_US] = [1e6, 31 * 86_400e6];
+/** The parser cuts longer texts. */
+const MAX_TEXT = 255;
+
+type Searching = Pick<RuleDefinition, 'search' | 'threshold'>;
+type Parameters = Omit<z.output<typeof TraceListQuery>, 'incident'>;
+
+const invalid = (text: Text, path = 'search') => invalidInput([{ path, ...messageOf(text) }], 'body');
+
+/**
+ * The API's parameters for a rule's search. It is stricter than the search box, because nobody looks at a rule that never matches.
+ * @param organizations MSP IDs, to complete their beginnings
+ * @throws ApiProblem `invalid_request`
+ */
+export function readRuleSearch({ search, threshold }: Searching, organizations: readonly string[] = []): Parameters {
+  if (threshold !== undefined && !(windowOf(threshold) >= MIN_WINDOW_US && windowOf(threshold) <= MAX_WINDOW_US)) {
+    throw invalid(TEXTS.window(), 'within');
+  }
+  const { filter, since, until, problems } = parseSearch(search, { timeZone: 'UTC', organizations });
+  const [problem] = problems;
+  if (problem !== undefined) {
+    throw invalid(verbatim({ en: problemText(problem, 'en'), zh: problemText(problem, 'zh') }));
+  }
+  const text = filter.text ?? '';
+  const meant = suggestion(text) === null ? null : suggestion(search);
+  const word = fieldWordsOf(text).find((one) => readFieldMatch(one) === null);
+  const mistake = [
+    Object.keys(filter).length === 0 && threshold === undefined && TEXTS.empty(),
+    (since ?? until ?? filter.incident ?? null) !== null && TEXTS.timeless(),
+    meant !== null && TEXTS.misspelt({ meant }),
+    word !== undefined && TEXTS.noNumber({ word }),
+    text.length > MAX_TEXT && TEXTS.tooLong(),
+  ].findLast((one) => one !== false);
+  if (mistake !== undefined) {
+    throw invalid(mistake);
+  }
+  const written = Object.entries(filter).map(([name, value]) => [name, Array.isArray(value) ? value : String(value)]);
+  const parsed = parseInput(TraceListQuery, Object.fromEntries(written) as object);
+  if ('issues' in parsed) {
+    throw invalidInput(parsed.issues, 'body');
+  }
+  conditionOf({ ...traceQueryOf(parsed.data), withContents: true });
+  return parsed.data;
+}
+
+/** Whether a search cannot mean what it says without contents. */
+export const needsContents = (parameters: Parameters): boolean =>
+  contentsParameters(traceQueryOf(parameters)).length > 0 || fieldWordsOf(parameters.text ?? '').length > 0;
+
+/** Whether a search looks into contents if its author has the right. */
+export const mayUseContents = (parameters: Parameters): boolean =>
+  parameters.text !== undefined || needsContents(parameters);
+
+/** The store's query for a rule, with the names that the store knows now. */
+export async function ruleQuery(store: UserStore, rule: Searching, withContents: boolean): Promise<TraceQuery> {
+  const organizations = [...new Set((await store.nodes()).flatMap(({ msp }) => msp ?? []))];
+  return { ...(await readTraceQuery(store, readRuleSearch(rule, organizations))), withContents };
+}

@@ -1,0 +1,55 @@
+import { approximateTime, formatTime } from '#base/timestamps.ts';
+import { allTraces } from '#store/allTraces.ts';
+import type { UserStore } from '#store/traceStore.ts';
+import type { Rule } from '#trace/rules/rule.ts';
+import { findingsOf, matchOf, type RuleFinding, type RuleMatch, windowOf } from '#trace/rules/ruleFindings.ts';
+import { ruleQuery } from './ruleSearch.ts';
+
+/** A rule keeps its newest matches in memory. It is twice the highest threshold. */
+export const MAX_MATCHES = 20_000;
+
+export interface RuleResult {
+  /** The oldest first. */
+  readonly matches: readonly RuleMatch[];
+  /** False if there are older ones, which were not examined. */
+  readonly isComplete: boolean;
+  /** The latest first. */
+  readonly findings: readonly RuleFinding[];
+  readonly unattributed: number;
+}
+
+/** The matches and findings of one rule. Nothing of it is stored, because it follows from the transactions. */
+export class RuleWatch {
+  readonly rule: Pick<Rule, 'id' | 'search' | 'threshold' | 'from' | 'usesContents'>;
+  readonly #store: UserStore;
+  /** Null before the first search. */
+  result: RuleResult | null = null;
+
+  /** @param store limited to the rule's scope */
+  constructor(rule: RuleWatch['rule'], store: UserStore) {
+    this.rule = rule;
+    this.#store = store;
+  }
+
+  /** Searches again among the transactions that started at `changedFrom` (microseconds) or later. */
+  async update(changedFrom = 0): Promise<RuleResult> {
+    const { rule, result: before } = this;
+    const earliest = rule.from === null ? 0 : Math.max(0, approximateTime(rule.from) - windowOf(rule.threshold));
+    // Searches have no times shorter than milliseconds.
+    const from = Math.floor(Math.max(earliest, before === null ? 0 : changedFrom) / 1000) * 1000;
+    const query = await ruleQuery(this.#store, rule, rule.usesContents);
+    const found: RuleMatch[] = [];
+    for await (const page of allTraces(this.#store, { ...query, from: formatTime(from) }, MAX_MATCHES + 1)) {
+      found.push(...page.flatMap((trace) => matchOf(trace) ?? []));
+    }
+    const again = new Set(found.map(nameOf));
+    const kept = before?.matches.filter((match) => match.time < from && !again.has(nameOf(match))) ?? [];
+    const all = [...kept, ...found.toReversed()];
+    const isComplete = all.length <= MAX_MATCHES && (from <= earliest || before?.isComplete !== false);
+    const matches = all.slice(-MAX_MATCHES);
+    this.result = { matches, isComplete, ...findingsOf(rule, matches) };
+    return this.result;
+  }
+}
+
+const nameOf = ({ channel, txId }: RuleMatch): string => `${channel} ${txId}`;

@@ -1,0 +1,192 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { exampleContents, storedContents } from '#store/conformance/contentsSuite.ts';
+import { at, record, START, txIdOf } from '#store/conformance/exampleRecords.ts';
+import { AlertWebhook } from '#test/kit/monitoring/alertWebhook.ts';
+import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
+import type { z } from 'zod';
+import type { Principal } from '../http/principal.ts';
+import type { RuleList } from './schemas.ts';
+
+const ofOrg = (msp: string) => ({ organizations: [msp], channels: null });
+const USERS = {
+  holder: { name: 'holder', role: 'operator', contents: true },
+  administrator: { name: 'administrator', role: 'administrator' },
+  reader: { name: 'reader', contents: true },
+  org1: { name: 'org1', role: 'operator', contents: true, visibility: ofOrg('Org1MSP') },
+  org1Plain: { name: 'org1Plain', role: 'operator', visibility: ofOrg('Org1MSP') },
+  org2: { name: 'org2', role: 'operator', contents: true, visibility: ofOrg('Org2MSP') },
+} as const satisfies Record<string, Principal>;
+type User = keyof typeof USERS;
+
+/** A transfer that peers of both organisations endorsed, so both see it. */
+function transfer(number: number, client: string, Value: number, minute = number) {
+  const [msp = '', name = ''] = client.split('/');
+  const [ms, txId] = [minute * 60_000, txIdOf(`a${number}`)];
+  const endorsers = ['Org1MSP', 'Org2MSP'].map((own) => ({
+    id: `${own}/peer0`,
+    kind: 'peer' as const,
+    msp: own,
+    name: 'peer0',
+  }));
+  const sender = { id: client, kind: 'client', msp, name } as const;
+  const call = { chaincode: 'basic', function: 'Transfer', code: 'VALID', sender, endorsers, client_time: at(ms) };
+  return [
+    record({
+      ...call,
+      ms,
+      point: 'block.tx',
+      source: 'block',
+      channel: 'mychannel',
+      tx_id: txId,
+      block: { number },
+      tx_index: 0,
+    }),
+    storedContents(exampleContents('', { Value, Owner: 'Zoe' }, { txId, block: number, msp, time: at(ms) })),
+  ];
+}
+
+const LARGE = { name: 'Large for Zoe', search: 'Value>1000', severity: 'error', includesPast: true };
+const THRESHOLD = { moreThan: 2, within: '1h', per: 'client' };
+
+let server: TestServer;
+let webhook: AlertWebhook;
+beforeEach(async () => {
+  webhook = await AlertWebhook.start();
+  const push = { urls: [webhook.url], format: 'webhook', network: null, pageUrl: 'https://ftl' } as const;
+  vi.useFakeTimers({ toFake: ['Date'], now: START + 10 * 60_000 });
+  const rules = [{ name: 'Of Org2', search: 'org:Org2MSP', severity: 'info' } as const];
+  server = await testServer({ authorize: (request) => USERS[request.get('x-user') as User], rules, monitoring: { push } }, [
+    ...[1, 2, 3].flatMap((number) => transfer(number, 'Org1MSP/Ann', 5000)),
+    ...transfer(4, 'Org1MSP/Ann', 5),
+    ...transfer(5, 'Org2MSP/Bob', 5000),
+  ]);
+});
+afterEach(async () => {
+  vi.useRealTimers();
+  await server.stop();
+  await webhook[Symbol.asyncDispose]();
+});
+
+async function ask<T = Record<string, unknown>>(user: User, path: string, body?: object) {
+  const response = await fetch(`${server.url}/api/v1/${path}`, {
+    headers: { 'x-user': user, 'content-type': 'application/json' },
+    ...(body !== undefined && { method: 'POST', body: JSON.stringify(body) }),
+  });
+  const text = await response.text();
+  return { status: response.status, text, body: (path.endsWith('.csv') ? null : JSON.parse(text)) as T };
+}
+const rulesOf = async (user: User) => (await ask<z.infer<typeof RuleList>>(user, 'rules')).body.items;
+const alertsOf = async (user: User) =>
+  (await ask<{ items: { name: string; summary: string }[] }>(user, 'alerts')).body.items.flatMap(({ name, summary }) =>
+    name === 'FtlRuleMatched' ? [summary] : [],
+  );
+
+test('previews the past, raises findings only from when the rule is saved, and forgets a removed rule', async () => {
+  const preview = await ask('reader', 'rules/preview?search=Value>1000&moreThan=2');
+  expect(preview.body).toMatchObject({ matches: 4, total: 1, findings: [{ subject: 'Org1MSP/Ann', count: 3 }] });
+  const { id } = (await ask('holder', 'rules', { ...LARGE, includesPast: false, threshold: THRESHOLD })).body;
+  expect((await rulesOf('reader'))[1]).toMatchObject({
+    id,
+    saved: { by: 'holder' },
+    outcome: { matches: 4, total: 0 },
+  });
+  await server.add([11, 12].flatMap((number) => transfer(number, 'Org2MSP/Bob', 2000)));
+  expect((await rulesOf('reader'))[1]?.outcome).toMatchObject({
+    matches: 6,
+    findings: [{ subject: 'Org2MSP/Bob', count: 3 }],
+  });
+  expect((await ask('reader', 'rules/removals', { id })).status).toBe(403);
+  expect((await ask('holder', 'rules/removals', { id })).status).toBe(200);
+  const [ofFile, ...others] = await rulesOf('reader');
+  expect([ofFile?.saved, ofFile?.outcome?.total, others]).toEqual([null, 3, []]);
+  expect((await ask('holder', 'rules/removals', { id: ofFile?.id })).text).toContain('Remove it there');
+});
+
+test('fires an alert until the findings are acknowledged or an hour old', async () => {
+  const [rule] = await rulesOf('administrator');
+  expect(await alertsOf('administrator')).toEqual(['Rule “Of Org2” has new findings: 1']);
+  const subject = { type: 'rule_finding', id: rule?.outcome?.findings[0]?.id };
+  await ask('administrator', 'acknowledgements', { subject });
+  expect((await rulesOf('administrator'))[0]?.outcome).toMatchObject({ open: 0, findings: [{ isOpen: false }] });
+  expect(await alertsOf('administrator')).toEqual([]);
+  await ask('administrator', 'acknowledgements', { subject, acknowledged: false });
+  await rulesOf('administrator');
+  expect(await alertsOf('administrator')).toHaveLength(1);
+  vi.setSystemTime(START + 66 * 60_000);
+  expect(await alertsOf('administrator')).toEqual([]);
+  expect((await ask('holder', 'follow-ups', { subject: { ...subject, id: `${rule?.id}-0` } })).status).toBe(404);
+});
+
+test('sends the alert of a rule on contents with nothing but its ID, and none for the rule of a limited account', async () => {
+  const limited = (await ask<{ id: string }>('org1', 'rules', { ...LARGE, name: 'Limited' })).body.id;
+  const { id } = (await ask('holder', 'rules', LARGE)).body;
+  expect(await webhook.alert(({ labels }) => labels['rule'] === id)).toMatchObject({
+    labels: { alertname: 'FtlRuleMatched', severity: 'critical' },
+    annotations: { summary: `Rule ${String(id)} has new findings` },
+    startsAt: new Date(START).toISOString(),
+    generatorURL: `https://ftl/rules?rule=${String(id)}`,
+  });
+  expect(JSON.stringify(webhook.told)).not.toMatch(new RegExp(`Zoe|Value|Ann|${limited}`));
+});
+
+test.each([
+  { author: 'holder', matches: 4, hiddenFrom: ['administrator', 'org1', 'org1Plain', 'org2'] },
+  { author: 'org1', matches: 3, hiddenFrom: ['administrator', 'org1Plain', 'org2'] },
+] as const)('hides all of a rule on contents by $author from $hiddenFrom', async ({ author, matches, hiddenFrom }) => {
+  const id = (await ask<{ id: string }>(author, 'rules', LARGE)).body.id;
+  const outcome = (await rulesOf('reader')).find((rule) => rule.id === id)?.outcome;
+  expect(outcome?.matches).toBe(matches);
+  const subject = { type: 'rule_finding', id: outcome?.findings[0]?.id };
+  for (const path of ['acknowledgements', 'follow-ups']) {
+    expect((await ask(author, path, { subject, note: 'About Zoe' })).status).toBe(200);
+    expect((await ask(author, path)).text).toContain('About Zoe');
+  }
+  expect(await alertsOf(author)).toContain(`Rule ${id} has new findings`);
+  for (const user of hiddenFrom) {
+    for (const path of ['rules', 'alerts', 'acknowledgements', 'follow-ups', 'follow-ups.csv']) {
+      const { status, text } = await ask(user, path);
+      expect([user, path, status, new RegExp(`Zoe|Value|${id}`).test(text)]).toEqual([user, path, 200, false]);
+    }
+    const refused = [
+      await ask(user, 'acknowledgements', { subject, acknowledged: false }),
+      await ask(user, 'follow-ups', { subject, seen: null }),
+      await ask(user, 'rules/removals', { id }),
+    ];
+    expect(refused.map(({ status }) => status)).toEqual([404, 404, 404]);
+  }
+  expect(JSON.stringify(server.log)).not.toMatch(/Zoe|Value/);
+});
+
+test('counts in a preview no contents without the right, and no contents or clients of other organisations', async () => {
+  for (const search of ['Value>1000', 'content:5000', '-field:Value>1000']) {
+    expect((await ask('administrator', `rules/preview?search=${search}`)).status).toBe(403);
+    expect((await ask('administrator', 'rules', { ...LARGE, search })).status).toBe(403);
+  }
+  // Without the right, a word is not searched in contents, whoever looks at the rule later.
+  await ask('administrator', 'rules', { ...LARGE, search: 'Zoe' });
+  expect((await rulesOf('holder'))[1]).toMatchObject({ usesContents: false, outcome: { matches: 0 } });
+  expect((await ask('holder', 'rules/preview?search=Zoe')).body).toMatchObject({ matches: 5 });
+  expect((await ask('org2', 'rules/preview?search=Value>1000')).body).toMatchObject({ matches: 1 });
+  expect((await ask('org2', 'rules/preview?moreThan=1')).body).toMatchObject({ matches: 5, unattributed: 4, total: 0 });
+});
+
+test.each([
+  [{ search: 'status:failed' }, 'did you mean state:failed?'],
+  [{ search: 'state:gone' }, 'this state does not exist'],
+  [{ search: 'state:failed since:1h' }, 'remove since:'],
+  [{ search: 'Value>much' }, 'Compare with a number'],
+  [{ search: '' }, 'must not be empty'],
+  [{ threshold: { ...THRESHOLD, within: 'an hour' } }, 'from 1s to 31d'],
+  [{ name: 'Of Org2' }, 'another rule has this name'],
+])('refuses a rule with %j', async (mistake, message) => {
+  expect(await ask('holder', 'rules', { ...LARGE, ...mistake })).toMatchObject({
+    status: 400,
+    text: expect.stringContaining(message) as string,
+  });
+});
+
+test('says why a rule cannot match: an unknown function, or no stored contents', async () => {
+  await server.store.dropContentsBefore(at(3_600_000));
+  const { text } = await ask('holder', 'rules/preview?search=function:Tranfer+Value>1000');
+  expect(text).toMatch(/no transaction is known to call the function Tranfer.*no contents of transactions are stored/);
+});

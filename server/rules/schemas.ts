@@ -1,0 +1,109 @@
+import { z } from 'zod';
+import { RULE_GROUPS, RuleDefinition, Threshold } from '#trace/rules/rule.ts';
+import { lastOf, type RuleFinding as Finding } from '#trace/rules/ruleFindings.ts';
+import { TraceSummary } from '#trace/trace.ts';
+import type { Frozen } from '../http/operation.ts';
+import { By, DecidedBy, Decider } from '../journal/decisionSchemas.ts';
+import { NAME_NOTICES } from '../names/nameNotices.ts';
+import { MAX_MATCHES, type RuleResult } from './ruleWatch.ts';
+
+export const LISTED_FINDINGS = 100;
+const LISTED_TRANSACTIONS = 20;
+
+const RuleFinding = z.object({
+  id: z.string().describe('The `id` of the subject `rule_finding` of acknowledgements and follow-ups'),
+  subject: z
+    .string()
+    .nullable()
+    .describe('The client or organisation; null if it is unknown, or all are counted together'),
+  firstAt: z.string(),
+  lastAt: z.string(),
+  count: z.int().describe('Number of its transactions'),
+  isOpen: z.boolean().describe('Nobody has acknowledged it'),
+  transactions: z
+    .array(
+      TraceSummary.pick({
+        channel: true,
+        txId: true,
+        startedAt: true,
+        chaincode: true,
+        function: true,
+        state: true,
+        code: true,
+        block: true,
+      }),
+    )
+    .describe(`The first ${LISTED_TRANSACTIONS}`),
+});
+
+export const RuleOutcome = z.object({
+  matches: z.int().describe('Number of transactions that the search selects'),
+  examinedFrom: z
+    .string()
+    .nullable()
+    .describe(`Start of the oldest match that was examined, if there are more than ${MAX_MATCHES}; otherwise null`),
+  unattributed: z.int().describe('Matches that count for no client or organisation, because it is unknown or hidden'),
+  total: z.int().describe('Number of findings'),
+  open: z.int().describe('Of these, those that nobody has acknowledged'),
+  findings: z
+    .array(RuleFinding)
+    .describe(`At most ${LISTED_FINDINGS}: the open ones first, each part the latest first`),
+  ...NAME_NOTICES,
+});
+
+const Names = z.array(z.string()).nullable();
+export const SavedRule = z.object({
+  id: z.string(),
+  ...RuleDefinition.shape,
+  from: z.string().nullable().describe('Findings that end earlier are not raised; null for no limit'),
+  scope: z.object({ organizations: Names, channels: Names }).describe('What its author may see; null for all'),
+  usesContents: z.boolean().describe('Only users with the right to see contents see the rule'),
+  saved: z.object(DecidedBy).nullable().describe('Null for a rule of the file `--rules`'),
+});
+
+export const RuleList = z.object({
+  decider: Decider,
+  items: z.array(
+    SavedRule.extend({
+      outcome: RuleOutcome.nullable().describe('Null if no search has succeeded yet'),
+      hasFailed: z.boolean().describe('The latest search failed, so the outcome may be out of date'),
+    }),
+  ),
+});
+
+export const PreviewQuery = z.strictObject({
+  search: RuleDefinition.shape.search.optional(),
+  moreThan: z.coerce.number().pipe(Threshold.shape.moreThan).describe('Adds a threshold').optional(),
+  within: Threshold.shape.within.describe('Default: `1h`').optional(),
+  per: z.enum(RULE_GROUPS).describe('Default: `client`').optional(),
+});
+
+export const NewRule = RuleDefinition.extend({
+  includesPast: z.boolean().describe('Also raises findings for earlier transactions. Default: false').optional(),
+  by: By,
+});
+export const RuleRemoval = z.strictObject({ id: z.string().max(64), by: By });
+
+export function outcomeOf(result: RuleResult, open: readonly Finding[]): Frozen<z.infer<typeof RuleOutcome>> {
+  const { matches, isComplete, unattributed, findings } = result;
+  const opened = new Set(open);
+  const listed = [...open, ...findings.filter((finding) => !opened.has(finding))].slice(0, LISTED_FINDINGS);
+  return {
+    matches: matches.length,
+    examinedFrom: isComplete ? null : (matches[0]?.startedAt ?? null),
+    unattributed,
+    total: findings.length,
+    open: open.length,
+    findings: listed.map((finding) => ({
+      id: finding.id,
+      subject: finding.subject,
+      firstAt: finding.matches[0]?.startedAt ?? '',
+      lastAt: lastOf(finding).startedAt,
+      count: finding.matches.length,
+      isOpen: opened.has(finding),
+      transactions: finding.matches
+        .slice(0, LISTED_TRANSACTIONS)
+        .map(({ time: _time, client: _client, organization: _organization, ...shown }) => shown),
+    })),
+  };
+}

@@ -1,0 +1,93 @@
+import { fileURLToPath } from 'node:url';
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
+import { launchChromium } from './chromium.ts';
+import { openPage } from './watchedPage.ts';
+
+const RECORDING = fileURLToPath(new URL('../vectors/fabric-v2.5.9', import.meta.url));
+
+let ftl: StartedFtl;
+let browser: Browser;
+beforeAll(async () => {
+  const imports = [RECORDING, '--contents', '*'];
+  [ftl, browser] = await Promise.all([startFtl({ imports, command: 'serve' }), launchChromium()]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await ftl?.stop();
+});
+
+const WORDS = {
+  'en-GB': {
+    makeRule: 'Make it a rule',
+    many: 'For too many',
+    moreThan: 'More than',
+    preview: 'Show past matches',
+    past: /would have raised: [1-9]/,
+    name: 'Name of the rule',
+    by: 'Your name',
+    includesPast: 'Also raise the findings of the past',
+    save: 'Save rule',
+    acknowledge: 'Acknowledge',
+    acknowledged: 'Acknowledged',
+    followUp: 'Follow up',
+    saveFollowUp: 'Save',
+    followUps: 'Follow-up list',
+    remove: 'Remove',
+  },
+  'zh-CN': {
+    makeRule: '设为规则',
+    many: '数量过多时',
+    moreThan: '超过',
+    preview: '查看历史匹配',
+    past: /本会产生的问题：[1-9]/,
+    name: '规则名称',
+    by: '您的姓名',
+    includesPast: '同时产生历史问题',
+    save: '保存规则',
+    acknowledge: '确认',
+    acknowledged: '已确认',
+    followUp: '跟进',
+    saveFollowUp: '保存',
+    followUps: '跟进列表',
+    remove: '移除',
+  },
+};
+
+test.each(['en-GB', 'zh-CN'] as const)(
+  'a search by a field becomes a rule with a threshold, whose finding is acknowledged and followed up, in %s',
+  async (locale) => {
+    const words = WORDS[locale];
+    await using opened = await openPage(browser, ftl.url, { locale });
+    const { page, complaints } = opened;
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    await page.goto(`${ftl.url}/transactions?q=Owner:Tom`);
+    await page.getByRole('link', { name: words.makeRule }).click();
+    await page.getByText(words.past).waitFor();
+    await page.getByText(words.many).click();
+    await page.getByLabel(words.moreThan).fill('1');
+    await expect.poll(() => button(words.save).isVisible()).toBe(false);
+    await button(words.preview).click();
+    await page.getByText(words.past).waitFor();
+    await page.getByLabel(words.name).fill('For <Tom>');
+    await page.getByLabel(words.by).fill('Ann Meyer');
+    await page.getByLabel(words.includesPast).check();
+    await button(words.save).click();
+
+    const rule = page.getByRole('article', { name: 'For <Tom>' });
+    const dialog = page.getByRole('dialog');
+    await rule.getByRole('button', { name: words.followUp }).first().click();
+    await dialog.getByRole('button', { name: words.saveFollowUp }).click();
+    await dialog.waitFor({ state: 'detached' });
+    await rule.getByRole('button', { name: words.acknowledge }).first().click();
+    await dialog.getByRole('button', { name: words.acknowledge }).click();
+    await rule.getByRole('button', { name: words.acknowledged }).waitFor();
+    await page.getByRole('link', { name: words.followUps }).click();
+    await page.getByRole('link', { name: /^For <Tom> · Org/ }).click();
+    await rule.getByRole('button', { name: words.remove }).click();
+    await dialog.getByRole('button', { name: words.remove }).click();
+    await rule.waitFor({ state: 'detached' });
+    expect(complaints).toEqual([]);
+  },
+);

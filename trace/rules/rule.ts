@@ -1,0 +1,58 @@
+import { z } from 'zod';
+import { SEVERITIES } from '../severities.ts';
+import type { Visibility } from '../visibility.ts';
+
+export const RULE_GROUPS = ['client', 'organization', 'all'] as const;
+
+export const Threshold = z.strictObject({
+  moreThan: z.int().min(1).max(10_000).describe('A finding needs more matching transactions than this'),
+  within: z.string().max(20).describe('The length of the sliding window, from `1s` to `31d`'),
+  per: z.enum(RULE_GROUPS).describe('Whose transactions are counted together'),
+});
+export type Threshold = z.infer<typeof Threshold>;
+
+/** A rule as people write it, on the page or in a file. */
+export const RuleDefinition = z.strictObject({
+  name: z.string().trim().min(1).max(100),
+  search: z.string().trim().max(1000).describe('As in the search box, without `since:`, `until:` and `incident:`'),
+  severity: z.enum(SEVERITIES),
+  threshold: Threshold.describe('Without it, each matching transaction is a finding').optional(),
+});
+export type RuleDefinition = z.infer<typeof RuleDefinition>;
+
+export interface Rule extends RuleDefinition {
+  readonly id: string;
+  /** Findings that end earlier are not raised (ISO 8601); null for no limit. */
+  readonly from: string | null;
+  /** What its author may see. The rule selects and counts nothing else. */
+  readonly scope: Visibility;
+  /** Its search looks into contents. */
+  readonly usesContents: boolean;
+  /** Null for a rule of the file. */
+  readonly saved: { readonly at: string; readonly by: string; readonly verified: boolean } | null;
+}
+
+export const EVERYTHING: Visibility = { organizations: null, channels: null };
+
+export interface RuleViewer {
+  readonly visibility?: Visibility;
+  readonly contents?: boolean;
+}
+
+/**
+ * Whether somebody may know of a rule, its findings and its alerts. The search itself can name what is hidden, so a rule is shown only to
+ * those who see all that it looks at.
+ */
+export function maySeeRule(
+  { visibility = EVERYTHING, contents = false }: RuleViewer,
+  { scope, usesContents }: Pick<Rule, 'scope' | 'usesContents'>,
+): boolean {
+  return (
+    (contents || !usesContents) &&
+    covers(visibility.organizations, scope.organizations) &&
+    covers(visibility.channels, scope.channels)
+  );
+}
+
+const covers = (allowed: readonly string[] | null, needed: readonly string[] | null): boolean =>
+  allowed === null || needed?.every((name) => allowed.includes(name)) === true;

@@ -1,0 +1,120 @@
+import { hash } from 'node:crypto';
+import { approximateTime } from '#base/timestamps.ts';
+import { starterOf } from '../organizationOf.ts';
+import { parseDuration } from '../search/writtenValues.ts';
+import type { TraceSummary } from '../trace.ts';
+import type { Rule, Threshold } from './rule.ts';
+
+/** A transaction that a rule's search selects. */
+export interface RuleMatch
+  extends Pick<TraceSummary, 'channel' | 'txId' | 'chaincode' | 'function' | 'state' | 'code' | 'block'> {
+  readonly startedAt: string;
+  /** The same in microseconds. */
+  readonly time: number;
+  /** Null if it is unknown or hidden. */
+  readonly client: string | null;
+  readonly organization: string | null;
+}
+
+export interface RuleFinding {
+  /** Begins with the ID of the rule. It stays the same while further transactions join the finding. */
+  readonly id: string;
+  /** The client or organisation; null if it is unknown, or if the rule counts all together. */
+  readonly subject: string | null;
+  /** Start of the transaction that raised it, in microseconds. */
+  readonly raised: number;
+  /** The oldest first. Never empty. */
+  readonly matches: readonly RuleMatch[];
+}
+
+/** Null for a transaction without a time. */
+export function matchOf(trace: TraceSummary): RuleMatch | null {
+  const { channel, txId, chaincode, function: called, state, code, block, startedAt, creator: client } = trace;
+  const organization = starterOf(trace);
+  return startedAt === null
+    ? null
+    : {
+        channel,
+        txId,
+        chaincode,
+        function: called,
+        state,
+        code,
+        block,
+        startedAt,
+        time: approximateTime(startedAt),
+        client,
+        organization,
+      };
+}
+
+export const ruleIdOf = (findingId: string): string => findingId.slice(0, findingId.lastIndexOf('-'));
+
+/** In microseconds; 0 for a rule without a threshold. */
+export const windowOf = (threshold: Threshold | undefined): number => parseDuration(threshold?.within ?? '') ?? 0;
+
+/**
+ * Returns the findings of a rule, the latest first. `unattributed` is the number of matches that count for nobody, because their client or
+ * organisation is unknown.
+ * @param matches the oldest first
+ */
+export function findingsOf(
+  { id, threshold, from }: Pick<Rule, 'id' | 'threshold' | 'from'>,
+  matches: readonly RuleMatch[],
+): { readonly findings: RuleFinding[]; readonly unattributed: number } {
+  const idOf = (...parts: readonly unknown[]) => `${id}-${hash('sha256', JSON.stringify(parts)).slice(0, 16)}`;
+  const findings: RuleFinding[] = [];
+  let unattributed = 0;
+  if (threshold === undefined) {
+    for (const match of matches) {
+      findings.push({
+        id: idOf(match.channel, match.txId),
+        subject: match.client,
+        raised: match.time,
+        matches: [match],
+      });
+    }
+  } else {
+    const { per, moreThan } = threshold;
+    const window = windowOf(threshold);
+    for (const [subject, own] of Map.groupBy(matches, (match) => (per === 'all' ? null : match[per]))) {
+      if (subject === null && per !== 'all') {
+        unattributed = own.length;
+        continue;
+      }
+      for (const burst of burstsOf(own, moreThan, window)) {
+        // The bursts of a subject begin at least a window apart, and one that a late transaction extends mostly keeps its ID.
+        const period = Math.floor((burst[0] as RuleMatch).time / window);
+        findings.push({
+          id: idOf(subject, period),
+          subject,
+          raised: (burst[moreThan] as RuleMatch).time,
+          matches: burst,
+        });
+      }
+    }
+  }
+  const earliest = from === null ? 0 : approximateTime(from);
+  return {
+    findings: findings.filter((one) => lastOf(one).time >= earliest).toSorted((a, b) => b.raised - a.raised),
+    unattributed,
+  };
+}
+
+export const lastOf = ({ matches }: RuleFinding): RuleMatch => matches.at(-1) as RuleMatch;
+
+/** Each window that begins with a match and has too many. A match is in one of them at most. */
+function* burstsOf(matches: readonly RuleMatch[], moreThan: number, window: number): Generator<readonly RuleMatch[]> {
+  for (let [first, end] = [0, 0]; first < matches.length; ) {
+    const until = (matches[first] as RuleMatch).time + window;
+    while ((matches[end]?.time ?? Infinity) < until) {
+      end++;
+    }
+    if (end - first > moreThan) {
+      yield matches.slice(first, end);
+      first = end;
+    } else {
+      first++;
+    }
+  }
+}

@@ -1,0 +1,164 @@
+import { Button, Checkbox, Form, Input, InputNumber, Segmented, Select, Space } from 'antd';
+import { useId, useState } from 'react';
+import { type NewRule, type RuleList, type RulePreviewQuery, useAddRule, useRulePreview } from '../shared/api/rules.ts';
+import { severityWord } from '../shared/model/outcome.ts';
+import { InlineError } from '../shared/parts/inlineError.tsx';
+import { useNameField } from './nameField.tsx';
+import { RuleOutcomeView } from './ruleOutcome.tsx';
+import { ruleTexts } from './texts.ts';
+
+export type Draft = Pick<NewRule, 'search'> & Partial<Pick<NewRule, 'severity' | 'threshold'>>;
+type Threshold = NonNullable<NewRule['threshold']>;
+
+const USUAL: Threshold = { moreThan: 10, within: '1h', per: 'client' };
+const GROUPS = ['client', 'organization', 'all'] as const;
+const SEVERITIES = ['info', 'warning', 'error', 'critical'] as const;
+
+interface Props {
+  readonly draft: Draft;
+  readonly decider: RuleList['decider'];
+  readonly onClose: () => void;
+}
+
+/** A new rule. It can be saved once its matches in the past are on the screen. */
+export function RuleForm({ draft, decider, onClose }: Props) {
+  const text = ruleTexts.useText();
+  const id = useId();
+  const [search, setSearch] = useState(draft.search);
+  const [threshold, setThreshold] = useState(draft.threshold);
+  const query: RulePreviewQuery = { ...(search.trim() !== '' && { search: search.trim() }), ...threshold };
+  const [asked, setAsked] = useState(draft.search === '' ? null : query);
+  const preview = useRulePreview(asked);
+  const isCurrent = JSON.stringify(asked) === JSON.stringify(query);
+  const outcome = isCurrent ? preview.data : undefined;
+  return (
+    <section className="panel pad rule-form" aria-labelledby={`${id}title`}>
+      <h2 id={`${id}title`}>{text('newRule')}</h2>
+      <Form layout="vertical" onFinish={() => (isCurrent ? void preview.refetch() : setAsked(query))}>
+        <Form.Item label={text('search')} htmlFor={`${id}search`} extra={text('searchHint')}>
+          <Input
+            id={`${id}search`}
+            value={search}
+            maxLength={1000}
+            onChange={({ target }) => setSearch(target.value)}
+          />
+        </Form.Item>
+        <div className="rule-fields">
+          <Form.Item label={text('raise')}>
+            <Segmented
+              aria-label={text('raise')}
+              value={threshold === undefined ? 'each' : 'many'}
+              options={(['each', 'many'] as const).map((value) => ({ value, label: text(value) }))}
+              onChange={(value) => setThreshold(value === 'each' ? undefined : USUAL)}
+            />
+          </Form.Item>
+          {threshold !== undefined && <ThresholdFields value={threshold} onChange={setThreshold} />}
+        </div>
+        <Space wrap>
+          <Button type={outcome === undefined ? 'primary' : 'default'} htmlType="submit" loading={preview.isFetching}>
+            {text('preview')}
+          </Button>
+          <Button onClick={onClose}>{text('cancel')}</Button>
+          {outcome === undefined && <span className="muted">{text('previewFirst')}</span>}
+        </Space>
+      </Form>
+      {isCurrent && preview.isError && <InlineError error={preview.error} />}
+      {outcome !== undefined && (
+        <>
+          <h3>{text('past')}</h3>
+          <output>{text('pastOutcome', { matches: outcome.matches, total: outcome.total })}</output>
+          <RuleOutcomeView outcome={outcome} isSaved={false} />
+        </>
+      )}
+      {/* It stays mounted, so that a change of the search keeps the name. */}
+      <div hidden={outcome === undefined}>
+        {decider.mayDecide ? (
+          <SaveForm draft={{ ...draft, search, threshold }} decider={decider} onClose={onClose} />
+        ) : (
+          <p className="muted">{text('onlyOperators')}</p>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function ThresholdFields({
+  value,
+  onChange,
+}: {
+  readonly value: Threshold;
+  readonly onChange: (next: Threshold) => void;
+}) {
+  const text = ruleTexts.useText();
+  const id = useId();
+  return (
+    <>
+      <Form.Item label={text('moreThan')} htmlFor={`${id}count`}>
+        <InputNumber
+          id={`${id}count`}
+          min={1}
+          max={10_000}
+          precision={0}
+          value={value.moreThan}
+          onChange={(moreThan) => moreThan !== null && onChange({ ...value, moreThan })}
+        />
+      </Form.Item>
+      <Form.Item label={text('per')} htmlFor={`${id}per`}>
+        <Select
+          id={`${id}per`}
+          className="rule-select"
+          value={value.per}
+          options={GROUPS.map((per) => ({ value: per, label: text(per) }))}
+          onChange={(per) => onChange({ ...value, per })}
+        />
+      </Form.Item>
+      <Form.Item label={text('within')} htmlFor={`${id}within`} extra="15min, 1h, 7d">
+        <Input
+          id={`${id}within`}
+          value={value.within}
+          maxLength={20}
+          onChange={({ target }) => onChange({ ...value, within: target.value })}
+        />
+      </Form.Item>
+    </>
+  );
+}
+
+function SaveForm({ draft: { search, threshold, severity: given = 'warning' }, decider, onClose }: Props) {
+  const text = ruleTexts.useText();
+  const id = useId();
+  const [name, setName] = useState('');
+  const [severity, setSeverity] = useState(given);
+  const [includesPast, setIncludesPast] = useState(false);
+  const { field, by } = useNameField(decider);
+  const add = useAddRule();
+  const save = () => add.mutate({ name, search, severity, threshold, includesPast, ...by }, { onSuccess: onClose });
+  return (
+    <Form layout="vertical" onFinish={save}>
+      <div className="rule-fields">
+        <Form.Item label={text('name')} htmlFor={`${id}name`} extra={text('nameHint')}>
+          <Input id={`${id}name`} value={name} maxLength={100} onChange={({ target }) => setName(target.value)} />
+        </Form.Item>
+        <Form.Item label={text('severity')} htmlFor={`${id}severity`}>
+          <Select
+            id={`${id}severity`}
+            className="rule-select"
+            value={severity}
+            options={SEVERITIES.map((value) => ({ value, label: severityWord(value) }))}
+            onChange={setSeverity}
+          />
+        </Form.Item>
+        {field}
+      </div>
+      {add.isError && <InlineError error={add.error} />}
+      <Space wrap size="middle">
+        <Button type="primary" htmlType="submit" loading={add.isPending} disabled={by === null || name.trim() === ''}>
+          {text('save')}
+        </Button>
+        <Checkbox checked={includesPast} onChange={({ target }) => setIncludesPast(target.checked)}>
+          {text('includesPast')}
+        </Checkbox>
+      </Space>
+    </Form>
+  );
+}

@@ -1,0 +1,92 @@
+import { Alert, Space, Table, type TableColumnsType } from 'antd';
+import { Link } from 'react-router';
+import { tracePath } from '../shared/api/client.ts';
+import type { RuleFinding, RuleOutcome } from '../shared/api/rules.ts';
+import { AcknowledgeButton } from '../shared/decisions/acknowledgeButton.tsx';
+import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
+import { shortTxId } from '../shared/model/names.ts';
+import { formatDateTime, formatDuration, microsOf } from '../shared/model/time.ts';
+import { userText } from '../shared/model/userText.ts';
+import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
+import { ParameterIssues } from '../shared/parts/states.tsx';
+import { ruleTexts } from './texts.ts';
+
+const PAGE = 5;
+const timeOf = (iso: string | null) => formatDateTime(iso).slice(0, 19);
+
+interface Props {
+  readonly outcome: RuleOutcome;
+  /** A preview has nothing to decide about. */
+  readonly isSaved: boolean;
+}
+
+/** The findings of a rule, after all that limits them. */
+export function RuleOutcomeView({ outcome, isSaved }: Props) {
+  const text = ruleTexts.useText();
+  const { findings, total, notices, examinedFrom, unattributed } = outcome;
+  const columns: TableColumnsType<RuleFinding> = [
+    {
+      key: 'time',
+      title: text('time'),
+      width: 180,
+      render: (_, { firstAt }) => <time dateTime={firstAt}>{timeOf(firstAt)}</time>,
+    },
+    { key: 'who', title: text('who'), width: '28%', render: (_, { subject }) => userText(subject ?? '–') },
+    { key: 'what', title: text('what'), render: (_, finding) => <Transactions finding={finding} /> },
+  ];
+  if (isSaved) {
+    columns.push({
+      key: 'decisions',
+      title: text('decisions'),
+      width: 260,
+      render: (_, { id, isOpen }) => (
+        <Space wrap>
+          <AcknowledgeButton subject={{ type: 'rule_finding', id }} isCovered={!isOpen} />
+          <FollowUpButton subject={{ type: 'rule_finding', id }} />
+        </Space>
+      ),
+    });
+  }
+  return (
+    <>
+      {notices !== undefined && <Alert type="warning" title={<ParameterIssues issues={notices} />} />}
+      {examinedFrom !== null && <Alert type="warning" title={text('incomplete', { time: timeOf(examinedFrom) })} />}
+      {unattributed > 0 && <p className="muted">{text('unattributed', { count: unattributed })}</p>}
+      {findings.length > 0 && (
+        <div className="rule-findings">
+          <Table
+            size="small"
+            rowKey="id"
+            columns={columns}
+            dataSource={findings}
+            pagination={{ pageSize: PAGE, hideOnSinglePage: true, showSizeChanger: false }}
+          />
+        </div>
+      )}
+      {total > findings.length && <p className="muted">{text('listed', { shown: findings.length, total })}</p>}
+    </>
+  );
+}
+
+function Transactions({ finding: { count, firstAt, lastAt, transactions } }: { readonly finding: RuleFinding }) {
+  const text = ruleTexts.useText();
+  const list = transactions.map((one) => (
+    <p key={`${one.channel} ${one.txId}`}>
+      <Link className="mono" to={tracePath(one.channel, one.txId)}>
+        {shortTxId(one.txId)}
+      </Link>{' '}
+      {userText([one.chaincode, one.function].filter((name) => name !== null).join('.'))} <OutcomeTag of={one} />
+    </p>
+  ));
+  if (count === 1) {
+    return list;
+  }
+  const duration = formatDuration((microsOf(lastAt) ?? 0) - (microsOf(firstAt) ?? 0));
+  return (
+    <details>
+      <summary>{text('transactions', { count, duration })}</summary>
+      {count > list.length && <p className="muted">{text('firstOnly', { count: list.length })}</p>}
+      {list}
+    </details>
+  );
+}

@@ -1,0 +1,108 @@
+import { Alert, Button, Form, Modal, Tag } from 'antd';
+import { useEffect, useRef, useState } from 'react';
+import { Link } from 'react-router';
+import { type ListedRule, type RuleList, useRemoveRule } from '../shared/api/rules.ts';
+import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
+import { SEVERITY_SYMBOLS, severityWord } from '../shared/model/outcome.ts';
+import { parseDuration } from '../shared/model/parseQuery.ts';
+import { searchPath } from '../shared/model/paths.ts';
+import { formatDuration, formatMinute } from '../shared/model/time.ts';
+import { userText } from '../shared/model/userText.ts';
+import { InlineError } from '../shared/parts/inlineError.tsx';
+import { useNameField } from './nameField.tsx';
+import { RuleOutcomeView } from './ruleOutcome.tsx';
+import { ruleTexts } from './texts.ts';
+
+interface Props {
+  readonly rule: ListedRule;
+  readonly decider: RuleList['decider'];
+  /** The address names this rule, as the link of an alert does. */
+  readonly isWanted: boolean;
+  readonly onCopy: () => void;
+}
+
+/** A rule in words, with its findings. */
+export function RulePanel({ rule, decider, isWanted, onCopy }: Props) {
+  const text = ruleTexts.useText();
+  const [isRemoving, setRemoving] = useState(false);
+  const panel = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (isWanted) {
+      panel.current?.scrollIntoView({ block: 'nearest' });
+    }
+  }, [isWanted]);
+  const { id, name, search, severity, threshold, from, scope, saved, outcome } = rule;
+  const limits = [...(scope.organizations ?? []), ...(scope.channels ?? [])].join(', ');
+  return (
+    <article ref={panel} className={`panel pad rule${isWanted ? ' wanted' : ''}`} aria-labelledby={`rule-${id}`}>
+      <div className="rule-head">
+        <h2 id={`rule-${id}`}>{userText(name)}</h2>
+        <Tag>
+          <span aria-hidden="true">{SEVERITY_SYMBOLS[severity]}</span> {severityWord(severity)}
+        </Tag>
+        <b className="rule-state">
+          {outcome === null
+            ? text('unknown')
+            : outcome.open > 0
+              ? text('open', { count: outcome.open })
+              : text(outcome.total > 0 ? 'allAcknowledged' : 'noFindings')}
+        </b>
+        <Button size="small" onClick={onCopy}>
+          {text('copy')}
+        </Button>
+        {decider.mayDecide && saved !== null && (
+          <Button size="small" onClick={() => setRemoving(true)}>
+            {text('remove')}
+          </Button>
+        )}
+      </div>
+      <p>
+        {threshold === undefined
+          ? text('eachMatch')
+          : text('threshold', {
+              moreThan: threshold.moreThan,
+              per: text(threshold.per),
+              within: formatDuration(parseDuration(threshold.within)),
+            })}{' '}
+        <Link to={searchPath(search)}>{search === '' ? text('anyTransaction') : <code>{userText(search)}</code>}</Link>
+      </p>
+      <p className="muted rule-facts">
+        {saved === null ? (
+          <span>{text('ofFile')}</span>
+        ) : (
+          <span>
+            {text('savedBy')} <DecidedBy entry={saved} />
+          </span>
+        )}
+        {from !== null && <span>{text('since', { time: formatMinute(from) })}</span>}
+        {rule.usesContents && <span>{text('usesContents')}</span>}
+        {limits !== '' && <span>{text('limited', { limits: userText(limits) })}</span>}
+        <span className="mono">{id}</span>
+      </p>
+      {rule.hasFailed && <Alert type="error" title={text('failed')} />}
+      {outcome !== null && <RuleOutcomeView outcome={outcome} isSaved />}
+      {isRemoving && <RemoveDialog rule={rule} decider={decider} onClose={() => setRemoving(false)} />}
+    </article>
+  );
+}
+
+function RemoveDialog({ rule, decider, onClose }: Pick<Props, 'rule' | 'decider'> & { readonly onClose: () => void }) {
+  const text = ruleTexts.useText();
+  const { field, by } = useNameField(decider);
+  const remove = useRemoveRule();
+  return (
+    <Modal
+      open
+      title={text('removeQuestion', { name: userText(rule.name) })}
+      closable={false}
+      okText={text('remove')}
+      cancelText={text('cancel')}
+      okButtonProps={{ disabled: by === null, loading: remove.isPending }}
+      onOk={() => remove.mutate({ id: rule.id, ...by }, { onSuccess: onClose })}
+      onCancel={onClose}
+    >
+      <Form layout="vertical">{field}</Form>
+      {remove.isError && <InlineError error={remove.error} />}
+    </Modal>
+  );
+}

@@ -1,0 +1,65 @@
+import { Button, Skeleton } from 'antd';
+import { useEffect, useState } from 'react';
+import { useSearchParams } from 'react-router';
+import { useRules } from '../shared/api/rules.ts';
+import { InlineError } from '../shared/parts/inlineError.tsx';
+import { ErrorNotice } from '../shared/parts/states.tsx';
+import { usePutAddress } from '../shared/parts/usePutAddress.ts';
+import { type Draft, RuleForm } from './ruleForm.tsx';
+import { RulePanel } from './rulePanel.tsx';
+import './rules.css';
+import { ruleTexts } from './texts.ts';
+
+/** `/rules?rule=ID`, or `/rules?search=…` for a new one: own rules with their findings. */
+export function RulesPage() {
+  const text = ruleTexts.useText();
+  const [params] = useSearchParams();
+  const put = usePutAddress();
+  const list = useRules();
+  const search = params.get('search');
+  const [draft, setDraft] = useState<Draft | null>(search === null ? null : { search });
+  useEffect(() => {
+    document.title = text('pageTitle');
+  }, [text]);
+  if (list.data === undefined) {
+    return list.isError ? (
+      <ErrorNotice error={list.error} onRetry={() => void list.refetch()} />
+    ) : (
+      <Skeleton active className="panel pad" paragraph={{ rows: 6 }} />
+    );
+  }
+  const { items, decider } = list.data;
+  const close = () => {
+    setDraft(null);
+    put({ search: null });
+  };
+  const copy = (rule: Draft) => {
+    setDraft(rule);
+    window.scrollTo(0, 0);
+  };
+  return (
+    <div className="rules-page">
+      <div className="rule-head">
+        <h1>{text('title')}</h1>
+        <p className="muted rule-state">{text('intro')}</p>
+        {draft === null && (
+          <Button type="primary" onClick={() => setDraft({ search: '' })}>
+            {text('newRule')}
+          </Button>
+        )}
+      </div>
+      {list.isError && <InlineError error={list.error} onRetry={() => void list.refetch()} />}
+      {draft !== null && <RuleForm key={JSON.stringify(draft)} draft={draft} decider={decider} onClose={close} />}
+      {items.length === 0 && draft === null && <p className="panel pad">{text('none')}</p>}
+      {items.map((rule) => (
+        <RulePanel
+          key={rule.id}
+          rule={rule}
+          decider={decider}
+          isWanted={rule.id === params.get('rule')}
+          onCopy={() => copy({ search: rule.search, severity: rule.severity, threshold: rule.threshold })}
+        />
+      ))}
+    </div>
+  );
+}
