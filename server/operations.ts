@@ -1,5 +1,6 @@
 import { addAccount, changeAccount, listAccounts, removeAccount, setPassword } from './access/routes/accounts.ts';
 import type { ContentsContext } from './contents/contentsAccess.ts';
+import { getConflicts, listAdvice } from './advice/routes.ts';
 import type { ApiContext } from './context.ts';
 import { addAcknowledgement, listAcknowledgements } from './decisions/acknowledgementRoutes.ts';
 import type { FleetContext } from './fleet/servedNetworks.ts';
@@ -93,6 +94,8 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   listPeerSpeeds,
   getActivity,
   listUnusual,
+  getConflicts,
+  listAdvice,
   getRegister,
   exportRegister,
   addRegisterItems,

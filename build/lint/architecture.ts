@@ -126,6 +126,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'differences',
   'rules',
   'decisions',
+  'advice',
   'evidence',
   'behaviour',
   'live',

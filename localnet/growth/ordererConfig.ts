@@ -35,7 +35,7 @@ export function endpointChange(mspId: string, address: string, isListed: boolean
   });
 }
 
-function valueChange(
+export function valueChange(
   path: readonly string[],
   key: string,
   change: (bytes: Uint8Array) => Uint8Array | null,

@@ -188,6 +188,8 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   listPeerSpeeds: get(`${API}/peer-speeds`),
   getActivity: get(...['', '?organization=Org2MSP', `?identity=${spy.id}`].map((query) => `${API}/activity${query}`)),
   listUnusual: get(`${API}/unusual`, `${API}/unusual?identity=${spy.id}`),
+  getConflicts: get(`${API}/conflicts`),
+  listAdvice: get(`${API}/advice`),
   getRegister: get(`${API}/register`),
   exportRegister: get(`${API}/register.csv`),
   addRegisterItems: {

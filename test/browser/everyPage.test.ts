@@ -32,6 +32,8 @@ const ADDRESSES: Readonly<Record<string, (example: Example) => string>> = {
   '/keys/:channel/:namespace': () => '/keys/mychannel/basic?key=item22',
   '/reports/keys/:channel/:namespace': () => '/reports/keys/mychannel/basic?key=item22',
   '/provenance/:channel/:txId': ({ txId }) => `/provenance/mychannel/${txId}`,
+  '/conflicts': () => '/conflicts',
+  '/advice': () => '/advice',
   '/trace-file': () => '/trace-file',
   '/network': () => '/network',
   '/nodes': () => '/nodes',

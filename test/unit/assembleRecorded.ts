@@ -38,7 +38,7 @@ function plainBytes(path: string): Buffer {
   return path.endsWith('.gz') ? gunzipSync(bytes) : bytes;
 }
 
-function logRecords(path: string, level: LoggingLevel): StoredRecord[] {
+export function logRecords(path: string, level: LoggingLevel): StoredRecord[] {
   const name = basename(path, '.gz');
   const text = plainBytes(path).toString('utf8');
   const decoder = createStreamDecoder('auto', { fallbackName: basename(name, '.log') });

@@ -1,6 +1,6 @@
 import type { Reason } from '../assemble/reason.ts';
 import type { TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
-import { isText } from '../texts/mapValues.ts';
+import { isText, valuesIn } from '../texts/mapValues.ts';
 import { joined, LIST_COMMA } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text, TextValue } from '../texts/text.ts';
@@ -65,6 +65,13 @@ export function withoutWriter(value: TextValue, txIds: readonly string[]): TextV
   }
   const { key = '', number = '' } = value.values;
   return TEXTS.hiddenWriter({ key, number });
+}
+
+/** What `withoutWriter` has left of the write. */
+export function hiddenWriteIn(text: Text): { readonly key: string; readonly block: number } | null {
+  const sentence = valuesIn(text).find((value) => isText(value) && value.id === 'readConflict.hiddenWriter');
+  const { key, number } = sentence !== undefined && isText(sentence) ? sentence.values : {};
+  return typeof key === 'object' && 'key' in key ? { key: key.key, block: Number(number) } : null;
 }
 
 /** The conflicting transaction, by its ID if a collected block contains it, otherwise by its position. */

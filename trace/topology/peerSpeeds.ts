@@ -31,7 +31,7 @@ export interface PeerSpeed {
 const LEAST_COUNT = 5;
 /** A slow peer takes this many times as long as the others, and longer by at least the duration for its kind. */
 const SLOW_FACTOR = 2;
-const LEAST_EXCESS_US = { endorse: 20_000, commit: 100_000 } as const;
+export const LEAST_EXCESS_US = { endorse: 20_000, commit: 100_000 } as const;
 
 /**
  * Compares the peers' speed.
@@ -79,7 +79,7 @@ interface Measured {
   readonly medianUs: number | null;
 }
 
-function isSlow(
+export function isSlow(
   { count, medianUs, othersUs }: Measured & { readonly othersUs: number | null },
   excessUs: number,
 ): boolean {
@@ -96,7 +96,7 @@ function medianOf(measured: readonly Measured[]): number | null {
   return median(measured.filter(({ count }) => count >= LEAST_COUNT).flatMap(({ medianUs }) => medianUs ?? []));
 }
 
-function median(values: readonly number[]): number | null {
+export function median(values: readonly number[]): number | null {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.floor(sorted.length / 2)] ?? null;
 }

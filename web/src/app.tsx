@@ -42,6 +42,8 @@ const KeysPage = page(async () => (await import('./keys/keysPage.tsx')).KeysPage
 const KeyPage = page(async () => (await import('./keys/keyPage.tsx')).KeyPage);
 const KeyReportPage = page(async () => (await import('./keys/keyReportPage.tsx')).KeyReportPage);
 const ProvenancePage = page(async () => (await import('./provenance/provenancePage.tsx')).ProvenancePage);
+const ConflictsPage = page(async () => (await import('./advice/conflictsPage.tsx')).ConflictsPage);
+const AdvicePage = page(async () => (await import('./advice/advicePage.tsx')).AdvicePage);
 const TraceFilePage = page(async () => (await import('./trace/file/traceFilePage.tsx')).TraceFilePage);
 const ReportPage = page(async () => (await import('./trace/report/reportPage.tsx')).ReportPage);
 const PeriodReportPage = page(async () => (await import('./reports/reportPage.tsx')).ReportPage);
@@ -212,6 +214,8 @@ function NetworkPages() {
               <Route path="/keys/:channel/:namespace" element={<KeyPage />} />
               <Route path="/reports/keys/:channel/:namespace" element={<KeyReportPage />} />
               <Route path="/provenance/:channel/:txId" element={<ProvenancePage />} />
+              <Route path="/conflicts" element={<ConflictsPage />} />
+              <Route path="/advice" element={<AdvicePage />} />
               <Route path="/network" element={<NetworkPage />} />
               <Route path="/nodes" element={<NodesPage />} />
               <Route path="/nodes/:msp/:name" element={<NodePage />} />

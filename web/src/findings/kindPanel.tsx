@@ -9,11 +9,12 @@ import { formatCount } from '../shared/model/countWords.ts';
 import { CHINESE_EXPLANATIONS } from '../shared/model/findingExplanations.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
 import { displayNames, shortTxId } from '../shared/model/names.ts';
-import { organizationPath } from '../shared/model/paths.ts';
+import { conflictsPath, organizationPath } from '../shared/model/paths.ts';
 import { SEVERITY_SYMBOLS, severityWord } from '../shared/model/outcome.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { partsTexts } from '../shared/parts/texts.ts';
 import type { Against, PageRange } from '../shared/range/pageRange.ts';
 import { searchFor } from '../shared/range/searchFor.ts';
 import type { FindingKind } from './model/findingKinds.ts';
@@ -72,6 +73,11 @@ export function KindPanel({ kind, catalogue, range, against }: Props) {
             )}
             {before !== null && <span className="muted"> · {text(against, { count: formatCount(before) })}</span>}
           </p>
+          {(code === 'mvcc_conflict' || code === 'phantom_read') && (
+            <p>
+              <Link to={conflictsPath(null)}>{partsTexts.text('toConflicts')}</Link>
+            </p>
+          )}
           <Bars layers={[{ severity, bars: kind.bars }]} range={range} label={text('kindOverTime', { title })} />
         </div>
         <dl className="kind-facts">

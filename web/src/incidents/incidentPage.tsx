@@ -10,10 +10,11 @@ import { IncidentCost, IncidentFacts, IncidentState } from '../shared/incidents/
 import { affectedSearch, effectsOf, incidentText } from '../shared/incidents/incidentWords.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
 import { commonName } from '../shared/model/names.ts';
-import { incidentReportPath, searchPath } from '../shared/model/paths.ts';
+import { conflictsPath, incidentReportPath, searchPath } from '../shared/model/paths.ts';
 import { timeZone } from '../shared/model/timeZone.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { partsTexts } from '../shared/parts/texts.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import { EvidenceTable, evidenceWords } from './evidenceTable.tsx';
@@ -53,7 +54,10 @@ function IncidentView({ incident, openAt }: ShownIncident) {
         </div>
         <dl className="incident-summary">
           <dt>{text('cause')}</dt>
-          <dd>{withCode(incidentText(incident, 'cause'))}</dd>
+          <dd>
+            {withCode(incidentText(incident, 'cause'))}{' '}
+            {incident.kind === 'conflict_storm' && <ConflictsLink incident={incident} openAt={openAt} />}
+          </dd>
           <dt>{text('cost')}</dt>
           <dd className="incident-links">
             <IncidentCost incident={incident} />
@@ -109,4 +113,13 @@ function IncidentView({ incident, openAt }: ShownIncident) {
       )}
     </div>
   );
+}
+
+/** The times of an incident have no microseconds, and the end of a time range is not part of it. */
+const MARGIN_MS = 1000;
+
+function ConflictsLink({ incident: { channel, from, to }, openAt }: ShownIncident) {
+  const end = to === null ? (openAt ?? Date.parse(from)) : Date.parse(to);
+  const range = { from: Date.parse(from), to: end + MARGIN_MS };
+  return <Link to={conflictsPath(channel, range)}>{partsTexts.text('toConflicts')}</Link>;
 }

@@ -120,6 +120,8 @@ type EvidenceQuery = Readonly<
   Partial<Record<'txId' | 'channel' | 'organization' | 'from' | 'to' | 'chaincode' | 'collection' | 'key', string>>
 >;
 
+type AnalysisQuery = Readonly<Partial<Record<'channel' | 'from' | 'to' | 'strict', string | null>>>;
+
 /** The API of the network whose pages are shown. */
 const api = (): string => `${BASE_PATH}${networkAddress()}/api/v1`;
 
@@ -210,6 +212,8 @@ export const paths = {
   explain: (text: string) => `${api()}/explain?${new URLSearchParams({ text })}`,
   activity: (query: Readonly<Record<string, Value>>) => `${api()}/activity${search(query)}`,
   unusual: (query: Readonly<Record<string, Value>>) => `${api()}/unusual${search(query)}`,
+  conflicts: (query: AnalysisQuery) => `${api()}/conflicts${search(query)}`,
+  advice: (query: AnalysisQuery) => `${api()}/advice${search(query)}`,
   peerSpeeds: () => `${api()}/peer-speeds`,
   statistics: (query: StatisticsQuery) => `${api()}/statistics${search(query)}`,
   keys: (query: Query) => `${api()}/keys${search(query)}`,

@@ -33,6 +33,7 @@ import type {
 import type { Explanation as ExplanationSchema } from '../../../../server/traces/explainRoutes.ts';
 import type { ErrorMessageList as ErrorMessageListSchema } from '../../../../server/traces/errorMessageRoutes.ts';
 import type { MissingEvidenceList as MissingEvidenceListSchema } from '../../../../server/evidence/routes.ts';
+import type { AdviceList as AdviceListSchema, Conflicts as ConflictsSchema } from '../../../../server/advice/routes.ts';
 import type { PeerSpeedList as PeerSpeedListSchema } from '../../../../server/statistics/peerSpeedRoutes.ts';
 import type { ChangeList as ChangeListSchema } from '../../../../server/changes/schemas.ts';
 import type {
@@ -172,6 +173,8 @@ export type LedgerList = z.infer<typeof LedgerListSchema>;
 export type LedgerComparison = LedgerList['items'][number];
 export type Explanation = z.infer<typeof ExplanationSchema>;
 export type ErrorMessageList = z.infer<typeof ErrorMessageListSchema>;
+export type Conflicts = z.infer<typeof ConflictsSchema>;
+export type AdviceList = z.infer<typeof AdviceListSchema>;
 export type PeerSpeedList = z.infer<typeof PeerSpeedListSchema>;
 export type PeerSpeed = PeerSpeedList['items'][number];
 export type MissingEvidenceList = z.infer<typeof MissingEvidenceListSchema>;

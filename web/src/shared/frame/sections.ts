@@ -10,6 +10,8 @@ export interface SubPage {
     | 'transactionSearch'
     | 'latency'
     | 'keys'
+    | 'conflicts'
+    | 'advice'
     | 'blocks'
     | 'channels'
     | 'graph'
@@ -55,6 +57,8 @@ export const SECTIONS: readonly Section[] = [
         path: '/transactions',
         also: ['/trace', '/trace-file', '/report', '/compare', '/provenance'],
       },
+      { name: 'conflicts', path: '/conflicts' },
+      { name: 'advice', path: '/advice' },
       { name: 'latency', path: '/latency' },
     ],
   },

@@ -43,6 +43,15 @@ export const incidentPath = (id: string): string => `/incidents/${encodeURICompo
 /** An incident as a document to print. */
 export const incidentReportPath = (id: string): string => `/reports/incidents/${encodeURIComponent(id)}`;
 
+/** The keys on which transactions conflict. Without a time range, the page takes the one that was last chosen. */
+export function conflictsPath(channel: string | null, range?: { readonly from: number; readonly to: number }): string {
+  const params = new URLSearchParams({
+    ...(channel !== null && { channel }),
+    ...(range && { from: new Date(range.from).toISOString(), to: new Date(range.to).toISOString() }),
+  }).toString();
+  return params === '' ? '/conflicts' : `/conflicts?${params}`;
+}
+
 /** Failed checks of the configuration. */
 export const checksPath = (): string => '/checks';
 

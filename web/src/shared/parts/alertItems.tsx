@@ -4,7 +4,7 @@ import { alertTitle, hasRunbook } from '../model/alertTitles.ts';
 import { ALERT_SYMBOLS, firingFor } from '../model/alerts.ts';
 import { commonName } from '../model/names.ts';
 import { severityWord } from '../model/outcome.ts';
-import { rulePath } from '../model/paths.ts';
+import { conflictsPath, rulePath } from '../model/paths.ts';
 import { serverText } from '../model/serverText.ts';
 import { formatDateTime, formatDuration } from '../model/time.ts';
 import { NodeLink } from './nodeLink.tsx';
@@ -48,6 +48,7 @@ export function AlertItems({ alerts, at, now }: Props) {
               {alert.name === 'FtlRuleMatched' && (
                 <Link to={rulePath(alert.labels['rule'] ?? '')}>{text('alertRule')}</Link>
               )}
+              {alert.name === 'FtlConflicts' && <Link to={conflictsPath(alert.channel)}>{text('toConflicts')}</Link>}
               <WhatToDo alert={alert} />
             </p>
           </div>

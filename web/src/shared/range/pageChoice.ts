@@ -9,7 +9,8 @@ const SEARCH = searchPath();
 
 /** The pages that have a time range, by what they show without a choice: a range that fits their data, or everything. */
 const USUAL = {
-  automatic: /^\/(?:|findings|network|nodes\/[^/]+\/[^/]+|reports\/(?:period|organizations\/[^/]+))\/?$/,
+  automatic:
+    /^\/(?:|findings|conflicts|advice|network|nodes\/[^/]+\/[^/]+|reports\/(?:period|organizations\/[^/]+))\/?$/,
   anyTime:
     /^\/(?:incidents|changes|transactions|latency|organizations(?:\/[^/]+)?|identities\/[^/]+\/[^/]+|unusual|audit-trail)\/?$/,
 } as const;

@@ -1,0 +1,93 @@
+import { allTraces } from '#store/allTraces.ts';
+import { listOf } from '#store/core/keyUses.ts';
+import type { UserStore } from '#store/traceStore.ts';
+import { CONFLICT_CODES, type Conflict, type WinningWrite } from '#trace/advice/conflicts.ts';
+import { hiddenWriteIn } from '#trace/findings/readConflict.ts';
+import type { TraceConditions, TraceKey } from '#trace/search/traceQuery.ts';
+import type { Trace } from '#trace/trace.ts';
+import { mapTraces } from './scope.ts';
+
+/** Each takes the assembly of a trace. */
+export const MAX_CONFLICTS = 500;
+
+interface Write extends Omit<WinningWrite, 'by'> {
+  readonly txId: string | null;
+}
+
+/** The newest conflicts with the writes that caused them, as the page of each trace names them. */
+export async function readConflicts(store: UserStore, scope: TraceConditions): Promise<Conflict[]> {
+  const { items } = await store.traces({
+    ...scope,
+    code: CONFLICT_CODES,
+    sort: 'startedAt',
+    order: 'desc',
+    limit: MAX_CONFLICTS,
+  });
+  const found = await mapTraces(store, items, async (trace) => {
+    const { channel, txId, chaincode } = trace;
+    return { loser: { channel, txId, chaincode, function: trace.function }, writes: await writesOf(store, trace) };
+  });
+  const among = found.flatMap(({ loser: { channel }, writes }) =>
+    writes.flatMap(({ txId }) => (txId === null ? [] : { channel, txId })),
+  );
+  const winners = new Map<string, WinningWrite['by']>();
+  const distinct = [...new Map(among.map((key) => [nameOf(key), key])).values()];
+  for await (const page of allTraces(store, { among: distinct }, distinct.length)) {
+    for (const winner of page) {
+      winners.set(nameOf(winner), winner);
+    }
+  }
+  return found.map(({ loser, writes }) => ({
+    loser,
+    writes: writes.map(({ txId, ...write }) =>
+      Object.assign(write, { by: winners.get(nameOf({ channel: loser.channel, txId: txId ?? '' })) ?? null }),
+    ),
+  }));
+}
+
+const nameOf = ({ channel, txId }: TraceKey): string => `${channel}\0${txId}`;
+
+async function writesOf(store: UserStore, trace: Trace): Promise<Write[]> {
+  const { conflictingWrites = [], findings, readWriteSets } = trace;
+  const own = trace.block?.number;
+  if (conflictingWrites.length > 0) {
+    return conflictingWrites.map(({ namespace, key, txId, block }) => ({
+      namespace,
+      collection: collectionOf(trace, key),
+      key,
+      txId,
+      isInSameBlock: block === own,
+    }));
+  }
+  const [hidden] = findings.flatMap(({ text }) => (text && hiddenWriteIn(text)) ?? []);
+  if (hidden !== undefined) {
+    const { key, block } = hidden;
+    const set = readWriteSets.find(({ reads }) => reads.some((read) => read.key === key));
+    return [
+      {
+        namespace: set?.namespace ?? trace.chaincode ?? '',
+        collection: collectionOf(trace, key),
+        key,
+        txId: null,
+        isInSameBlock: block === own,
+      },
+    ];
+  }
+  // Without the winner's block, a peer's log may still name the key.
+  const records = await store.records(trace);
+  const logged = records.map(({ record }) => record.ftl.conflict).find((conflict) => conflict?.key !== undefined);
+  if (logged?.key === undefined) {
+    return [];
+  }
+  const { namespace = trace.chaincode ?? '', collection, key, committed, same_block: isInSameBlock } = logged;
+  const byPosition = committed === undefined ? null : Number.parseInt(committed, 10) === own;
+  return [{ namespace, collection, key, txId: null, isInSameBlock: isInSameBlock ?? byPosition }];
+}
+
+/** Undefined unless the key is the hash of a private one. */
+function collectionOf({ readWriteSets }: Trace, key: string): string | undefined {
+  const name = readWriteSets
+    .flatMap((set) => listOf(set['collections']))
+    .find(({ reads }) => listOf(reads).some((read) => read['key_hash'] === key))?.['name'];
+  return typeof name === 'string' ? name : undefined;
+}

@@ -1,0 +1,39 @@
+import { setImmediate } from 'node:timers/promises';
+import { z } from 'zod';
+import type { UserStore } from '#store/traceStore.ts';
+import type { TraceConditions, TraceKey } from '#trace/search/traceQuery.ts';
+import type { Trace } from '#trace/trace.ts';
+import { asUtc, given } from '../http/given.ts';
+import { Iso } from '../http/schemas.ts';
+import { STRICT } from '../names/nameNotices.ts';
+
+export const ScopeQuery = z.strictObject({
+  from: Iso.optional(),
+  to: Iso.optional(),
+  channel: z.string().max(249).optional(),
+  ...STRICT,
+});
+
+/** The transactions to analyse. Keys and functions of other organisations are hidden, so a limited user gets only those of its own. */
+export function scopeOf(store: UserStore, { from, to, channel }: z.output<typeof ScopeQuery>): TraceConditions {
+  const startedBy = store.visibility?.organizations ?? undefined;
+  return given({ from: from && asUtc(from), to: to && asUtc(to), channel, startedBy });
+}
+
+const AT_ONCE = 16;
+
+/** Assembles traces a few at a time, and lets other requests run in between. Those that retention has just deleted are left out. */
+export async function mapTraces<T>(
+  store: UserStore,
+  keys: readonly TraceKey[],
+  map: (trace: Trace) => T | Promise<T>,
+): Promise<T[]> {
+  const results: T[] = [];
+  for (let first = 0; first < keys.length; first += AT_ONCE) {
+    const some = keys.slice(first, first + AT_ONCE);
+    const traces = await Promise.all(some.map(({ channel, txId }) => store.trace({ channel, txId })));
+    results.push(...(await Promise.all(traces.filter((trace) => trace !== null).map(async (trace) => map(trace)))));
+    await setImmediate();
+  }
+  return results;
+}

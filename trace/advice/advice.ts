@@ -1,0 +1,130 @@
+import { z } from 'zod';
+
+export const ADVICE_KINDS = ['batch', 'deltas', 'reorder', 'submitted_queries', 'slow_endorser', 'index'] as const;
+export type AdviceKind = (typeof ADVICE_KINDS)[number];
+
+/** Why a rule could not be applied. */
+export const UNCHECKED_REASONS = {
+  too_few: 'too few transactions',
+  no_blocks: 'the blocks with their read-write sets and the configuration were not collected',
+  no_times: 'no record shows how long the endorsers took',
+  no_log: 'only a Go peer with CouchDB logs it, and no collected log has such a warning',
+  consensus: 'BFT cuts blocks by other settings',
+  model: 'a replay with the current settings does not give the recorded blocks',
+  hidden: 'it needs transactions of other organisations',
+} as const;
+export type UncheckedReason = keyof typeof UNCHECKED_REASONS;
+
+const Example = z.object({ channel: z.string(), txId: z.string() });
+const Called = z.object({ chaincode: z.string().nullable(), function: z.string().nullable() });
+
+export const BatchOutcome = z.object({
+  timeoutUs: z.int().describe('`BatchTimeout`'),
+  maxMessageCount: z.int().describe('`BatchSize.MaxMessageCount`'),
+  blocks: z.int(),
+  waitUs: z.int().describe('Mean time from the arrival at the orderer until the block is cut'),
+  latencyUs: z
+    .int()
+    .nullable()
+    .describe('Mean time from the proposal to the commit. Null without records of the nodes'),
+  conflicts: z.int().nullable().describe('Number of MVCC read conflicts. Null if the replay cannot predict them'),
+});
+export type BatchOutcome = z.infer<typeof BatchOutcome>;
+
+export const BatchAdvice = z.object({
+  kind: z.literal('batch'),
+  channel: z.string(),
+  change: z.enum(['shorter_timeout', 'larger_blocks']),
+  transactions: z.int(),
+  cutByTimeout: z.int().describe('Number of blocks'),
+  cutByCount: z.int(),
+  medianFill: z.int().describe('Transactions in a block'),
+  commitUs: z.int().nullable().describe('Median time in which a peer validates and commits a block'),
+  recorded: BatchOutcome,
+  recommended: BatchOutcome,
+  alternatives: z.array(BatchOutcome).describe('All settings that were replayed, also the recommended ones'),
+});
+
+export const DeltasAdvice = z.object({
+  kind: z.literal('deltas'),
+  channel: z.string(),
+  namespace: z.string(),
+  key: z.string(),
+  functions: z.array(Called),
+  updates: z.int().describe('Transactions that read and wrote the key'),
+  saved: z.int().describe('Those of them that failed because of this key alone'),
+  value: z
+    .enum(['counter', 'other', 'unknown'])
+    .describe(
+      '`counter`: only numbers differ between its values. `unknown` without contents, or the right to see them',
+    ),
+  example: Example,
+});
+
+export const ReorderAdvice = z.object({
+  kind: z.literal('reorder'),
+  channel: z.string(),
+  conflicts: z.int().describe('Number of MVCC read conflicts'),
+  saved: z
+    .int()
+    .describe('Those that another order within their block avoids, while all valid transactions stay valid'),
+  first: Called.describe('In the most frequent case, the function that has to come first'),
+  second: Called.describe('The function that beat it'),
+  example: Example,
+});
+
+export const SubmittedQueriesAdvice = z.object({
+  kind: z.literal('submitted_queries'),
+  channel: z.string(),
+  chaincode: z.string(),
+  function: z.string(),
+  transactions: z.int().describe('None of them writes anything'),
+  conflicts: z.int(),
+  latencyUs: z.int().nullable().describe('Mean time from the proposal to the commit'),
+  endorseUs: z.int().nullable().describe('Mean time of the endorsement, which is all that a query needs'),
+  example: Example,
+});
+
+export const SlowEndorserAdvice = z.object({
+  kind: z.literal('slow_endorser'),
+  node: z.string(),
+  compared: z.int().describe('Transactions that it endorsed together with other peers'),
+  slowest: z.int().describe('Those for which it took longest'),
+  medianUs: z.int(),
+  othersUs: z.int().describe('Median of the slowest other endorser of the same transactions'),
+  savedUs: z.int().describe('Mean time that these transactions would save if it were as fast as that one'),
+  example: Example,
+});
+
+export const IndexAdvice = z.object({
+  kind: z.literal('index'),
+  query: z.string().describe('As the peer logged it, with `?` for the values'),
+  fields: z.array(z.string()).describe('Fields for an index. Empty if they do not follow from the query'),
+  nodes: z.array(z.string()),
+  lastAt: z.string(),
+});
+
+export const Advice = z.discriminatedUnion('kind', [
+  BatchAdvice,
+  DeltasAdvice,
+  ReorderAdvice,
+  SubmittedQueriesAdvice,
+  SlowEndorserAdvice,
+  IndexAdvice,
+]);
+export type Advice = z.infer<typeof Advice>;
+export type AdviceOf<Kind extends AdviceKind> = Extract<Advice, { kind: Kind }>;
+
+/** What a rule found, which may be nothing, or why it cannot tell. */
+export type Verdict<Kind extends AdviceKind> = readonly AdviceOf<Kind>[] | UncheckedReason;
+
+export const Unchecked = z.object({
+  kind: z.enum(ADVICE_KINDS),
+  channel: z.string().nullable().describe('Null if the rule is not about one channel'),
+  reason: z.enum(Object.keys(UNCHECKED_REASONS) as [UncheckedReason, ...UncheckedReason[]]).describe(
+    Object.entries(UNCHECKED_REASONS)
+      .map(([reason, meaning]) => `\`${reason}\`: ${meaning}`)
+      .join('. '),
+  ),
+});
+export type Unchecked = z.infer<typeof Unchecked>;

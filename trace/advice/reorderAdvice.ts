@@ -1,0 +1,111 @@
+import type { Verdict } from './advice.ts';
+import {
+  blocksOf,
+  calledBy,
+  exampleOf,
+  hasKeys,
+  isOutdatedBy,
+  namespaceOf,
+  type OrderedTransaction,
+  type StaleReads,
+  type UsedKeys,
+} from './orderedTransaction.ts';
+
+const MIN_SAVED = 3;
+const MIN_SAVED_SHARE = 0.05;
+
+/**
+ * Counts the conflicts that another order within their block avoids. A transaction that reads a key has to come before all others that
+ * write it, so a failed one can join the valid ones if that closes no cycle. The choice is greedy, so a better order may exist.
+ */
+export function reorderAdvice(all: readonly OrderedTransaction[], stale: StaleReads): Verdict<'reorder'> {
+  if (!hasKeys(all)) {
+    return 'no_blocks';
+  }
+  const earlierWriters = new Map<string, OrderedTransaction>();
+  const saved: { readonly loser: OrderedTransaction; readonly winner: OrderedTransaction }[] = [];
+  for (const block of blocksOf(all)) {
+    const valid = block.filter(({ summary }) => summary.code === 'VALID');
+    const isComplete = block.at(-1)!.index + 1 === block.length && valid.every(({ keys }) => keys !== null);
+    const losers = isComplete ? block.filter((one) => stale.has(one)) : [];
+    const order = new BlockOrder(losers.length === 0 ? [] : valid.map(({ keys }) => keys!));
+    for (const loser of losers) {
+      const [winner] = stale.get(loser)!.values();
+      if (winner !== undefined && readCurrentState(loser, earlierWriters) && order.tryToAdd(loser.keys!)) {
+        saved.push({ loser, winner });
+      }
+    }
+    for (const one of valid) {
+      for (const key of one.keys?.writes.keys() ?? []) {
+        earlierWriters.set(key, one);
+      }
+    }
+  }
+  if (saved.length < Math.max(MIN_SAVED, MIN_SAVED_SHARE * stale.size)) {
+    return [];
+  }
+  const pairs = Map.groupBy(saved, ({ loser, winner }) => JSON.stringify([calledBy(loser), calledBy(winner)]));
+  const { loser, winner } = [...pairs.values()].reduce((a, b) => (b.length > a.length ? b : a)).at(-1)!;
+  return [
+    {
+      kind: 'reorder',
+      channel: loser.summary.channel,
+      conflicts: stale.size,
+      saved: saved.length,
+      first: calledBy(loser),
+      second: calledBy(winner),
+      example: exampleOf(loser),
+    },
+  ];
+}
+
+/** Whether its reads were up to date at the start of its block. */
+function readCurrentState({ keys }: OrderedTransaction, writers: ReadonlyMap<string, OrderedTransaction>): boolean {
+  return keys!.reads.entries().every(([key, version]) => {
+    const writer = writers.get(key);
+    return writer === undefined || !isOutdatedBy(writer, key, version);
+  });
+}
+
+/** Transactions of a block for which an order exists in which all are valid. A range counts as a read of its whole namespace. */
+class BlockOrder {
+  /** By key and by namespace. */
+  readonly #writers = new Map<string, UsedKeys[]>();
+
+  constructor(valid: readonly UsedKeys[]) {
+    for (const keys of valid) {
+      this.#add(keys);
+    }
+  }
+
+  tryToAdd(added: UsedKeys): boolean {
+    const written = new Set(writtenBy(added));
+    const followed = new Set(readBy(added));
+    const seen = new Set<UsedKeys>();
+    // The set grows while it is iterated: it holds all that is read by those that have to come later.
+    for (const name of followed) {
+      for (const later of this.#writers.get(name) ?? []) {
+        for (const read of seen.has(later) ? [] : readBy(later)) {
+          if (written.has(read)) {
+            return false;
+          }
+          followed.add(read);
+        }
+        seen.add(later);
+      }
+    }
+    this.#add(added);
+    return true;
+  }
+
+  #add(keys: UsedKeys): void {
+    for (const name of new Set(writtenBy(keys))) {
+      const known = this.#writers.get(name) ?? [];
+      known.push(keys);
+      this.#writers.set(name, known);
+    }
+  }
+}
+
+const readBy = ({ reads, ranges }: UsedKeys): string[] => [...reads.keys(), ...ranges];
+const writtenBy = ({ writes }: UsedKeys): string[] => [...writes.keys()].flatMap((key) => [key, namespaceOf(key)]);
