@@ -1,7 +1,7 @@
 import { Link } from 'react-router';
+import type { KeyName } from '../../../trace/keys/keyHistory.ts';
 import { tracePath } from '../shared/api/client.ts';
 import { shortTxId } from '../shared/model/names.ts';
-import type { KeyName } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
 import { KeyLink } from '../shared/parts/keyLink.tsx';
 import { conflictTexts } from './conflictTexts.ts';
