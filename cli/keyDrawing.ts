@@ -17,14 +17,15 @@ const WITHOUT_VALUES: Partial<Record<Page['contents'], string>> = {
   private: 'Blocks have only the hashes of private data.',
 };
 
+const counted = (count: number, what: string) =>
+  `${count >= MAX_KEY_COUNT ? 'at least ' : ''}${count.toLocaleString('en')} ${what}${count === 1 ? '' : 's'}`;
+
 /** @param block after which the key is shown; undefined for now */
 export function drawKeyHistory(given: Page, block: number | undefined): string {
   const page = terminalTexts(given);
   const { channel, namespace, collection, key, counts, items, next } = page;
   const [headings, ...lines] = textTable([HEADINGS, ...items.map(cellsOf)]).split('\n');
   const rows = withGaps(page).map((row) => ('outcome' in row ? lines[items.indexOf(row)] : `  gap: ${row.message}`));
-  const counted = (count: number, what: string) =>
-    `${count >= MAX_KEY_COUNT ? 'at least ' : ''}${count.toLocaleString('en')} ${what}${count === 1 ? '' : 's'}`;
   return `${[
     `${[namespace, collection ?? [], keyLabel(key)].flat().join(' / ')} on ${channel}`,
     `${block === undefined ? 'Now' : `After block ${block}`}: ${stateOf(page)}`,

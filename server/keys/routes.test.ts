@@ -13,10 +13,11 @@ import { KeyHistoryPage, KeyList, KeyValue, ProvenanceStep } from './schemas.ts'
 const ODD = compositeKey('=cmd', ['a/b', '"c" d']);
 let server: TestServer;
 
+const twice = (channel: string) => block(2, [{ id: channel, sets: [{ namespace: 'odd', ...writes(ODD) }] }], channel);
+
 beforeAll(async () => {
   const source = new BlockSource({ contents: { chaincodes: ['basic'] } });
   const records = vendoredRecording('v3.1.5').blocks.flatMap(({ bytes }) => source.decode(bytes));
-  const twice = (channel: string) => block(2, [{ id: channel, sets: [{ namespace: 'odd', ...writes(ODD) }] }], channel);
   server = await testServer(
     { authorize: ({ headers }) => ({ name: 'Ann', role: 'reader', contents: headers['x-right'] !== 'none' }) },
     [...records, ...twice('one'), ...twice('two')],

@@ -18,9 +18,12 @@ export async function writtenValues(
   channel: string,
   writers: readonly Writer[],
 ): Promise<WrittenValues> {
+  if (read === null) {
+    return () => undefined;
+  }
   const ids = [...new Set(writers.map(({ txId }) => txId))];
   const found = new Map<string, Contents['writes']>();
-  for (let at = 0; read !== null && at < ids.length; at += AT_ONCE) {
+  for (let at = 0; at < ids.length; at += AT_ONCE) {
     for (const contents of await read(ids.slice(at, at + AT_ONCE).map((txId) => ({ channel, txId })))) {
       found.set(`${contents.block}:${contents.txIndex}:${contents.txId}`, contents.writes);
     }

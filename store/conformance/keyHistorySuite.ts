@@ -22,6 +22,16 @@ const update = (id: string, version?: string | null, more: Partial<GivenTx> = {}
 const other = (id: string): GivenTx => ({ id, sets: [writes('other')] });
 const remove = (id: string): GivenTx => ({ id, sets: [{ writes: [{ key: 'k', is_delete: true }] }] });
 
+const many = (id: string, start: string, namespace = 'basic'): GivenTx => {
+  const keys = Array.from({ length: 100 }, (_, n) => `${start}${100 + n}`);
+  return { id, sets: [{ namespace, ...writes(...keys), truncated: true }] };
+};
+
+const into = (id: string, ...names: string[]): GivenTx => ({
+  id,
+  sets: [{ collections: names.map((name) => ({ name, reads: [], writes: [{ key_hash: 'k' }] })) }],
+});
+
 async function told(store: TraceStore, query: Partial<KeyHistoryQuery> = {}, view?: View): Promise<string[]> {
   const { items } = await store.keyHistory({ ...K, ...query }, view);
   return items.map(({ txId, outcome, action, lostTo }) => `${txId} ${outcome} ${action} ${lostTo?.txId ?? ''}`.trim());
@@ -116,6 +126,9 @@ export function keyHistorySuite(newStore: NewStore): void {
       expect(items.map(({ followsPrevious }) => followsPrevious)).toEqual([false, false, true, false]);
       expect(await store.keyState(K, { block: 6, index: 0 })).toMatchObject({ version: { txId: 'first' }, gaps: [] });
       expect((await store.keyState(K, { block: 8, index: 0 })).gaps).toMatchObject([{ firstBlock: 7, lastBlock: 7 }]);
+      // Until the write has its summary, the version before it must not look certain.
+      await store.append(block(4, [{ id: 'waiting', sets: [writes('j')] }]));
+      expect((await store.keyState({ ...K, key: 'j' }, { block: 5, index: 0 })).gaps).toHaveLength(2);
     });
 
     it('reports blocks that retention deleted, and forgets their keys', async () => {
@@ -130,10 +143,6 @@ export function keyHistorySuite(newStore: NewStore): void {
     });
 
     it('reports truncated write sets that may contain the key', async () => {
-      const many = (id: string, start: string, namespace = 'basic'): GivenTx => {
-        const keys = Array.from({ length: 100 }, (_, n) => `${start}${100 + n}`);
-        return { id, sets: [{ namespace, ...writes(...keys), truncated: true }] };
-      };
       const store = await storeWith(
         block(1, [update('a'), many('below', 'a'), many('above', 'z'), many('away', 'a', 'else')]),
       );
@@ -155,13 +164,16 @@ export function keyHistorySuite(newStore: NewStore): void {
       await refreshAll(store);
       expect(await told(store)).toEqual(['bad failed write open', 'open applied write']);
       expect(await gapsOf(store)).toEqual([]);
+      // Only a peer's log tells of this block.
+      const conflict = { namespace: 'basic', key: 'k', read: '0:1' };
+      await store.append([
+        record({ ...verdict, block: { number: 2 }, tx_id: 'logged', tx_index: 0, code: MVCC, conflict }),
+      ]);
+      await refreshAll(store);
+      expect(await told(store, { limit: 1 })).toEqual(['logged failed read open']);
     });
 
     it('keeps the private data of collections apart', async () => {
-      const into = (id: string, ...names: string[]): GivenTx => ({
-        id,
-        sets: [{ collections: names.map((name) => ({ name, reads: [], writes: [{ key_hash: 'k' }] })) }],
-      });
       const store = await storeWith(block(1, [into('both', 'all', 'org1'), into('second', 'org2')]));
       expect(await told(store)).toEqual([]);
       expect(await told(store, { collection: 'org1' })).toEqual(['both applied write']);

@@ -51,6 +51,9 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
       return COMPLETE.has(cluster);
     },
 
+    // A block counts as collected only once it is summarised.
+    hasWaitingWrite: () => false,
+
     keyUsers: async (key, role, { after, before, order, limit }) =>
       summaries([...usersOf(key, role), { range: { place: { gt: after, lt: before } } }], {
         size: limit,

@@ -5,6 +5,7 @@ import { END } from '../core/keys/keyUsers.ts';
 import { keyUsesOf, placeOf } from '../core/keyUses.ts';
 import type { Database } from './database.ts';
 import { textHash } from './dictionary.ts';
+import { defineUsesKey } from './keys/keySearch.ts';
 import { BANDS, scopeBits, unlistedHash } from './keys/keyTables.ts';
 import type { RecordDecoder } from './recordDecoder.ts';
 import { RowBuffer } from './rowBuffer.ts';
@@ -35,6 +36,7 @@ export class KeyIndex {
   constructor(db: Database, decoder: RecordDecoder) {
     this.#db = db;
     this.#decoder = decoder;
+    defineUsesKey(db, decoder);
     this.#rows = new RowBuffer(
       db,
       'INSERT OR FAIL INTO key_use (hash, place, tx, scope)',

@@ -70,8 +70,32 @@ test('migrates a version 1 store to the same answers as a new store with its rec
   const users = (await store.traces({ text: key })).items.map(({ txId }) => txId);
   expect(users).toEqual((await copy.traces({ text: key })).items.map(({ txId }) => txId));
   expect(users).toContain(trace?.txId);
+  const name = { channel: 'mychannel', namespace: 'basic', key };
+  expect(await store.keyHistory(name)).toEqual(await copy.keyHistory(name));
+  expect(await store.keys({ limit: 1000 })).toEqual(await copy.keys({ limit: 1000 }));
   await copy.close();
   await store.close();
+});
+
+test('says that the keys of a version 5 store are not indexed, until a refresh has indexed them', async () => {
+  writeFileSync(path, gunzipSync(readFileSync(new URL('sqlite-5.db.gz', VERSION_1))));
+  const reader = await openSqliteStore(path, { readOnly: true });
+  const [set] = await reader.keySets((await reader.traces({ code: 'MVCC_READ_CONFLICT' })).items);
+  const name = { channel: set!.channel, namespace: set!.writes[0]!.namespace, key: set!.writes[0]!.key };
+  const before = await reader.keyHistory(name);
+  expect(before.gaps).toContainEqual(expect.objectContaining({ kind: 'indexing' }));
+  await reader.close();
+  const store = await openSqliteStore(path);
+  expect(await store.keyHistory(name)).toEqual(before);
+  await refreshAll(store);
+  const { items, gaps } = await store.keyHistory(name);
+  expect(items.filter(({ outcome }) => outcome === 'applied')).toEqual(before.items);
+  expect(items).toContainEqual(expect.objectContaining({ txId: set!.txId, outcome: 'failed' }));
+  expect(gaps.map(({ kind }) => kind)).not.toContain('indexing');
+  await store.close();
+  const db = new DatabaseSync(path, { readOnly: true });
+  expect(db.prepare('SELECT place FROM key_use WHERE scope = -1').all()).toEqual([]);
+  db.close();
 });
 
 test('reads a read-only version 1 store without migrating it', async () => {

@@ -11,7 +11,7 @@ import {
 import { contentsSql } from './contents.ts';
 import { textHash } from './dictionary.ts';
 import { digitsCondition, type FoundIds } from './idScan.ts';
-import { usersOfKeys } from './keys/keyTables.ts';
+import { MAX_USERS, recordsWithKeys, usersOfKeys } from './keys/keySearch.ts';
 import { listedKeys } from './listedKeys.ts';
 import type { Parts } from './parts.ts';
 import { isOfShapes, joinSql, notSql, type Sql } from './shapeSql.ts';
@@ -105,10 +105,8 @@ function testSql(parts: Parts, test: Test, ids: FoundIds | null): Where {
   }
   if (test.attribute === 'keys') {
     const { sql, values } = usersOfKeys(test);
-    return amongSql(
-      { sql, values },
-      parts.db.number(`SELECT count(*) FROM (${sql} LIMIT ?)`, ...values, FEW + 1) <= FEW,
-    );
+    const users = parts.db.number(`SELECT count(*) FROM (${sql} LIMIT ?)`, ...values, MAX_USERS + 1);
+    return users > MAX_USERS ? recordsWithKeys(test) : amongSql({ sql, values }, users <= FEW);
   }
   if (test.kind === 'startsWith') {
     const keys = test.values.map((start) => parts.transactions.keysBeginningWith(start));

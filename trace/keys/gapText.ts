@@ -48,8 +48,8 @@ const TEXTS = defineTexts('keyGap', {
     '其他组织可能在此期间修改过该键。您的账户看不到它们的键。',
   ],
   indexing: [
-    'FTL has not finished indexing the keys of this store after an upgrade. Versions and attempts may be missing until then.',
-    'FTL 升级后尚未完成对此存储中键的索引。在此之前，可能缺少部分版本和尝试。',
+    'FTL is still indexing transactions, for example after an import or an upgrade. Versions and attempts may be missing until it is done.',
+    'FTL 仍在为交易建立索引（例如在导入或升级之后）。完成之前，可能缺少部分版本和尝试。',
   ],
 });
 

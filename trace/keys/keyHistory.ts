@@ -60,7 +60,7 @@ export const GAP_KINDS = ['version', 'blocks', 'retention', 'truncated', 'unvali
  * - `truncated`: `count` transactions, the last being `txId`, wrote more keys of the chaincode than their records list.
  * - `unvalidated`: `count` transactions, the last being `txId`, wrote the key, but it is unknown whether they are valid.
  * - `hidden`: the account does not see what other organisations wrote.
- * - `indexing`: the keys of a store of an earlier release are not indexed yet.
+ * - `indexing`: a write waits for its summary, or the keys of a store of an earlier release are not indexed yet.
  *
  * Counts of transactions stop at 100.
  */

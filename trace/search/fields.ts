@@ -14,6 +14,8 @@ const SHORTEST_ID = 4;
 /** Records have 512 characters of a key, of which some may be escaped. */
 export const MAX_KEY_LENGTH = 1024;
 
+const isPrefix = (key: string) => key.length > 1 && key.endsWith('*');
+
 const NOT_A_TIME: NonNullable<Filter['invalid']> = {
   kind: 'time',
   text: [
@@ -109,7 +111,6 @@ export const SEARCH_FIELDS = {
       example: 'item22',
     },
     condition: (keys) => {
-      const isPrefix = (key: string) => key.length > 1 && key.endsWith('*');
       const prefixes = keys.filter(isPrefix).map((key) => key.slice(0, -1));
       const whole = keys.filter((key) => !isPrefix(key));
       return any(has('keys', 'is', whole), has('keys', 'startsWith', prefixes));

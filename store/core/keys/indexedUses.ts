@@ -24,8 +24,9 @@ export function truncatedNamespaces({ ftl: { rw_sets: sets = [] } }: TraceRecord
     : sets.filter((set) => uses.length >= MOST_USES || hasFullList(set)).map(({ namespace }) => namespace);
 }
 
+const isFull = (list: unknown) => listOf(list).length >= MAX_LISTED;
+
 function hasFullList(set: ReadWriteSummary): boolean {
-  const isFull = (list: unknown) => listOf(list).length >= MAX_LISTED;
   return (
     (set.truncated === true && [set.writes, set['metadata_writes'], set['collections']].some(isFull)) ||
     listOf(set['collections']).some(({ truncated, writes }) => truncated === true && isFull(writes))

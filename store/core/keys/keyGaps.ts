@@ -88,11 +88,16 @@ function missingVersions({ earlier, end }: Stretch, readers: readonly KeyUser[])
   return [...missing.values()];
 }
 
-function probesOf(rows: KeyIndexRows, key: ShownKey): Probe[] {
-  const counted = (kind: 'truncated' | 'unvalidated', users: readonly KeyUser[]): Found[] =>
-    users[0] === undefined ? [] : [{ kind, count: users.length, txId: users[0].transaction.txId }];
+const counted = (kind: 'truncated' | 'unvalidated', users: readonly KeyUser[]): Found[] =>
+  users[0] === undefined ? [] : [{ kind, count: users.length, txId: users[0].transaction.txId }];
+
+function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: boolean }): Probe[] {
   return [
     (range) => missingBlocks(rows, key.name.channel, range),
+    function* (range) {
+      // The write may be hidden, and a limited user is told of a gap anyway.
+      return !key.isLimited && (yield* load(rows.hasWaitingWrite(key.name, range))) ? [{ kind: 'indexing' }] : [];
+    },
     function* ({ after, before }) {
       const users = yield* keyUsers(rows, key, 'truncated', { after, before, limit: MAX_COUNTED });
       // Those beyond the limit were not examined.
@@ -127,7 +132,7 @@ function* missingBlocks(rows: KeyIndexRows, channel: string, { after, before }: 
     .filter(({ count }) => count > 0);
   const oldest = gaps.at(-1);
   const time = oldest?.firstBlock === 1 ? yield* load(rows.retentionMark()) : null;
-  return time === null ? gaps : gaps.with(-1, { ...oldest!, kind: 'retention', time });
+  return time === null ? gaps : [...gaps.slice(0, -1), { ...oldest!, kind: 'retention', time }];
 }
 
 /** Peers sort the writes by key, so a full list lacks only keys after its last one. */

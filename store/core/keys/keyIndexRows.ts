@@ -52,6 +52,8 @@ export interface CollectedBlocks {
 export interface KeyIndexRows {
   /** False while the keys of a store of an earlier release are not indexed. */
   areKeysIndexed(): Loaded<boolean>;
+  /** Whether a write of the key waits for its summary although its block counts as collected. */
+  hasWaitingWrite(name: KeyName, range: Between): Loaded<boolean>;
   /** By place. May include transactions that used a key of the same text in another namespace. */
   keyUsers(
     key: ShownKey,

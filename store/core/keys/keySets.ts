@@ -1,6 +1,6 @@
 import type { Position } from '#trace/keys/keyHistory.ts';
-import type { KeyChange, KeyRead, KeySet, RangeQuery } from '#trace/keys/keySet.ts';
-import type { FtlFields } from '#trace/record.ts';
+import { isSameKey, type KeyChange, type KeyRead, type KeySet, type RangeQuery } from '#trace/keys/keySet.ts';
+import type { FtlFields, ReadConflict } from '#trace/record.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import { DEFINITIONS, listOf } from '../keyUses.ts';
 import { load, type Task } from '../task.ts';
@@ -19,10 +19,11 @@ export function* loadKeySets(rows: KeyIndexRows, asked: readonly Asked[]): Task<
     (ftl) => traceName(ftl.channel, ftl.tx_id),
   );
   return asked.map(({ channel, txId, at }) => {
-    const [best] = (byName.get(traceName(channel, txId)) ?? [])
+    const [best, ...others] = (byName.get(traceName(channel, txId)) ?? [])
       .filter((ftl) => at === undefined || (ftl.block?.number === at.block && ftl.tx_index === at.index))
       .toSorted(byPreference);
-    return best === undefined ? null : keySetOf({ channel, txId }, best);
+    const conflict = best?.conflict ?? others.find((ftl) => ftl.conflict !== undefined)?.conflict;
+    return best === undefined ? null : keySetOf({ channel, txId }, best, conflict);
   });
 }
 
@@ -31,8 +32,8 @@ const rankOf = ({ rw_sets: sets, code }: FtlFields) => (sets === undefined ? 2 :
 const byPreference = (a: FtlFields, b: FtlFields): number =>
   rankOf(a) - rankOf(b) || a.block!.number - b.block!.number || a.tx_index! - b.tx_index!;
 
-function keySetOf({ channel, txId }: TraceKey, ftl: FtlFields): KeySet {
-  const { rw_sets: sets, conflict, tx_bytes: bytes } = ftl;
+function keySetOf({ channel, txId }: TraceKey, ftl: FtlFields, conflict: ReadConflict | undefined): KeySet {
+  const { rw_sets: sets, tx_bytes: bytes } = ftl;
   const reads: KeyRead[] = [];
   const writes: KeyChange[] = [];
   const ranges: RangeQuery[] = [];
@@ -70,9 +71,11 @@ function keySetOf({ channel, txId }: TraceKey, ftl: FtlFields): KeySet {
       }
     }
   }
-  if (sets === undefined && conflict?.key !== undefined) {
-    const { namespace = '', collection, key, read = null } = conflict;
-    reads.push({ namespace, ...(collection && { collection }), key, version: read });
+  // A peer's log may name a read that the lists lack.
+  if (truncated && conflict?.namespace !== undefined && conflict.key !== undefined) {
+    const { namespace, collection, key, read: version = null } = conflict;
+    const read = { namespace, ...(collection && { collection }), key, version };
+    reads.push(...(reads.some((one) => isSameKey(one, read)) ? [] : [read]));
   }
   const [block, index] = [ftl.block!.number, ftl.tx_index!];
   return {

@@ -80,7 +80,7 @@ export function* keyUsers(
     if (summaries.length < size || edge <= range.after || edge >= range.before) {
       break;
     }
-    range = { ...range, [order === 'asc' ? 'after' : 'before']: edge };
+    range = order === 'asc' ? { after: edge, before: range.before } : { after: range.after, before: edge };
   }
   return inOrder([...users.values()], order).slice(0, limit);
 }

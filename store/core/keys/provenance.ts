@@ -46,7 +46,7 @@ export function* provenance(
         return isSources ? writerOf(rows, key, one.version) : readersOf(rows, key, transaction);
       }),
     );
-    links.push(...some.map((one, n) => ({ ...one, ...ends[n]! })));
+    links.push(...some.map((one, n) => Object.assign({}, one, ends[n]!)));
     yield PAUSE;
   }
   const limits = [

@@ -33,6 +33,11 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
   const rowsOf = (keys: readonly TraceKey[]) => listedKeys(parts, [...keys]);
   return {
     areKeysIndexed: () => hasKeyTables(db) && readCounter(db, 'unindexed') === 0,
+    hasWaitingWrite(name, { after, before }) {
+      const sql = `SELECT 1 FROM key_use CROSS JOIN dirty ON dirty.tx = key_use.tx LEFT JOIN summary ON summary.tx = key_use.tx
+        WHERE hash = ? AND place > ? AND place < ? AND ~scope & ? = 0 AND summary.block IS NOT place / ${POSITIONS} LIMIT 1`;
+      return db.get(sql, textHash(name.key), after, before, scopeBits(scopeOf(name.channel, name))) !== undefined;
+    },
     keyUsers: (key, role, range) => users(parts, key, role, range),
     countKeyUsers: (key, role, limit) => countUsers(parts, key, role, limit),
     keyNames: (query) => keyNames(parts, query),

@@ -1,9 +1,7 @@
 import { hash } from 'node:crypto';
-import type { TextTest } from '#trace/search/condition.ts';
 import { END } from '../../core/keys/keyUsers.ts';
 import type { Database } from '../database.ts';
 import { textHash } from '../dictionary.ts';
-import type { Sql } from '../shapeSql.ts';
 
 export const KEY_SCOPES = `
 -- scope: the bits (scopeBits) of each channel, namespace and collection in which the key was used. All bits in rows of earlier releases.
@@ -43,18 +41,3 @@ export const unlistedHash = (namespace: string): number => textHash(`\0${namespa
 
 /** SQLite compares bytes, and no text in UTF-8 contains this one. */
 export const AFTER_PREFIX = "? || x'ff'";
-
-/** Selects `tx` of the transactions that used one of the keys, or a key with one of the beginnings. */
-export function usersOfKeys({ kind, values }: TextTest): Sql {
-  if (kind === 'is') {
-    return {
-      sql: `SELECT tx FROM key_use WHERE hash IN (${values.map(() => '?').join(', ')})`,
-      values: values.map(textHash),
-    };
-  }
-  const names = values.map(() => `name >= ? AND name < ${AFTER_PREFIX}`).join(' OR ');
-  return {
-    sql: `SELECT tx FROM key_name CROSS JOIN key_use ON key_use.hash = key_name.hash WHERE ${names}`,
-    values: values.flatMap((prefix) => [prefix, prefix]),
-  };
-}

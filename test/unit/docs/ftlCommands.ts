@@ -6,6 +6,7 @@ import { evidenceCommand } from '../../../cli/commands/evidence.ts';
 import { explainCommand } from '../../../cli/commands/explain.ts';
 import { importCommand } from '../../../cli/commands/import.ts';
 import { incidentsCommand } from '../../../cli/commands/incidents.ts';
+import { keyCommand } from '../../../cli/commands/key.ts';
 import { ledgerCommand } from '../../../cli/commands/ledger.ts';
 import { networkCommand } from '../../../cli/commands/network.ts';
 import { ordererCommand, peerCommand } from '../../../cli/commands/nodes.ts';
@@ -25,6 +26,7 @@ const COMMANDS = [
   explainCommand,
   importCommand,
   incidentsCommand,
+  keyCommand,
   ledgerCommand,
   networkCommand,
   ordererCommand,
