@@ -177,6 +177,7 @@ test('selects a step by a click on its edge, and clears the selection by a click
   await expect
     .poll(
       async () => {
+        await page.locator('.graph[data-fitted="true"]').scrollIntoViewIfNeeded();
         const place = (await graphModel()).places.find((one) => one.id === `edge-${commit.seq}`);
         if (place?.x === undefined || place.y === undefined) {
           throw new Error('no commit is drawn');

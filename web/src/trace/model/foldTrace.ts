@@ -175,12 +175,10 @@ function blockBoxes(
         const folded = { name: `▸ ${nameOf(msp)}`, caption: resultWords(result, alike.length), group };
         return [{ id: `${group} ${key}`, stage: 'block', members, result, folded }];
       }
-      return alike.map((peer) => ({
-        id: taken.has(peer.id) ? `block at ${peer.id}` : peer.id,
-        stage: 'block',
-        members: [peer],
-        result: resultOf(peer),
-      }));
+      return alike.map((peer) => {
+        const id = taken.has(peer.id) ? `block at ${peer.id}` : peer.id;
+        return { id, stage: 'block', members: [peer], result: resultOf(peer) };
+      });
     }),
   );
   return [...own, ...together];
@@ -189,7 +187,7 @@ function blockBoxes(
 function mergedCalls(trace: Trace, endsOf: FoldedTrace['endsOf']): Pick<FoldedTrace, 'edges' | 'calls'> {
   const between = trace.edges
     .filter(({ redundant }) => redundant !== true)
-    .map((call) => ({ call, ...endsOf(call) }))
+    .map((call) => Object.assign({ call }, endsOf(call)))
     // What happened within a box is in its caption. A gateway that asks itself is one node, and keeps its call.
     .filter(({ call, from, to }) => (from !== to || call.from === call.to) && (from !== null || !isOfBlock(call)));
   const reachedBy = (point: Edge['point']) =>
@@ -204,9 +202,15 @@ function mergedCalls(trace: Trace, endsOf: FoldedTrace['endsOf']): Pick<FoldedTr
   const alike = Map.groupBy(drawn, ({ call, from, to }) =>
     JSON.stringify([call.point, from, to, call.status, call.source === 'record', call.error, call.repeated, call.held]),
   );
-  const merged = [...alike.values()].map((all) => {
+  const edges: Edge[] = [];
+  const calls = new Map<number, Edge[]>();
+  for (const all of alike.values()) {
     const { call, from, to } = all[0]!;
-    return { edge: { ...call, from, to }, calls: all.map((one) => one.call) };
-  });
-  return { edges: merged.map(({ edge }) => edge), calls: new Map(merged.map(({ edge, calls }) => [edge.seq, calls])) };
+    edges.push({ ...call, from, to });
+    calls.set(
+      call.seq,
+      all.map((one) => one.call),
+    );
+  }
+  return { edges, calls };
 }

@@ -2,6 +2,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Edge, Trace } from '../../shared/api/types.ts';
 import { endorsementFailed, fixtures, mvccConflict, validMissingPeer } from '../../../../test/kit/web/fixtures.ts';
+import { layoutFolded } from './foldedLayout.ts';
+import { foldTrace } from './foldTrace.ts';
 import { graphModelOf, labelOf } from './graphModel.ts';
 import { edgesOfRecord, nextEdgeOfRecord, selectedEdge } from './selection.ts';
 import { sentencesOf, verdictOf } from './sentences.ts';
@@ -88,6 +90,9 @@ test('whatever the evidence holds, every hand-over has a route, a sentence and, 
       for (const { route } of model.edges) {
         expect([...route.start, ...route.control1, ...route.end].every(Number.isFinite)).toBe(true);
       }
+      const boxes = layoutFolded(foldTrace(trace));
+      expect(new Set(boxes.map(({ box }) => box.id)).size).toBe(boxes.length);
+      expect(new Set(boxes.map(({ x, y }) => `${x} ${y}`)).size).toBe(boxes.length);
       expect(sentencesOf(trace).filter((sentence) => sentence.seq !== null)).toHaveLength(list.length);
       expect(verdictOf(trace)).not.toBe('');
       const { rows, untimed } = timelineOf(trace);

@@ -19,11 +19,11 @@ export interface ModelNode extends Omit<GraphNode, 'column' | 'roles'> {
   /** Second line of text: its role, or that it did nothing. */
   readonly caption: string;
   /** Of a caption that says what peers did with the block. */
-  readonly tone?: ResultTone;
+  readonly tone?: ResultTone | undefined;
   /** IDs of the participants that it stands for; `identity` is the first. */
   readonly members: readonly string[];
   /** The group that a click unfolds. */
-  readonly group?: string;
+  readonly group?: string | undefined;
 }
 export interface ModelEdge {
   readonly id: string;
@@ -136,8 +136,8 @@ function foldedNodes(trace: Trace, folded: FoldedTrace): ModelNode[] {
       state: result?.state ?? 'seen',
       name: several?.name ?? names.get(identity.id) ?? id,
       caption: several?.caption ?? (result === undefined ? role : resultWords(result, 1)),
-      ...(result !== undefined && { tone: result.tone }),
-      ...(several !== undefined && { group: several.group }),
+      tone: result?.tone,
+      group: several?.group,
     };
   });
 }
