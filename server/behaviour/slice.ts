@@ -94,9 +94,12 @@ function probesOf(summaries: readonly TraceSummary[], acts: readonly Act[]): Sli
 
 /** The slices whose contents have changed since they were read. */
 export async function withOtherContents({ contents }: Source, slices: readonly Slice[]): Promise<Slice[]> {
+  if (contents === null) {
+    return [];
+  }
   const probes = slices.flatMap((slice) => slice.probes.map((probe) => ({ slice, ...probe })));
   const changed: Slice[] = [];
-  for (let n = 0; contents !== null && n < probes.length; n += MAX_KEY_SETS) {
+  for (let n = 0; n < probes.length; n += MAX_KEY_SETS) {
     const some = probes.slice(n, n + MAX_KEY_SETS);
     const found = byName(await contents(some.map(({ key }) => key)));
     for (const { slice, key, numbers } of some) {

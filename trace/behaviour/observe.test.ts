@@ -24,6 +24,8 @@ const acts = (count: number, day: number, hour: number, more: Partial<Act> = {})
 const habit = (days: number, identity = 'Org1MSP/ann') =>
   Array.from({ length: days }, (_, day) => [9, 15].flatMap((hour) => acts(2, day, hour, { identity }))).flat();
 
+const wild = (day: number) => acts(99, day, 2, { call: 'basic.Delete', deletions: 9 });
+
 const after = (...more: Act[][]) => observationsOf([...habit(20), ...more.flat()]);
 
 describe('each kind of unusual behaviour, with its numbers', () => {
@@ -89,8 +91,6 @@ describe('each kind of unusual behaviour, with its numbers', () => {
 });
 
 describe('what is not called unusual', () => {
-  const wild = (day: number) => acts(99, day, 2, { call: 'basic.Delete', deletions: 9 });
-
   it('says nothing about an identity that is younger than 14 days', () => {
     expect(observationsOf([...habit(13), ...wild(13)])).toEqual([]);
   });
@@ -114,10 +114,9 @@ describe('what is not called unusual', () => {
   });
 
   it('does not blame identities for an hour in which all of them failed', () => {
-    const all = ['a', 'b', 'c'].flatMap((identity) => [
-      ...habit(20, identity),
-      ...acts(12, 21, 9, { identity, outcome: 'failed' }),
-    ]);
+    const all = ['a', 'b', 'c'].flatMap((identity) =>
+      habit(20, identity).concat(acts(12, 21, 9, { identity, outcome: 'failed' })),
+    );
     expect(observationsOf(all)).toEqual([]);
   });
 

@@ -2,8 +2,8 @@ import { useEffect } from 'react';
 import { useSearchParams } from 'react-router';
 import { readChoice } from '../shared/range/rangeAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
-import { unusualTexts } from './texts.ts';
-import { Observations } from './unusualPanel.tsx';
+import { unusualTexts } from '../shared/behaviour/texts.ts';
+import { Observations } from '../shared/behaviour/unusualPanel.tsx';
 
 /** `/unusual?range=7d`: what all clients did that differs from their own history. */
 export function UnusualPage() {

@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
-import { ActivityPanels } from '../behaviour/activityPanels.tsx';
-import { activityTexts } from '../behaviour/texts.ts';
-import { UnusualPanel } from '../behaviour/unusualPanel.tsx';
+import { ActivityPanels } from '../shared/behaviour/activityPanels.tsx';
+import { activityTexts } from '../shared/behaviour/texts.ts';
+import { UnusualPanel } from '../shared/behaviour/unusualPanel.tsx';
 import { ExpiryTag } from '../shared/certificates/expiryTag.tsx';
 import { useCertificates } from '../shared/certificates/useCertificates.ts';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
-import { ActivityPanels } from '../behaviour/activityPanels.tsx';
-import { UnusualPanel } from '../behaviour/unusualPanel.tsx';
+import { ActivityPanels } from '../shared/behaviour/activityPanels.tsx';
+import { UnusualPanel } from '../shared/behaviour/unusualPanel.tsx';
 import type { Certificate } from '../shared/api/types.ts';
 import { ExpiryTag } from '../shared/certificates/expiryTag.tsx';
 import { commonName } from '../shared/model/names.ts';

@@ -1,17 +1,17 @@
 import { Skeleton } from 'antd';
 import { Link } from 'react-router';
-import { linkOf } from '../search/resultColumns.tsx';
-import { calledText } from '../shared/model/hidden.ts';
-import { commonName, shortTxId } from '../shared/model/names.ts';
-import { formatDateTime, formatMinute } from '../shared/model/time.ts';
-import { userText } from '../shared/model/userText.ts';
-import { IdentityLink } from '../shared/parts/identityLink.tsx';
-import { InlineError } from '../shared/parts/inlineError.tsx';
-import { KeyLink } from '../shared/parts/keyLink.tsx';
-import { NodeLink } from '../shared/parts/nodeLink.tsx';
-import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
-import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
-import type { RangeChoice } from '../shared/range/pageRange.ts';
+import { tracePath } from '../api/client.ts';
+import { calledText } from '../model/hidden.ts';
+import { commonName, shortTxId } from '../model/names.ts';
+import { formatDateTime, formatMinute } from '../model/time.ts';
+import { userText } from '../model/userText.ts';
+import { IdentityLink } from '../parts/identityLink.tsx';
+import { InlineError } from '../parts/inlineError.tsx';
+import { KeyLink } from '../parts/keyLink.tsx';
+import { NodeLink } from '../parts/nodeLink.tsx';
+import { OutcomeTag } from '../parts/outcomeTag.tsx';
+import { useNoneVisible } from '../parts/useNoneVisible.ts';
+import type { RangeChoice } from '../range/pageRange.ts';
 import { ActivityChart } from './activityChart.tsx';
 import { ActivityTable } from './activityTable.tsx';
 import { actorSearch } from './actorSearch.ts';
@@ -74,12 +74,12 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
   const counted = <Name extends Parameters<typeof text>[0]>(name: Name) => ({
     title: text(name),
     isNumber: true as const,
-    cell: (row: Readonly<Record<Name, number>>) => formatCount(row[name]),
+    render: (row: Readonly<Record<Name, number>>) => formatCount(row[name]),
   });
-  const last = { title: text('last'), cell: (row: { readonly lastAt: string }) => formatMinute(row.lastAt) };
+  const last = { title: text('last'), render: (row: { readonly lastAt: string }) => formatMinute(row.lastAt) };
   const client = {
     title: text('client'),
-    cell: (row: { readonly identity: string }) => <IdentityLink id={row.identity} />,
+    render: (row: { readonly identity: string }) => <IdentityLink id={row.identity} />,
   };
   const followed = counterparts.transactions;
   return (
@@ -90,7 +90,7 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
         columns={[
           {
             title: text('function'),
-            cell: (row) =>
+            render: (row) =>
               row.function === null ? (
                 calledWords(row)
               ) : (
@@ -101,7 +101,7 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
           },
           counted('transactions'),
           counted('failed'),
-          { title: text('first'), cell: ({ firstAt }) => formatMinute(firstAt) },
+          { title: text('first'), render: ({ firstAt }) => formatMinute(firstAt) },
           last,
         ]}
       />
@@ -121,7 +121,7 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
         columns={[
           {
             title: text('key'),
-            cell: ({ channel, namespace, collection, key }) => (
+            render: ({ channel, namespace, collection, key }) => (
               <>
                 <span className="muted">{userText(namespace)} / </span>
                 <KeyLink channel={channel} namespace={namespace} collection={collection} name={key} />
@@ -150,7 +150,7 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
         columns={[
           {
             title: text('outcome'),
-            cell: ({ state, code }) => (
+            render: ({ state, code }) => (
               <Link to={actorSearch(actor, period, { state, code })}>
                 <OutcomeTag of={{ state, code, block: null }} />
               </Link>
@@ -165,7 +165,7 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
         rows={endorsers}
         nothing={text('noEndorsers')}
         columns={[
-          { title: text('peer'), cell: ({ node }) => <NodeLink id={node}>{userText(node)}</NodeLink> },
+          { title: text('peer'), render: ({ node }) => <NodeLink id={node}>{userText(node)}</NodeLink> },
           counted('transactions'),
           counted('failed'),
         ]}
@@ -179,7 +179,7 @@ function Recent({ actor, period, activity: { recent } }: Props & { readonly acti
   type Row = (typeof recent)[number];
   const client = {
     title: text('client'),
-    cell: ({ creator }: Row) =>
+    render: ({ creator }: Row) =>
       creator !== null && <IdentityLink id={creator}>{userText(commonName(creator))}</IdentityLink>,
   };
   return (
@@ -188,21 +188,21 @@ function Recent({ actor, period, activity: { recent } }: Props & { readonly acti
       rows={{ items: recent, total: recent.length }}
       hint={<Link to={actorSearch(actor, period)}>{text('allTransactions')}</Link>}
       columns={[
-        { title: text('when'), cell: ({ startedAt }) => formatDateTime(startedAt).slice(0, 19) },
+        { title: text('when'), render: ({ startedAt }) => formatDateTime(startedAt).slice(0, 19) },
         {
           title: text('transaction'),
-          cell: (row) => (
-            <Link className="mono" to={linkOf(row)}>
+          render: (row) => (
+            <Link className="mono" to={tracePath(row.channel, row.txId)}>
               {shortTxId(row.txId)}
             </Link>
           ),
         },
         {
           title: text('function'),
-          cell: (row) => calledWords({ ...row, isHidden: row.hidden?.includes('function') === true }),
+          render: (row) => calledWords({ ...row, isHidden: row.hidden?.includes('function') === true }),
         },
         ...(actor.identity === undefined ? [client] : []),
-        { title: text('outcome'), cell: (row) => <OutcomeTag of={row} /> },
+        { title: text('outcome'), render: (row) => <OutcomeTag of={row} /> },
       ]}
     />
   );

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import '../shared/parts/plainTable.css';
+import '../parts/plainTable.css';
 import { activityTexts } from './texts.ts';
 import { formatCount } from './words.ts';
 
 export interface Column<T> {
   readonly title: string;
-  readonly cell: (row: T) => ReactNode;
+  readonly render: (row: T) => ReactNode;
   readonly isNumber?: true;
 }
 
@@ -44,7 +44,7 @@ export function ActivityTable<T>({ title, rows: { items, total }, columns, nothi
                 <tr key={JSON.stringify(row)}>
                   {columns.map((column) => (
                     <td key={column.title} className={column.isNumber && 'number'}>
-                      {column.cell(row)}
+                      {column.render(row)}
                     </td>
                   ))}
                 </tr>

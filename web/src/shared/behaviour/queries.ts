@@ -3,10 +3,10 @@ import type { z } from 'zod';
 import type {
   Activity as ActivitySchema,
   UnusualList as UnusualListSchema,
-} from '../../../server/behaviour/schemas.ts';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
-import { isoOf } from '../shared/model/time.ts';
-import { chosenWindow, type RangeChoice } from '../shared/range/pageRange.ts';
+} from '../../../../server/behaviour/schemas.ts';
+import { type ApiError, getJson, paths } from '../api/client.ts';
+import { isoOf } from '../model/time.ts';
+import { chosenWindow, type RangeChoice } from '../range/pageRange.ts';
 
 export type Activity = z.output<typeof ActivitySchema>;
 export type UnusualList = z.output<typeof UnusualListSchema>;

@@ -1,12 +1,12 @@
 import { Pagination, Segmented, Skeleton, Tag } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
-import { HOUR_MS } from '../../../base/timeUnits.ts';
-import { tracePath } from '../shared/api/client.ts';
-import { formatDate, formatMinute } from '../shared/model/time.ts';
-import { IdentityLink } from '../shared/parts/identityLink.tsx';
-import { InlineError } from '../shared/parts/inlineError.tsx';
-import { isChosen, type RangeChoice } from '../shared/range/pageRange.ts';
+import { HOUR_MS } from '../../../../base/timeUnits.ts';
+import { tracePath } from '../api/client.ts';
+import { formatDate, formatMinute } from '../model/time.ts';
+import { IdentityLink } from '../parts/identityLink.tsx';
+import { InlineError } from '../parts/inlineError.tsx';
+import { isChosen, type RangeChoice } from '../range/pageRange.ts';
 import { actorSearch, during } from './actorSearch.ts';
 import './behaviour.css';
 import { type Actor, type Observation, type UnusualList, useUnusual } from './queries.ts';
@@ -136,7 +136,9 @@ function Item({ seen, isNamed }: { readonly seen: Observation; readonly isNamed:
       </span>
       <div>
         <p>
-          {isNamed && <IdentityLink id={identity} />} <b>{did}</b>
+          {isNamed && <IdentityLink id={identity} />}
+          {isNamed && ' · '}
+          <b>{did}</b>
         </p>
         <p>
           {before} {furtherHours > 0 && text('furtherHours', { count: furtherHours })}{' '}

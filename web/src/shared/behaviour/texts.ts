@@ -1,4 +1,4 @@
-import { defineTexts } from '../shared/i18n/defineTexts.ts';
+import { defineTexts } from '../i18n/defineTexts.ts';
 
 export const unusualTexts = defineTexts('unusual', {
   en: {

@@ -1,10 +1,12 @@
 import { Link } from 'react-router';
-import { MINUTE_MS } from '../../../base/timeUnits.ts';
-import { formatDateTime, isoOf } from '../shared/model/time.ts';
+import { MINUTE_MS } from '../../../../base/timeUnits.ts';
+import { formatDateTime, isoOf } from '../model/time.ts';
 import { actorSearch, during } from './actorSearch.ts';
 import type { Activity, Actor, Observation } from './queries.ts';
 import { activityTexts } from './texts.ts';
 import { formatCount, formatLength } from './words.ts';
+
+const MARK = '◆';
 
 interface Props {
   readonly actor: Actor;
@@ -32,7 +34,7 @@ export function ActivityChart({ actor, activity: { buckets, bucketMs }, unusual 
           const title = text('bar', { from: timeOf(at), to: timeOf(at + bucketMs), n: transactions, failed });
           return (
             <Link key={at} to={actorSearch(actor, during(at, bucketMs))} title={title} tabIndex={-1}>
-              {marked.has(at) && <i>◆</i>}
+              {marked.has(at) && <i>{MARK}</i>}
               {part('rest', transactions - failed)}
               {part('failed', failed)}
             </Link>
@@ -46,7 +48,7 @@ export function ActivityChart({ actor, activity: { buckets, bucketMs }, unusual 
       <p className="activity-legend muted">
         <span className="rest">{text('notFailed')}</span>
         <span className="failed">{text('failed').toLowerCase()}</span>
-        {marked.size > 0 && <span className="warn-text">◆ {text('unusual')}</span>}
+        {marked.size > 0 && <span className="warn-text">{`${MARK} ${text('unusual')}`}</span>}
         <span>{text('scale', { width: formatLength(bucketMs), n: formatCount(highest) })}</span>
       </p>
     </>

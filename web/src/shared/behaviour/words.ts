@@ -1,6 +1,6 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/timeUnits.ts';
-import { formatClock } from '../shared/model/time.ts';
-import { userText } from '../shared/model/userText.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../../base/timeUnits.ts';
+import { formatClock } from '../model/time.ts';
+import { userText } from '../model/userText.ts';
 import type { Observation } from './queries.ts';
 import { activityTexts, unusualTexts } from './texts.ts';
 

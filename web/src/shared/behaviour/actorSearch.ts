@@ -1,7 +1,7 @@
-import { searchPath } from '../shared/model/paths.ts';
-import { withToken } from '../shared/model/query.ts';
-import type { RangeChoice } from '../shared/range/pageRange.ts';
-import { searchWith } from '../shared/range/rangeAddress.ts';
+import { searchPath } from '../model/paths.ts';
+import { withToken } from '../model/query.ts';
+import type { RangeChoice } from '../range/pageRange.ts';
+import { searchWith } from '../range/rangeAddress.ts';
 import type { Actor } from './queries.ts';
 
 /** The address of the search for an actor's transactions. Null values are omitted. */
