@@ -27,10 +27,13 @@ export function startRetention(
   { keepMs, keepContentsMs = null, everyMs = 600_000 }: RetentionOptions,
   { store, logger }: Modules,
 ): () => void {
+  if (keepMs === null && keepContentsMs === null) {
+    return () => {};
+  }
   const ending = new AbortController();
   const { signal } = ending;
   void (async () => {
-    while (!signal.aborted && (keepMs ?? keepContentsMs) !== null) {
+    while (!signal.aborted) {
       try {
         const contents = keepContentsMs === null ? 0 : await store.dropContentsBefore(ago(keepContentsMs));
         if (contents > 0) {

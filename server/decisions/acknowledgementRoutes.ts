@@ -131,11 +131,11 @@ export const addAcknowledgement = jsonOperation({
     'body_not_json',
     'decision_not_saved',
   ],
-  async handle({ body, principal }, context: DecisionContext) {
+  async handle({ body, principal, request }, context: DecisionContext) {
     const { store, journal } = context;
     requireOperator(principal, TEXTS.recordDecisions());
     const { subject, acknowledged = true, until, note, by, seen } = body;
-    await requireShown(context, principal, subject);
+    await requireShown(context, { principal, request }, subject);
     const text = textOfSubject(subject);
     const known = (await journal.state(ACKNOWLEDGEMENTS)).get(text);
     requireSeen(known?.history, seen);

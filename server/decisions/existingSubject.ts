@@ -3,6 +3,8 @@ import { shownIncidents } from '#trace/incidents/shownIncidents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { requireIncident } from '../incidents/findIncidents.ts';
 import { ApiProblem } from '../http/problems.ts';
+import type { Input } from '../http/operation.ts';
+import { omitFromTrail } from '../http/soughtContents.ts';
 import type { Principal } from '../http/principal.ts';
 import type { JournalContext } from '../journal/journal.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
@@ -21,8 +23,18 @@ export type DecisionContext = JournalContext & RulesContext;
 
 const noRuleFinding = () => new ApiProblem('finding_not_found', { detail: TEXTS.noRuleFinding() });
 
-/** Comes before all that looks at earlier decisions. @throws ApiProblem `finding_not_found` for a finding of a rule that is hidden */
-export async function requireShown({ rules }: RulesContext, principal: Principal, subject: Subject): Promise<void> {
+/**
+ * Protects the findings of rules, and the notes about them. It comes before all that looks at earlier decisions.
+ * @throws ApiProblem `finding_not_found` for a finding of a rule that is hidden
+ */
+export async function requireShown(
+  { rules }: RulesContext,
+  { principal, request }: Pick<Input<never, never>, 'principal' | 'request'>,
+  subject: Subject,
+): Promise<void> {
+  if (subject.type === 'rule_finding') {
+    omitFromTrail(request, 'note');
+  }
   if (!(await rules.shownSubjects(principal))(subject)) {
     throw noRuleFinding();
   }

@@ -101,10 +101,10 @@ export const addFollowUp = jsonOperation({
     'body_not_json',
     'decision_not_saved',
   ],
-  async handle({ body: { subject, state, note, by, seen }, principal }, context: DecisionContext) {
+  async handle({ body: { subject, state, note, by, seen }, principal, request }, context: DecisionContext) {
     const { journal } = context;
     requireOperator(principal, TEXTS.recordDecisions());
-    await requireShown(context, principal, subject);
+    await requireShown(context, { principal, request }, subject);
     const text = textOfSubject(subject);
     const known = (await journal.state(FOLLOW_UPS)).get(text);
     requireSeen(known?.history, seen);

@@ -1,5 +1,5 @@
 import { parse, type ParsedUrlQueryInput, stringify } from 'node:querystring';
-import type { Response } from 'express';
+import type { Request, Response } from 'express';
 
 export type ContentsUse = 'contents_viewed' | 'contents_searched' | 'contents_exported';
 
@@ -36,4 +36,11 @@ export function queryWithoutSought(query: string, isTextSought: boolean): string
   const parameters = parse(query, '&', '=', { maxKeys: 0 });
   const kept = stringify(withoutSought(parameters, isTextSought) as ParsedUrlQueryInput);
   return kept === stringify(parameters) ? query : kept;
+}
+
+/** Keeps fields of the request's body out of the audit trail, because they may repeat contents. */
+export function omitFromTrail({ res: response }: Request, ...names: readonly string[]): void {
+  const locals = (response as Response).locals;
+  const entries = Object.entries((locals['body'] ?? {}) as object);
+  locals['body'] = Object.fromEntries(entries.map(([name, value]) => [name, names.includes(name) ? OMITTED : value]));
 }

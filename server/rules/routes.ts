@@ -9,6 +9,7 @@ import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { requireOperator } from '../http/principal.ts';
 import { ApiProblem, invalidInput } from '../http/problems.ts';
+import { omitFromTrail } from '../http/soughtContents.ts';
 import { deciderOf } from '../journal/decisionSchemas.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { contentsObstacles } from '../traces/contentsNotices.ts';
@@ -117,7 +118,9 @@ export const addRule = jsonOperation({
   body: { name: 'NewRule', schema: NewRule, example: { ...DEFINITION, by: 'Ann Meyer' } },
   answer: { name: 'Rule', schema: SavedRule, description: 'The saved rule', example: RULE },
   problems: CHANGE_PROBLEMS,
-  async handle({ body: { by, includesPast = false, ...definition }, principal }, context: Context) {
+  async handle({ body: { by, includesPast = false, ...definition }, principal, request }, context: Context) {
+    // Also if the rule is refused. The journal has those that are saved.
+    omitFromTrail(request, 'name', 'search');
     requireOperator(principal, TEXTS.changeRules());
     const { rules } = context;
     const usesContents = await admit(definition, context);

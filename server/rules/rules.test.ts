@@ -55,11 +55,14 @@ beforeEach(async () => {
   const push = { urls: [webhook.url], format: 'webhook', network: null, pageUrl: 'https://ftl' } as const;
   vi.useFakeTimers({ toFake: ['Date'], now: START + 10 * 60_000 });
   const rules = [{ name: 'Of Org2', search: 'org:Org2MSP', severity: 'info' } as const];
-  server = await testServer({ authorize: (request) => USERS[request.get('x-user') as User], rules, monitoring: { push } }, [
-    ...[1, 2, 3].flatMap((number) => transfer(number, 'Org1MSP/Ann', 5000)),
-    ...transfer(4, 'Org1MSP/Ann', 5),
-    ...transfer(5, 'Org2MSP/Bob', 5000),
-  ]);
+  server = await testServer(
+    { authorize: (request) => USERS[request.get('x-user') as User], rules, monitoring: { push } },
+    [
+      ...[1, 2, 3].flatMap((number) => transfer(number, 'Org1MSP/Ann', 5000)),
+      ...transfer(4, 'Org1MSP/Ann', 5),
+      ...transfer(5, 'Org2MSP/Bob', 5000),
+    ],
+  );
 });
 afterEach(async () => {
   vi.useRealTimers();
@@ -67,7 +70,13 @@ afterEach(async () => {
   await webhook[Symbol.asyncDispose]();
 });
 
-async function ask<T = Record<string, unknown>>(user: User, path: string, body?: object) {
+interface Answer<T> {
+  readonly status: number;
+  readonly text: string;
+  readonly body: T;
+}
+
+async function ask<T = Record<string, unknown>>(user: User, path: string, body?: object): Promise<Answer<T>> {
   const response = await fetch(`${server.url}/api/v1/${path}`, {
     headers: { 'x-user': user, 'content-type': 'application/json' },
     ...(body !== undefined && { method: 'POST', body: JSON.stringify(body) }),

@@ -55,8 +55,8 @@ function linesOf({ id, record, contents }: StoredContents): string {
     record: JSON.stringify(record),
     ...searchedTerms(contents),
   };
-  const _id = stateId('contents', traceId, `${contents.block}:${contents.txIndex}`);
-  return `${JSON.stringify({ index: { _id } })}\n${JSON.stringify(document)}\n`;
+  const place = stateId('contents', traceId, `${contents.block}:${contents.txIndex}`);
+  return `${JSON.stringify({ index: { _id: place } })}\n${JSON.stringify(document)}\n`;
 }
 
 export function contentsRecordOf({ source }: Hit): StoredRecord {

@@ -79,10 +79,9 @@ export function queryCondition(query: TraceConditions): Condition {
 
 /** The parameters of a query that cannot be decided without contents, such as `field` and `not.content`. */
 export const contentsParameters = (query: TraceConditions): string[] =>
-  FIELDS.filter(([, field]) => field.needsContents).flatMap(([name]) => [
-    ...(isSet(query, name) ? [name] : []),
-    ...(isSet(query.not ?? {}, name) ? [`not.${name}`] : []),
-  ]);
+  FIELDS.filter(([, field]) => field.needsContents).flatMap(([name]) =>
+    [isSet(query, name) ? name : [], isSet(query.not ?? {}, name) ? `not.${name}` : []].flat(),
+  );
 
 const isSet = (values: object, name: string): boolean => (values as Record<string, unknown>)[name] !== undefined;
 
