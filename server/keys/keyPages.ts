@@ -31,9 +31,12 @@ type HistoryQuery = z.output<typeof KeyHistoryQuery>;
 export async function resolveKeyName(store: TraceReader, query: KeyQuery): Promise<KeyName> {
   const { chaincode: namespace, collection, key } = query;
   const found: KeyName[] = [];
+  let indexing: KeyGap | undefined;
   for (const channel of query.channel === undefined ? await channelsFor(store, query) : [query.channel]) {
     const name = { channel, namespace, ...given({ collection }), key };
-    if ((await store.keyHistory({ ...name, limit: 1 })).items.length > 0) {
+    const { items, gaps } = await store.keyHistory({ ...name, limit: 1 });
+    indexing ??= gaps.find(({ kind }) => kind === 'indexing');
+    if (items.length > 0) {
       found.push(name);
     }
   }
@@ -42,7 +45,7 @@ export async function resolveKeyName(store: TraceReader, query: KeyQuery): Promi
     throw new ApiProblem('invalid_request', { detail });
   }
   if (found[0] === undefined) {
-    throw new ApiProblem('key_not_found', { detail: TEXTS.notFound() });
+    throw new ApiProblem('key_not_found', { detail: indexing === undefined ? TEXTS.notFound() : gapText(indexing) });
   }
   return found[0];
 }

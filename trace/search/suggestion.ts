@@ -41,8 +41,6 @@ export function suggestion(text: string): string | null {
       return key === null ? written : `${not !== undefined || sign.startsWith('!') ? '-' : ''}${key}:`;
     })
     .replaceAll(/(?<!\S)AND\s+(?=-?[a-z]+:)/g, '')
-    // Keys are searched as plain words.
-    .replaceAll(/(?<!\S)key:(?=\S)/gi, '')
     // A word cannot be excluded, but a field can.
     .replaceAll(/(?<!\S)-(?=([a-z]+)[:<>][^\s"])/gi, (minus, name: string) =>
       ALIASES[name.toLowerCase()] === undefined ? '-field:' : minus,
