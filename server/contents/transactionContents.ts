@@ -41,7 +41,7 @@ export async function transactionContents(
   const contents = {
     ...rest,
     outcome: code === 'VALID' ? 'applied' : code === null ? 'unknown' : 'failed',
-    writes: writes.map((write, at) => ({ ...write, before: earlierValue(write, previous[at], earlier) })),
+    writes: writes.map((write, at) => Object.assign({ before: earlierValue(write, previous[at], earlier) }, write)),
     privateWrites: sets.flatMap((set) => listOf(set['collections'])).flatMap((one) => listOf(one['writes'])).length,
     otherChaincodes: sets
       .filter((set) => set.writes.length > 0 && !stored.has(set.namespace))

@@ -75,7 +75,7 @@ function blockOf(transaction: LedgerTransaction, number: number, ms: number): St
         {
           namespace,
           reads: Object.entries(reads).map(([key, version]) => ({ key, version })),
-          writes: written.map(([key, value]) => ({ key, ...(value === null && { is_delete: true }) })),
+          writes: written.map(([key, value]) => (value === null ? { key, is_delete: true } : { key })),
         },
       ],
     }),

@@ -5,7 +5,7 @@ export const effectTexts = defineTexts('effects', {
     applied: 'What it did',
     failed: 'What it would have done',
     unknown: 'What it asked for',
-    failedNote: 'The transaction is invalid, so the ledger did not change.',
+    failedNote: 'The transaction is invalid, so the ledger did not change. Earlier values are those at its validation.',
     unknownNote: 'No validation code was collected, so it is unknown whether the ledger changed.',
     contents: 'Contents',
 
@@ -46,7 +46,7 @@ export const effectTexts = defineTexts('effects', {
     applied: '交易做了什么',
     failed: '交易本来会做什么',
     unknown: '交易请求做什么',
-    failedNote: '该交易无效，因此账本没有改变。',
+    failedNote: '该交易无效，因此账本没有改变。“之前”的值是其验证时账本中的值。',
     unknownNote: '未收集到验证码，因此无法确定账本是否改变。',
     contents: '交易内容',
 

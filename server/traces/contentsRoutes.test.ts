@@ -1,0 +1,166 @@
+import { renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
+import { BrowserSession } from '#test/kit/server/browserSession.ts';
+import { contentValue, ledgerWithContents, txIdAt } from '#test/kit/server/ledgerWithContents.ts';
+import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { AuditTrailPage } from '../access/routes/auditTrail.ts';
+import { TransactionContents } from '../contents/schemas.ts';
+
+const owned = (Owner: string) => ({ Owner });
+/** Block 1 is the first. */
+const LEDGER = ledgerWithContents([
+  { writes: { car: owned('Max') } },
+  { reads: { car: '1:0' }, writes: { car: owned('Zoe') }, word: 'Zoe' },
+  { reads: { car: '1:0' }, writes: { car: owned('Eve') }, code: 'MVCC_READ_CONFLICT' },
+  { writes: { car: null } },
+  { writes: { car: owned('Ida') }, missing: 'contents' },
+  { reads: { car: '5:0' }, writes: { car: owned('Uma') }, msp: 'Org2MSP' },
+  { reads: { car: '6:0' }, writes: { car: owned('Lea'), van: owned('Lea'), bus: owned('Lea') } },
+  { writes: { car: owned('Tom') }, missing: 'block' },
+  { reads: { van: '7:0', new: null }, writes: { car: owned('Kim'), van: owned('Kim'), new: owned('Kim') } },
+]);
+const PASSWORD = 'kiwi garden lamp';
+const SETTINGS = { organizations: null, channels: null, networks: null, isDisabled: false };
+
+const folder = temporaryFolder();
+const file = join(folder.path, 'accounts.db');
+let server: TestServer;
+let now = Date.UTC(2026, 5, 1);
+/** An administrator without the right, and a reader with it. */
+let ann: BrowserSession;
+let ben: BrowserSession;
+
+async function changeBen(settings: object): Promise<void> {
+  await ann.send('PUT', 'accounts/ben', { role: 'reader', ...SETTINGS, ...settings });
+  await ben.send('POST', 'session', { name: 'ben', password: PASSWORD });
+}
+
+beforeAll(async () => {
+  server = await testServer({ access: { file, signIn: 'required', now: () => now } }, LEDGER);
+  [ann, ben] = [new BrowserSession(server.url), new BrowserSession(server.url)];
+  const code = server.firstAccountUrl?.split('=')[1];
+  await ann.send('POST', 'first-account', { code, name: 'ann', password: PASSWORD });
+  await ann.send('POST', 'accounts', { name: 'ben', password: PASSWORD, role: 'reader', contents: true });
+  await ben.send('POST', 'session', { name: 'ben', password: PASSWORD });
+});
+afterAll(async () => {
+  await server.stop();
+  folder.remove();
+});
+
+const pathOf = (block: number) => `/api/v1/traces/${txIdAt(block)}/contents`;
+const contentsAt = async (block: number) => expectAnswer(await ben.get(pathOf(block)), TransactionContents);
+const earlierAt = async (block: number) => (await contentsAt(block)).contents?.writes.map(({ before }) => before);
+const writtenBy = (block: number) => ({ txId: txIdAt(block), block, index: 0 });
+const from = (block: number, owner: string) => ({ value: contentValue(owned(owner)), writtenBy: writtenBy(block) });
+
+describe('the contents of a transaction', () => {
+  it('has the arguments, the values before and after, the return value and the event', async () => {
+    expect((await contentsAt(2)).contents).toEqual({
+      block: 2,
+      txIndex: 0,
+      chaincode: 'basic',
+      outcome: 'applied',
+      arguments: [contentValue('Zoe')],
+      writes: [{ namespace: 'basic', key: 'car', value: contentValue(owned('Zoe')), before: from(1, 'Max') }],
+      response: contentValue('Zoe'),
+      event: { name: 'ZoeEvent', payload: contentValue('Zoe') },
+      privateWrites: 0,
+      otherChaincodes: [],
+    });
+  });
+
+  it('says that a key did not exist before its first write in a complete history', async () => {
+    expect(await earlierAt(1)).toEqual([{ value: null }]);
+  });
+
+  it('marks an invalid transaction, and never takes its value for an earlier one', async () => {
+    expect((await contentsAt(3)).contents).toMatchObject({ outcome: 'failed', writes: [{ before: from(2, 'Zoe') }] });
+    expect((await contentsAt(4)).contents?.writes).toMatchObject([{ value: null, before: from(2, 'Zoe') }]);
+  });
+
+  it('says which contents are not stored', async () => {
+    expect(await contentsAt(5)).toMatchObject({ contents: null, missing: 'not_stored' });
+    expect(await earlierAt(6)).toEqual([{ unknown: 'not_stored', writtenBy: writtenBy(5) }]);
+  });
+
+  it('knows an earlier value across a missing block only if the transaction read the key', async () => {
+    expect(await earlierAt(9)).toEqual([{ unknown: 'gap' }, from(7, 'Lea'), { value: null }]);
+  });
+
+  it('hides what another organisation wrote, also as an earlier value', async () => {
+    await changeBen({ organizations: ['Org1MSP'], contents: true });
+    expect(await contentsAt(6)).toMatchObject({ contents: null, missing: 'hidden' });
+    expect((await earlierAt(7))?.[0]).toEqual({ unknown: 'hidden' });
+    expect(await earlierAt(2)).toEqual([from(1, 'Max')]);
+    await changeBen({ contents: true });
+  });
+});
+
+const addToken = (session: BrowserSession, body: object, headers = {}) =>
+  session.send('POST', 'tokens', { label: 'report', scope: 'read', ...body }, headers);
+const bearer = async (body: object) => {
+  const { token } = (await (await addToken(ben, body)).json()) as { token: string };
+  return { authorization: `Bearer ${token}` };
+};
+
+describe('the right to see contents', () => {
+  it('is not part of the role of an administrator, or of their tokens', async () => {
+    const { detail } = await expectProblem(await ann.get(pathOf(2)), 403, 'forbidden');
+    expect(detail).toContain('needs the right to see contents');
+    await expectProblem(await addToken(ann, { contents: true }), 403, 'forbidden');
+    await expectProblem(await addToken(ann, { account: 'ann', contents: true }), 403, 'forbidden');
+  });
+
+  it('belongs to a token only if it was asked for, and while the account has it', async () => {
+    const [plain, holder] = [await bearer({ scope: 'administer' }), await bearer({ contents: true })];
+    await expectProblem(await server.get(pathOf(2), plain), 403, 'forbidden');
+    await expectProblem(await addToken(new BrowserSession(server.url), { contents: true }, plain), 403, 'forbidden');
+    expect((await server.get(pathOf(2), holder)).status).toBe(200);
+    await changeBen({});
+    await expectProblem(await server.get(pathOf(2), holder), 403, 'forbidden');
+    await changeBen({ contents: true });
+  });
+});
+
+const trail = async () => (await expectAnswer(await ann.get('audit-trail?by=ben'), AuditTrailPage)).items;
+
+/** The entries that these requests of Ben add, the oldest first. */
+async function recorded(...paths: string[]): Promise<string[]> {
+  now += 60_000;
+  const last = (await trail())[0]?.seq ?? 0;
+  for (const path of paths) {
+    await (await ben.get(path)).text();
+  }
+  const added = (await trail()).filter(({ seq }) => seq > last).toReversed();
+  return added.map(({ action, subject, detail }) => `${action} ${subject} ${detail}`);
+}
+
+describe('contents in the audit trail', () => {
+  it('records a view once a minute, and nothing if there were no contents to see', async () => {
+    const viewed = [`contents_viewed GET ${pathOf(2)} null`];
+    expect(await recorded(pathOf(2), pathOf(2), pathOf(5), 'traces')).toEqual(viewed);
+    expect(await recorded(pathOf(2))).toEqual(viewed);
+  });
+
+  it('records searches without the values that were sought', async () => {
+    expect(await recorded('traces?field=Owner:Zoe', 'traces?field=Owner:Max', 'traces.csv?text=Zoe')).toEqual([
+      'contents_searched GET /api/v1/traces {"field":"Owner:(omitted)"}',
+      'contents_searched GET /api/v1/traces {"field":"Owner:(omitted)"}',
+      'contents_searched GET /api/v1/traces.csv {"text":"(omitted)"}',
+      'export GET /api/v1/traces.csv status 200, {"text":"(omitted)"}',
+    ]);
+    expect(JSON.stringify(server.log)).not.toContain('Zoe');
+  });
+
+  it('shows no contents while the audit trail cannot be written', async () => {
+    now += 60_000;
+    renameSync(file, `${file}.moved`);
+    await expectProblem(await ben.get(pathOf(2)), 503, 'audit_trail_unavailable');
+    renameSync(`${file}.moved`, file);
+    expect((await contentsAt(2)).contents).not.toBeNull();
+  });
+});

@@ -1,0 +1,52 @@
+import { z } from 'zod';
+import { methodOf, type Operation } from '#server/http/operation.ts';
+
+export interface Call {
+  readonly operation: string;
+  readonly method: string;
+  readonly path: string;
+  readonly body?: unknown;
+}
+
+export interface Values {
+  /** By the name of a parameter, what exists on the server. It replaces the example's value. */
+  readonly known: Readonly<Record<string, string>>;
+  /** By the name of a parameter, values that are each tried in a call of their own. */
+  readonly tried: Readonly<Record<string, readonly string[]>>;
+  /** Further fields of a body with the nth tried value. */
+  readonly bodyFor: (n: number) => object;
+}
+
+/** Calls of an operation, made from its own schemas and examples, so that a new operation needs no entry anywhere. */
+export function callsOf(operation: Operation, { known, tried, bodyFor }: Values): Call[] {
+  const shape = operation.query instanceof z.ZodObject ? (operation.query.shape as Record<string, z.ZodType>) : {};
+  const example = Object.fromEntries(new URLSearchParams(operation.exampleQuery));
+  // Optional conditions would narrow the answer. One of them may be needed, so the example is called too.
+  const required = Object.keys(shape).filter((name) => !shape[name]?.safeParse(undefined).success);
+  const queryWith = (names: string[]) =>
+    Object.fromEntries(names.map((name) => [name, known[name] ?? example[name] ?? '']));
+  const [least, whole] = [queryWith(required), queryWith([...required, ...Object.keys(example)])];
+  const path = operation.path.replaceAll(/\{(\w+)\}/g, (_match, name: string) =>
+    encodeURIComponent(known[name] ?? operation.exampleParams?.[name] ?? name),
+  );
+  const body = (operation.kind === 'json' ? operation.body?.example : undefined) as Record<string, unknown> | undefined;
+  const call = (query: Record<string, string>, sent = body): Call => ({
+    operation: operation.id,
+    method: methodOf(operation).toUpperCase(),
+    path: `${path}?${new URLSearchParams(query).toString()}`,
+    body: sent,
+  });
+  const counted = { ...least, ...('count' in shape && { count: 'true' }) };
+  const calls = [call(least), call(whole)];
+  for (const [name, values] of Object.entries(tried)) {
+    for (const [n, value] of values.entries()) {
+      if (name in shape) {
+        calls.push(call({ ...counted, [name]: value }));
+      }
+      if (body !== undefined && name in body) {
+        calls.push(call(least, { ...body, ...bodyFor(n), [name]: value }));
+      }
+    }
+  }
+  return [...new Map(calls.map((one) => [JSON.stringify(one), one])).values()];
+}
