@@ -92,11 +92,14 @@ async function cpuUs(
   const name = `perf-contents-${process.pid}-${runs++}`;
   const store = values.url === undefined ? `sqlite:${join(folder, name)}.db` : `elasticsearch:${values.url}/${name}`;
   const began = await clusterCpuUs();
-  const command = [join(checkout, 'cli.ts'), 'import', '--quiet', '--store', store, ...flags, file];
+  const command = [join(checkout, 'bin/ftl.js'), 'import', '--quiet', '--store', store, ...flags, file];
   const printed = execFileSync(process.execPath, ['--import', REPORT_CPU, ...command], {
     encoding: 'utf8',
     cwd: folder,
   });
+  if (!printed.includes(` ${file === small ? BLOCK : count + BLOCK} traces`)) {
+    throw new Error(`the import is incomplete: ${printed}`);
+  }
   const cluster = (await clusterCpuUs()) - began;
   if (values.url !== undefined) {
     const indices = await (await fetch(`${values.url}/_cat/indices/${name}-*?h=index`)).text();
