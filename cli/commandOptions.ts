@@ -37,7 +37,7 @@ export function addOptions(command: Command, keys: readonly OptionKey[]): Comman
     }
     // A flag with several arguments would take the files that follow it.
     if (spec.list === true && !option.variadic) {
-      option.argParser((text, earlier: string[] = []) => [...earlier, ...splitList(text)]);
+      option.argParser((text, earlier: string[] | undefined) => [...(earlier ?? []), ...splitList(text)]);
     }
     command.addOption(option);
   }

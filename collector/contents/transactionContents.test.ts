@@ -11,8 +11,8 @@ import { BlockSource, decodeBlock } from '../blocks/blockSource.ts';
 import type { ContentsOptions } from './contentsSettings.ts';
 
 const { blocks } = vendoredRecording('v3.1.5');
-function recorded(contents?: ContentsOptions) {
-  const source = new BlockSource(contents && { contents });
+function recorded(options?: ContentsOptions) {
+  const source = new BlockSource(options && { contents: options });
   return blocks.flatMap(({ bytes }) => source.decode(bytes));
 }
 

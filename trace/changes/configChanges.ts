@@ -99,18 +99,18 @@ function revocationChanges({ config: { block, value }, revocations, holderOf }: 
   ].map((text) => ({ kind: 'revocation', text }));
 }
 
+const policiesOf = ({ endorsement, organizations }: ChannelConfig) =>
+  new Map([
+    [CHANNEL_ENDORSEMENT, endorsement?.expression],
+    ...organizations
+      .filter(({ role }) => role === 'application')
+      .map(
+        (one) => [`/Channel/Application/${one.msp}/Endorsement`, one.endorsement && ruleText(one.endorsement)] as const,
+      ),
+  ]);
+
 /** The policies that the configurations themselves have. */
 function endorsementChanges(old: ChannelConfig, now: ChannelConfig): ConfigChange[] {
-  const policiesOf = ({ endorsement, organizations }: ChannelConfig) =>
-    new Map([
-      [CHANNEL_ENDORSEMENT, endorsement?.expression],
-      ...organizations
-        .filter(({ role }) => role === 'application')
-        .map(
-          (one) =>
-            [`/Channel/Application/${one.msp}/Endorsement`, one.endorsement && ruleText(one.endorsement)] as const,
-        ),
-    ]);
   const earlier = policiesOf(old);
   return [...policiesOf(now)].flatMap(([path, after]) => {
     const before = earlier.get(path);

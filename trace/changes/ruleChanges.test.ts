@@ -15,10 +15,14 @@ const config = (sequence: number, more: Partial<ChannelConfig> = {}): ChannelCon
   ...more,
 });
 
+const holderOf = ({ serial }: { serial: string }) => (serial === '0a' ? 'User2' : null);
+
+const revoking = (sequence: number, ...serials: string[]) =>
+  config(sequence, { organizations: [{ ...member('A'), revoked: serials.map((serial) => ({ serial })) }] });
+
 function updated(now: ChannelConfig, changes: readonly ConfigChange[] | null, old = config(0)) {
   const configs = [inBlock(0, old), inBlock(9, now)];
   const revocations = revocationsOf('c', configs);
-  const holderOf = ({ serial }: { serial: string }) => (serial === '0a' ? 'User2' : null);
   const found = configChanges({ config: configs[1]!, configs, changes, truncated: false, revocations, holderOf });
   return found.map(({ kind, text }) => `${kind}: ${english(text)}`);
 }
@@ -64,8 +68,6 @@ describe('a configuration update', () => {
   });
 
   it('names revoked certificates by holder or serial number, and revocations that were lifted', () => {
-    const revoking = (sequence: number, ...serials: string[]) =>
-      config(sequence, { organizations: [{ ...member('A'), revoked: serials.map((serial) => ({ serial })) }] });
     expect(updated(revoking(1, '0a', '0b'), [], revoking(0, '0c'))).toEqual([
       'revocation: A revoked certificates: User2 and serial number 0b.',
       'revocation: A no longer lists these certificates as revoked: serial number 0c.',
@@ -86,15 +88,15 @@ describe('a configuration update', () => {
   });
 });
 
+function committed(values: readonly ChaincodeDefinition[], configs = [inBlock(0, config(0))]) {
+  const definitions = values.map((value) => inBlock(value.sequence, value));
+  return definitionChanges(definitions.at(-1)!, { configs, definitions }).map(({ text }) => english(text));
+}
+
 describe('a chaincode definition', () => {
   const reference = '/Channel/Application/Endorsement';
   const first: ChaincodeDefinition = { name: 'basic', sequence: 1, version: '1', expression: reference, reference };
   const alone = { expression: "'A.peer'", rule: { principal: 'A.peer' } };
-  function committed(values: readonly ChaincodeDefinition[], configs = [inBlock(0, config(0))]) {
-    const definitions = values.map((value) => inBlock(value.sequence, value));
-    return definitionChanges(definitions.at(-1)!, { configs, definitions }).map(({ text }) => english(text));
-  }
-
   it('is compared with the last policy that is known to have been in force', () => {
     const second = { name: 'basic', sequence: 2, version: '2', expression: 'unchanged' };
     expect(committed([first, second])).toEqual(['The chaincode basic changed from version 1 to 2.']);
