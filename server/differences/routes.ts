@@ -1,12 +1,14 @@
 import { compareGroups, FALSE_ALARM_RATE, MIN_DIFFERENCE } from '#trace/differences/compareGroups.ts';
 import { latencyMapOf } from '#trace/differences/latencyMap.ts';
 import { DIMENSIONS } from '#trace/differences/schemas.ts';
+import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { asUtc, given } from '../http/given.ts';
 import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { noticesOf } from '../names/nameNotices.ts';
+import { contentsNotices } from '../traces/contentsNotices.ts';
 import { readTraceQuery } from '../traces/traceConditions.ts';
 import { withValues } from './comparedValues.ts';
 import { sampleTraces } from './sampleTraces.ts';
@@ -17,6 +19,15 @@ export const MAX_MAPPED = 10_000;
 
 const sampled = (most: number) =>
   `Of more than ${most.toLocaleString('en')} transactions, a sample is read that is spread over the time range.`;
+
+type Context = RequestContext & ContentsContext;
+
+/** Without these, an empty heat map of a misspelt name would read as a network without transactions. */
+async function noticesFor({ store, contents }: Context, search: TraceQuery, isEmpty: boolean, strict?: boolean) {
+  const { notices = [] } = noticesOf(await unknownNamesOfSearch(store, search, isEmpty), strict);
+  const ofContents = await contentsNotices(store, search, { isAllowed: contents.isAllowed, isEmpty });
+  return noticesOf([...notices, ...ofContents], false);
+}
 
 export const getLatencyMap = jsonOperation({
   id: 'getLatencyMap',
@@ -41,12 +52,13 @@ export const getLatencyMap = jsonOperation({
       read: 23,
     },
   },
-  problems: ['invalid_request', 'incident_not_found'],
+  problems: ['invalid_request', 'forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel',
-  async handle({ query }, { store, contents }: RequestContext & ContentsContext) {
+  async handle({ query }, context: Context) {
+    const { store, contents } = context;
     const search = await readTraceQuery(store, query, contents);
     const { total, traces, slices } = await sampleTraces(store, timedOf(search), MAX_MAPPED);
-    const notices = noticesOf(await unknownNamesOfSearch(store, search, total === 0), query.strict);
+    const notices = await noticesFor(context, search, total === 0, query.strict);
     return { body: { ...latencyMapOf(slices), total, read: traces.length, ...notices } };
   },
 });
@@ -96,9 +108,10 @@ A difference is significant if the shares differ by ${MIN_DIFFERENCE * 100} perc
       blocks: [],
     },
   },
-  problems: ['invalid_request', 'incident_not_found'],
+  problems: ['invalid_request', 'forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel&slowest=5',
-  async handle({ query }, { store, contents }: RequestContext & ContentsContext) {
+  async handle({ query }, context: Context) {
+    const { store, contents } = context;
     const {
       slowest,
       'area.from': from,
@@ -111,7 +124,7 @@ A difference is significant if the shares differ by ${MIN_DIFFERENCE * 100} perc
     const drawn = given({ slowest, from: from && asUtc(from), to: to && asUtc(to), minDurationUs, maxDurationUs });
     const { selected, rest, area, selectedBy } =
       Object.keys(drawn).length === 0 ? await selectSearch(store, search) : await selectArea(store, search, drawn);
-    const notices = noticesOf(await unknownNamesOfSearch(store, search, selected.total === 0), query.strict);
+    const notices = await noticesFor(context, search, selected.total === 0, query.strict);
     const all = await withValues(store, [...selected.traces, ...rest.traces]);
     const comparison = compareGroups(
       { selected: all.slice(0, selected.traces.length), rest: all.slice(selected.traces.length) },
