@@ -8,6 +8,7 @@ import { commonName } from '../shared/model/names.ts';
 import { channelPath, incidentPath, keysPath, organizationPath, searchPath } from '../shared/model/paths.ts';
 import { withToken } from '../shared/model/query.ts';
 import { userText } from '../shared/model/userText.ts';
+import { IdentityLink } from '../shared/parts/identityLink.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { differenceTexts } from './texts.ts';
 
@@ -23,7 +24,7 @@ export function DimensionValue({ dimension, value }: { readonly dimension: Dimen
     case 'incident':
       return <IncidentTitle id={value} />;
     case 'client':
-      return link(searchPath(withToken('', 'client', value)), commonName(value));
+      return <IdentityLink id={value}>{userText(commonName(value))}</IdentityLink>;
     case 'organization':
       return link(organizationPath(value));
     case 'channel':

@@ -6,6 +6,7 @@ import { displayNames } from '../shared/model/names.ts';
 import { blockPath, provenancePath } from '../shared/model/paths.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDateTime } from '../shared/model/time.ts';
+import { IdentityLink } from '../shared/parts/identityLink.tsx';
 import { TransactionLink, TransactionOutcome } from '../shared/parts/keyTransaction.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { withCode } from '../shared/parts/withCode.tsx';
@@ -89,7 +90,7 @@ function EntryRow({ channel, entry, names, isPrinted }: RowProps) {
         <br />
         {formatDateTime(time).slice(0, 19)}
       </td>
-      <td title={creator ?? undefined}>{clientOf(creator)}</td>
+      <td>{creator === null ? clientOf(null) : <IdentityLink id={creator}>{clientOf(creator)}</IdentityLink>}</td>
       <td>
         <TransactionLink channel={channel} of={entry} />
         <br />

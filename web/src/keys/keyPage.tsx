@@ -91,7 +91,9 @@ function KeyHeader({ name, block }: { readonly name: KeyName; readonly block: nu
   return (
     <div className="header-line">
       <h1>
-        <Link to={keysPath({ channel, namespace })}>{userText(namespace)}</Link>
+        <Link to={keysPath({ channel, namespace })} className="node-link">
+          {userText(namespace)}
+        </Link>
         {collection !== undefined && ` / ${userText(collection)}`} / <KeyText name={key} />
       </h1>
       <Link to={channelPath(channel)} className="what">
