@@ -198,7 +198,7 @@ function Row({ isMarked, selected, rest, children }: RowProps) {
   const text = differenceTexts.useText();
   const bar = ({ share, label }: Bar, group: 'selected' | 'rest') => (
     <span className="share-line">
-      <span className={`share-bar of-${group}`} style={{ width: `${share * 58}%` }} />
+      <span className={`share-bar of-${group}`} style={{ width: `${share * 45}%` }} />
       <span className="visually-hidden">{text(group === 'rest' ? 'rest' : 'these')}</span> {label}
     </span>
   );
