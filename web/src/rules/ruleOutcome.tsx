@@ -1,4 +1,5 @@
-import { Alert, Space, Table, type TableColumnsType } from 'antd';
+import { Alert, Button, Space, Table, type TableColumnsType } from 'antd';
+import { useState } from 'react';
 import { Link } from 'react-router';
 import { tracePath } from '../shared/api/client.ts';
 import type { RuleFinding, RuleOutcome } from '../shared/api/rules.ts';
@@ -11,7 +12,8 @@ import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { ParameterIssues } from '../shared/parts/states.tsx';
 import { ruleTexts } from './texts.ts';
 
-const PAGE = 5;
+/** The others follow on request. */
+const SHOWN = 5;
 const timeOf = (iso: string | null) => formatDateTime(iso).slice(0, 19);
 
 interface Props {
@@ -24,6 +26,8 @@ interface Props {
 export function RuleOutcomeView({ outcome, isSaved }: Props) {
   const text = ruleTexts.useText();
   const { findings, total, notices, examinedFrom, unattributed } = outcome;
+  const [showsAll, setShowsAll] = useState(false);
+  const shown = showsAll ? findings : findings.slice(0, SHOWN);
   const columns: TableColumnsType<RuleFinding> = [
     {
       key: 'time',
@@ -54,16 +58,19 @@ export function RuleOutcomeView({ outcome, isSaved }: Props) {
       {unattributed > 0 && <p className="muted">{text('unattributed', { count: unattributed })}</p>}
       {findings.length > 0 && (
         <div className="rule-findings">
-          <Table
-            size="small"
-            rowKey="id"
-            columns={columns}
-            dataSource={findings}
-            pagination={{ pageSize: PAGE, hideOnSinglePage: true, showSizeChanger: false }}
-          />
+          <Table size="small" rowKey="id" columns={columns} dataSource={shown} pagination={false} />
         </div>
       )}
-      {total > findings.length && <p className="muted">{text('listed', { shown: findings.length, total })}</p>}
+      {shown.length < findings.length && (
+        <p>
+          <Button size="small" onClick={() => setShowsAll(true)}>
+            {text('more', { count: findings.length - shown.length })}
+          </Button>
+        </p>
+      )}
+      {showsAll && total > findings.length && (
+        <p className="muted">{text('listed', { shown: findings.length, total })}</p>
+      )}
     </>
   );
 }

@@ -34,7 +34,7 @@ export function RulePanel({ rule, decider, isWanted, onCopy }: Props) {
   const { id, name, search, severity, threshold, from, scope, saved, outcome } = rule;
   const limits = [...(scope.organizations ?? []), ...(scope.channels ?? [])].join(', ');
   return (
-    <article ref={panel} className={`panel pad rule${isWanted ? ' wanted' : ''}`} aria-labelledby={`rule-${id}`}>
+    <article ref={panel} className={`panel pad own-rule${isWanted ? ' wanted' : ''}`} aria-labelledby={`rule-${id}`}>
       <div className="rule-head">
         <h2 id={`rule-${id}`}>{userText(name)}</h2>
         <Tag>
@@ -60,7 +60,7 @@ export function RulePanel({ rule, decider, isWanted, onCopy }: Props) {
         {threshold === undefined
           ? text('eachMatch')
           : text('threshold', {
-              moreThan: threshold.moreThan,
+              count: threshold.moreThan,
               per: text(threshold.per),
               within: formatDuration(parseDuration(threshold.within)),
             })}{' '}

@@ -4,8 +4,7 @@ export const ruleTexts = defineTexts('rules', {
   en: {
     pageTitle: 'FTL: Rules',
     title: 'Rules',
-    intro:
-      'A rule is a saved search. What it matches becomes a finding, which is an alert until somebody acknowledges it.',
+    intro: 'A rule is a saved search. What it matches becomes a finding, and new findings raise an alert.',
     newRule: 'New rule',
     none: 'There are no rules that you may see.',
     onlyOperators: 'Only operators can save rules.',
@@ -34,7 +33,8 @@ export const ruleTexts = defineTexts('rules', {
 
     anyTransaction: 'any transaction',
     eachMatch: 'Each transaction that matches',
-    threshold: 'More than {{moreThan}} transactions by {{per}} within {{within}} that match',
+    threshold_one: 'More than {{count}} transaction by {{per}} within {{within}} that matches',
+    threshold_other: 'More than {{count}} transactions by {{per}} within {{within}} that match',
     since: 'Findings since {{time}}',
     savedBy: 'Saved by',
     ofFile: 'From the rules file',
@@ -49,6 +49,7 @@ export const ruleTexts = defineTexts('rules', {
     incomplete: 'Too many transactions match. Those before {{time}} were not examined.',
     unattributed:
       'Matches that were not counted, because their client or organisation is unknown or hidden: {{count}}.',
+    more: 'Show {{count}} more',
     listed: 'The list has {{shown}} of {{total}} findings.',
     copy: 'Copy',
     remove: 'Remove',
@@ -64,7 +65,7 @@ export const ruleTexts = defineTexts('rules', {
   zh: {
     pageTitle: 'FTL：规则',
     title: '规则',
-    intro: '规则是保存下来的搜索。与之匹配的交易会成为问题，并在有人确认之前触发告警。',
+    intro: '规则是保存下来的搜索。与之匹配的交易会成为问题，新的问题会触发告警。',
     newRule: '新建规则',
     none: '没有您可查看的规则。',
     onlyOperators: '只有运维人员可以保存规则。',
@@ -93,7 +94,7 @@ export const ruleTexts = defineTexts('rules', {
 
     anyTransaction: '任意交易',
     eachMatch: '符合以下条件的每笔交易：',
-    threshold: '{{per}}在 {{within}} 内发起超过 {{moreThan}} 笔符合以下条件的交易：',
+    threshold_other: '{{per}}在 {{within}} 内发起超过 {{count}} 笔符合以下条件的交易：',
     since: '自 {{time}} 起产生问题',
     savedBy: '保存者：',
     ofFile: '来自规则文件',
@@ -106,6 +107,7 @@ export const ruleTexts = defineTexts('rules', {
     failed: '此规则最近一次搜索失败，可能缺少部分问题。',
     incomplete: '匹配的交易过多，未检查 {{time}} 之前的交易。',
     unattributed: '因客户端或组织未知或被隐藏而未计入的匹配：{{count}} 笔。',
+    more: '再显示 {{count}} 个',
     listed: '列表显示 {{total}} 个问题中的 {{shown}} 个。',
     copy: '复制',
     remove: '移除',
