@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { common } from '@hyperledger/fabric-protos';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { OrdererLayout } from '#localnet/layout.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { chainInfo, deploy, joinOrderer, joinPeers, packageNode, query, reaches } from './channel.ts';
@@ -9,6 +9,7 @@ import { connectGateway } from './connectGateway.ts';
 import { bftReleases } from './bftReleases.ts';
 import { CHANNEL, ordererHosts } from './interopLayout.ts';
 import { InteropNetwork } from './interopNetwork.ts';
+import { until } from './until.ts';
 
 const CONTRACT = fileURLToPath(new URL('../chaincode/contract', import.meta.url));
 const [OURS, GO] = ['peer0.org1.example.com', 'peer1.org1.example.com'] as const;
@@ -35,6 +36,11 @@ describe.each(bft.cases)('a peer with four Go BFT orderers (%s)', bft.options, (
     await joinOrderer(network);
     await joinPeers(network, OURS, GO);
     await deploy(network, { ...(await packageNode(network, CONTRACT, 'every_1')), name: 'every', hosts: [OURS] });
+  });
+  afterEach(({ task }) => {
+    if (task.result?.state === 'fail') {
+      console.error([OURS, GO, ...ORDERERS].map((host) => `${host}:\n${network.log(host).slice(-3000)}`).join('\n'));
+    }
   });
   afterAll(() => stack.disposeAsync());
 
@@ -74,13 +80,12 @@ describe.each(bft.cases)('a peer with four Go BFT orderers (%s)', bft.options, (
     await same();
   });
 
-  /** Waited for at our peer. */
+  /** Polls our peer, because a change of view takes about 40 s, and by then a peer has closed a waiting client for its pings. */
   async function put(key: string, value: string, orderer: OrdererLayout): Promise<void> {
     const to = network.flagsOf(orderer);
-    const args = ['-C', CHANNEL, '-n', 'every', '-c', JSON.stringify({ Args: ['put', key, value] }), '--waitForEvent'];
-    await network
-      .peerOf(OURS)
-      .run('chaincode', 'invoke', ...args, '--waitForEventTimeout', '50s', ...to, ...network.peerFlags(OURS));
+    const args = ['-C', CHANNEL, '-n', 'every', '-c', JSON.stringify({ Args: ['put', key, value] })];
+    await network.peerOf(OURS).run('chaincode', 'invoke', ...args, ...to, ...network.peerFlags(OURS));
+    await until(`${key} is ${value}`, async () => (await query(network, OURS, 'every', ['get', key])) === value);
   }
 
   function ordererWhere(is: (port: number, host: string) => boolean): OrdererLayout {

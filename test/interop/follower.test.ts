@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import type { OrdererLayout } from '#localnet/layout.ts';
 import { joinPeers } from './channel.ts';
-import { batchSize, type ConfigJson, group, makeUpdate } from './configUpdate.ts';
+import { batchSize, type ConfigJson, currentConfig, group, makeUpdate } from './configUpdate.ts';
 import { remakeGenesis } from './goMaterial.ts';
 import { GoTools } from './goTools.ts';
 import { CHANNEL, ordererHosts } from './interopLayout.ts';
@@ -126,6 +126,8 @@ describe.each(cases)("FTL's orderer in a channel that a Go orderer started (%s)"
     await network.startNode(LEADER);
     await reaches(OURS, 'follower active');
     expect(blockFile(OURS).equals(blockFile(LEADER))).toBe(true);
+    // Go's orderer serves other orderers at once, and clients only after it has elected itself.
+    await until('it serves clients', async () => (await currentConfig(network, network.ordererAdmin)) !== undefined);
   });
 
   it('becomes a consenter, a follower, and a consenter again without a restart', async () => {
