@@ -138,7 +138,7 @@ describe('messages between consenters', () => {
 
   it('wait for each other after a recent write of envelopes, and all leave when the channel closes', async () => {
     const { channel, receiver } = await pair();
-    const submit = (text: string) => channel.submit(2, Buffer.from(text), 0, DAY_MS);
+    const submit = (word: string) => channel.submit(2, Buffer.from(word), 0, DAY_MS);
     await submit('first');
     const later = Promise.all([submit('second'), submit('third')]);
     say(channel, 'consensus');
