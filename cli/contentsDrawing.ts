@@ -44,7 +44,7 @@ function rowsOf(contents: Effects): (readonly [name: string, text: string])[] {
     event !== undefined && (['event', `${event.name}  ${valueLine(event.payload)}`] as const),
     omitted !== undefined && (['left out', `${omitted} more arguments and writes`] as const),
   ].filter((row) => row !== false);
-  return rows.length === 0 ? [['nothing', 'no arguments, and no written values']] : rows;
+  return rows.length === 0 ? [['values', 'no arguments, and no written values']] : rows;
 }
 
 function writeRow({ namespace, key, value, before }: Effects['writes'][number]): readonly [string, string] {

@@ -1,5 +1,7 @@
+import { MAX_KEY_LENGTH } from '#trace/keys/keyParts.ts';
+
 /** Maximum length of a text from a block in a record. */
-export const MAX_TEXT = 512;
+export const MAX_TEXT = MAX_KEY_LENGTH;
 
 const SIMPLE = /^[\x20-\x5b\x5d-\x7e]*$/;
 /**

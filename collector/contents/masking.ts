@@ -4,7 +4,9 @@ import { type JsonScalar, MASK, scalarsOf } from '#trace/contents/flatten.ts';
 /** Shorter values, and these words, are so common that masking their copies would tell what is masked. */
 const MIN_COPY_BYTES = 3;
 const LITERALS: ReadonlySet<string> = new Set(['true', 'false', 'null']);
-/** Only so many masked values are looked for inside other texts, because the time grows with both numbers. */
+/** A shorter number is found inside too many others, so only an equal one counts as its copy. */
+const MIN_SOUGHT_DIGITS = 6;
+/** With more masked values, every text counts as a copy, because the time of the search grows with both numbers. */
 const MAX_SOUGHT = 256;
 
 /**
@@ -18,6 +20,7 @@ export class Masking {
   /** The last name of each path as it ends in JSON that is quoted in a string. */
   readonly #quoted: readonly string[];
   readonly #scalars = new Map<ContentValue, readonly JsonScalar[]>();
+  /** In lower case, because searches ignore case. */
   readonly #secrets = new Set<string>();
   readonly #sought: readonly string[];
   readonly #shown: Set<string>;
@@ -32,13 +35,15 @@ export class Masking {
       this.#scalars.set(value, scalars);
       for (const { names, text, start, end } of scalars) {
         if (this.#isMasked(names)) {
-          scalarsOf(value.text.slice(start, end)).forEach((inner) => this.#secrets.add(inner.text));
+          scalarsOf(value.text.slice(start, end)).forEach((inner) => this.#secrets.add(inner.text.toLowerCase()));
         } else if (names.length > 0 && !this.#quotesMasked(text)) {
           this.#shown.add(text);
         }
       }
     }
-    this.#sought = [...this.#secrets].filter((one) => isTelling(one) && Number.isNaN(Number(one))).slice(0, MAX_SOUGHT);
+    this.#sought = [...this.#secrets].filter(
+      (one) => isTelling(one) && (one.length >= MIN_SOUGHT_DIGITS || Number.isNaN(Number(one))),
+    );
   }
 
   /** @param value one of those that the constructor got */
@@ -61,7 +66,11 @@ export class Masking {
 
   /** Whether a text repeats a masked value. */
   repeats(text: string): boolean {
-    return (this.#secrets.has(text) && isTelling(text)) || this.#sought.some((secret) => text.includes(secret));
+    const lower = text.toLowerCase();
+    return (
+      isTelling(lower) &&
+      (this.#sought.length > MAX_SOUGHT || this.#secrets.has(lower) || this.#sought.some((one) => lower.includes(one)))
+    );
   }
 
   #hides({ names, text, start }: JsonScalar, json: string): boolean {
@@ -76,7 +85,7 @@ export class Masking {
   }
 
   #keepsUnnamed(text: string): boolean {
-    return this.#shown.has(text) && !this.#secrets.has(text) && !this.repeats(text);
+    return this.#shown.has(text) && !this.#secrets.has(text.toLowerCase()) && !this.repeats(text);
   }
 
   /** A path matches at any depth, because an event or a return value often wraps the asset. */

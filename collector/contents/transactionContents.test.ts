@@ -134,6 +134,9 @@ describe('masks', () => {
     ['{"\\u004fwner":"Zoe","Owner":"Max"}', '{"\\u004fwner":"***","Owner":"***"}'],
     ['{"Owner":"Zoe","note":"sold to Zoe"}', '{"Owner":"***","note":"***"}'],
     ['{"data":"{\\"Owner\\":\\"Zoe\\"}"}', '{"data":"***"}'],
+    ['{"Owner":"Zoe","upper":"ZOE"}', '{"Owner":"***","upper":"***"}'],
+    ['{"Owner":4711000815,"memo":"from 4711000815"}', '{"Owner":"***","memo":"***"}'],
+    ['{"Owner":300,"Value":13000}', '{"Owner":"***","Value":13000}'],
     ['["item1","Zoe"]', '["item1","***"]'],
   ])('turn %s into %s', (value, text) => expect(written(value, { masks })?.text).toBe(text));
 
@@ -149,6 +152,11 @@ describe('masks', () => {
   it('apply to the name and the payload of the event', () => {
     const { event } = contents({ value: '{"Owner":"Zoe"}', event: ['To-Zoe', '{"to":"Zoe"}'] }, { masks }) ?? {};
     expect(event).toMatchObject({ name: '***', payload: { text: '{"to":"***"}' } });
+  });
+
+  it('hide every text of a transaction that has too many masked values to look for', () => {
+    const assets = Array.from({ length: 300 }, (_, index) => ({ Owner: `Person${1000 + index}` }));
+    expect(written(JSON.stringify({ assets, note: 'last was Person1299' }), { masks })?.text).not.toContain('Person');
   });
 
   it('apply before the cut', () => {

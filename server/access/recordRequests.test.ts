@@ -2,10 +2,11 @@ import { copyFileSync, readFileSync, renameSync, statSync, writeFileSync } from 
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { block, writes } from '#store/conformance/keyBlocks.ts';
 import { expectProblem } from '#test/kit/server/answers.ts';
 import { BrowserSession } from '#test/kit/server/browserSession.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
-import { COMPLETE } from '#test/kit/server/sampleRecords.ts';
+import { COMPLETE, sampleRecords } from '#test/kit/server/sampleRecords.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { OPERATIONS } from '../operations.ts';
 import type { EvidenceExport } from '../evidence/evidenceExport.ts';
@@ -19,7 +20,7 @@ const EVIDENCE = `/api/v1/evidence.zip?txId=${COMPLETE}`;
 const NOT_EXPORTS = new Set(['docs', 'live', 'metrics']);
 const EXPORTS = [
   ...OPERATIONS.filter(({ kind, id }) => kind === 'raw' && !NOT_EXPORTS.has(id)).map(({ id, path }) =>
-    id === 'exportEvidence' ? EVIDENCE : path,
+    id === 'exportEvidence' ? EVIDENCE : id === 'exportKeyHistory' ? `${path}?chaincode=basic&key=car` : path,
   ),
   `/api/v1/traces/${COMPLETE}?records=true`,
 ];
@@ -40,7 +41,10 @@ const evidence: EvidenceExport = {
 };
 
 beforeAll(async () => {
-  server = await testServer({ access: { file, signIn: 'required', busyTimeoutMs: 10 }, evidence });
+  server = await testServer({ access: { file, signIn: 'required', busyTimeoutMs: 10 }, evidence }, [
+    ...sampleRecords(),
+    ...block(1, [{ id: 'first-car', sets: [writes('car')] }], 'cars'),
+  ]);
   ann = new BrowserSession(server.url);
   const code = server.firstAccountUrl?.split('=')[1];
   await ann.send('POST', 'first-account', { code, name: 'ann', password: 'kiwi garden lamp' });

@@ -1,6 +1,7 @@
 import { listOf, readsOf } from '#store/core/keyUses.ts';
 import type { Contents, WrittenValue } from '#trace/contents/contents.ts';
 import type { KeyEntry, KeyState } from '#trace/keys/keyHistory.ts';
+import { isCutKey } from '#trace/keys/keyParts.ts';
 import type { KeyReader } from '#trace/keys/keyReader.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import type { Trace } from '#trace/trace.ts';
@@ -56,6 +57,9 @@ function previousWrites(store: Pick<KeyReader, 'keyState'>, trace: Trace, own: C
   const position = { block: own.block, index: own.txIndex };
   return Promise.all(
     own.writes.slice(0, MAX_EARLIER_VALUES).map(async ({ namespace, key }) => {
+      if (isCutKey(key)) {
+        return 'gap';
+      }
       const version = proven.find((one) => one.namespace === namespace && one.key === key)?.version;
       return version === null
         ? null
@@ -66,9 +70,10 @@ function previousWrites(store: Pick<KeyReader, 'keyState'>, trace: Trace, own: C
 
 /** @param proven the version that the key is known to have had, as `block:position` */
 function previousIn({ version, gaps }: KeyState, proven: string | undefined): Previous {
-  const isCertain =
-    proven === undefined ? gaps.length === 0 : version !== null && proven === `${version.block}:${version.index}`;
-  if (isCertain) {
+  const isProven = version !== null && proven === `${version.block}:${version.index}`;
+  // A new endorsement policy of the key is a version too, which keeps the value.
+  const isLast = gaps.length === 0 && (proven === undefined || version !== null);
+  if (isProven || isLast) {
     return version;
   }
   return gaps.some(({ kind }) => kind === 'hidden') ? 'hidden' : 'gap';

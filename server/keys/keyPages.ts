@@ -1,10 +1,11 @@
 import type { z } from 'zod';
 import { gapText } from '#trace/keys/gapText.ts';
 import type { KeyEntry, KeyGap, KeyHistory, KeyName, Position } from '#trace/keys/keyHistory.ts';
-import { keyParts } from '#trace/keys/keyParts.ts';
+import { isCutKey, keyParts } from '#trace/keys/keyParts.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
+import { isBound } from '#trace/visibility.ts';
 import { given } from '../http/given.ts';
 import { ApiProblem } from '../http/problems.ts';
 import type { DescribedGap, KeyChangeEntry, KeyHistoryPage, KeyHistoryQuery, KeyQuery, KeyValue } from './schemas.ts';
@@ -12,9 +13,10 @@ import { type ReadContents, type Writer, writtenValues } from './writtenValues.t
 
 const TEXTS = defineTexts('keyPages', {
   notFound: [
-    'No collected transaction wrote this key of the chaincode, or failed with it. Keys are case-sensitive, and FTL reads them from blocks.',
-    '已收集的交易均未写入该链码的这个键，也没有因它而失败。键区分大小写，FTL 从区块中读取键。',
+    'FTL has no record of a transaction that wrote this key of the chaincode, or failed with it. Keys are case-sensitive, and FTL reads them from blocks.',
+    'FTL 没有记录到写入该链码的这个键或因它而失败的交易。键区分大小写，FTL 从区块中读取键。',
   ],
+  notRecorded: ['FTL has no record of this key. {gap}', 'FTL 没有该键的记录。{gap}'],
   severalChannels: [
     'Several channels have this key: {channels}. Set the channel.',
     '多个通道有这个键：{channels}。请指定通道。',
@@ -31,11 +33,12 @@ type HistoryQuery = z.output<typeof KeyHistoryQuery>;
 export async function resolveKeyName(store: TraceReader, query: KeyQuery): Promise<KeyName> {
   const { chaincode: namespace, collection, key } = query;
   const found: KeyName[] = [];
-  let indexing: KeyGap | undefined;
+  let gap: KeyGap | undefined;
   for (const channel of query.channel === undefined ? await channelsFor(store, query) : [query.channel]) {
     const name = { channel, namespace, ...given({ collection }), key };
     const { items, gaps } = await store.keyHistory({ ...name, limit: 1 });
-    indexing ??= gaps.find(({ kind }) => kind === 'indexing');
+    // Other gaps could tell a limited account about transactions that it does not see.
+    gap ??= gaps.find(({ kind }) => kind === 'indexing') ?? (isBound(store.visibility) ? undefined : gaps[0]);
     if (items.length > 0) {
       found.push(name);
     }
@@ -45,7 +48,8 @@ export async function resolveKeyName(store: TraceReader, query: KeyQuery): Promi
     throw new ApiProblem('invalid_request', { detail });
   }
   if (found[0] === undefined) {
-    throw new ApiProblem('key_not_found', { detail: indexing === undefined ? TEXTS.notFound() : gapText(indexing) });
+    const detail = gap === undefined ? TEXTS.notFound() : TEXTS.notRecorded({ gap: gapText(gap) });
+    throw new ApiProblem('key_not_found', { detail });
   }
   return found[0];
 }
@@ -124,6 +128,9 @@ async function withValues(read: ReadContents, name: KeyName, entries: readonly K
   const writers = [...entries.filter(({ action }) => action === 'write'), ...versions.values()];
   const written = await writtenValues(name.collection === undefined ? read : null, name.channel, writers);
   const before = ({ outcome, previous, followsPrevious, read: version }: KeyEntry) => {
+    if (isCutKey(name.key)) {
+      return undefined;
+    }
     if (version === null) {
       return null;
     }

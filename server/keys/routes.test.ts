@@ -15,12 +15,18 @@ let server: TestServer;
 
 const twice = (channel: string) => block(2, [{ id: channel, sets: [{ namespace: 'odd', ...writes(ODD) }] }], channel);
 
+const HUNDRED = Array.from({ length: 100 }, (_, index) => `m0${String(index).padStart(2, '0')}`);
+const BATCH = [
+  ...block(0, [], 'batch'),
+  ...block(1, [{ id: 'many', sets: [{ namespace: 'load', ...writes(...HUNDRED), truncated: true }] }], 'batch'),
+];
+
 beforeAll(async () => {
   const source = new BlockSource({ contents: { chaincodes: ['basic'] } });
   const records = vendoredRecording('v3.1.5').blocks.flatMap(({ bytes }) => source.decode(bytes));
   server = await testServer(
     { authorize: ({ headers }) => ({ name: 'Ann', role: 'reader', contents: headers['x-right'] !== 'none' }) },
-    [...records, ...twice('one'), ...twice('two')],
+    [...records, ...twice('one'), ...twice('two'), ...BATCH],
   );
 }, 60_000);
 afterAll(() => server.stop());
@@ -86,6 +92,14 @@ describe('the API of keys, on the blocks of Go Fabric', () => {
     });
     const csv = await (await server.get(`/api/v1/keys/history.csv?${query}&channel=two`)).text();
     expect(csv).toMatch(/,gap,+"Block 1 was not collected/);
+  });
+
+  it('names the transaction with more writes than its record lists if it has no record of a key', async () => {
+    const answer = await server.get('/api/v1/keys/history?chaincode=load&key=m120&channel=batch');
+    expect(await answer.json()).toMatchObject({
+      code: 'key_not_found',
+      detail: expect.stringContaining('Transaction many wrote more keys than FTL records') as string,
+    });
   });
 
   it.each([

@@ -10,6 +10,7 @@ import { AuditTrailPage } from '../access/routes/auditTrail.ts';
 import { TransactionContents } from '../contents/schemas.ts';
 
 const owned = (Owner: string) => ({ Owner });
+const CUT_KEY = `${'k'.repeat(512)}…`;
 /** Block 1 is the first. */
 const LEDGER = ledgerWithContents([
   { writes: { car: owned('Max') } },
@@ -21,6 +22,8 @@ const LEDGER = ledgerWithContents([
   { reads: { car: '6:0' }, writes: { car: owned('Lea'), van: owned('Lea'), bus: owned('Lea') } },
   { writes: { car: owned('Tom') }, missing: 'block' },
   { reads: { van: '7:0', new: null }, writes: { car: owned('Kim'), van: owned('Kim'), new: owned('Kim') } },
+  { writes: { [CUT_KEY]: owned('Ann') } },
+  { reads: { [CUT_KEY]: '10:0' }, writes: { [CUT_KEY]: owned('Ben') } },
 ]);
 const PASSWORD = 'kiwi garden lamp';
 const SETTINGS = { organizations: null, channels: null, networks: null, isDisabled: false };
@@ -89,6 +92,10 @@ describe('the contents of a transaction', () => {
 
   it('knows an earlier value across a missing block only if the transaction read the key', async () => {
     expect(await earlierAt(9)).toEqual([{ unknown: 'gap' }, from(7, 'Lea'), { value: null }]);
+  });
+
+  it('gives no earlier value for a key that is too long to tell from others', async () => {
+    expect(await earlierAt(11)).toEqual([{ unknown: 'gap' }]);
   });
 
   it('hides what another organisation wrote, also as an earlier value', async () => {

@@ -45,3 +45,9 @@ export function keyPrefix(key: string): string {
   const parts = keyParts(key);
   return parts === null ? (/^[^\d:_~/.|#-]+[:_~/.|#-]?/.exec(key)?.[0] ?? '') : compositeKey(parts.objectType);
 }
+
+/** Records cut a key after this many characters, and add an ellipsis. */
+export const MAX_KEY_LENGTH = 512;
+
+/** Whether the name stands for all keys that begin alike. */
+export const isCutKey = (key: string): boolean => key.length > MAX_KEY_LENGTH && key.endsWith('…');

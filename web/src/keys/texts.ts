@@ -22,7 +22,7 @@ export const keyTexts = defineTexts('keys', {
 
     notFound: 'No history of this key',
     notFoundWhy:
-      'No collected transaction wrote it. It may never have existed, or it was written in blocks that FTL has not collected.',
+      'FTL has no record of a write. The key may never have existed, or it was written in blocks that FTL has not collected, or by a transaction with more than 100 writes.',
     searchUses: 'Search for transactions that read it',
     otherKeys: 'Other keys of the chaincode',
 
@@ -110,7 +110,8 @@ export const keyTexts = defineTexts('keys', {
     noKeysWhy: 'FTL 列出已采集区块中交易写入的键。仅有日志时看不到写入。查找区分大小写。',
 
     notFound: '没有此键的历史',
-    notFoundWhy: '已采集的交易均未写入此键。它可能从未存在，也可能写在 FTL 未采集的区块中。',
+    notFoundWhy:
+      'FTL 没有写入该键的记录。该键可能从未存在，也可能写在 FTL 未采集的区块中，或由写入超过 100 个键的交易写入。',
     searchUses: '搜索读取过它的交易',
     otherKeys: '该链码的其他键',
 
