@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { earlier, rangeOf, readRecorded } from './pageRange.ts';
 import { readAgainst, readChoice, searchTimes } from './rangeAddress.ts';
-import { columnsOf, totalsOf } from '../../overview/model/throughput.ts';
+import { columnsOf, STACKED, totalsOf } from '../../overview/model/throughput.ts';
 
 const NOW = Date.parse('2026-11-21T12:00:30Z');
 const iso = (millis: number) => new Date(millis).toISOString();
@@ -75,9 +75,9 @@ test('rates of the current bar refer to the time since its start', () => {
     NOW,
   );
   expect(columns).toHaveLength(60);
-  expect(columns[0]).toMatchObject({ valid: 1, failed: 0.1, other: 0 });
-  expect(columns[1]).toMatchObject({ valid: 0, failed: 0, other: 0 });
-  expect(columns[59]).toMatchObject({ valid: 2, other: 1 });
+  const ratesOf = (bar: number) =>
+    Object.fromEntries(columns[bar]!.rates.flatMap((rate, layer) => (rate > 0 ? [[STACKED[layer]!, rate]] : [])));
+  expect([0, 1, 59].map(ratesOf)).toEqual([{ valid: 1, invalid: 0.1 }, {}, { valid: 2, query: 1 }]);
   expect(columnsOf([], range, range, range.to - 50_000)).toHaveLength(59);
   expect(totalsOf({ states: { valid: 90, rejected: 10, query: 20 } }, range, range)).toEqual({
     count: 120,
