@@ -193,7 +193,9 @@ test('the verdict turns grey when the server takes requests and does not respond
     return verdictOf(page).getAttribute('data-state');
   };
   await expect.poll(state, { timeout: 30_000 }).toBe('unknown');
-  expect(await page.locator('main').innerText()).not.toContain('✔');
+  // The chart's legend marks the transactions that were valid, which says nothing about the present.
+  const inLegend = await page.locator('main li[data-outcome="valid"]').count();
+  expect((await page.locator('main').innerText()).split('✔').length - 1).toBe(inLegend);
 });
 
 test.for(['en-GB', 'zh-CN'])('the navigation is one row at 1280 px in %s, whatever is active', async (locale) => {
