@@ -36,7 +36,7 @@ export const accountTexts = defineTexts('accounts', {
     // Form
     readerHint: 'Sees transactions, nodes and findings',
     operatorHint: 'Also records decisions, and changes log specifications',
-    administratorHint: 'Also manages accounts. Sees all organisations',
+    administratorHint: 'Also manages accounts. Cannot be limited',
     organizations: 'Organisations',
     channels: 'Channels',
     networks: 'Networks',
@@ -123,7 +123,7 @@ export const accountTexts = defineTexts('accounts', {
 
     readerHint: '查看交易、节点和问题',
     operatorHint: '还可以记录决定并更改日志规范',
-    administratorHint: '还可以管理账户。可查看所有组织',
+    administratorHint: '还可以管理账户。查看范围不受限制',
     organizations: '组织',
     channels: '通道',
     networks: '网络',
