@@ -31,7 +31,7 @@ test("opens a block by number, and navigates to the previous block and the chann
   await page.getByLabel('Go to block').fill('12');
   await page.getByLabel('Go to block').press('Enter');
   await page.getByRole('heading', { name: 'Block 12' }).waitFor();
-  const links = page.locator('.transactions tbody a');
+  const links = page.locator('.transactions tbody a[href*="/trace/"]');
   expect(await links.evaluateAll((all) => all.map((one) => one.getAttribute('title')))).toEqual(
     block.txs.map(({ id }) => id),
   );

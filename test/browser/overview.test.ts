@@ -48,7 +48,8 @@ function delayed({ id, record }: StoredRecord, ms: number): StoredRecord {
 }
 
 test('shows on the overview whether ledgers agree, why latency rose and which function fails most', async () => {
-  await using opened = await openPage(browser, ftl.url);
+  // The list draws only the rows that fit.
+  await using opened = await openPage(browser, ftl.url, { viewport: { width: 1440, height: 1200 } });
   const { page, complaints } = opened;
   await page.goto(ftl.url);
 
