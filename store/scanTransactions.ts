@@ -1,7 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import type { KeySet } from '#trace/keys/keySet.ts';
 import type { TraceReader } from '#trace/reader.ts';
-import type { TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
+import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
+import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { allTraces } from './allTraces.ts';
 
@@ -18,8 +19,6 @@ export interface Scan {
   readonly isCut: boolean;
 }
 
-const nameOf = ({ channel, txId }: TraceKey) => `${channel}\0${txId}`;
-
 /** Visits the first `max` transactions of a query with their keys, in pages of at most 1,000. Other requests run between the pages. */
 export async function scanTransactions(
   store: Pick<TraceReader, 'traces' | 'keySets'>,
@@ -33,8 +32,8 @@ export async function scanTransactions(
     found += all.length;
     await setImmediate(undefined, signal && { signal });
     const sets = await store.keySets(page.filter(({ block }) => block !== null));
-    const byName = new Map(sets.map((set) => [nameOf(set), set]));
-    await visit(page.map((summary) => ({ summary, keys: byName.get(nameOf(summary)) ?? null })));
+    const byName = new Map(sets.map((set) => [nameOfTrace(set), set]));
+    await visit(page.map((summary) => ({ summary, keys: byName.get(nameOfTrace(summary)) ?? null })));
     await setImmediate();
   }
   return { scanned: Math.min(found, max), isCut: found > max };

@@ -3,7 +3,8 @@ import { listOf } from '#store/core/keyUses.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { CONFLICT_CODES, type Conflict, type WinningWrite } from '#trace/advice/conflicts.ts';
 import { hiddenWriteIn } from '#trace/findings/readConflict.ts';
-import type { TraceConditions, TraceKey } from '#trace/search/traceQuery.ts';
+import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
+import type { TraceConditions } from '#trace/search/traceQuery.ts';
 import type { Trace } from '#trace/trace.ts';
 import { mapTraces } from './scope.ts';
 
@@ -31,21 +32,19 @@ export async function readConflicts(store: UserStore, scope: TraceConditions): P
     writes.flatMap(({ txId }) => (txId === null ? [] : { channel, txId })),
   );
   const winners = new Map<string, WinningWrite['by']>();
-  const distinct = [...new Map(among.map((key) => [nameOf(key), key])).values()];
+  const distinct = [...new Map(among.map((key) => [nameOfTrace(key), key])).values()];
   for await (const page of allTraces(store, { among: distinct }, distinct.length)) {
     for (const winner of page) {
-      winners.set(nameOf(winner), winner);
+      winners.set(nameOfTrace(winner), winner);
     }
   }
   return found.map(({ loser, writes }) => ({
     loser,
     writes: writes.map(({ txId, ...write }) =>
-      Object.assign(write, { by: winners.get(nameOf({ channel: loser.channel, txId: txId ?? '' })) ?? null }),
+      Object.assign(write, { by: winners.get(nameOfTrace({ channel: loser.channel, txId: txId ?? '' })) ?? null }),
     ),
   }));
 }
-
-const nameOf = ({ channel, txId }: TraceKey): string => `${channel}\0${txId}`;
 
 async function writesOf(store: UserStore, trace: Trace): Promise<Write[]> {
   const { conflictingWrites = [], findings, readWriteSets } = trace;

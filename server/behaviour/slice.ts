@@ -5,6 +5,7 @@ import { type Act, type Hour, hoursOf } from '#trace/behaviour/hours.ts';
 import type { Contents } from '#trace/contents/contents.ts';
 import { MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import type { TraceReader } from '#trace/reader.ts';
+import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 
@@ -32,7 +33,6 @@ export interface Slice {
 }
 
 const startOf = ({ startedAt }: TraceSummary): number => Date.parse(startedAt!);
-const nameOf = ({ channel, txId }: TraceKey): string => `${channel} ${txId}`;
 const keyOf = ({ channel, txId }: TraceKey): TraceKey => ({ channel, txId });
 
 /** Reads the newest transactions of [from, to), about `size` of them. The slice ends at `to`, and begins at `from` if there are no more. */
@@ -75,12 +75,12 @@ async function readActs({ store, contents }: Source, summaries: readonly TraceSu
     contents?.(summaries.filter(({ block }) => block !== null).map(keyOf)) ?? [],
   ]);
   const [keys, values] = [byName(keySets), byName(found)];
-  return summaries.map((summary) => actOf(summary, keys.get(nameOf(summary)), values.get(nameOf(summary))));
+  return summaries.map((summary) => actOf(summary, keys.get(nameOfTrace(summary)), values.get(nameOfTrace(summary))));
 }
 
 /** Of a transaction that was ordered twice, the first copy. */
 const byName = <T extends TraceKey>(items: readonly T[]) =>
-  new Map(items.toReversed().map((item) => [nameOf(item), item]));
+  new Map(items.toReversed().map((item) => [nameOfTrace(item), item]));
 
 /** Retention deletes the oldest contents first, and reading blocks again reaches both ends of the slice. Both go by chaincode. */
 function probesOf(summaries: readonly TraceSummary[], acts: readonly Act[]): Slice['probes'] {
@@ -103,7 +103,7 @@ export async function withOtherContents({ contents }: Source, slices: readonly S
     const some = probes.slice(n, n + MAX_KEY_SETS);
     const found = byName(await contents(some.map(({ key }) => key)));
     for (const { slice, key, numbers } of some) {
-      const now = found.get(nameOf(key));
+      const now = found.get(nameOfTrace(key));
       if (JSON.stringify(now === undefined ? [] : numbersOf(now)) !== numbers) {
         changed.push(slice);
       }

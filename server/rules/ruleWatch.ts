@@ -3,6 +3,7 @@ import { allTraces } from '#store/allTraces.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import type { Rule } from '#trace/rules/rule.ts';
 import { findingsOf, matchOf, type RuleFinding, type RuleMatch, windowOf } from '#trace/rules/ruleFindings.ts';
+import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import { ruleQuery } from './ruleSearch.ts';
 
 /** A rule keeps its newest matches in memory. It is twice the highest threshold. */
@@ -42,8 +43,8 @@ export class RuleWatch {
     for await (const page of allTraces(this.#store, { ...query, from: formatTime(from) }, MAX_MATCHES + 1)) {
       found.push(...page.flatMap((trace) => matchOf(trace) ?? []));
     }
-    const again = new Set(found.map(nameOf));
-    const kept = before?.matches.filter((match) => match.time < from && !again.has(nameOf(match))) ?? [];
+    const again = new Set(found.map(nameOfTrace));
+    const kept = before?.matches.filter((match) => match.time < from && !again.has(nameOfTrace(match))) ?? [];
     const all = [...kept, ...found.toReversed()];
     const isComplete = all.length <= MAX_MATCHES && (from <= earliest || before?.isComplete !== false);
     const matches = all.slice(-MAX_MATCHES);
@@ -51,5 +52,3 @@ export class RuleWatch {
     return this.result;
   }
 }
-
-const nameOf = ({ channel, txId }: RuleMatch): string => `${channel} ${txId}`;
