@@ -171,7 +171,7 @@ test('counts in a preview no contents without the right, and no contents or clie
     expect((await ask('administrator', `rules/preview?search=${search}`)).status).toBe(403);
     expect((await ask('administrator', 'rules', { ...LARGE, search })).status).toBe(403);
   }
-  // Without the right, a word is not searched in contents, whoever looks at the rule later.
+  // Without the right, a word is not searched in contents, even if a later viewer of the rule has the right.
   await ask('administrator', 'rules', { ...LARGE, search: 'Zoe' });
   expect((await rulesOf('holder'))[1]).toMatchObject({ usesContents: false, outcome: { matches: 0 } });
   expect((await ask('holder', 'rules/preview?search=Zoe')).body).toMatchObject({ matches: 5 });

@@ -59,7 +59,7 @@ For a user with the right to see contents, the words of \`text\` are also search
     const unknown = asked.cursor === undefined ? await unknownNamesOfSearch(store, asked, isEmpty) : [];
     const { isAllowed } = contents;
     const ofContents = asked.cursor === undefined ? await contentsNotices(store, asked, { isAllowed, isEmpty }) : [];
-    // A word that looks like a field may be a key, so it is no error.
+    // A word that looks like a field may be a key, so it is not an error.
     noticesOf([...unknown, ...ofContents.filter(({ path }) => path !== 'text')], query.strict);
     const page = { ...found, ...noticesOf([...unknown, ...ofContents], false) };
     if (!isCounted) {

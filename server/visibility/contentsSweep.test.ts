@@ -56,7 +56,7 @@ function ledger(word: string, outlier: number): LedgerTransaction[] {
   ];
 }
 
-/** Like real evidence files, it has the contents whoever asks, but only those of the user's organisations. */
+/** Like real evidence files, it has the contents for every user, but only those of the user's organisations. */
 const blocksOf = (transactions: readonly LedgerTransaction[]): EvidenceExport => ({
   async write({ visibility }, output) {
     const shown = transactions.filter(({ msp = 'Org1MSP' }) => visibility?.organizations?.includes(msp) !== false);

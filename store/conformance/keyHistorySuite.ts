@@ -164,7 +164,7 @@ export function keyHistorySuite(newStore: NewStore): void {
       await refreshAll(store);
       expect(await told(store)).toEqual(['bad failed write open', 'open applied write']);
       expect(await gapsOf(store)).toEqual([]);
-      // Only a peer's log tells of this block.
+      // Only a peer's log mentions this block.
       const conflict = { namespace: 'basic', key: 'k', read: '0:1' };
       await store.append([
         record({ ...verdict, block: { number: 2 }, tx_id: 'logged', tx_index: 0, code: MVCC, conflict }),

@@ -16,7 +16,7 @@ const LAPTOP = { width: 1280, height: 800 };
 /** What remains of A4 between margins of 15 mm, in CSS pixels. */
 const PRINTED_WIDTH = 680;
 const POINTS_A_PIXEL = 0.75;
-/** For whoever wants to see what the test saw. */
+/** For checking the pictures by eye. */
 const PICTURES = fileURLToPath(new URL('../../dist/pictures', import.meta.url));
 
 const CASES = [

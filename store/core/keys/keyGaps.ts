@@ -95,7 +95,7 @@ function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: bool
   return [
     (range) => missingBlocks(rows, key.name.channel, range),
     function* (range) {
-      // The write may be hidden, and a limited user is told of a gap anyway.
+      // The write may be hidden, and a limited user sees a gap anyway.
       return !key.isLimited && (yield* load(rows.hasWaitingWrite(key.name, range))) ? [{ kind: 'indexing' }] : [];
     },
     function* ({ after, before }) {

@@ -4,7 +4,7 @@ import type { RuleList } from '../shared/api/rules.ts';
 import { decisionTexts } from '../shared/decisions/texts.ts';
 import { useTypedName } from '../shared/parts/useTypedName.ts';
 
-/** Asks for the name of the person who changes a rule, if there is no login. `by` is null until it is typed. */
+/** Asks for the name of the person who changes a rule, on a server without sign-in. `by` is null until it is typed. */
 export function useNameField(decider: RuleList['decider']) {
   const text = decisionTexts.useText();
   const [name, setName] = useTypedName();
