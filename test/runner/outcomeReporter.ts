@@ -1,6 +1,11 @@
 import { writeFileSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
 import type { Reporter, TestModule } from 'vitest/node';
 import type { FileOutcome } from './stageResult.ts';
+
+/** Vitest shortens the values in a message, and has them in full in the difference. */
+const textOf = (error: { message: string; diff?: string | undefined }): string =>
+  stripVTControlCharacters(`${error.message} ${error.diff ?? ''}`);
 
 function outcomeOf(module: TestModule): FileOutcome {
   const { prepareDuration, setupDuration, collectDuration, duration } = module.diagnostic();
@@ -8,10 +13,12 @@ function outcomeOf(module: TestModule): FileOutcome {
     path: module.moduleId,
     ms: prepareDuration + setupDuration + collectDuration + duration,
     hasFailed: module.state() === 'failed',
+    errors: [module, ...module.children.allSuites()].flatMap((suite) => suite.errors().map(textOf)),
     tests: Array.from(module.children.allTests(), (test) => ({
       name: test.fullName,
       state: test.result().state,
       skipReason: test.meta().skipReason,
+      errors: test.result().errors?.map(textOf) ?? [],
     })),
   };
 }

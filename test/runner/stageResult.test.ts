@@ -37,6 +37,14 @@ it('reports a failed hook once instead of each test behind it', () => {
   ]);
 });
 
+it('gives the cause of a failed hook and of a failed test in one line each', () => {
+  const hook = { ...file([], true), errors: ['port 20001\n  is in use'] };
+  expect(resultOf(hook, file([{ name: 'sends', state: 'failed', errors: ['timed out'] }], true)).failures).toEqual([
+    'a.test.ts: failed to load, or in a hook\n    port 20001 is in use',
+    'a.test.ts > sends\n    timed out',
+  ]);
+});
+
 it('fails a suite without tests', () => {
   expect(resultOf().failures).toEqual(['no test ran']);
 });

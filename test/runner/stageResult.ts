@@ -19,6 +19,7 @@ export interface TestOutcome {
   readonly name: string;
   readonly state: 'passed' | 'failed' | 'skipped' | 'pending';
   readonly skipReason?: string | undefined;
+  readonly errors?: readonly string[];
 }
 
 export interface FileOutcome {
@@ -26,7 +27,16 @@ export interface FileOutcome {
   /** With its imports and hooks. */
   readonly ms: number;
   readonly hasFailed: boolean;
+  /** Of loading, and of hooks. */
+  readonly errors?: readonly string[];
   readonly tests: readonly TestOutcome[];
+}
+
+const CAUSE_LENGTH = 600;
+
+/** CI may keep only the end of its output, so the summary repeats why something failed. */
+function cause([first]: readonly string[] = []): string {
+  return first === undefined ? '' : `\n    ${first.replaceAll(/\s+/g, ' ').slice(0, CAUSE_LENGTH)}`;
 }
 
 /**
@@ -37,16 +47,16 @@ export function suiteResult(root: string, outcomes: readonly FileOutcome[], choo
   let passed = 0;
   const failures: string[] = [];
   const skips: string[] = [];
-  for (const { path, hasFailed, tests } of outcomes) {
+  for (const { path, hasFailed, errors: ofFile, tests } of outcomes) {
     const file = relative(root, path);
     if (hasFailed && !tests.some(({ state }) => state === 'failed')) {
-      failures.push(`${file}: failed to load, or in a hook`);
+      failures.push(`${file}: failed to load, or in a hook${cause(ofFile)}`);
     }
-    for (const { name, state, skipReason } of tests) {
+    for (const { name, state, skipReason, errors } of tests) {
       if (state === 'passed') {
         passed += 1;
       } else if (state === 'failed') {
-        failures.push(`${file} > ${name}`);
+        failures.push(`${file} > ${name}${cause(errors)}`);
       } else if (skipReason !== undefined) {
         skips.push(`${file} > ${name}: ${skipReason}`);
       } else if (!hasFailed && !choosesTests) {
