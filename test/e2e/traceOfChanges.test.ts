@@ -8,7 +8,8 @@ import { NetworkConnections } from '#localnet/connections.ts';
 import { deployChaincode, packageChaincode } from '#localnet/deployChaincode.ts';
 import type { ChaincodeLayout } from '#localnet/layout.ts';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
-import type { Commit, Edge, Trace, TraceSummary } from '#trace/trace.ts';
+import { openStore } from '#store/openStore.ts';
+import type { Commit, Edge, Trace } from '#trace/trace.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 
 const PEER = '{ port: 0, chaincodePort: 0, operationsPort: 0 }';
@@ -43,11 +44,16 @@ async function send(count: number): Promise<void> {
 
 /** The traces of all assets, oldest first, by the records that the nodes have written so far. */
 async function traces(): Promise<readonly Trace[]> {
-  const store = `sqlite:${join(folder, `${Date.now()}.db`)}`;
-  await runFtl(['import', '--quiet', '--store', store, join(dir, 'nodes', '*', 'log', '*.ndjson')]);
-  const list = (await ftl('traces', '--json', '--chaincode', 'assets', '--store', store)).trim().split('\n');
-  const ids = list.map((line) => (JSON.parse(line) as TraceSummary).txId).toReversed();
-  return Promise.all(ids.map(async (id) => JSON.parse(await ftl('trace', id, '--json', '--store', store)) as Trace));
+  const url = `sqlite:${join(folder, `${Date.now()}.db`)}`;
+  await runFtl(['import', '--quiet', '--store', url, join(dir, 'nodes', '*', 'log', '*.ndjson')]);
+  const store = await openStore(url);
+  try {
+    const { items } = await store.traces({ chaincode: 'assets', limit: 100 });
+    const found = await Promise.all(items.toReversed().map((key) => store.trace(key)));
+    return found.filter((trace) => trace !== null);
+  } finally {
+    await store.close();
+  }
 }
 
 function isOfOrg3({ peer }: Commit): boolean {
@@ -81,7 +87,7 @@ describe('traces of a network that changes', () => {
     const layout = join(folder, 'layout.yaml');
     writeFileSync(layout, LAYOUT);
     await ftl('network', 'up', '--layout', layout, '--dir', dir);
-  });
+  }, 300_000);
 
   it('shows the endorsers that the policy requires, before and after a policy change', async () => {
     await send(1);
