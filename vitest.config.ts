@@ -9,7 +9,7 @@ function projectOf(suite: Suite, index: number): TestProjectInlineConfiguration 
       name,
       include: [...include],
       exclude: ['**/node_modules/**', ...exclude],
-      setupFiles: ['test/kit/setup/loopbackSetup.ts', 'test/kit/setup/seedSetup.ts'],
+      setupFiles: ['test/kit/setup/loopbackSetup.ts', 'test/kit/setup/seedSetup.ts', 'test/kit/setup/portsSetup.ts'],
       globalSetup: sharesElasticsearch ? ['test/elasticsearch/globalSetup.ts'] : [],
       testTimeout: timeoutMs,
       hookTimeout: Math.max(timeoutMs, 60_000),

@@ -7,9 +7,10 @@ import { NetworkError } from './networkError.ts';
 /** The listen address of all processes of a local network. */
 export const HOST = '127.0.0.1';
 
-const LOWEST = 20_000;
-const HIGHEST = 32_000;
-const TRIES = 100;
+/** Names the range of free ports. Networks that are created side by side need different ones, because a port is free until its node starts. */
+export const PORTS_VARIABLE = 'FTL_NETWORK_PORTS';
+/** Below the ephemeral range, because another program's outgoing connection could use an ephemeral port at a later start. */
+const DEFAULT_RANGE = '20000-31999';
 
 /**
  * Selects all ports of a layout: those set in the layout, otherwise the default port if it is free, otherwise any free port.
@@ -105,19 +106,23 @@ export function portRequests<P>({
   ];
 }
 
-/**
- * Selects a free port below the ephemeral range, because another program's outgoing connection could use an ephemeral port at a later
- * start.
- */
-async function listenAnywhere(reserved: ReadonlySet<number>): Promise<Server | null> {
-  for (let tries = 0; tries < TRIES; tries++) {
-    const port = randomInt(LOWEST, HIGHEST);
+/** @throws NetworkError `bad_layout` for an invalid range, `port_taken` if it has no free port */
+async function listenAnywhere(reserved: ReadonlySet<number>): Promise<Server> {
+  const range = process.env[PORTS_VARIABLE] || DEFAULT_RANGE;
+  const [lowest = 0, highest = 0] = /^\d+-\d+$/.test(range) ? range.split('-').map(Number) : [];
+  if (lowest < 1 || highest < lowest || highest > 65_535) {
+    throw new NetworkError('bad_layout', `${PORTS_VARIABLE} must be a range of ports, such as ${DEFAULT_RANGE}`);
+  }
+  const count = highest - lowest + 1;
+  const first = randomInt(count);
+  for (let step = 0; step < count; step++) {
+    const port = lowest + ((first + step) % count);
     const server = reserved.has(port) ? null : await listen(port);
     if (server !== null) {
       return server;
     }
   }
-  return listen(0);
+  throw new NetworkError('port_taken', `too few ports are free in ${range}. Set ${PORTS_VARIABLE} to a wider range`);
 }
 
 /** @throws NetworkError `port_taken` */

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { PORTS_VARIABLE } from '#localnet/ports.ts';
 
 const BIN = fileURLToPath(new URL('../../../bin/ftl.js', import.meta.url));
 
@@ -46,7 +47,9 @@ export async function finished(child: ChildProcess): Promise<Finished> {
   return promise;
 }
 
-/** The caller's own FTL settings must not reach a test. */
+/** The caller's own FTL settings must not reach a test. The range of ports is the worker's. */
 function withoutFtl(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-  return Object.fromEntries(Object.entries(environment).filter(([key]) => !key.startsWith('FTL_')));
+  return Object.fromEntries(
+    Object.entries(environment).filter(([key]) => !key.startsWith('FTL_') || key === PORTS_VARIABLE),
+  );
 }

@@ -5,6 +5,7 @@ import { parse, parseAllDocuments } from 'yaml';
 import { environmentName, OPTIONS } from '#config/options.ts';
 import { CORE_KEYS } from '#config/fabric/coreKeys.ts';
 import { ORDERER_KEYS } from '#config/fabric/ordererKeys.ts';
+import { PORTS_VARIABLE } from '#localnet/ports.ts';
 import { metricsCatalogue } from '#node/operations/metricsCatalogue.ts';
 import { RULES } from '../../kit/monitoring/ruleFiles.ts';
 import { FINDINGS } from '#trace/findings/catalogue.ts';
@@ -34,6 +35,7 @@ const isMetric = (name: string) =>
 const ENVIRONMENT = new Set([
   ...Object.keys(OPTIONS).map((key) => environmentName(key as keyof typeof OPTIONS)),
   'FTL_CONFIG',
+  PORTS_VARIABLE,
 ]);
 
 /** `peer.tls.*` stands for all below it. */
