@@ -5,10 +5,9 @@
  *
  * The thresholds were tuned on the seeds 1 to 40. The manual's figures are those of the default seeds.
  */
-import { DAYS } from '#test/kit/behaviour/generatedMonth.ts';
 import { JUDGED_WEEKS, scoredMonth } from '#test/kit/behaviour/scoredMonth.ts';
 
-const [first = 1001, count = 50] = process.argv.slice(2).map(Number);
+const [first = 2001, count = 50] = process.argv.slice(2).map(Number);
 const months = Array.from({ length: count }, (_, n) => scoredMonth(first + n));
 type Month = (typeof months)[number];
 
@@ -30,7 +29,7 @@ transactions a month: ${spread(({ transactions }) => transactions)}
 found of 20: ${spread(({ found }) => found)}; at least 18 in ${share(isFound)}
 missed: ${byKind(months.flatMap(({ missed }) => missed))}
 false alarms a month: ${spread((month) => month.falseAlarms.length)}
-false alarms a week of the month: ${(falseAlarms.length / count / (DAYS / 7)).toFixed(2)}; at most 1 in ${share((month) => month.falseAlarms.length <= DAYS / 7)}
-false alarms a week with enough history: ${(falseAlarms.length / count / JUDGED_WEEKS).toFixed(2)}; at most 1 in ${share(isQuiet)}
+false alarms a week, over the days that are judged: ${(falseAlarms.length / count / JUDGED_WEEKS).toFixed(2)}; at most 1 in ${share(isQuiet)}
+both goals: ${share((month) => isFound(month) && isQuiet(month))}
 false alarms: ${byKind(falseAlarms)}
 first month: ${months[0]?.found} found, ${months[0]?.falseAlarms.length} false alarms`);

@@ -65,6 +65,15 @@ describe('each kind of unusual behaviour, with its numbers', () => {
     ]);
   });
 
+  it('reports a burst, failures and deletions below their usual factor if the average confirms them', () => {
+    const hour = (count: number, day: number) => [
+      ...acts(count, day, 9, { outcome: 'failed', deletions: null }),
+      ...acts(1, day, 9.5, { deletions: count }),
+    ];
+    const kinds = after(hour(20, 5), hour(55, 21)).map(({ kind }) => kind);
+    expect(kinds).toEqual(['burst', 'failures', 'deletions']);
+  });
+
   it('reports one transaction that deletes many keys', () => {
     expect(after(acts(1, 21, 9, { deletions: 60 }))).toMatchObject([{ kind: 'deletions', count: 60, most: 0 }]);
   });
@@ -118,6 +127,20 @@ describe('what is not called unusual', () => {
       habit(20, identity).concat(acts(12, 21, 9, { identity, outcome: 'failed' })),
     );
     expect(observationsOf(all)).toEqual([]);
+  });
+
+  it('leaves out the first call of a function that others call rarely, but not of one that they call often', () => {
+    const call = 'basic.Correct';
+    const others = (count: number, days: readonly number[]) =>
+      ['a', 'b', 'c'].flatMap((identity) =>
+        habit(20, identity).concat(days.flatMap((day) => acts(count, day, 9, { identity, call }))),
+      );
+    const ofAnn = (more: Act[]) =>
+      after(more, acts(1, 21, 9, { call })).filter((seen) => seen.identity.endsWith('ann'));
+    expect(ofAnn(others(1, [3, 8]))).toEqual([]);
+    expect(ofAnn(others(10, [3, 8]))).toMatchObject([{ kind: 'first_call' }]);
+    // What the others do later is not known at that time.
+    expect(ofAnn(others(1, [3, 22]))).toMatchObject([{ kind: 'first_call' }]);
   });
 
   it('does not report a new maximum near the range', () => {

@@ -6,14 +6,16 @@ import type { Surroundings } from './surroundings.ts';
 
 /**
  * Counts of transactions vary far more than a Poisson law allows, and amounts have heavy tails. So the rules assume no distribution. They
- * compare with the most that the identity ever did, which a reader can also check. docs/audit/unusual.md repeats these numbers.
+ * compare with the most that the identity ever did, which a reader can also check. One earlier extreme would hide much, so a smaller
+ * excess (`near`) is enough where the identity's average confirms it. docs/audit/unusual.md repeats these numbers.
  */
 export const THRESHOLDS = {
   history: { days: 14, transactions: 30 },
-  burst: { least: 30, factor: 3.5, activeHours: 20, activeDays: 10 },
-  oddHour: { activeDays: 10, activeHours: 14, marginHours: 3 },
-  failures: { least: 10, factor: 3, share: 0.3, shareFactor: 4 },
-  deletions: { least: 10, factor: 3 },
+  firstCall: { others: 3, chance: 0.05 },
+  burst: { least: 30, factor: 3.5, activeHours: 20, activeDays: 10, near: { factor: 2.25, meanFactor: 20 } },
+  oddHour: { activeDays: 10, activeHours: 14, manyHours: 40, hoursAfter: 3, hoursBefore: 2 },
+  failures: { least: 10, factor: 3, share: 0.3, shareFactor: 4, near: { factor: 1.5, share: 0.6 } },
+  deletions: { least: 10, factor: 3, near: { factor: 1.5, rateFactor: 3 } },
   value: { values: 30, widths: 15 },
   return: { days: 14, factor: 3 },
 } as const;
@@ -37,11 +39,22 @@ export type Rule = (hour: Hour, before: Baseline, around: Surroundings) => Match
 export const isEnough = ({ firstAt, transactions }: Baseline, at: number): boolean =>
   at - firstAt >= THRESHOLDS.history.days * DAY_MS && transactions >= THRESHOLDS.history.transactions;
 
-export const firstCall: Rule = ({ calls }, before) =>
+/**
+ * Whether a history of this length could well lack the function by chance, if the identity needs it as seldom as the others that use it.
+ * A function that others call often, or that hardly anybody calls, is never explained away.
+ */
+function isOccasional(shares: readonly number[], earlierCalls: number): boolean {
+  const { others, chance } = THRESHOLDS.firstCall;
+  const missing = shares.reduce((sum, share) => sum + (1 - share) ** earlierCalls, 0);
+  return shares.length >= others && missing / shares.length >= chance;
+}
+
+export const firstCall: Rule = ({ hour, calls }, before, around) =>
   before.calls < THRESHOLDS.history.transactions
     ? []
     : [...calls]
         .filter(([call]) => !before.functions.has(call))
+        .filter(([call]) => !isOccasional(around.callShares(call, Math.floor(hour / 24)), before.calls))
         .map(([call, { count, first }]) => ({
           facts: {
             kind: 'first_call',
@@ -56,22 +69,23 @@ export const firstCall: Rule = ({ calls }, before) =>
         }));
 
 export const burst: Rule = ({ transactions: count, first }, before) => {
-  const { least, factor, activeHours, activeDays } = THRESHOLDS.burst;
+  const { least, factor, activeHours, activeDays, near } = THRESHOLDS.burst;
   const most = before.most.transactions;
   if (before.activeHours < activeHours && before.activeDays < activeDays) {
     return [];
   }
   const mean = before.transactions / before.activeHours;
-  return count < Math.max(least, factor * most)
+  return count < Math.max(least, (count >= near.meanFactor * mean ? near.factor : factor) * most)
     ? []
     : [{ facts: { kind: 'burst', count, most, mean }, moment: first, strength: count }];
 };
 
-/** The margin allows for overtime and for daylight saving time. */
+/** The margins allow for daylight saving time, and the one after its usual hours also for overtime. */
 export const oddHour: Rule = ({ hour, transactions: count, first }, before) => {
-  const { activeDays, activeHours, marginHours } = THRESHOLDS.oddHour;
+  const { activeDays, activeHours, manyHours, hoursAfter, hoursBefore } = THRESHOLDS.oddHour;
   const isQuiet = (other: number) => before.byHourOfDay[hourOfDay(other)] === 0;
-  if (before.activeDays < activeDays || before.activeHours < activeHours || !isQuiet(hour)) {
+  const hasRhythm = before.activeHours >= (before.activeDays >= activeDays ? activeHours : manyHours);
+  if (!hasRhythm || !isQuiet(hour)) {
     return [];
   }
   let [from, to] = [hour, hour];
@@ -81,7 +95,7 @@ export const oddHour: Rule = ({ hour, transactions: count, first }, before) => {
   while (isQuiet(to + 1)) {
     to++;
   }
-  if (Math.min(hour - from, to - hour) < marginHours) {
+  if (hour - from < hoursAfter || to - hour < hoursBefore) {
     return [];
   }
   const quiet = { quietFrom: isoOf(from * HOUR_MS), quietTo: isoOf((to + 1) * HOUR_MS) };
@@ -91,22 +105,24 @@ export const oddHour: Rule = ({ hour, transactions: count, first }, before) => {
 };
 
 export const failures: Rule = ({ hour, failed: count, decided, first }, before, around) => {
-  const { least, factor, share, shareFactor } = THRESHOLDS.failures;
+  const { least, factor, share, shareFactor, near } = THRESHOLDS.failures;
   const most = before.most.failed;
   const earlierShare = before.failed / before.decided;
   const isJump =
     before.decided >= THRESHOLDS.history.transactions &&
-    count >= Math.max(least, factor * most) &&
+    count >= Math.max(least, (count / decided >= near.share ? near.factor : factor) * most) &&
     count / decided >= Math.max(share, shareFactor * earlierShare);
   return isJump && !around.outages.has(hour)
     ? [{ facts: { kind: 'failures', count, decided, most, earlierShare }, moment: first, strength: count }]
     : [];
 };
 
-export const deletions: Rule = ({ deletions: count, first }, before) => {
-  const { least, factor } = THRESHOLDS.deletions;
+export const deletions: Rule = ({ deletions: count, withKeys, first }, before) => {
+  const { least, factor, near } = THRESHOLDS.deletions;
   const most = before.most.deletions;
-  return before.withKeys < THRESHOLDS.history.transactions || count < Math.max(least, factor * most)
+  const isDenser = count / withKeys >= (near.rateFactor * before.deletions) / before.withKeys;
+  const needed = Math.max(least, (isDenser ? near.factor : factor) * most);
+  return before.withKeys < THRESHOLDS.history.transactions || count < needed
     ? []
     : [
         {

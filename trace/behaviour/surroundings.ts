@@ -1,3 +1,4 @@
+import { type CallShares, callSharesOf } from './callShares.ts';
 import type { Hour } from './hours.ts';
 
 /** What the whole network did. It never makes anything unusual, it only explains some things away. */
@@ -6,12 +7,16 @@ export interface Surroundings {
   readonly outages: ReadonlySet<number>;
   /** Days since 1970 with a transaction whose creator FTL knows. */
   readonly observedDays: ReadonlySet<number>;
+  readonly callShares: CallShares;
 }
 
 const OUTAGE = { identities: 3, failedShare: 0.2 };
 
-/** @param histories the hours of each identity, each hour once */
-export function surroundingsOf(histories: Iterable<readonly Hour[]>, furtherDays: Iterable<number> = []): Surroundings {
+/** @param histories the hours of each identity, in the order of time */
+export function surroundingsOf(
+  histories: readonly (readonly Hour[])[],
+  furtherDays: Iterable<number> = [],
+): Surroundings {
   const identities = new Map<number, { active: number; failing: number }>();
   const observedDays = new Set(furtherDays);
   for (const hours of histories) {
@@ -28,5 +33,5 @@ export function surroundingsOf(histories: Iterable<readonly Hour[]>, furtherDays
   const outages = [...identities]
     .filter(([, { active, failing }]) => failing >= Math.max(OUTAGE.identities, active / 2))
     .map(([hour]) => hour);
-  return { outages: new Set(outages), observedDays };
+  return { outages: new Set(outages), observedDays, callShares: callSharesOf(histories) };
 }

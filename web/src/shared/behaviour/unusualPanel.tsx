@@ -74,6 +74,7 @@ function limitsOf(list: UnusualList, { identity }: Actor): string[] {
         ? text('has', { n: formatCount(history.transactions), ...span })
         : text('comparedFrom', { date: formatDate(history.comparedFrom) })),
     read.isCut && text('cut', { date: formatDate(read.from), n: formatCount(read.transactions) }),
+    identities.compared > 0 && text('occasional'),
     identities.compared > 0 && values !== 'compared' && text(values),
   ].filter((sentence) => sentence !== false);
 }
