@@ -74,9 +74,46 @@ it('says nothing until further requests have read the whole history', async () =
 
 it('says where the history ends if the store holds more than its limit', async () => {
   await add(ALL);
-  const profiled = await new Profiles({ ...SMALL, transactions: 20 }).read(source);
+  const profiled = await new Profiles({ ...SMALL, transactions: 20, days: 1 }).read(source);
   expect(profiled).toMatchObject({ transactions: 20, isCut: true, from: '2026-05-15T12:00:00.000Z' });
   expect(kindsOf(profiled)).toEqual([]);
+});
+
+it('reads beyond its limit of transactions until it has enough days to judge', async () => {
+  await add(ALL);
+  expect(await new Profiles({ ...SMALL, transactions: 20 }).read(source)).toEqual(await anew());
+});
+
+it('needs no more memory for a busy hour than for a quiet one, and notices a late transaction in it', async () => {
+  const done = { by: ADMIN, name: 'CreateAsset', key: 'busy', value: 110 };
+  const busy = Array.from({ length: 120 }, (_, n) => ({ ...done, ms: 2 * DAY_MS + 1000 * n }));
+  await add([...ALL, ...recordsOfAll(busy, 100)]);
+  // The quiet days have about 230 entries, and each two transactions of the busy hour would add three.
+  expect(await new Profiles({ ...SMALL, slice: 2, entries: 260 }).read(source)).toEqual(await anew());
+  const profiles = new Profiles(SMALL);
+  expect(await profiles.read(source)).toEqual(await anew());
+  await store.dropContentsBefore(at(2 * DAY_MS + 60_000));
+  expect(await profiles.read(source)).toEqual(await anew());
+  await add(doneRecords(300, { ...done, ms: 2 * DAY_MS + 5, name: 'TransferAsset' }));
+  expect(await profiles.read(source)).toEqual(await anew());
+});
+
+it('keeps its history if more has changed than one request reads', async () => {
+  const profiles = new Profiles({ ...SMALL, request: 250 });
+  await add(ALL);
+  await profiles.read(source);
+  const done = { by: ADMIN, name: 'CreateAsset', key: 'new', value: 110 };
+  await add(
+    recordsOfAll(
+      Array.from({ length: 1001 }, (_, n) => ({ ...done, ms: 19 * DAY_MS + n })),
+      100,
+    ),
+  );
+  loaded = 0;
+  expect(await profiles.read(source)).toMatchObject({ identities: null });
+  while ((await profiles.read(source)).identities === null) {}
+  expect(loaded).toBeLessThan(1001 + 20);
+  expect(await profiles.read(source)).toEqual(await anew());
 });
 
 it('forgets the transactions that retention has deleted', async () => {

@@ -1,18 +1,21 @@
 import { setImmediate } from 'node:timers/promises';
 import pLimit from 'p-limit';
-import { MINUTE_MS } from '#base/timeUnits.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#base/timeUnits.ts';
 import { inOrder } from '#trace/behaviour/hours.ts';
 import { observe, type Observed } from '#trace/behaviour/observe.ts';
+import { THRESHOLDS } from '#trace/behaviour/rules.ts';
 import { surroundingsOf } from '#trace/behaviour/surroundings.ts';
-import { readSlice, type Slice, type Source, withOtherContents } from './slice.ts';
+import { joinSlices, readSlice, type Slice, type Source, withOtherContents } from './slice.ts';
 
 export const PROFILE_LIMITS = {
   /** Transactions that are read again together if one of them changes. */
   slice: 4500,
   /** Transactions that one request reads. */
   request: 45_000,
-  /** The history ends where one of these two is reached. */
+  /** The history ends where both of these are reached, so that a busy network too has days that can be judged. */
   transactions: 5_000_000,
+  days: 2 * THRESHOLDS.history.days,
+  /** It also ends here, to limit memory. */
   entries: 400_000,
 };
 
@@ -27,16 +30,22 @@ export interface Profiled {
 }
 
 const CHANGES_PAGE = 1000;
+const UNSETTLED_HOURS = 4;
+
+const hourOf = ({ oldestAt }: Slice): number => Math.floor(oldestAt / HOUR_MS);
 
 /**
  * The histories of all identities of a store, as sums by hour. Slices of time cover the store from its newest transaction backwards, and
- * only those with a change are read again. Nothing runs between requests.
+ * only those with a change are read again. Slices of the same hour are joined, so memory does not grow with the rate of transactions.
+ * Nothing runs between requests.
  */
 export class Profiles {
   readonly #limits: typeof PROFILE_LIMITS;
   /** By their end. */
   readonly #slices = new Map<number, Slice>();
   readonly #turn = pLimit(1);
+  /** The hours that changed last. Their slices stay small, because they will probably be read again. */
+  #unsettled: readonly number[] = [];
   #revision = 0;
   #judged: { readonly slices: readonly Slice[]; readonly identities: readonly Observed[] } | null = null;
 
@@ -47,8 +56,9 @@ export class Profiles {
   /** @param source always of the same store */
   read(source: Source): Promise<Profiled> {
     return this.#turn(async () => {
-      await this.#dropChanged(source);
-      const { slices, isComplete } = await this.#fill(source);
+      const { slices, isComplete } = (await this.#dropChanged(source))
+        ? await this.#fill(source)
+        : { slices: [...this.#slices.values()], isComplete: false };
       const oldestAt = Math.min(...slices.map((slice) => slice.oldestAt));
       return {
         transactions: slices.reduce((sum, { transactions }) => sum + transactions, 0),
@@ -59,7 +69,8 @@ export class Profiles {
     });
   }
 
-  async #dropChanged(source: Source): Promise<void> {
+  /** False if more has changed than one request reads. */
+  async #dropChanged(source: Source): Promise<boolean> {
     const { store } = source;
     const newest = await store.revision();
     // The store was replaced.
@@ -67,14 +78,21 @@ export class Profiles {
       this.#slices.clear();
     }
     for (let pages = 0; this.#slices.size > 0 && this.#revision < newest; pages++) {
+      if (pages * CHANGES_PAGE >= this.#limits.request * 4) {
+        return false;
+      }
       const { revision, traces } = await store.changes(this.#revision, { limit: CHANGES_PAGE });
-      for (const { startedAt, durationUs } of traces) {
+      const spans = traces.map(({ startedAt, durationUs }) => {
         // A record that arrives late moves the start, so the transaction may have been counted in a neighbour.
         const at = Date.parse(startedAt ?? '');
-        this.#drop(({ from, to }) => at - MINUTE_MS < to && at + (durationUs ?? 0) / 1000 + MINUTE_MS >= from);
-      }
-      if (revision <= this.#revision || pages * CHANGES_PAGE > this.#limits.request * 4) {
-        // Starting anew shows progress, which a long list of changes would not.
+        return { begin: at - MINUTE_MS, end: at + (durationUs ?? 0) / 1000 + MINUTE_MS };
+      });
+      const hit = new Set(
+        this.#slices.values().filter(({ from, to }) => spans.some(({ begin, end }) => begin < to && end >= from)),
+      );
+      this.#unsettled = [...new Set([...hit.values().map(hourOf), ...this.#unsettled])].slice(0, UNSETTLED_HOURS);
+      this.#drop((slice) => hit.has(slice));
+      if (revision <= this.#revision) {
         this.#slices.clear();
       }
       this.#revision = revision;
@@ -91,6 +109,7 @@ export class Profiles {
     this.#drop(({ oldestAt }) => oldestAt < retainedFrom);
     const changed = new Set(await withOtherContents(source, [...this.#slices.values()]));
     this.#drop((slice) => changed.has(slice));
+    return true;
   }
 
   #drop(isOutdated: (slice: Slice) => boolean): void {
@@ -109,7 +128,8 @@ export class Profiles {
     const limits = this.#limits;
     const slices: Slice[] = [];
     let [to, read, transactions, entries] = [Infinity, 0, 0, 0];
-    while (to > 0 && transactions < limits.transactions && entries < limits.entries) {
+    const days = new Set<number>();
+    while (to > 0 && (transactions < limits.transactions || days.size <= limits.days) && entries < limits.entries) {
       let slice = this.#slices.get(to);
       if (slice === undefined) {
         if (read >= limits.request) {
@@ -122,8 +142,17 @@ export class Profiles {
         read += slice.transactions;
         await setImmediate();
       }
-      slices.push(slice);
       transactions += slice.transactions;
+      days.add(Math.floor(slice.oldestAt / DAY_MS));
+      const newer = slices.at(-1);
+      const hour = hourOf(slice);
+      if (newer !== undefined && newer.to < Infinity && hourOf(newer) === hour && !this.#unsettled.includes(hour)) {
+        entries -= slices.pop()!.entries;
+        this.#slices.delete(to);
+        slice = joinSlices(newer, slice);
+        this.#slices.set(slice.to, slice);
+      }
+      slices.push(slice);
       entries += slice.entries;
       to = slice.from;
     }

@@ -1,7 +1,7 @@
 import { DAY_MS } from '#base/timeUnits.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { actOf, clientOf, isAct, numbersOf } from '#trace/behaviour/acts.ts';
-import { type Act, type Hour, hoursOf } from '#trace/behaviour/hours.ts';
+import { type Act, type Hour, hoursOf, inOrder } from '#trace/behaviour/hours.ts';
 import type { Contents } from '#trace/contents/contents.ts';
 import { MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import type { TraceReader } from '#trace/reader.ts';
@@ -29,7 +29,15 @@ export interface Slice {
   /** Days since 1970 with a transaction whose client FTL knows, also if the user may not see the name. */
   readonly days: readonly number[];
   /** Contents come and go without a new revision. These transactions, with the numbers that they had, tell when that has happened. */
-  readonly probes: readonly { readonly key: TraceKey; readonly numbers: string }[];
+  readonly probes: readonly Probe[];
+}
+
+interface Probe {
+  readonly key: TraceKey;
+  /** Channel and chaincode. */
+  readonly group: string;
+  /** As JSON. */
+  readonly numbers: string;
 }
 
 const startOf = ({ startedAt }: TraceSummary): number => Date.parse(startedAt!);
@@ -63,9 +71,29 @@ export async function readSlice(source: Source, from: number, to: number, size: 
     oldestAt: summaries.length === 0 ? Infinity : startOf(summaries.at(-1)!),
     transactions: summaries.length,
     hours,
-    entries: hours.reduce((sum, { calls, values }) => sum + 1 + calls.size + (values?.size ?? 0), 0),
+    entries: entriesOf(hours),
     days: [...new Set(named.map((summary) => Math.floor(startOf(summary) / DAY_MS)))],
     probes: source.contents === null ? [] : probesOf(counted, acts),
+  };
+}
+
+const entriesOf = (hours: readonly Hour[]): number =>
+  hours.reduce((sum, { calls, values }) => sum + 1 + calls.size + (values?.size ?? 0), 0);
+
+/** @param older ends where `newer` begins */
+export function joinSlices(newer: Slice, older: Slice): Slice {
+  const hours = [...Map.groupBy([...newer.hours, ...older.hours], ({ identity }) => identity).values()].flatMap(
+    inOrder,
+  );
+  return {
+    from: older.from,
+    to: newer.to,
+    oldestAt: Math.min(newer.oldestAt, older.oldestAt),
+    transactions: newer.transactions + older.transactions,
+    hours,
+    entries: entriesOf(hours),
+    days: [...new Set([...newer.days, ...older.days])],
+    probes: outermost([...newer.probes, ...older.probes]),
   };
 }
 
@@ -82,14 +110,25 @@ async function readActs({ store, contents }: Source, summaries: readonly TraceSu
 const byName = <T extends TraceKey>(items: readonly T[]) =>
   new Map(items.toReversed().map((item) => [nameOfTrace(item), item]));
 
+function probesOf(summaries: readonly TraceSummary[], acts: readonly Act[]): Probe[] {
+  return outermost(
+    summaries.flatMap(({ channel, txId, chaincode, block }, n) =>
+      block === null
+        ? []
+        : { key: { channel, txId }, group: `${channel} ${chaincode}`, numbers: JSON.stringify(acts[n]!.numbers) },
+    ),
+  );
+}
+
 /** Retention deletes the oldest contents first, and reading blocks again reaches both ends of the slice. Both go by chaincode. */
-function probesOf(summaries: readonly TraceSummary[], acts: readonly Act[]): Slice['probes'] {
-  const inBlocks = acts.flatMap((act, n) => (summaries[n]!.block === null ? [] : { act, of: summaries[n]! }));
-  const chosen = [...Map.groupBy(inBlocks, ({ of }) => `${of.channel} ${of.chaincode}`).values()].flatMap((same) => {
-    const withNumbers = same.filter(({ act }) => act.numbers.length > 0);
-    return [same[0], same.at(-1), withNumbers[0], withNumbers.at(-1)].filter((one) => one !== undefined);
-  });
-  return [...new Set(chosen)].map(({ act }) => ({ key: keyOf(act), numbers: JSON.stringify(act.numbers) }));
+function outermost(newestFirst: readonly Probe[]): Probe[] {
+  const chosen = new Set(
+    [...Map.groupBy(newestFirst, ({ group }) => group).values()].flatMap((same) => {
+      const withNumbers = same.filter(({ numbers }) => numbers !== '[]');
+      return [same[0], same.at(-1), withNumbers[0], withNumbers.at(-1)];
+    }),
+  );
+  return newestFirst.filter((probe) => chosen.has(probe));
 }
 
 /** The slices whose contents have changed since they were read. */
