@@ -63,7 +63,24 @@ export const ChaincodeDefinition = z.looseObject({
   reference: z.string().optional(),
   /** Private data collections, at most 100. `members` are MSP IDs, and empty if the collection's policy names more than roles. */
   collections: z
-    .array(z.looseObject({ name: z.string(), members: z.array(z.string()), required_peer_count: z.int() }))
+    .array(
+      z.looseObject({
+        name: z.string(),
+        members: z.array(z.string()),
+        required_peer_count: z.int(),
+        /** Absent in records of earlier releases. Without `endorsement`, the chaincode's policy applies. */
+        policies: z
+          .looseObject({
+            members: PolicyRule.optional(),
+            endorsement: z
+              .looseObject({ expression: z.string(), rule: PolicyRule.optional(), reference: z.string().optional() })
+              .optional(),
+            member_only_read: z.boolean(),
+            member_only_write: z.boolean(),
+          })
+          .optional(),
+      }),
+    )
     .optional(),
 });
 export type ChaincodeDefinition = z.infer<typeof ChaincodeDefinition>;

@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import type { ConfigView, ConsenterView, OrganizationView } from '#node/protos/configView.ts';
 import type { CollectionView, DefinitionArguments } from '#node/protos/definitionArguments.ts';
 import type { ChaincodeDefinitionView } from '#node/protos/lifecycleView.ts';
+import type { ApplicationPolicyView } from '#node/protos/policyText.ts';
 import { revokedSerials } from '#node/protos/revokedSerials.ts';
 import type { CertificateView } from '#node/protos/serializedIdentity.ts';
 import { principalsOf, roleOf } from '#trace/topology/principals.ts';
@@ -9,6 +10,7 @@ import type { ChaincodeApproval, ChaincodeDefinition, ChannelConfig } from '#tra
 import type { PartialIdentity } from '#trace/identity.ts';
 import { consenterIdentity, identityOf } from './blockIdentity.ts';
 import { type CertificatePlace, distinguishedName, timestampOf } from './certificateFields.ts';
+import type { CollectionPolicies } from './collectionPolicies.ts';
 import { printable } from './printable.ts';
 
 const ENDORSEMENT = '/Channel/Application/Endorsement';
@@ -157,25 +159,42 @@ function placed(certificates: readonly (CertificateView | null | undefined)[], p
  * `expression` and `reference`, because the policy can change with the channel configuration. If the policy is unknown, because only
  * the version changed and the call's arguments are missing, the expression is `unchanged`.
  */
-export function chaincodeDefinitionOf(definition: ChaincodeDefinitionView): ChaincodeDefinition {
+export function chaincodeDefinitionOf(
+  definition: ChaincodeDefinitionView,
+  policies?: ReadonlyMap<string, CollectionPolicies>,
+): ChaincodeDefinition {
   const { name, sequence, version, policy, collections } = definition;
   return {
     name: printable(name),
     sequence,
     ...(version === null ? {} : { version: printable(version) }),
-    expression: policy === null ? 'unchanged' : printable(policy.expression),
-    ...(policy?.rule ? { rule: policy.rule } : {}),
-    ...(policy?.reference ? { reference: printable(policy.reference) } : {}),
-    ...(collections === undefined ? {} : { collections: collections.slice(0, MAX_LISTED).map(collectionOf) }),
+    ...(policy === null ? { expression: 'unchanged' } : policyFields(policy)),
+    ...(collections === undefined
+      ? {}
+      : { collections: collections.slice(0, MAX_LISTED).map((one) => collectionOf(one, policies?.get(one.name))) }),
   };
 }
 
-function collectionOf({ name, members, requiredPeerCount }: CollectionView) {
+const policyFields = ({ expression, rule, reference }: ApplicationPolicyView) => ({
+  expression: printable(expression),
+  ...(rule ? { rule } : {}),
+  ...(reference ? { reference: printable(reference) } : {}),
+});
+
+function collectionOf({ name, members, requiredPeerCount }: CollectionView, policies: CollectionPolicies | undefined) {
   const roles = members === null ? [] : principalsOf(members).map(roleOf);
   return {
     name: printable(name),
     members: roles.every((one) => one !== null) ? [...new Set(roles.map(({ msp }) => printable(msp)))] : [],
     required_peer_count: requiredPeerCount,
+    ...(policies && {
+      policies: {
+        ...(members && { members }),
+        ...(policies.endorsement && { endorsement: policyFields(policies.endorsement) }),
+        member_only_read: policies.memberOnlyRead,
+        member_only_write: policies.memberOnlyWrite,
+      },
+    }),
   };
 }
 

@@ -48,7 +48,19 @@ test('reads the collections of a committed definition', () => {
   const [definition] = files
     .flatMap((file) => decodeBlock(readFileSync(file)))
     .flatMap(({ record }) => record.ftl.definition ?? []);
-  expect(definition?.collections).toEqual([{ name: 'prices', members: ['Org1MSP'], required_peer_count: 0 }]);
+  expect(definition?.collections).toEqual([
+    {
+      name: 'prices',
+      members: ['Org1MSP'],
+      required_peer_count: 0,
+      policies: {
+        members: { n: 1, rules: [{ principal: 'Org1MSP.member' }] },
+        endorsement: { expression: "OR('Org1MSP.peer')", rule: { n: 1, rules: [{ principal: 'Org1MSP.peer' }] } },
+        member_only_read: true,
+        member_only_write: true,
+      },
+    },
+  ]);
 });
 
 test('reports a consenter certificate that has its host name only as the common name and expires soon', async () => {

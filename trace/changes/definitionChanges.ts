@@ -1,5 +1,6 @@
 import type { ChaincodeDefinition, ChannelConfig } from '../record.ts';
 import type { ChannelHistory, FromBlock } from '../topology/summaries.ts';
+import { collectionChanges } from './collectionChanges.ts';
 import { type Policy, policyChange } from './policyChange.ts';
 import { CHANNEL_ENDORSEMENT, resolvePolicy } from './resolvePolicy.ts';
 import type { RuleChange } from './ruleChange.ts';
@@ -19,7 +20,7 @@ export function definitionChanges({ block, value: now }: Committed, history: Cha
     const text = sequence === 1 ? TEXTS.deployed({ name, version }) : TEXTS.defined({ name, sequence, version });
     return [
       { kind: 'chaincode', text, ...(policy && { after: policy.expression }) },
-      ...collectionChanges(now, []),
+      ...collectionChanges(now),
       ...(sequence === 1 ? [] : [{ kind: 'unknown', text: TEXTS.noEarlierDefinition() } as const]),
     ];
   }
@@ -38,7 +39,14 @@ export function definitionChanges({ block, value: now }: Committed, history: Cha
   } else if (policy && earlier && now.expression !== inForce?.expression) {
     changes.push(policyChange(TEXTS.ofChaincode({ name }), earlier, policy));
   }
-  return [...changes, ...collectionChanges(now, old.collections ?? [])];
+  return [
+    ...changes,
+    ...collectionChanges(now, {
+      collections: old.collections ?? [],
+      inherited: [earlier ?? null, policy ?? earlier ?? null],
+      resolve: (ofCollection) => policyOf(ofCollection, config),
+    }),
+  ];
 }
 
 /** The organisations that had approved this definition when it was committed. */
@@ -63,7 +71,10 @@ function configAt(block: number, configs: ChannelHistory['configs']): ChannelCon
   return found !== undefined && (next === undefined || next.sequence === found.sequence + 1) ? found : null;
 }
 
-function policyOf({ expression, rule, reference }: ChaincodeDefinition, config: ChannelConfig | null): Policy | null {
+function policyOf(
+  { expression, rule, reference }: Pick<ChaincodeDefinition, 'expression' | 'rule' | 'reference'>,
+  config: ChannelConfig | null,
+): Policy | null {
   if (expression === 'unchanged') {
     return null;
   }
@@ -74,30 +85,4 @@ function policyOf({ expression, rule, reference }: ChaincodeDefinition, config: 
         expression: shared.expression,
         rule: shared.rule ?? resolvePolicy(shared.expression, CHANNEL_ENDORSEMENT, config),
       };
-}
-
-/** Fabric does not let a definition remove a collection. */
-function collectionChanges(
-  { name, collections = [] }: ChaincodeDefinition,
-  earlier: NonNullable<ChaincodeDefinition['collections']>,
-): RuleChange[] {
-  return collections
-    .flatMap(({ name: collection, members, required_peer_count: after }) => {
-      const old = earlier.find((one) => one.name === collection);
-      if (old === undefined) {
-        const shown = members.length === 0 ? TEXTS.unknownMembers() : { list: members };
-        return [TEXTS.collectionAdded({ name, collection, members: shown })];
-      }
-      const added = members.filter((msp) => !old.members.includes(msp));
-      const removed = old.members.filter((msp) => !members.includes(msp));
-      const before = old.required_peer_count;
-      const areKnown = members.length > 0 && old.members.length > 0;
-      return [
-        areKnown && added.length > 0 && TEXTS.collectionOpened({ name, collection, members: { list: added } }),
-        areKnown && removed.length > 0 && TEXTS.collectionClosed({ name, collection, members: { list: removed } }),
-        !areKnown && added.length + removed.length > 0 && TEXTS.collectionMembers({ name, collection }),
-        before !== after && TEXTS.collectionPeers({ name, collection, before, after }),
-      ].filter((text) => text !== false);
-    })
-    .map((text) => ({ kind: 'collection', text }));
 }

@@ -93,6 +93,8 @@ function committed(values: readonly ChaincodeDefinition[], configs = [inBlock(0,
   return definitionChanges(definitions.at(-1)!, { configs, definitions }).map(({ text }) => english(text));
 }
 
+const MEMBERS_ONLY = { member_only_read: true, member_only_write: true };
+
 describe('a chaincode definition', () => {
   const reference = '/Channel/Application/Endorsement';
   const first: ChaincodeDefinition = { name: 'basic', sequence: 1, version: '1', expression: reference, reference };
@@ -112,8 +114,40 @@ describe('a chaincode definition', () => {
     expect(committed([first, { name: 'basic', sequence: 3, ...alone }])[1]).toContain('was not collected');
   });
 
+  type Policies = NonNullable<ChaincodeDefinition['collections']>[number]['policies'];
+  function redefined(...both: Policies[]) {
+    const definitions = both.map((policies, n) => {
+      const collections = [{ name: 'prices', members: ['A'], required_peer_count: 0, ...(policies && { policies }) }];
+      return inBlock(n + 1, { ...first, sequence: n + 1, collections });
+    });
+    return definitionChanges(definitions[1]!, { configs: [inBlock(0, config(0))], definitions })
+      .slice(1)
+      .map(({ strength, text }) => `${strength}: ${english(text)}`);
+  }
+
+  it('compares a collection’s own endorsement policy with the chaincode’s, which applies without it', () => {
+    const own = { ...MEMBERS_ONLY, endorsement: alone };
+    expect(redefined(MEMBERS_ONLY, own)).toEqual([
+      'weakened: The endorsement policy of the collection prices of basic was weakened: one organisation is now enough. Before, 2 were needed.',
+    ]);
+    expect(redefined(own, MEMBERS_ONLY)).toEqual([expect.stringMatching(/^different: /)]);
+    expect(redefined(own, own)).toEqual([]);
+  });
+
+  it('marks a collection as weakened if more roles are members, or if others than members may read it', () => {
+    const peers = { ...MEMBERS_ONLY, members: { principal: 'A.peer' } };
+    expect(redefined(peers, { ...peers, members: { principal: 'A.member' }, member_only_read: false })).toEqual([
+      expect.stringMatching(/^weakened: The member policy of the collection prices/),
+      expect.stringMatching(/^weakened: Reading the collection prices/),
+    ]);
+  });
+
+  it('says that a collection’s policies are not compared if an earlier release stored the previous definition', () => {
+    expect(redefined(undefined, MEMBERS_ONLY)).toEqual([expect.stringContaining('so they are not compared')]);
+  });
+
   it('names new collections, and the organisations that gain or lose access to one', () => {
-    const prices = { name: 'prices', members: ['A', 'B'], required_peer_count: 1 };
+    const prices = { name: 'prices', members: ['A', 'B'], required_peer_count: 1, policies: MEMBERS_ONLY };
     const collections = [
       { ...prices, members: ['A', 'C'] },
       { ...prices, name: 'bids' },

@@ -3,6 +3,14 @@ import { defineTexts } from '../texts/templates.ts';
 export const CHANGE_TEXTS = defineTexts('ruleChanges', {
   // Policies
   ofChaincode: ['The endorsement policy of {name}', '链码 {name} 的背书策略'],
+  ofCollection: [
+    'The endorsement policy of the collection {collection} of {name}',
+    '链码 {name} 的集合 {collection} 的背书策略',
+  ],
+  ofCollectionMembers: [
+    'The member policy of the collection {collection} of {name}',
+    '链码 {name} 的集合 {collection} 的成员策略',
+  ],
   ofChannel: ['The channel’s default endorsement policy', '通道的默认背书策略'],
   ofPath: ['The policy {path}', '策略 {path} '],
   weakenedToOne: [
@@ -108,8 +116,32 @@ export const CHANGE_TEXTS = defineTexts('ruleChanges', {
     'The number of peers that must receive data of the collection {collection} of {name} changed from {before} to {after}.',
     '必须接收链码 {name} 的集合 {collection} 数据的节点数从 {before} 变为 {after}。',
   ],
+  collectionHasPolicy: [
+    'The collection {collection} of {name} has its own endorsement policy, which applies instead of the chaincode’s.',
+    '链码 {name} 的集合 {collection} 有自己的背书策略，取代链码的背书策略。',
+  ],
+  readOpened: [
+    'Reading the collection {collection} of {name} is no longer limited to clients of its members.',
+    '链码 {name} 的集合 {collection} 不再仅限其成员的客户端读取。',
+  ],
+  readClosed: [
+    'Only clients of its members may now read the collection {collection} of {name}.',
+    '链码 {name} 的集合 {collection} 现在仅限其成员的客户端读取。',
+  ],
+  writeOpened: [
+    'Writing to the collection {collection} of {name} is no longer limited to clients of its members.',
+    '链码 {name} 的集合 {collection} 不再仅限其成员的客户端写入。',
+  ],
+  writeClosed: [
+    'Only clients of its members may now write to the collection {collection} of {name}.',
+    '链码 {name} 的集合 {collection} 现在仅限其成员的客户端写入。',
+  ],
 
   // Gaps
+  noCollectionPolicies: [
+    'The policies of the collection {collection} of {name} are not stored for both definitions, so they are not compared. Import the blocks of both again.',
+    '未存储链码 {name} 的集合 {collection} 在前后两个定义中的策略，因此未作比较。请重新导入这两个区块。',
+  ],
   noEarlierDefinition: [
     'The previous definition was not collected, so what changed is unknown. Collect the earlier blocks from a peer.',
     '未收集到上一个定义，因此不知道变更了什么。请从节点收集更早的区块。',

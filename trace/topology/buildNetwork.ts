@@ -159,16 +159,13 @@ function channelFacts(channel: string, records: readonly StoredRecord[], nodes: 
     } else if (point === 'chaincode.definition' && definition && block) {
       const list = definitions.get(definition.name) ?? [];
       const entry = { block: block.number, at: record['@timestamp'], definition };
-      // Earlier releases did not read collections, so a block that is imported again may give a second record.
+      // Earlier releases did not read collections or their policies, so a block that is imported again may give a second record.
       const again = list.findIndex(
-        (one) =>
-          one.block === entry.block &&
-          one.at === entry.at &&
-          (one.definition.collections === undefined) !== (definition.collections === undefined),
+        (one) => one.block === entry.block && one.at === entry.at && detailOf(one.definition) !== detailOf(definition),
       );
       if (again === -1) {
         list.push(entry);
-      } else if (definition.collections !== undefined) {
+      } else if (detailOf(definition) > detailOf(list[again]!.definition)) {
         list[again] = entry;
       }
       definitions.set(definition.name, list);
@@ -237,4 +234,9 @@ function lastBelow<T extends { readonly block: number }>(list: readonly T[] | un
     }
   }
   return undefined;
+}
+
+/** How much of its collections a record has: nothing, their members, or also their policies. */
+function detailOf({ collections }: ChaincodeDefinition): number {
+  return collections === undefined ? 0 : collections.some(({ policies }) => policies !== undefined) ? 2 : 1;
 }
