@@ -99,20 +99,20 @@ it('needs no more memory for a busy hour than for a quiet one, and notices a lat
 });
 
 it('keeps its history if more has changed than one request reads', async () => {
-  const profiles = new Profiles({ ...SMALL, request: 250 });
+  const profiles = new Profiles({ ...SMALL, request: 10 });
   await add(ALL);
-  await profiles.read(source);
+  while ((await profiles.read(source)).identities === null) {}
   const done = { by: ADMIN, name: 'CreateAsset', key: 'new', value: 110 };
   await add(
     recordsOfAll(
-      Array.from({ length: 1001 }, (_, n) => ({ ...done, ms: 19 * DAY_MS + n })),
+      Array.from({ length: 45 }, (_, n) => ({ ...done, ms: 19 * DAY_MS + n })),
       100,
     ),
   );
   loaded = 0;
   expect(await profiles.read(source)).toMatchObject({ identities: null });
   while ((await profiles.read(source)).identities === null) {}
-  expect(loaded).toBeLessThan(1001 + 20);
+  expect(loaded).toBeLessThan(45 + 20);
   expect(await profiles.read(source)).toEqual(await anew());
 });
 

@@ -77,11 +77,12 @@ export class Profiles {
     if (newest < this.#revision) {
       this.#slices.clear();
     }
+    const limit = Math.min(CHANGES_PAGE, this.#limits.request);
     for (let pages = 0; this.#slices.size > 0 && this.#revision < newest; pages++) {
-      if (pages * CHANGES_PAGE >= this.#limits.request * 4) {
+      if (pages * limit >= this.#limits.request * 4) {
         return false;
       }
-      const { revision, traces } = await store.changes(this.#revision, { limit: CHANGES_PAGE });
+      const { revision, traces } = await store.changes(this.#revision, { limit });
       const spans = traces.map(({ startedAt, durationUs }) => {
         // A record that arrives late moves the start, so the transaction may have been counted in a neighbour.
         const at = Date.parse(startedAt ?? '');
