@@ -26,6 +26,11 @@ const habit = (days: number, identity = 'Org1MSP/ann') =>
 
 const wild = (day: number) => acts(99, day, 2, { call: 'basic.Delete', deletions: 9 });
 
+const roughHour = (count: number, day: number) => [
+  ...acts(count, day, 9, { outcome: 'failed', deletions: null }),
+  ...acts(1, day, 9.5, { deletions: count }),
+];
+
 const after = (...more: Act[][]) => observationsOf([...habit(20), ...more.flat()]);
 
 describe('each kind of unusual behaviour, with its numbers', () => {
@@ -66,11 +71,7 @@ describe('each kind of unusual behaviour, with its numbers', () => {
   });
 
   it('reports a burst, failures and deletions below their usual factor if the average confirms them', () => {
-    const hour = (count: number, day: number) => [
-      ...acts(count, day, 9, { outcome: 'failed', deletions: null }),
-      ...acts(1, day, 9.5, { deletions: count }),
-    ];
-    const kinds = after(hour(20, 5), hour(55, 21)).map(({ kind }) => kind);
+    const kinds = after(roughHour(20, 5), roughHour(55, 21)).map(({ kind }) => kind);
     expect(kinds).toEqual(['burst', 'failures', 'deletions']);
   });
 
