@@ -5,10 +5,8 @@ import { keyPrefix } from '#trace/keys/keyParts.ts';
 import { type KeySet, MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import { starterOf } from '#trace/organizationOf.ts';
 import type { AnyReader } from '#trace/reader.ts';
-import type { TraceKey } from '#trace/search/traceQuery.ts';
+import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-
-export const idOf = ({ channel, txId }: TraceKey): string => `${channel} ${txId}`;
 
 /** The transactions with their values in all dimensions, as far as the reader shows them. */
 export async function withValues(store: AnyReader, traces: readonly TraceSummary[]): Promise<Compared[]> {
@@ -16,17 +14,17 @@ export async function withValues(store: AnyReader, traces: readonly TraceSummary
   // Without facts about an orderer, the list has only its name.
   const orderers = new Set(nodes.filter(({ kind }) => kind === 'orderer').map(({ id }) => id));
   const isOrderer = (id: string) => orderers.has(id) || orderers.has(id.slice(id.indexOf('/') + 1));
-  const incidents = new Map([...affected].flatMap(([id, keys]) => keys.map((key) => [idOf(key), id] as const)));
+  const incidents = new Map([...affected].flatMap(([id, keys]) => keys.map((key) => [nameOfTrace(key), id] as const)));
   const compared: Compared[] = [];
   for (let start = 0; start < traces.length; start += MAX_KEY_SETS) {
     const page = traces.slice(start, start + MAX_KEY_SETS);
     const sets = await store.keySets(page.map(({ channel, txId }) => ({ channel, txId })));
-    const setOf = new Map(sets.map((set) => [idOf(set), set]));
+    const setOf = new Map(sets.map((set) => [nameOfTrace(set), set]));
     for (const trace of page) {
-      const incident = incidents.get(idOf(trace));
+      const incident = incidents.get(nameOfTrace(trace));
       const values = {
         ...ofSummary(trace, isOrderer),
-        ...ofKeys(setOf.get(idOf(trace))),
+        ...ofKeys(setOf.get(nameOfTrace(trace))),
         incident: incident === undefined ? [] : [incident],
       };
       compared.push({ trace, values });

@@ -3,9 +3,9 @@ import { TIMED_STATES } from '#store/core/statistics/timedStates.ts';
 import { type Groups, percentileOf } from '#trace/differences/compareGroups.ts';
 import type { Dimension } from '#trace/differences/schemas.ts';
 import type { TraceSearch } from '#trace/reader.ts';
+import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceConditions } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { idOf } from './comparedValues.ts';
 import { type Sample, sampleTraces } from './sampleTraces.ts';
 
 /** Of each of the two groups. */
@@ -75,8 +75,8 @@ function within(a: Area, b: Area): Area {
 async function split(store: TraceSearch, query: TraceConditions, all: Sample): Promise<Groups<Selection['rest']>> {
   const selected = await sampleTraces(store, query, MAX_COMPARED);
   const isWhole = selected.traces.length === selected.total;
-  const matching = new Set((isWhole ? selected.traces : await matchesAmong(store, query, all.traces)).map(idOf));
-  const traces = all.traces.filter((trace) => !matching.has(idOf(trace)));
+  const matching = new Set((isWhole ? selected.traces : await matchesAmong(store, query, all.traces)).map(nameOfTrace));
+  const traces = all.traces.filter((trace) => !matching.has(nameOfTrace(trace)));
   const total = all.traces.length === all.total ? traces.length : Math.max(traces.length, all.total - selected.total);
   return { selected, rest: { total, traces } };
 }
@@ -86,9 +86,9 @@ async function matchesAmong(
   query: TraceConditions,
   traces: readonly TraceSummary[],
 ): Promise<TraceSummary[]> {
-  const allowed = query.among && new Set(query.among.map(idOf));
+  const allowed = query.among && new Set(query.among.map(nameOfTrace));
   const among = traces
-    .filter((one) => allowed?.has(idOf(one)) !== false)
+    .filter((one) => allowed?.has(nameOfTrace(one)) !== false)
     .map(({ channel, txId }) => ({ channel, txId }));
   return (await Array.fromAsync(allTraces(store, { ...query, among }))).flat();
 }

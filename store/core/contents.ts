@@ -1,5 +1,6 @@
 import type { Contents } from '#trace/contents/contents.ts';
 import type { ContentsLookup } from '#trace/reader.ts';
+import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import { normalId } from './normalId.ts';
 import { compareTerms } from './order.ts';
 import type { Rules } from './rows.ts';
@@ -15,7 +16,7 @@ export const CONTENTS_RULES: Rules<ContentsLookup> = {
     if (keys.length > MAX_KEYS) {
       throw invalidQuery('Ask for the contents of at most 1,000 transactions at a time');
     }
-    const distinct = new Map(keys.map(({ channel, txId }) => [`${channel}\0${txId}`, { channel, txId }]));
+    const distinct = new Map(keys.map((key) => [nameOfTrace(key), key]));
     const wanted = [...distinct.values()].map(({ channel, txId }) => ({
       channel: normalId(channel),
       txId: normalId(txId),

@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { nameOfTrace } from '../../search/nameOfTrace.ts';
 import type { TraceQuery } from '../../search/traceQuery.ts';
 import type { WholeReader } from '../../reader.ts';
 import type { TraceSummary } from '../../trace.ts';
@@ -27,8 +28,6 @@ interface Entry {
   readonly group: string;
   details?: TransactionDetails;
 }
-
-const keyOf = ({ channel, txId }: TraceSummary): string => `${channel}\0${txId}`;
 
 /** The troubled transactions of a store, kept up to date from its changes. */
 export class TroubledTransactions {
@@ -65,7 +64,7 @@ export class TroubledTransactions {
       // A trace replaces those that were known only by a shortened ID, or without a channel.
       const replaced = !this.#prefixes.has(txId.slice(0, 8))
         ? []
-        : [keyOf(summary), `\0${txId}`, `${channel}\0${txId.slice(0, 8)}`, `\0${txId.slice(0, 8)}`];
+        : [nameOfTrace(summary), `\0${txId}`, `${channel}\0${txId.slice(0, 8)}`, `\0${txId.slice(0, 8)}`];
       for (const key of replaced) {
         if (this.#entries.delete(key)) {
           this.#list = null;
@@ -83,7 +82,7 @@ export class TroubledTransactions {
           summary.function,
           ...findings.map((one) => one.code),
         ].join();
-        this.#entries.set(keyOf(summary), { at, summary, group });
+        this.#entries.set(nameOfTrace(summary), { at, summary, group });
         this.#prefixes.add(txId.slice(0, 8));
         this.#list = null;
       }
@@ -112,7 +111,7 @@ export class TroubledTransactions {
       (a, b) => a.at - b.at || (a.summary.txId < b.summary.txId ? -1 : 1),
     );
     for (const { summary } of sorted.splice(0, Math.max(0, sorted.length - MAX_TRANSACTIONS))) {
-      this.#entries.delete(keyOf(summary));
+      this.#entries.delete(nameOfTrace(summary));
     }
     if (this.#prefixes.size > 2 * MAX_TRANSACTIONS) {
       this.#prefixes = new Set(sorted.map(({ summary }) => summary.txId.slice(0, 8)));
