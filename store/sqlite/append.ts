@@ -35,13 +35,18 @@ export class Appender {
     if (invalid !== undefined) {
       throw new StoreError('invalid_record', `"${invalid.id}" is not a valid record ID.`);
     }
-    return this.#parts.write(() => {
-      const added = records.length === 0 ? 0 : new Batch(this.#parts).write(records);
+    const { hasReplacedContents, ...result } = this.#parts.write(() => {
+      const batch = records.length === 0 ? null : new Batch(this.#parts);
+      const added = batch?.write(records) ?? 0;
       for (const [name, value] of checkpoints ?? []) {
         db.run('INSERT OR REPLACE INTO checkpoint (name, value) VALUES (?, ?)', name, value);
       }
-      return { added, known: records.length - added };
+      return { added, known: records.length - added, hasReplacedContents: batch?.hasReplacedContents };
     });
+    if (hasReplacedContents === true) {
+      db.emptyLog();
+    }
+    return result;
   }
 }
 
@@ -57,6 +62,7 @@ class Batch {
   readonly #touchedBlocks = new Map<BlockRow, number>();
   /** First and last block with a new list of transactions, by channel. */
   readonly #listed = new Map<number, readonly [first: number, last: number]>();
+  hasReplacedContents = false;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -103,7 +109,9 @@ class Batch {
     }
     const contents = contentsOf(record);
     if (contents !== null) {
-      return addContents(this.#parts.db, id, record, contents);
+      const outcome = addContents(this.#parts.db, id, record, contents);
+      this.hasReplacedContents ||= outcome === 'replaced';
+      return outcome === 'added';
     }
     this.#watermarks.stream(record);
     const kind = kindOf(record);

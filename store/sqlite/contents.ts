@@ -11,8 +11,13 @@ import { type Database, IN_LIST } from './database.ts';
 import { joinSql, type Sql } from './shapeSql.ts';
 import { toStoredId } from './txId.ts';
 
-/** Returns whether the transaction had no contents at this position. Another record replaces those that it had. */
-export function addContents(db: Database, id: Uint8Array, record: TraceRecord, contents: Contents): boolean {
+/** Another record for the same transaction and position replaces the stored one. */
+export function addContents(
+  db: Database,
+  id: Uint8Array,
+  record: TraceRecord,
+  contents: Contents,
+): 'added' | 'replaced' | 'known' {
   const { texts, fields } = searchedContents(contents);
   const place = [toStoredId(normalId(contents.txId)), normalId(contents.channel), contents.block, contents.txIndex];
   const insert = () =>
@@ -29,13 +34,14 @@ export function addContents(db: Database, id: Uint8Array, record: TraceRecord, c
       JSON.stringify(record),
     );
   if (insert() === 1) {
-    return true;
+    return 'added';
   }
   const replaced = 'DELETE FROM contents WHERE tx = ? AND channel = ? AND block = ? AND position = ? AND id <> ?';
-  if (db.run(replaced, ...place, id) > 0) {
-    insert();
+  if (db.run(replaced, ...place, id) === 0) {
+    return 'known';
   }
-  return false;
+  insert();
+  return 'replaced';
 }
 
 /** Returns the number of deleted records, at most `limit`. Requires a write transaction. */

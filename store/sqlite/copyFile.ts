@@ -1,4 +1,4 @@
-import { existsSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { backup, DatabaseSync } from 'node:sqlite';
@@ -48,6 +48,7 @@ export async function copyStoreFile(
       rate: PAGES,
       progress: ({ totalPages, remainingPages }) => onProgress(totalPages - remainingPages, totalPages),
     });
+    clearUnusedSpace(db, unfinished);
     await flush(unfinished);
     await rename(unfinished, target);
     await flush(dirname(target));
@@ -58,6 +59,27 @@ export async function copyStoreFile(
     throw asStoreError(error, target);
   } finally {
     db?.close();
+  }
+}
+
+/**
+ * When SQLite moves rows between pages, copies can stay in the unallocated middle of a page, where `secure_delete` does not reach. This
+ * clears that part of the copy's pages of contents: https://sqlite.org/fileformat2.html#b_tree_pages
+ */
+function clearUnusedSpace(snapshot: DatabaseSync, copy: string): void {
+  const pages = snapshot.prepare(`SELECT pgoffset, pgsize FROM dbstat WHERE name = 'contents' AND pagetype = 'leaf'`);
+  const header = Buffer.alloc(8);
+  const file = openSync(copy, 'r+');
+  try {
+    for (const { pgoffset, pgsize } of pages.iterate()) {
+      const offset = Number(pgoffset);
+      readSync(file, header, 0, header.length, offset);
+      const start = header.length + 2 * header.readUInt16BE(3);
+      const end = header.readUInt16BE(5) || Number(pgsize);
+      writeSync(file, Buffer.alloc(end - start), 0, end - start, offset + start);
+    }
+  } finally {
+    closeSync(file);
   }
 }
 

@@ -136,6 +136,16 @@ export class Database {
     }
   }
 
+  /** Empties the write-ahead log, which has earlier versions of pages. Gives up soon if another connection uses it. */
+  emptyLog(): void {
+    this.exec(`PRAGMA busy_timeout = ${POLL_MS}`);
+    try {
+      this.exec('PRAGMA wal_checkpoint(TRUNCATE)');
+    } finally {
+      this.exec(`PRAGMA busy_timeout = ${this.#busyTimeoutMs}`);
+    }
+  }
+
   /** A number that changes whenever another connection writes. */
   dataVersion(): number {
     return this.number('PRAGMA data_version');

@@ -29,6 +29,7 @@ export class Retention {
   #phase: 'contents' | 'blocks' | 'transactions' | 'spans' | 'rest' | 'space' | 'done' = 'contents';
   #afterContents: 'blocks' | 'space' = 'blocks';
   #after = 0;
+  #hasDroppedContents = false;
   /** Prefixes whose rows were examined and partly kept. */
   readonly #examined = new Set<string>();
   records = 0;
@@ -57,6 +58,9 @@ export class Retention {
       db.exec(`PRAGMA incremental_vacuum(${PAGES})`);
       if (db.number('PRAGMA freelist_count') === 0) {
         this.#phase = 'done';
+        if (this.#hasDroppedContents) {
+          db.emptyLog();
+        }
       }
       return this.#phase !== 'done';
     }
@@ -93,6 +97,7 @@ export class Retention {
   #contents(): void {
     const dropped = dropContents(this.#parts.db, this.#before, this.#chunk);
     this.records += dropped;
+    this.#hasDroppedContents ||= dropped > 0;
     if (dropped === 0) {
       this.#next(this.#afterContents);
     }

@@ -230,6 +230,8 @@ export function migrate(db: Database): void {
     db.exec('PRAGMA journal_mode = WAL');
   }
   db.exec('PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 4000; PRAGMA journal_size_limit = 67108864');
+  // Contents that a mask replaced or retention deleted must not stay in freed space. Inserts free space too, so it is always on.
+  db.exec('PRAGMA secure_delete = ON');
   if (version < SCHEMA_VERSION || !hasQueue(db) || !hasKeyTables(db)) {
     db.write(() => {
       // Another process may have migrated the file while this one waited for the lock.
