@@ -1,26 +1,44 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import type { TraceStore } from '#store/traceStore.ts';
-import { backfillPercent, CONTENTS_MARK_PREFIX } from '#trace/checkpoints/contentsMarks.ts';
+import { backfillPercent, CONTENTS_MARK_PREFIX, hasBackfillBegun } from '#trace/checkpoints/contentsMarks.ts';
 
 const EVERY_MS = 2000;
+const LAST_LOOK_MS = 500;
+const READING = 'Reading earlier blocks again for their contents';
 
 /**
- * Prints how far earlier blocks have been read again. It asks the store, because the collector may run in another thread.
- * @returns a function that stops it
+ * Prints when earlier blocks are read again, how far, and when that has ended, however short it was. It asks the store, because the
+ * collector may run in another thread.
+ * @param since when the collector started, in milliseconds since 1970
+ * @returns a function that looks a last time and stops
  */
-export function printBackfill(store: Pick<TraceStore, 'checkpoints'>, print: (line: string) => void): () => void {
-  let printed: number | null = null;
-  const look = async (): Promise<void> => {
-    const percent = backfillPercent(await store.checkpoints(CONTENTS_MARK_PREFIX));
-    if (percent !== printed) {
-      printed = percent;
-      print(
-        percent === null
-          ? 'The contents of the earlier blocks have been read.'
-          : `Reading earlier blocks again for their contents: ${percent} %`,
-      );
+export function printBackfill(
+  store: Pick<TraceStore, 'checkpoints'>,
+  print: (line: string) => void,
+  since = performance.timeOrigin,
+): () => Promise<void> {
+  /** Undefined before the first line, and null after the last. */
+  let printed: number | null | undefined;
+  const report = (marks: ReadonlyMap<string, string>): void => {
+    const percent = backfillPercent(marks);
+    if (percent === printed || (percent === null && printed === undefined && !hasBackfillBegun(marks, since))) {
+      return;
     }
+    if (percent !== null || printed === undefined) {
+      print(`${READING}: ${percent ?? 100} %`);
+    }
+    if (percent === null) {
+      print('The contents of the earlier blocks have been read.');
+    }
+    printed = percent;
   };
   // The collector reports a store that fails.
-  const timer = setInterval(() => void look().catch(() => {}), EVERY_MS).unref();
-  return () => clearInterval(timer);
+  const look = () => store.checkpoints(CONTENTS_MARK_PREFIX).then(report, () => {});
+  const timer = setInterval(() => void look(), EVERY_MS).unref();
+  void look();
+  return async () => {
+    clearInterval(timer);
+    // A store that does not answer must not delay the shutdown.
+    await Promise.race([look(), delay(LAST_LOOK_MS, undefined, { ref: false })]);
+  };
 }

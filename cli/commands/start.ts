@@ -246,7 +246,7 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
   // Loaded on demand to keep `--help` and `trace` fast.
   const { startService } = await import('#app/service.ts');
   const { printBackfill } = await import('../backfillProgress.ts');
-  const endProgress: (() => void)[] = [];
+  const endProgress: (() => Promise<void>)[] = [];
   let service: Service | undefined;
   // From here on, a signal triggers an orderly shutdown.
   const interrupted = waitForInterrupt();
@@ -270,7 +270,7 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
     // The web page remains useful after all input has been read.
     await (roles.serve || collector === null ? stopped : Promise.race([stopped, collector.ended]));
   } finally {
-    endProgress.forEach((end) => end());
+    await Promise.all(endProgress.map((end) => end()));
     await service?.stop();
     plan.cleanUp?.();
   }

@@ -76,13 +76,14 @@ export class ContentsBackfill {
     const { signal } = this.#stop;
     const blocks = new BlockSource({ ...blockOptions(this.#options), onlyContents: true });
     const keepMs = this.#options.contents?.keepMs ?? Infinity;
+    const began = clock();
     let [mark, failures] = [from, 0];
     logger.info({ source: source.key }, 'reading earlier blocks again for their contents');
     while (!signal.aborted && mark.read < mark.total) {
       this.#reading.add(source);
       try {
         for await (const { records, progress } of source.read(mark, blocks, signal)) {
-          [mark, failures] = [{ settings: mark.settings, ...progress }, 0];
+          [mark, failures] = [{ settings: mark.settings, began, ...progress }, 0];
           const kept = records.filter(({ record }) => clock() - Date.parse(record['@timestamp']) <= keepMs);
           pipeline.addRecords(kept, [key, JSON.stringify(mark)]);
           await pipeline.room();

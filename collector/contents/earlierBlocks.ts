@@ -14,7 +14,7 @@ import { byBlockNumber } from '../sources/blockOrder.ts';
 import { blocksOfFile } from '../sources/blocksOfFile.ts';
 import { listFiles } from '../sources/listFiles.ts';
 
-export type Progress = Omit<ContentsMark, 'settings'>;
+export type Progress = Omit<ContentsMark, 'settings' | 'began'>;
 
 /** The blocks that one source delivered before this run. */
 export interface EarlierBlocks {

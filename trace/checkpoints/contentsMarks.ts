@@ -12,6 +12,8 @@ const ContentsMark = z.object({
   /** Where reading continues: a file and the position in it. */
   file: z.string().optional(),
   offset: z.number().optional(),
+  /** When reading last began or resumed, in milliseconds since 1970. */
+  began: z.number().optional(),
 });
 export type ContentsMark = z.infer<typeof ContentsMark>;
 
@@ -32,3 +34,9 @@ export function backfillPercent(checkpoints: ReadonlyMap<string, string>): numbe
   const mean = shares.reduce((sum, share) => sum + share, 0) / shares.length;
   return shares.every((share) => share === 1) ? null : Math.min(99, Math.floor(100 * mean));
 }
+
+/** Whether reading earlier blocks again began or resumed since this time. It may have ended already. */
+export const hasBackfillBegun = (checkpoints: ReadonlyMap<string, string>, since: number): boolean =>
+  [...checkpoints].some(
+    ([key, text]) => key.startsWith(CONTENTS_MARK_PREFIX) && (parseContentsMark(text)?.began ?? -Infinity) >= since,
+  );
