@@ -36,6 +36,9 @@ function rowsOf(contents: Effects): (readonly [name: string, text: string])[] {
   const rows = [
     ...given.map((value, at) => [`argument ${at + 1}`, valueLine(value)] as const),
     ...writes.map(writeRow),
+    ...(contents.policies ?? []).map(
+      ({ namespace, key }) => ['policy', `${namespace}/${keyLabel(key)}  endorsement policy of the key`] as const,
+    ),
     privateWrites > 0 &&
       (['private data', `${privateWrites} ${privateWrites === 1 ? 'key' : 'keys'}; blocks have only hashes`] as const),
     otherChaincodes.length > 0 &&

@@ -4,6 +4,7 @@ import type { KeyChangeEntry, KeyHistoryPage } from '#server/keys/schemas.ts';
 import { changeLine, valueLine } from '#trace/contents/difference.ts';
 import { MAX_KEY_COUNT } from '#trace/keys/keyHistory.ts';
 import { keyLabel } from '#trace/keys/keyParts.ts';
+import { wasAbsent } from '#trace/keys/wasAbsent.ts';
 import { withGaps } from '#trace/keys/withGaps.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { textTable } from './textTable.ts';
@@ -65,14 +66,18 @@ function cellsOf(entry: KeyChangeEntry): string[] {
   ];
 }
 
-function changeOf({ action, outcome, value, valueBefore }: KeyChangeEntry): string {
+function changeOf(entry: KeyChangeEntry): string {
+  const { action, outcome, value, valueBefore } = entry;
   if (action === 'read') {
     return 'only read the key';
   }
   const plain = {
     write: valueBefore === null ? 'created' : 'written',
     delete: 'deleted',
-    policy: 'endorsement policy set',
+    policy:
+      outcome === 'applied' && wasAbsent(entry)
+        ? 'endorsement policy without effect: the key did not exist'
+        : 'endorsement policy set',
   };
   const change = value ? changeLine(valueBefore, value) : plain[action];
   return outcome === 'failed' ? `not applied: ${change}` : change;

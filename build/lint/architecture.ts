@@ -63,6 +63,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
       'base/timeZone.ts',
       'trace/contents/difference.ts',
       'trace/keys/keyParts.ts',
+      'trace/keys/wasAbsent.ts',
       'trace/keys/withGaps.ts',
       'trace/search/',
       'trace/spans/spanTree.ts',

@@ -30,8 +30,18 @@ export const Effects = RecordedContents.extend({
       '`applied`: the writes changed the ledger. `failed`: the transaction is invalid, and they are what it would have written. `unknown`: no validation code was collected',
     ),
   writes: z.array(
-    WrittenValue.extend({ before: EarlierValue.describe("The ledger's value just before the transaction's position") }),
+    WrittenValue.extend({
+      before: EarlierValue.describe(
+        "The value that the transaction read, or else the ledger's value just before its position",
+      ),
+    }),
   ),
+  policies: z
+    .array(WrittenValue.pick({ namespace: true, key: true }))
+    .optional()
+    .describe(
+      'The keys whose endorsement policy it set or removed, up to 100 of a chaincode. Absent if there are none',
+    ),
   privateWrites: z.int().describe('Number of known writes of private data, of which blocks have only hashes'),
   otherChaincodes: z
     .array(z.string())

@@ -1,6 +1,6 @@
 import { listOf, readsOf } from '#store/core/keyUses.ts';
 import type { Contents, WrittenValue } from '#trace/contents/contents.ts';
-import type { KeyEntry, KeyState } from '#trace/keys/keyHistory.ts';
+import type { KeyEntry, KeyState, Position } from '#trace/keys/keyHistory.ts';
 import { isCutKey } from '#trace/keys/keyParts.ts';
 import type { KeyReader } from '#trace/keys/keyReader.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
@@ -39,10 +39,14 @@ export async function transactionContents(
   const ids = new Set(previous.flatMap((one) => (typeof one === 'object' && one !== null ? one.txId : [])));
   const earlier = await read([...ids].map((id) => ({ channel, txId: id })));
   const stored = new Set(writes.map(({ namespace }) => namespace));
+  const policies = sets.flatMap(({ namespace, metadata_writes: keys }) =>
+    listOf(keys).map(({ key }) => ({ namespace, key: String(key) })),
+  );
   const contents = {
     ...rest,
     outcome: code === 'VALID' ? 'applied' : code === null ? 'unknown' : 'failed',
     writes: writes.map((write, at) => Object.assign({ before: earlierValue(write, previous[at], earlier) }, write)),
+    ...(policies.length > 0 && { policies }),
     privateWrites: sets.flatMap((set) => listOf(set['collections'])).flatMap((one) => listOf(one['writes'])).length,
     otherChaincodes: sets
       .filter((set) => set.writes.length > 0 && !stored.has(set.namespace))
@@ -51,28 +55,38 @@ export async function transactionContents(
   return { channel, txId, contents };
 }
 
+/** The value before a write is the one that the transaction read. If it did not read the key, it is the ledger's at its position. */
 function previousWrites(store: Pick<KeyReader, 'keyState'>, trace: Trace, own: Contents): Promise<Previous[]> {
-  // Validation has checked that what a valid transaction read was still current, which gaps in the history cannot change.
-  const proven = trace.code === 'VALID' ? readsOf(trace.readWriteSets) : [];
+  const reads = readsOf(trace.readWriteSets);
+  // Other transactions may lack endorsements, and so claim a version that never existed.
+  const isEndorsed = trace.code === 'VALID' || trace.code === 'MVCC_READ_CONFLICT';
   const position = { block: own.block, index: own.txIndex };
   return Promise.all(
     own.writes.slice(0, MAX_EARLIER_VALUES).map(async ({ namespace, key }) => {
       if (isCutKey(key)) {
         return 'gap';
       }
-      const version = proven.find((one) => one.namespace === namespace && one.key === key)?.version;
-      return version === null
-        ? null
-        : previousIn(await store.keyState({ channel: own.channel, namespace, key }, position), version);
+      const version = reads.find((one) => one.namespace === namespace && one.key === key)?.version;
+      if (version === null) {
+        return null;
+      }
+      const before = version === undefined || trace.code === 'VALID' ? position : positionAfter(version);
+      const state = before && (await store.keyState({ channel: own.channel, namespace, key }, before));
+      return state === null ? 'gap' : previousIn(state, version, isEndorsed);
     }),
   );
 }
 
-/** @param proven the version that the key is known to have had, as `block:position` */
-function previousIn({ version, gaps }: KeyState, proven: string | undefined): Previous {
-  const isProven = version !== null && proven === `${version.block}:${version.index}`;
+function positionAfter(version: string): Position | null {
+  const [, block, index] = /^(\d{1,10}):(\d{1,10})$/.exec(version) ?? [];
+  return block === undefined ? null : { block: Number(block), index: Number(index) + 1 };
+}
+
+/** @param read the version that the transaction read, as `block:position`. Gaps in the history cannot change what that was */
+function previousIn({ version, gaps }: KeyState, read: string | undefined, isEndorsed: boolean): Previous {
+  const isProven = version !== null && read === `${version.block}:${version.index}`;
   // A new endorsement policy of the key is a version too, which keeps the value.
-  const isLast = gaps.length === 0 && (proven === undefined || version !== null);
+  const isLast = gaps.length === 0 && (read === undefined || (isEndorsed && version !== null));
   if (isProven || isLast) {
     return version;
   }

@@ -1,6 +1,14 @@
 import type { z } from 'zod';
 import { gapText } from '#trace/keys/gapText.ts';
-import type { KeyEntry, KeyGap, KeyHistory, KeyName, Position } from '#trace/keys/keyHistory.ts';
+import {
+  type KeyEntry,
+  type KeyGap,
+  type KeyHistory,
+  type KeyName,
+  type KeyState,
+  type Position,
+  stateIn,
+} from '#trace/keys/keyHistory.ts';
 import { isCutKey, keyParts } from '#trace/keys/keyParts.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import { messageOf } from '#trace/texts/render.ts';
@@ -31,11 +39,13 @@ type HistoryQuery = z.output<typeof KeyHistoryQuery>;
  * @throws ApiProblem `key_not_found`, `invalid_request`
  */
 export async function resolveKeyName(store: TraceReader, query: KeyQuery): Promise<KeyName> {
-  const { chaincode: namespace, collection, key } = query;
+  return chooseName(store, await possibleNames(store, query));
+}
+
+async function chooseName(store: TraceReader, names: readonly KeyName[]): Promise<KeyName> {
   const found: KeyName[] = [];
   let gap: KeyGap | undefined;
-  for (const channel of query.channel === undefined ? await channelsFor(store, query) : [query.channel]) {
-    const name = { channel, namespace, ...given({ collection }), key };
+  for (const name of names) {
     const { items, gaps } = await store.keyHistory({ ...name, limit: 1 });
     // Other gaps could tell a limited account about transactions that it does not see.
     gap ??= gaps.find(({ kind }) => kind === 'indexing') ?? (isBound(store.visibility) ? undefined : gaps[0]);
@@ -52,6 +62,12 @@ export async function resolveKeyName(store: TraceReader, query: KeyQuery): Promi
     throw new ApiProblem('key_not_found', { detail });
   }
   return found[0];
+}
+
+async function possibleNames(store: TraceReader, query: KeyQuery): Promise<KeyName[]> {
+  const { chaincode: namespace, collection, key } = query;
+  const channels = query.channel === undefined ? await channelsFor(store, query) : [query.channel];
+  return Array.from(channels, (channel) => ({ channel, namespace, ...given({ collection }), key }));
 }
 
 /** Those in which the key was written. If there are none, attempts may have failed in any. */
@@ -71,16 +87,22 @@ export async function keyValue(
   name: KeyName,
   block: number | undefined,
 ): Promise<z.output<typeof KeyValue>> {
-  const { version, gaps } = await store.keyState(name, endOf(block));
-  const [shown = null] = await withValues(read, name, version === null ? [] : [version]);
-  return {
+  const { head } = await withState(read, name, await store.keyState(name, endOf(block)), []);
+  return head;
+}
+
+/** Adds the values to a state and to entries, with one lookup. */
+async function withState(read: ReadContents, name: KeyName, { version, gaps }: KeyState, entries: readonly KeyEntry[]) {
+  const all = await withValues(read, name, version === null ? entries : [...entries, version]);
+  const head: z.output<typeof KeyValue> = {
     ...name,
     parts: keyParts(name.key),
-    version: shown,
+    version: all[entries.length] ?? null,
     isCertain: gaps.length === 0,
-    contents: contentsState(read, name, shown === null ? [] : [shown]),
+    contents: contentsState(read, name, all),
     gaps: gaps.map(describeGap),
   };
+  return { head, items: all.slice(0, entries.length) };
 }
 
 /** One page of entries and gaps, without the key's state. */
@@ -100,14 +122,24 @@ export async function keyHistoryPage(
   read: ReadContents,
   query: HistoryQuery,
 ): Promise<z.output<typeof KeyHistoryPage>> {
-  const name = await resolveKeyName(store, query);
-  const [head, page, counts] = await Promise.all([
-    keyValue(store, read, name, query.block),
-    keyEntries(store, read, name, query),
-    query.cursor === undefined ? store.keyCounts(name) : undefined,
+  const { block, only, limit, cursor } = query;
+  const names = await possibleNames(store, query);
+  // The page itself usually shows that the key exists, and its state. Each further question is several round trips to Elasticsearch.
+  const name = names.length === 1 ? names[0]! : await chooseName(store, names);
+  const [page, counted] = await Promise.all([
+    store.keyHistory({ ...name, before: endOf(block), only, limit, cursor }),
+    cursor === undefined ? store.keyCounts(name) : undefined,
   ]);
-  const contents = head.contents === 'not_stored' ? contentsState(read, name, page.items) : head.contents;
-  return { ...head, contents, ...given({ counts }), ...page };
+  if (names.length === 1 && page.items.length === 0) {
+    await chooseName(store, names);
+  }
+  const seen = stateIn(page);
+  const state = cursor === undefined && seen.version !== null ? seen : await store.keyState(name, endOf(block));
+  const { head, items } = await withState(read, name, state, page.items);
+  // Peers ignore a policy for a key that does not exist.
+  const neverExisted = block === undefined && head.version === null && head.isCertain;
+  const counts = counted && neverExisted ? { ...counted, versions: 0 } : counted;
+  return { ...head, ...given({ counts }), items, gaps: page.gaps.map(describeGap), next: page.next };
 }
 
 const describeGap = (gap: KeyGap): z.output<typeof DescribedGap> => ({ ...gap, ...messageOf(gapText(gap)) });
@@ -116,7 +148,10 @@ function contentsState(read: ReadContents, { collection }: KeyName, entries: rea
   if (collection !== undefined || read === null) {
     return collection === undefined ? 'no_right' : 'private';
   }
-  return entries.some(({ value, valueBefore }) => value ?? valueBefore) ? 'shown' : 'not_stored';
+  const lacksValues =
+    entries.some(({ action }) => action === 'write' || action === 'delete') &&
+    !entries.some(({ value, valueBefore }) => value ?? valueBefore);
+  return lacksValues ? 'not_stored' : 'shown';
 }
 
 async function withValues(read: ReadContents, name: KeyName, entries: readonly KeyEntry[]): Promise<KeyChangeEntry[]> {

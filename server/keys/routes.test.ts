@@ -19,6 +19,7 @@ const HUNDRED = Array.from({ length: 100 }, (_, index) => `m0${String(index).pad
 const BATCH = [
   ...block(0, [], 'batch'),
   ...block(1, [{ id: 'many', sets: [{ namespace: 'load', ...writes(...HUNDRED), truncated: true }] }], 'batch'),
+  ...block(2, [{ id: 'ghost', sets: [{ namespace: 'rules', metadata_writes: [{ key: 'ghost' }] }] }], 'batch'),
 ];
 
 beforeAll(async () => {
@@ -100,6 +101,12 @@ describe('the API of keys, on the blocks of Go Fabric', () => {
       code: 'key_not_found',
       detail: expect.stringContaining('Transaction many wrote more keys than FTL records') as string,
     });
+  });
+
+  it('counts no version and misses no value for a policy on a key that never existed', async () => {
+    const page = await ask(KeyHistoryPage, 'keys/history?chaincode=rules&key=ghost');
+    expect(page).toMatchObject({ version: null, isCertain: true, contents: 'shown', counts: { versions: 0 } });
+    expect(drawKeyHistory(page, undefined)).toMatch(/policy without effect: the key did not exist\n$/);
   });
 
   it.each([

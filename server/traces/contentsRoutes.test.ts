@@ -8,6 +8,7 @@ import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { AuditTrailPage } from '../access/routes/auditTrail.ts';
 import { TransactionContents } from '../contents/schemas.ts';
+import { KeyHistoryPage } from '../keys/schemas.ts';
 
 const owned = (Owner: string) => ({ Owner });
 const CUT_KEY = `${'k'.repeat(512)}…`;
@@ -24,6 +25,11 @@ const LEDGER = ledgerWithContents([
   { reads: { van: '7:0', new: null }, writes: { car: owned('Kim'), van: owned('Kim'), new: owned('Kim') } },
   { writes: { [CUT_KEY]: owned('Ann') } },
   { reads: { [CUT_KEY]: '10:0' }, writes: { [CUT_KEY]: owned('Ben') } },
+  { writes: { boat: owned('Ann') } },
+  { writes: {}, policies: ['boat'] },
+  { reads: { boat: '13:0' }, writes: { boat: owned('Ben') } },
+  { writes: { boat: owned('Eve') }, code: 'ENDORSEMENT_POLICY_FAILURE' },
+  { reads: { boat: '12:7' }, writes: { boat: owned('Eve') }, code: 'ENDORSEMENT_POLICY_FAILURE' },
 ]);
 const PASSWORD = 'kiwi garden lamp';
 const SETTINGS = { organizations: null, channels: null, networks: null, isDisabled: false };
@@ -81,8 +87,20 @@ describe('the contents of a transaction', () => {
   });
 
   it('marks an invalid transaction, and never takes its value for an earlier one', async () => {
-    expect((await contentsAt(3)).contents).toMatchObject({ outcome: 'failed', writes: [{ before: from(2, 'Zoe') }] });
+    expect((await contentsAt(3)).contents).toMatchObject({ outcome: 'failed', writes: [{ before: from(1, 'Max') }] });
     expect((await contentsAt(4)).contents?.writes).toMatchObject([{ value: null, before: from(2, 'Zoe') }]);
+  });
+
+  it("compares a failed attempt with what it read, as the key's history does, and else with the ledger", async () => {
+    const history = await expectAnswer(await ben.get('/api/v1/keys/history?chaincode=basic&key=car'), KeyHistoryPage);
+    expect(history.items.find(({ block }) => block === 3)?.valueBefore).toEqual((await earlierAt(3))?.[0]?.value);
+    expect(await earlierAt(15)).toEqual([from(14, 'Ben')]);
+    expect(await earlierAt(16)).toEqual([{ unknown: 'gap' }]);
+  });
+
+  it('lists a new endorsement policy of a key, and finds the earlier value across it', async () => {
+    expect((await contentsAt(13)).contents?.policies).toEqual([{ namespace: 'basic', key: 'boat' }]);
+    expect(await earlierAt(14)).toEqual([from(12, 'Ann')]);
   });
 
   it('says which contents are not stored', async () => {

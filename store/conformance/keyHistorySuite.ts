@@ -27,6 +27,11 @@ const many = (id: string, start: string, namespace = 'basic'): GivenTx => {
   return { id, sets: [{ namespace, ...writes(...keys), truncated: true }] };
 };
 
+const readsMany = (id: string, start: string, code = 'VALID'): GivenTx => {
+  const listed = Array.from({ length: 100 }, (_, n) => ({ key: `${start}${100 + n}`, version: null }));
+  return { id, code, sets: [{ reads: listed, truncated: true }] };
+};
+
 const into = (id: string, ...names: string[]): GivenTx => ({
   id,
   sets: [{ collections: names.map((name) => ({ name, reads: [], writes: [{ key_hash: 'k' }] })) }],
@@ -147,6 +152,39 @@ export function keyHistorySuite(newStore: NewStore): void {
         block(1, [update('a'), many('below', 'a'), many('above', 'z'), many('away', 'a', 'else')]),
       );
       expect(await gapsOf(store)).toMatchObject([{ kind: 'truncated', count: 1, txId: 'below', before: null }]);
+    });
+
+    it('names transactions with more reads than their records list as possible attempts and readers', async () => {
+      const store = await storeWith(
+        block(1, [
+          update('first'),
+          readsMany('above', 'z'),
+          update('second'),
+          readsMany('below', 'a'),
+          update('third'),
+        ]),
+        block(2, [readsMany('failed-above', 'z', MVCC)]),
+      );
+      const readers = async (txId: string) => {
+        const step = await store.provenance({ channel, txId }, 'readers');
+        return [step?.links[0]?.hasMore, step?.links[0]?.possibleReader, ...(step?.limits ?? [])];
+      };
+      expect(await readers('first')).toEqual([false, undefined]);
+      expect(await readers('second')).toEqual([true, 'below', 'unlisted_reads']);
+      expect([await readers('third'), await gapsOf(store)]).toEqual([[false, undefined], []]);
+
+      await store.append(
+        block(3, [
+          { ...many('writer', 'a'), code: MVCC },
+          { ...readsMany('loser', 'a', MVCC), msp: 'Org2MSP' },
+        ]),
+      );
+      await refreshAll(store);
+      expect(await readers('third')).toEqual([true, 'loser', 'unlisted_reads']);
+      expect(await gapsOf(store)).toEqual([{ kind: 'attempts', count: 2, txId: 'loser', after: null, before: null }]);
+      expect(await store.keyState(K)).toMatchObject({ version: { txId: 'third' }, gaps: [] });
+      expect((await store.keyHistory({ ...K, key: 'a150' })).gaps).toEqual([]);
+      expect(JSON.stringify(await gapsOf(store, ORG1))).not.toContain('loser');
     });
 
     it('counts a write in a block without validation codes as a version only once its code is known', async () => {

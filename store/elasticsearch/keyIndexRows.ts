@@ -12,12 +12,13 @@ import {
 import { END } from '../core/keys/keyUsers.ts';
 import { readCheckpoints } from './checkpoints.ts';
 import { anyOf, not } from './clause.ts';
-import type { Cluster } from './cluster.ts';
+import type { Cluster, SearchAnswer } from './cluster.ts';
 import { clauseOf, RUNTIME_FIELDS } from './conditionClauses.ts';
 import type { SummaryDocument } from './documents.ts';
 import { INDEXED, keyTerm, nameOfTerm, namespaceTerm, WRITE } from './keyTerms.ts';
 import type { Parts } from './parts.ts';
 import { unwrap } from './recordDocument.ts';
+import { gathering } from './searchTogether.ts';
 import { SHOWN, toSummary } from './validity.ts';
 
 type Shown = Pick<SummaryDocument, (typeof SHOWN)[number]>;
@@ -33,14 +34,15 @@ const COMPLETE = new WeakSet<Cluster>();
 
 export function keyIndexRows(parts: Parts): KeyIndexRows {
   const { cluster } = parts;
+  const searchSummaries = summarySearch(cluster);
   const summaries = async (filter: readonly object[], body: object) =>
-    (await searchSummaries(cluster, filter, { _source: SHOWN, ...body })).hits.map(({ source }) =>
+    (await searchSummaries(filter, { _source: SHOWN, ...body })).hits.map(({ source }) =>
       toSummary(source, parts.now()),
     );
   return {
     async areKeysIndexed() {
       if (!COMPLETE.has(cluster)) {
-        const { hits } = await searchSummaries(cluster, [not({ term: { keyUses: INDEXED } })], {
+        const { hits } = await searchSummaries([not({ term: { keyUses: INDEXED } })], {
           size: 1,
           _source: false,
         });
@@ -61,11 +63,11 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
       }),
 
     async countKeyUsers(key, role, limit) {
-      const { total } = await searchSummaries(cluster, [...usersOf(key, role), IN_BLOCK], { track_total_hits: limit });
+      const { total } = await searchSummaries([...usersOf(key, role), IN_BLOCK], { track_total_hits: limit });
       return Math.min(total, limit);
     },
 
-    keyNames: async (query) => keyNames(cluster, query),
+    keyNames: async (query) => keyNames(searchSummaries, query),
 
     summaries: async (keys, shown) => summaries([clauseOf(among(keys)), clauseOf(shown)], { size: keys.length }),
 
@@ -92,7 +94,7 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
     async collectedBlocks(channel, first, last) {
       const inRange = (field: string) => ({ range: { [field]: { gte: first, lte: last } } });
       const filter = [{ term: { channel } }, anyOf([inRange('opens'), inRange('reopens')])];
-      const { aggregations } = await searchSummaries(cluster, filter, {
+      const { aggregations } = await searchSummaries(filter, {
         aggs: {
           once: { filter: inRange('opens'), aggs: { blocks: { stats: { field: 'opens' } } } },
           again: { terms: { field: 'reopens', size: 10_000 } },
@@ -121,16 +123,21 @@ const usersOf = (key: ShownKey, role: KeyRole) => [
   clauseOf(usersCondition(key, role)),
 ];
 
-async function searchSummaries(cluster: Cluster, filter: readonly object[], body: object) {
-  await cluster.show(cluster.names.traces);
-  const query = { bool: { filter: [SETTLED, ...filter] } };
-  return cluster.search<Shown>(cluster.names.traces, {
-    size: 0,
-    track_total_hits: false,
-    query,
-    ...RUNTIME_FIELDS,
-    ...body,
-  });
+type SummarySearch = (filter: readonly object[], body: object) => Promise<SearchAnswer<Shown>>;
+
+/** The searches that a rule starts together share one request. */
+function summarySearch(cluster: Cluster): SummarySearch {
+  const { traces: index } = cluster.names;
+  const together = gathering(cluster);
+  let shown: Promise<void> | undefined;
+  return async (filter, body) => {
+    await (shown ??= cluster.show(index));
+    const query = { bool: { filter: [SETTLED, ...filter] } };
+    const [answer] = await together([
+      { index, body: { size: 0, track_total_hits: false, query, ...RUNTIME_FIELDS, ...body } },
+    ]);
+    return answer as SearchAnswer<Shown>;
+  };
 }
 
 interface KeyBucket {
@@ -142,7 +149,10 @@ interface KeyBucket {
 }
 
 /** The buckets also have the other keys of the matching transactions. */
-async function keyNames(cluster: Cluster, { channel, namespace, prefix, isWhole, after, limit, shown }: KeyNameQuery) {
+async function keyNames(
+  searchSummaries: SummarySearch,
+  { channel, namespace, prefix, isWhole, after, limit, shown }: KeyNameQuery,
+) {
   const start = WRITE + prefix + (isWhole ? SEPARATOR : '');
   const from = after === null ? start : keyTerm(after, 'applied');
   const filter = [
@@ -153,7 +163,7 @@ async function keyNames(cluster: Cluster, { channel, namespace, prefix, isWhole,
     ...(namespace === undefined ? [] : [{ term: { keyUses: namespaceTerm(namespace) } }]),
   ];
   const last = { top_hits: { size: 1, sort: [{ place: 'desc' }], _source: ['summary.block', 'summary.startedAt'] } };
-  const { aggregations } = await searchSummaries(cluster, filter, {
+  const { aggregations } = await searchSummaries(filter, {
     aggs: {
       keys: {
         composite: {

@@ -1,20 +1,28 @@
 import type { KeyName } from '#trace/keys/keyHistory.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { nameIn, scopeOf, SEPARATOR, truncatedNamespaces } from '../core/keys/indexedUses.ts';
-import type { KeyRole } from '../core/keys/keyIndexRows.ts';
+import { nameIn, scopeOf, SEPARATOR, unlistedUses } from '../core/keys/indexedUses.ts';
+import { isUnlisted, type KeyRole } from '../core/keys/keyIndexRows.ts';
 import { keyUsesOf } from '../core/keyUses.ts';
 
 // A term of the field `keyUses` is a letter for the role, the key and its scope. The terms of writes sort last, and by key.
 
 export const WRITE = 'w';
-const LETTERS = { applied: WRITE, unvalidated: WRITE, failed: 'f', read: 'r' } as const;
+const LETTERS = {
+  applied: WRITE,
+  unvalidated: WRITE,
+  failed: 'f',
+  read: 'r',
+  truncated: 't',
+  unlistedRead: 'u',
+  unlistedFailed: 'v',
+} as const;
 
 const termOf = (letter: string, channel: string, use: Omit<KeyName, 'channel'>) =>
   `${letter}${use.key}${SEPARATOR}${scopeOf(channel, use)}`.toWellFormed();
 
 export const keyTerm = (name: KeyName, role: KeyRole): string =>
-  role === 'truncated' ? `t${name.namespace}`.toWellFormed() : termOf(LETTERS[role], name.channel, name);
+  isUnlisted(role) ? `${LETTERS[role]}${name.namespace}`.toWellFormed() : termOf(LETTERS[role], name.channel, name);
 
 /** Of the transactions that write into a namespace. */
 export const namespaceTerm = (namespace: string): string => `s${namespace}`.toWellFormed();
@@ -37,8 +45,14 @@ export function keyTermsOf(records: readonly StoredRecord[], { channel, code, bl
       continue;
     }
     const uses = keyUsesOf(record);
+    const addUnlisted = (roleOf: (isWrite: boolean) => KeyRole) => {
+      for (const { namespace, isWrite } of unlistedUses(record, uses)) {
+        terms.add(keyTerm({ channel, namespace, key: '' }, roleOf(isWrite)));
+      }
+    };
     if (isFailed) {
       uses.forEach((use) => terms.add(termOf(LETTERS.failed, channel, use)));
+      addUnlisted(() => 'unlistedFailed');
     } else if ((ftl.code ?? 'VALID') === 'VALID') {
       for (const use of uses.filter(({ isWrite }) => isWrite)) {
         terms.add(termOf(WRITE, channel, use)).add(namespaceTerm(use.namespace));
@@ -46,9 +60,7 @@ export function keyTermsOf(records: readonly StoredRecord[], { channel, code, bl
       for (const use of uses.filter((one) => !one.isWrite && !terms.has(termOf(WRITE, channel, one)))) {
         terms.add(termOf(LETTERS.read, channel, use));
       }
-      for (const namespace of truncatedNamespaces(record, uses)) {
-        terms.add(keyTerm({ channel, namespace, key: '' }, 'truncated'));
-      }
+      addUnlisted((isWrite) => (isWrite ? 'truncated' : 'unlistedRead'));
     }
   }
   return [...terms];

@@ -1,6 +1,6 @@
 import { BoundedMap } from '#base/boundedMap.ts';
 import type { TraceRecord } from '#trace/record.ts';
-import { blockOpenedBy, scopeOf, truncatedNamespaces } from '../core/keys/indexedUses.ts';
+import { blockOpenedBy, scopeOf, unlistedUses } from '../core/keys/indexedUses.ts';
 import { END } from '../core/keys/keyUsers.ts';
 import { keyUsesOf, placeOf } from '../core/keyUses.ts';
 import type { Database } from './database.ts';
@@ -147,9 +147,9 @@ function entriesOf({ channel }: Transaction, record: TraceRecord): readonly Entr
     }
   }
   const entries = [...byName.values()];
-  for (const namespace of truncatedNamespaces(record, uses)) {
+  for (const { namespace, isWrite } of unlistedUses(record, uses)) {
     const scope = scopeOf(channel, { namespace });
-    entries.push({ hash: unlistedHash(namespace), key: null, scope, isWrite: true });
+    entries.push({ hash: unlistedHash(namespace), key: null, scope, isWrite });
   }
   return entries;
 }

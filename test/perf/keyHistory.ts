@@ -1,7 +1,8 @@
 /**
  * How long the page of a key with a long history takes: `node test/perf/keyHistory.ts [--versions 100000] [--url http://…]`. With the URL
- * of an Elasticsearch, that store is measured. Every tenth version has an attempt that lost to it. The baseline is a key with 10 versions in
- * the same store. The first time includes compiling and cold caches.
+ * of an Elasticsearch, that store is measured. Its indices `perf-keys-VERSIONS-*` stay, so that only the first run has to fill them. Every
+ * tenth version has an attempt that lost to it. The baseline is a key with 10 versions in the same store. The first time includes compiling
+ * and cold caches.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,7 +25,7 @@ const store =
   values.url === undefined
     ? await openSqliteStore(join(folder, 'store.db'))
     : await openElasticsearchStore(
-        new Connection(parseElasticsearchUrl(`elasticsearch:${values.url}/perf-keys-${Date.now()}`)),
+        new Connection(parseElasticsearchUrl(`elasticsearch:${values.url}/perf-keys-${values.versions}`)),
       );
 
 /** The writes are blind, which is the slower case: each stretch between two versions has to be checked for gaps. */
@@ -56,17 +57,26 @@ async function show(name: string, ask: () => Promise<unknown>): Promise<void> {
   console.log(`${name.padEnd(32)} first ${first} ms, median ${median} ms, CPU of this process ${own} ms`);
 }
 
-try {
-  for (let number = 1; number <= blocks; number += 20) {
+async function fill(): Promise<void> {
+  const start = performance.now();
+  const done = Number((await store.checkpoints('perf')).get('perf') ?? 0);
+  for (let number = done + 1; number <= blocks; number += 20) {
     const numbers = Array.from({ length: Math.min(20, blocks + 1 - number) }, (_, n) => number + n);
-    await store.append(numbers.flatMap((one) => block(one, transactionsOf(one))));
+    const records = numbers.flatMap((one) => block(one, transactionsOf(one)));
+    await store.append(records, new Map([['perf', String(numbers.at(-1))]]));
   }
   while ((await store.refresh()).remaining > 0) {}
+  console.log(`filled in ${((performance.now() - start) / 1000).toFixed(0)} s`);
+}
+
+try {
+  await fill();
   const page = (key: string, more = {}) =>
     keyHistoryPage(store, store.contents.bind(store), { channel, chaincode: 'basic', key, ...more });
   await show('page of the short key', () => page('short'));
   await show('page of the long key', () => page('long'));
   await show('page at the middle block', () => page('long', { block: blocks >> 1 }));
+  await show('page without naming the channel', () => page('long', { channel: undefined }));
   await show('list of keys', () => store.keys({}));
   const { items } = await store.traces({ limit: 1000 });
   await show('key sets of 1,000 transactions', () => store.keySets(items));

@@ -43,6 +43,14 @@ const TEXTS = defineTexts('keyGap', {
     'Several transactions, the last being {tx}, wrote the key, but their validation codes are unknown. Collect the blocks from a peer instead of an orderer.',
     '多笔交易（最后一笔为 {tx}）写入了该键，但其验证码未知。请从节点而非排序节点收集区块。',
   ],
+  attempts: [
+    'The invalid transaction {tx} used more keys than FTL records, and may be missing as a failed attempt on this one. Its block has them all.',
+    '无效交易 {tx} 使用的键多于 FTL 记录的数量，可能是对该键的一次未列出的失败尝试。其区块中有全部的键。',
+  ],
+  attemptsSeveral: [
+    'Several invalid transactions, the last being {tx}, used more keys than FTL records, and may be missing as failed attempts on this one. Their blocks have them all.',
+    '多笔无效交易（最后一笔为 {tx}）使用的键多于 FTL 记录的数量，可能是对该键的未列出的失败尝试。其区块中有全部的键。',
+  ],
   hidden: [
     'Other organisations may have changed the key here. Your account does not see their keys.',
     '其他组织可能在此期间修改过该键。您的账户看不到它们的键。',
@@ -69,6 +77,7 @@ export function gapText(gap: KeyGap): Text {
       return TEXTS.retention({ last, time: `${time.slice(0, 16).replace('T', ' ')} UTC` });
     case 'truncated':
     case 'unvalidated':
+    case 'attempts':
       return TEXTS[count === 1 ? kind : (`${kind}Several` as const)]({ tx });
     default:
       return TEXTS[kind]();

@@ -49,10 +49,19 @@ export const KeyEntry = KeyTransaction.extend({
 });
 export type KeyEntry = z.infer<typeof KeyEntry>;
 
-export const GAP_KINDS = ['version', 'blocks', 'retention', 'truncated', 'unvalidated', 'hidden', 'indexing'] as const;
+export const GAP_KINDS = [
+  'version',
+  'blocks',
+  'retention',
+  'truncated',
+  'unvalidated',
+  'hidden',
+  'indexing',
+  'attempts',
+] as const;
 
 /**
- * Where versions are or may be missing.
+ * Where versions or failed attempts are or may be missing.
  *
  * - `version`: a transaction (`txId`) read a state that the history lacks. It is the only kind that proves a missing version.
  * - `blocks`: `count` of the blocks from `firstBlock` to `lastBlock` were not collected.
@@ -61,6 +70,8 @@ export const GAP_KINDS = ['version', 'blocks', 'retention', 'truncated', 'unvali
  * - `unvalidated`: `count` transactions, the last being `txId`, wrote the key, but it is unknown whether they are valid.
  * - `hidden`: the account does not see what other organisations wrote.
  * - `indexing`: a write waits for its summary, or the keys of a store of an earlier release are not indexed yet.
+ * - `attempts`: `count` invalid transactions, the last being `txId`, used more keys than their records list, and may be missing as failed
+ *   attempts. It concerns the whole history and no version, so `after` and `before` are null.
  *
  * Counts of transactions stop at 100.
  */
@@ -103,6 +114,14 @@ export interface KeyState {
   readonly version: KeyEntry | null;
   /** The gaps after it. Without any, it is certain to be the key's state. */
   readonly gaps: readonly KeyGap[];
+}
+
+/** The state that a page of a history shows. Its version is null if the page has no write or deletion. */
+export function stateIn({ items, gaps }: KeyHistory): KeyState {
+  const version = items.find(({ outcome, action }) => outcome === 'applied' && action !== 'policy') ?? null;
+  const isLater = ({ after }: KeyGap) =>
+    version === null || (after !== null && (after.block - version.block || after.index - version.index) >= 0);
+  return { version, gaps: gaps.filter((gap) => gap.kind !== 'attempts' && isLater(gap)) };
 }
 
 /** Counts stop here. */

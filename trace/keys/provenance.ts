@@ -13,10 +13,12 @@ export const ProvenanceLink = KeyName.omit({ channel: true }).extend({
   transactions: z.array(KeyTransaction),
   /** There may be more readers than these. */
   hasMore: z.boolean(),
+  /** The ID of a later transaction that read more keys than its record lists, and may have read this version. */
+  possibleReader: z.string().optional(),
 });
 export type ProvenanceLink = z.infer<typeof ProvenanceLink>;
 
-export const PROVENANCE_LIMITS = ['truncated', 'ranges', 'not_applied', 'hidden'] as const;
+export const PROVENANCE_LIMITS = ['truncated', 'ranges', 'not_applied', 'hidden', 'unlisted_reads'] as const;
 
 /** One step from a transaction. */
 export const Provenance = z.object({
@@ -28,7 +30,7 @@ export const Provenance = z.object({
   /**
    * Why links are or may be missing. `truncated`: it used more keys than are listed. `ranges`: it made range queries, whose results are not
    * recorded. `not_applied`: it is not known to be valid, so nobody is said to have read its writes. `hidden`: the account does not see
-   * the keys of other organisations' transactions.
+   * the keys of other organisations' transactions. `unlisted_reads`: a link has a `possibleReader`.
    */
   limits: z.array(z.enum(PROVENANCE_LIMITS)),
 });

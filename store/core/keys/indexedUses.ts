@@ -17,19 +17,27 @@ export function nameIn(scope: string, key: string): KeyName {
   return { channel, namespace, ...(collection !== '' && { collection }), key };
 }
 
-/** The namespaces into which a transaction may have written keys that are not among its `uses`. */
-export function truncatedNamespaces({ ftl: { rw_sets: sets = [] } }: TraceRecord, uses: readonly KeyUse[]): string[] {
+/** The namespaces in which a transaction may have read or written keys that are not among its `uses`. */
+export function unlistedUses(
+  { ftl: { rw_sets: sets = [] } }: TraceRecord,
+  uses: readonly KeyUse[],
+): Pick<KeyUse, 'namespace' | 'isWrite'>[] {
   return uses.length < MAX_LISTED
     ? []
-    : sets.filter((set) => uses.length >= MOST_USES || hasFullList(set)).map(({ namespace }) => namespace);
+    : sets.flatMap((set) =>
+        (['writes', 'reads'] as const)
+          .filter((list) => uses.length >= MOST_USES || hasFullList(set, list))
+          .map((list) => ({ namespace: set.namespace, isWrite: list === 'writes' })),
+      );
 }
 
 const isFull = (list: unknown) => listOf(list).length >= MAX_LISTED;
 
-function hasFullList(set: ReadWriteSummary): boolean {
+function hasFullList(set: ReadWriteSummary, list: 'reads' | 'writes'): boolean {
+  const lists = [set[list], set['collections'], list === 'writes' && set['metadata_writes']];
   return (
-    (set.truncated === true && [set.writes, set['metadata_writes'], set['collections']].some(isFull)) ||
-    listOf(set['collections']).some(({ truncated, writes }) => truncated === true && isFull(writes))
+    (set.truncated === true && lists.some(isFull)) ||
+    listOf(set['collections']).some((collection) => collection['truncated'] === true && isFull(collection[list]))
   );
 }
 

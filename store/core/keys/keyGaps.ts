@@ -1,9 +1,9 @@
 import type { KeyGap, KeyName } from '#trace/keys/keyHistory.ts';
-import { bytesOf, POSITIONS } from '../keyUses.ts';
+import { POSITIONS } from '../keyUses.ts';
 import { load, type Task, together } from '../task.ts';
-import { MAX_LISTED } from './indexedUses.ts';
 import type { Between, KeyIndexRows, ShownKey } from './keyIndexRows.ts';
 import { type KeyUser, keyUsers, placeOfVersion, positionOf, versionOf } from './keyUsers.ts';
+import { MAX_EXAMINED, mayHaveUnlistedWrite } from './unlistedKeys.ts';
 
 /** The part of a history from a known version, or the beginning, to the next version or to the end of what was asked. */
 export interface Stretch {
@@ -17,7 +17,6 @@ export interface Stretch {
 type Found = Omit<KeyGap, 'after' | 'before'>;
 type Probe = (range: Between) => Task<Found[]>;
 
-const MAX_COUNTED = 100;
 /** Stretches that are examined at the same time. */
 const AT_ONCE = 20;
 
@@ -99,12 +98,15 @@ function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: bool
       return !key.isLimited && (yield* load(rows.hasWaitingWrite(key.name, range))) ? [{ kind: 'indexing' }] : [];
     },
     function* ({ after, before }) {
-      const users = yield* keyUsers(rows, key, 'truncated', { after, before, limit: MAX_COUNTED });
+      const users = yield* keyUsers(rows, key, 'truncated', { after, before, limit: MAX_EXAMINED });
       // Those beyond the limit were not examined.
-      return counted('truncated', users.length < MAX_COUNTED ? users.filter((user) => mayHide(user, key.name)) : users);
+      return counted(
+        'truncated',
+        users.length < MAX_EXAMINED ? users.filter((user) => mayHide(user, key.name)) : users,
+      );
     },
     function* ({ after, before }) {
-      return counted('unvalidated', yield* keyUsers(rows, key, 'unvalidated', { after, before, limit: MAX_COUNTED }));
+      return counted('unvalidated', yield* keyUsers(rows, key, 'unvalidated', { after, before, limit: MAX_EXAMINED }));
     },
   ];
 }
@@ -135,12 +137,6 @@ function* missingBlocks(rows: KeyIndexRows, channel: string, { after, before }: 
   return time === null ? gaps : [...gaps.slice(0, -1), { ...oldest!, kind: 'retention', time }];
 }
 
-/** Peers sort the writes by key, so a full list lacks only keys after its last one. */
-function mayHide({ set, action }: KeyUser, { namespace, collection, key }: KeyName): boolean {
-  const writes = set.writes.filter((one) => one.namespace === namespace && one.collection === collection);
-  const values = writes.filter((one) => one.action !== 'policy').map((one) => bytesOf(one.key));
-  const isSorted = values.every((one, n) => n === 0 || Buffer.compare(values[n - 1]!, one) < 0);
-  const isBeyond = values.length >= MAX_LISTED && (!isSorted || Buffer.compare(bytesOf(key), values.at(-1)!) > 0);
-  // A transaction that lists the key lies inside a stretch only if it had too many keys to index them all.
-  return action !== 'read' || isBeyond || writes.length - values.length >= MAX_LISTED;
-}
+/** A transaction that lists the key lies inside a stretch only if it had too many keys to index them all. */
+const mayHide = ({ set, action }: KeyUser, name: KeyName): boolean =>
+  action !== 'read' || mayHaveUnlistedWrite(set, name);

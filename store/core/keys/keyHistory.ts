@@ -1,4 +1,4 @@
-import type { KeyEntry, KeyHistory, KeyHistoryQuery, KeyName } from '#trace/keys/keyHistory.ts';
+import type { KeyEntry, KeyGap, KeyHistory, KeyHistoryQuery, KeyName } from '#trace/keys/keyHistory.ts';
 import { all, ALWAYS, type Condition } from '#trace/search/condition.ts';
 import { shownBy, shownWhole, type View } from '#trace/search/view.ts';
 import { foreignCursor, readCursor, writeCursor } from '../cursor.ts';
@@ -9,6 +9,7 @@ import { load, type Task, together } from '../task.ts';
 import { gapsOf, type Stretch } from './keyGaps.ts';
 import type { ShownKey } from './keyIndexRows.ts';
 import { END, inOrder, type KeyUser, keyUsers, placeAt, placeOfVersion, versionOf, Versions } from './keyUsers.ts';
+import { unlistedAttempts } from './unlistedKeys.ts';
 
 /** Selects the transactions whose keys a view shows. */
 export const withKeysShown = (view: View | undefined): Condition =>
@@ -33,24 +34,25 @@ export function* keyHistory(rows: Rows, query: KeyHistoryQuery, view?: View): Ta
   const before = asked ?? placeAt({ block: highest.number + 1, index: 0 });
   const range = { after: 0, before, limit: limit + 1 };
   const versions = new Versions(rows, key, limit + 1);
-  const lists = yield* together([
-    ...(only === 'failed' ? [] : [versions.batchBefore(before)]),
-    ...(only === 'versions' ? [] : [keyUsers(rows, key, 'failed', range)]),
-    ...(only === undefined ? [keyUsers(rows, key, 'unvalidated', range)] : []),
-  ]);
-  const found = inOrder(lists.flat(), 'desc');
+  const isFirst = cursor === undefined;
+  // All at once, because each step is a round trip to Elasticsearch.
+  const [applied, failed, unvalidated, lastReader, nextVersion, attemptGaps] = (yield* together<readonly unknown[]>([
+    only === 'failed' ? none() : versions.batchBefore(before),
+    only === 'versions' ? none() : keyUsers(rows, key, 'failed', range),
+    only === undefined ? keyUsers(rows, key, 'unvalidated', range) : none(),
+    isFirst ? keyUsers(rows, key, 'read', { ...range, limit: 1 }) : none(),
+    isFirst ? keyUsers(rows, key, 'applied', { after: before - 1, before: END, order: 'asc', limit: 1 }) : none(),
+    isFirst && only !== 'versions' ? unlistedAttempts(rows, key, before) : none(),
+  ])) as [KeyUser[], KeyUser[], KeyUser[], KeyUser[], KeyUser[], KeyGap[]];
+  const found = inOrder([...applied, ...failed, ...unvalidated], 'desc');
   const page = found.slice(0, limit);
 
   const stretches: Stretch[] = [];
   const readers = [...page];
-  if (cursor === undefined) {
+  if (isFirst) {
     const earlier = yield* versions.before(before);
     stretches.push({ earlier, later: null, end: before });
-    const witnesses = yield* together([
-      keyUsers(rows, key, 'read', { after: earlier?.place ?? 0, before, limit: 1 }),
-      keyUsers(rows, key, 'applied', { after: before - 1, before: END, order: 'asc', limit: 1 }),
-    ]);
-    readers.push(...witnesses.flat());
+    readers.push(...lastReader.filter(({ place }) => place > (earlier?.place ?? 0)), ...nextVersion);
   }
   const earlierOf: { readonly version: KeyUser | null; readonly value: KeyUser | null }[] = [];
   for (const user of page) {
@@ -65,9 +67,11 @@ export function* keyHistory(rows: Rows, query: KeyHistoryQuery, view?: View): Ta
   return {
     items: page.map((user, n) => entryOf(user, earlierOf[n]!, afterGap.has(user))),
     next: found.length > limit ? writeCursor(['key', page.at(-1)!.place]) : null,
-    gaps: gaps.flat(),
+    gaps: gaps.toSpliced(1, 0, attemptGaps).flat(),
   };
 }
+
+const none = (): Task<readonly never[]> => load([]);
 
 function entryOf(
   user: KeyUser,

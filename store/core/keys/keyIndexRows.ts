@@ -5,8 +5,8 @@ import type { TraceSummary } from '#trace/trace.ts';
 import type { Loaded } from '../task.ts';
 
 /**
- * How a transaction in a block used a key, with the condition on its summary. `read`: without writing it. `truncated`: it may have written
- * any key of the namespace.
+ * How a transaction in a block used a key, with the condition on its summary. `read`: without writing it. The last three stand for any key
+ * of the namespace that its record does not list. `truncated`: it may have written it. `unlistedRead`: read it. `unlistedFailed`: either.
  */
 export const KEY_ROLES = {
   applied: has('code', 'is', ['VALID']),
@@ -14,8 +14,13 @@ export const KEY_ROLES = {
   failed: not(has('code', 'is', ['VALID', 'NONE'])),
   read: has('code', 'is', ['VALID', 'NONE']),
   truncated: has('code', 'is', ['VALID', 'NONE']),
+  unlistedRead: has('code', 'is', ['VALID', 'NONE']),
+  unlistedFailed: not(has('code', 'is', ['VALID', 'NONE'])),
 } as const;
 export type KeyRole = keyof typeof KEY_ROLES;
+
+export const isUnlisted = (role: KeyRole): boolean =>
+  role === 'truncated' || role === 'unlistedRead' || role === 'unlistedFailed';
 
 /** A key, and the transactions that the user may see with their keys. `shown` tests only attributes of shapes. */
 export interface ShownKey {

@@ -1,6 +1,7 @@
-import { type KeyGap, type KeyName, type ListedKey, MAX_KEY_COUNT } from '#trace/keys/keyHistory.ts';
+import { type KeyGap, type KeyName, type ListedKey, MAX_KEY_COUNT, stateIn } from '#trace/keys/keyHistory.ts';
 import type { KeyReader } from '#trace/keys/keyReader.ts';
 import { MAX_KEY_SETS } from '#trace/keys/keySet.ts';
+import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import { foreignCursor, readCursor, writeCursor } from '../cursor.ts';
 import { normalId } from '../normalId.ts';
 import { pageLimit } from '../pages.ts';
@@ -9,8 +10,8 @@ import { invalidQuery } from '../searchQuery.ts';
 import { load, PAUSE } from '../task.ts';
 import { nameIn, scopeOf } from './indexedUses.ts';
 import { keyHistory, shownKey, withKeysShown } from './keyHistory.ts';
-import { loadKeySets, traceName } from './keySets.ts';
-import { placeAt, transactionOf } from './keyUsers.ts';
+import { loadKeySets } from './keySets.ts';
+import { transactionOf } from './keyUsers.ts';
 import { provenance } from './provenance.ts';
 
 export const KEY_RULES: Rules<KeyReader> = {
@@ -27,9 +28,9 @@ export const KEY_RULES: Rules<KeyReader> = {
     }
     // With its position, because another organisation may have submitted a transaction with the same ID.
     const summaries = yield* load(rows.summaries(asked, withKeysShown(view)));
-    const positions = new Map(summaries.map((one) => [traceName(one.channel, one.txId), transactionOf(one)]));
+    const positions = new Map(summaries.map((one) => [nameOfTrace(one), transactionOf(one)]));
     const shown = asked.flatMap((key) => {
-      const at = positions.get(traceName(key.channel, key.txId));
+      const at = positions.get(nameOfTrace(key));
       return at ? [{ ...key, at }] : [];
     });
     return (yield* loadKeySets(rows, shown)).filter((set) => set !== null);
@@ -58,8 +59,8 @@ export const KEY_RULES: Rules<KeyReader> = {
     for (let cursor: string | undefined; ; ) {
       const limit = cursor === undefined ? 1 : 100;
       const page = yield* keyHistory(rows, { ...name, before, only: 'versions', limit, cursor }, view);
-      const version = page.items.find(({ action }) => action !== 'policy') ?? null;
-      gaps.push(...page.gaps.filter(({ after }) => version === null || (after && placeAt(after) >= placeAt(version))));
+      const { version, gaps: later } = stateIn(page);
+      gaps.push(...later);
       if (version !== null || page.next === null) {
         return { version, gaps };
       }

@@ -1,12 +1,11 @@
 import type { Position } from '#trace/keys/keyHistory.ts';
 import { isSameKey, type KeyChange, type KeyRead, type KeySet, type RangeQuery } from '#trace/keys/keySet.ts';
 import type { FtlFields, ReadConflict } from '#trace/record.ts';
+import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import { DEFINITIONS, listOf } from '../keyUses.ts';
 import { load, type Task } from '../task.ts';
 import type { KeyIndexRows } from './keyIndexRows.ts';
-
-export const traceName = (channel: string | undefined, txId: string | undefined): string => `${channel}\0${txId}`;
 
 /** A transaction, with its position if its summary has decided that. */
 type Asked = TraceKey & { readonly at?: Position };
@@ -16,10 +15,10 @@ export function* loadKeySets(rows: KeyIndexRows, asked: readonly Asked[]): Task<
   const records = asked.length === 0 ? [] : yield* load(rows.keyRecords(asked));
   const byName = Map.groupBy(
     records.map(({ ftl }) => ftl).filter(({ block, tx_index: index }) => block !== undefined && index !== undefined),
-    (ftl) => traceName(ftl.channel, ftl.tx_id),
+    ({ channel = '', tx_id: txId = '' }) => nameOfTrace({ channel, txId }),
   );
   return asked.map(({ channel, txId, at }) => {
-    const [best, ...others] = (byName.get(traceName(channel, txId)) ?? [])
+    const [best, ...others] = (byName.get(nameOfTrace({ channel, txId })) ?? [])
       .filter((ftl) => at === undefined || (ftl.block?.number === at.block && ftl.tx_index === at.index))
       .toSorted(byPreference);
     const conflict = best?.conflict ?? others.find((ftl) => ftl.conflict !== undefined)?.conflict;

@@ -4,7 +4,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 import { compareTerms } from '../order.ts';
 import { placeOf, POSITIONS } from '../keyUses.ts';
 import { load, type Task } from '../task.ts';
-import type { Between, KeyIndexRows, KeyRole, ShownKey } from './keyIndexRows.ts';
+import { type Between, isUnlisted, type KeyIndexRows, type KeyRole, type ShownKey } from './keyIndexRows.ts';
 import { loadKeySets } from './keySets.ts';
 
 /** Higher than the place of any transaction in the index of keys, which has 2^34 blocks. */
@@ -71,7 +71,7 @@ export function* keyUsers(
       const action = set?.writes.find((one) => isSameKey(one, name))?.action ?? 'read';
       const fits = action === 'read' ? read !== undefined && (role === 'read' || role === 'failed') : role !== 'read';
       const place = placeAt(transaction);
-      if (set && (fits || role === 'truncated') && place > between.after && place < between.before) {
+      if (set && (fits || isUnlisted(role)) && place > between.after && place < between.before) {
         users.set(transaction.txId, { transaction, place, set, action, ...(read && { read: read.version }) });
       }
     }

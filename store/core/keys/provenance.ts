@@ -8,7 +8,8 @@ import { load, PAUSE, type Task, together } from '../task.ts';
 import { hidesKeys, shownKey, withKeysShown } from './keyHistory.ts';
 import type { KeyIndexRows, ShownKey } from './keyIndexRows.ts';
 import { loadKeySets } from './keySets.ts';
-import { END, inOrder, keyUsers, placeAt, placeOfVersion, transactionOf, versionOf } from './keyUsers.ts';
+import { END, inOrder, type KeyUser, keyUsers, placeAt, placeOfVersion, transactionOf, versionOf } from './keyUsers.ts';
+import { MAX_EXAMINED, mayHaveUnlistedRead } from './unlistedKeys.ts';
 
 const MAX_LINKS = 100;
 /** For each key. */
@@ -16,7 +17,7 @@ const MAX_READERS = 20;
 /** Keys that are looked up at the same time. */
 const AT_ONCE = 10;
 
-type OtherEnd = Pick<ProvenanceLink, 'transactions' | 'hasMore'>;
+type OtherEnd = Pick<ProvenanceLink, 'transactions' | 'hasMore' | 'possibleReader'>;
 
 export function* provenance(
   rows: KeyIndexRows,
@@ -37,13 +38,22 @@ export function* provenance(
   const used: readonly (KeyInChannel & { readonly version: string | null })[] = isSources
     ? set.reads
     : written.map(({ action: _action, ...name }) => Object.assign(name, { version: versionOf(transaction) }));
+  const unlisted = new Map<string, readonly KeyUser[][]>();
+  for (const namespace of new Set(isSources ? [] : written.map((one) => one.namespace))) {
+    const key = shownKey({ channel, namespace, key: '' }, view);
+    const range = { after: placeAt(transaction), before: END, order: 'asc', limit: MAX_EXAMINED } as const;
+    const roles = ['unlistedRead', 'unlistedFailed'] as const;
+    unlisted.set(namespace, yield* together(roles.map((role) => keyUsers(rows, key, role, range))));
+  }
   const links: ProvenanceLink[] = [];
   for (let at = 0; at < Math.min(used.length, MAX_LINKS); at += AT_ONCE) {
     const some = used.slice(at, at + AT_ONCE);
     const ends = yield* together(
       some.map((one) => {
         const key = shownKey({ ...one, channel }, view);
-        return isSources ? writerOf(rows, key, one.version) : readersOf(rows, key, transaction);
+        return isSources
+          ? writerOf(rows, key, one.version)
+          : readersOf(rows, key, transaction, unlisted.get(one.namespace) ?? []);
       }),
     );
     links.push(...some.map((one, n) => Object.assign({}, one, ends[n]!)));
@@ -54,6 +64,7 @@ export function* provenance(
     isSources && set.ranges.length > 0 && ('ranges' as const),
     !isSources && !isApplied && ('not_applied' as const),
     hidesKeys(view) && ('hidden' as const),
+    links.some(({ possibleReader }) => possibleReader !== undefined) && ('unlisted_reads' as const),
   ].filter((limit) => limit !== false);
   return { channel, transaction, direction, links, limits };
 }
@@ -70,8 +81,16 @@ function* writerOf(rows: KeyIndexRows, key: ShownKey, version: string | null): T
   return { transactions: [], hasMore: false };
 }
 
-/** Valid readers precede the next version or write it. Invalid ones may come later, which is why they failed. */
-function* readersOf(rows: KeyIndexRows, key: ShownKey, writer: KeyTransaction): Task<OtherEnd> {
+/**
+ * Valid readers precede the next version or write it. Invalid ones may come later, which is why they failed.
+ * @param unlisted the first valid and the first invalid transactions after the writer whose records lack keys of the namespace
+ */
+function* readersOf(
+  rows: KeyIndexRows,
+  key: ShownKey,
+  writer: KeyTransaction,
+  unlisted: readonly KeyUser[][],
+): Task<OtherEnd> {
   const version = versionOf(writer);
   const range = { after: placeAt(writer), before: END, order: 'asc', limit: MAX_READERS + 1 } as const;
   const next = yield* keyUsers(rows, key, 'applied', { ...range, limit: 1 });
@@ -84,8 +103,13 @@ function* readersOf(rows: KeyIndexRows, key: ShownKey, writer: KeyTransaction): 
   // The next writer comes first, so that it is never cut off.
   const readers = [...next, ...lists.flat()].filter(({ read }) => read === version);
   const isCut = lists.some((list) => list.length > MAX_READERS && list.at(-1)?.read === version);
+  const [valid = [], failed = []] = unlisted;
+  const mayHaveRead = ({ set }: KeyUser, n: number) => n === MAX_EXAMINED - 1 || mayHaveUnlistedRead(set, key.name);
+  const possible =
+    valid.find((user, n) => user.place <= untilNext.before && mayHaveRead(user, n)) ?? failed.find(mayHaveRead);
   return {
     transactions: inOrder(readers.slice(0, MAX_READERS), 'asc').map(({ transaction }) => transaction),
-    hasMore: isCut || readers.length > MAX_READERS,
+    hasMore: isCut || readers.length > MAX_READERS || possible !== undefined,
+    ...(possible && { possibleReader: possible.transaction.txId }),
   };
 }

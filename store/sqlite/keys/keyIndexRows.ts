@@ -5,6 +5,7 @@ import type { TraceKey } from '#trace/search/traceQuery.ts';
 import { nameIn, scopeOf, SEPARATOR } from '../../core/keys/indexedUses.ts';
 import {
   type Between,
+  isUnlisted,
   type KeyIndexRows,
   type KeyNameQuery,
   type KeyRole,
@@ -76,16 +77,17 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
 /** `FROM` and `WHERE` for the summaries of a key's users. A row for a copy of the transaction in another block does not count. */
 function usersSql(parts: Parts, key: ShownKey, role: KeyRole, { after, before }: Between, join = ''): Sql {
   const { channel, namespace } = key.name;
-  const isUnlisted = role === 'truncated';
   const band = BANDS[role];
   const shapes = parts.shapeSets.select(usersCondition(key, role));
-  const scopes = hasKeyTables(parts.db) ? [scopeBits(scopeOf(channel, isUnlisted ? { namespace } : key.name))] : [];
+  const scopes = hasKeyTables(parts.db)
+    ? [scopeBits(scopeOf(channel, isUnlisted(role) ? { namespace } : key.name))]
+    : [];
   return {
     sql: `FROM key_use CROSS JOIN summary ON summary.tx = key_use.tx ${join}
       WHERE hash = ? AND place > ? AND place < ? ${scopes.length === 0 ? '' : 'AND ~scope & ? = 0'}
         AND summary.block = (place - (${band})) / ${POSITIONS} AND +shape IN (${shapes.sql})`,
     values: [
-      isUnlisted ? unlistedHash(namespace) : textHash(key.name.key),
+      isUnlisted(role) ? unlistedHash(namespace) : textHash(key.name.key),
       band + after,
       band + before,
       ...scopes,

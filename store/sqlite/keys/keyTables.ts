@@ -23,7 +23,15 @@ export const hasKeyTables = (db: Database): boolean =>
  * `key_use.place` is the sum of one of these and the transaction's place, so each role of a key is one range of rows. A record without a
  * validation code has a row for each role that it can turn out to have. Its summary decides.
  */
-export const BANDS = { applied: 0, truncated: 0, failed: -END, read: -2 * END, unvalidated: -3 * END } as const;
+export const BANDS = {
+  applied: 0,
+  truncated: 0,
+  failed: -END,
+  read: -2 * END,
+  unvalidated: -3 * END,
+  unlistedFailed: -END,
+  unlistedRead: -2 * END,
+} as const;
 
 /** Ten of 31 bits, as in a Bloom filter, because one row stands for all scopes in which a transaction used keys of the same text. */
 export function scopeBits(scope: string): number {

@@ -15,6 +15,8 @@ export interface LedgerTransaction {
   readonly reads?: Readonly<Record<string, string | null>>;
   /** Null deletes the key. */
   readonly writes: Readonly<Record<string, object | null>>;
+  /** Keys whose endorsement policy it sets. */
+  readonly policies?: readonly string[];
   /** Its argument, return value and event. */
   readonly word?: string;
   /** Whether its contents, or its whole block, were not collected. */
@@ -38,7 +40,7 @@ export function ledgerWithContents(transactions: readonly LedgerTransaction[], i
 }
 
 function blockOf(transaction: LedgerTransaction, number: number, ms: number): StoredRecord[] {
-  const { msp = 'Org1MSP', code = 'VALID', reads = {}, writes, word = 'argument', missing } = transaction;
+  const { msp = 'Org1MSP', code = 'VALID', reads = {}, writes, policies, word = 'argument', missing } = transaction;
   const [txId, namespace] = [txIdAt(number), 'basic'];
   const name = `User1@${msp.slice(0, 4).toLowerCase()}.example.com`;
   const written = Object.entries(writes);
@@ -76,6 +78,7 @@ function blockOf(transaction: LedgerTransaction, number: number, ms: number): St
           namespace,
           reads: Object.entries(reads).map(([key, version]) => ({ key, version })),
           writes: written.map(([key, value]) => (value === null ? { key, is_delete: true } : { key })),
+          ...(policies && { metadata_writes: policies.map((key) => ({ key })) }),
         },
       ],
     }),

@@ -119,8 +119,11 @@ function notesOf({ links, limits, direction }: Provenance): string[] {
 }
 
 /** Why a version leads to no transaction, or to no further one. */
-function endOf({ version, transactions, hasMore }: KeyVersion, direction: Direction): string | null {
+function endOf({ version, transactions, hasMore, possibleReader }: KeyVersion, direction: Direction): string | null {
   const { text } = provenanceTexts;
+  if (possibleReader !== undefined) {
+    return text('possibleReader', { id: possibleReader.slice(0, 8) });
+  }
   if (hasMore) {
     return text('moreReaders');
   }

@@ -1,19 +1,23 @@
 import { fieldChanges } from '../../../../trace/contents/difference.ts';
+import { wasAbsent } from '../../../../trace/keys/wasAbsent.ts';
 import type { KeyHistory } from '../../shared/api/types.ts';
 
 export type Entry = KeyHistory['items'][number];
 export type Gap = KeyHistory['gaps'][number];
 
 /** What a transaction did with the key, or tried to. It created the key only if it is certain that there was none. */
-export function deedOf({ outcome, action, previous, followsPrevious, read }: Entry) {
+export function deedOf(entry: Entry) {
+  const { outcome, action } = entry;
   if (action === 'read') {
     return 'onlyRead';
   }
   if (outcome !== 'applied') {
     return `${outcome}_${action}` as const;
   }
-  const wasAbsent = read === null || (followsPrevious === true && (previous === null || previous.isDelete));
-  return action === 'write' && wasAbsent ? 'created' : (`applied_${action}` as const);
+  if (action === 'delete' || !wasAbsent(entry)) {
+    return `applied_${action}` as const;
+  }
+  return action === 'write' ? 'created' : 'ignoredPolicy';
 }
 
 /** `unknown`: versions or their values are missing here. `absent`: the key was deleted, or its value had no such field. */

@@ -57,8 +57,9 @@ export function MissingContents({ trace }: { readonly trace: Trace }) {
 function Writes({ channel, contents }: { readonly channel: string; readonly contents: Effects }) {
   const text = effectTexts.useText();
   const [isOpen, setOpen] = useState(false);
-  const { writes, privateWrites, otherChaincodes, omitted } = contents;
-  const more = isOpen ? 0 : writes.length - FOLDED_WRITES;
+  const { writes, policies = [], outcome, chaincode, privateWrites, otherChaincodes, omitted } = contents;
+  const folded = <T,>(list: readonly T[]) => (isOpen ? list : list.slice(0, FOLDED_WRITES));
+  const more = writes.length - folded(writes).length + policies.length - folded(policies).length;
   const notes = [
     privateWrites > 0 && text('privateWrites', { count: privateWrites }),
     otherChaincodes.length > 0 && text('otherChaincodes', { names: userText(otherChaincodes.join(', ')) }),
@@ -66,15 +67,23 @@ function Writes({ channel, contents }: { readonly channel: string; readonly cont
   ].filter((note) => note !== false);
   return (
     <div className="effect-writes">
-      {(more > 0 ? writes.slice(0, FOLDED_WRITES) : writes).map((write) => (
+      {folded(writes).map((write) => (
         <Write key={`${write.namespace} ${write.key}`} channel={channel} contents={contents} write={write} />
+      ))}
+      {folded(policies).map(({ namespace, key }) => (
+        <p key={`${namespace} ${key}`}>
+          {text(`${outcome}Policy`)} {namespace !== chaincode && `${userText(namespace)} / `}
+          <b>
+            <KeyLink channel={channel} namespace={namespace} name={key} />
+          </b>
+        </p>
       ))}
       {more > 0 && (
         <Button size="small" onClick={() => setOpen(true)}>
           {text('moreWrites', { count: more })}
         </Button>
       )}
-      {writes.length + notes.length === 0 && <p className="muted">{text('noWrites')}</p>}
+      {writes.length + policies.length + notes.length === 0 && <p className="muted">{text('noWrites')}</p>}
       {notes.map((note) => (
         <p key={note} className="muted">
           {note}

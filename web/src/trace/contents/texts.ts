@@ -5,7 +5,8 @@ export const effectTexts = defineTexts('effects', {
     applied: 'What it did',
     failed: 'What it would have done',
     unknown: 'What it asked for',
-    failedNote: 'The transaction is invalid, so the ledger did not change. Earlier values are those at its validation.',
+    failedNote:
+      'The transaction is invalid, so the ledger did not change. It is compared with the values that it had read.',
     unknownNote: 'No validation code was collected, so it is unknown whether the ledger changed.',
     contents: 'Contents',
 
@@ -21,6 +22,9 @@ export const effectTexts = defineTexts('effects', {
     unknownChange: 'Asked to change',
     unknownWrite: 'Asked to write',
     unknownDelete: 'Asked to delete',
+    appliedPolicy: 'Set the endorsement policy of',
+    failedPolicy: 'Would have set the endorsement policy of',
+    unknownPolicy: 'Asked to set the endorsement policy of',
 
     writtenBy: 'previous write in block {{block}}',
     not_stored: 'The earlier value is unknown: the contents of the previous write are not stored.',
@@ -46,7 +50,7 @@ export const effectTexts = defineTexts('effects', {
     applied: '交易做了什么',
     failed: '交易本来会做什么',
     unknown: '交易请求做什么',
-    failedNote: '该交易无效，因此账本没有改变。“之前”的值是其验证时账本中的值。',
+    failedNote: '该交易无效，因此账本没有改变。“之前”的值是它当时读取的值。',
     unknownNote: '未收集到验证码，因此无法确定账本是否改变。',
     contents: '交易内容',
 
@@ -62,6 +66,9 @@ export const effectTexts = defineTexts('effects', {
     unknownChange: '请求更改',
     unknownWrite: '请求写入',
     unknownDelete: '请求删除',
+    appliedPolicy: '设置了此键的背书策略：',
+    failedPolicy: '本来会设置此键的背书策略：',
+    unknownPolicy: '请求设置此键的背书策略：',
 
     writtenBy: '上一次写入在区块 {{block}}',
     not_stored: '之前的值未知：未保存上一次写入的交易内容。',

@@ -1,0 +1,49 @@
+import type { KeyGap } from '#trace/keys/keyHistory.ts';
+import { isSameKey, type KeyInChannel, type KeySet } from '#trace/keys/keySet.ts';
+import { bytesOf, MOST_USES } from '../keyUses.ts';
+import type { Task } from '../task.ts';
+import { MAX_LISTED } from './indexedUses.ts';
+import type { KeyIndexRows, ShownKey } from './keyIndexRows.ts';
+import { keyUsers } from './keyUsers.ts';
+
+// Whether a transaction may have used a key although the index does not say so, because its record lists only the first keys.
+
+/** Transactions that are examined. Further ones may have used any key. */
+export const MAX_EXAMINED = 100;
+
+const inScopeOf = <T extends KeyInChannel>(list: readonly T[], { namespace, collection }: KeyInChannel): T[] =>
+  list.filter((one) => one.namespace === namespace && one.collection === collection);
+
+/** Peers sort reads and writes by key, so a full list lacks only keys after its last one. */
+function isBeyond(list: readonly KeyInChannel[], { key }: KeyInChannel): boolean {
+  const keys = list.length < MAX_LISTED ? [] : list.map((one) => bytesOf(one.key));
+  const isSorted = keys.every((one, n) => n === 0 || Buffer.compare(keys[n - 1]!, one) < 0);
+  return keys.length > 0 && (!isSorted || Buffer.compare(bytesOf(key), keys.at(-1)!) > 0);
+}
+
+export function mayHaveUnlistedWrite(set: KeySet, name: KeyInChannel): boolean {
+  const writes = inScopeOf(set.writes, name);
+  const values = writes.filter(({ action }) => action !== 'policy');
+  return isBeyond(values, name) || writes.length - values.length >= MAX_LISTED;
+}
+
+/** The index takes `MOST_USES` of a record's keys. A write of both value and policy is two of them, and one entry of the set. */
+const isPartlyIndexed = ({ reads, writes }: KeySet): boolean => reads.length + 2 * writes.length >= MOST_USES;
+
+export const mayHaveUnlistedRead = (set: KeySet, name: KeyInChannel): boolean =>
+  set.reads.some((one) => isSameKey(one, name)) ? isPartlyIndexed(set) : isBeyond(inScopeOf(set.reads, name), name);
+
+/** The gap for failed transactions that may be missing among the attempts on a key. */
+export function* unlistedAttempts(rows: KeyIndexRows, key: ShownKey, before: number): Task<KeyGap[]> {
+  const { name } = key;
+  const users = yield* keyUsers(rows, key, 'unlistedFailed', { after: 0, before, limit: MAX_EXAMINED });
+  const possible = users.filter(
+    ({ set, action, read }) =>
+      users.length === MAX_EXAMINED ||
+      (action !== 'read' || read !== undefined
+        ? isPartlyIndexed(set)
+        : mayHaveUnlistedRead(set, name) || mayHaveUnlistedWrite(set, name)),
+  );
+  const txId = possible[0]?.transaction.txId;
+  return txId === undefined ? [] : [{ kind: 'attempts', count: possible.length, txId, after: null, before: null }];
+}
