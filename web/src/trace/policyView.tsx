@@ -6,7 +6,7 @@ import { formatDuration } from '../shared/model/time.ts';
 import { type Answer, answersOf, differenceLines, policyLines } from './model/endorsements.ts';
 import { policyLook } from './model/policy.ts';
 import { policySigners } from './model/sentences.ts';
-import { traceTexts } from './texts.ts';
+import { policyTexts } from './model/policyTexts.ts';
 
 const SYMBOLS = { met: '✔', unmet: '✘', spare: '–', open: '…' } as const;
 const TONES = { met: 'good-text', unmet: 'bad-text', spare: 'muted', open: 'muted' } as const;
@@ -19,7 +19,7 @@ interface Props {
 
 /** The endorsements against the policy, principal by principal, and what each endorser answered. */
 export function PolicyView({ trace, selected, onSelect }: Props) {
-  const text = traceTexts.useText();
+  const text = policyTexts.useText();
   const { expression, satisfied, reason, translations } = trace.policy;
   const why = serverText(reason ?? '', translations);
   const { tone, words } = policyLook(trace);
@@ -74,7 +74,7 @@ export function PolicyView({ trace, selected, onSelect }: Props) {
 }
 
 function AnswerLine({ answer, selected, onSelect }: Omit<Props, 'trace'> & { readonly answer: Answer }) {
-  const text = traceTexts.useText();
+  const text = policyTexts.useText();
   const { seq, id, name, tone, words, durationUs, isInBlock } = answer;
   const on = seq === selected;
   return (
@@ -95,7 +95,7 @@ function AnswerLine({ answer, selected, onSelect }: Omit<Props, 'trace'> & { rea
 }
 
 function Differences({ trace, count }: { readonly trace: Trace; readonly count: number }) {
-  const text = traceTexts.useText();
+  const text = policyTexts.useText();
   const lines = differenceLines(trace);
   if (lines.length === 0) {
     return count < 2 ? null : <p className="muted">{text('noDifference')}</p>;

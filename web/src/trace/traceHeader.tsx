@@ -18,6 +18,7 @@ import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { OpenedFile } from './file/openedFile.ts';
 import { policyLook } from './model/policy.ts';
 import { verdictOf } from './model/sentences.ts';
+import { sentenceTexts } from './model/sentenceTexts.ts';
 import { calledOf } from './model/terms.ts';
 import { SaveButtons } from './picture/saveButtons.tsx';
 import { traceTexts } from './texts.ts';
@@ -139,7 +140,7 @@ function placeOf({ block, state }: Trace, size: number | undefined): string {
     return text(state === 'in_progress' ? 'notInBlockYet' : state === 'unknown' ? 'notInAnyBlock' : 'notInBlock');
   }
   if (block.index === null) {
-    return text('block', { number: block.number }).trim();
+    return sentenceTexts.text('block', { number: block.number });
   }
   const place = currentLanguage() === 'zh' ? block.index + 1 : ordinal(block.index + 1);
   return size === undefined

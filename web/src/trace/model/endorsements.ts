@@ -2,10 +2,10 @@ import type { Trace } from '../../shared/api/types.ts';
 import { organisation } from '../../shared/model/names.ts';
 import { type Tone, toneOfEdge } from '../../shared/model/outcome.ts';
 import { userText } from '../../shared/model/userText.ts';
-import { traceTexts } from '../texts.ts';
+import { policyTexts } from './policyTexts.ts';
 import { namesOf } from './sentences.ts';
 
-const { text } = traceTexts;
+const { text } = policyTexts;
 
 type Part = NonNullable<Trace['policy']['parts']>[number];
 

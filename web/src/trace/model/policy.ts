@@ -1,8 +1,8 @@
 import type { Trace } from '../../shared/api/types.ts';
 import type { OutcomeTone } from '../../shared/model/outcome.ts';
-import { traceTexts } from '../texts.ts';
+import { policyTexts } from './policyTexts.ts';
 
-const { text } = traceTexts;
+const { text } = policyTexts;
 
 export interface PolicyLook {
   readonly tone: OutcomeTone;

@@ -4,10 +4,10 @@ import { displayNames, organisation } from '../../shared/model/names.ts';
 import { type OutcomeTone, outcomeOf, toneOfEdge } from '../../shared/model/outcome.ts';
 import { formatDuration, microsOf } from '../../shared/model/time.ts';
 import { userText } from '../../shared/model/userText.ts';
-import { traceTexts } from '../texts.ts';
+import { sentenceTexts } from './sentenceTexts.ts';
 import { perTrace } from './perTrace.ts';
 
-const { text } = traceTexts;
+const { text } = sentenceTexts;
 
 export interface Sentence {
   /** Number of the edge that it describes; null if there is no edge (a missing peer, a new leader). */
