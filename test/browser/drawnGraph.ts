@@ -43,8 +43,8 @@ export async function drawnGraph(page: Page): Promise<{ boxes: string[]; lines: 
   });
 }
 
-/** Clicks the box with this name. */
-export async function clickBox(page: Page, name: string): Promise<void> {
+/** The middle of the box with this name, in pixels from the corner of the canvas. */
+export async function placeOfBox(page: Page, name: string): Promise<{ x: number; y: number }> {
   const canvas = page.locator('.graph [role="img"]');
   await canvas.scrollIntoViewIfNeeded();
   const [x = 0, y = 0] = await page.evaluate((wanted) => {
@@ -56,5 +56,10 @@ export async function clickBox(page: Page, name: string): Promise<void> {
     return graph.getClientByCanvas([box.style.x, box.style.y]);
   }, name);
   const corner = (await canvas.boundingBox()) ?? { x: 0, y: 0 };
-  await canvas.click({ position: { x: x - corner.x, y: y - corner.y } });
+  return { x: x - corner.x, y: y - corner.y };
+}
+
+/** Clicks the box with this name. */
+export async function clickBox(page: Page, name: string): Promise<void> {
+  await page.locator('.graph [role="img"]').click({ position: await placeOfBox(page, name) });
 }

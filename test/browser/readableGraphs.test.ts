@@ -9,7 +9,7 @@ import { storeIn } from '#test/kit/processes/importedStore.ts';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { consortiumChannel, consortiumRecords, consortiumTxId } from '#test/kit/web/consortium.ts';
 import { launchChromium } from './chromium.ts';
-import { clickBox, drawnGraph } from './drawnGraph.ts';
+import { clickBox, drawnGraph, placeOfBox } from './drawnGraph.ts';
 import { openPage } from './watchedPage.ts';
 
 const LAPTOP = { width: 1280, height: 800 };
@@ -122,3 +122,23 @@ test.for(CASES)(
     expect(complaints).toEqual([]);
   },
 );
+
+test('a graph that is too large for the window opens in part with texts of 9 px, is dragged by a box, and "fit" shows all of it', async () => {
+  await using opened = await openPage(browser, url, { viewport: LAPTOP });
+  const { page, complaints } = opened;
+  await page.goto(`${url}/network?channel=${consortiumChannel(6)}&open=all`);
+  const hint = page.getByText('Only a part is shown');
+  await hint.waitFor();
+  expect((await drawnGraph(page)).smallestText).toBe(9);
+
+  const canvas = page.locator('.graph [role="img"]');
+  const start = await placeOfBox(page, 'orderer1');
+  await canvas.dragTo(canvas, { sourcePosition: start, targetPosition: { x: start.x - 100, y: start.y }, steps: 4 });
+  await expect.poll(async () => (await placeOfBox(page, 'orderer1')).x, { timeout: 20_000 }).toBeLessThan(start.x - 20);
+  expect(new URL(page.url()).pathname).toBe('/network');
+
+  await page.getByRole('button', { name: 'Fit to view' }).click();
+  await hint.waitFor({ state: 'detached' });
+  expect((await drawnGraph(page)).smallestText).toBeLessThan(9);
+  expect(complaints).toEqual([]);
+});

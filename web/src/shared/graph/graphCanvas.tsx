@@ -5,6 +5,7 @@ import { type CSSProperties, type ReactNode, useEffect, useEffectEvent, useMemo,
 import { loadedLater } from '../parts/loadedLater.tsx';
 import { useWidth } from '../parts/useWidth.ts';
 import { graphTexts } from './texts.ts';
+import { fit, fitReadably, MIN_READABLE_ZOOM } from './viewport.ts';
 
 const loadLibrary = async () => (await import('./graphLibrary.ts')).Graphin;
 const Graphin = loadedLater(loadLibrary);
@@ -62,7 +63,7 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-/** A static graph that fits its container, with zoom buttons. The parent defines its contents. */
+/** A static graph that fits its container as long as it stays readable, with zoom buttons. The parent defines its contents. */
 export function GraphCanvas(props: Props) {
   const { options, drawing, size, minHeight, maxHeight, label, states, data, onChoose, onHover, children } = props;
   const text = graphTexts.useText();
@@ -72,8 +73,9 @@ export function GraphCanvas(props: Props) {
   /** Number of full drawings. */
   const [ready, setReady] = useState(0);
   const [fitted, setFitted] = useState(false);
-  const zoom = Math.min(1, width / size.width);
-  const paperZoom = Math.min(1, PAPER_WIDTH / Math.max(1, size.width * zoom - PAPER_SLACK));
+  const [isPartial, setPartial] = useState(false);
+  const zoom = Math.min(1, Math.max(MIN_READABLE_ZOOM, width / size.width));
+  const paperZoom = Math.min(1, PAPER_WIDTH / Math.max(1, Math.min(width, size.width) - PAPER_SLACK));
   const height = Math.round(Math.min(maxHeight, Math.max(minHeight, size.height * zoom)));
 
   useEffect(() => {
@@ -81,7 +83,9 @@ export function GraphCanvas(props: Props) {
       return;
     }
     graph.resize(width, height);
-    void fit(graph).then(() => setFitted(true));
+    void fitReadably(graph)
+      .then(setPartial)
+      .then(() => setFitted(true));
   }, [graph, width, height]);
 
   const chosen = useEffectEvent(onChoose);
@@ -136,6 +140,11 @@ export function GraphCanvas(props: Props) {
       void graph.zoomBy(factor);
     }
   };
+  const showWhole = () => {
+    if (graph !== null) {
+      void fit(graph).then(() => setPartial(false));
+    }
+  };
   const style = {
     height: height + TOOLS_HEIGHT,
     '--paper-zoom': paperZoom,
@@ -172,6 +181,7 @@ export function GraphCanvas(props: Props) {
           />
         )}
       </div>
+      {isPartial && <p className="graph-partial">{text('partial')}</p>}
       <div className="graph-tools">
         <Button size="small" aria-label={text('zoomIn')} onClick={() => scale(1.25)}>
           +
@@ -179,7 +189,7 @@ export function GraphCanvas(props: Props) {
         <Button size="small" aria-label={text('zoomOut')} onClick={() => scale(0.8)}>
           −
         </Button>
-        <Button size="small" aria-label={text('fitToView')} onClick={() => graph !== null && void fit(graph)}>
+        <Button size="small" aria-label={text('fitToView')} onClick={showWhole}>
           {text('fit')}
         </Button>
       </div>
@@ -252,19 +262,4 @@ function changed(known: Map<string, string>, id: string, value: unknown): boolea
   }
   known.set(id, text);
   return true;
-}
-
-/** Fits the whole graph into the view, without enlarging it. */
-async function fit(graph: Graph): Promise<void> {
-  if (graph.destroyed) {
-    return;
-  }
-  await graph.fitView({ when: 'always' });
-  if (graph.destroyed || graph.getZoom() <= 1) {
-    return;
-  }
-  await graph.zoomTo(1);
-  if (!graph.destroyed) {
-    await graph.fitCenter();
-  }
 }

@@ -16,7 +16,8 @@ export const STILL = {
   zoomRange: [0.05, 2.5],
   padding: 14,
   background: 'transparent',
-  behaviors: ['drag-canvas'],
+  // Also from boxes and lines, because a large graph has little background.
+  behaviors: [{ type: 'drag-canvas', enable: true }],
 } satisfies GraphOptions;
 
 /** A node's box, with its name in the upper half and its caption in the lower half. */

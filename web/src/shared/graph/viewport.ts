@@ -1,0 +1,43 @@
+import type { Graph } from '@antv/g6';
+import { STILL } from './graphElements.ts';
+
+/** Labels are 9 px at this zoom. A graph that needs less to fit opens in part, and is dragged. */
+export const MIN_READABLE_ZOOM = 0.75;
+
+/** Fits the whole graph into the view, without enlarging it. */
+export async function fit(graph: Graph): Promise<void> {
+  if (graph.destroyed) {
+    return;
+  }
+  await graph.fitView({ when: 'always' });
+  if (graph.destroyed || graph.getZoom() <= 1) {
+    return;
+  }
+  await graph.zoomTo(1);
+  if (!graph.destroyed) {
+    await graph.fitCenter();
+  }
+}
+
+/** Fits the graph, or shows a part at a readable zoom, and then returns true. */
+export async function fitReadably(graph: Graph): Promise<boolean> {
+  await fit(graph);
+  if (graph.destroyed || graph.getZoom() >= MIN_READABLE_ZOOM) {
+    return false;
+  }
+  await graph.zoomTo(MIN_READABLE_ZOOM);
+  if (!graph.destroyed) {
+    await graph.translateBy(shiftToStart(graph));
+  }
+  return true;
+}
+
+/** Towards the box at the top left, where reading begins, but not beyond the drawing. Its corner and its middle may be empty. */
+function shiftToStart(graph: Graph): [number, number] {
+  const boxes = graph.getNodeData().map(({ id }) => graph.getViewportByCanvas(graph.getElementPosition(id)));
+  const [first = [0, 0]] = boxes.toSorted((a, b) => a[0] + a[1] - (b[0] + b[1]));
+  const corner = graph.getViewportByCanvas(graph.getCanvas().getBounds().min);
+  const along = (axis: 0 | 1) =>
+    Math.max(0, Math.min(graph.getSize()[axis] / 3 - first[axis], STILL.padding - corner[axis]));
+  return [along(0), along(1)];
+}
