@@ -1,4 +1,4 @@
-import { Checkbox } from 'antd';
+import { Checkbox, Input } from 'antd';
 import { useState } from 'react';
 import type { RegisterKind } from '../shared/api/types.ts';
 import { isoOf } from '../shared/model/time.ts';
@@ -40,12 +40,7 @@ export function SeenForm({ register: { needsName, unregistered }, onClose }: For
         />
         <label>
           {text('until')}
-          <input
-            type="datetime-local"
-            className="audit-time"
-            value={until}
-            onChange={({ target }) => setUntil(target.value)}
-          />
+          <Input type="datetime-local" value={until} onChange={({ target }) => setUntil(target.value)} />
         </label>
       </div>
       <p className="muted">{text('untilPlain')}</p>

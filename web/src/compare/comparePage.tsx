@@ -1,5 +1,5 @@
 import { queryOptions, useQueries, useQuery } from '@tanstack/react-query';
-import { Button, Skeleton } from 'antd';
+import { Button, Input, Skeleton } from 'antd';
 import { type FormEvent, useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { DAY_MS } from '../../../base/timeUnits.ts';
@@ -119,7 +119,7 @@ function AddForm({ onAdd }: { readonly onAdd: (ref: string) => void }) {
   };
   return (
     <form className="compare-add" onSubmit={submit}>
-      <input
+      <Input
         aria-label={text('add')}
         placeholder={text('addHint')}
         value={typed}

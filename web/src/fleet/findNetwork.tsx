@@ -1,3 +1,4 @@
+import { Input } from 'antd';
 import { useSearchParams } from 'react-router';
 import { userText } from '../shared/model/userText.ts';
 import { NetworkMatches, useNetworkSearch } from '../shared/fleet/elsewhere.tsx';
@@ -25,7 +26,7 @@ export function FindNetwork() {
           }}
         >
           <label htmlFor="find-network">{text('find')}</label>
-          <input
+          <Input
             key={wanted}
             id="find-network"
             type="search"

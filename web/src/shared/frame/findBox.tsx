@@ -1,3 +1,4 @@
+import { Input } from 'antd';
 import { useNavigate } from 'react-router';
 import { searchPath } from '../model/paths.ts';
 import { frameTexts } from './texts.ts';
@@ -15,7 +16,7 @@ export function FindBox() {
           void navigate(searchPath(typeof words === 'string' ? words.trim() : ''));
         }}
       >
-        <input type="search" name="q" aria-label={text('find')} placeholder={text('findHint')} autoComplete="off" />
+        <Input type="search" name="q" aria-label={text('find')} placeholder={text('findHint')} autoComplete="off" />
       </form>
     </search>
   );

@@ -38,7 +38,7 @@ export function KeyText({ name }: Pick<Props, 'name'>) {
       {[parts.objectType, ...parts.attributes].map((part, index) => (
         // oxlint-disable-next-line react/no-array-index-key -- Parts can repeat, and never move.
         <Fragment key={index}>
-          {index > 0 && ' / '}
+          {index > 0 && <span className="key-slash"> / </span>}
           <bdi className="key-part">{userText(part)}</bdi>
         </Fragment>
       ))}

@@ -1,4 +1,4 @@
-import { Button, Skeleton } from 'antd';
+import { Button, Empty, Skeleton } from 'antd';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { type ApiError, tracePath } from '../api/client.ts';
@@ -23,11 +23,13 @@ interface NoticeProps {
 export function Notice({ symbol, title, role = 'status', children }: NoticeProps) {
   return (
     <section className="notice panel" role={role}>
-      <div className="notice-symbol" aria-hidden="true">
-        {symbol}
-      </div>
-      <h2>{title}</h2>
-      {children}
+      <Empty
+        image={<span aria-hidden="true">{symbol}</span>}
+        description={<h2>{title}</h2>}
+        classNames={{ image: 'notice-symbol', footer: 'notice-body' }}
+      >
+        {children}
+      </Empty>
     </section>
   );
 }
