@@ -197,7 +197,7 @@ export const auditTexts = defineTexts('audit', {
     tooLong: '名称或备注过长。',
     lineBreak: '名称包含换行符。可能缺少引号。',
     unclosed: '引号未闭合。此行及其后的所有行均未读取。',
-    unseen: '没有已采集的节点属于这些组织。请检查拼写和大小写：{{names}}',
+    unseen: '没有已收集的节点属于这些组织。请检查拼写和大小写：{{names}}',
     alias: '此处不支持 YAML 别名。',
     kindMissing: '“{{found}}”缺少类型：identity、organization、chaincode 或 function。',
     kindUnknown: '“{{found}}”不是有效类型。请使用 identity、organization、chaincode 或 function。',

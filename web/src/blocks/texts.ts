@@ -261,7 +261,7 @@ export const blockTexts = defineTexts('blocks', {
     transactionCounts: '交易',
     committedOn: '提交情况',
     size: '大小',
-    sizeHint: '其交易的大小。采集到区块本身时才可知',
+    sizeHint: '其交易的大小。收集到区块本身时才可知',
     spread: '首末提交间隔',
     createdBy: '创建者',
     peersSoFar: '目前 {{committed}}/{{count}} 个节点',

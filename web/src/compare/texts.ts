@@ -73,7 +73,7 @@ export const compareTexts = defineTexts('compare', {
     usualRange: '{{p50}}（95% 低于 {{p95}}）',
     slow: '{{id}}：{{stages}}用时超过一天内 {{called}} 的 {{count}} 笔交易中的 95%。',
     notSlow: '{{id}}：与一天内 {{called}} 的 {{count}} 笔交易相比，没有阶段异常缓慢。',
-    notTimed: '{{id}}：没有已采集的记录表明其耗时。',
+    notTimed: '{{id}}：没有已收集的记录表明其耗时。',
     tooFew: '{{id}}：一天内 {{called}} 的交易太少，无法说明通常值（{{count}} 笔，至少需要 {{least}} 笔）。',
   },
 });

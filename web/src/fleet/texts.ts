@@ -76,7 +76,7 @@ export const networkTexts = defineTexts('networks', {
     different: '不一致：{{channels}}',
     behind_other: '{{count}} 个节点落后',
     networkFindings_other: '{{count}} 个网络问题',
-    noBlocks: '尚未采集到区块',
+    noBlocks: '尚未收集到区块',
     noTransactions: '无',
     noAlerts: '无',
     noneMonitored: '您可查看的节点未受监控',

@@ -97,7 +97,7 @@ function KeyHeader({ name, block }: { readonly name: KeyName; readonly block: nu
         {collection !== undefined && ` / ${userText(collection)}`} / <KeyText name={key} />
       </h1>
       <Link to={channelPath(channel)} className="what">
-        {userText(channel)}
+        {text('inChannel', { channel: userText(channel) })}
       </Link>
       <span className="actions key-actions">
         <Button size="small" href={paths.keyHistoryCsv({ ...keyQuery(name), block })} download>
@@ -130,6 +130,7 @@ function BlockChoice({ block, onChoose }: BlockChoiceProps) {
       <InputNumber
         id="key-block"
         name="block"
+        placeholder={text('blockHint')}
         min={0}
         precision={0}
         controls={false}

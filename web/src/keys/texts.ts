@@ -26,6 +26,7 @@ export const keyTexts = defineTexts('keys', {
     searchUses: 'Search for transactions that read it',
     otherKeys: 'Other keys of the chaincode',
 
+    inChannel: 'channel {{channel}}',
     now: 'Now:',
     afterBlock: 'After block {{block}}:',
     lastKnown: 'Last known:',
@@ -57,6 +58,7 @@ export const keyTexts = defineTexts('keys', {
     versions: 'Versions',
     failed: 'Failed attempts',
     valueAfterBlock: 'Value after block',
+    blockHint: 'number',
     backToNow: 'Back to now',
     noEntries: 'None are known.',
     older: 'Show older entries',
@@ -108,14 +110,15 @@ export const keyTexts = defineTexts('keys', {
     unvalidated: '有效性未知',
     moreKeys: '显示更多键',
     noKeys: '未找到键',
-    noKeysWhy: 'FTL 列出已采集区块中交易写入的键。仅有日志时看不到写入。查找区分大小写。',
+    noKeysWhy: 'FTL 列出已收集区块中交易写入的键。仅有日志时看不到写入。查找区分大小写。',
 
     notFound: '没有此键的历史',
     notFoundWhy:
-      'FTL 没有写入该键的记录。该键可能从未存在，也可能写在 FTL 未采集的区块中，或由写入超过 100 个键的交易写入。',
+      'FTL 没有写入该键的记录。该键可能从未存在，也可能写在 FTL 未收集的区块中，或由写入超过 100 个键的交易写入。',
     searchUses: '搜索读取过它的交易',
     otherKeys: '该链码的其他键',
 
+    inChannel: '通道 {{channel}}',
     now: '当前：',
     afterBlock: '区块 {{block}} 之后：',
     lastKnown: '最后已知：',
@@ -145,6 +148,7 @@ export const keyTexts = defineTexts('keys', {
     versions: '版本',
     failed: '失败的尝试',
     valueAfterBlock: '指定区块之后的值',
+    blockHint: '区块号',
     backToNow: '回到当前',
     noEntries: '没有已知的记录。',
     older: '显示更早的记录',

@@ -34,7 +34,7 @@ export const speedTexts = defineTexts('peerSpeed', {
     commit: '晚于首个节点提交',
     compared: '最近 {{blocks}} 个区块的中位数，自 {{from}} 起。',
     chaincodeNote: '背书用时也取决于所调用的链码函数。',
-    nothing: '未知：尚未采集到区块。',
+    nothing: '未知：尚未收集到区块。',
     none: '无',
     first: '最先',
     unknown: '未知',

@@ -142,7 +142,7 @@ export const nodesTexts = defineTexts('nodes', {
     noNewMetrics: '没有新指标：{{problem}}。',
     fromPrometheus: '来自 Prometheus',
     olderMetrics: '要查看更早的指标，请使用 --prometheus-url 启动 FTL',
-    lastHour: '由 FTL 采集，仅最近一小时',
+    lastHour: '由 FTL 收集，仅最近一小时',
     since: '；自 {{time}} 起',
   },
 });

@@ -149,7 +149,7 @@ export const overviewTexts = defineTexts('overview', {
     later: '最新的提交哈希相同。',
     commitHashOf: '提交哈希 {{hash}}…：{{nodes}}',
     blockHashOf: '区块哈希 {{hash}}…：{{nodes}}',
-    collectedBlock: '已采集的区块',
+    collectedBlock: '已收集的区块',
     behind_other: '{{peer}} 自 {{time}} 起落后 {{count}} 个区块',
     silent: '{{peer}} 的记录止于区块 {{block}}',
     peers: '节点',

@@ -2,7 +2,7 @@ import type { EdgeData, GraphOptions, NodeData } from '@antv/g6';
 import { keyLabel } from '../../../trace/keys/keyParts.ts';
 import { FONT, STILL } from '../shared/graph/graphElements.ts';
 import { shortened } from '../shared/graph/textWidth.ts';
-import { displayNames } from '../shared/model/names.ts';
+import { displayNames, shortTxId } from '../shared/model/names.ts';
 import { userText } from '../shared/model/userText.ts';
 import type { Palette } from '../shared/theme.ts';
 import type { Flow, FlowEdge, FlowNode } from './model/flow.ts';
@@ -59,7 +59,7 @@ function nodeData(node: FlowNode, [x, y]: Point, names: ReadonlyMap<string, stri
   const { text } = provenanceTexts;
   const { transaction, direction, state } = node;
   const { txId, creator, code, block } = transaction;
-  const called = userText(transaction.function ?? transaction.chaincode ?? text('unknown'));
+  const called = userText(transaction.function ?? transaction.chaincode ?? shortTxId(txId));
   const outcome = code === 'VALID' ? '' : ` · ${text(code === null ? 'validityUnknown' : 'invalid')}`;
   const colour = code === 'VALID' ? palette.text : code === null ? palette.unknown : palette.bad;
   const sign = {
@@ -133,7 +133,7 @@ function edgeData(
       stroke: palette.muted,
       lineWidth: 1.5,
       endArrow: true,
-      labelText: shortened(userText(keyLabel(links[0]?.key ?? '')), 15 - more.length) + more,
+      labelText: shortened(userText(keyLabel(links[0]?.key ?? '')), more === '' ? 14 : 9) + more,
       labelFill: palette.text,
       labelFontSize: 12,
       labelFontFamily: FONT,

@@ -110,6 +110,9 @@ export function ProvenancePage() {
         {(isFull || flow.omitted > 0) && (
           <p className="warn-text provenance-note">{text('full', { nodes: MAX_NODES, followed: MAX_FOLLOWED })}</p>
         )}
+        {flow.unknownWriters > 0 && (
+          <p className="warn-text provenance-note">{text('unknownWriters', { count: flow.unknownWriters })}</p>
+        )}
         <FlowGraph flow={flow} onToggle={toggle} />
       </section>
       {failure !== undefined && <InlineError {...failure} />}

@@ -6,7 +6,7 @@ export const ruleTexts = defineTexts('rules', {
     title: 'Rules',
     intro: 'A rule is a saved search. What it matches becomes a finding, and new findings raise an alert.',
     newRule: 'New rule',
-    none: 'There are no rules that you may see.',
+    none: 'There are no rules that you may see. An example of a rule: more than 10 transfers by one client within an hour.',
     onlyOperators: 'Only operators can save rules.',
 
     search: 'Search',
@@ -64,10 +64,10 @@ export const ruleTexts = defineTexts('rules', {
   },
   zh: {
     pageTitle: 'FTL：规则',
-    title: '规则',
+    title: '自定义规则',
     intro: '规则是保存下来的搜索。与之匹配的交易会成为问题，新的问题会触发告警。',
     newRule: '新建规则',
-    none: '没有您可查看的规则。',
+    none: '没有您可查看的规则。规则示例：同一客户端在一小时内转移资产超过 10 次。',
     onlyOperators: '只有运维人员可以保存规则。',
 
     search: '搜索条件',

@@ -66,3 +66,14 @@ test('provenance counts the transactions that do not fit into the graph', () => 
   const { nodes, omitted } = flowOf(inBlock(5), [step(5, 'readers', readers)]);
   expect([nodes.length, omitted]).toEqual([MAX_NODES, 101 - MAX_NODES]);
 });
+
+/** A step with a known transaction, a version without one, and a key that did not exist. */
+function withEnds(direction: Direction): Provenance {
+  const known = step(5, direction, [direction === 'sources' ? 1 : 8]);
+  const end = { ...known.links[0]!, transactions: [] };
+  return { ...known, links: [...known.links, { ...end, version: '3:0' }, { ...end, version: null }] };
+}
+
+test('provenance counts reads whose writer is unknown, but not those of absent keys or writes without readers', () => {
+  expect(flowOf(inBlock(5), [withEnds('sources'), withEnds('readers')]).unknownWriters).toBe(1);
+});

@@ -29,6 +29,8 @@ export interface Flow {
   readonly steps: readonly Provenance[];
   /** Number of transactions that are not drawn. */
   readonly omitted: number;
+  /** Number of reads that have no arrow, because their writer is unknown or hidden. */
+  readonly unknownWriters: number;
 }
 
 export const MAX_NODES = 80;
@@ -69,7 +71,10 @@ export function flowOf(first: KeyTransaction, loaded: readonly Provenance[]): Fl
     const state = direction === null || leadsOn === true ? 'open' : leadsOn === false ? 'ended' : 'closed';
     return { transaction, direction, column: columns.get(transaction.txId) ?? 0, state };
   });
-  return { nodes, edges: [...edges.values()], steps, omitted: omitted.size };
+  const unknownWriters = steps
+    .flatMap(({ direction, links }) => (direction === 'sources' ? links : []))
+    .filter(({ version, transactions }) => version !== null && transactions.length === 0).length;
+  return { nodes, edges: [...edges.values()], steps, omitted: omitted.size, unknownWriters };
 }
 
 /** A writer precedes its readers in the ledger, so in that order every neighbour nearer to the first transaction has its column. */

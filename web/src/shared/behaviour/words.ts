@@ -45,11 +45,13 @@ export function wordsOf(seen: Observation): readonly [did: string, before: strin
     }
     case 'burst':
       return [text('burstDid', { n }), text('burstBefore', { most, mean: formatCount(seen.mean) })];
-    case 'odd_hour':
+    case 'odd_hour': {
+      const [from, to] = [timeOfDay(seen.quietFrom), timeOfDay(seen.quietTo)];
       return [
         text('oddHourDid', { time: timeOfDay(seen.at), count: seen.count, n }),
-        text('oddHourBefore', { days: seen.activeDays, from: timeOfDay(seen.quietFrom), to: timeOfDay(seen.quietTo) }),
+        text('oddHourBefore', { days: seen.activeDays, from, to: to > from ? to : text('nextDay', { time: to }) }),
       ];
+    }
     case 'failures':
       return [
         text('failuresDid', { n, decided: formatCount(seen.decided) }),

@@ -125,7 +125,7 @@ export const frameTexts = defineTexts('frame', {
     changes: '规则变更',
     reports: '报告',
     unusual: '异常行为',
-    rules: '规则',
+    rules: '自定义规则',
     followUp: '跟进列表',
     auditTrail: '审计日志',
     find: '交易 ID 或搜索',

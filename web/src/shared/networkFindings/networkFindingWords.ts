@@ -79,12 +79,12 @@ const CHINESE: Readonly<Record<NetworkFinding['code'], Words>> = {
   definition_pending: {
     title: '链码定义已批准但尚未提交',
     explanation:
-      '已收集的区块包含某个序列的批准，但不包含其提交。消息列出了已批准的组织，以及提交时必须重复的参数。如果参数不同，节点会回答“chaincode definition not agreed to by this org”。',
+      '已收集的区块包含某个序号的批准，但不包含其提交。消息列出了已批准的组织，以及提交时必须重复的参数。如果参数不同，节点会回答“chaincode definition not agreed to by this org”。',
   },
   approvals_differ: {
     title: '各组织批准了不同的链码定义',
     explanation:
-      '某个尚未提交的序列的最新批准在版本、背书策略、私有数据集合、插件或 --init-required 上不同。只有完全相同的批准才计入通道的 LifecycleEndorsement 策略。链码包 ID 可以不同。',
+      '某个尚未提交的序号的最新批准在版本、背书策略、私有数据集合、插件或 --init-required 上不同。只有完全相同的批准才计入通道的 LifecycleEndorsement 策略。链码包 ID 可以不同。',
   },
   update_refused: {
     title: '配置更新缺少签名',
