@@ -11,6 +11,8 @@ import { openPage } from './watchedPage.ts';
 const inRepository = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
 const GRAPH = '.graph[data-fitted="true"]';
+/** The timeline is drawn after the graph. */
+const TRACE = `main:has(${GRAPH}) .timeline svg`;
 
 async function firstOf(url: string): Promise<{ readonly txId?: string }> {
   const { items } = (await (await fetch(url)).json()) as { readonly items: readonly object[] };
@@ -18,7 +20,7 @@ async function firstOf(url: string): Promise<{ readonly txId?: string }> {
 }
 
 const [healthy, troubled, browser] = await Promise.all([
-  startFtl({ imports: [inRepository('recording')] }),
+  startFtl({ imports: ['--contents', 'basic', inRepository('recording')] }),
   startFtl({
     imports: ['logs', 'blocks'].map((part) => inRepository(`test/vectors/fabric-incidents/${part}`)),
     command: 'serve',
@@ -27,10 +29,10 @@ const [healthy, troubled, browser] = await Promise.all([
 ]);
 try {
   const [good, bad] = [new URL(healthy.url).origin, new URL(troubled.url).origin];
-  const { txId } = await firstOf(`${good}/api/v1/traces?code=VALID&function=CreateAsset&limit=1&sort=block`);
+  const { txId } = await firstOf(`${good}/api/v1/traces?code=VALID&function=TransferAsset&limit=1&sort=block`);
   const pages = [
     { name: 'overview', url: bad, width: 1280, height: 800, ready: '.band' },
-    { name: 'trace', url: `${good}/trace/${txId}`, width: 1440, height: 1100, ready: GRAPH },
+    { name: 'trace', url: `${good}/trace/${txId}`, width: 1440, height: 1560, ready: TRACE },
     { name: 'network', url: `${good}/network`, width: 1440, height: 960, ready: GRAPH },
   ];
   for (const { name, url, width, height, ready } of pages) {
