@@ -65,12 +65,13 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
   if (isOlder) {
     await extendMappings(cluster);
   }
-  for (const { alias, next } of lack.aliases) {
-    await createIndex(cluster, next, { aliases: { [alias]: { is_write_index: true } } });
-  }
-  for (const index of [...lack.indices, ...lack.optional]) {
-    await createIndex(cluster, index, {});
-  }
+  // Together, so that the cluster starts their shards in few updates of its state.
+  await Promise.all([
+    ...lack.aliases.map(async ({ alias, next }) =>
+      createIndex(cluster, next, { aliases: { [alias]: { is_write_index: true } } }),
+    ),
+    ...[...lack.indices, ...lack.optional].map(async (index) => createIndex(cluster, index, {})),
+  ]);
   // This comes last, so that a process that finds the follower document finds everything else too.
   await (version === undefined ? putFollower(cluster) : summariseAnew(cluster, found, lack));
 }
