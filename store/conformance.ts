@@ -25,13 +25,15 @@ import type { NewStore, StoreFactory, StoreUnderTest } from './conformance/store
 export interface ConformanceOptions {
   /** Of the generated cases, this part is tried: for a store that takes its time. */
   readonly share?: number;
+  /** Only one half of the suites, so that two test files can run them side by side. */
+  readonly part?: 'writing' | 'reading';
 }
 
 /** What every implementation of `TraceStore` must do. */
 export function traceStoreConformance(
   name: string,
   factory: StoreFactory,
-  { share = 1 }: ConformanceOptions = {},
+  { share = 1, part }: ConformanceOptions = {},
 ): void {
   describe(`${name} conforms`, () => {
     const places: StoreUnderTest[] = [];
@@ -43,28 +45,36 @@ export function traceStoreConformance(
     const newStore: NewStore = async (options) => {
       const place = await factory();
       places.push(place);
-      return { store: await place.open(options), again: () => place.open(options) };
+      const destroy = async () => {
+        places.splice(places.indexOf(place), 1);
+        await place.destroy();
+      };
+      return { store: await place.open(options), again: () => place.open(options), destroy };
     };
-    writingSuite(newStore, share);
-    resolutionSuite(newStore);
-    orderSuite(newStore, share);
-    arrivalSuite(newStore);
-    searchSuite(newStore);
-    viewSuite(newStore, share);
-    stateSuite(newStore);
-    keySuite(newStore);
-    keyHistorySuite(newStore);
-    laterBlocksSuite(newStore);
-    listingSuite(newStore);
-    certificateSuite(newStore);
-    activitySuite(newStore);
-    changesSuite(newStore);
-    retentionSuite(newStore);
-    streamSuite(newStore);
-    eventSuite(newStore);
-    spanSuite(newStore);
-    contentsSuite(newStore);
-    exportSuite(newStore);
-    journalSuite(newStore);
+    if (part !== 'reading') {
+      writingSuite(newStore, share);
+      resolutionSuite(newStore);
+      orderSuite(newStore, share);
+      arrivalSuite(newStore);
+      changesSuite(newStore);
+      retentionSuite(newStore);
+      exportSuite(newStore);
+      journalSuite(newStore);
+    }
+    if (part !== 'writing') {
+      searchSuite(newStore);
+      viewSuite(newStore, share);
+      stateSuite(newStore);
+      keySuite(newStore);
+      keyHistorySuite(newStore);
+      laterBlocksSuite(newStore);
+      listingSuite(newStore);
+      certificateSuite(newStore);
+      activitySuite(newStore);
+      streamSuite(newStore);
+      eventSuite(newStore);
+      spanSuite(newStore);
+      contentsSuite(newStore);
+    }
   });
 }

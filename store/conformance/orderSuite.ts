@@ -18,7 +18,7 @@ export function orderSuite(newStore: NewStore, share: number): void {
           fc.shuffledSubarray(records, { minLength: records.length }),
           fc.array(fc.tuple(fc.integer({ min: 1, max: 40 }), fc.nat(3)), { minLength: 1, maxLength: 12 }),
           async (shuffled, steps) => {
-            const { store } = await newStore();
+            const { store, destroy } = await newStore();
             let rest: readonly StoredRecord[] = shuffled;
             for (const [size, refreshes] of steps) {
               await store.append(rest.slice(0, size));
@@ -36,7 +36,7 @@ export function orderSuite(newStore: NewStore, share: number): void {
             }
             await store.append(rest);
             expect(await readEverything(store)).toEqual(expected);
-            await store.close();
+            await destroy();
           },
         ),
         { numRuns: Math.ceil(40 * share) },

@@ -14,7 +14,11 @@ export interface StoreUnderTest {
   destroy(): Promise<void>;
 }
 export type StoreFactory = () => Promise<StoreUnderTest>;
-/** A fresh place with one open handle, destroyed after the test. */
+/** A fresh place with one open handle, destroyed after the test unless `destroy` does it earlier. */
 export type NewStore = (
   options?: HandleOptions,
-) => Promise<{ readonly store: TraceStore; readonly again: () => Promise<TraceStore> }>;
+) => Promise<{
+  readonly store: TraceStore;
+  readonly again: () => Promise<TraceStore>;
+  readonly destroy: () => Promise<void>;
+}>;

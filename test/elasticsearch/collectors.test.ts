@@ -34,12 +34,13 @@ async function untilStored(store: TraceStore, records: number, ended: Promise<Fi
   });
   early.catch(() => undefined);
   while ((await store.info()).records < records) {
-    await Promise.race([delay(20), early]);
+    await Promise.race([delay(250), early]);
   }
 }
 
 test('loses and duplicates no record when collectors are killed with kill -9 and restarted', async () => {
-  const logs = writeOwnLogs(join(folder, 'killed'), 20_000);
+  // More than the killed collectors can write, which is a batch of 5,000 each.
+  const logs = writeOwnLogs(join(folder, 'killed'), 16_000);
   const expected = await expectedContents(logs);
   const place = storePlace(inject('elasticsearchUrl'));
   const cluster = await watchedCluster(inject('elasticsearchUrl'));

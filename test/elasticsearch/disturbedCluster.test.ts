@@ -98,7 +98,8 @@ function observed(
 const nothing = () => undefined;
 
 test('loses and duplicates no record when Elasticsearch is killed repeatedly during an import', async () => {
-  const logs = writeOwnLogs(join(folder, 'killed'), 20_000);
+  // At least four batches.
+  const logs = writeOwnLogs(join(folder, 'killed'), 16_000);
   let killed = 0;
   const kill = async () => {
     await delay(killed * 15);

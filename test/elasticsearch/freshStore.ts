@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { afterAll, afterEach, inject } from 'vitest';
 import { parseElasticsearchUrl } from '#store/elasticsearch/address.ts';
 import { Connection } from '#store/elasticsearch/connection.ts';
+import { indexNames } from '#store/elasticsearch/indices.ts';
 import type { HandleOptions } from '#store/conformance/storeUnderTest.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -15,12 +16,15 @@ export interface StorePlace {
   destroy(): Promise<void>;
 }
 
-/** Places that are empty again, by cluster. Their templates stay until the end of the file: to make them anew takes longest. */
+/**
+ * Places that are empty again, by cluster. Their templates and unused optional indices stay until the end of the file, because creating
+ * them takes longer than most tests.
+ */
 const empty = new Map<string, string[]>();
 afterAll(async () => {
   for (const [clusterUrl, prefixes] of empty) {
     for (const prefix of prefixes) {
-      await removeTemplates(`elasticsearch:${clusterUrl}/${prefix}`);
+      await removeRest(`elasticsearch:${clusterUrl}/${prefix}`);
     }
   }
 });
@@ -31,6 +35,7 @@ export function storePlace(clusterUrl: string): StorePlace {
   const prefix = others.pop() ?? `ftl-test-${randomBytes(6).toString('hex')}`;
   const url = `elasticsearch:${clusterUrl}/${prefix}`;
   const stores: TraceStore[] = [];
+  let isDestroyed = false;
   return {
     url,
     prefix,
@@ -40,10 +45,15 @@ export function storePlace(clusterUrl: string): StorePlace {
       return store;
     },
     async destroy() {
+      // By a second call, the prefix may belong to another place.
+      if (isDestroyed) {
+        return;
+      }
+      isDestroyed = true;
       for (const store of stores) {
         await store.close();
       }
-      await removeIndices(url);
+      await removeUsedIndices(url);
       others.push(prefix);
     },
   };
@@ -63,23 +73,36 @@ export function newPlace(): StorePlace {
   return place;
 }
 
-async function removeIndices(url: string): Promise<void> {
+async function removeUsedIndices(url: string): Promise<void> {
   const connection = new Connection(parseElasticsearchUrl(url));
-  const { prefix } = connection;
-  const indices = await connection.run((client) =>
-    client.indices.get({ index: `${prefix}-*`, allow_no_indices: true, filter_path: '*.aliases' }),
+  const { journal, contents } = indexNames(connection.prefix);
+  const { indices = {} } = await connection.run((client) =>
+    client.indices.stats({ index: [`${journal}*`, `${contents}*`], metric: 'docs', level: 'shards' }),
   );
-  const names = Object.keys(indices);
-  if (names.length > 0) {
-    await connection.run((client) => client.indices.delete({ index: names }));
-  }
+  const isUnused = (name: string) => indices[name]?.shards?.['0']?.[0]?.seq_no?.max_seq_no === -1;
+  const kept = new Set([journal, contents].filter(isUnused));
+  const names = (await indicesOf(connection)).filter((name) => !kept.has(name));
+  await removeIndices(connection, names);
   await connection.close();
 }
 
-async function removeTemplates(url: string): Promise<void> {
+async function removeRest(url: string): Promise<void> {
   const connection = new Connection(parseElasticsearchUrl(url));
   const { prefix } = connection;
+  await removeIndices(connection, await indicesOf(connection));
   await connection.run((client) => client.indices.deleteIndexTemplate({ name: `${prefix}-*` }, { ignore: [404] }));
   await connection.run((client) => client.cluster.deleteComponentTemplate({ name: `${prefix}-*` }, { ignore: [404] }));
   await connection.close();
+}
+
+async function indicesOf(connection: Connection): Promise<string[]> {
+  const query = { index: `${connection.prefix}-*`, allow_no_indices: true, filter_path: '*.aliases' };
+  return Object.keys(await connection.run((client) => client.indices.get(query)));
+}
+
+/** By name, because a cluster may refuse to delete by a pattern. */
+async function removeIndices(connection: Connection, names: string[]): Promise<void> {
+  if (names.length > 0) {
+    await connection.run((client) => client.indices.delete({ index: names }));
+  }
 }

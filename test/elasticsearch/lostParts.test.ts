@@ -1,15 +1,17 @@
 import { expect, it } from 'vitest';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
-import { readEverything } from '#store/conformance/readEverything.ts';
+import { readEverything, refreshAll } from '#store/conformance/readEverything.ts';
 import { openStore } from '#store/openStore.ts';
 import { askCluster } from './askCluster.ts';
+import { exampleAnswers } from './exampleAnswers.ts';
 import { newPlace, type StorePlace } from './freshStore.ts';
 
 async function filled(): Promise<{ readonly place: StorePlace; readonly expected: unknown }> {
+  const expected = await exampleAnswers();
   const place = newPlace();
   const store = await place.open();
   await store.append(exampleRecords());
-  const expected = await readEverything(store);
+  await refreshAll(store);
   await store.close();
   return { place, expected };
 }

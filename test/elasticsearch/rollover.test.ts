@@ -5,13 +5,8 @@ import { openElasticsearchStore } from '#store/elasticsearch/elasticsearchStore.
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { readEverything, refreshAll } from '#store/conformance/readEverything.ts';
 import type { StoredRecord } from '#trace/record.ts';
+import { exampleAnswers } from './exampleAnswers.ts';
 import { newPlace, type StorePlace } from './freshStore.ts';
-
-async function expected(): Promise<unknown> {
-  const store = await newPlace().open();
-  await store.append(exampleRecords());
-  return readEverything(store);
-}
 
 async function indicesOf(place: StorePlace, alias: string): Promise<string[]> {
   const connection = new Connection(parseElasticsearchUrl(place.url));
@@ -34,7 +29,7 @@ it('reads all indices behind an alias as one store, without duplicates', async (
   }
   expect((await indicesOf(place, 'records')).length).toBeGreaterThanOrEqual(4);
   expect((await indicesOf(place, 'traces')).length).toBeGreaterThanOrEqual(2);
-  expect(await readEverything(await place.open())).toEqual(await expected());
+  expect(await readEverything(await place.open())).toEqual(await exampleAnswers());
 });
 
 it('returns a record once that was appended again after a rollover, even before a refresh', async () => {
@@ -56,7 +51,7 @@ it('summarises records that another client wrote to the records index', async ()
   const store = await place.open();
   await put(place, exampleRecords());
   await refreshAll(store);
-  expect(await readEverything(store)).toEqual(await expected());
+  expect(await readEverything(store)).toEqual(await exampleAnswers());
 });
 
 /** As Logstash's output does. */

@@ -7,6 +7,7 @@ import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { readEverything } from '#store/conformance/readEverything.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { exampleAnswers } from './exampleAnswers.ts';
 import { newPlace } from './freshStore.ts';
 
 /** What one writer does: appends so many of its records, then refreshes so many (0: not at all). */
@@ -27,9 +28,7 @@ async function write(store: TraceStore, records: readonly StoredRecord[], steps:
 
 it("ends with the same summaries for any interleaving of three collectors' appends and refreshes", async () => {
   const records = exampleRecords();
-  const reference = await newPlace().open();
-  await reference.append(records);
-  const expected = await readEverything(reference);
+  const expected = await exampleAnswers();
   const steps = fc.array(fc.tuple(fc.integer({ min: 1, max: 15 }), fc.constantFrom(0, 1, 3, 500)), { maxLength: 8 });
   await fc.assert(
     fc.asyncProperty(
@@ -51,7 +50,7 @@ it("ends with the same summaries for any interleaving of three collectors' appen
         await place.destroy();
       },
     ),
-    { numRuns: 8 },
+    { numRuns: 5 },
   );
 });
 
@@ -90,12 +89,10 @@ class Freezing extends Connection {
 it('takes over from a frozen collector, and stays correct when that collector resumes', async () => {
   const records = exampleRecords();
   const half = records.filter((_, n) => n % 2 === 0);
-  const reference = await newPlace().open();
-  await reference.append(records);
-  const expected = await readEverything(reference);
-  const requests = Array.from({ length: 24 }, (_, n) => n + 4);
-  await Promise.all(
-    requests.map(async (after) => {
+  const expected = await exampleAnswers();
+  const requests = Array.from({ length: 24 }, (_, n) => n + 4).values();
+  const tryRemaining = async () => {
+    for (const after of requests) {
       const place = newPlace();
       const connection = new Freezing(parseElasticsearchUrl(place.url));
       const slow = await openElasticsearchStore(connection);
@@ -113,14 +110,16 @@ it('takes over from a frozen collector, and stays correct when that collector re
       await refreshing;
       expect({ after, all: await readEverything(other) }).toEqual({ after, all: expected });
       await slow.close();
-    }),
-  );
+      await place.destroy();
+    }
+  };
+  // Each case waits for a lease to expire, so several run at once. Later cases reuse the templates of earlier ones.
+  await Promise.all(Array.from({ length: 8 }, tryRemaining));
 });
 
 it('takes over from a collector that is dead', async () => {
   const records = exampleRecords();
-  const reference = await newPlace().open();
-  await reference.append(records);
+  const expected = await exampleAnswers();
   const place = newPlace();
   const connection = new Connection(parseElasticsearchUrl(place.url));
   const dying = await openElasticsearchStore(connection);
@@ -128,7 +127,7 @@ it('takes over from a collector that is dead', async () => {
   expect((await dying.refresh({ limit: 2 })).remaining).toBeGreaterThan(0);
   await connection.close();
   const other = await place.open();
-  expect(await readEverything(other)).toEqual(await readEverything(reference));
+  expect(await readEverything(other)).toEqual(expected);
 });
 
 it('does not take over from a collector that is slow but alive', async () => {

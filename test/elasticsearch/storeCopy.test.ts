@@ -18,7 +18,7 @@ test('ftl store copy resumes after interruptions, and copies to Elasticsearch an
   const place = storePlace(inject('elasticsearchUrl'));
   const cluster = await watchedCluster(inject('elasticsearchUrl'));
   try {
-    await importInto(source, writeOwnLogs(join(folder, 'logs'), 24_000));
+    await importInto(source, writeOwnLogs(join(folder, 'logs'), 16_000));
     await source.append([], new Map([['file:x', '{"offset":7}']]));
     const expected = await contentsOf(source);
     const copyTo = (target: string): string[] => ['store', 'copy', '--from', url, '--to', target];

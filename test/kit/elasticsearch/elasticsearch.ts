@@ -16,7 +16,7 @@ export interface ElasticsearchOptions {
   readonly files?: Readonly<Record<string, string>>;
   /** 512 unless told. */
   readonly heapMiB?: number;
-  /** With all of Java's compilers, as it is run for work; without, it starts sooner. */
+  /** As it is run for work, with all of Java's compilers. Without, it is tuned to use little CPU in a short life. */
   readonly optimising?: boolean;
 }
 
@@ -25,6 +25,26 @@ const NOBODY = 65_534;
 const LONGEST_START_MS = 180_000;
 /** A server that lives for minutes: the optimising compiler costs more than it brings, and nobody looks at counters in /tmp. */
 const QUICK = '-XX:TieredStopAtLevel=1 -XX:-UsePerfData';
+const QUICK_SERVER = [
+  ...QUICK.split(' '),
+  // With one compiler the default is 48 MiB. Filling it causes full collections, which discard compiled code.
+  '-XX:ReservedCodeCacheSize=256m',
+  '-XX:-UseCodeCacheFlushing',
+  // Otherwise loading its classes causes four full collections.
+  '-XX:MetaspaceSize=512m',
+  // The archive's checksum is pinned.
+  '-XX:+UnlockDiagnosticVMOptions',
+  '-XX:-BytecodeVerificationRemote',
+  '-XX:-AlwaysPreTouch',
+  ...(process.platform === 'linux' ? ['-XX:+UseTransparentHugePages'] : []),
+];
+const QUICK_SETTINGS = {
+  // Mapped files are slow without the optimising compiler, and closing one interrupts every thread.
+  'node.store.allow_mmap': false,
+  // Tests create and delete many indices.
+  'gateway.write_dangling_indices_info': false,
+  'logger.org.elasticsearch.cluster': 'WARN',
+};
 
 /** A real Elasticsearch of one node on a free port of 127.0.0.1, with its data in a temporary folder. */
 export class ElasticsearchNode {
@@ -158,13 +178,15 @@ export class ElasticsearchNode {
   async #jvmOptions(): Promise<string> {
     const shipped = (await readFile(join(this.#home, 'config', 'jvm.options'), 'utf8'))
       .split('\n')
-      .filter((line) => !/^\s*(#|$)|Xlog|UseG1GC/.test(line));
+      .filter((line) => !/^\s*(#|$)|Xlog|UseG1GC/.test(line))
+      // Without the optimising compiler, the vector API is far slower than the plain loops that it replaces.
+      .filter((line) => !this.#isQuick || !line.includes('jdk.incubator.vector'));
     const heap = `${this.#options.heapMiB ?? 512}m`;
     return [
       `-Xms${heap}`,
       `-Xmx${heap}`,
       '-XX:+UseSerialGC',
-      ...(this.#options.optimising === true ? [] : QUICK.split(' ')),
+      ...(this.#isQuick ? QUICK_SERVER : []),
       ...shipped,
       '',
     ].join('\n');
@@ -181,6 +203,7 @@ export class ElasticsearchNode {
       'path.data': join(this.#folder, 'data'),
       'path.logs': join(this.#folder, 'logs'),
       'xpack.security.enabled': false,
+      ...(this.#isQuick && QUICK_SETTINGS),
       // The disk of whoever runs the tests may be nearly full; a test that is about that sets its own.
       'cluster.routing.allocation.disk.threshold_enabled': false,
       'action.destructive_requires_name': false,
@@ -189,6 +212,10 @@ export class ElasticsearchNode {
     return Object.entries(settings)
       .map(([key, value]) => `${key}: ${JSON.stringify(value)}\n`)
       .join('');
+  }
+
+  get #isQuick(): boolean {
+    return this.#options.optimising !== true;
   }
 
   get #isSecure(): boolean {

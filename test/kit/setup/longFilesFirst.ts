@@ -1,7 +1,8 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Short files that take minutes. */
-const LONG = /\/(?:collectors|conformance|everyPage|installPackage|manual|traceMetrics|traceOfChanges)\.test\.ts$/;
+const LONG =
+  /\/(?:collectors|conformance\w*|disturbedCluster|everyPage|installPackage|manual|severalWriters|traceMetrics|traceOfChanges)\.test\.ts$/;
 const isLong = ({ moduleId }: TestSpecification): boolean => LONG.test(moduleId);
 
 /** Starts the longest files first. Otherwise the last one runs alone while the other core idles. */
