@@ -3,11 +3,21 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { namingJavaScript } from './compileSources.ts';
 
-/** Writes the types of what others program against (`exports` in package.json), and of all that it names. */
+/**
+ * Writes the types of what others program against (`exports` in package.json), and of all that it names. Checking them is left to
+ * `npm run typecheck`, because it would take most of the build's time.
+ */
 export function writeDeclarations(root: string, into: string): void {
   const { status } = spawnSync(
     process.execPath,
-    [join(root, 'node_modules/typescript/bin/tsc'), '-p', 'build/tsconfig.declarations.json', '--outDir', into],
+    [
+      join(root, 'node_modules/typescript/bin/tsc'),
+      '-p',
+      'build/tsconfig.declarations.json',
+      '--outDir',
+      into,
+      '--singleThreaded',
+    ],
     { cwd: root, stdio: 'inherit' },
   );
   if (status !== 0) {
