@@ -37,6 +37,9 @@ done
 /** Commands that serve end once they do. A store in Elasticsearch is no matter of these tests. */
 const FTL = `#!/bin/sh
 case " $* " in *" elasticsearch:"*) exit 0 ;; esac
+# The folders of test/kit/setup/compileCaches.ts.
+case "$1" in peer|orderer) own="ftl-$1" ;; *) own=ftl ;; esac
+export NODE_COMPILE_CACHE="$NODE_COMPILE_CACHE/$own"
 case "$1 $2" in
   start*|serve*|collect*|"peer node"|"orderer start") ;;
   *) exec "$FTL_NODE" "$FTL_ROOT/bin/ftl.js" "$@" ;;
@@ -138,7 +141,7 @@ export class ManualShell {
         FTL_URL: this.#url,
         FTL_PORT: '0',
         FTL_OPEN: 'false',
-        NODE_COMPILE_CACHE: join(this.folder, '../compiled'),
+        NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'] ?? join(this.folder, '../compiled'),
       },
       stdio: ['pipe', 'pipe', 'pipe'],
     });

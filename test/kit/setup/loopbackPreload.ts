@@ -1,4 +1,5 @@
 import { appendFileSync } from 'node:fs';
+import { separateCompileCaches } from './compileCaches.ts';
 import { guardLoopback } from './loopbackGuard.ts';
 
 /**
@@ -9,6 +10,7 @@ const report = new URL(import.meta.url).searchParams.get('report');
 if (report !== null) {
   const option = `--import=${import.meta.url}`;
   guardLoopback((target) => appendFileSync(report, `${target}\n`), option);
+  separateCompileCaches();
   // The program sees the environment that it was given.
   const own = (process.env['NODE_OPTIONS'] ?? '').replace(option, '').trim();
   if (own === '') {

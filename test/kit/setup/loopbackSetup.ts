@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { afterAll, afterEach } from 'vitest';
 import { endProcessesWith } from '../processes/leftProcesses.ts';
+import { separateCompileCaches } from './compileCaches.ts';
 import { guardLoopback, withOption } from './loopbackGuard.ts';
 import { addRefused, REPORT, takeRefused } from './refusedTargets.ts';
 
@@ -12,6 +13,7 @@ const preload = new URL('./loopbackPreload.ts', import.meta.url);
 preload.searchParams.set('report', REPORT);
 const option = `--import=${preload.href}`;
 guardLoopback(addRefused, option);
+separateCompileCaches();
 // For programs that are started synchronously.
 process.env['NODE_OPTIONS'] = withOption(process.env['NODE_OPTIONS'], option);
 
