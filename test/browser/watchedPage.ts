@@ -19,7 +19,9 @@ export async function openPage(
 ): Promise<WatchedPage> {
   const complaints: string[] = [];
   const viewport = { width: 1440, height: 900 };
-  const context = await browser.newContext({ viewport, timezoneId: 'UTC', locale: 'en-GB', ...options });
+  // Without a GPU, an animated placeholder takes a third of a core.
+  const reducedMotion = 'reduce';
+  const context = await browser.newContext({ viewport, reducedMotion, timezoneId: 'UTC', locale: 'en-GB', ...options });
   const page = await context.newPage();
   page.on('console', (message) => {
     if (message.type() === 'error' || message.type() === 'warning') {
