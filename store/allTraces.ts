@@ -1,10 +1,11 @@
+import { setImmediate } from 'node:timers/promises';
 import type { TraceSummary } from '#trace/trace.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceStore } from './traceStore.ts';
 
 const PAGE = 1000;
 
-/** All traces that match, page by page, at most `limit`. The next page is read only when it is asked for. */
+/** All traces that match, page by page, at most `limit`. The next page is read only when it is asked for, and other requests run before it. */
 export async function* allTraces(
   store: Pick<TraceStore, 'traces'>,
   query: TraceQuery,
@@ -20,5 +21,6 @@ export async function* allTraces(
     yield page.items;
     left -= page.items.length;
     cursor = page.next;
+    await setImmediate();
   }
 }

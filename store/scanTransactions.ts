@@ -34,7 +34,6 @@ export async function scanTransactions(
     const sets = await store.keySets(page.filter(({ block }) => block !== null));
     const byName = new Map(sets.map((set) => [nameOfTrace(set), set]));
     await visit(page.map((summary) => ({ summary, keys: byName.get(nameOfTrace(summary)) ?? null })));
-    await setImmediate();
   }
   return { scanned: Math.min(found, max), isCut: found > max };
 }

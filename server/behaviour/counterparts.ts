@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { inBatches } from '#base/inBatches.ts';
 import { ranked, ranking } from '#trace/behaviour/activity.ts';
 import type { KeyReader } from '#trace/keys/keyReader.ts';
 import { DIRECTIONS } from '#trace/keys/provenance.ts';
@@ -24,9 +25,9 @@ export async function counterpartsOf(
   isOwn: (identity: string) => boolean,
 ): Promise<Counterparts> {
   const found = new Map<string, Counterparts['items'][number]>();
-  for (let n = 0; n < keys.length; n += AT_ONCE) {
+  for await (const some of inBatches(keys, AT_ONCE)) {
     const steps = await Promise.all(
-      keys.slice(n, n + AT_ONCE).flatMap((key) => DIRECTIONS.map((direction) => store.provenance(key, direction))),
+      some.flatMap((key) => DIRECTIONS.map((direction) => store.provenance(key, direction))),
     );
     for (const { direction, links } of steps.filter((step) => step !== null)) {
       // What a chaincode's definition says is not a dealing between clients.

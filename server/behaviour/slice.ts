@@ -1,3 +1,4 @@
+import { inBatches } from '#base/inBatches.ts';
 import { DAY_MS } from '#base/timeUnits.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { actOf, clientOf, isAct, numbersOf } from '#trace/behaviour/acts.ts';
@@ -60,8 +61,8 @@ export async function readSlice(source: Source, from: number, to: number, size: 
   }
   const acts: Act[] = [];
   const counted = summaries.filter(isAct);
-  for (let n = 0; n < counted.length; n += MAX_KEY_SETS) {
-    acts.push(...(await readActs(source, counted.slice(n, n + MAX_KEY_SETS))));
+  for await (const some of inBatches(counted, MAX_KEY_SETS)) {
+    acts.push(...(await readActs(source, some)));
   }
   const hours = hoursOf(acts);
   const named = summaries.filter((summary) => clientOf(summary) !== null || summary.hidden?.includes('creator'));
@@ -138,8 +139,7 @@ export async function withOtherContents({ contents }: Source, slices: readonly S
   }
   const probes = slices.flatMap((slice) => slice.probes.map((probe) => ({ slice, ...probe })));
   const changed: Slice[] = [];
-  for (let n = 0; n < probes.length; n += MAX_KEY_SETS) {
-    const some = probes.slice(n, n + MAX_KEY_SETS);
+  for await (const some of inBatches(probes, MAX_KEY_SETS)) {
     const found = byName(await contents(some.map(({ key }) => key)));
     for (const { slice, key, numbers } of some) {
       const now = found.get(nameOfTrace(key));

@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { inBatches } from '#base/inBatches.ts';
 import type { Compared } from '#trace/differences/compareGroups.ts';
 import { shownIncidents } from '#trace/incidents/shownIncidents.ts';
 import { keyPrefix } from '#trace/keys/keyParts.ts';
@@ -16,8 +16,7 @@ export async function withValues(store: AnyReader, traces: readonly TraceSummary
   const isOrderer = (id: string) => orderers.has(id) || orderers.has(id.slice(id.indexOf('/') + 1));
   const incidents = new Map([...affected].flatMap(([id, keys]) => keys.map((key) => [nameOfTrace(key), id] as const)));
   const compared: Compared[] = [];
-  for (let start = 0; start < traces.length; start += MAX_KEY_SETS) {
-    const page = traces.slice(start, start + MAX_KEY_SETS);
+  for await (const page of inBatches(traces, MAX_KEY_SETS)) {
     const sets = await store.keySets(page.map(({ channel, txId }) => ({ channel, txId })));
     const setOf = new Map(sets.map((set) => [nameOfTrace(set), set]));
     for (const trace of page) {
@@ -29,7 +28,6 @@ export async function withValues(store: AnyReader, traces: readonly TraceSummary
       };
       compared.push({ trace, values });
     }
-    await setImmediate();
   }
   return compared;
 }

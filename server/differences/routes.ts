@@ -126,7 +126,7 @@ A difference is significant if the shares differ by ${MIN_DIFFERENCE * 100} perc
       Object.keys(drawn).length === 0 ? await selectSearch(store, search) : await selectArea(store, search, drawn);
     const notices = await noticesFor(context, search, selected.total === 0, query.strict);
     const all = await withValues(store, [...selected.traces, ...rest.traces]);
-    const comparison = compareGroups(
+    const comparison = await compareGroups(
       { selected: all.slice(0, selected.traces.length), rest: all.slice(selected.traces.length) },
       DIMENSIONS.filter((dimension) => !selectedBy.includes(dimension)),
     );

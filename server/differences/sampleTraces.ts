@@ -84,12 +84,5 @@ function sliceBounds(first: number, last: number): { readonly from: number; read
   }));
 }
 
-async function read(store: Store, query: TraceConditions, limit: number): Promise<TraceSummary[]> {
-  const traces: TraceSummary[] = [];
-  for await (const page of allTraces(store, query, limit)) {
-    traces.push(...page);
-    // SQLite answers without waiting, so other requests would not get a turn.
-    await setImmediate();
-  }
-  return traces;
-}
+const read = async (store: Store, query: TraceConditions, limit: number): Promise<TraceSummary[]> =>
+  (await Array.fromAsync(allTraces(store, query, limit))).flat();

@@ -1,3 +1,4 @@
+import { inBatches } from '#base/inBatches.ts';
 import type { Contents, ContentValue } from '#trace/contents/contents.ts';
 import type { KeyName, Position } from '#trace/keys/keyHistory.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
@@ -23,8 +24,8 @@ export async function writtenValues(
   }
   const ids = [...new Set(writers.map(({ txId }) => txId))];
   const found = new Map<string, Contents['writes']>();
-  for (let at = 0; at < ids.length; at += AT_ONCE) {
-    for (const contents of await read(ids.slice(at, at + AT_ONCE).map((txId) => ({ channel, txId })))) {
+  for await (const some of inBatches(ids, AT_ONCE)) {
+    for (const contents of await read(some.map((txId) => ({ channel, txId })))) {
       found.set(`${contents.block}:${contents.txIndex}:${contents.txId}`, contents.writes);
     }
   }

@@ -1,3 +1,4 @@
+import { inBatches } from '#base/inBatches.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import { isDeepStrictEqual } from 'node:util';
 import type { JournalEntry } from '#store/journal.ts';
@@ -92,8 +93,8 @@ const nameOf = ({ channel, txId }: Pick<Key, 'channel' | 'txId'>): string => JSO
 async function seenTransactions(store: UserStore, keys: readonly Key[]): Promise<ReadonlySet<string>> {
   const ids = [...new Set(keys.map(({ txId }) => txId).filter((txId) => txId.length >= SHORTEST_ID))];
   const found = new Set<string>();
-  for (let at = 0; at < ids.length; at += AT_ONCE) {
-    const { items } = await store.traces({ txId: ids.slice(at, at + AT_ONCE), limit: 1000 });
+  for await (const some of inBatches(ids, AT_ONCE)) {
+    const { items } = await store.traces({ txId: some, limit: 1000 });
     for (const trace of items) {
       found.add(nameOf(trace));
     }

@@ -11,7 +11,7 @@ function transaction(block: number, values: Compared['values'], endorseUs = 10_0
 }
 
 const many = <T>(length: number, make: (n: number) => T): T[] => Array.from({ length }, (_, n) => make(n));
-const significant = ({ dimensions }: ReturnType<typeof compareGroups>): string[] =>
+const significant = ({ dimensions }: Awaited<ReturnType<typeof compareGroups>>): string[] =>
   dimensions.flatMap(({ values }) => values.filter((one) => one.isSignificant).map(({ value }) => value));
 
 test("Fisher's exact test gives the probabilities of the lady tasting tea", () => {
@@ -20,12 +20,12 @@ test("Fisher's exact test gives the probabilities of the lady tasting tea", () =
 });
 
 describe('comparing selected transactions with the rest', () => {
-  test('puts the dimension with the largest difference first, and names the stage that takes longer', () => {
+  test('puts the dimension with the largest difference first, and names the stage that takes longer', async () => {
     const selected = many(30, (n) => transaction(n, { client: [`c${n % 3}`], endorser: ['p0', 'slow'] }, 900_000));
     const rest = many(300, (n) =>
       transaction(n, { client: [`c${n % 3}`], endorser: ['p0', n < 30 ? 'slow' : `p${1 + (n % 2)}`] }),
     );
-    const { dimensions, stages } = compareGroups({ selected, rest }, ['client', 'endorser']);
+    const { dimensions, stages } = await compareGroups({ selected, rest }, ['client', 'endorser']);
     expect(dimensions.map(({ dimension }) => dimension)).toEqual(['endorser', 'client']);
     expect(dimensions[0]?.values[0]).toEqual({
       value: 'slow',
@@ -37,34 +37,34 @@ describe('comparing selected transactions with the rest', () => {
     expect(stages.filter(({ isSignificant }) => isSignificant).map(({ stage }) => stage)).toEqual(['total', 'endorse']);
   });
 
-  test('does not blame an orderer for a single slow block, however many transactions it has', () => {
+  test('does not blame an orderer for a single slow block, however many transactions it has', async () => {
     const rest = many(3000, (n) => transaction(1 + (n % 30), { orderer: [`o${n % 3}`] }));
     const inBlocks = (blocks: number) => many(100, (n) => transaction(100 + (n % blocks), { orderer: ['o1'] }));
-    const single = compareGroups({ selected: inBlocks(1), rest }, ['orderer']);
+    const single = await compareGroups({ selected: inBlocks(1), rest }, ['orderer']);
     expect(significant(single)).toEqual([]);
     expect(single.blocks).toEqual([{ channel: 'trade', number: 100, transactions: 100 }]);
-    expect(significant(compareGroups({ selected: inBlocks(20), rest }, ['orderer']))[0]).toBe('o1');
+    expect(significant(await compareGroups({ selected: inBlocks(20), rest }, ['orderer']))[0]).toBe('o1');
   });
 
-  test('takes shares among the transactions whose value is known', () => {
+  test('takes shares among the transactions whose value is known', async () => {
     const selected = many(40, (n) => transaction(n, n < 30 ? {} : { function: ['basic.Transfer'] }));
     const rest = many(40, (n) => transaction(n, { function: ['basic.Transfer'] }));
-    expect(compareGroups({ selected, rest }, ['function']).dimensions).toMatchObject([
+    expect((await compareGroups({ selected, rest }, ['function'])).dimensions).toMatchObject([
       { known: { selected: 10, rest: 40 }, values: [{ difference: 0, isSignificant: false }] },
     ]);
   });
 
-  test('reports a difference in at most 5 % of random selections', () => {
+  test('reports a difference in at most 5 % of random selections', async () => {
     const random = new SeededRandom(7);
     const pick = (name: string, of: number) => [`${name}${Math.floor(random.number() * of)}`];
-    const alarms = many(60, () => {
+    const alarms = await Array.fromAsync({ length: 60 }, async () => {
       // Whole blocks are selected, and each block has one orderer.
       const blocks = many(100, (block) => {
         const orderer = pick('o', 3);
         return many(4, () => transaction(block, { orderer, client: pick('c', 30), function: pick('f', 5) }));
       });
       const groups = { selected: blocks.slice(0, 15).flat(), rest: blocks.slice(15).flat() };
-      return significant(compareGroups(groups, ['client', 'function', 'orderer'])).length > 0;
+      return significant(await compareGroups(groups, ['client', 'function', 'orderer'])).length > 0;
     });
     expect(alarms.filter(Boolean).length).toBeLessThanOrEqual(alarms.length * FALSE_ALARM_RATE);
   });

@@ -1,3 +1,4 @@
+import { inBatches } from '#base/inBatches.ts';
 import { STAGE_NAMES, type TraceSummary } from '../trace.ts';
 import { chanceOfAtLeast, type Proportion } from './fisherTest.ts';
 import {
@@ -39,22 +40,27 @@ interface Tally {
  * Finds the values that are more or less frequent in the selected transactions than in the rest, and the stages that take them longer.
  * A difference is significant by Fisher's exact test, with Bonferroni's correction for the number of tests.
  */
-export function compareGroups(groups: Groups, dimensions: readonly Dimension[]): Comparison {
-  const tallies = dimensions.map((dimension) => ({
+export async function compareGroups(groups: Groups, dimensions: readonly Dimension[]): Promise<Comparison> {
+  const tallies = await mapInTurns(dimensions, (dimension) => ({
     dimension,
     ...tallyBoth(groups, ({ values }) => values[dimension]),
   }));
   const tested = tallies.flatMap((both) => valuesIn(both).filter((value) => isTested(both, value))).length;
   // Values are tested in both directions, and stages in one.
   const level = FALSE_ALARM_RATE / (2 * tested + STAGE_NAMES.length + 1);
+  const differences = await mapInTurns(tallies, ({ dimension, ...both }) =>
+    dimensionDifference(dimension, both, level),
+  );
   return {
-    dimensions: tallies
-      .map(({ dimension, ...both }) => dimensionDifference(dimension, both, level))
-      .toSorted((a, b) => largestFirst(a.values[0], b.values[0])),
-    stages: (['total', ...STAGE_NAMES] as const).map((stage) => stageDifference(stage, groups, level)),
+    dimensions: differences.toSorted((a, b) => largestFirst(a.values[0], b.values[0])),
+    stages: await mapInTurns(['total', ...STAGE_NAMES] as const, (stage) => stageDifference(stage, groups, level)),
     blocks: fewBlocksOf(groups.selected),
   };
 }
+
+/** Each item takes a pass over all transactions. */
+const mapInTurns = <T, R>(items: readonly T[], map: (item: T) => R): Promise<R[]> =>
+  Array.fromAsync(inBatches(items, 1), ([item]) => map(item!));
 
 /** So few blocks prove nothing about their clients or nodes, but each has a page that shows what happened to it. */
 function fewBlocksOf(group: readonly Compared[]): Comparison['blocks'] {
