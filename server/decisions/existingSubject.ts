@@ -33,7 +33,9 @@ export async function requireShown(
   subject: Subject,
 ): Promise<void> {
   if (subject.type === 'rule_finding') {
-    omitFromTrail(request, 'note');
+    // The ID is a hash of the transaction's, so it would tell administrators without the right which one has matched.
+    const usesContents = !(await rules.shownSubjects({ contents: false }))(subject);
+    omitFromTrail(request, 'note', ...(usesContents ? ['subject'] : []));
   }
   if (!(await rules.shownSubjects(principal))(subject)) {
     throw noRuleFinding();

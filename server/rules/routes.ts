@@ -17,7 +17,17 @@ import type { RulesContext } from './ownRules.ts';
 import { mayUseContents, needsContents, readRuleSearch, ruleQuery } from './ruleSearch.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
 import { RULE_REMOVED, RULE_SAVED } from './savedRules.ts';
-import { NewRule, outcomeOf, PreviewQuery, RuleList, RuleOutcome, RuleRemoval, SavedRule } from './schemas.ts';
+import {
+  NewRule,
+  outcomeOf,
+  PreviewQuery,
+  RuleList,
+  RuleListQuery,
+  RuleOutcome,
+  RuleRemoval,
+  SavedRule,
+  selectedBy,
+} from './schemas.ts';
 
 const TEXTS = defineTexts('ruleRoutes', {
   changeRules: ['change rules', '更改规则'],
@@ -65,7 +75,7 @@ export const listRules = jsonOperation({
   description:
     'A user sees a rule only if they may see all that its author could, and contents if the rule looks into them. `notices` say why a rule cannot match.',
   params: NoInput,
-  query: NoInput,
+  query: RuleListQuery,
   answer: {
     name: 'RuleList',
     schema: RuleList,
@@ -73,15 +83,18 @@ export const listRules = jsonOperation({
     example: { decider: { mayDecide: true, name: null }, items: [{ ...RULE, outcome: OUTCOME, hasFailed: false }] },
   },
   problems: ['invalid_request'],
-  async handle({ principal }, { rules, contents }: Context) {
+  async handle({ principal, query }, { rules, contents }: Context) {
     const states = await rules.states(principal);
     if (states.some(({ rule }) => rule.usesContents)) {
       contents.noteShown();
     }
+    const isSelected = selectedBy(query);
     const items = [];
     for (const { rule, result, open, hasFailed } of states) {
       const notices = result === null || hasFailed ? {} : await noticesOf(rules.storeFor(rule.scope), rule, result);
-      items.push({ ...rule, outcome: result && { ...outcomeOf(result, open), ...notices }, hasFailed });
+      const outcome =
+        result && outcomeOf({ ...result, findings: result.findings.filter(isSelected) }, open.filter(isSelected));
+      items.push({ ...rule, outcome: outcome && { ...outcome, ...notices }, hasFailed });
     }
     return { body: { decider: deciderOf(principal), items } };
   },

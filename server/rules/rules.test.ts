@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { exampleContents, storedContents } from '#store/conformance/contentsSuite.ts';
 import { at, record, START, txIdOf } from '#store/conformance/exampleRecords.ts';
 import { AlertWebhook } from '#test/kit/monitoring/alertWebhook.ts';
@@ -109,6 +109,29 @@ test('previews the past, raises findings only from when the rule is saved, and f
   const [ofFile, ...others] = await rulesOf('reader');
   expect([ofFile?.saved, ofFile?.outcome?.total, others]).toEqual([null, 3, []]);
   expect((await ask('holder', 'rules/removals', { id: ofFile?.id })).text).toContain('Remove it there');
+});
+
+test('counts only the findings of a time range or of an organisation, if the query names one', async () => {
+  await ask('holder', 'rules', LARGE);
+  const totalOf = async (query: string) =>
+    (await ask<z.infer<typeof RuleList>>('holder', `rules?${query}`)).body.items[1]?.outcome?.total;
+  const queries = ['', `from=${at(120_000)}&to=${at(300_000)}`, 'organization=Org2MSP', `to=${at(60_000)}`];
+  expect(await Promise.all(queries.map(totalOf))).toEqual([4, 2, 1, 0]);
+});
+
+test('sends a finding of a new transaction while nobody has a page open, and resolves it once it is acknowledged', async () => {
+  const { id } = (await ask('holder', 'rules', { name: 'Of Eve', search: 'client:Org1MSP/Eve', severity: 'warning' }))
+    .body;
+  await server.add(transfer(11, 'Org1MSP/Eve', 1, 10));
+  // Rules are evaluated again only as time passes.
+  const clock = setInterval(() => vi.isFakeTimers() && vi.setSystemTime(Date.now() + 5000), 1000);
+  onTestFinished(() => clearInterval(clock));
+  await webhook.alert(({ labels, status }) => labels['rule'] === id && status === 'firing');
+  const subject = { type: 'rule_finding', id: (await rulesOf('holder'))[1]?.outcome?.findings[0]?.id };
+  expect((await ask('holder', 'acknowledgements', { subject })).status).toBe(200);
+  expect(await webhook.alert(({ labels, status }) => labels['rule'] === id && status === 'resolved')).toMatchObject({
+    annotations: { summary: 'Rule “Of Eve” has new findings: 1' },
+  });
 });
 
 test('fires an alert until the findings are acknowledged or an hour old', async () => {

@@ -3,6 +3,7 @@ import { RULE_GROUPS, RuleDefinition, Threshold } from '#trace/rules/rule.ts';
 import { lastOf, type RuleFinding as Finding } from '#trace/rules/ruleFindings.ts';
 import { TraceSummary } from '#trace/trace.ts';
 import type { Frozen } from '../http/operation.ts';
+import { Iso } from '../http/schemas.ts';
 import { By, DecidedBy, Decider } from '../journal/decisionSchemas.ts';
 import { NAME_NOTICES } from '../names/nameNotices.ts';
 import { MAX_MATCHES, type RuleResult } from './ruleWatch.ts';
@@ -71,6 +72,17 @@ export const RuleList = z.object({
   ),
 });
 
+export const RuleListQuery = z.strictObject({
+  from: Iso.describe('Only findings that were raised at this time or later').optional(),
+  to: Iso.describe('Only findings that were raised before this time').optional(),
+  organization: z
+    .string()
+    .min(1)
+    .max(255)
+    .describe('Only findings with a transaction that this MSP started')
+    .optional(),
+});
+
 export const PreviewQuery = z.strictObject({
   search: RuleDefinition.shape.search.optional(),
   moreThan: z.coerce.number().pipe(Threshold.shape.moreThan).describe('Adds a threshold').optional(),
@@ -83,6 +95,15 @@ export const NewRule = RuleDefinition.extend({
   by: By,
 });
 export const RuleRemoval = z.strictObject({ id: z.string().max(64), by: By });
+
+/** Returns whether a query selects a finding. */
+export function selectedBy({ from, to, organization }: z.infer<typeof RuleListQuery>): (finding: Finding) => boolean {
+  const [start, end] = [from ? Date.parse(from) : -Infinity, to ? Date.parse(to) : Infinity];
+  return ({ raised, matches }) =>
+    raised / 1000 >= start &&
+    raised / 1000 < end &&
+    (organization === undefined || matches.some((match) => match.organization === organization));
+}
 
 export function outcomeOf(result: RuleResult, open: readonly Finding[]): Frozen<z.infer<typeof RuleOutcome>> {
   const { matches, isComplete, unattributed, findings } = result;

@@ -35,6 +35,7 @@ const WORDS = {
     saveFollowUp: 'Save',
     followUps: 'Follow-up list',
     remove: 'Remove',
+    inReport: 'Findings of own rules',
   },
   'zh-CN': {
     makeRule: '设为规则',
@@ -52,11 +53,12 @@ const WORDS = {
     saveFollowUp: '保存',
     followUps: '跟进列表',
     remove: '移除',
+    inReport: '自定义规则的问题',
   },
 };
 
 test.each(['en-GB', 'zh-CN'] as const)(
-  'a search by a field becomes a rule with a threshold, whose finding is acknowledged and followed up, in %s',
+  'a search by a field becomes a rule with a threshold, whose finding is acknowledged, followed up, reported and on the page Findings, in %s',
   async (locale) => {
     const words = WORDS[locale];
     await using opened = await openPage(browser, ftl.url, { locale });
@@ -85,6 +87,15 @@ test.each(['en-GB', 'zh-CN'] as const)(
     await rule.getByRole('button', { name: words.acknowledged }).waitFor();
     await page.getByRole('link', { name: words.followUps }).click();
     await page.getByRole('link', { name: /^For <Tom> · Org/ }).click();
+    await rule.waitFor();
+    const counts = page.getByRole('row', { name: /For <Tom>/ }).getByRole('cell');
+    await page.goto(`${ftl.url}/reports/period`);
+    await page.getByRole('heading', { name: words.inReport }).waitFor();
+    const [, , total, open] = await counts.allTextContents();
+    expect(Number(total) - Number(open)).toBe(1);
+    await page.goto(`${ftl.url}/findings`);
+    await expect.poll(async () => (await counts.allTextContents()).slice(2)).toEqual([total, open]);
+    await counts.getByRole('link').click();
     await rule.getByRole('button', { name: words.remove }).click();
     await dialog.getByRole('button', { name: words.remove }).click();
     await rule.waitFor({ state: 'detached' });

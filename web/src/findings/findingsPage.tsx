@@ -20,6 +20,7 @@ import { type RangeFindings, useRangeFindings } from './findingsQueries.ts';
 import { KindPanel } from './kindPanel.tsx';
 import { type FindingKind, findingKinds } from './model/findingKinds.ts';
 import { NetworkSection } from './networkSection.tsx';
+import { RulesSection } from './rulesSection.tsx';
 import { SeverityChart } from './severityChart.tsx';
 import { findingsTexts } from './texts.ts';
 
@@ -77,6 +78,7 @@ export function FindingsPage() {
       )}
       {reviews.isError && <InlineError error={reviews.error} onRetry={() => void reviews.refetch()} />}
       <Kinds kinds={kinds} shown={shown} against={against} isReviewed={reviews.data !== undefined} />
+      <RulesSection />
       <NetworkSection />
     </div>
   );

@@ -3,6 +3,8 @@ import { ChangesSummary, RuleUpdates } from '../shared/changes/ruleUpdates.tsx';
 import { changesTexts } from '../shared/changes/texts.ts';
 import { useLedgers } from '../shared/api/ledgers.ts';
 import { isWeakening, useRuleChanges } from '../shared/api/ruleChanges.ts';
+import { useRulesOfPeriod } from '../shared/api/rules.ts';
+import { RuleCounts } from '../shared/rules/ruleCounts.tsx';
 import { countFailed } from '../shared/model/outcome.ts';
 import { useNodes } from '../shared/api/monitoring.ts';
 import type { LedgerComparison } from '../shared/api/types.ts';
@@ -89,7 +91,12 @@ function Report({ msp, period, recorded }: ReportProps) {
   const certificates = useCertificates(msp === null ? {} : { organization: msp });
   const ofNetwork = useNetworkFindings();
   const changes = useRuleChanges({ from: isoOf(period.from), to: isoOf(period.to) });
-  const failed = [figures, incidents, changes, nodes, ledgers, blocks, ofNetwork].find(
+  const rules = useRulesOfPeriod({
+    from: isoOf(period.from),
+    to: isoOf(period.to),
+    ...(msp !== null && { organization: msp }),
+  });
+  const failed = [figures, incidents, changes, rules, nodes, ledgers, blocks, ofNetwork].find(
     ({ error, data }) => error !== null && data === undefined,
   );
   if (failed?.error) {
@@ -99,6 +106,7 @@ function Report({ msp, period, recorded }: ReportProps) {
     !figures.data ||
     !incidents.data ||
     !changes.data ||
+    !rules.data ||
     !nodes.data ||
     !own ||
     !blocks.data ||
@@ -154,6 +162,11 @@ function Report({ msp, period, recorded }: ReportProps) {
       <IncidentsPart incidents={incidents.data} msp={msp} />
       <FiguresPart figures={figures.data} msp={msp} />
       <NetworkPart findings={ofNetwork.data.items} nodes={nodes.data.items} period={period} msp={msp} />
+      {rules.data.items.length > 0 && (
+        <ReportPart title={text('rules')}>
+          <RuleCounts rules={rules.data.items} />
+        </ReportPart>
+      )}
       <FailuresPart period={period} msp={msp} />
       <LedgersPart ledgers={own} blocks={blocks.data} />
       {msp !== null && (

@@ -37,6 +37,7 @@ export const reportsTexts = defineTexts('reports', {
     severity: 'Severity',
     noFindings: 'No findings about transactions in the collected records.',
 
+    rules: 'Findings of own rules',
     network: 'Findings about nodes, participants and certificates',
     noNetworkFindings: 'None in the collected records.',
     when: 'When',
@@ -176,6 +177,7 @@ export const reportsTexts = defineTexts('reports', {
     severity: '级别',
     noFindings: '在已收集的记录中没有发现交易的问题。',
 
+    rules: '自定义规则的问题',
     network: '有关节点、参与者和证书的问题',
     noNetworkFindings: '在已收集的记录中没有。',
     when: '时间',

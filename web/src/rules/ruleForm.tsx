@@ -5,7 +5,7 @@ import { severityWord } from '../shared/model/outcome.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { useNameField } from './nameField.tsx';
 import { RuleOutcomeView } from './ruleOutcome.tsx';
-import { ruleTexts } from './texts.ts';
+import { ruleTexts } from '../shared/rules/texts.ts';
 
 export type Draft = Pick<NewRule, 'search'> & Partial<Pick<NewRule, 'severity' | 'threshold'>>;
 type Threshold = NonNullable<NewRule['threshold']>;

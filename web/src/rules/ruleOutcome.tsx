@@ -10,7 +10,7 @@ import { formatDateTime, formatDuration, microsOf } from '../shared/model/time.t
 import { userText } from '../shared/model/userText.ts';
 import { OutcomeTag } from '../shared/parts/outcomeTag.tsx';
 import { ParameterIssues } from '../shared/parts/states.tsx';
-import { ruleTexts } from './texts.ts';
+import { ruleTexts } from '../shared/rules/texts.ts';
 
 /** The others follow on request. */
 const SHOWN = 5;

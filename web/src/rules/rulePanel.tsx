@@ -11,7 +11,7 @@ import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { useNameField } from './nameField.tsx';
 import { RuleOutcomeView } from './ruleOutcome.tsx';
-import { ruleTexts } from './texts.ts';
+import { ruleTexts } from '../shared/rules/texts.ts';
 
 interface Props {
   readonly rule: ListedRule;

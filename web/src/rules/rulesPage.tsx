@@ -8,7 +8,7 @@ import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { type Draft, RuleForm } from './ruleForm.tsx';
 import { RulePanel } from './rulePanel.tsx';
 import './rules.css';
-import { ruleTexts } from './texts.ts';
+import { ruleTexts } from '../shared/rules/texts.ts';
 
 /** `/rules?rule=ID`, or `/rules?search=…` for a new one: own rules with their findings. */
 export function RulesPage() {

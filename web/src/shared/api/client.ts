@@ -189,7 +189,7 @@ export const paths = {
   registerChanges: () => `${api()}/register/changes`,
   registerSeen: () => `${api()}/register/seen`,
   registerRemovals: () => `${api()}/register/removals`,
-  rules: () => `${api()}/rules`,
+  rules: (query: Readonly<Record<string, Value | undefined>> = {}) => `${api()}/rules${search(query)}`,
   rulePreview: (query: Readonly<Record<string, Value | undefined>>) => `${api()}/rules/preview${search(query)}`,
   ruleRemovals: () => `${api()}/rules/removals`,
   networkFindings: () => `${api()}/network-findings`,

@@ -23,6 +23,14 @@ export function useRules(enabled = true) {
   });
 }
 
+/** The rules with only the findings of a period, for a document that does not change while it is read. */
+export function useRulesOfPeriod(query: z.infer<typeof schemas.RuleListQuery>) {
+  return useQuery<RuleList, ApiError>({
+    queryKey: [...KEY, query],
+    queryFn: ({ signal }) => getJson<RuleList>(paths.rules(query), signal),
+  });
+}
+
 export function useRulePreview(query: RulePreviewQuery | null) {
   return useQuery<RuleOutcome, ApiError>({
     queryKey: ['rulePreview', query],

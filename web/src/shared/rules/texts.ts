@@ -1,4 +1,4 @@
-import { defineTexts } from '../shared/i18n/defineTexts.ts';
+import { defineTexts } from '../i18n/defineTexts.ts';
 
 export const ruleTexts = defineTexts('rules', {
   en: {
@@ -55,6 +55,9 @@ export const ruleTexts = defineTexts('rules', {
     remove: 'Remove',
     removeQuestion: 'Remove the rule “{{name}}”? Its findings are removed too.',
 
+    rule: 'Rule',
+    totalFindings: 'Findings',
+    openFindings: 'Not acknowledged',
     time: 'Time',
     who: 'Started by',
     what: 'Transactions',
@@ -113,6 +116,9 @@ export const ruleTexts = defineTexts('rules', {
     remove: '移除',
     removeQuestion: '要移除规则“{{name}}”吗？它的问题也会一并移除。',
 
+    rule: '规则',
+    totalFindings: '问题数',
+    openFindings: '未确认',
     time: '时间',
     who: '发起方',
     what: '交易',
