@@ -2,7 +2,10 @@ import pino from 'pino';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { analysisAnswers } from '#test/kit/server/analysisAnswers.ts';
 import { expectProblem } from '#test/kit/server/answers.ts';
+import { ledgerWithContents } from '#test/kit/server/ledgerWithContents.ts';
+import { testServer } from '#test/kit/server/runningServer.ts';
 import { sampleRecords } from '#test/kit/server/sampleRecords.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
 import { NetworksServer, type RunningServer } from '../networksServer.ts';
@@ -16,9 +19,11 @@ let server: RunningServer;
 const records = (msp: string) =>
   JSON.parse(JSON.stringify(sampleRecords()).replaceAll('Org1MSP', msp)) as ReturnType<typeof sampleRecords>;
 
-async function storeOf(msp: string): Promise<TraceStore> {
+const storeOf = (msp: string) => storeWith(records(msp));
+
+async function storeWith(all: ReturnType<typeof sampleRecords>): Promise<TraceStore> {
   const store = await openSqliteStore(':memory:');
-  await store.append(records(msp));
+  await store.append(all);
   while ((await store.refresh()).remaining > 0) {}
   stores.push(store);
   return store;
@@ -55,6 +60,30 @@ test('serves the data of each network only under its own path', async () => {
   }
   expect(await textOf('/networks/trade/api/v1/nodes')).toContain('TradeMSP');
   expect(await textOf('/networks/food/api/v1/nodes')).toContain('FoodMSP');
+});
+
+test('answers about keys, contents, rules and advice of each network like a server that has only this network', async () => {
+  await using stack = new AsyncDisposableStack();
+  const owners = [
+    { name: 'trade', title: 'trade', msp: 'Org1MSP', Owner: 'Tom', AppraisedValue: 300 },
+    { name: 'food', title: 'food', msp: 'Org2MSP', Owner: 'Ann', AppraisedValue: 100 },
+  ];
+  const both = new NetworksServer({ port: 0, version: '1' }, owners, logger);
+  const alone = new Map<string, string>();
+  for (const { name, msp, Owner, AppraisedValue } of owners) {
+    // Both have the same channel, key and transaction IDs, so a cache that they share would mix them up.
+    const update = { msp, reads: { asset1: '1:0' }, writes: { asset1: { Owner, AppraisedValue } } };
+    const ledger = ledgerWithContents([{ ...update, reads: {} }, update, { ...update, code: 'MVCC_READ_CONFLICT' }]);
+    const single = stack.adopt(await testServer({}, ledger), (one) => one.stop());
+    alone.set(name, single.url);
+    await both.open(name, { traceMetrics: 'off' }, { store: await storeWith(ledger), logger });
+  }
+  const { url } = stack.adopt(await both.listen(), (one) => one.close());
+  for (const { name, Owner } of owners) {
+    const found = await analysisAnswers(`${url}/networks/${name}/api/v1`, 1);
+    expect(found).toEqual(await analysisAnswers(`${alone.get(name)}/api/v1`, 1));
+    expect(found.get('keys/value?channel=mychannel&chaincode=basic&key=asset1')).toContain(Owner);
+  }
 });
 
 test('lists the known networks in the 404 for an unknown network', async () => {

@@ -19,6 +19,8 @@ export interface LedgerTransaction {
   readonly policies?: readonly string[];
   /** Its argument, return value and event. */
   readonly word?: string;
+  /** Its time after the start. Defaults to that of its position in the ledger. */
+  readonly ms?: number;
   /** Whether its contents, or its whole block, were not collected. */
   readonly missing?: 'contents' | 'block';
 }
@@ -35,7 +37,9 @@ export function contentValue(value: object | string): ContentValue {
 export function ledgerWithContents(transactions: readonly LedgerTransaction[], intervalMs = 1000): StoredRecord[] {
   return [
     ...blockRecords({ number: 0, txs: {} }),
-    ...transactions.flatMap((one, n) => (one.missing === 'block' ? [] : blockOf(one, n + 1, (n + 1) * intervalMs))),
+    ...transactions.flatMap((one, n) =>
+      one.missing === 'block' ? [] : blockOf(one, n + 1, one.ms ?? (n + 1) * intervalMs),
+    ),
   ];
 }
 

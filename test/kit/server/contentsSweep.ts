@@ -1,0 +1,291 @@
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import pino from 'pino';
+import { vi } from 'vitest';
+import { DAY_MS } from '#base/timeUnits.ts';
+import { Accounts } from '#server/access/accounts.ts';
+import { AccountsFile } from '#server/access/accountsFile.ts';
+import type { Rights } from '#server/access/rights.ts';
+import { Tokens } from '#server/access/tokens.ts';
+import type { EvidenceExport } from '#server/evidence/evidenceExport.ts';
+import { methodOf } from '#server/http/operation.ts';
+import { Journal } from '#server/journal/journal.ts';
+import { NetworksServer } from '#server/networksServer.ts';
+import { OPERATIONS } from '#server/operations.ts';
+import { RULE_SAVED } from '#server/rules/savedRules.ts';
+import { P1, START } from '#store/conformance/exampleRecords.ts';
+import { openStore } from '#store/openStore.ts';
+import type { TraceStore } from '#store/traceStore.ts';
+import { readIncidents } from '#trace/incidents/readIncidents.ts';
+import { findingsOf, matchOf } from '#trace/rules/ruleFindings.ts';
+import { operationsService } from '../monitoring/operationsService.ts';
+import { temporaryFolder } from '../temporaryFolder.ts';
+import { type Call, callsOf } from './everyCall.ts';
+import { CHANNEL, type LedgerTransaction, ledgerWithContents, txIdAt } from './ledgerWithContents.ts';
+import { targetAt } from './nodeTargets.ts';
+
+/**
+ * Two servers have the networks `trade` and `food`, and differ only in the contents of Org2's transactions in `trade`. A user calls the
+ * same operations on both. Whoever may not see these contents must get the same answers, so that not even a count or an empty list tells
+ * anything.
+ */
+
+const EVERYTHING = { organizations: null, channels: null, networks: null } as const;
+const USERS = {
+  administrator: { role: 'administrator', ...EVERYTHING },
+  operator: { role: 'operator', ...EVERYTHING, organizations: ['Org2MSP'] },
+  reader: { role: 'reader', ...EVERYTHING },
+  otherOrganisation: { role: 'operator', ...EVERYTHING, organizations: ['Org1MSP'], contents: true },
+  otherChannel: { role: 'operator', ...EVERYTHING, channels: ['other'], contents: true },
+  otherNetwork: { role: 'operator', ...EVERYTHING, networks: ['food'], contents: true },
+  holder: { role: 'operator', ...EVERYTHING, contents: true },
+} as const satisfies Record<string, Rights>;
+export type User = keyof typeof USERS;
+
+export const WITHOUT_RIGHT = (Object.keys(USERS) as User[]).filter((user) => user !== 'holder');
+
+/** Enough days and values for the analysis of unusual values. The last of Org2's valid transactions has the outlier. */
+const HISTORY = 34;
+export const PLANTED_BLOCK = HISTORY + 1;
+/** Enough for an incident. */
+const CONFLICTS = 10;
+const LAST_BLOCK = PLANTED_BLOCK + CONFLICTS + 1;
+/** That of a rule. */
+const RANDOM_ID = /\b[\da-f]{12}\b/g;
+export const PLANTED = /planted|987654/i;
+
+function ledger(word: string, outlier: number): LedgerTransaction[] {
+  const ofOrg2 = (read: number, Value: number): LedgerTransaction => ({
+    msp: 'Org2MSP',
+    reads: { car: read === 0 ? null : `${read}:0` },
+    writes: { car: { Owner: `${word}Owner`, Holder: `${word}Holder`, [`${word}Name`]: 1, Value } },
+    word: `${word}Argument`,
+  });
+  return [
+    ...Array.from({ length: HISTORY }, (_, n) => ofOrg2(n, 100 + n)),
+    ofOrg2(HISTORY, outlier),
+    ...Array.from({ length: CONFLICTS }, (_, n) => ({
+      ...ofOrg2(HISTORY, outlier),
+      code: 'MVCC_READ_CONFLICT',
+      ms: (PLANTED_BLOCK + 1) * DAY_MS + n,
+    })),
+    // Org1 overwrites a value of Org2.
+    { reads: { car: `${PLANTED_BLOCK}:0` }, writes: { car: { Owner: 'Max', Value: 120 } } },
+  ];
+}
+
+/** Like real evidence files, it has the contents for every user, but only those of the user's organisations. */
+const blocksOf = (transactions: readonly LedgerTransaction[]): EvidenceExport => ({
+  async write({ visibility }, output) {
+    const shown = transactions.filter(({ msp = 'Org1MSP' }) => visibility?.organizations?.includes(msp) !== false);
+    output().end(JSON.stringify(shown));
+  },
+  missingBlocks: async () => [],
+});
+
+/** Rules on contents that the holder has saved. The holder removes the second. */
+const [KEPT_RULE, REMOVED_RULE] = ['00000000000a', '00000000000b'];
+
+/** Changes of accounts would end the sweep. Neither they nor the API's description use a store. */
+export const SWEPT = OPERATIONS.filter(
+  (one) => (one.tag !== 'access' || methodOf(one) === 'get') && one.id !== 'openapi' && one.id !== 'docs',
+);
+
+interface Found {
+  readonly incident: string;
+  /** Of the first rule: one that both servers have, and one that only the planted contents raise. */
+  readonly ruleFindings: { readonly common: string; readonly planted: string };
+}
+
+function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
+  // The holder seeks another value than the rest, who must not learn what it was.
+  const field = user === 'holder' ? 'Holder' : 'Owner';
+  const [word, conditions] = [`planted${field}`, [`${field}:planted${field}`, 'Value>1000']];
+  const known = {
+    txId: txIdAt(PLANTED_BLOCK),
+    channel: CHANNEL,
+    chaincode: 'basic',
+    key: 'car',
+    number: String(PLANTED_BLOCK),
+    organization: 'Org2MSP',
+    identity: 'Org2MSP/User1@org2.example.com',
+    msp: 'Org1MSP',
+    name: P1,
+    id: incident,
+  };
+  const searches = [word, ...conditions.slice(IS_LONG ? 0 : 1)];
+  const tried = {
+    text: searches,
+    search: searches,
+    field: conditions,
+    'not.field': conditions.slice(1),
+    content: [word],
+    records: ['true'],
+  };
+  // Rules need names of their own, and should raise findings.
+  const bodyFor = (n: number) => ({ name: `${user} ${n}`, threshold: undefined, includesPast: true });
+  const decisions = [
+    { subject: { type: 'finding', channel: CHANNEL, txId: txIdAt(PLANTED_BLOCK + 1), code: 'mvcc_conflict' } },
+    {
+      subject: { type: 'rule_finding', id: user === 'holder' ? ruleFindings.common : ruleFindings.planted },
+      note: word,
+    },
+  ];
+  const bodies: Readonly<Record<string, readonly object[]>> = {
+    addAcknowledgement: decisions,
+    addFollowUp: decisions,
+    removeRule: [{ id: user === 'holder' ? REMOVED_RULE : KEPT_RULE }],
+  };
+  const ofOrg1 = { known: { ...known, txId: txIdAt(LAST_BLOCK) }, tried: {}, bodyFor };
+  const calls = SWEPT.flatMap((one) => {
+    const own = callsOf(one, { known, tried, bodyFor }).concat(one.path.includes('{txId}') ? callsOf(one, ofOrg1) : []);
+    // A cache that both networks share would show here.
+    if (one.scope !== 'server' && user === 'otherNetwork') {
+      return [under('/networks/trade', own[0]!), ...own.map((call) => under('/networks/food', call))];
+    }
+    const prefix = one.scope === 'server' ? '' : '/networks/trade';
+    return (bodies[one.id]?.map((body) => ({ ...own[0]!, body })) ?? own).map((call) => under(prefix, call));
+  });
+  // What a call adds is then in the lists.
+  return (['POST', 'PUT', 'GET', 'DELETE'] as const).flatMap((method) =>
+    calls.filter((call) => call.method === method),
+  );
+}
+
+const under = (prefix: string, call: Call): Call => ({ ...call, path: prefix + call.path });
+
+/** `TEST_RUNS` asks for the long sweep, in which every user makes every call. */
+export const IS_LONG = process.env['TEST_RUNS'] !== undefined;
+
+export interface Answered {
+  readonly call: Call;
+  /** Of the server with the planted contents, and of the other one. */
+  readonly answers: readonly string[];
+}
+
+/** These measure the process. */
+const MEASURED = new Set(['metrics']);
+export const differing = (answered: readonly Answered[]): Answered[] =>
+  answered.filter(({ call, answers: [one, other] }) => one !== other && !MEASURED.has(call.operation));
+
+/** The answers that contain planted contents or depend on them. Errors, notices and the user's own rules may repeat what was sought. */
+export const leaksOf = (answered: readonly Answered[]): Answered[] => [
+  ...answered.filter(({ answers: [text = ''] }) => PLANTED.test(text.replaceAll(/plantedOwner/gi, ''))),
+  ...differing(answered),
+];
+
+export interface SweptServers extends AsyncDisposable {
+  /** Of the server with the planted contents. */
+  readonly planted: { readonly store: TraceStore; readonly log: readonly string[]; readonly accountsFile: string };
+  /** Sweep as the holder first, so that the others meet the caches, rules and entries of the audit trail that this leaves. */
+  sweep(user: User, isWanted?: (call: Call) => boolean): Promise<Answered[]>;
+}
+
+/** @param storeOfTrade opens an empty store, which is closed with the servers. The clock stands still until then. */
+export async function sweptServers(storeOfTrade = () => openStore('sqlite::memory:')): Promise<SweptServers> {
+  await using stack = new AsyncDisposableStack();
+  vi.useFakeTimers({ toFake: ['Date'], now: START + (LAST_BLOCK + 1) * DAY_MS });
+  stack.defer(() => void vi.useRealTimers());
+  const accounts = join(stack.use(temporaryFolder()).path, 'accounts.db');
+  const tokens = await addUsers(accounts);
+  const served: (SweptServers['planted'] & { readonly url: string })[] = [];
+  for (const [n, trade] of [ledger('planted', 987_654), ledger('another', 110)].entries()) {
+    const accountsFile = `${accounts}.${n}`;
+    copyFileSync(accounts, accountsFile);
+    const log: string[] = [];
+    const logger = pino({ level: 'debug' }, { write: (line: string) => void log.push(line) });
+    const networks = [
+      { name: 'trade', title: 'Trade', transactions: trade, store: await storeOfTrade() },
+      {
+        name: 'food',
+        title: 'Food',
+        transactions: ledger('food', 110).slice(-CONFLICTS - 3),
+        store: await openStore('sqlite::memory:'),
+      },
+    ] as const;
+    const server = new NetworksServer({ port: 0, version: '1', access: { file: accountsFile } }, networks, logger);
+    const targets = [targetAt(stack.use(await operationsService()).url, P1)];
+    for (const { name, transactions, store } of networks) {
+      stack.defer(() => store.close());
+      await store.append(ledgerWithContents(transactions, DAY_MS));
+      while ((await store.refresh()).remaining > 0) {}
+      const monitoring = { targets: () => targets, scraper: { intervalMs: 3_600_000 } };
+      await server.open(name, { traceMetrics: {}, evidence: blocksOf(transactions), monitoring }, { store, logger });
+    }
+    await saveRules(networks[0].store);
+    const running = await server.listen();
+    stack.defer(() => running.close());
+    served.push({ url: running.url, store: networks[0].store, log, accountsFile });
+  }
+  const found = await idsIn(served[0]!.store);
+  const owned = stack.move();
+  return {
+    planted: served[0]!,
+    async sweep(user, isWanted = () => true) {
+      const answered: Answered[] = [];
+      for (const call of callsFor(user, found).filter(isWanted)) {
+        answered.push({ call, answers: await Promise.all(served.map(({ url }) => ask(url, tokens.get(user)!, call))) });
+      }
+      return answered;
+    },
+    [Symbol.asyncDispose]: () => owned.disposeAsync(),
+  };
+}
+
+/** Returns their tokens. */
+async function addUsers(path: string): Promise<ReadonlyMap<string, string>> {
+  const file = new AccountsFile(path);
+  const tokens = new Map<string, string>();
+  const actor = { by: 'root', via: 'command_line', client: null };
+  for (const [name, rights] of Object.entries<Rights>(USERS)) {
+    await new Accounts(file, Date.now).add(actor, { name, password: 'kiwi garden lamp', ...rights });
+    const wanted = { label: name, scope: 'administer', days: 1, contents: rights.contents === true } as const;
+    tokens.set(name, new Tokens(file, Date.now).add(actor, name, wanted).token);
+  }
+  file.close();
+  return tokens;
+}
+
+/** Through the journal, so that they have the same IDs on both servers. */
+async function saveRules(store: TraceStore): Promise<void> {
+  const rule = { search: `Value>${100 + HISTORY - 2}`, severity: 'error', from: null, usesContents: true };
+  for (const subject of [KEPT_RULE, REMOVED_RULE]) {
+    const content = { ...rule, name: `plantedHolder ${subject}`, scope: { organizations: null, channels: null } };
+    await new Journal(store).add({ name: 'holder' }, { by: undefined, kind: RULE_SAVED, subject, content });
+  }
+}
+
+async function idsIn(store: TraceStore): Promise<Found> {
+  const { incidents } = await readIncidents(store);
+  const { items } = await store.traces({ txId: [txIdAt(HISTORY), txIdAt(PLANTED_BLOCK)] });
+  const [planted, common] = findingsOf(
+    { id: KEPT_RULE, from: null },
+    items.flatMap((trace) => matchOf(trace) ?? []),
+  ).findings;
+  return { incident: incidents[0]!.id, ruleFindings: { common: common!.id, planted: planted!.id } };
+}
+
+async function ask(url: string, token: string, { operation, method, path, body }: Call): Promise<string> {
+  const isStream = operation === 'live';
+  const response = await fetch(url + path + (isStream ? '&after=0' : ''), {
+    method,
+    headers: {
+      authorization: `Bearer ${token}`,
+      'content-type': 'application/json',
+      'x-request-id': 'sweep',
+    },
+    ...(body !== undefined && { body: JSON.stringify(body) }),
+  });
+  let text = '';
+  for await (const part of response.body?.pipeThrough(new TextDecoderStream()) ?? []) {
+    text += part;
+    // The past ends with the store's revision.
+    const past = isStream ? /^.*?\nid: [1-9]\d*\n\n/s.exec(text) : null;
+    if (past !== null) {
+      [text] = past;
+      break;
+    }
+  }
+  const headers = [...response.headers].filter(([name]) => name.startsWith('ftl-') || name.startsWith('x-'));
+  return `${response.status} ${headers.join(' ')} ${text}`.replaceAll(url, '').replaceAll(RANDOM_ID, 'ID');
+}
