@@ -25,8 +25,9 @@ beforeAll(async () => {
 }, 120_000);
 afterAll(() => servers[Symbol.asyncDispose]());
 
+const isSuccess = ({ answers: [text = ''] }: Answered) => text.startsWith('2');
+
 it('gets a successful answer from every operation, so that none is swept in name only', async () => {
-  const isSuccess = ({ answers: [text = ''] }: Answered) => text.startsWith('2');
   const ofAccess = new Set(SWEPT.filter(({ tag }) => tag === 'access').map(({ id }) => id));
   const answered = [...ofHolder, ...(await servers.sweep('administrator', ({ operation }) => ofAccess.has(operation)))];
   const succeeded = new Set(answered.filter(isSuccess).map(({ call }) => call.operation));

@@ -32,7 +32,7 @@ test('answers like SQLite about keys, contents, rules and advice of a recording,
   try {
     const expected = await analysisAnswers(`${server.url}/networks/sqlite/api/v1`, 3);
     const found = await analysisAnswers(`${server.url}/networks/elasticsearch/api/v1`, 3);
-    for (const field of ['Owner:Tom', 'AppraisedValue>200']) {
+    for (const field of ['Owner:Tom', 'AppraisedValue>120']) {
       expect(expected.get(`traces?field=${field}&count=true`)).toContain('"txId"');
     }
     expect(Object.fromEntries(found)).toEqual(Object.fromEntries(expected));

@@ -3,7 +3,7 @@ import type { TraceList } from '#server/traces/schemas.ts';
 import type { z } from 'zod';
 
 const RULES = [
-  { name: 'Large values', search: 'AppraisedValue>200', severity: 'error' },
+  { name: 'Large values', search: 'AppraisedValue>120', severity: 'error' },
   { name: 'Of Tom', search: 'Owner:Tom', severity: 'info' },
   { name: 'Failures', search: 'state:failed', severity: 'info', threshold: { moreThan: 1, within: '1h', per: 'all' } },
 ];
@@ -11,9 +11,9 @@ const SEARCHES = [
   'text=Tom',
   'content=tom',
   'field=Owner:Tom',
-  'field=AppraisedValue>200',
-  'not.field=AppraisedValue>200',
-  'key=asset*',
+  'field=AppraisedValue>120',
+  'not.field=AppraisedValue>120',
+  'key=m*',
 ];
 /** IDs and times of saved rules, and cursors, are each server's own. */
 const OWN = /"[\da-f]{12}(-[\da-f]{16})?"|"saved":\{.*?\}|"next":"[^"]*"/g;
@@ -51,8 +51,8 @@ export async function analysisAnswers(api: string, most: number): Promise<Readon
   }
   await note('rules', 'rules/preview?search=Tom', 'rules/preview?moreThan=2&within=1min', 'changes', 'unusual');
   await note('conflicts', 'advice', 'latency-map', 'differences?slowest=5', 'differences?state=invalid');
-  await note('keys?limit=1000', 'keys?prefix=asset1', ...SEARCHES.map((search) => `traces?${search}&count=true`));
-  await note('latency-map?field=AppraisedValue>200', 'differences?field=AppraisedValue>200');
+  await note('keys?limit=1000', 'keys?prefix=m', ...SEARCHES.map((search) => `traces?${search}&count=true`));
+  await note('latency-map?field=AppraisedValue>120', 'differences?field=AppraisedValue>120');
 
   const keys = JSON.parse(await ask('keys?limit=1000')) as z.infer<typeof KeyList>;
   const mostVersions = keys.items.toSorted((a, b) => b.versions - a.versions).slice(0, 2);

@@ -141,10 +141,12 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
     const own = callsOf(one, { known, tried, bodyFor }).concat(one.path.includes('{txId}') ? callsOf(one, ofOrg1) : []);
     // A cache that both networks share would show here.
     if (one.scope !== 'server' && user === 'otherNetwork') {
-      return [under('/networks/trade', own[0]!), ...own.map((call) => under('/networks/food', call))];
+      return [under('/networks/trade', own[0]!)].concat(own.map((call) => under('/networks/food', call)));
     }
     const prefix = one.scope === 'server' ? '' : '/networks/trade';
-    return (bodies[one.id]?.map((body) => ({ ...own[0]!, body })) ?? own).map((call) => under(prefix, call));
+    return (bodies[one.id]?.map((body) => Object.assign({}, own[0]!, { body })) ?? own).map((call) =>
+      under(prefix, call),
+    );
   });
   // What a call adds is then in the lists.
   return (['POST', 'PUT', 'GET', 'DELETE'] as const).flatMap((method) =>
