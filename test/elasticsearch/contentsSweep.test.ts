@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { differing, IS_LONG, leaksOf, sweptServers } from '#test/kit/server/contentsSweep.ts';
+import type { Call } from '#test/kit/server/everyCall.ts';
+import { newPlace } from './freshStore.ts';
+
+/** Here the store itself looks into contents. server/visibility/contentsSweep.test.ts calls all operations. */
+const SEARCHING = ['searchTraces', 'previewRule', 'listRules', 'getContents', 'listUnusual'];
+const isSearching = ({ operation }: Call) => IS_LONG || SEARCHING.includes(operation);
+
+test('tells nothing about contents through a search, a count or a rule, without the right or outside the organisation', async () => {
+  await using servers = await sweptServers(() => newPlace().open());
+  const told = differing(await servers.sweep('holder', isSearching)).map(({ call }) => call.operation);
+  expect(told).toEqual(expect.arrayContaining(SEARCHING));
+  for (const user of ['administrator', 'otherOrganisation', 'otherChannel'] as const) {
+    expect(leaksOf(await servers.sweep(user, isSearching))).toEqual([]);
+  }
+});
