@@ -284,7 +284,8 @@ async function ask(url: string, token: string, { operation, method, path, body }
     // The past ends with the store's revision.
     const past = isStream ? /^.*?\nid: [1-9]\d*\n\n/s.exec(text) : null;
     if (past !== null) {
-      [text] = past;
+      // Elasticsearch reports the changes of one revision in any order.
+      text = past[0].split('\n\n').toSorted().join('\n\n');
       break;
     }
   }
