@@ -46,6 +46,19 @@ export async function choosePorts(
   }
 }
 
+/** Selects different free ports in the range of networks. @throws NetworkError `port_taken` */
+export async function freePorts(count: number): Promise<number[]> {
+  const held: Server[] = [];
+  try {
+    while (held.length < count) {
+      held.push(await listenAnywhere(new Set()));
+    }
+    return held.map(portOf);
+  } finally {
+    await Promise.all(held.map(close));
+  }
+}
+
 type PortOf = (wish: PortRequest) => number;
 
 /** Replaces the port requests of a layout with numbers. */
