@@ -1,6 +1,7 @@
 import { type ClusterSettings, clusterSettings } from './clusterSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
+import { type KafkaSettings, kafkaSettings } from './kafkaSettings.ts';
 import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
 import { SNAP_DIR, WAL_DIR } from './ordererKeys.ts';
 import type { TlsSettings } from './tlsSettings.ts';
@@ -36,6 +37,7 @@ export interface OrdererSettings {
   /** Null: each channel's own interval. */
   readonly tickIntervalOverrideMs: number | null;
   readonly cluster: ClusterSettings;
+  readonly kafka: KafkaSettings;
   /** Null if the channel participation API is disabled. */
   readonly admin: { readonly host: string; readonly port: number; readonly tls: TlsSettings | null } | null;
   readonly maxRequestBodySize: number;
@@ -100,6 +102,7 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
     evictionSuspicionMs: config.positive('Consensus.EvictionSuspicion', 'duration') as number,
     tickIntervalOverrideMs: config.positive('Consensus.TickIntervalOverride', 'duration'),
     cluster: clusterSettings(config, tls),
+    kafka: kafkaSettings(config),
     admin: flag('ChannelParticipation.Enabled') ? admin(config) : null,
     maxRequestBodySize: config.value('ChannelParticipation.MaxRequestBodySize', 'size'),
     tracing: tracingSettings(config),
