@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, it } from 'vitest';
 import { connectArguments, isLoopback } from '../kit/setup/loopback.ts';
-import { guardChildren, guardConnections, guardDatagrams, guardLookUps } from '../kit/setup/loopbackGuard.ts';
+import { guardChildren, guardConnections, guardDatagrams, guardLookUps, guardReplacement } from '../kit/setup/loopbackGuard.ts';
 import { takeRefused } from '../kit/setup/refusedTargets.ts';
 
 /** Addresses are only text here: the `connect` below the guard is a stub, which opens nothing. */
@@ -96,6 +96,12 @@ it('goes with programs that are started, beside their own options', () => {
     { file: 'node', envPairs: ['A=b', 'NODE_OPTIONS=--no-warnings --import=guard'] },
     { file: 'node', envPairs: ['NODE_OPTIONS=--import=guard'] },
   ]);
+});
+
+it('keeps the guard in a program that replaces its process', () => {
+  const own: Record<string, (...args: unknown[]) => unknown> = { execve: (...args) => args };
+  guardReplacement(own, '--import=guard');
+  expect(own['execve']?.('node', [], { A: 'b' })).toEqual(['node', [], { A: 'b', NODE_OPTIONS: '--import=guard' }]);
 });
 
 it('tells what a program was refused', async () => {

@@ -30,6 +30,7 @@ export function guardLoopback(report: Report, nodeOptions: string): void {
     guardLookUps(prototype as unknown as Methods, report);
   }
   guardChildren(ChildProcess.prototype as unknown as Methods, nodeOptions);
+  guardReplacement(process as unknown as Methods, nodeOptions);
   syncBuiltinESMExports();
 }
 
@@ -120,6 +121,15 @@ export function guardChildren(child: Methods, nodeOptions: string): void {
     const others = envPairs.filter((pair) => !pair.startsWith('NODE_OPTIONS='));
     const ours = `NODE_OPTIONS=${withOption(own?.slice('NODE_OPTIONS='.length), nodeOptions)}`;
     return spawn.call(this, { ...(options as object), envPairs: [...others, ours] });
+  };
+}
+
+/** `ftl start` and `ftl orderer` replace their process to set flags of V8. */
+export function guardReplacement(own: Methods, nodeOptions: string): void {
+  const execve = own['execve'] as Any;
+  own['execve'] = (file, args, environment = process.env) => {
+    const given = environment as NodeJS.ProcessEnv;
+    return execve(file, args, { ...given, NODE_OPTIONS: withOption(given['NODE_OPTIONS'], nodeOptions) });
   };
 }
 
