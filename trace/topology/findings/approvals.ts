@@ -11,7 +11,7 @@ import type { NetworkFinding } from './networkFinding.ts';
 const TEXTS = defineTexts('approvals', {
   approved: [
     '{organizations} approved sequence {sequence} of chaincode {chaincode} on channel {channel}, and no collected block commits it.',
-    '{organizations} 已批准通道 {channel} 上链码 {chaincode} 的序列 {sequence}，已收集的区块均未提交该定义。',
+    '{organizations} 已批准通道 {channel} 上链码 {chaincode} 的序号 {sequence}，已收集的区块均未提交该定义。',
   ],
   notApproved: [
     'No collected block contains an approval of {organizations}.',
