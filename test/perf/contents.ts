@@ -3,7 +3,7 @@
  *
  * The real `ftl import` reads a ledger file of transfers, each with two arguments and an asset of 150 bytes, until all are searchable.
  * There are no logs, which cost the same with and without contents, so the shares are upper bounds. The CPU of importing one block is
- * subtracted. The variants take turns, and each figure is the lowest of its rounds. With `--url`, the store is that Elasticsearch, whose
+ * subtracted. The variants take turns, and each figure is the mean of its rounds. With `--url`, the store is that Elasticsearch, whose
  * CPU is shown too; its indices `perf-contents-*` are deleted afterwards.
  */
 import { execFileSync } from 'node:child_process';
@@ -131,9 +131,9 @@ try {
   rmSync(folder, { recursive: true });
 }
 
-const lowest = (rounds: readonly number[][], at: number) => Math.min(...rounds.map((round) => round[at] ?? 0));
+const mean = (rounds: readonly number[][], at: number) => rounds.reduce((sum, round) => sum + (round[at] ?? 0), 0) / rounds.length;
 const costs = variants.map((variant) =>
-  [0, 1].map((at) => (lowest(variant.large, at) - lowest(variant.small, at)) / count),
+  [0, 1].map((at) => (mean(variant.large, at) - mean(variant.small, at)) / count),
 );
 console.log(
   `${count} transactions, CPU-µs each\n\n| | FTL | × first row | Elasticsearch |\n| --- | ---: | ---: | ---: |`,

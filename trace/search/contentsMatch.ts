@@ -16,12 +16,14 @@ const QUOTED_FIELD = new RegExp(`^${NAME}:"(.*)"$`, 'su');
 const WORD = new RegExp(String.raw`${NAME}:"(?:[^"]|"")*"(?!\S)|\S+`, 'gu');
 const NUMBER = /^-?(?:\d+|\d{1,3}(?:,\d{3})+)(?:\.\d+)?$/;
 
+const NOT_PLAIN = /[^ -~]/;
+
 /** Searches ignore case. Stores use control characters as separators, and keep texts in UTF-8. */
-export const folded = (text: string): string =>
-  text
-    .toLowerCase()
-    .replaceAll(/\p{Cc}/gu, ' ')
-    .toWellFormed();
+export function folded(text: string): string {
+  const lower = text.toLowerCase();
+  // This runs for each name and value that is collected, and most are printable ASCII.
+  return NOT_PLAIN.test(lower) ? lower.replaceAll(/\p{Cc}/gu, ' ').toWellFormed() : lower;
+}
 
 /** Reads `Owner:Zoe`, `Owner:Zoe,Max`, `Owner:"Zoe, Jr."`, `Value>1000` or `Value:10..20`. Null for any other text. */
 export function readFieldMatch(written: string): ContentsMatch | null {
