@@ -173,16 +173,16 @@ export class NodeTracer implements Tracer {
     this.#held(channelId, txId, { stage: 'dropped', error: error.slice(0, MAX_ERROR) });
   }
 
-  orderBlock(channelId: string, block: BlockView, stage: 'created' | 'written', durationUs: number): void {
+  orderBlock(channelId: string, block: BlockView, stage: 'created' | 'written' | 'cut', durationUs: number): void {
     const { consensus, isCluster = false } = this.#leaders.get(channelId) ?? {};
     // The next leader may replace a created block, and stores would place its transactions in a block that does not have them.
     const isFinal = !isCluster || stage === 'written';
-    // One record of all orderers lists the transactions.
-    const isListing = isCluster ? isFinal && consensus?.leader === consensus?.node : stage === 'created';
+    // With Raft, one record of all orderers lists the transactions. With Kafka none stands out, and none proposes the block.
+    const isListing = isCluster ? isFinal && consensus?.leader === consensus?.node : stage !== 'written';
     this.#record(() => ({
       point: 'order.block',
       channel: channelId,
-      stage,
+      stage: stage === 'cut' ? 'written' : stage,
       sender: this.#self,
       block: isFinal ? blockRef(block) : { number: block.number },
       ...(isListing ? { txs: txRefs(block) } : {}),

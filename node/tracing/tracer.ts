@@ -99,8 +99,8 @@ export interface Tracer {
   chaincodeOverdue(overdue: OverdueChaincode): void;
   broadcastRequest(step: TransactionStep): void;
   broadcastResponse(step: StepResult): void;
-  /** An orderer created (`created`) or wrote (`written`) a block. */
-  orderBlock(channelId: string, block: BlockView, stage: 'created' | 'written', durationUs: number): void;
+  /** An orderer created (`created`) or wrote (`written`) a block, or cut it from Kafka and wrote it (`cut`). */
+  orderBlock(channelId: string, block: BlockView, stage: 'created' | 'written' | 'cut', durationUs: number): void;
   /** A Deliver service sent a block to `receiver`. */
   deliverSend(channelId: string, block: BlockView, receiver: Party): void;
   /** A peer starts to pull blocks from `orderer`. */

@@ -65,6 +65,10 @@ export class ClusterNode {
     return this.#running !== null;
   }
 
+  get isCut(): boolean {
+    return this.#isCut;
+  }
+
   get orderer(): Orderer {
     if (this.#running === null) {
       throw new Error(`${this.name} is not running`);

@@ -26,6 +26,8 @@ export interface TestChannelOptions {
   readonly batchTimeout?: string;
   readonly maintenance?: boolean;
   readonly consensusType?: string;
+  /** Makes `kafka` the default consensus type. */
+  readonly kafkaBrokers?: readonly string[];
   readonly maxInflightBlocks?: number;
   readonly tickInterval?: string;
   readonly electionTick?: number;
@@ -151,7 +153,7 @@ function withOrdererValues(config: Config, values: ReadonlyMap<string, Uint8Arra
   const section = root.groups.get('Orderer') as ConfigGroup;
   const merged = new Map(section.values);
   for (const [name, value] of values) {
-    merged.set(name, { ...(section.values.get(name) as ConfigValue), value });
+    merged.set(name, { ...((section.values.get(name) ?? section.values.get('BatchSize')) as ConfigValue), value });
   }
   const groups = new Map(root.groups).set('Orderer', { ...section, values: merged });
   return { ...config, channelGroup: { ...root, groups } };
@@ -169,12 +171,15 @@ function ordererValues(
   timeout.setTimeout(options.batchTimeout ?? '20ms');
   const { ConsensusType } = orderer;
   const consensus = new ConsensusType();
-  consensus.setType(options.consensusType ?? 'etcdraft');
+  consensus.setType(options.consensusType ?? (options.kafkaBrokers === undefined ? 'etcdraft' : 'kafka'));
   consensus.setState(
     options.maintenance === true ? ConsensusType.State.STATE_MAINTENANCE : ConsensusType.State.STATE_NORMAL,
   );
   consensus.setMetadata(raftMetadata(consenters, options));
+  const brokers = new orderer.KafkaBrokers();
+  brokers.setBrokersList([...(options.kafkaBrokers ?? [])]);
   return new Map([
+    ...(options.kafkaBrokers === undefined ? [] : [['KafkaBrokers', brokers.serializeBinary()] as const]),
     ['BatchSize', size.serializeBinary()],
     ['BatchTimeout', timeout.serializeBinary()],
     ['ConsensusType', consensus.serializeBinary()],

@@ -5,20 +5,27 @@ import type { ConsenterSupport } from '../consenter.ts';
 /** Carries the envelopes of normal messages between a channel's orderers, so that only references to them go through Kafka. */
 export interface PayloadCarrier {
   /**
-   * Makes an envelope durable. Calls run in parallel, and the consenter restores their order.
-   * @returns its reference; null if the whole envelope goes through Kafka, as when the configuration in force does not order by ID
-   * @throws OrdererError `unavailable`
+   * Takes every message that the consenter accepts, and calls `produce` in the order of its calls: with a reference, or with null for the
+   * whole envelope. If the reference turns out void, it calls `produce` again with null.
+   * @throws OrdererError
    */
-  store(envelope: EnvelopeView): Promise<Uint8Array> | null;
-  /** Bytes of payload and signature, from the reference alone; null if it is not a reference. Equal on every orderer. */
-  sizeOf(reference: Uint8Array): number | null;
+  post(
+    envelope: EnvelopeView,
+    kind: 'normal' | 'config',
+    produce: (reference: Uint8Array | null) => Promise<void>,
+  ): Promise<void>;
   /**
-   * The envelopes, in the order of their references.
-   * @throws any error if one cannot be found within a bounded time. The consenter then pulls the blocks that others have, and tries again
+   * Called for each reference that is read, also when it is read again, after all blocks before it are written.
+   * @returns an envelope that is valid under the configuration in force; null for a void reference. Equal on every orderer
+   * @throws OrdererError `unavailable` if no consenter gave the payload. The consenter then pulls blocks, and tries again
    */
-  resolve(references: readonly Uint8Array[], signal: AbortSignal): Promise<readonly EnvelopeView[]>;
-  /** A block is in the ledger, cut here or pulled, and its configuration is in force. */
-  appended(block: BlockView): void;
+  resolve(reference: Uint8Array, offset: number, signal: AbortSignal): Promise<EnvelopeView | null>;
+  /**
+   * Called with the last block whenever the consenter starts to read, and after each block that it cuts or pulls.
+   * @param nextOffset where a restart would resume. It starts at 0 again on an adopted topic
+   */
+  appended(block: BlockView, nextOffset: number, isDurable: boolean): void;
+  /** Rejects the posts that wait. */
   close(): Promise<void>;
 }
 

@@ -2,6 +2,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Registry } from 'prom-client';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import { type Clock, CONSENTER_CLOCK } from '#node/util/clock.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import type { Cluster, ClusterMember } from '../../cluster/cluster.ts';
@@ -76,14 +77,23 @@ export class RaftConsensus implements ConsensusType {
     const { id } = membership.members.find((one) => certificates.isServerOf(one)) as ClusterMember;
     const log = this.#logOf(channelId, id);
     const folders = this.#foldersOf(channelId);
-    const ledger = { lastBlock, raftIndex, consenterIds: membership.members.map((one) => one.id), identity, hasGrown };
+    // The block of a migration has no metadata of a consenter, like a genesis block.
+    const isFirst = lastBlock.number === 0 || (isConfigBlock(lastBlock) && support.consenterMetadata.length === 0);
+    const ledger = {
+      lastBlock,
+      raftIndex,
+      consenterIds: membership.members.map((one) => one.id),
+      identity,
+      hasGrown,
+      isFirst,
+    };
     const { storage, restored } = await openChannelStorage(folders, ledger, (message) => log.warn(message));
     try {
       const { tickMs, electionTick, heartbeatTick, maxInflightBlocks, batchSize } = channelOptionsOf(bundle);
       const timing = { tickMs: tickIntervalOverrideMs ?? tickMs, electionTick, heartbeatTick };
       const limits = { maxBytesPerMessage: batchSize.preferredMaxBytes, maxInflightMessages: maxInflightBlocks };
       const node = new RaftNode({ id, electionTick, heartbeatTick, ...limits, random: Math.random }, restored);
-      const origin = restored === null && lastBlock.number === 0 ? 'bootstrap' : (restored?.snapshot ?? null);
+      const origin = restored === null && isFirst ? 'bootstrap' : (restored?.snapshot ?? null);
       return await RaftConsenter.open(
         { id, support, timing, retryMs, clock, log, tracer, metrics: this.#metricsOf(channelId) },
         { node, storage, cluster, certificates, membership, origin, evictionSuspicionMs },

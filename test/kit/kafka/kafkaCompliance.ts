@@ -1,0 +1,49 @@
+import { beforeEach, describe } from 'vitest';
+import { clusterCompliance } from '#node/orderer/consensus/cluster.compliance.ts';
+import { consenterCompliance } from '#node/orderer/consensus/consenter.compliance.ts';
+import type { OpenPartition } from '#node/orderer/consensus/kafka/partition.ts';
+import type { ClusterNode } from '../orderer/clusterNode.ts';
+import { openOrderer } from '../orderer/openOrderer.ts';
+import { unreachable } from './memoryKafka.ts';
+
+/** An orderer that is cut off does not reach Kafka either. */
+export function cuttable(node: ClusterNode, open: OpenPartition): OpenPartition {
+  const linked = async <T>(call: () => Promise<T>): Promise<T> => {
+    const result = node.isCut ? null : { value: await call() };
+    if (result === null || node.isCut) {
+      throw unreachable();
+    }
+    return result.value;
+  };
+  return async (address) => {
+    const partition = await open(address);
+    return {
+      describe: (create) => linked(() => partition.describe(create)),
+      produce: (values) => linked(() => partition.produce(values)),
+      fetch: (offset) => linked(() => partition.fetch(offset)),
+      close: () => partition.close(),
+    };
+  };
+}
+
+/** Both compliance suites. @param newTopic called for each test, which needs a topic of its own */
+export function kafkaCompliance(name: string, kafkaBrokers: readonly string[], newTopic: () => OpenPartition): void {
+  describe(name, () => {
+    let openPartition: OpenPartition;
+    beforeEach(() => {
+      openPartition = newTopic();
+    });
+    // These tests do not repeat a refused message, so the orderer must wait long enough for its topic.
+    consenterCompliance(
+      'one orderer',
+      (folder, network) => openOrderer(folder, network, { retryMs: 4000 }, { openPartition }),
+      { kafkaBrokers },
+    );
+    clusterCompliance('three orderers', {
+      size: 3,
+      channel: { kafkaBrokers },
+      options: { retryMs: 100 },
+      modules: (node) => ({ openPartition: cuttable(node, openPartition) }),
+    });
+  });
+}
