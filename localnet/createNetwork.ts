@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { ChannelBundle } from '#node/channel/bundle.ts';
+import { brokersOf } from '#node/orderer/consensus/kafka/kafkaConsensus.ts';
 import { checkedRaftMetadata } from '#node/orderer/consensus/raftMetadata.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { textOfError } from '#node/util/errorText.ts';
@@ -48,7 +49,10 @@ export async function createNetwork(path: string, layoutText: string, options: C
       write(folder.genesisBlock(channel.name), block);
       const bundle = ChannelBundle.fromBlock(BlockView.fromBytes(block));
       checkAccess(bundle);
-      checkRaft(bundle);
+      checkOrdering(bundle, 'raft', checkedRaftMetadata);
+      if (channel.consensus === 'kafka') {
+        checkOrdering(bundle, 'brokers', brokersOf);
+      }
       bundles.set(channel.name, bundle);
     }
     checkChaincodes(layout, bundles);
@@ -77,11 +81,11 @@ function checkAccess({ channelId, application, policies }: ChannelBundle): void 
 }
 
 /** Orderers would refuse to join the channel. */
-function checkRaft(bundle: ChannelBundle): void {
+function checkOrdering(bundle: ChannelBundle, key: string, check: (bundle: ChannelBundle) => unknown): void {
   try {
-    checkedRaftMetadata(bundle);
+    check(bundle);
   } catch (cause) {
-    const message = `invalid layout:\n  channels (${bundle.channelId}): raft: ${textOfError(cause)}`;
+    const message = `invalid layout:\n  channels (${bundle.channelId}): ${key}: ${textOfError(cause)}`;
     throw new NetworkError('bad_layout', message, { cause });
   }
 }
@@ -124,6 +128,8 @@ function channelProfile(folder: NetworkFolder, layout: Layout, channel: ChannelL
       consenters: ordering.flatMap((organization) =>
         organization.orderers.map((orderer) => consenterProfile(folder, { organization, orderer })),
       ),
+      kafkaBrokers: channel.brokers,
+      orderById: channel.orderById,
       raft: withoutUndefined(channel.raft ?? {}),
       ...(timeout === undefined ? {} : { batchTimeout: timeout }),
       batchSize: withoutUndefined(batchSize),

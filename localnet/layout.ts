@@ -65,6 +65,11 @@ export interface ChannelLayout {
   readonly organizations: readonly string[];
   readonly capabilities: NonNullable<ChannelInput['capabilities']>;
   readonly batch: NonNullable<ChannelInput['batch']>;
+  /** At the channel's creation. */
+  readonly consensus: NonNullable<ChannelInput['consensus']>;
+  /** Empty unless the consensus is `kafka`. */
+  readonly brokers: readonly string[];
+  readonly orderById: boolean;
   /** Null for Fabric's defaults. */
   readonly raft: NonNullable<ChannelInput['raft']> | null;
   readonly policies: Readonly<Record<string, string>>;
@@ -175,6 +180,9 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
     organizations: one.organizations ?? withPeers.map(({ name }) => name),
     capabilities: one.capabilities ?? {},
     batch: { ...DEFAULT_BATCH, ...one.batch },
+    consensus: one.consensus ?? 'etcdraft',
+    brokers: one.brokers ?? [],
+    orderById: one.orderById ?? false,
     raft: one.raft ?? null,
     policies: one.policies ?? {},
     acls: one.acls ?? null,
@@ -259,6 +267,12 @@ function checked(layout: Layout<PortRequest>): Layout<PortRequest> {
     if (stranger !== undefined) {
       refuse(`channels (${channel.name})`, `${stranger} is not an organisation with peers`);
     }
+    if (channel.orderById) {
+      refuse(`channels (${channel.name})`, 'orderById is not supported');
+    }
+    if ((channel.consensus === 'kafka') !== channel.brokers.length > 0) {
+      refuse(`channels (${channel.name})`, 'consensus: kafka and brokers: [HOST:PORT] need each other');
+    }
   }
   for (const chaincode of chaincodes) {
     const unknown = chaincode.channels.find((name) => !channels.some((channel) => channel.name === name));
@@ -291,9 +305,11 @@ export function layoutInput({ gossip, organizations, removedOrderers, channels, 
       ...(orderers.length === 0 ? {} : { orderers: orderers.map(withoutHost) }),
     })),
     ...(removedOrderers.length === 0 ? {} : { removedOrderers: [...removedOrderers] }),
-    channels: channels.map(({ acls, raft, organizations: names, ...one }) => ({
+    channels: channels.map(({ acls, raft, consensus, brokers, orderById, organizations: names, ...one }) => ({
       ...one,
       organizations: [...names],
+      ...(consensus === 'kafka' ? { consensus, brokers: [...brokers] } : {}),
+      ...(orderById ? { orderById } : {}),
       ...(raft === null ? {} : { raft }),
       ...(acls === null ? {} : { acls }),
     })),

@@ -58,6 +58,12 @@ const channel = z.strictObject({
       preferredMaxBytes: size,
     })
     .optional(),
+  /** Default `etcdraft`. */
+  consensus: z.enum(['etcdraft', 'kafka']).optional(),
+  /** `host:port` of Kafka's brokers, which the network does not start. */
+  brokers: z.array(z.string()).min(1).optional(),
+  /** Whether consensus orders the hashes of transactions, which the orderers exchange beside it. */
+  orderById: z.boolean().optional(),
   raft: z
     .strictObject({
       tickInterval: z.string().optional(),

@@ -74,7 +74,12 @@ function bootstrapPeers({ peers }: OrganizationLayout, peer: PeerLayout): readon
 }
 
 /** Returns the `orderer.yaml` of an orderer. Its participation API requires a client certificate from the organisation's TLS CA. */
-export function ordererYaml(folder: NetworkFolder, organization: OrganizationLayout, orderer: OrdererLayout): string {
+export function ordererYaml(
+  folder: NetworkFolder,
+  organization: OrganizationLayout,
+  orderer: OrdererLayout,
+  channels: Layout['channels'],
+): string {
   const paths = folder.node(orderer.host);
   const organizationPaths = folder.organization(organization);
   const material = organizationPaths.node(orderer.host);
@@ -105,11 +110,21 @@ export function ordererYaml(folder: NetworkFolder, organization: OrganizationLay
     Metrics: { Provider: 'prometheus' },
     // Absolute paths, because Fabric resolves these two relative to the working directory.
     Consensus: { WALDir: `${paths.data}/etcdraft/wal`, SnapDir: `${paths.data}/etcdraft/snapshot` },
+    ...kafkaSection(channels),
   });
 }
 
+/** Fabric's default of three replicas needs three brokers. */
+function kafkaSection(channels: Layout['channels']): object {
+  const counts = channels.filter(({ consensus }) => consensus === 'kafka').map(({ brokers }) => new Set(brokers).size);
+  return counts.length === 0 ? {} : { Kafka: { Topic: { ReplicationFactor: Math.min(3, ...counts) } } };
+}
+
 /** Returns the path and content of each node's configuration file. */
-export function nodeConfigs(folder: NetworkFolder, { gossip, organizations }: Layout): readonly [string, string][] {
+export function nodeConfigs(
+  folder: NetworkFolder,
+  { gossip, organizations, channels }: Layout,
+): readonly [string, string][] {
   return organizations.flatMap((organization) => [
     ...organization.peers.map((peer): [string, string] => [
       `${folder.node(peer.host).folder}/core.yaml`,
@@ -117,7 +132,7 @@ export function nodeConfigs(folder: NetworkFolder, { gossip, organizations }: La
     ]),
     ...organization.orderers.map((orderer): [string, string] => [
       `${folder.node(orderer.host).folder}/orderer.yaml`,
-      ordererYaml(folder, organization, orderer),
+      ordererYaml(folder, organization, orderer, channels),
     ]),
   ]);
 }

@@ -148,10 +148,10 @@ export async function requireFree(what: string, port: number): Promise<void> {
 }
 
 /** @throws the system's error if no process listens on the port */
-export async function accepts(port: number): Promise<void> {
-  const socket = connect({ host: HOST, port });
+export async function accepts(port: number, host: string = HOST, signal?: AbortSignal): Promise<void> {
+  const socket = connect({ host, port });
   try {
-    await once(socket, 'connect');
+    await once(socket, 'connect', { signal });
   } finally {
     socket.destroy();
   }

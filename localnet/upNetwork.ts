@@ -8,6 +8,7 @@ import { deployChaincode } from './deployChaincode.ts';
 import { completeOrdererChange } from './growth/changeOrderers.ts';
 import { joinOrganization } from './growth/joinOrganization.ts';
 import { joinPeers } from './joinPeers.ts';
+import { awaitKafka } from './kafkaChannels.ts';
 import type { Layout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import type { NodeCommands } from './nodeProcesses.ts';
@@ -44,6 +45,7 @@ export async function upNetwork(options: UpOptions, modules: UpModules, signal: 
     await startNodes(nodePlans(context, packages), context);
     onProgress('joining the channels');
     await joinAll(context);
+    await awaitKafka(context);
     const changed = await completeOrdererChange(context);
     for (const [chaincode, packaged] of packages) {
       onProgress(`deploying chaincode ${chaincode.name}`);

@@ -26,9 +26,10 @@ function table(nodes: readonly NodeStatus[]): string {
 }
 
 /** Says nothing about an active consenter that does not lead. */
-function role({ leader, consensusRelation = 'consenter', status = 'active' }: ChannelStatus): string[] {
+function role({ leader, kafka, consensusRelation = 'consenter', status = 'active' }: ChannelStatus): string[] {
   return [
     ...(leader === true ? ['leader'] : []),
+    ...(kafka === undefined ? [] : [kafka ? 'on Kafka' : 'not connected to Kafka']),
     ...(consensusRelation === 'consenter' ? [] : ['not a consenter']),
     ...(status === 'active' ? [] : [status]),
   ];

@@ -54,8 +54,11 @@ function ordererGroup(profile: OrdererProfile, capability: string): ConfigGroup 
   batchTimeout.setTimeout(profile.batchTimeout ?? '2s');
   const restrictions = new orderer.ChannelRestrictions();
   restrictions.setMaxCount(profile.maxChannels ?? 0);
+  const brokers = new orderer.KafkaBrokers();
+  brokers.setBrokersList([...(profile.kafkaBrokers ?? [])]);
+  const isKafka = brokers.getBrokersList().length > 0;
   const consensus = new orderer.ConsensusType();
-  consensus.setType('etcdraft');
+  consensus.setType(isKafka ? 'kafka' : 'etcdraft');
   consensus.setMetadata(raftMetadata(profile).serializeBinary());
   return group({
     groups: new Map(
@@ -70,6 +73,7 @@ function ordererGroup(profile: OrdererProfile, capability: string): ConfigGroup 
       ['ChannelRestrictions', value(restrictions)],
       ['Capabilities', capabilities(capability)],
       ['ConsensusType', value(consensus)],
+      ...(isKafka ? ([['KafkaBrokers', value(brokers)]] as const) : []),
     ]),
     policies: policies({ ...META_POLICIES, BlockValidation: 'ANY Writers', ...profile.policies }),
   });

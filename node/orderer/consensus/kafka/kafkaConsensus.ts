@@ -112,7 +112,7 @@ export class KafkaConsensus implements ConsensusType {
 }
 
 /** @throws OrdererError `config_rejected` */
-function brokersOf({ orderer }: ChannelBundle): readonly string[] {
+export function brokersOf({ orderer }: ChannelBundle): readonly string[] {
   const brokers = orderer?.kafkaBrokers ?? [];
   if (brokers.length === 0) {
     throw rejected('a channel of consensus type kafka needs the addresses of its brokers in KafkaBrokers');
