@@ -47,6 +47,8 @@ export interface PeerLayout<P = number> {
   readonly port: P;
   readonly chaincodePort: P;
   readonly operationsPort: P;
+  /** Absent for a full peer. */
+  readonly role?: 'committer' | 'endorser' | undefined;
 }
 
 export interface OrdererLayout<P = number> {
@@ -158,6 +160,7 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
           port: portRequest(peer.port, usual.port),
           chaincodePort: portRequest(peer.chaincodePort, usual.chaincodePort),
           operationsPort: portRequest(peer.operationsPort, usual.operationsPort),
+          ...(peer.role === undefined ? {} : { role: peer.role }),
         };
       }),
       orderers: listed(one.orderers).map((orderer, index) => {
@@ -205,6 +208,11 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
     };
   });
   return { organizations, removedOrderers: input.removedOrderers ?? [], channels, chaincodes };
+}
+
+/** The peers of an organisation that run chaincode. */
+export function endorsingPeers({ peers }: Pick<OrganizationLayout, 'peers'>): readonly PeerLayout[] {
+  return peers.filter(({ role }) => role !== 'committer');
 }
 
 /** @param number of the peer in the whole network, from 0 */
@@ -261,6 +269,15 @@ function checked(layout: Layout<PortRequest>): Layout<PortRequest> {
   const withPeers = new Set(organizations.filter(({ peers }) => peers.length > 0).map(({ name }) => name));
   if (withPeers.size === 0) {
     refuse('organizations', 'at least one organisation must have peers');
+  }
+  for (const { name, peers } of organizations.filter((one) => one.peers.some(({ role }) => role !== undefined))) {
+    const count = (wanted: PeerLayout['role']): number => peers.filter(({ role }) => role === wanted).length;
+    if (count('committer') !== 1 || count('endorser') === 0 || count(undefined) > 0) {
+      refuse(
+        `organizations (${name})`,
+        'with roles, one peer must be the committer and all others endorsers, at least one',
+      );
+    }
   }
   for (const channel of channels) {
     const stranger = channel.organizations.find((name) => !withPeers.has(name));

@@ -12,7 +12,14 @@ const domain = z
   .regex(/^[a-z0-9][a-z0-9-]*([.][a-z0-9-]+)*$/, 'a domain in lower case, such as org1.example.com');
 const mspId = z.string().regex(/^[A-Za-z0-9.-]+$/, 'letters, digits, dots and hyphens only');
 
-const peer = z.strictObject({ name: name.optional(), port, chaincodePort: port, operationsPort: port });
+const peer = z.strictObject({
+  name: name.optional(),
+  port,
+  chaincodePort: port,
+  operationsPort: port,
+  /** Default: a full peer. */
+  role: z.enum(['committer', 'endorser']).optional(),
+});
 const orderer = z.strictObject({
   name: name.optional(),
   port,

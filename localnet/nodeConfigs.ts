@@ -1,4 +1,4 @@
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { stringify } from 'yaml';
 import type { Layout, OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
@@ -53,8 +53,9 @@ export function coreYaml(
         externalEndpoint: address,
         ...RECONNECT,
         ...(gossip ? GOSSIP : {}),
+        ...(peer.role === 'committer' ? { useLeaderElection: false, orgLeader: true } : {}),
       },
-      deliveryclient: { ...DELIVERY, ...(gossip ? { blockGossipEnabled: true } : {}) },
+      deliveryclient: { ...DELIVERY, ...(gossip && peer.role === undefined ? { blockGossipEnabled: true } : {}) },
       tls: {
         enabled: true,
         cert: { file: from(material.tls.certificate) },
@@ -64,7 +65,18 @@ export function coreYaml(
     },
     operations: { listenAddress: `${HOST}:${peer.operationsPort}` },
     metrics: { provider: 'prometheus' },
+    ...(peer.role === undefined ? {} : { ftl: roleKeys(folder, organization, peer) }),
   });
+}
+
+function roleKeys(folder: NetworkFolder, organization: OrganizationLayout, { host, role }: PeerLayout): object {
+  const committer = organization.peers.find((one) => one.role === 'committer');
+  if (role !== 'endorser' || committer === undefined) {
+    return { role };
+  }
+  const { msp } = folder.organization(organization).node(committer.host);
+  const certificate = relative(folder.node(host).folder, join(msp, 'signcerts', `${committer.host}-cert.pem`));
+  return { role, committer: { address: `${HOST}:${committer.port}`, certificates: [certificate] } };
 }
 
 /** Returns the other peers of the organisation, or the peer itself if it is the only one, because Fabric's peer needs a value. */

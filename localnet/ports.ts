@@ -75,9 +75,8 @@ export function layoutWith(layout: Layout<PortRequest>, of: PortOf): Layout {
 function organizationWith(one: OrganizationLayout<PortRequest>, of: PortOf): OrganizationLayout {
   return {
     ...one,
-    peers: one.peers.map(({ name, host, port, chaincodePort, operationsPort }) => ({
-      name,
-      host,
+    peers: one.peers.map(({ port, chaincodePort, operationsPort, ...rest }) => ({
+      ...rest,
       port: of(port),
       chaincodePort: of(chaincodePort),
       operationsPort: of(operationsPort),

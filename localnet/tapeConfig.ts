@@ -1,6 +1,12 @@
 import { join, relative } from 'node:path';
 import { stringify } from 'yaml';
-import type { ChaincodeLayout, ChannelLayout, Layout, OrganizationLayout } from './layout.ts';
+import {
+  type ChaincodeLayout,
+  type ChannelLayout,
+  endorsingPeers,
+  type Layout,
+  type OrganizationLayout,
+} from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { HOST } from './ports.ts';
 
@@ -20,7 +26,7 @@ export function tapeConfig(
 ): string {
   const members = organizations.filter(({ name }) => channel.organizations.includes(name));
   const [orderer, ...others] = organizations.flatMap((one) => nodesOf(folder, one, one.orderers));
-  const peers = members.flatMap((one) => nodesOf(folder, one, one.peers).slice(0, 1));
+  const peers = members.flatMap((one) => nodesOf(folder, one, endorsingPeers(one)).slice(0, 1));
   const [client] = members;
   const text = stringify(
     {

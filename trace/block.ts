@@ -33,7 +33,7 @@ export interface BlockPath {
   readonly deliveries: readonly {
     readonly from: string;
     readonly to: string;
-    /** `deliver`: from an orderer; otherwise by gossip, null if it is unknown how. */
+    /** `deliver`: from an orderer; otherwise from a peer, null if it is unknown how. */
     readonly method: 'deliver' | GossipMethod | null;
     readonly sentAt: string | null;
     readonly receivedAt: string | null;

@@ -49,13 +49,15 @@ export const POINTS = {
     scope: 'block',
     writtenBy: 'peer',
     hop: 'peer → peer',
-    meaning: 'A peer forwarded a block by gossip.',
+    meaning:
+      'A peer forwarded a block by gossip, or with `method: committer` sent a validated block to one of its endorsers.',
   },
   'gossip.commit': {
     scope: 'block',
     writtenBy: 'peer',
     hop: 'forwarding peer or orderer, if known → peer',
-    meaning: 'A peer committed a block. `txs` holds the validation codes if known, `commit_hash` the commit hash.',
+    meaning:
+      'A peer committed a block. `txs` holds the validation codes if known, `commit_hash` the commit hash. With `role: endorser`, the peer took the codes from its committer (`sender`) and did not validate.',
   },
   // Details and other events.
   'endorse.caller': {
@@ -139,7 +141,7 @@ export const POINTS = {
     writtenBy: 'peer',
     hop: 'peer → peer',
     meaning:
-      "A peer received a block by gossip. `method`: `push`, `pull` or `state_transfer`. FTL's own peers record only the first copy.",
+      "A peer received a block by gossip. `method`: `push`, `pull` or `state_transfer`; `committer` if an endorser received it from its committer instead. FTL's own peers record only the first copy.",
   },
   'gossip.duplicates': {
     scope: 'block',
@@ -251,7 +253,8 @@ export const POINTS = {
     scope: 'network',
     writtenBy: 'any node',
     hop: '(none)',
-    meaning: 'The node (`sender`) started. `node_version` is its release, if known.',
+    meaning:
+      'The node (`sender`) started. `node_version` is its release, if known, and `role` that of a committer or endorser.',
   },
   'endorse.mismatch': {
     scope: 'tx',

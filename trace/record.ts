@@ -15,9 +15,16 @@ const hexOf = (bytes: number) => z.string().regex(new RegExp(`^[0-9a-f]{${bytes 
 const Timestamp = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?Z$/);
 const BlockNumber = z.int().min(0);
 
-/** How a block came from another peer: forwarded, pulled by digest, or as part of a range that the peer lacked. */
-export const GOSSIP_METHODS = ['push', 'pull', 'state_transfer'] as const;
+/**
+ * How a block came from another peer: forwarded, pulled by digest, as part of a range that the peer lacked, or, without gossip, to an
+ * endorser from its `committer`.
+ */
+export const GOSSIP_METHODS = ['push', 'pull', 'state_transfer', 'committer'] as const;
 export type GossipMethod = (typeof GOSSIP_METHODS)[number];
+
+/** A committer validates for the endorsers of its organisation, which take over its validation codes. Other peers have no role. */
+export const PEER_ROLES = ['committer', 'endorser'] as const;
+export type PeerRole = (typeof PEER_ROLES)[number];
 
 export const BlockRef = z.looseObject({
   number: BlockNumber,
@@ -347,6 +354,8 @@ export const FtlFields = z.looseObject({
   stage: z.string().optional(),
   /** For a block that came from another peer. */
   method: z.enum(GOSSIP_METHODS).optional(),
+  /** Of a `node.start` or `gossip.commit`. An `endorser` has not validated the block: the codes are those of the `sender`. */
+  role: z.enum(PEER_ROLES).optional(),
   /** Of a `gossip.duplicates`. */
   duplicates: z.int().min(0).optional(),
   /** Release of the node's software (`node.start`). */

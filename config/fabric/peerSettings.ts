@@ -1,8 +1,9 @@
 import { networkInterfaces } from 'node:os';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
-import { type GossipSettings, gossipSettings } from './gossipSettings.ts';
+import { type GossipSettings, gossipSettings, withoutBlocks } from './gossipSettings.ts';
 import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
+import { type RoleSettings, roleSettings } from './roleSettings.ts';
 import type { TlsSettings } from './tlsSettings.ts';
 import { type TracingSettings, tracingSettings } from './tracingSettings.ts';
 
@@ -70,6 +71,7 @@ export interface PeerSettings {
   };
   /** Of connections to other peers. */
   readonly peerKeepalive: { readonly intervalMs: number; readonly timeoutMs: number };
+  readonly role: RoleSettings;
   readonly gossip: GossipSettings;
   readonly chaincode: {
     readonly devMode: boolean;
@@ -172,6 +174,8 @@ export function peerSettings(
   const execute = duration('chaincode.executetimeout');
   const executeTimeoutMs = execute < SHORTEST_EXECUTE_MS ? EXECUTE_MS : execute;
   const ownAddress = peerAddress(config, localIp);
+  const role = roleSettings(config);
+  const gossip = gossipSettings(config, ownAddress);
   return {
     id: config.value('peer.id', 'text'),
     listenAddress: address(config, 'peer.listenAddress') as string,
@@ -216,7 +220,8 @@ export function peerSettings(
     },
     transientRetention: count('peer.gossip.pvtData.transientstoreMaxBlockRetention'),
     privateData: {
-      pullRetryMs: duration('peer.gossip.pvtData.pullRetryThreshold'),
+      // The committer has already waited, and sends what it has got.
+      pullRetryMs: role.name === 'endorser' ? 0 : duration('peer.gossip.pvtData.pullRetryThreshold'),
       skipInvalidTransactions: config.value('peer.gossip.pvtData.skipPullingInvalidTransactionsDuringCommit', 'switch'),
       pushAckTimeoutMs: duration('peer.gossip.pvtData.pushAckTimeout'),
       btlPullMargin: count('peer.gossip.pvtData.btlPullMargin'),
@@ -246,7 +251,8 @@ export function peerSettings(
       intervalMs: duration('peer.keepalive.client.interval'),
       timeoutMs: duration('peer.keepalive.client.timeout'),
     },
-    gossip: gossipSettings(config, ownAddress),
+    role,
+    gossip: role.name === 'endorser' ? withoutBlocks(gossip) : gossip,
     chaincode: {
       devMode: oneOf(config, 'chaincode.mode', ['net', 'dev']) === 'dev',
       // Chaincode is installed through a system chaincode, so the timeout must not be shorter than the execution timeout.

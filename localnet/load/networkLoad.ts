@@ -2,7 +2,7 @@ import { committedDefinition } from '#node/client/systemChaincodes.ts';
 import type { Signer } from '#node/crypto/sign.ts';
 import { GatewayClient } from '#node/client/gateway.ts';
 import type { NetworkConnections } from '../connections.ts';
-import type { OrganizationLayout, PeerLayout } from '../layout.ts';
+import { endorsingPeers, type OrganizationLayout, type PeerLayout } from '../layout.ts';
 import { SAMPLE_COLLECTION } from '../deployChaincode.ts';
 import { NetworkError } from '../networkError.ts';
 import { LoadGenerator, type LoadModules, type LoadOptions } from './loadGenerator.ts';
@@ -73,7 +73,7 @@ export async function networkLoad(
 
 /** The first peer that answers, or the first one of all, whose error tells the rest. @throws NetworkError `bad_layout` */
 async function firstRunning(organization: OrganizationLayout, connections: NetworkConnections): Promise<PeerLayout> {
-  const [first, ...others] = organization.peers;
+  const [first, ...others] = endorsingPeers(organization);
   if (first === undefined) {
     throw new NetworkError('bad_layout', `${organization.name} has no peers`);
   }

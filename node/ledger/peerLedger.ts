@@ -8,7 +8,7 @@ import { applyState, purgedKeys, purgeMarkers } from './blockUpdates.ts';
 import { LedgerError } from './ledgerError.ts';
 import { recoverDatabases, lastCommitHash, type RecoveryProgress } from './ledgerRecovery.ts';
 import { LEDGER_FOLDERS, type LedgerStores, openStores, type StoreOptions } from './ledgerStores.ts';
-import type { MvccResult } from './mvcc/mvcc.ts';
+import type { MvccOptions, MvccResult } from './mvcc/mvcc.ts';
 import { addPrivateUpdates, addPurges } from './mvcc/privateUpdates.ts';
 import { validateAndPrepare } from './mvcc/validateAndPrepare.ts';
 import { lateUpdates } from './privateData/lateUpdates.ts';
@@ -138,8 +138,8 @@ export class PeerLedger implements AsyncDisposable {
   }
 
   /** Runs MVCC on the next block against the state. Writes nothing. */
-  validateReads(block: BlockView, codes: Uint8Array): Promise<MvccResult> {
-    return validateAndPrepare(block, codes, this.state);
+  validateReads(block: BlockView, codes: Uint8Array, options?: MvccOptions): Promise<MvccResult> {
+    return validateAndPrepare(block, codes, this.state, options);
   }
 
   /**

@@ -4,7 +4,7 @@ import { commitRecord } from '#node/commit/commitRecord.ts';
 import type { MissingPrivateData } from '#node/ledger/privateData/privateData.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { PartialIdentity } from '#trace/identity.ts';
-import { type BlockRef, type GossipMethod, traceIdOf } from '#trace/record.ts';
+import { type BlockRef, type GossipMethod, type PeerRole, traceIdOf } from '#trace/record.ts';
 import { formatMillis } from '#base/duration.ts';
 import type { RecordFields } from './recordLines.ts';
 import type { RecordWriter } from './recordWriter.ts';
@@ -43,15 +43,17 @@ export class NodeTracer implements Tracer {
   readonly #parties = new PartyRecords();
   readonly #leaders = new Map<string, ChannelLeader>();
   readonly #traceIds = new Map<string, string>();
+  #role: { readonly role?: PeerRole } = {};
 
   constructor(modules: { readonly writer: Pick<RecordWriter, 'record' | 'self'> }) {
     this.#writer = modules.writer;
     this.#self = modules.writer.self;
   }
 
-  nodeStart(version: string, address?: string): void {
+  nodeStart(version: string, address?: string, role?: PeerRole): void {
+    this.#role = role === undefined ? {} : { role };
     const sender = address === undefined ? this.#self : { ...this.#self, address };
-    this.#record(() => ({ point: 'node.start', sender, node_version: version }));
+    this.#record(() => ({ point: 'node.start', sender, node_version: version, ...this.#role }));
   }
 
   nodeEvent({ event, channelId = '', other }: NodeProblem, stage: 'began' | 'lasts' | 'ended', error?: string): void {
@@ -227,7 +229,8 @@ export class NodeTracer implements Tracer {
       const from = block.sender === null ? {} : { sender: this.#parties.of(block.sender) };
       // The writer adds version and time.
       const { version: _, ...fields } = commitRecord(block, { at: '', self: this.#self, ...from }).ftl;
-      return fields;
+      // No peer validates a genesis block, whatever its role.
+      return block.number === 0 ? fields : { ...fields, ...this.#role };
     });
   }
 
@@ -255,12 +258,13 @@ export class NodeTracer implements Tracer {
     }));
   }
 
-  gossipSend(channelId: string, block: BlockView, receivers: readonly Party[]): void {
+  gossipSend(channelId: string, block: BlockView, receivers: readonly Party[], method?: GossipMethod): void {
     let ref: BlockRef | undefined;
     for (const receiver of receivers) {
       this.#record(() => ({
         point: 'gossip.send',
         channel: channelId,
+        ...(method === undefined ? {} : { method }),
         sender: this.#self,
         receiver: this.#parties.of({ kind: 'peer', ...receiver }),
         block: (ref ??= blockRef(block)),

@@ -3,7 +3,7 @@ import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import type { MissingPrivateData } from '#node/ledger/privateData/privateData.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { NodeEventKind } from '#trace/nodeEvents.ts';
-import type { ForwardReason, GossipMethod } from '#trace/record.ts';
+import type { ForwardReason, GossipMethod, PeerRole } from '#trace/record.ts';
 import type { Party } from './party.ts';
 
 export interface TransactionStep {
@@ -76,8 +76,8 @@ export interface LateForward {
  * call never throws, never waits and takes a few microseconds.
  */
 export interface Tracer {
-  /** @param address `host:port` at which other nodes reach this one; absent if unknown */
-  nodeStart(version: string, address?: string): void;
+  /** @param address `host:port` at which other nodes reach this one; absent if unknown @param role also for the records of commits */
+  nodeStart(version: string, address?: string, role?: PeerRole): void;
   /** `NodeProblems` decides when to call it. */
   nodeEvent(problem: NodeProblem, stage: 'began' | 'lasts' | 'ended', error?: string): void;
   endorseRequest(step: TransactionStep): void;
@@ -113,7 +113,7 @@ export interface Tracer {
   privateDataMissing(channelId: string, block: BlockView, missing: readonly MissingPrivateData[]): void;
   configUpdate(channelId: string, block: BlockView, sequence: number): void;
   /** A peer forwarded a block to other peers. */
-  gossipSend(channelId: string, block: BlockView, receivers: readonly Party[]): void;
+  gossipSend(channelId: string, block: BlockView, receivers: readonly Party[], method?: GossipMethod): void;
   /** A peer received the first copy of a block from another peer. */
   gossipReceive(channelId: string, block: BlockView, sender: Party, method: GossipMethod): void;
   /** @param count of the block's copies after the first, when no more are counted */

@@ -9,8 +9,8 @@ export interface InteropOptions {
   readonly material: Maker;
   /** Of nodes, by full name; ours unless named. */
   readonly nodes?: Readonly<Record<string, Maker>>;
-  /** Number of peers of each organisation. */
-  readonly organizations: Readonly<Record<string, number>>;
+  /** Number or roles of the peers of each organisation. */
+  readonly organizations: Readonly<Record<string, number | readonly string[]>>;
   /** Default 1. */
   readonly orderers?: number;
   /** Ordered in the way that bears with orderers that lie; its genesis block is configtxgen's. */
@@ -53,9 +53,12 @@ export function layoutText({ organizations, members, orderers = 1 }: InteropOpti
             operationsPort: 0,
           })),
         },
-        ...Object.entries(organizations).map(([name, count]) => ({
+        ...Object.entries(organizations).map(([name, peers]) => ({
           name,
-          peers: Array.from({ length: count }, () => peer),
+          peers:
+            typeof peers === 'number'
+              ? Array.from({ length: peers }, () => peer)
+              : peers.map((role) => ({ role, ...peer })),
         })),
       ],
       channels: [

@@ -7,7 +7,7 @@ import { pullsOf, startBefore } from './networkIndex.ts';
 /** Returns the draft with this point between two nodes, and creates it if necessary. */
 type EdgeBetween = (point: 'deliver' | 'gossip', from: Identity, to: Identity) => EdgeDraft;
 
-/** Edges for the delivery of the block to the peers: from an orderer, by gossip or by state transfer. */
+/** Edges for the delivery of the block to the peers: from an orderer, by gossip, by state transfer or from a committer. */
 export function disseminationEdges(scope: Scope, items: readonly Item[], block: number): EdgeDraft[] {
   const drafts: EdgeDraft[] = [];
   const byReceiver = new Map<string, EdgeDraft[]>();
@@ -49,7 +49,7 @@ export function disseminationEdges(scope: Scope, items: readonly Item[], block: 
         const peer = sender ?? item.clock;
         if (peer && receiver && peer.id !== receiver.id) {
           const draft = between('gossip', peer, receiver);
-          draft.method ??= 'push';
+          draft.method ??= item.ftl.method ?? 'push';
           leave(draft, item);
         }
         break;
@@ -199,7 +199,7 @@ export function derivedEdge(
     return null;
   }
   const draft = draftEdge(from.kind === 'orderer' ? 'deliver' : 'gossip', from, peer, 'derived');
-  draft.method = request?.ftl.method;
+  draft.method = commit.ftl.role === 'endorser' ? 'committer' : request?.ftl.method;
   draft.block = commit.ftl.block!.number;
   draft.start = request ?? null;
   draft.records.push(...(request ? [request.id] : []), commit.id);

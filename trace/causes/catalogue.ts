@@ -12,6 +12,7 @@ import { LIFECYCLE } from './subjects/lifecycle.ts';
 import { ORDERING } from './subjects/ordering.ts';
 import { OWN_ORDERER } from './subjects/ownOrderer.ts';
 import { PRIVATE_DATA } from './subjects/privateData.ts';
+import { ROLES } from './subjects/roles.ts';
 import { STARTUP } from './subjects/startup.ts';
 import { TLS } from './subjects/tls.ts';
 import { VALIDATION } from './subjects/validation.ts';
@@ -29,6 +30,7 @@ export const SUBJECTS: readonly Subject[] = [
   CHANNELS,
   VALIDATION,
   PRIVATE_DATA,
+  ROLES,
   IDENTITIES,
   FABRIC_CA,
   CLIENTS,
