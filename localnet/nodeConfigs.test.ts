@@ -33,3 +33,31 @@ it('leaves the gossip defaults unchanged when gossip is off', () => {
   expect(peer.gossip).not.toHaveProperty('orgLeader');
   expect(peer.deliveryclient).not.toHaveProperty('blockGossipEnabled');
 });
+
+const withPeers = (peers: string): string =>
+  `organizations: [{ name: Orderer, orderers: 1 }, { name: Org1, peers: ${peers} }]`;
+
+it('lets a committer pull blocks without an election, and gives its address and certificate to its endorsers', () => {
+  const layout = layoutWith(readLayout(withPeers('[{ role: endorser }, { role: committer }]')), ({ number }) => number);
+  const [, endorser, committer] = nodeConfigs(new NetworkFolder('/network'), layout).map(([, text]) => parse(text));
+  expect(committer).toMatchObject({
+    peer: { gossip: { useLeaderElection: false, orgLeader: true } },
+    ftl: { role: 'committer' },
+  });
+  expect(endorser.ftl).toEqual({
+    role: 'endorser',
+    committer: {
+      address: '127.0.0.1:8051',
+      certificates: [expect.stringMatching(/^\.\..*signcerts.peer1\.org1\.example\.com-cert\.pem$/)],
+    },
+  });
+});
+
+it.each([
+  '[{ role: endorser }]',
+  '[{ role: committer }]',
+  '[{ role: committer }, { role: committer }, { role: endorser }]',
+  '[{ role: committer }, { role: endorser }, {}]',
+])('refuses an organisation with the peers %s', (peers) => {
+  expect(() => readLayout(withPeers(peers))).toThrow('one peer must be the committer and all others endorsers');
+});
