@@ -222,6 +222,7 @@ export class BlockPipeline {
           state,
           blocks,
           plugins: this.#plugins,
+          inFlight: this.#limit.concurrency,
         });
         const applied = await applyConfigurations(number, transactions, bundle);
         newBundle = applied === null ? null : usable(applied);
