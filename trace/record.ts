@@ -40,7 +40,13 @@ export const BlockRef = z.looseObject({
 });
 export type BlockRef = z.infer<typeof BlockRef>;
 
-export const TxRef = z.looseObject({ id: z.string(), type: z.string().optional(), code: z.string().optional() });
+export const TxRef = z.looseObject({
+  id: z.string(),
+  type: z.string().optional(),
+  code: z.string().optional(),
+  /** Why one of FTL's own peers found it invalid. */
+  reason: z.string().optional(),
+});
 
 /** A read-write set's summary: keys per namespace, values left out; at most 100 keys of each list, `truncated` says so. */
 export const ReadWriteSummary = z.looseObject({
@@ -68,6 +74,8 @@ export const ChaincodeDefinition = z.looseObject({
   rule: PolicyRule.optional(),
   /** Channel policy that it refers to, e.g. `/Channel/Application/Endorsement`. */
   reference: z.string().optional(),
+  /** Absent for Fabric's built-in `vscc`, and in records of earlier releases. */
+  validation_plugin: z.string().optional(),
   /** Private data collections, at most 100. `members` are MSP IDs, and empty if the collection's policy names more than roles. */
   collections: z
     .array(
@@ -351,6 +359,8 @@ export const FtlFields = z.looseObject({
   /** For `endorse.response`: the transaction has no writes, like a query. */
   read_only: z.boolean().optional(),
   duration_us: z.number().min(0).optional(),
+  /** Of a `gossip.commit` of FTL's own peers: the duration of each step. `commitStages.ts` groups them. */
+  durations_us: z.record(z.string(), z.number().min(0)).optional(),
   stage: z.string().optional(),
   /** For a block that came from another peer. */
   method: z.enum(GOSSIP_METHODS).optional(),
