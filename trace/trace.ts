@@ -157,6 +157,8 @@ export const PolicyVerdict = z.object({
   text: Text.optional(),
   /** The policy part by part, depth first. Absent if the policy is unknown or refers to another one. */
   parts: z.array(PolicyPart).optional(),
+  /** The validation plugin that decides instead of the policy. Absent if there is none, or if it is unknown. */
+  plugin: z.string().optional(),
 });
 
 export const BlockPosition = z.object({ number: z.int(), hash: z.string().nullable(), index: z.int().nullable() });

@@ -163,12 +163,13 @@ export function chaincodeDefinitionOf(
   definition: ChaincodeDefinitionView,
   policies?: ReadonlyMap<string, CollectionPolicies>,
 ): ChaincodeDefinition {
-  const { name, sequence, version, policy, collections } = definition;
+  const { name, sequence, version, policy, validationPlugin, collections } = definition;
   return {
     name: printable(name),
     sequence,
     ...(version === null ? {} : { version: printable(version) }),
     ...(policy === null ? { expression: 'unchanged' } : policyFields(policy)),
+    ...(validationPlugin && validationPlugin !== 'vscc' ? { validation_plugin: printable(validationPlugin) } : {}),
     ...(collections === undefined
       ? {}
       : { collections: collections.slice(0, MAX_LISTED).map((one) => collectionOf(one, policies?.get(one.name))) }),
