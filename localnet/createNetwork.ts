@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { copyPlugin } from '#fabcoin/files.ts';
 import { ChannelBundle } from '#node/channel/bundle.ts';
 import { brokersOf } from '#node/orderer/consensus/kafka/kafkaConsensus.ts';
 import { checkedRaftMetadata } from '#node/orderer/consensus/raftMetadata.ts';
@@ -16,6 +17,7 @@ import { NetworkFolder } from './networkFolder.ts';
 import { nodeConfigs } from './nodeConfigs.ts';
 import { consenterProfile } from './orderers.ts';
 import { choosePorts, HOST } from './ports.ts';
+import type { Sample } from './samples.ts';
 import { createFolderAtomically } from './createFolderAtomically.ts';
 
 export interface CreateOptions {
@@ -24,6 +26,8 @@ export interface CreateOptions {
   readonly base?: string;
   /** Overrides the layout. */
   readonly gossip?: boolean;
+  /** A sample chaincode that the network must have. */
+  readonly sample?: Sample;
 }
 
 /**
@@ -32,7 +36,7 @@ export interface CreateOptions {
  * @throws NetworkError `exists`, `bad_layout`, `port_taken`, `io`; no files are left behind
  */
 export async function createNetwork(path: string, layoutText: string, options: CreateOptions = {}): Promise<Layout> {
-  const read = readLayout(layoutText);
+  const read = readLayout(layoutText, undefined, options.sample);
   const base = options.base ?? '.';
   const layout = await choosePorts({
     ...read,
@@ -56,6 +60,9 @@ export async function createNetwork(path: string, layoutText: string, options: C
       bundles.set(channel.name, bundle);
     }
     checkChaincodes(layout, bundles);
+    if (layout.chaincodes.some(({ sample }) => sample === 'fabcoin')) {
+      copyPlugin(folder.fabcoinPlugin);
+    }
     // Uses the final folder, because some of the paths in these files are absolute.
     for (const [file, text] of nodeConfigs(new NetworkFolder(path), layout)) {
       write(join(partial, relative(path, file)), text);

@@ -1,6 +1,5 @@
 import { parse } from 'yaml';
 import {
-  type ChaincodeInput,
   type ChannelInput,
   type CollectionInput,
   type LayoutInput,
@@ -8,6 +7,7 @@ import {
   type OrganizationInput,
 } from './layoutSchema.ts';
 import { NetworkError } from './networkError.ts';
+import { FABCOIN_PLUGIN, type Sample, withFabcoinPolicies, withSample } from './samples.ts';
 
 /** A port request of the layout. */
 export interface PortRequest {
@@ -83,8 +83,10 @@ export interface ChaincodeLayout<P = number> {
   readonly version: string;
   readonly sequence: number;
   readonly channels: readonly string[];
-  /** Null for the sample chaincode. */
+  /** Null for a sample chaincode. */
   readonly path: string | null;
+  /** Absent for the sample `assets`. */
+  readonly sample?: 'fabcoin';
   readonly run: 'service' | 'peer';
   /** Port of the chaincode service; null if the peers start the chaincode. */
   readonly port: P | null;
@@ -103,7 +105,6 @@ const defaultOrganizations = (orderers = 1): readonly OrganizationInput[] => [
   { name: 'Org1', peers: 2 },
   { name: 'Org2', peers: 2 },
 ];
-const DEFAULT_CHAINCODES: readonly ChaincodeInput[] = [{ name: 'assets' }];
 const DEFAULT_CHANNELS: readonly ChannelInput[] = [{ name: 'mychannel' }];
 /** Whether new networks use gossip. */
 export const DEFAULT_GOSSIP = true;
@@ -113,9 +114,10 @@ const DEFAULT_BATCH = { timeout: '500ms', maxMessageCount: 100 };
  * Parses a layout. Missing parts are taken from the default network.
  * @param text YAML; empty for the default network
  * @param gossip value for a layout that does not set it
+ * @param sample a sample chaincode that the network must have
  * @throws NetworkError `bad_layout` with the location of the error and the expected value
  */
-export function readLayout(text: string, gossip: boolean = DEFAULT_GOSSIP): Layout<PortRequest> {
+export function readLayout(text: string, gossip: boolean = DEFAULT_GOSSIP, sample?: Sample): Layout<PortRequest> {
   let content: unknown;
   try {
     content = parse(text) ?? {};
@@ -133,7 +135,8 @@ export function readLayout(text: string, gossip: boolean = DEFAULT_GOSSIP): Layo
     const lines = parsed.error.issues.map((issue) => `  ${issue.path.join('.') || 'layout'}: ${issue.message}`);
     throw new NetworkError('bad_layout', `invalid layout:\n${lines.join('\n')}`, { cause: parsed.error });
   }
-  return checked({ gossip: parsed.data.gossip ?? gossip, ...completed(parsed.data) });
+  const input = { ...parsed.data, chaincodes: [...withSample(parsed.data.chaincodes, sample)] };
+  return checked(withFabcoinPolicies({ gossip: input.gossip ?? gossip, ...completed(input) }));
 }
 
 function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
@@ -190,21 +193,23 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
     policies: one.policies ?? {},
     acls: one.acls ?? null,
   }));
-  const chaincodes = (input.chaincodes ?? DEFAULT_CHAINCODES).map((one, index): ChaincodeLayout<PortRequest> => {
+  const chaincodes = (input.chaincodes ?? []).map((one, index): ChaincodeLayout<PortRequest> => {
     const run = one.run ?? 'service';
+    const isFabcoin = one.sample === 'fabcoin';
     return {
       name: one.name,
       version: one.version ?? '1.0',
       sequence: one.sequence ?? 1,
       channels: one.channels ?? channels.map(({ name }) => name),
       path: one.path ?? null,
+      ...(isFabcoin && { sample: 'fabcoin' }),
       run,
       port: run === 'service' ? portRequest(one.port, 9999 - index) : null,
       policy: one.policy ?? '',
       initRequired: one.initRequired ?? false,
       endorsementPlugin: one.endorsementPlugin ?? 'escc',
-      validationPlugin: one.validationPlugin ?? 'vscc',
-      collections: one.collections ?? (one.path === undefined ? null : []),
+      validationPlugin: one.validationPlugin ?? (isFabcoin ? FABCOIN_PLUGIN : 'vscc'),
+      collections: one.collections ?? (one.path === undefined && !isFabcoin ? null : []),
     };
   });
   return { organizations, removedOrderers: input.removedOrderers ?? [], channels, chaincodes };

@@ -109,6 +109,8 @@ const chaincode = z.strictObject({
   channels: z.array(z.string()).min(1).optional(),
   /** Folder of a Node chaincode or a Go module. Default: the sample chaincode. */
   path: z.string().optional(),
+  /** Another sample than `assets`, instead of a `path`. */
+  sample: z.literal('fabcoin').optional(),
   /** `service`: FTL starts the chaincode as a service. `peer`: each peer starts it from the installed package. */
   run: z.enum(['service', 'peer']).optional(),
   port,
@@ -130,7 +132,16 @@ export const layoutSchema = z.strictObject({
   /** Written by `ftl network remove-orderer`. */
   removedOrderers: z.array(z.strictObject({ host: z.string(), port: PORT })).optional(),
   channels: z.array(channel).min(1).optional(),
-  chaincodes: z.array(chaincode).optional(),
+  chaincodes: z
+    .array(
+      chaincode.refine(
+        (one) =>
+          one.sample === undefined ||
+          ((one.path ?? one.initRequired ?? false) === false && (one.validationPlugin ?? one.sample) === one.sample),
+        { error: 'the sample fabcoin allows no path, no initRequired and no other validationPlugin' },
+      ),
+    )
+    .optional(),
 });
 
 export type LayoutInput = z.infer<typeof layoutSchema>;

@@ -1,8 +1,10 @@
 import { join, relative } from 'node:path';
 import { stringify } from 'yaml';
+import { pluginIn } from '#fabcoin/files.ts';
 import type { Layout, OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { HOST } from './ports.ts';
+import { FABCOIN_PLUGIN } from './samples.ts';
 
 const NETWORK_ID = 'ftl';
 
@@ -28,7 +30,7 @@ export function coreYaml(
   folder: NetworkFolder,
   organization: OrganizationLayout,
   peer: PeerLayout,
-  gossip: boolean,
+  { gossip, chaincodes }: Pick<Layout, 'gossip' | 'chaincodes'>,
 ): string {
   const paths = folder.node(peer.host);
   const material = folder.organization(organization).node(peer.host);
@@ -56,6 +58,9 @@ export function coreYaml(
         ...(peer.role === 'committer' ? { useLeaderElection: false, orgLeader: true } : {}),
       },
       deliveryclient: { ...DELIVERY, ...(gossip && peer.role === undefined ? { blockGossipEnabled: true } : {}) },
+      ...(chaincodes.some(({ sample }) => sample === 'fabcoin') && {
+        handlers: { validators: { [FABCOIN_PLUGIN]: { library: from(pluginIn(folder.fabcoinPlugin)) } } },
+      }),
       tls: {
         enabled: true,
         cert: { file: from(material.tls.certificate) },
@@ -133,18 +138,15 @@ function kafkaSection(channels: Layout['channels']): object {
 }
 
 /** Returns the path and content of each node's configuration file. */
-export function nodeConfigs(
-  folder: NetworkFolder,
-  { gossip, organizations, channels }: Layout,
-): readonly [string, string][] {
-  return organizations.flatMap((organization) => [
+export function nodeConfigs(folder: NetworkFolder, layout: Layout): readonly [string, string][] {
+  return layout.organizations.flatMap((organization) => [
     ...organization.peers.map((peer): [string, string] => [
       `${folder.node(peer.host).folder}/core.yaml`,
-      coreYaml(folder, organization, peer, gossip),
+      coreYaml(folder, organization, peer, layout),
     ]),
     ...organization.orderers.map((orderer): [string, string] => [
       `${folder.node(orderer.host).folder}/orderer.yaml`,
-      ordererYaml(folder, organization, orderer, channels),
+      ordererYaml(folder, organization, orderer, layout.channels),
     ]),
   ]);
 }

@@ -9,6 +9,7 @@ import {
 } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { HOST } from './ports.ts';
+import { sampleOf } from './samples.ts';
 
 /** Tape replaces `uuid` and `randomNumber1_1000` for each transaction. */
 const SAMPLE_ARGS = ['CreateAsset', 'uuid', 'tape', 'randomNumber1_1000'];
@@ -37,7 +38,7 @@ export function tapeConfig(
       policyFile: relative(folder.path, folder.tape(channel.name).policy),
       channel: channel.name,
       chaincode: chaincode.name,
-      args: chaincode.path === null ? SAMPLE_ARGS : [],
+      args: sampleOf(chaincode) === 'assets' ? SAMPLE_ARGS : [],
       ...(client === undefined ? {} : clientEntries(folder, client)),
       num_of_conn: 4,
       client_per_conn: 10,

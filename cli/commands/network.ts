@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { SAMPLES } from '#localnet/samples.ts';
 import type { LayoutSource } from '../localnet/create.ts';
 import { wholeNumber } from '../commandOptions.ts';
 import { folderOption, jsonOption } from '../localnet/networkOptions.ts';
@@ -12,6 +13,8 @@ const REPEATABLE = 'Transactions continue in the meantime. After an interruption
 
 const gossipOption = (description: string): Option =>
   new Option('--gossip <state>', description).choices(['on', 'off']);
+
+const sampleOption = (description: string): Option => new Option('--sample <name>', description).choices(SAMPLES);
 
 export function networkCommand(): Command {
   return new Command('network')
@@ -40,11 +43,13 @@ function createCommand(): Command {
     .addOption(folderOption())
     .option('--layout <file>', 'YAML file with organisations, peers, orderers, channels, chaincodes and ports')
     .addOption(gossipOption("whether peers exchange blocks by gossip (default: the layout's choice)"))
+    .addOption(sampleOption("sample chaincode, besides the layout's chaincodes (default: assets if it lists none)"))
     .addHelpText(
       'after',
       `
 Examples:
   ftl network create
+  ftl network create --sample fabcoin
   ftl network create --dir bank --layout bank.yaml
 
 A layout with only \`orderers: 3\` gives the default network three orderers.
@@ -74,6 +79,7 @@ function upCommand(): Command {
     .addOption(folderOption())
     .option('--layout <file>', 'as for create; used only if the folder contains no network yet')
     .addOption(gossipOption('as for create; used only if the folder contains no network yet'))
+    .addOption(sampleOption('as for create; used only if the folder contains no network yet'))
     .addHelpText(
       'after',
       `

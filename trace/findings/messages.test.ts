@@ -316,9 +316,9 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
     'policy_failed',
     invalid('ENDORSEMENT_POLICY_FAILURE', {
       endorsers: [],
-      policy: { ...healthy.policy, expression: null, plugin: 'basic' },
+      policy: { ...healthy.policy, expression: null, plugin: 'coins2' },
     }),
-    'It was refused in block 4. Its chaincode has the validation plugin basic. Its endorsers are unknown.',
+    'It was refused in block 4. Its chaincode has the validation plugin coins2. Its endorsers are unknown.',
   ],
   [
     'duplicate_txid',

@@ -73,7 +73,7 @@ describe.each(HAND_WRITTEN)('%s', (page) => {
   it('names only files that exist', () => {
     const paths = namesIn(
       page,
-      /(?<![\w./@-])(?:elk|test|deploy|grafana|collector|node|trace|server|cli|web|build|config|localnet|store|app|base)\/[\w./-]*[\w/](?![\w*{-])/g,
+      /(?<![\w./@-])(?:elk|test|deploy|grafana|collector|node|trace|server|cli|web|build|config|fabcoin|localnet|store|app|base)\/[\w./-]*[\w/](?![\w*{-])/g,
     );
     expect(paths.filter((path) => !existsSync(join(ROOT, path)) && !MADE.test(path))).toEqual([]);
   });
