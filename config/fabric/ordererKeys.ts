@@ -176,6 +176,8 @@ export const ORDERER_KEYS: KeyTable = {
     'time without a leader after which a consenter checks whether it was removed',
   ),
   'Consensus.TickIntervalOverride': used('duration', null, "replaces the channels' `TickInterval`"),
+  'ftl.broadcast.pipeline': used('count', 32, 'messages of one Broadcast stream that are handled at once. Fabric: 1'),
+  'ftl.payloads.maxSize': used('size', '1 GB', 'disk space for the payloads of each channel that orders by ID'),
   'ftl.tracing.enabled': used('switch', true, 'whether the node writes trace records'),
   'ftl.tracing.file': used('path', null, 'file for trace records. Default: standard output'),
   'ftl.tracing.maxFileSize': used('size', '100 MB'),

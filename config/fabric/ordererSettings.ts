@@ -12,6 +12,7 @@ const MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
 const HANDSHAKE_MS = 120_000;
 const TIME_WINDOW_MS = 15 * 60_000;
 const INACTIVITY_MS = 5000;
+const MIN_PAYLOAD_BYTES = 64 * 1024 * 1024;
 
 /** The validated settings of `orderer.yaml`. Durations are in milliseconds, sizes in bytes. */
 export interface OrdererSettings {
@@ -28,6 +29,10 @@ export interface OrdererSettings {
   readonly expirationChecks: boolean;
   /** Messages per second and client; null for no limit. */
   readonly throttling: { readonly rate: number; readonly inactivityTimeoutMs: number } | null;
+  /** Messages of one Broadcast stream that are handled at once. */
+  readonly broadcastPipeline: number;
+  /** For each channel that orders by ID. */
+  readonly maxPayloadBytes: number;
   readonly ledgerPath: string;
   /** Folder for Raft's log, and for messages that are not in a block yet. */
   readonly pendingPath: string;
@@ -96,6 +101,8 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
       rate === 0
         ? null
         : { rate, inactivityTimeoutMs: duration('General.Throttling.InactivityTimeout') || INACTIVITY_MS },
+    broadcastPipeline: config.positive('ftl.broadcast.pipeline', 'count') as number,
+    maxPayloadBytes: maxPayloadBytes(config),
     ledgerPath: config.value('FileLedger.Location', 'path'),
     pendingPath: config.value('Consensus.WALDir', 'text'),
     snapshotPath: snapshotPath(config),
@@ -117,6 +124,15 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
 function snapshotPath(config: FabricConfig): string | null {
   const [wal, snapshots] = [config.value('Consensus.WALDir', 'text'), config.value('Consensus.SnapDir', 'text')];
   return snapshots === SNAP_DIR && wal !== WAL_DIR ? null : snapshots;
+}
+
+/** The file that is being written is never deleted, so a store with room for only that one would stay full. */
+function maxPayloadBytes(config: FabricConfig): number {
+  const bytes = config.value('ftl.payloads.maxSize', 'size');
+  if (bytes < MIN_PAYLOAD_BYTES) {
+    throw new FabricConfigError('bad_value', `ftl.payloads.maxSize is ${bytes} bytes. Set it to at least 64 MB`);
+  }
+  return bytes;
 }
 
 function admin(config: FabricConfig): NonNullable<OrdererSettings['admin']> {

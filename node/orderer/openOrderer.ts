@@ -29,8 +29,9 @@ export async function openOrderer(
       evictionSuspicionMs: settings.evictionSuspicionMs,
       tickIntervalOverrideMs: settings.tickIntervalOverrideMs,
       serverCertificate: (settings.cluster.listener?.tls ?? tls)?.certificate ?? null,
-      broadcast: { pipeline: 32, throttling: settings.throttling },
       adoptedTopicIds: settings.kafka.adoptedTopicIds,
+      broadcast: { pipeline: settings.broadcastPipeline, throttling: settings.throttling },
+      payloads: { maxBytes: settings.maxPayloadBytes },
       checkExpiration: settings.expirationChecks,
       participation:
         admin === null ? null : { enabled: true, maxRequestBodySize: settings.maxRequestBodySize, ...admin },

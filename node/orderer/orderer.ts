@@ -10,6 +10,7 @@ import { GrpcCluster } from './cluster/grpcCluster.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
 import { KafkaConsensus } from './consensus/kafka/kafkaConsensus.ts';
 import type { OpenPartition } from './consensus/kafka/partition.ts';
+import type { PayloadLimits } from './consensus/payloads/payloadStore.ts';
 import type { PendingDurability } from './consensus/raft/accepted/pendingLog.ts';
 import type { ChainLog } from './consensus/raft/chainContext.ts';
 import { RaftConsensus } from './consensus/raft/raftConsensus.ts';
@@ -31,6 +32,8 @@ export interface OrdererOptions {
   /** PEM of the TLS server's certificate, by which this orderer finds itself among a channel's consenters; null without TLS. */
   readonly serverCertificate: string | Uint8Array | null;
   readonly pending: PendingDurability;
+  /** Of each channel that orders by ID. */
+  readonly payloads: PayloadLimits;
   readonly blocks: Partial<BlockStoreOptions>;
   readonly broadcast: BroadcastOptions;
   /** Reject clients whose certificate has expired. */
@@ -49,6 +52,7 @@ export const ORDERER_DEFAULTS = {
   evictionSuspicionMs: 10 * 60_000,
   tickIntervalOverrideMs: null,
   pending: 'written',
+  payloads: { maxBytes: 1024 * 1024 * 1024 },
   // Enough for the blocks that peers request right after their creation.
   blocks: { ...BLOCK_STORE_DEFAULTS, cacheBytes: 4 * 1024 * 1024, indexesTxIds: false },
   broadcast: { pipeline: 32, throttling: null },

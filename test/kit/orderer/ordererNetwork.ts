@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { common, msp, orderer } from '@hyperledger/fabric-protos';
 import { ChannelBundle } from '#node/channel/bundle.ts';
+import { ORDER_BY_ID } from '#node/channel/capabilities.ts';
 import { computeUpdate } from '#node/channel/computeUpdate.ts';
 import type { Config, ConfigGroup, ConfigValue } from '#node/channel/configGroup.ts';
 import { encodeConfigUpdate } from '#node/channel/configUpdate.ts';
@@ -28,6 +29,8 @@ export interface TestChannelOptions {
   readonly consensusType?: string;
   /** Makes `kafka` the default consensus type. */
   readonly kafkaBrokers?: readonly string[];
+  /** Default: as it is, which is off in a new channel. */
+  readonly orderById?: boolean;
   readonly maxInflightBlocks?: number;
   readonly tickInterval?: string;
   readonly electionTick?: number;
@@ -182,8 +185,17 @@ function ordererValues(
     ...(options.kafkaBrokers === undefined ? [] : [['KafkaBrokers', brokers.serializeBinary()] as const]),
     ['BatchSize', size.serializeBinary()],
     ['BatchTimeout', timeout.serializeBinary()],
+    ...(options.orderById === undefined ? [] : [['Capabilities', capabilities(options.orderById)] as const]),
     ['ConsensusType', consensus.serializeBinary()],
   ]);
+}
+
+function capabilities(orderById: boolean): Uint8Array {
+  const message = new common.Capabilities();
+  for (const name of orderById ? [ORDER_BY_ID, 'V2_0'] : ['V2_0']) {
+    message.getCapabilitiesMap().set(name, new common.Capability());
+  }
+  return message.serializeBinary();
 }
 
 function raftMetadata(consenters: readonly TestConsenter[], channel: TestChannelOptions): Uint8Array {
