@@ -27,7 +27,12 @@ export function cuttable(node: ClusterNode, open: OpenPartition): OpenPartition 
 }
 
 /** Both compliance suites. @param newTopic called for each test, which needs a topic of its own */
-export function kafkaCompliance(name: string, kafkaBrokers: readonly string[], newTopic: () => OpenPartition): void {
+export function kafkaCompliance(
+  name: string,
+  kafkaBrokers: readonly string[],
+  newTopic: () => OpenPartition,
+  orderById = false,
+): void {
   describe(name, () => {
     let openPartition: OpenPartition;
     beforeEach(() => {
@@ -37,11 +42,11 @@ export function kafkaCompliance(name: string, kafkaBrokers: readonly string[], n
     consenterCompliance(
       'one orderer',
       (folder, network) => openOrderer(folder, network, { retryMs: 4000 }, { openPartition }),
-      { kafkaBrokers },
+      { kafkaBrokers, orderById },
     );
     clusterCompliance('three orderers', {
       size: 3,
-      channel: { kafkaBrokers },
+      channel: { kafkaBrokers, orderById },
       options: { retryMs: 100 },
       modules: (node) => ({ openPartition: cuttable(node, openPartition) }),
     });

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { rm } from 'node:fs/promises';
 import { Registry } from 'prom-client';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
@@ -7,6 +8,8 @@ import { type Clock, CONSENTER_CLOCK } from '#node/util/clock.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { OrdererError } from '../../ordererError.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
+import { type PayloadMetrics, payloadMetrics } from '../payloads/payloadMetrics.ts';
+import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/payloadStore.ts';
 import type { ChainLog } from '../raft/chainContext.ts';
 import { checkedConsenters, checkSettings, validateConsenters } from '../raft/consenterChecks.ts';
 import { consentersOf, type ListedConsenter, readBlockMetadata } from '../raft/membership.ts';
@@ -15,16 +18,18 @@ import { KafkaConsenter } from './kafkaConsenter.ts';
 import { KAFKA, type KafkaContext } from './kafkaContext.ts';
 import { type KafkaMetrics, kafkaMetrics } from './kafkaMetrics.ts';
 import type { OpenPartition } from './partition.ts';
-import type { OpenCarrier } from './payloadCarrier.ts';
+import { PayloadCarrier } from './payloadCarrier.ts';
 
 export interface KafkaConsensusOptions extends Pick<KafkaContext, 'adoptedTopicIds' | 'retryMs'> {
   /** PEM of the certificate of this orderer's TLS server, by which it finds itself among the consenters. Null without TLS. */
   readonly serverCertificate: string | Uint8Array | null;
+  /** `Consensus.WALDir`, for the payloads of channels that order by ID. */
+  readonly pendingFolder: string;
+  readonly payloads: PayloadLimits;
 }
 
 export interface KafkaConsensusModules {
   readonly openPartition: OpenPartition;
-  readonly openCarrier?: OpenCarrier | undefined;
   readonly cluster: Cluster;
   readonly tracer: Tracer;
   readonly registry?: Registry | undefined;
@@ -32,7 +37,7 @@ export interface KafkaConsensusModules {
   readonly clock?: Clock | undefined;
 }
 
-/** The consensus type `kafka`. Its consenters are listed like those of Raft. It has no leader, and no files except the ledger. */
+/** The consensus type `kafka`. Its consenters are listed like those of Raft. It has no leader, and no files except the ledger and payloads. */
 export class KafkaConsensus implements ConsensusType {
   readonly name = KAFKA;
   /** Go's orderers panic on such an update, and Go's peers of release 3 pull no blocks of this type. */
@@ -40,14 +45,16 @@ export class KafkaConsensus implements ConsensusType {
   readonly #options: KafkaConsensusOptions;
   readonly #modules: KafkaConsensusModules;
   readonly #certificates: OwnCertificates;
-  readonly #metricsOf: (channelId: string) => KafkaMetrics;
+  readonly #metricsOf: (channelId: string) => KafkaMetrics & PayloadMetrics;
 
   /** @throws CryptoError for a certificate that cannot be read */
   constructor(options: KafkaConsensusOptions, modules: KafkaConsensusModules) {
     this.#options = options;
     this.#modules = modules;
     this.#certificates = new OwnCertificates(options.serverCertificate, modules.cluster.clientCertificate);
-    this.#metricsOf = kafkaMetrics(modules.registry ?? new Registry());
+    const { registry = new Registry() } = modules;
+    const [ofKafka, ofPayloads] = [kafkaMetrics(registry), payloadMetrics(registry)];
+    this.#metricsOf = (channelId) => ({ ...ofKafka(channelId), ...ofPayloads(channelId) });
   }
 
   isMember(bundle: ChannelBundle): boolean {
@@ -66,12 +73,12 @@ export class KafkaConsensus implements ConsensusType {
   }
 
   async open(support: ConsenterSupport): Promise<Consenter> {
-    const { adoptedTopicIds, retryMs } = this.#options;
-    const { openPartition, openCarrier, tracer, log, clock = CONSENTER_CLOCK } = this.#modules;
+    const { adoptedTopicIds, retryMs, pendingFolder, payloads } = this.#options;
+    const { openPartition, cluster, tracer, log, clock = CONSENTER_CLOCK } = this.#modules;
     const { channelId, bundle } = support;
     const own = checkedConsenters(bundle)[this.#seatIn(bundle)] as ListedConsenter;
     const suffix = ` channel=${channelId}`;
-    const context: KafkaContext = {
+    const base: Omit<KafkaContext, 'carrier'> = {
       support,
       genesisHash: ((await support.block(0)) as BlockView).hash,
       origin: hash('sha256', own.endpoint, 'buffer').readUIntBE(0, 3),
@@ -83,14 +90,15 @@ export class KafkaConsensus implements ConsensusType {
       log: { info: (message) => log?.info(message + suffix), warn: (message) => log?.warn(message + suffix) },
       tracer,
       metrics: this.#metricsOf(channelId),
-      carrier: (await openCarrier?.(support)) ?? null,
     };
+    const store = await PayloadStore.open(payloadFolder(pendingFolder, channelId), payloads);
+    const context = { ...base, carrier: new PayloadCarrier({ ...base, store, cluster }) };
     return new KafkaConsenter(context, (next) => this.#validateTransition(support.bundle, next));
   }
 
   /** The topic stays, because the other consenters use it. */
-  remove(): Promise<void> {
-    return Promise.resolve();
+  remove(channelId: string): Promise<void> {
+    return rm(payloadFolder(this.#options.pendingFolder, channelId), { recursive: true, force: true });
   }
 
   #seatIn(bundle: ChannelBundle): number {

@@ -104,7 +104,11 @@ export class KafkaConsenter implements Consenter {
     this.#leaving ??= STOPPED;
     this.#changed();
     const drained = new AbortController();
-    void this.#queue.then(() => this.#producer?.drained()).then(() => drained.abort());
+    void this.#context.carrier
+      .drained()
+      .then(() => this.#queue)
+      .then(() => this.#producer?.drained())
+      .then(() => drained.abort());
     await pause(this.#context.clock, HAND_OVER_MS, drained.signal);
   }
 
@@ -124,7 +128,7 @@ export class KafkaConsenter implements Consenter {
     const { carrier } = this.#context;
     const produce = (reference: Uint8Array | null): Promise<void> =>
       this.#post(reference === null ? kind : 'reference', reference ?? envelope.bytes, sequence);
-    return (carrier === null ? produce(null) : carrier.post(envelope, kind, produce)).catch(this.#refuse);
+    return carrier.post(envelope, kind, sequence, produce).catch(this.#refuse);
   }
 
   /** Messages keep their order also while they wait for a session. */
@@ -254,7 +258,7 @@ export class KafkaConsenter implements Consenter {
     this.#producer = null;
     this.#leaving = STOPPED;
     this.#changed();
-    await Promise.all([this.#context.carrier?.close(), this.#running]);
+    await Promise.all([this.#context.carrier.close(), this.#running]);
     this.#producer = null;
     this.#unblocked();
     this.#events?.close();

@@ -2,6 +2,7 @@ import type { ChannelBundle } from '#node/channel/bundle.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import type { Clock } from '#node/util/clock.ts';
 import type { ConsenterSupport } from '../consenter.ts';
+import type { PayloadMetrics } from '../payloads/payloadMetrics.ts';
 import type { ChainLog } from '../raft/chainContext.ts';
 import type { KafkaMetrics } from './kafkaMetrics.ts';
 import type { OpenPartition } from './partition.ts';
@@ -20,11 +21,11 @@ export interface KafkaContext {
   readonly openPartition: OpenPartition;
   /** IDs of topics on which the operator lets a channel continue, although its ledger names another one. */
   readonly adoptedTopicIds: readonly string[];
-  readonly carrier: PayloadCarrier | null;
+  readonly carrier: PayloadCarrier;
   /** The longest pause between two sessions, in milliseconds. */
   readonly retryMs: number;
   readonly clock: Clock;
   readonly log: ChainLog;
   readonly tracer: Tracer;
-  readonly metrics: KafkaMetrics;
+  readonly metrics: KafkaMetrics & PayloadMetrics;
 }

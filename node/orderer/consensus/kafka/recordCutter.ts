@@ -3,7 +3,7 @@ import { sameBytes } from '#node/channel/configGroup.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import type { Timer } from '#node/util/clock.ts';
-import { BlockCutter } from '../../blockCutter.ts';
+import { batchBytesOf, BlockCutter } from '../../blockCutter.ts';
 import { OrdererError, textOfError } from '../../ordererError.ts';
 import { microsecondsSince } from '../raft/chainContext.ts';
 import { type ChannelOptions, channelOptionsOf } from '../raft/channelOptions.ts';
@@ -50,6 +50,8 @@ export class RecordCutter {
   #previous: Position | null = null;
   #lastOriginalOffset: number;
   #lastResubmittedConfig: number;
+  /** How the messages came that are in no block yet. */
+  readonly #carried: { readonly bytes: number; readonly isById: boolean }[] = [];
   #stale: StaleMessage[] = [];
   #timer: Timer | null = null;
 
@@ -74,7 +76,7 @@ export class RecordCutter {
     this.#options = channelOptionsOf(context.support.bundle);
     this.#cutter = new BlockCutter<EnvelopeView>({
       batchSize: () => this.#options.batchSize,
-      sizeOf: ({ payloadBytes, signature }) => payloadBytes.length + signature.length,
+      sizeOf: batchBytesOf,
       onCut: (seconds) => context.metrics.blockFill.observe(seconds),
     });
     context.support.resetTip();
@@ -169,21 +171,21 @@ export class RecordCutter {
     if (message.kind === 'config') {
       return this.#writeConfig(message, record);
     }
-    return this.#add(EnvelopeView.fromBytes(message.body), record);
+    return this.#add(EnvelopeView.fromBytes(message.body), record, false);
   }
 
   async #reference({ body }: RegularMessage, record: PartitionRecord): Promise<void> {
     const { carrier, support } = this.#context;
-    if (carrier === null) {
-      throw messageOfLaterRelease(support.channelId, record.offset);
-    }
-    const envelope = await carrier.resolve(body, record.offset, this.#modules.signal);
+    // Not the height alone: an orderer that starts from the block before this message's must come to the same result.
+    const blockFor = (size: number): number => support.height + (this.#cutter.overflows(size) ? 1 : 0);
+    const envelope = await carrier.resolve(body, blockFor, this.#modules.signal);
     if (envelope !== null) {
-      await this.#add(envelope, record);
+      await this.#add(envelope, record, true);
     }
   }
 
-  #add(envelope: EnvelopeView, record: PartitionRecord): Promise<void> | null {
+  #add(envelope: EnvelopeView, record: PartitionRecord, isById: boolean): Promise<void> | null {
+    this.#carried.push({ bytes: record.value.length, isById });
     const { batches } = this.#cutter.ordered(envelope);
     return batches.length === 0 ? null : this.#writeBatches(batches, envelope, record);
   }
@@ -231,9 +233,13 @@ export class RecordCutter {
     const isDurable = await support.writeBlock(block, metadata).catch((cause: unknown) => {
       throw new Error(`failed to write block ${block.number}: ${textOfError(cause)}`, { cause });
     });
+    const carried = this.#carried.splice(0, block.data.length);
+    const byId = carried.filter(({ isById }) => isById).length;
     tracer.orderBlock(support.channelId, block, 'cut', microsecondsSince(started));
     metrics.lastOffset.set(record.offset);
-    carrier?.appended(block, record.offset + 1, isDurable);
+    const bytes = carried.reduce((sum, one) => sum + one.bytes, 0);
+    metrics.ordered(bytes, byId, carried.length - byId);
+    carrier.appended(block, 'cut', isDurable);
   }
 
   async #postStale(): Promise<void> {

@@ -71,13 +71,11 @@ export class Session {
 
   /** The blocks of other orderers come first: the topic may no longer have their records. */
   async #pull(): Promise<void> {
-    const { support, tracer, carrier, seatIn } = this.#context;
+    const { support, tracer, carrier } = this.#context;
     let started = performance.now();
     await support.pullAvailable(this.#end.signal, (block) => {
       tracer.orderBlock(support.channelId, block, 'written', microsecondsSince(started));
-      if (seatIn(support.bundle) !== -1) {
-        carrier?.appended(block, nextOffsetOf(decodeOffsets(support.consenterMetadata)), false);
-      }
+      carrier.appended(block, 'pulled', false);
       started = performance.now();
     });
   }
@@ -94,7 +92,7 @@ export class Session {
   }
 
   async #describe(partition: Partition): Promise<{ topic: PartitionState; start: BlockOffsets | null }> {
-    const { support, adoptedTopicIds, metrics, carrier } = this.#context;
+    const { support, adoptedTopicIds, metrics } = this.#context;
     const { memory } = this.#modules;
     const { channelId, lastBlock } = support;
     const last = decodeOffsets(support.consenterMetadata);
@@ -116,7 +114,6 @@ export class Session {
     }
     memory.topicId = topic.topicId;
     metrics.lastOffset.set(next - 1);
-    carrier?.appended(lastBlock, next, true);
     return { topic, start };
   }
 

@@ -2,6 +2,7 @@ import type { Clock } from '#node/util/clock.ts';
 import type { ChannelCluster } from '../../cluster/cluster.ts';
 import type { ConsenterSupport } from '../consenter.ts';
 import type { ChainLog } from '../raft/chainContext.ts';
+import type { ChannelOptions } from '../raft/channelOptions.ts';
 import type { PayloadMetrics } from './payloadMetrics.ts';
 import type { PayloadStore } from './payloadStore.ts';
 
@@ -11,6 +12,7 @@ export interface Holders {
   /** This orderer's ID in the cluster, and those of the others. */
   readonly self: number;
   readonly others: readonly number[];
+  readonly options: ChannelOptions;
 }
 
 /** What the parts of one channel's ordering by ID share. */
@@ -23,10 +25,10 @@ export interface PayloadContext {
   readonly metrics: PayloadMetrics;
 }
 
-/** What the consensus decides for a batch of payloads. */
-export interface BatchTerms {
-  /** The end of the lease. It should leave room for all that waits to be ordered. */
-  readonly until: number;
-  /** A consenter that must be among the majority. */
-  readonly required: number | null;
+/** What ordering by ID asks the consensus. */
+export interface Ordering {
+  /** The messages that this orderer has accepted and that are not ordered yet. */
+  readonly waiting: { readonly size: number; readonly bytes: number };
+  /** A consenter that must be among the majority that stores a payload. */
+  readonly required: () => number | null;
 }

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { OrdererError } from '../../ordererError.ts';
 import { type LogRecord, recordBytes } from '../raft/storage/logRecords.ts';
 import { type RecordPlace, SegmentedLog } from '../raft/storage/segmentedLog.ts';
@@ -21,6 +22,11 @@ interface Put {
 /** Limits the memory that a slow disk takes. */
 const MAX_UNWRITTEN_BYTES = 128 * 1024 * 1024;
 const REMEDY = 'Delete the file and restart. The orderer then fetches what it needs from the other consenters';
+
+/** The same for each consensus type, so that a migration keeps the payloads. */
+export function payloadFolder(walFolder: string, channelId: string): string {
+  return join(walFolder, channelId, 'payloads');
+}
 
 /** The payloads of one channel, by their hash. Each stays until its lease has ended, whether it was ordered or not. */
 export class PayloadStore {
@@ -83,9 +89,9 @@ export class PayloadStore {
     return this.#unwritten.get(hash) ?? (place === undefined ? null : (this.#log?.read(place)?.data ?? null));
   }
 
-  /** The ledger has all that is ordered below this position, and it survives a power failure. Never rejects. */
-  async release(position: number): Promise<void> {
-    this.#released = Math.max(this.#released, position);
+  /** Deletes what the ledger's height has ended the lease of. Those blocks must survive a power failure. Never rejects. */
+  async release(height: number): Promise<void> {
+    this.#released = Math.max(this.#released, height);
     if (this.#log !== null && !this.#isClosed) {
       await (this.#working ??= this.#work());
     }

@@ -1,8 +1,9 @@
 import type { ChannelBundle } from '#node/channel/bundle.ts';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { textOfError } from '../../ordererError.ts';
+import { channelOptionsOf } from '../raft/channelOptions.ts';
 import { answerFetch, Fetcher } from './fetcher.ts';
-import type { BatchTerms, Holders, PayloadContext } from './payloadContext.ts';
+import type { Holders, Ordering, PayloadContext } from './payloadContext.ts';
 import { decodePayloadMessage, encodePayloadMessage } from './payloadMessage.ts';
 import { type Payload, type PayloadId, payloadOf, type Reference } from './reference.ts';
 import { Replicator } from './replicator.ts';
@@ -14,7 +15,7 @@ const WARNING_INTERVAL_MS = 60_000;
  *
  * ```
  * replicator.ts     to all consenters, until a majority has them on disk     payloadStore.ts
- * consensus         orders a reference if its lease covers the position      reference.ts
+ * consensus         orders a reference if its lease covers the block         reference.ts
  * fetcher.ts        from the own store, or from a store or block of another consenter
  * ```
  *
@@ -28,13 +29,12 @@ export class Payloads {
   #others: readonly number[] = [];
   #warnedAt = -Infinity;
 
-  /** @param terms called with the size of a batch's largest payload */
-  constructor(context: PayloadContext, terms: (largest: number) => BatchTerms) {
+  constructor(context: PayloadContext, ordering: Ordering) {
     this.#context = context;
     this.#fetcher = new Fetcher(context);
     this.#replicator = new Replicator({
       ...context,
-      terms,
+      ...ordering,
       holders: () => this.#holders,
       keep: (payloads, until) => this.#keep(payloads, until),
     });
@@ -53,12 +53,12 @@ export class Payloads {
       this.#context.log.info('This channel orders transactions by ID');
     }
     this.#others = others;
-    this.#holders = isOn ? { sequence: bundle.sequence, self, others } : null;
+    this.#holders = isOn ? { sequence: bundle.sequence, self, others, options: channelOptionsOf(bundle) } : null;
   }
 
   /** See `Replicator.replicate`. */
   replicate(envelope: EnvelopeView | null): Promise<Reference | null> {
-    return this.#replicator.replicate(this.#holders === null ? null : (envelope?.bytes ?? null));
+    return this.#replicator.replicate(this.#holders === null ? null : envelope);
   }
 
   /** Lets the calls of `replicate` resolve at once. */
@@ -78,10 +78,10 @@ export class Payloads {
   }
 
   /** See `PayloadStore.release`. */
-  release(position: number): void {
+  release(height: number): void {
     const { store, metrics } = this.#context;
     if (store.bytes > 0) {
-      void store.release(position).then(() => metrics.stored(store.bytes));
+      void store.release(height).then(() => metrics.stored(store.bytes));
     }
   }
 

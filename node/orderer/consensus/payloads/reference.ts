@@ -14,15 +14,16 @@ export interface Payload {
 /** What consensus orders instead of an envelope. */
 export interface PayloadId {
   readonly hash: string;
+  /** What the envelope counts towards the size of a batch. */
   readonly size: number;
 }
 
 /**
- * The terms on which a majority of the consenters has stored a payload. A position is a block number for Raft, and an offset for Kafka.
- * Only the ledger's growth ends a lease, so no clock and no delay can make an orderer delete a payload that may still be ordered.
+ * The terms on which a majority of the consenters has stored a payload. Only the ledger's growth ends a lease, so no clock
+ * and no delay can make an orderer delete a payload that may still be ordered.
  */
 export interface Lease {
-  /** The ID may be ordered at positions below this one. A store keeps the payload until its ledger has all of them. */
+  /** The ID may be ordered into the blocks below this number. A store keeps the payload until its ledger has all of them. */
   readonly until: number;
   /** Sequence of the configuration whose consenters were counted. */
   readonly sequence: number;
@@ -40,9 +41,9 @@ export function payloadOf(bytes: Uint8Array): Payload {
   return { hash: sha256Hex(bytes), bytes };
 }
 
-/** Whether the ID may be ordered at this position, under the configuration of this sequence. */
-export function covers(lease: Lease, position: number, sequence: number): boolean {
-  return position < lease.until && sequence === lease.sequence;
+/** Whether the ID may be ordered into this block, under the configuration of this sequence. */
+export function covers(lease: Lease, block: number, sequence: number): boolean {
+  return block < lease.until && sequence === lease.sequence;
 }
 
 export function encodeReference(reference: Reference): Uint8Array {

@@ -1,14 +1,14 @@
+import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import type { Timer } from '#node/util/clock.ts';
+import { batchBytesOf } from '../../blockCutter.ts';
 import type { MessageParts } from '../../cluster/stepRequest.ts';
-import type { BatchTerms, Holders, PayloadContext } from './payloadContext.ts';
+import type { Holders, Ordering, PayloadContext } from './payloadContext.ts';
 import { ANSWER_MS, encodePayloadMessage, firstRequest, MESSAGE_BYTES } from './payloadMessage.ts';
 import { type Lease, type Payload, payloadOf, type Reference } from './reference.ts';
 
-export interface ReplicatorModules extends Pick<PayloadContext, 'link' | 'clock' | 'log'> {
+export interface ReplicatorModules extends Ordering, Pick<PayloadContext, 'link' | 'support' | 'clock' | 'log'> {
   /** Null while envelopes go in full. */
   readonly holders: () => Holders | null;
-  /** @param largest size of the batch's largest payload */
-  readonly terms: (largest: number) => BatchTerms;
   /** Stores payloads on this orderer. @returns whether they are durable */
   readonly keep: (payloads: readonly Payload[], until: number) => Promise<boolean>;
 }
@@ -33,6 +33,7 @@ interface Round {
   readonly timer: Timer;
 }
 
+const MIN_LEASE_BLOCKS = 32;
 /** After a batch without a majority, envelopes go in full for this time, so that not each of them waits for the same timeout. */
 const PAUSE_MS = 2000;
 /** A consenter that reads more slowly than the majority is left out while this much waits for it. It fetches what it needs. */
@@ -61,15 +62,16 @@ export class Replicator {
    * @param envelope null for a message that goes in full, and only waits for its turn
    * @returns null if the envelope must go through consensus in full
    */
-  replicate(envelope: Uint8Array | null): Promise<Reference | null> {
+  replicate(envelope: EnvelopeView | null): Promise<Reference | null> {
     const batch = this.#openBatch();
-    const payload = envelope === null ? null : payloadOf(envelope);
+    const payload = envelope === null ? null : payloadOf(envelope.bytes);
+    const size = envelope === null ? 0 : batchBytesOf(envelope);
     if (payload !== null) {
       batch.payloads.push(payload);
       batch.bytes += payload.bytes.length;
     }
     const replicated = batch.done.promise.then((lease) =>
-      lease === null || payload === null ? null : { hash: payload.hash, size: payload.bytes.length, ...lease },
+      lease === null || payload === null ? null : { hash: payload.hash, size, ...lease },
     );
     if (batch.bytes >= MESSAGE_BYTES) {
       this.#send(batch);
@@ -123,7 +125,7 @@ export class Replicator {
   }
 
   #send(batch: Batch): void {
-    const { clock, keep } = this.#modules;
+    const { clock, keep, support, waiting, required } = this.#modules;
     const { payloads } = batch;
     const holders = this.#modules.holders();
     if (holders === null || payloads.length === 0 || clock.now() < this.#pausedUntil) {
@@ -131,12 +133,12 @@ export class Replicator {
       return;
     }
     const { self, others, sequence } = holders;
-    const { until, required } = this.#modules.terms(payloads.reduce((max, one) => Math.max(max, one.bytes.length), 0));
+    const until = support.height + leaseBlocks(holders, waiting);
     const request = ++this.#request;
     batch.round = {
       request,
       lease: { until, sequence },
-      required,
+      required: required(),
       majority: Math.floor((others.length + 1) / 2) + 1,
       awaited: new Set([self, ...others]),
       stored: new Set(),
@@ -206,6 +208,13 @@ export class Replicator {
     batch.lease = lease;
     this.#advance();
   }
+}
+
+/** Leaves room for what is ordered first, if each consenter is twice as busy as this one. */
+function leaseBlocks({ others, options }: Holders, { size, bytes }: Ordering['waiting']): number {
+  const { maxMessageCount, preferredMaxBytes } = options.batchSize;
+  const ownBlocks = Math.min(size, Math.ceil(size / maxMessageCount + (2 * bytes) / preferredMaxBytes));
+  return MIN_LEASE_BLOCKS + options.maxInflightBlocks + 2 * (others.length + 1) * ownBlocks;
 }
 
 function isOpen({ round, lease }: Batch): boolean {

@@ -2,7 +2,7 @@ import type { Timer } from '#node/util/clock.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { Waiters } from '#node/util/waiters.ts';
-import { BlockCutter } from '../../blockCutter.ts';
+import { batchBytesOf, BlockCutter } from '../../blockCutter.ts';
 import { OrdererError } from '../../ordererError.ts';
 import { Wakeup } from '../../wakeup.ts';
 import { covers, type PayloadId, type Reference } from '../payloads/reference.ts';
@@ -66,7 +66,7 @@ export class BlockProposer {
     this.#modules = modules;
     this.#cutter = new BlockCutter<Proposal>({
       batchSize: () => modules.ledger.options.batchSize,
-      sizeOf: ({ envelope }) => envelope.payloadBytes.length + envelope.signature.length,
+      sizeOf: ({ envelope }) => batchBytesOf(envelope),
       onCut: (seconds) => context.metrics.blockFill.observe(seconds),
     });
   }

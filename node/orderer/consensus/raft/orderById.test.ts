@@ -94,7 +94,7 @@ describe('a Raft cluster that orders by ID', () => {
     await using ticked = await three({ maxMessageCount: 3, batchTimeout: '1h' });
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
-    const { replicate } = Payloads.prototype;
+    const replicate = Reflect.get(Payloads.prototype, 'replicate');
     const changes = [{ until: 1 }, { sequence: 7 }, {}];
     const changing = vi.spyOn(Payloads.prototype, 'replicate').mockImplementation(async function (this: Payloads, one) {
       const change = changes.shift();
@@ -119,7 +119,7 @@ describe('a Raft cluster that orders by ID', () => {
     await using ticked = await three();
     const [a, b] = ticked.nodes;
     const lost = vi.spyOn(Payloads.prototype, 'stored').mockReturnValue(null);
-    const { tick } = HandOverTracker.prototype;
+    const tick = Reflect.get(HandOverTracker.prototype, 'tick');
     const ids = await ticked.cluster.send(b, 1);
     await until(() => lost.mock.calls.length === 1);
     // So that the wait ends within fewer ticks than an election takes.
@@ -137,7 +137,7 @@ describe('a Raft cluster that orders by ID', () => {
     const [a, b, c] = nodes;
     const first = await cluster.send(a, 1);
     await ticked.ordered(a, nodes, first);
-    const { resolve } = Payloads.prototype;
+    const resolve = Reflect.get(Payloads.prototype, 'resolve');
     vi.spyOn(Payloads.prototype, 'resolve').mockImplementation(function (this: Payloads, ids, signal) {
       return resolve.call(this, [{ hash: '00'.repeat(32), size: 1 }, ...ids], signal);
     });

@@ -2,7 +2,6 @@ import { ordererTlsRoots } from '#node/deliver/ordererEndpoints.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { ChannelCluster, Cluster, ClusterMember, StreamKind } from '../../cluster/cluster.ts';
 import { textOfError } from '../../ordererError.ts';
-import type { BatchTerms } from '../payloads/payloadContext.ts';
 import { Payloads } from '../payloads/payloads.ts';
 import type { PayloadStore } from '../payloads/payloadStore.ts';
 import type { AcceptedMessages } from './accepted/acceptedMessages.ts';
@@ -32,8 +31,6 @@ export interface RaftChainModules {
   readonly origin: 'bootstrap' | Snapshot | null;
   readonly evictionSuspicionMs: number;
 }
-
-const MIN_LEASE_BLOCKS = 32;
 
 /**
  * The running Raft of one channel. It connects the parts:
@@ -79,7 +76,11 @@ export class RaftChain {
       onPayloads: (from, message) => this.#payloads.receive(from, message),
       onStreamFailure: (to, kind, error) => this.#streamFailed(to, kind, error),
     });
-    const payloads = new Payloads({ ...context, store: modules.payloadStore, link }, () => this.#payloadTerms());
+    // The leader cuts blocks from its store, so it must have the payloads.
+    const payloads = new Payloads(
+      { ...context, store: modules.payloadStore, link },
+      { waiting: accepted, required: () => this.#leader },
+    );
     const applier = new BlockApplier(
       context,
       {
@@ -293,16 +294,6 @@ export class RaftChain {
       this.#unreachable(to);
       this.#modules.accepted.forwardFailed();
     }
-  }
-
-  /** The leader cuts blocks from its store, so it must have the payloads. The lease assumes that each consenter is twice as busy as this one. */
-  #payloadTerms(): BatchTerms {
-    const { size, bytes } = this.#modules.accepted;
-    const { height, options } = this.#applier;
-    const { maxMessageCount, preferredMaxBytes } = options.batchSize;
-    const ownBlocks = Math.min(size, Math.ceil(size / maxMessageCount + (2 * bytes) / preferredMaxBytes));
-    const blocks = MIN_LEASE_BLOCKS + options.maxInflightBlocks + 2 * this.membership.members.length * ownBlocks;
-    return { until: height + blocks, required: this.#leader };
   }
 
   #blockWritten(block: BlockView, isConfig: boolean): void {

@@ -8,7 +8,7 @@ import type { Tracer } from '#node/tracing/tracer.ts';
 import type { Cluster, ClusterMember } from '../../cluster/cluster.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
 import { type PayloadMetrics, payloadMetrics } from '../payloads/payloadMetrics.ts';
-import { type PayloadLimits, PayloadStore } from '../payloads/payloadStore.ts';
+import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/payloadStore.ts';
 import type { PendingDurability } from './accepted/pendingLog.ts';
 import type { ChainLog } from './chainContext.ts';
 import { channelOptionsOf } from './channelOptions.ts';
@@ -95,7 +95,7 @@ export class RaftConsensus implements ConsensusType {
     const { storage, restored } = await openChannelStorage(folders, ledger, (message) => log.warn(message));
     let payloadStore: PayloadStore | undefined;
     try {
-      payloadStore = await PayloadStore.open(join(folders.walFolder, 'payloads'), this.#options.payloads);
+      payloadStore = await PayloadStore.open(payloadFolder(this.#options.walFolder, channelId), this.#options.payloads);
       const { tickMs, electionTick, heartbeatTick, maxInflightBlocks, batchSize } = channelOptionsOf(bundle);
       const timing = { tickMs: tickIntervalOverrideMs ?? tickMs, electionTick, heartbeatTick };
       const limits = { maxBytesPerMessage: batchSize.preferredMaxBytes, maxInflightMessages: maxInflightBlocks };
