@@ -379,16 +379,16 @@ chaincodes:
   it('writes the consensus, brokers and ordering by ID of each channel to its genesis block and the saved layout', async () => {
     const folder = newFolder();
     const brokers = ['127.0.0.1:9092', '127.0.0.1:9192'];
-    const channels = [{ name: 'a' }, { name: 'b' }, { name: 'c', consensus: 'kafka', brokers }];
+    const channels = [{ name: 'a' }, { name: 'b', orderById: true }, { name: 'c', consensus: 'kafka', brokers }];
     const layout = await createNetwork(folder.path, `${TWO}\nchannels: ${JSON.stringify(channels)}`);
     const sections = channels.map(({ name }) => {
       const { orderer } = ChannelBundle.fromBlock(BlockView.fromBytes(readFileSync(folder.genesisBlock(name))));
-      return [orderer?.consensusType, orderer?.kafkaBrokers];
+      return [orderer?.consensusType, orderer?.kafkaBrokers, orderer?.capabilities.orderById];
     });
     expect(sections).toEqual([
-      ['etcdraft', []],
-      ['etcdraft', []],
-      ['kafka', brokers],
+      ['etcdraft', [], false],
+      ['etcdraft', [], true],
+      ['kafka', brokers, false],
     ]);
     expect(folder.read().channels).toEqual(layout.channels);
     const settings = parse(readFileSync(join(folder.node('orderer0.ord.example.com').folder, 'orderer.yaml'), 'utf8'));

@@ -289,9 +289,6 @@ function checked(layout: Layout<PortRequest>): Layout<PortRequest> {
     if (stranger !== undefined) {
       refuse(`channels (${channel.name})`, `${stranger} is not an organisation with peers`);
     }
-    if (channel.orderById) {
-      refuse(`channels (${channel.name})`, 'orderById is not supported');
-    }
     if ((channel.consensus === 'kafka') !== channel.brokers.length > 0) {
       refuse(`channels (${channel.name})`, 'consensus: kafka and brokers: [HOST:PORT] need each other');
     }

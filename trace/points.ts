@@ -37,7 +37,7 @@ export const POINTS = {
     writtenBy: 'orderer',
     hop: 'client or gateway peer → orderer',
     meaning:
-      "The orderer responded with `status` (`common.Status`). FTL's own orderers name their leader and term in `consensus`: a follower forwards the transaction to that leader.",
+      "The orderer responded with `status` (`common.Status`). FTL's own orderers name their leader and term in `consensus`: a follower forwards the transaction to that leader. `order_by_id` says that the channel orders by ID.",
   },
   'deliver.block': {
     scope: 'block',

@@ -151,6 +151,8 @@ export const ChannelConfig = z.looseObject({
       }),
     )
     .optional(),
+  /** Present if consensus orders the hashes of envelopes. */
+  order_by_id: z.literal(true).optional(),
   /** Raft: `ElectionTick` times `TickInterval`. */
   election_timeout_us: z.int().optional(),
   batch_timeout_us: z.int().optional(),
@@ -405,6 +407,8 @@ export const FtlFields = z.looseObject({
       quorum: z.int().optional(),
     })
     .optional(),
+  /** Of a `broadcast.response`: the channel orders by ID. An envelope that no majority of the orderers stores still goes in full. */
+  order_by_id: z.literal(true).optional(),
   config: ChannelConfig.optional(),
   /** Of a `block.tx` of type CONFIG that an update led to. */
   config_update: ConfigUpdate.optional(),

@@ -73,6 +73,8 @@ export const Edge = z.object({
   method: z.enum(GOSSIP_METHODS).optional(),
   /** For `broadcast` and `forward`: the Raft leader and term that the orderer knew. Only FTL's own orderers record them. */
   consensus: z.object({ leader: z.string().nullable(), term: z.int() }).optional(),
+  /** For `broadcast`: the orderer accepted the transaction for a channel that orders by ID. */
+  orderById: z.literal(true).optional(),
   /** For a `forward` that was late or not the first: why, and how long the orderer had held the transaction before `at`. */
   held: z.object({ reason: z.enum(FORWARD_REASONS), durationUs: z.number() }).optional(),
   /** For a `forward`: the orderer had to hand the transaction over again afterwards. */

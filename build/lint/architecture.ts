@@ -42,6 +42,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
       'node/ledger/blocks/blockRecord.ts',
       'node/ledger/blocks/blockStoreError.ts',
       'node/channel/bundle.ts',
+      'node/channel/capabilities.ts',
       'node/channel/channelError.ts',
       'node/commit/verifyBlock.ts',
       'node/msp/mspFolder.ts',

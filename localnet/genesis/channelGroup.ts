@@ -1,4 +1,5 @@
 import { common, orderer, peer } from '@hyperledger/fabric-protos';
+import { ORDER_BY_ID } from '#node/channel/capabilities.ts';
 import type { ConfigGroup, ConfigValue } from '#node/channel/configGroup.ts';
 import { mspConfigOf } from '#node/msp/mspDefinition.ts';
 import { readMspFolder } from '#node/msp/mspFolder.ts';
@@ -71,7 +72,7 @@ function ordererGroup(profile: OrdererProfile, capability: string): ConfigGroup 
       ['BatchSize', value(batchSize)],
       ['BatchTimeout', value(batchTimeout)],
       ['ChannelRestrictions', value(restrictions)],
-      ['Capabilities', capabilities(capability)],
+      ['Capabilities', capabilities(capability, ...(profile.orderById === true ? [ORDER_BY_ID] : []))],
       ['ConsensusType', value(consensus)],
       ...(isKafka ? ([['KafkaBrokers', value(brokers)]] as const) : []),
     ]),

@@ -150,6 +150,9 @@ export class NodeTracer implements Tracer {
       if (consensus !== undefined) {
         fields.consensus = consensus;
       }
+      if (step.orderById === true) {
+        fields.order_by_id = true;
+      }
       return fields;
     });
     const { type, error, channelId } = step;

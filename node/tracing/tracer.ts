@@ -21,6 +21,8 @@ export interface TransactionStep {
 export interface StepResult extends TransactionStep {
   /** For an endorsement: whether it writes nothing. A query does not appear in a block. */
   readonly readOnly?: boolean;
+  /** For an accepted transaction: whether its channel orders by ID. */
+  readonly orderById?: boolean;
   /** Status of the response; values from 200 on are Fabric's. */
   readonly status: number;
   readonly error?: string;

@@ -16,7 +16,7 @@ export interface InteropOptions {
   /** Ordered in the way that bears with orderers that lie; its genesis block is configtxgen's. */
   readonly bft?: boolean;
   /** Only the first orderers are consenters at the start, with `EtcdRaft.Options` of `configtx.yaml`. The genesis block is configtxgen's. */
-  readonly raft?: { readonly consenters: number; readonly options: object };
+  readonly raft?: { readonly consenters: number; readonly options: object; readonly orderById?: boolean };
   /** Settings of an orderer beyond its `orderer.yaml`, as variables of its environment. */
   readonly ordererSettings?: (host: string) => Environment;
   /** Whether all nodes want to know who calls, by TLS certificates. */

@@ -78,6 +78,12 @@ export function EdgeFacts({ trace, edge }: { readonly trace: Trace; readonly edg
           <dd>{edge.consensus.term}</dd>
         </>
       )}
+      {edge.orderById && (
+        <>
+          <dt>{text('factOrdering')}</dt>
+          <dd>{text('orderedById')}</dd>
+        </>
+      )}
       {edge.error && (
         <>
           <dt>{text('factError')}</dt>
