@@ -95,6 +95,10 @@ export class OrderersUnderLoad {
     return new OrderersUnderLoad(new NetworkFolder(path), await createNetwork(path, JSON.stringify(layout)));
   }
 
+  get network(): Pick<StartContext, 'folder' | 'layout'> {
+    return this.#context;
+  }
+
   get accepted(): number {
     return this.#accepted.size;
   }
