@@ -10,7 +10,7 @@ import { checkChaincodes } from './checkChaincodes.ts';
 import { clientFiles } from './clientFiles.ts';
 import type { ChannelProfile } from './genesis/channelProfile.ts';
 import { genesisBlock } from './genesis/genesisBlock.ts';
-import { type ChannelLayout, type Layout, readLayout } from './layout.ts';
+import { type ChannelLayout, type Layout, type PeerLayout, readLayout } from './layout.ts';
 import { writeMaterial } from './material/createMaterial.ts';
 import { NetworkError } from './networkError.ts';
 import { NetworkFolder } from './networkFolder.ts';
@@ -41,6 +41,10 @@ export async function createNetwork(path: string, layoutText: string, options: C
   const layout = await choosePorts({
     ...read,
     gossip: options.gossip ?? read.gossip,
+    organizations: read.organizations.map((one) => ({
+      ...one,
+      peers: one.peers.map((peer) => withArchivePaths(peer, base)),
+    })),
     chaincodes: read.chaincodes.map((one) => withPath(one, base)),
   });
   const now = options.now ?? new Date();
@@ -103,6 +107,19 @@ function withoutUndefined<V>(values: Readonly<Record<string, V | undefined>>): R
 
 function withPath<C extends { readonly path: string | null }>(chaincode: C, base: string): C {
   return chaincode.path === null ? chaincode : { ...chaincode, path: resolve(base, chaincode.path) };
+}
+
+function withArchivePaths<P extends Pick<PeerLayout, 'archive'>>(peer: P, base: string): P {
+  if (peer.archive === undefined) {
+    return peer;
+  }
+  const { accessKeyIdFile, secretAccessKeyFile, rootCAs } = peer.archive;
+  const paths = {
+    accessKeyIdFile: resolve(base, accessKeyIdFile),
+    secretAccessKeyFile: resolve(base, secretAccessKeyFile),
+    rootCAs: rootCAs?.map((path) => resolve(base, path)),
+  };
+  return { ...peer, archive: { ...peer.archive, ...paths } };
 }
 
 function write(file: string, content: string | Uint8Array): void {

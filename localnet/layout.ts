@@ -1,5 +1,6 @@
 import { parse } from 'yaml';
 import {
+  type ArchiveInput,
   type ChannelInput,
   type CollectionInput,
   type LayoutInput,
@@ -44,6 +45,8 @@ export interface PeerLayout<P = number> {
   readonly name: string;
   /** Host name with the domain. */
   readonly host: string;
+  /** Absent without object storage. */
+  readonly archive?: ArchiveInput | undefined;
   readonly port: P;
   readonly chaincodePort: P;
   readonly operationsPort: P;
@@ -160,6 +163,7 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
         return {
           name,
           host: `${name}.${domain}`,
+          archive: peer.archive,
           port: portRequest(peer.port, usual.port),
           chaincodePort: portRequest(peer.chaincodePort, usual.chaincodePort),
           operationsPort: portRequest(peer.operationsPort, usual.operationsPort),

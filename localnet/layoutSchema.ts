@@ -12,6 +12,22 @@ const domain = z
   .regex(/^[a-z0-9][a-z0-9-]*([.][a-z0-9-]+)*$/, 'a domain in lower case, such as org1.example.com');
 const mspId = z.string().regex(/^[A-Za-z0-9.-]+$/, 'letters, digits, dots and hyphens only');
 
+/** Keys of `ftl.archive` in `core.yaml`. Credentials are in files, because the layout is saved with the network. */
+const archive = z.strictObject({
+  endpoint: z.url({ protocol: /^https?$/ }).regex(/^[^@?#]*$/, 'a URL without user, password and query'),
+  region: z.string().optional(),
+  bucket: z.string().min(1),
+  prefix: z.string().optional(),
+  pathStyle: z.boolean().optional(),
+  accessKeyIdFile: z.string().min(1),
+  secretAccessKeyFile: z.string().min(1),
+  rootCAs: z.array(z.string()).optional(),
+  localSize: z.union([z.int().min(0), z.string()]).optional(),
+  fileSize: z.union([z.int().min(1), z.string()]).optional(),
+  timeout: z.string().optional(),
+  catchUp: z.boolean().optional(),
+});
+
 const peer = z.strictObject({
   name: name.optional(),
   port,
@@ -19,6 +35,7 @@ const peer = z.strictObject({
   operationsPort: port,
   /** Default: a full peer. */
   role: z.enum(['committer', 'endorser']).optional(),
+  archive: archive.optional(),
 });
 const orderer = z.strictObject({
   name: name.optional(),
@@ -147,5 +164,6 @@ export const layoutSchema = z.strictObject({
 export type LayoutInput = z.infer<typeof layoutSchema>;
 export type OrganizationInput = z.infer<typeof organization>;
 export type CollectionInput = z.infer<typeof collection>;
+export type ArchiveInput = z.infer<typeof archive>;
 export type ChannelInput = z.infer<typeof channel>;
 export type ChaincodeInput = z.infer<typeof chaincode>;

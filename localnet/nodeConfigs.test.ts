@@ -27,6 +27,22 @@ it('peers with gossip bootstrap with the others of their organisation and elect 
   expect(alone.gossip.bootstrap).toEqual(['127.0.0.1:10051']);
 });
 
+const textWith = (given: object) =>
+  JSON.stringify({
+    organizations: [
+      { name: 'Orderer', orderers: 1 },
+      { name: 'Org1', peers: [{ archive: given }, {}] },
+    ],
+  });
+
+it("gives a peer's object storage to its core.yaml only, and refuses credentials in the layout", () => {
+  const archive = { endpoint: 'http://127.0.0.1:1', bucket: 'b', accessKeyIdFile: '/id', secretAccessKeyFile: '/key' };
+  const layout = layoutWith(readLayout(textWith(archive)), ({ number }) => number);
+  const sections = nodeConfigs(new NetworkFolder('/network'), layout).map(([, config]) => parse(config).ftl);
+  expect(sections).toEqual([undefined, { archive }, undefined]);
+  expect(() => readLayout(textWith({ ...archive, secretAccessKey: 'x' }))).toThrow('invalid layout');
+});
+
 it('leaves the gossip defaults unchanged when gossip is off', () => {
   const [peer] = peerSections('gossip: false');
   expect(peer.gossip).not.toHaveProperty('useLeaderElection');

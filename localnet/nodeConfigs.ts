@@ -36,6 +36,10 @@ export function coreYaml(
   const material = folder.organization(organization).node(peer.host);
   const from = (path: string): string => relative(paths.folder, path);
   const address = `${HOST}:${peer.port}`;
+  const ftl = {
+    ...(peer.role === undefined ? {} : roleKeys(folder, organization, peer)),
+    ...(peer.archive === undefined ? {} : { archive: peer.archive }),
+  };
   return stringify({
     peer: {
       id: peer.host,
@@ -70,7 +74,7 @@ export function coreYaml(
     },
     operations: { listenAddress: `${HOST}:${peer.operationsPort}` },
     metrics: { provider: 'prometheus' },
-    ...(peer.role === undefined ? {} : { ftl: roleKeys(folder, organization, peer) }),
+    ...(Object.keys(ftl).length === 0 ? {} : { ftl }),
   });
 }
 

@@ -57,7 +57,7 @@ export const POINTS = {
     writtenBy: 'peer',
     hop: 'forwarding peer or orderer, if known → peer',
     meaning:
-      'A peer committed a block. `txs` holds the validation codes if known, `commit_hash` the commit hash. With `role: endorser`, the peer took the codes from its committer (`sender`) and did not validate. FTL’s own peers split the commit in `durations_us`: `verify`, `signatures` and `policies` are the validation, `mvcc` is the read-write check, and `privateData`, `blockStore`, `state` and `history` are the ledger.',
+      'A peer committed a block. `txs` holds the validation codes if known, `commit_hash` the commit hash. `stage` is `object_storage` for a block from the peer’s bucket. With `role: endorser`, the peer took the codes from its committer (`sender`) and did not validate. FTL’s own peers split the commit in `durations_us`: `verify`, `signatures` and `policies` are the validation, `mvcc` is the read-write check, and `privateData`, `blockStore`, `state` and `history` are the ledger.',
   },
   // Details and other events.
   'endorse.caller': {

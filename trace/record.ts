@@ -26,6 +26,9 @@ export type GossipMethod = (typeof GOSSIP_METHODS)[number];
 export const PEER_ROLES = ['committer', 'endorser'] as const;
 export type PeerRole = (typeof PEER_ROLES)[number];
 
+/** The `stage` of a `gossip.commit` whose block no node sent, because the peer took it from its bucket. */
+export const FROM_OBJECT_STORAGE = 'object_storage';
+
 export const BlockRef = z.looseObject({
   number: BlockNumber,
   /** Last block of a range (`gossip.transfer`), inclusive. */

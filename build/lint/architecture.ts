@@ -39,6 +39,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
       'node/protos/',
       'node/grpc/',
       'node/deliver/deliverClient.ts',
+      'node/ledger/blocks/archivedFile.ts',
       'node/ledger/blocks/blockRecord.ts',
       'node/ledger/blocks/blockStoreError.ts',
       'node/channel/bundle.ts',

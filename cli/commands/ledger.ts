@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { Command, Option } from 'commander';
 import { hex } from '#base/bytes.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
+import { archiveCommand } from '../ledger/archiveCommand.ts';
 import { progressBar } from '../progressBar.ts';
 
 const hexOrNull = (bytes: Uint8Array | null): string | null => bytes && hex(bytes);
@@ -20,7 +21,8 @@ export function ledgerCommand(): Command {
     .addCommand(importCommand())
     .addCommand(verifyCommand())
     .addCommand(showCommand())
-    .addCommand(snapshotCommand());
+    .addCommand(snapshotCommand())
+    .addCommand(archiveCommand());
 }
 
 function importCommand(): Command {
@@ -29,7 +31,7 @@ function importCommand(): Command {
     .argument('<blocks...>', 'block files or folders, one block per file; .gz and configtxlator JSON are supported')
     .addOption(ledgerOption())
     .addOption(
-      new Option('--state <kind>', 'state database; memory is rebuilt from the blocks at each start')
+      new Option('--state <kind>', 'state database; memory is saved in checkpoints')
         .choices(['leveldb', 'memory'])
         .default('leveldb'),
     )
@@ -134,7 +136,7 @@ Examples:
 
 A Go peer may be running, because its ledger is only read. Stop an FTL peer first, or use --blocks-only. The command verifies the
 hash chain, the orderers' signatures, each validation code and the commit hashes, which it computes again. For an FTL ledger, it
-also compares each key of the state.
+also compares each key of the state. Blocks in object storage are read with the core.yaml in FABRIC_CFG_PATH.
 
 Exit status: 0 if the ledger is valid, 1 if there are discrepancies.`,
     )

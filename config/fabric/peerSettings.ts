@@ -1,4 +1,5 @@
 import { networkInterfaces } from 'node:os';
+import { type ArchiveSettings, archiveSettings } from './archiveSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
 import { type GossipSettings, gossipSettings, withoutBlocks } from './gossipSettings.ts';
@@ -27,6 +28,8 @@ export interface PeerSettings {
   readonly mspConfigPath: string;
   readonly fileSystemPath: string;
   readonly snapshotsPath: string | null;
+  /** Null without object storage. */
+  readonly archive: ArchiveSettings | null;
   readonly tls: TlsSettings | null;
   /** The client certificate of the peer; null without TLS. */
   readonly clientTls: { readonly certificate: Uint8Array; readonly key: Uint8Array } | null;
@@ -96,6 +99,8 @@ export interface PeerSettings {
     readonly orgMembersAllowedAccess: boolean;
   };
   readonly state: 'leveldb' | 'memory';
+  /** Of a state in memory. */
+  readonly checkpointIntervalMs: number;
   readonly history: boolean;
   readonly totalQueryLimit: number;
   /** Module paths by plugin name, in addition to the built-in `escc` and `vscc`. */
@@ -186,6 +191,7 @@ export function peerSettings(
     mspConfigPath: config.value('peer.mspConfigPath', 'path'),
     fileSystemPath: config.value('peer.fileSystemPath', 'path'),
     snapshotsPath: config.get('ledger.snapshots.rootDir', 'path'),
+    archive: archiveSettings(config),
     tls,
     clientTls:
       tls === null
@@ -276,6 +282,7 @@ export function peerSettings(
       orgMembersAllowedAccess: config.value('peer.discovery.orgMembersAllowedAccess', 'switch'),
     },
     state: stateDatabase(config),
+    checkpointIntervalMs: config.positive('ftl.state.checkpointInterval', 'duration') as number,
     history: config.value('ledger.history.enableHistoryDatabase', 'switch'),
     totalQueryLimit: count('ledger.state.totalQueryLimit'),
     endorsementPlugins: libraries(config, 'peer.handlers.endorsers'),

@@ -4,11 +4,11 @@ import { commitRecord } from '#node/commit/commitRecord.ts';
 import type { MissingPrivateData } from '#node/ledger/privateData/privateData.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { PartialIdentity } from '#trace/identity.ts';
-import { type BlockRef, type GossipMethod, type PeerRole, traceIdOf } from '#trace/record.ts';
+import { type BlockRef, FROM_OBJECT_STORAGE, type GossipMethod, type PeerRole, traceIdOf } from '#trace/record.ts';
 import { formatMillis } from '#base/duration.ts';
 import type { RecordFields } from './recordLines.ts';
 import type { RecordWriter } from './recordWriter.ts';
-import type { Party } from './party.ts';
+import { OBJECT_STORAGE, type Party } from './party.ts';
 import { PartyRecords } from './partyRecords.ts';
 import { blockRef, differenceOf, txRefs } from './recordParts.ts';
 import type {
@@ -229,11 +229,13 @@ export class NodeTracer implements Tracer {
 
   commit(block: CommittedBlock): void {
     this.#record(() => {
-      const from = block.sender === null ? {} : { sender: this.#parties.of(block.sender) };
+      const isArchived = block.sender === OBJECT_STORAGE;
+      const from = block.sender === null || isArchived ? {} : { sender: this.#parties.of(block.sender) };
       // The writer adds version and time.
       const { version: _, ...fields } = commitRecord(block, { at: '', self: this.#self, ...from }).ftl;
       // No peer validates a genesis block, whatever its role.
-      return block.number === 0 ? fields : { ...fields, ...this.#role };
+      const role = block.number === 0 ? {} : this.#role;
+      return { ...fields, ...role, ...(isArchived && { stage: FROM_OBJECT_STORAGE }) };
     });
   }
 

@@ -49,6 +49,7 @@ export const OTHER_SUITES: readonly Suite[] = [
   { ...inFolder('browser'), exclude: SMOKE, servesPage: true },
   { ...inFolder('elasticsearch'), timeoutMs: 300_000, workers: 3, sharesServer: true },
   { ...inFolder('kafka'), timeoutMs: 180_000, workers: 3, sharesServer: true },
+  inFolder('s3'),
   { ...inFolder('recordings'), need: 'shared' },
   { ...inFolder('container'), timeoutMs: 600_000, need: 'containers' },
   { ...inFolder('logstash'), timeoutMs: 600_000, workers: 1, need: 'LOGSTASH_HOME' },

@@ -1,4 +1,5 @@
 import type { Identity } from '../identity.ts';
+import { FROM_OBJECT_STORAGE } from '../record.ts';
 import { isAfter } from './blockSource.ts';
 import { draftEdge, type EdgeDraft } from './edgeDraft.ts';
 import type { Item, Scope } from './evidence.ts';
@@ -183,7 +184,7 @@ export function derivedEdge(
   let request: Item | undefined;
   if (named && named.id !== peer.id) {
     from = named;
-  } else if (inbound.some((draft) => !isAfter(draft, commit))) {
+  } else if (commit.ftl.stage === FROM_OBJECT_STORAGE || inbound.some((draft) => !isAfter(draft, commit))) {
     return null;
   } else {
     request = items.findLast(
