@@ -122,7 +122,7 @@ export const POINTS = {
     writtenBy: 'orderer',
     hop: '(none)',
     meaning:
-      'The consensus leader created (`stage: created`), or an orderer wrote (`stage: written`) a block. In a cluster, another leader may replace a created block, so only `written` has its hash and transactions.',
+      'The consensus leader created (`stage: created`), or an orderer wrote (`stage: written`) a block. In a cluster, another leader may replace a created block, so only `written` has its hash and transactions. On Kafka there is no leader and no `created`: each orderer cuts the block itself.',
   },
   'deliver.send': {
     scope: 'block',

@@ -28,6 +28,7 @@ export function networkCommand(): Command {
     .addCommand(addOrganizationCommand())
     .addCommand(addOrdererCommand())
     .addCommand(removeOrdererCommand())
+    .addCommand(migrateCommand())
     .addCommand(chaosCommand())
     .addHelpText(
       'after',
@@ -144,6 +145,20 @@ function removeOrdererCommand(): Command {
     .action(async (name: string) => {
       const { removeOrdererRun } = await import('../localnet/grow.ts');
       await removeOrdererRun(name, command.opts());
+    });
+  return command;
+}
+
+function migrateCommand(): Command {
+  const command = new Command('migrate')
+    .description('Migrate a channel of a running network from Kafka to Raft')
+    .argument('<channel>', 'name of the channel')
+    .addOption(folderOption())
+    .addOption(jsonOption())
+    .addHelpText('after', `\nExample:\n  ftl network migrate mychannel\n\n${REPEATABLE}`)
+    .action(async (name: string) => {
+      const { migrateRun } = await import('../localnet/grow.ts');
+      await migrateRun(name, command.opts());
     });
   return command;
 }

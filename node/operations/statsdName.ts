@@ -3,7 +3,6 @@ const NAMESPACES: readonly (readonly [string, string])[] = [
   ['cluster_comm_', 'cluster.comm.'],
   ['consensus_BFT_', 'consensus.BFT.'],
   ['consensus_etcdraft_', 'consensus.etcdraft.'],
-  ['consensus_kafka_', 'consensus.kafka.'],
   ['gossip_comm_', 'gossip.comm.'],
   ['gossip_leader_election_', 'gossip.leader_election.'],
   ['gossip_membership_', 'gossip.membership.'],

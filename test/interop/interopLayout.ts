@@ -17,6 +17,8 @@ export interface InteropOptions {
   readonly bft?: boolean;
   /** Only the first orderers are consenters at the start, with `EtcdRaft.Options` of `configtx.yaml`. The genesis block is configtxgen's. */
   readonly raft?: { readonly consenters: number; readonly options: object; readonly orderById?: boolean };
+  /** Orders the channel on Kafka. */
+  readonly brokers?: readonly string[];
   /** Settings of an orderer beyond its `orderer.yaml`, as variables of its environment. */
   readonly ordererSettings?: (host: string) => Environment;
   /** Whether all nodes want to know who calls, by TLS certificates. */
@@ -36,7 +38,7 @@ export function ordererHosts(count: number): readonly string[] {
 }
 
 /** For `ftl network create`. */
-export function layoutText({ organizations, members, orderers = 1 }: InteropOptions): string {
+export function layoutText({ organizations, members, brokers, orderers = 1 }: InteropOptions): string {
   const peer = { port: 0, chaincodePort: 0, operationsPort: 0 };
   return stringify(
     {
@@ -66,6 +68,7 @@ export function layoutText({ organizations, members, orderers = 1 }: InteropOpti
           name: CHANNEL,
           batch: { timeout: '200ms', maxMessageCount: 10 },
           ...(members === undefined ? {} : { organizations: members }),
+          ...(brokers === undefined ? {} : { consensus: 'kafka', brokers }),
         },
       ],
       chaincodes: [],

@@ -47,6 +47,13 @@ it('a local network on Kafka deploys a chaincode, has no leader to kill, and rep
     .toEqual({ kafka: true, isLevel: true, chaincodes: ['assets:1.0'] });
 });
 
+it('`network migrate` moves the channel to Raft, also when it is repeated', async () => {
+  expect(await network('first', 'migrate', 'other')).toMatch(/^[1-9].*has no channel other/s);
+  expect(await network('first', 'migrate', channel)).toMatch(/^0: .*is ordered with Raft/s);
+  expect(await network('first', 'migrate', channel, '--json')).toContain(`"migrated": "${channel}"`);
+  expect(await network('first', 'status')).toMatch(/^0: (?!.*Kafka)/s);
+});
+
 it('`network up` says that the topic belongs to another network with the same channel name', async () => {
   expect(await up('second', { brokers })).toMatch(/^[1-9].*belongs to a channel with another genesis block/s);
 });

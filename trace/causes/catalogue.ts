@@ -10,6 +10,7 @@ import { IDENTITIES } from './subjects/identities.ts';
 import { LEDGER } from './subjects/ledger.ts';
 import { LIFECYCLE } from './subjects/lifecycle.ts';
 import { ORDERING } from './subjects/ordering.ts';
+import { KAFKA } from './subjects/kafka.ts';
 import { OWN_ORDERER } from './subjects/ownOrderer.ts';
 import { PRIVATE_DATA } from './subjects/privateData.ts';
 import { ROLES } from './subjects/roles.ts';
@@ -27,6 +28,7 @@ export const SUBJECTS: readonly Subject[] = [
   ENDORSEMENT,
   ORDERING,
   OWN_ORDERER,
+  KAFKA,
   CHANNELS,
   VALIDATION,
   PRIVATE_DATA,

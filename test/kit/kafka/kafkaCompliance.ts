@@ -2,29 +2,8 @@ import { beforeEach, describe } from 'vitest';
 import { clusterCompliance } from '#node/orderer/consensus/cluster.compliance.ts';
 import { consenterCompliance } from '#node/orderer/consensus/consenter.compliance.ts';
 import type { OpenPartition } from '#node/orderer/consensus/kafka/partition.ts';
-import type { ClusterNode } from '../orderer/clusterNode.ts';
 import { openOrderer } from '../orderer/openOrderer.ts';
-import { unreachable } from './memoryKafka.ts';
-
-/** An orderer that is cut off does not reach Kafka either. */
-export function cuttable(node: ClusterNode, open: OpenPartition): OpenPartition {
-  const linked = async <T>(call: () => Promise<T>): Promise<T> => {
-    const result = node.isCut ? null : { value: await call() };
-    if (result === null || node.isCut) {
-      throw unreachable();
-    }
-    return result.value;
-  };
-  return async (address) => {
-    const partition = await open(address);
-    return {
-      describe: (create) => linked(() => partition.describe(create)),
-      produce: (values) => linked(() => partition.produce(values)),
-      fetch: (offset) => linked(() => partition.fetch(offset)),
-      close: () => partition.close(),
-    };
-  };
-}
+import { cuttable } from './kafkaChannel.ts';
 
 /** Both compliance suites. @param newTopic called for each test, which needs a topic of its own */
 export function kafkaCompliance(
@@ -33,7 +12,7 @@ export function kafkaCompliance(
   newTopic: () => OpenPartition,
   orderById = false,
 ): void {
-  describe(name, () => {
+  describe(`on ${name}`, () => {
     let openPartition: OpenPartition;
     beforeEach(() => {
       openPartition = newTopic();

@@ -8,7 +8,7 @@ import { KAFKA, type KafkaContext } from './kafkaContext.ts';
 import { encodeMessage, type RegularMessage, REPOST_BYTES } from './kafkaMessage.ts';
 import { PartitionError } from './partition.ts';
 import type { Producer } from './producer.ts';
-import { Session } from './session.ts';
+import { Session, type SessionMemory } from './session.ts';
 
 /** Why no session takes messages. `waiting` and `outage` pass by themselves, a `failure` needs an operator. */
 interface Obstacle {
@@ -28,13 +28,14 @@ export class KafkaConsenter implements Consenter {
   readonly validateTransition: (next: ChannelBundle) => void;
   readonly #context: KafkaContext;
   readonly #stop = new AbortController();
-  readonly #memory = { topicId: null };
+  readonly #memory: SessionMemory = { topicId: null, hasWriteFailed: false };
   #events: ConsenterEvents | null = null;
   #session: Session | null = null;
   /** Of the session, while it is ready. */
   #producer: Producer | null = null;
   #isBusy = false;
   #obstacle: Obstacle | null = null;
+  #obstacleHeight = 0;
   #grace: Timer | null = null;
   #isGraceOver = false;
   #reported: Obstacle | null = null;
@@ -164,6 +165,7 @@ export class KafkaConsenter implements Consenter {
         memory: this.#memory,
         onReady: (producer, isBusy) => this.#ready(producer, isBusy),
         onWaiting: (reason) => this.#blocked({ kind: 'waiting', reason }),
+        onCatchingUp: () => this.#catchingUp(),
       });
       try {
         if ((await this.#session.run()) === 'left') {
@@ -187,6 +189,14 @@ export class KafkaConsenter implements Consenter {
     }
   }
 
+  /** Each session reads up to the same error again, so only a new block shows that an obstacle is gone. */
+  #catchingUp(): void {
+    const { channelId, height } = this.#context.support;
+    if (this.#obstacle === null || height > this.#obstacleHeight) {
+      this.#blocked({ kind: 'waiting', reason: `this orderer is catching up with Kafka topic ${channelId}` });
+    }
+  }
+
   #unblocked(): void {
     this.#obstacle = null;
     this.#grace?.cancel();
@@ -196,9 +206,10 @@ export class KafkaConsenter implements Consenter {
   }
 
   #blocked(obstacle: Obstacle): void {
-    const { clock, retryMs } = this.#context;
+    const { clock, retryMs, support } = this.#context;
     this.#producer = null;
     this.#obstacle = obstacle;
+    this.#obstacleHeight = support.height;
     if (!this.#stop.signal.aborted) {
       this.#grace ??= clock.after(GRACE_RETRIES * retryMs, () => {
         this.#isGraceOver = true;
@@ -226,8 +237,8 @@ export class KafkaConsenter implements Consenter {
   #changed(): void {
     this.#change.resolve();
     this.#change = Promise.withResolvers();
-    this.#context.metrics.isConnected.set(this.#producer === null ? 0 : 1);
     if (!this.#stop.signal.aborted) {
+      this.#context.metrics.isConnected.set(this.#producer === null ? 0 : 1);
       this.#report(this.#isGraceOver || this.#obstacle?.kind === 'failure' ? this.#obstacle : null);
     }
   }
@@ -262,6 +273,7 @@ export class KafkaConsenter implements Consenter {
     this.#producer = null;
     this.#unblocked();
     this.#events?.close();
+    this.#context.metrics.close();
     this.#isStopped = true;
   }
 }

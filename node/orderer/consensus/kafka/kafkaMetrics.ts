@@ -22,14 +22,16 @@ export interface KafkaMetrics {
   readonly producedBytes: Count;
   readonly produce: HistogramSeries;
   readonly blockFill: HistogramSeries;
+  /** Removes the gauges. A channel that has migrated must not look disconnected. */
+  close(): void;
 }
 
 /** Registers the metrics of ordering on Kafka. @returns a function that gives the series of a channel */
 export function kafkaMetrics(registry: Registry): (channel: string) => KafkaMetrics {
   const common = { labelNames: ['channel'] as const, registers: [registry] };
   const lastOffset = new Gauge({
-    name: 'consensus_kafka_last_offset_persisted',
-    help: 'The offset specified in the block metadata of the most recently committed block.',
+    name: 'ftl_kafka_last_offset_persisted',
+    help: 'The last offset of the topic that the orderer’s ledger accounts for.',
     ...common,
   });
   const isConnected = new Gauge({
@@ -83,6 +85,7 @@ export function kafkaMetrics(registry: Registry): (channel: string) => KafkaMetr
       producedBytes: producedBytes.labels(channel),
       produce: produce.held({ channel }),
       blockFill: blockFill.held({ channel }),
+      close: () => [lastOffset, isConnected, lag].forEach((gauge) => gauge.remove(channel)),
     };
     channels.set(channel, series);
     return series;

@@ -7,14 +7,23 @@ import { type Partition, PartitionError, type PartitionState } from './partition
 import { Producer } from './producer.ts';
 import { RecordCutter } from './recordCutter.ts';
 import { offsetsExpired, recordsLost, topicMissing, topicReplaced } from './topicFailures.ts';
+import { ownConnect } from './topicOpening.ts';
+
+/** What a process remembers of its earlier sessions. It decides no block. */
+export interface SessionMemory {
+  /** The topic that they used. It counts for as long as no block names one. */
+  topicId: string | null;
+  /** Reading may work while writing does not, as with too few replicas in sync. */
+  hasWriteFailed: boolean;
+}
 
 export interface SessionModules {
-  /** The topic that this process has used, for as long as no block names one. */
-  readonly memory: { topicId: string | null };
+  readonly memory: SessionMemory;
   /** The session has read what the topic had, and goes on reading. @param isBusy whether new messages should wait */
   readonly onReady: (producer: Producer, isBusy: boolean) => void;
-  /** It works, but cannot take messages yet. */
+  /** It waits for other consenters. */
   readonly onWaiting: (reason: string) => void;
+  readonly onCatchingUp: () => void;
 }
 
 /** Broadcast waits while this many records are unread. */
@@ -23,7 +32,7 @@ const MAX_LAG = 10_000;
 const DESCRIBE_RETRIES = 30;
 
 /**
- * One attempt to order a channel, from the ledger's last block until something fails. Nothing but the ledger survives it, so a broken
+ * One attempt to order a channel, from the ledger's last block until something fails. No pending message survives it, so a broken
  * connection, a failed write and a restart of the process all recover in the same way.
  */
 export class Session {
@@ -76,13 +85,17 @@ export class Session {
     await support.pullAvailable(this.#end.signal, (block) => {
       tracer.orderBlock(support.channelId, block, 'written', microsecondsSince(started));
       carrier.appended(block, 'pulled', false);
+      this.#modules.onCatchingUp();
       started = performance.now();
     });
   }
 
   async #order(partition: Partition): Promise<'left' | 'again'> {
     const { topic, start } = await this.#describe(partition);
-    const producer = new Producer(this.#context, partition, topic.maxMessageBytes, (error) => this.abort(error));
+    const producer = new Producer(this.#context, partition, topic.maxMessageBytes, (error) => {
+      this.#modules.memory.hasWriteFailed = true;
+      this.abort(error);
+    });
     const cutter = new RecordCutter(this.#context, { producer, signal: this.#end.signal }, topic, start);
     try {
       return await this.#read(partition, producer, cutter, topic);
@@ -124,7 +137,7 @@ export class Session {
     topic: PartitionState,
   ): Promise<'left' | 'again'> {
     const { support, metrics, clock, retryMs } = this.#context;
-    const { onReady, onWaiting } = this.#modules;
+    const { memory, onReady, onWaiting, onCatchingUp } = this.#modules;
     let describedAt = clock.now();
     let lag = 0;
     let hasConnected = false;
@@ -133,15 +146,19 @@ export class Session {
       // What it has not read yet may have removed this orderer.
       if (nextOffset < topic.endOffset) {
         if (!isFirst) {
-          onWaiting(`this orderer is catching up with Kafka topic ${support.channelId}`);
+          onCatchingUp();
         }
       } else if (opening === null) {
+        if (memory.hasWriteFailed) {
+          await producer.post(encodeMessage(ownConnect(this.#context)));
+          memory.hasWriteFailed = false;
+        }
         onReady(producer, cutter.awaitsConfig || lag > MAX_LAG);
-      } else if (opening.owed === null) {
+      } else if (opening.hasOwn) {
         onWaiting(opening.obstacle);
       } else if (!hasConnected) {
         hasConnected = true;
-        await producer.post(encodeMessage(opening.owed));
+        await producer.post(encodeMessage(ownConnect(this.#context)));
       }
       const { records, endOffset } = await partition.fetch(nextOffset);
       await cutter.read(records);

@@ -4,6 +4,10 @@ import type { KafkaContext } from './kafkaContext.ts';
 import type { ConnectMessage } from './kafkaMessage.ts';
 import { topicOfOtherChain } from './topicFailures.ts';
 
+export function ownConnect({ support, genesisHash, seatIn }: KafkaContext): ConnectMessage {
+  return { kind: 'connect', consenter: seatIn(support.bundle), genesisHash, blockHash: support.lastBlock.hash };
+}
+
 /**
  * The start of a topic that the ledger does not name yet. The topic continues the chain once every consenter has said so in it, about the
  * same block. One that has cut a later block from another topic never does, so two topics cannot give two chains.
@@ -16,9 +20,9 @@ export class TopicOpening {
   #isClaimed = false;
 
   constructor(context: KafkaContext) {
-    const { support, genesisHash, seatIn } = context;
+    const { support } = context;
     this.#context = context;
-    this.#own = { kind: 'connect', consenter: seatIn(support.bundle), genesisHash, blockHash: support.lastBlock.hash };
+    this.#own = ownConnect(context);
     this.#missing = new Map(consentersOf(support.bundle)?.map(({ endpoint }, seat) => [seat, endpoint]));
   }
 
@@ -26,9 +30,9 @@ export class TopicOpening {
     return this.#missing.size === 0;
   }
 
-  /** This orderer's message, unless the topic has it. */
-  get owed(): ConnectMessage | null {
-    return this.#missing.has(this.#own.consenter) ? this.#own : null;
+  /** Whether the topic has this orderer's message. */
+  get hasOwn(): boolean {
+    return !this.#missing.has(this.#own.consenter);
   }
 
   get obstacle(): string {
