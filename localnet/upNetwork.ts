@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { joinOrderer, ordererChannel, ordererChannels } from '#node/client/participation.ts';
+import { joinOrderer, ordererChannel, ordererChannels, ordererConfigBlock } from '#node/client/participation.ts';
 import { awaitGateways } from './awaitGateways.ts';
 import { undoChaos } from './chaos/undoChaos.ts';
 import { completeProfiles } from './connectionProfile.ts';
@@ -106,14 +106,17 @@ export async function joinOrderers(
   genesis: Uint8Array,
   { layout, connections }: Pick<StartContext, 'layout' | 'connections'>,
 ): Promise<void> {
-  await Promise.all(
-    servingOrderers(layout).map(async ({ organization, orderer }) => {
-      const address = connections.participation(organization, orderer);
-      if (!(await ordererChannels(address)).includes(channelId)) {
-        await joinOrderer(address, genesis);
-      }
-    }),
-  );
+  const addresses = servingOrderers(layout).map((one) => connections.participation(one.organization, one.orderer));
+  const hasChannel = await Promise.all(addresses.map(async (one) => (await ordererChannels(one)).includes(channelId)));
+  const lacking = addresses.filter((_, index) => !hasChannel[index]);
+  const source = addresses[hasChannel.indexOf(true)];
+  const beganOnKafka = layout.channels.some(({ name, consensus }) => name === channelId && consensus === 'kafka');
+  // From the genesis block, an orderer that has lost its ledger would not learn of a migration, and begin a second chain on a new topic.
+  const block =
+    beganOnKafka && source !== undefined && lacking.length > 0
+      ? await ordererConfigBlock(source, channelId, ASK_MS)
+      : genesis;
+  await Promise.all(lacking.map((address) => joinOrderer(address, block)));
 }
 
 async function joinAll({ folder, layout, connections }: StartContext): Promise<void> {

@@ -41,6 +41,7 @@ it("reads the section Kafka of Fabric 2.5's sample file", () => {
     requestTimeoutMs: 10_000,
     replicationFactor: 3,
     adoptedTopicIds: [],
+    extraBrokers: [],
     tls: null,
     sasl: null,
   });

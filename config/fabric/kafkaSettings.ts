@@ -13,6 +13,8 @@ export interface KafkaSettings {
   readonly replicationFactor: number;
   /** IDs of topics that the operator accepts in the place of lost ones. */
   readonly adoptedTopicIds: readonly string[];
+  /** `host:port`, tried beside the brokers in a channel's configuration, which no update can repair once none of them answers. */
+  readonly extraBrokers: readonly string[];
   /** PEM. Null: no TLS. */
   readonly tls: {
     readonly rootCas: readonly string[];
@@ -37,6 +39,7 @@ export function kafkaSettings(config: FabricConfig): KafkaSettings {
     requestTimeoutMs: duration('NetworkTimeouts.ReadTimeout'),
     replicationFactor,
     adoptedTopicIds: config.value('Kafka.AdoptTopicIDs', 'texts'),
+    extraBrokers: config.value('Kafka.ExtraBrokers', 'texts'),
     tls: config.value('Kafka.TLS.Enabled', 'switch') ? tls(config) : null,
     sasl: config.value('Kafka.SASLPlain.Enabled', 'switch') ? sasl(config) : null,
   };

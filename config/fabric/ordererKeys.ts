@@ -124,6 +124,7 @@ export const ORDERER_KEYS: KeyTable = {
   'Kafka.Retry.NetworkTimeouts.ReadTimeout': used('duration', '10s', "time for a broker's response"),
   'Kafka.Topic.ReplicationFactor': used('count', 3, 'of the topics that the orderer creates'),
   'Kafka.AdoptTopicIDs': used('texts', [], 'IDs of topics that replace lost ones. Exists only here'),
+  'Kafka.ExtraBrokers': used('texts', [], 'addresses to try beside those of a channel. Exists only here'),
   'Kafka.TLS.Enabled': used('switch', false),
   'Kafka.TLS.RootCAs': used('structure', null, 'list of certificates in PEM'),
   'Kafka.TLS.RootCAs.File': used('path', null),

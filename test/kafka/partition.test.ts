@@ -64,6 +64,12 @@ describe('a partition on a real broker', () => {
     expect(others).toEqual([first, first]);
   });
 
+  it('uses Kafka.ExtraBrokers when no broker of the channel answers', async () => {
+    const [port] = await freePorts(1);
+    const partition = await open(uniqueTopic(), { extraBrokers: [broker] }, [`127.0.0.1:${port}`]);
+    expect(await partition.describe(true)).toMatchObject({ endOffset: 0 });
+  });
+
   it('returns the records of all producers in order, from an offset within a batch', async () => {
     const { topic, partition } = await created();
     const other = await open(topic);

@@ -1,3 +1,4 @@
+import { rmSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { failsWith, isReady, KafkaChannel, type KafkaChannelSetup, restart } from '#test/kit/kafka/kafkaChannel.ts';
@@ -73,6 +74,24 @@ describe('a topic that does not continue the ledger', () => {
     channel.adopted.length = 0;
     await restart(second);
     await channel.agreed([second, first]);
+  });
+
+  it('cuts no second block 1 on an adopted topic when its only founder is joined again with the genesis block', async () => {
+    const kafka = new MemoryKafka();
+    await using channel = await KafkaChannel.start({ size: 1, partitions: () => kafka.partitions() });
+    const node = channel.cluster.node(0);
+    const genesis = await channel.cluster.joinAll();
+    await channel.agreed();
+    await node.stop();
+    channel.adopted.push(kafka.create().topicId);
+    await node.start();
+    await channel.agreed();
+    await node.stop();
+    rmSync(node.folder, { recursive: true });
+    await node.start();
+    await node.orderer.registrar.join('mychannel', genesis);
+    await failsWith(node, 'continues the chain after block 1');
+    expect(node.chain.height).toBe(1);
   });
 
   it('refuses the topic of a channel with the same name and another genesis block, and leaves that channel alone', async () => {

@@ -27,6 +27,7 @@ export interface ConnectMessage {
   /** Its position among the consenters. */
   readonly consenter: number;
   readonly genesisHash: Uint8Array;
+  readonly blockNumber: number;
   readonly blockHash: Uint8Array;
 }
 
@@ -46,7 +47,11 @@ export function encodeMessage(message: KafkaMessage): Uint8Array {
   if (message.kind === 'timeToCut') {
     writer.number(1, message.blockNumber).bytes(4, message.previousHash).bytes(5, message.nonce);
   } else if (message.kind === 'connect') {
-    writer.number(1, message.consenter).bytes(4, message.genesisHash).bytes(5, message.blockHash);
+    writer
+      .number(1, message.consenter)
+      .number(2, message.blockNumber)
+      .bytes(4, message.genesisHash)
+      .bytes(5, message.blockHash);
   } else {
     writer.number(1, message.sequence).number(2, message.origin).number(3, message.originalOffset);
     writer.bytes(4, message.body);
@@ -68,7 +73,7 @@ export function decodeMessage(value: Uint8Array): KafkaMessage | 'unknown' | nul
   if (kind === undefined) {
     return 'unknown';
   }
-  let [number, origin, originalOffset] = [0, 0, 0];
+  let [number, other, originalOffset] = [0, 0, 0];
   let [first, second]: [Uint8Array, Uint8Array] = [NOTHING, NOTHING];
   const start = MAGIC.length + 1;
   scanner.start(new Uint8Array(value.buffer, value.byteOffset + start, value.length - start), 'Kafka message');
@@ -76,7 +81,7 @@ export function decodeMessage(value: Uint8Array): KafkaMessage | 'unknown' | nul
     if (tag === varintTag(1)) {
       number = scanner.uint64();
     } else if (tag === varintTag(2)) {
-      origin = scanner.uint64();
+      other = scanner.uint64();
     } else if (tag === varintTag(3)) {
       originalOffset = scanner.uint64();
     } else if (tag === lengthTag(4)) {
@@ -91,6 +96,6 @@ export function decodeMessage(value: Uint8Array): KafkaMessage | 'unknown' | nul
     return { kind, blockNumber: number, previousHash: first, nonce: second };
   }
   return kind === 'connect'
-    ? { kind, consenter: number, genesisHash: first, blockHash: second }
-    : { kind, origin, sequence: number, originalOffset, body: first };
+    ? { kind, consenter: number, genesisHash: first, blockNumber: other, blockHash: second }
+    : { kind, origin: other, sequence: number, originalOffset, body: first };
 }

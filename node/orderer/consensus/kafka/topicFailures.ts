@@ -22,6 +22,11 @@ export const topicOfOtherChain = (topic: string): OrdererError =>
     `Kafka topic ${topic} belongs to a channel with another genesis block. Give this channel another name or another cluster. If the other channel is gone, delete the topic and restart this orderer`,
   );
 
+export const blocksMissing = (topic: string, block: number): OrdererError =>
+  failure(
+    `Kafka topic ${topic} continues the chain after block ${block}, which no orderer that answers has given to this one. Start an orderer that has it. If this orderer does not know that one's address, remove the channel from it and join it with the latest configuration block`,
+  );
+
 export const offsetsExpired = (topic: string, offset: number): OrdererError =>
   failure(
     `offset ${offset} of Kafka topic ${topic} has expired, and no orderer that answers has the blocks after it. This orderer resumes when one does. If none will, ${REPLACE}`,

@@ -2,10 +2,11 @@ import { sameBytes } from '#node/channel/configGroup.ts';
 import { consentersOf } from '../raft/membership.ts';
 import type { KafkaContext } from './kafkaContext.ts';
 import type { ConnectMessage } from './kafkaMessage.ts';
-import { topicOfOtherChain } from './topicFailures.ts';
+import { blocksMissing, topicOfOtherChain } from './topicFailures.ts';
 
 export function ownConnect({ support, genesisHash, seatIn }: KafkaContext): ConnectMessage {
-  return { kind: 'connect', consenter: seatIn(support.bundle), genesisHash, blockHash: support.lastBlock.hash };
+  const { number: blockNumber, hash: blockHash } = support.lastBlock;
+  return { kind: 'connect', consenter: seatIn(support.bundle), genesisHash, blockNumber, blockHash };
 }
 
 /**
@@ -44,10 +45,14 @@ export class TopicOpening {
     return `waiting for these consenters to connect to Kafka topic ${channelId} at block ${lastBlock.number}: ${[...this.#missing.values()].join(', ')}. ${remedy}`;
   }
 
-  /** @throws OrdererError `corrupt` if another chain connected first */
-  connected({ consenter, genesisHash, blockHash }: ConnectMessage): void {
+  /** @throws OrdererError `corrupt` if another chain connected first, or this one at a later block */
+  connected({ consenter, genesisHash, blockNumber, blockHash }: ConnectMessage): void {
     if (sameBytes(genesisHash, this.#own.genesisHash)) {
       this.#isClaimed = true;
+      // The consenters of an old block could otherwise open the topic a second time, among themselves.
+      if (blockNumber > this.#own.blockNumber) {
+        throw blocksMissing(this.#context.support.channelId, blockNumber);
+      }
     } else if (!this.#isClaimed) {
       throw topicOfOtherChain(this.#context.support.channelId);
     }

@@ -5,6 +5,6 @@ import type { OpenPartition } from '../partition.ts';
 export function kafkaPartitions(settings: KafkaSettings): OpenPartition {
   return async (address) => {
     const { KafkaPartition } = await import('./kafkaPartition.ts');
-    return new KafkaPartition(address, settings);
+    return new KafkaPartition({ ...address, brokers: [...address.brokers, ...settings.extraBrokers] }, settings);
   };
 }
