@@ -18,7 +18,10 @@ export async function completeReplay({ checkpoints, blocks, privateData, state }
     return;
   }
   for (const block of late) {
-    await state.apply(await lateUpdates([{ block, data: await privateData.ofBlock(block) }], state), null);
+    // One at a time, because the store also has the data of conflicting transactions, which must not hide a valid write.
+    for (const data of await privateData.ofBlock(block)) {
+      await state.apply(await lateUpdates([{ block, data: [data] }], state), null);
+    }
   }
   await removeKeysWithoutHash(state);
   // At once, so that a peer that crashes again soon does not replay the same blocks.

@@ -73,12 +73,12 @@ export function openArchive(
       metrics.pending.set({ channel, kind }, pending);
     },
   });
-  const reader = new ChunkReader(store, (key, error) => {
+  const reader = new ChunkReader(store, (chunk, error) => {
     if (error === null) {
-      health.works(key);
+      health.works(chunk);
     } else {
       // The next probe clears a failure of the store. A lost or changed object is reported until it can be read.
-      health.failed(error instanceof ArchiveError && error.code === 'unavailable' ? STORE : key, error);
+      health.failed(error instanceof ArchiveError && error.code === 'unavailable' ? STORE : chunk, error);
     }
   });
 

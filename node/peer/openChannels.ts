@@ -42,6 +42,9 @@ export async function openChannels(
     const { channelId, height, joinedBy } = channel;
     onConfig();
     archive?.add(channel);
+    if (archive === null && channel.ledger.blocks.files.hasArchived) {
+      log.warn({ channel: channelId }, 'ftl.archive is not set, so block files that were dropped cannot be read');
+    }
     if (health.opened(channel)) {
       log.info({ channel: channelId, height }, 'channel recovered');
     }

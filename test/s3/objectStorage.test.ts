@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer as createTlsServer } from 'node:https';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
@@ -10,6 +11,7 @@ import type { PeerLayout } from '#localnet/layout.ts';
 import { nodeHealth } from '#localnet/nodeHealth.ts';
 import { S3Store } from '#node/ledger/archive/s3Store.ts';
 import { ensureCopy, readVerified } from '#node/ledger/archive/verifiedCopy.ts';
+import { tlsMaterial } from '../kit/organization/tlsMaterial.ts';
 import { finished, runFtl, spawnFtl } from '../kit/processes/ftlProcess.ts';
 import { CHANNEL, LiveNetwork } from '../kit/processes/liveNetwork.ts';
 import { SteadyClient } from '../kit/processes/steadyClient.ts';
@@ -65,6 +67,17 @@ describe('the client of a real store', () => {
     await expect(ensureCopy(store, 'client/a', other)).rejects.toMatchObject({ code: 'mismatch' });
     expect((await s3.get('client/a')).equals(bytes)).toBe(true);
     expect(await store.list('client/')).toEqual([{ key: 'client/a', size: bytes.length }]);
+  });
+
+  it('trusts a TLS server only with its CA', async () => {
+    const { ca, server: pair } = tlsMaterial();
+    await using server = createTlsServer(pair, (_, response) => response.end('<ListBucketResult/>'));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const endpoint = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    using trusting = storeWith({ endpoint, tlsRoots: [Buffer.from(ca)] });
+    using other = storeWith({ endpoint });
+    expect(await trusting.list('')).toEqual([]);
+    await expect(other.list('')).rejects.toThrow(/certificate/);
   });
 
   it('names wrong credentials without showing them', async () => {

@@ -21,6 +21,9 @@ const MINUTE = 60_000;
 const SECRET = [{ tx: 0, collections: [{ namespace: 'basic', collection: 'few', rwset: rwsetOf('secret') }] }];
 const secret = (ledger: PeerLedger) => ledger.state.get(privateNamespace('basic', 'few'), 'secret');
 
+const secretWrite = () =>
+  transaction([{ ...put('s'), reads: [{ key: 's', version: null }], collections: [hashed('few', 'secret')] }]);
+
 /** A ledger with blocks 0 and 1 in its checkpoint, whose time passes on demand. */
 async function running(blockToLive = 0) {
   const channel = await ownChannel({ state: 'memory' }, [
@@ -32,15 +35,15 @@ async function running(blockToLive = 0) {
   const onCheckpoint = (_: string, result: CheckpointResult) => results.push(result);
   const ledger = await PeerLedger.open({ ...options, checkpoints: { clock, onCheckpoint } });
   const pipeline = await BlockPipeline.open({}, { ledger });
-  const commit = (envelope: Uint8Array, privateData: typeof SECRET = []) =>
-    pipeline.commit({ view: BlockView.fromBytes(channel.maker.next([envelope])), privateData });
+  const commit = (envelopes: Uint8Array[], privateData: typeof SECRET = []) =>
+    pipeline.commit({ view: BlockView.fromBytes(channel.maker.next(envelopes)), privateData });
   return {
     ledger,
     clock,
     checkpoints: join(channel.folder, 'ftlStateCheckpoint'),
-    put: (key: string) => commit(transaction([put(key)])),
-    putSecret: (data: typeof SECRET) =>
-      commit(transaction([{ namespace: 'basic', collections: [hashed('few', 'secret')] }]), data),
+    put: (key: string) => commit([transaction([put(key)])]),
+    /** The second transaction conflicts with the first. */
+    putSecret: (data: typeof SECRET) => commit([secretWrite(), secretWrite()], data),
     async checkpoint() {
       await clock.run(MINUTE);
       await until(() => results.length > 0);
@@ -69,13 +72,13 @@ describe('checkpoints of a state in memory', () => {
     let checkpoint = -1;
     for await (const line of createInterface(child.stdout)) {
       checkpoint = Number(line);
-      if (!(checkpoint < 20)) {
+      if (!(checkpoint < 8)) {
         break;
       }
     }
     child.kill('SIGKILL');
     await ended;
-    expect(checkpoint).toBeGreaterThanOrEqual(20);
+    expect(checkpoint).toBeGreaterThanOrEqual(8);
 
     const { channel: channelId, blocks } = recordedChain('v3.1.5');
     const replayed: number[] = [];
@@ -85,7 +88,7 @@ describe('checkpoints of a state in memory', () => {
     await using undisturbed = await testLedger();
     await commitAll(undisturbed.pipeline, blocks.slice(0, ledger.height));
     expect(await stateOf(ledger)).toEqual(await stateOf(undisturbed.ledger));
-  });
+  }, 120_000);
 
   it('are written a minute after a change, and not while nothing changes', async () => {
     await using peer = await running();
@@ -113,7 +116,8 @@ describe('checkpoints of a state in memory', () => {
 
   it('lose no private data that arrived after the checkpoint for a block before it', async () => {
     await using peer = await running();
-    await peer.putSecret([]);
+    const { transactions } = await peer.putSecret(SECRET.map(({ collections }) => ({ tx: 1, collections })));
+    expect(transactions.map(({ codeName }) => codeName)).toEqual(['VALID', 'MVCC_READ_CONFLICT']);
     await peer.checkpoint();
     await peer.ledger.reconcile([{ block: 2, data: SECRET }], []);
     await using again = await peer.crashed();

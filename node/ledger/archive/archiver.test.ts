@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { BlockPipeline } from '#node/commit/blockPipeline.ts';
@@ -137,6 +137,21 @@ describe('the archiver of block files', () => {
     own.store.objects.delete(changed);
     await clock.run(10_000);
     expect([await pass(), health.reason, own.local()]).toEqual([true, null, [3]]);
+  });
+
+  it.each([
+    ['before', 'is damaged at byte 0', 2],
+    ['after', 'has changed since it was copied', 3],
+  ])('neither uploads nor drops a file that was damaged %s its upload', async (when, reason, objects) => {
+    await using own = await generated();
+    if (when === 'after') {
+      await testArchiver(own.ledger, own.archive, { localBytes: Infinity }).pass();
+    }
+    const path = join(own.files, 'blockfile_000000');
+    writeFileSync(path, readFileSync(path).fill(0, 500, 510));
+    const { pass, health } = testArchiver(own.ledger, own.archive);
+    expect([await pass(), await pass(), own.local(), own.store.objects.size]).toEqual([false, true, [0, 3], objects]);
+    expect(health.reason).toContain(reason);
   });
 
   it('keeps apart two chains of one channel name on one prefix', async () => {

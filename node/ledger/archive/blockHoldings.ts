@@ -1,10 +1,10 @@
 import { createHash, hash } from 'node:crypto';
 import { hex } from '#base/bytes.ts';
-import { blockHeaderHash } from '#node/protos/blockHeader.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
 import type { ArchivedFile } from '../blocks/archivedFile.ts';
 import type { BlockFiles } from '../blocks/blockFiles.ts';
-import { decodeRecordHeader, type RecordHeader } from '../blocks/blockRecord.ts';
-import { endOf, nameOf, scanFile } from '../blocks/blockScan.ts';
+import { decodeRecordHeader } from '../blocks/blockRecord.ts';
+import { endOf, scanFile } from '../blocks/blockScan.ts';
 import { BlockStoreError } from '../blocks/blockStoreError.ts';
 import { readBlock } from '../blocks/storedBlocks.ts';
 import { BlocksToLive } from '../blockExpiry.ts';
@@ -38,7 +38,13 @@ export function blockHoldings(ledger: PeerLedger, archive: Archive): Holdings {
       async store() {
         const content = await hashFile(files, file, size);
         const known = await files.archived(file);
-        const described = known?.sha256 === content.sha256 ? known : { ...content, ...(await blocksIn(ledger, file)) };
+        if (known !== null && known.sha256 !== content.sha256) {
+          throw new BlockStoreError(
+            'corrupt',
+            `${path} has changed since it was copied to ${known.key}. Stop the peer and remove the file, so that the copy is read`,
+          );
+        }
+        const described = known ?? { ...content, ...(await blocksIn(ledger, file)) };
         const key = blockKey(archive, channelId, described);
         await ensureCopy(archive.store, key, { path, ...content });
         if (key !== known?.key) {
@@ -82,25 +88,25 @@ async function blocksIn(ledger: PeerLedger, file: number) {
   const lives = await BlocksToLive.of(ledger);
   const expiring: ArchivedFile['expiring'] = {};
   let first: number | undefined;
-  let header: RecordHeader | undefined;
+  let last: BlockView | undefined;
   let end = 0;
   for await (const { place, head } of scanFile(files, file, 0)) {
-    header = decodeRecordHeader(head);
-    first ??= header.number;
+    const block = await readBlock(files, place, decodeRecordHeader(head).number);
+    if (!block.dataHashMatches || (last !== undefined && Buffer.compare(block.previousHash, last.hash) !== 0)) {
+      break;
+    }
+    first ??= block.number;
+    last = block;
     end = endOf(place);
-    const block = lives.longest === 0 ? null : await readBlock(files, place, header.number);
-    for (const { namespace, collection, keyHash } of block === null
-      ? []
-      : hashesWritten(block, block.transactionsFilter)) {
+    const written = lives.longest === 0 ? [] : hashesWritten(block, block.transactionsFilter);
+    for (const { namespace, collection, keyHash } of written) {
       if (lives.expires(namespace, collection)) {
-        (expiring[header.number] ??= []).push([namespace, collection, hex(keyHash)]);
+        (expiring[block.number] ??= []).push([namespace, collection, hex(keyHash)]);
       }
     }
   }
-  if (first === undefined || header === undefined || end !== (await files.size(file))) {
-    throw new BlockStoreError('corrupt', `${nameOf(file, end)} does not contain a block`);
+  if (first === undefined || last === undefined || end !== (await files.size(file))) {
+    throw new BlockStoreError('corrupt', `${files.path(file)} is damaged at byte ${end}, and is not uploaded`);
   }
-  const { number, previousHash, dataHash } = header;
-  const lastHash = hex(blockHeaderHash(number, previousHash, dataHash));
-  return { first, last: number, lastHash, previousHash: hex(previousHash), expiring };
+  return { first, last: last.number, lastHash: hex(last.hash), previousHash: hex(last.previousHash), expiring };
 }

@@ -8,12 +8,12 @@ const CACHED_CHUNKS = 16;
 /** Reads archived block files in chunks, and compares each with the hash that the peer kept. Throws ArchiveError. */
 export class ChunkReader implements ArchiveReader {
   readonly #store: ObjectStore;
-  readonly #onRead: (key: string, error: unknown) => void;
+  readonly #onRead: (chunk: string, error: unknown) => void;
   /** By hash, the least recently used first. */
   readonly #chunks = new Map<string, Promise<Uint8Array>>();
 
-  /** @param onRead called after each request, with null if it succeeded */
-  constructor(store: ObjectStore, onRead: (key: string, error: unknown) => void = () => {}) {
+  /** @param onRead called after each request, with the chunk's hash and null if it succeeded */
+  constructor(store: ObjectStore, onRead: (chunk: string, error: unknown) => void = () => {}) {
     this.#store = store;
     this.#onRead = onRead;
   }
@@ -36,10 +36,10 @@ export class ChunkReader implements ArchiveReader {
     if (chunk === undefined) {
       chunk = readVerified(this.#store, key, { sha256, size: Math.min(chunkBytes, size - offset) }, offset);
       chunk.then(
-        () => this.#onRead(key, null),
+        () => this.#onRead(sha256, null),
         (error: unknown) => {
           this.#chunks.delete(sha256);
-          this.#onRead(key, error);
+          this.#onRead(sha256, error);
         },
       );
     }
