@@ -12,7 +12,7 @@ export const KAFKA: Subject = {
   heading: 'Ordering on Kafka',
   entries: {
     kafka_unavailable: {
-      patterns: [/Kafka broker \S+, topic \S+: /],
+      patterns: [/Kafka broker \S+, topic \S+: /, /Kafka topic \S+ has no leader/],
       unless: /max\.message\.bytes/,
       example: 'Kafka broker 127.0.0.1:9092, topic trade: connect ECONNREFUSED 127.0.0.1:9092',
       title: ['The orderer cannot use Kafka', '排序节点无法使用 Kafka'],
@@ -23,6 +23,19 @@ export const KAFKA: Subject = {
       remedy: [
         'Check the brokers, and the orderer’s `Kafka.TLS` and `Kafka.SASLPlain`. The orderer retries every second and resumes by itself.',
         '请检查各代理，以及排序节点的 `Kafka.TLS` 和 `Kafka.SASLPlain`。排序节点每秒重试一次，并会自行恢复。',
+      ],
+    },
+    kafka_topic_unsafe: {
+      patterns: [/Kafka topic \S+ is not safe/],
+      example: 'Kafka topic trade is not safe: retention.ms is 604800000',
+      title: ['The Kafka topic could lose records', 'Kafka 主题可能丢失记录'],
+      cause: [
+        'With its settings, the topic could lose records that Kafka has acknowledged, so the orderer does not use it.',
+        '按其当前设置，该主题可能丢失 Kafka 已确认的记录，因此排序节点不使用它。',
+      ],
+      remedy: [
+        'Give the topic the values that the message names. The orderer resumes by itself.',
+        '请按消息中给出的值修改主题设置。排序节点会自行恢复。',
       ],
     },
     kafka_message_too_large: {

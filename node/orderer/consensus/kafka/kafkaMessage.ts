@@ -4,7 +4,7 @@ import { WireWriter } from '#node/protos/wireWriter.ts';
 /** An envelope that an orderer has checked, or a reference to one (`PayloadCarrier`). */
 export interface RegularMessage {
   readonly kind: 'normal' | 'reference' | 'config';
-  /** Tag of the orderer that accepted it from the client. It decides only who records a drop. */
+  /** Tag of the orderer that accepted it from the client. It decides only who counts a drop. */
   readonly origin: number;
   /** Of the configuration that it was checked under. */
   readonly sequence: number;

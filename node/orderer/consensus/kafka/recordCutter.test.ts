@@ -84,7 +84,7 @@ it('orders a message once whose copies are stale again', async () => {
   expect(await channel.agreed()).toEqual([idOf(stale)]);
 });
 
-it('records the drop of a message that a new configuration forbids only where it was accepted', async () => {
+it('records the drop of a message that a new configuration forbids on every orderer', async () => {
   const kafka = new MemoryKafka();
   const drops: string[] = [];
   const tracerOf = ({ name }: ClusterNode): Tracer => ({
@@ -101,7 +101,9 @@ it('records the drop of a message that a new configuration forbids only where it
   const large = cluster.network.transaction({ bytes: 200_000 });
   await cluster.node(0).chain.consenter.order(EnvelopeView.fromBytes(large), 0);
   expect(await channel.agreed()).toEqual([]);
-  expect(drops).toEqual([expect.stringMatching(`^orderer0 ${idOf(large)} .*exceeds maximum allowed 100000 bytes`)]);
+  expect(drops.toSorted()).toEqual(
+    cluster.nodes.map(({ name }) => expect.stringMatching(`^${name} ${idOf(large)} .*exceeds maximum allowed 100000`)),
+  );
 });
 
 it('cuts equal chains and orders each accepted message once while calls fail, answers are lost and configurations change', async () => {

@@ -30,7 +30,7 @@ export async function postAgain(
 
 /** @returns null if the message is dropped */
 async function checkedAgain(
-  { support, origin, metrics, tracer }: KafkaContext,
+  { support, origin, metrics, tracer, log }: KafkaContext,
   producer: Producer,
   { offset, message }: StaleMessage,
 ): Promise<Uint8Array | null> {
@@ -52,8 +52,13 @@ async function checkedAgain(
     }
     if (message.origin === origin) {
       metrics.proposalFailures.inc();
-      tracer.orderDrop(support.channelId, envelope.channelHeader.txId, error.message);
     }
+    // On every orderer, because the one that accepted it may be down and never read this record.
+    const { txId } = envelope.channelHeader;
+    log.warn(
+      `Dropped ${txId === '' ? 'a configuration' : `transaction ${txId}`} at offset ${offset}: ${error.message}`,
+    );
+    tracer.orderDrop(support.channelId, txId, error.message);
     return null;
   }
 }
