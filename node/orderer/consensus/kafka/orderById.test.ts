@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
-import { cuttable } from '#test/kit/kafka/kafkaCompliance.ts';
+import { cuttable } from '#test/kit/kafka/kafkaChannel.ts';
 import { MemoryKafka } from '#test/kit/kafka/memoryKafka.ts';
 import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
 import { consensusTraffic } from '#test/kit/orderer/consensusTraffic.ts';
