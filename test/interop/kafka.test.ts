@@ -48,8 +48,8 @@ describe.each(await GoTools.all())("Go's peers on a channel on Kafka ($release)"
     await allCommit([OURS, GOSSIPING, ...(pulls ? [PULLING] : [])]);
     if (!pulls) {
       await until('the peer gives up', async () => network.log(PULLING).includes('unexpected consensus type: `kafka`'));
-      expect((await chainInfo(network.peerOf(PULLING))).height).toBe(1);
     }
+    expect((await chainInfo(network.peerOf(PULLING))).height > 1).toBe(pulls);
 
     for (const [, change] of MIGRATION_STEPS) {
       await orderers.update(host, change);

@@ -10,15 +10,13 @@ const DOWN = `Kafka broker 127.0.0.1:9092, topic ${CHANNEL}: connect ECONNREFUSE
 function onKafka(): Scenario {
   const scenario = new Scenario();
   const consenters = ORDERERS.map(({ address, name, msp }, index) => ({ node: index + 1, address, name, msp }));
-  const records = scenario.records
-    .splice(0)
-    .filter(({ record }) => record.ftl.point !== 'leader.consensus')
-    .map((one) => {
-      const { ftl } = one.record;
-      const config = ftl.config && { config: { ...ftl.config, consensus: 'kafka', consenters } };
-      return { ...one, record: { ...one.record, ftl: { ...ftl, ...config } } };
-    });
-  scenario.records.push(...records);
+  for (const one of scenario.records.splice(0)) {
+    const { ftl } = one.record;
+    const config = ftl.config && { config: { ...ftl.config, consensus: 'kafka', consenters } };
+    if (ftl.point !== 'leader.consensus') {
+      scenario.records.push({ ...one, record: { ...one.record, ftl: { ...ftl, ...config } } });
+    }
+  }
   return scenario.blocks(0, 20);
 }
 
