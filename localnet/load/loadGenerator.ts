@@ -55,9 +55,10 @@ export class LoadGenerator {
   /**
    * Runs until a limit is reached or the signal aborts, then waits for pending operations. Network errors are counted and do not reject the
    * promise.
+   * @param mix for a load in phases. A later run uses the assets or coins of earlier ones, and its report includes them
    */
-  async run(signal: AbortSignal): Promise<LoadReport> {
-    const { mix, rate, inFlight, count, durationMs } = this.#options;
+  async run(signal: AbortSignal, mix = this.#options.mix): Promise<LoadReport> {
+    const { rate, inFlight, count, durationMs } = this.#options;
     const begin = this.#now();
     const running = new Set<Promise<void>>();
     const last = count ?? Infinity;
