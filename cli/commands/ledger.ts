@@ -1,7 +1,8 @@
 import { availableParallelism } from 'node:os';
-import { Command, Option } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { hex } from '#base/bytes.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
+import type { PluginLibraries } from '#node/endorser/pluginLibraries.ts';
 import { archiveCommand } from '../ledger/archiveCommand.ts';
 import { progressBar } from '../progressBar.ts';
 
@@ -14,6 +15,18 @@ const BLOCKS = 'block {value} of {total}';
 
 const ledgerOption = (): Option => new Option('--ledger <dir>', 'ledger folder').makeOptionMandatory();
 const channelOption = (): Option => new Option('--channel <name>', 'channel, required if the folder contains several');
+
+const pluginOption = (): Option =>
+  new Option(
+    '--validation-plugin <name=module>',
+    'validation plugin that a chaincode needs; may be repeated',
+  ).argParser((text, before: PluginLibraries | undefined) => {
+    const [, name, module] = /^([^=]+)=(.+)$/.exec(text) ?? [];
+    if (name === undefined || module === undefined) {
+      throw new InvalidArgumentError('Must be a name and a file, such as four-eyes=plugins/fourEyes.ts.');
+    }
+    return { ...before, [name]: module };
+  });
 
 export function ledgerCommand(): Command {
   return new Command('ledger')
@@ -35,6 +48,7 @@ function importCommand(): Command {
         .choices(['leveldb', 'memory'])
         .default('leveldb'),
     )
+    .addOption(pluginOption())
     .option('--no-pipeline', 'validate a block only after the previous one is committed')
     .option('--json', 'print one JSON line per block: {number, hash, commitHash, codes}')
     .option('--quiet', 'no progress bar')
@@ -57,6 +71,7 @@ message gives the reason; this block and all later ones are not committed.`,
         ledger: string;
         state: 'leveldb' | 'memory';
         pipeline: boolean;
+        validationPlugin?: PluginLibraries;
         json?: boolean;
         quiet?: boolean;
       }>();
@@ -75,6 +90,7 @@ message gives the reason; this block and all later ones are not committed.`,
           paths,
           state: options.state,
           overlap: options.pipeline,
+          validationPlugin: options.validationPlugin,
           signal: abort.signal,
           onStart({ height, files }) {
             total = Math.max(files, height);
@@ -124,6 +140,7 @@ function verifyCommand(): Command {
         .choices(['leveldb', 'memory'])
         .default('memory'),
     )
+    .addOption(pluginOption())
     .option('--blocks-only', 'do not verify the state database, which a running FTL peer has locked')
     .option('--json', 'print the result as JSON')
     .option('--quiet', 'no progress bar')
@@ -146,6 +163,7 @@ Exit status: 0 if the ledger is valid, 1 if there are discrepancies.`,
         channel?: string;
         state: 'leveldb' | 'memory';
         blocksOnly?: boolean;
+        validationPlugin?: PluginLibraries;
         json?: boolean;
         quiet?: boolean;
       }>();

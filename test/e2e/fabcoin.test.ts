@@ -103,3 +103,10 @@ it('names the winner of a double spend of the load, and tabulates the stages of 
     /fabcoin\.spend: \d+ transactions\n[^]*read-write check +\d+\.\d +\d+\.\d/,
   );
 });
+
+it("computes a peer's validation codes again with the plugin that the network has copied", async () => {
+  const ledger = 'ftl-data/network/nodes/peer0.org2.example.com/data/ledgersData';
+  const plugin = 'fabcoin=ftl-data/network/plugins/fabcoin/plugin/validation.ts';
+  const args = ['ledger', 'verify', '--ledger', ledger, '--blocks-only', '--validation-plugin', plugin, '--json'];
+  expect(JSON.parse(await output(args))).toMatchObject({ channelId: 'mychannel', discrepancies: [] });
+});
