@@ -57,7 +57,8 @@ export function draftOf(
 ): Draft {
   const { nonce, txId } = newTransactionId(creator, given);
   const scope = { channel: CHANNEL, chaincode: FABCOIN, txId };
-  const spent = request.kind === 'spend' ? request.inputs : [];
+  // A simulation lists each key once, also if the request repeats it.
+  const spent = request.kind === 'spend' ? [...new Set(request.inputs)] : [];
   return {
     scope,
     parts: { creator, nonce, chaincode: FABCOIN, endorsers: [org1.node], args: signRequest(request, scope) },
