@@ -33,7 +33,7 @@ function columnText({ chaincode, function: name, count, latency }: Column): stri
   const called = shortened(terminalText(`${chaincode ?? '(unknown)'}.${name ?? '(unknown)'}`), LONGEST_NAME);
   const rows = Object.entries(ROWS).map(([stage, title]) => {
     const { count: known, mean, p99 } = latency[stage as keyof typeof ROWS];
-    return [title, ...[millis(mean), millis(p99), String(known)].map(rightAligned)];
+    return [title].concat([millis(mean), millis(p99), String(known)].map(rightAligned));
   });
   const heading = ['stage', ...['mean ms', '99 % ms', 'count'].map(rightAligned)];
   return `${called}: ${count} transaction${count === 1 ? '' : 's'}\n${textTable([heading, ...rows])}`;

@@ -89,7 +89,7 @@ export interface ChaincodeLayout<P = number> {
   /** Null for a sample chaincode. */
   readonly path: string | null;
   /** Absent for the sample `assets`. */
-  readonly sample?: 'fabcoin';
+  readonly sample?: 'fabcoin' | undefined;
   readonly run: 'service' | 'peer';
   /** Port of the chaincode service; null if the peers start the chaincode. */
   readonly port: P | null;
@@ -167,7 +167,7 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
           port: portRequest(peer.port, usual.port),
           chaincodePort: portRequest(peer.chaincodePort, usual.chaincodePort),
           operationsPort: portRequest(peer.operationsPort, usual.operationsPort),
-          ...(peer.role === undefined ? {} : { role: peer.role }),
+          role: peer.role,
         };
       }),
       orderers: listed(one.orderers).map((orderer, index) => {
@@ -206,7 +206,7 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
       sequence: one.sequence ?? 1,
       channels: one.channels ?? channels.map(({ name }) => name),
       path: one.path ?? null,
-      ...(isFabcoin && { sample: 'fabcoin' }),
+      sample: one.sample,
       run,
       port: run === 'service' ? portRequest(one.port, 9999 - index) : null,
       policy: one.policy ?? '',

@@ -37,7 +37,7 @@ interface Members {
     readonly policies: Readonly<Record<string, string>>;
   }[];
   readonly chaincodes: readonly {
-    readonly sample?: Sample;
+    readonly sample?: Sample | undefined;
     readonly channels: readonly string[];
     readonly policy: string;
   }[];

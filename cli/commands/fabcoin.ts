@@ -17,7 +17,7 @@ function mintCommand(): Command {
   const command = paymentCommand('mint', 'Let the central banks create a coin').option(
     '--bank <organisation>',
     'organisation whose administrator signs; may be repeated (default: all banks)',
-    (name, before: readonly string[] = []) => [...before, name],
+    (name, before: readonly string[] | undefined) => [...(before ?? []), name],
   );
   return withNetworkOptions(command)
     .addHelpText(

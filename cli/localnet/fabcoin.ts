@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { type Coin, coinKey, sumOf } from '#fabcoin/chaincode/rules.ts';
 import { FabcoinClient } from '#fabcoin/wallet/fabcoinClient.ts';
-import { mintRequest, paymentRequest, type UnsignedRequest } from '#fabcoin/wallet/requests.ts';
+import { coinsToSpend, mintRequest, paymentRequest, type UnsignedRequest } from '#fabcoin/wallet/requests.ts';
 import { WalletFolder } from '#fabcoin/wallet/walletFolder.ts';
 import { centralBanks } from '#localnet/centralBanks.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
@@ -49,7 +49,9 @@ export function spendRun(payment: Payment, flags: FabcoinFlags & { from: string;
   return withSession(flags, async (session) => {
     const payer = session.wallets.open(flags.from);
     const coins = await session.client.coins(payer.owner);
-    await submit(paymentRequest(payer, coins, { ...payment, owner: receiver(flags.to, session) }), session, flags);
+    // First, so that a refused payment creates no wallet.
+    const inputs = coinsToSpend(coins, payment);
+    await submit(paymentRequest(payer, inputs, { ...payment, owner: receiver(flags.to, session) }), session, flags);
   });
 }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Height } from '#node/ledger/state/height.ts';
 import { BANKS, coinLedger, type Draft, draftOf, envelopeOf, FABCOIN } from '#test/kit/fabcoin/coinLedger.ts';

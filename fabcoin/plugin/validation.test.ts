@@ -21,6 +21,9 @@ const draft = (request: UnsignedRequest, by?: Parameters<typeof draftOf>[2]) =>
   draftOf(request, (key) => versions.get(key) ?? null, by);
 const mintOf = (...outputs: Coin[]) => mintRequest(BANKS.slice(0, 2), outputs);
 const commit = (...drafts: Draft[]) => ledger.block(...drafts.map(envelopeOf));
+const resigned = (one: Draft, request: UnsignedRequest, scope: object): Partial<Draft> => ({
+  parts: { ...one.parts, args: signRequest(request, { ...one.scope, ...scope }) },
+});
 
 async function minted(...outputs: Coin[]): Promise<string[]> {
   const mint = draft(mintOf(...outputs));
@@ -131,9 +134,6 @@ describe('a spend of Fabcoin', () => {
   });
 
   const policy = signaturePolicyBytes("OR('Org1MSP.peer')");
-  const resigned = (one: Draft, request: UnsignedRequest, scope: object): Partial<Draft> => ({
-    parts: { ...one.parts, args: signRequest(request, { ...one.scope, ...scope }) },
-  });
   const forgeries: [string, (one: Draft, request: UnsignedRequest) => Partial<Draft>, RegExp][] = [
     ['keeps the input', ({ writes }) => ({ writes: writes.slice(1) }), /write set lacks/],
     ['omits the output', ({ writes }) => ({ writes: writes.slice(0, 1) }), /write set lacks/],

@@ -42,31 +42,33 @@ export function signRequest({ signers, ...transfer }: UnsignedRequest, scope: Sc
 }
 
 /**
- * Pays with the largest coins, so that the request has few inputs. The change returns to the payer as a second output.
+ * Selects the largest coins, so that a payment has few inputs.
  * @param coins all coins of the payer
  * @throws WalletError `insufficient`
  */
-export function paymentRequest(
-  payer: RequestSigner & { readonly owner: string },
-  coins: readonly UnspentCoin[],
-  payment: Coin,
-): UnsignedRequest {
-  const { amount, label } = payment;
+export function coinsToSpend(coins: readonly UnspentCoin[], { amount, label }: Omit<Coin, 'owner'>): UnspentCoin[] {
   const usable = coins.filter((coin) => coin.label === label).toSorted((a, b) => b.amount - a.amount);
   if (sumOf(usable) < amount) {
     throw new WalletError('insufficient', `cannot pay ${amount} ${label}: the wallet has ${sumOf(usable)} ${label}`);
   }
-  const inputs: string[] = [];
-  let due = amount;
+  const inputs: UnspentCoin[] = [];
   for (const coin of usable.slice(0, MAX_COINS)) {
-    if (due > 0) {
-      inputs.push(coin.key);
-      due -= coin.amount;
+    inputs.push(coin);
+    if (sumOf(inputs) >= amount) {
+      return inputs;
     }
   }
-  if (due > 0) {
-    const most = `at most ${amount - due} ${label} at a time`;
-    throw new WalletError('insufficient', `a transaction can spend only ${MAX_COINS} coins. Pay ${most}`);
-  }
-  return spendRequest(payer, inputs, due === 0 ? [payment] : [payment, { amount: -due, owner: payer.owner, label }]);
+  const most = `at most ${sumOf(inputs)} ${label} at a time`;
+  throw new WalletError('insufficient', `a transaction can spend only ${MAX_COINS} coins. Pay ${most}`);
+}
+
+/** The change returns to the payer as a second output. @param inputs as `coinsToSpend` selects them */
+export function paymentRequest(
+  payer: RequestSigner & { readonly owner: string },
+  inputs: readonly UnspentCoin[],
+  payment: Coin,
+): UnsignedRequest {
+  const change = { amount: Number(sumOf(inputs) - BigInt(payment.amount)), owner: payer.owner, label: payment.label };
+  const keys = inputs.map(({ key }) => key);
+  return spendRequest(payer, keys, change.amount === 0 ? [payment] : [payment, change]);
 }

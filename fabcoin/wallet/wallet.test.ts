@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { MAX_COINS, type UnspentCoin } from '../chaincode/rules.ts';
-import { paymentRequest } from './requests.ts';
+import { coinsToSpend, paymentRequest } from './requests.ts';
 import { Wallet } from './wallet.ts';
 import { WalletFolder } from './walletFolder.ts';
 
@@ -12,7 +12,7 @@ describe('a payment', () => {
   const coinsOf = (amounts: readonly number[], label = 'USD'): UnspentCoin[] =>
     amounts.map((amount, n) => ({ key: `${label}${n}`, amount, label, owner: payer.owner }));
   const pay = (amount: number, coins: readonly UnspentCoin[]) =>
-    paymentRequest(payer, coins, { amount, owner: 'bob', label: 'USD' });
+    paymentRequest(payer, coinsToSpend(coins, { amount, label: 'USD' }), { amount, owner: 'bob', label: 'USD' });
 
   it('spends the largest coins of its label, and returns the change to the payer', () => {
     expect(pay(60, [...coinsOf([5, 50, 20]), ...coinsOf([100], 'EUR')])).toMatchObject({

@@ -40,7 +40,17 @@ const traceOf = async (txId: string) => Trace.parse(await api(`traces/${txId}`))
 const linked = async (txId: string, direction: string) =>
   Provenance.safeParse(await api(`traces/${txId}/provenance?direction=${direction}`))
     .data?.links.filter(({ namespace }) => namespace === 'fabcoin')
-    .map(({ key, transactions }) => [key, ...transactions.map((one) => one.txId)]);
+    .map(({ key, transactions }) => [key].concat(transactions.map((one) => one.txId)));
+
+/** The stages without a mean, of mint and of spend. */
+async function unmeasured(): Promise<string[][]> {
+  const functions = Statistics.parse(await api('statistics?by=stage')).breakdown?.stage?.functions ?? [];
+  return ['mint', 'spend'].map((name) =>
+    Object.entries(functions.find((one) => one.function === name)?.latency ?? { all: { mean: null } })
+      .filter(([, { mean }]) => mean === null)
+      .map(([stage]) => stage),
+  );
+}
 
 beforeAll(async () => {
   writeFileSync(join(cwd, 'layout.yaml'), LAYOUT);
@@ -90,14 +100,6 @@ it('names the winner of a double spend of the load, and tabulates the stages of 
   await expect.poll(() => linked(key.slice(0, 64), 'readers')).toEqual([[key, winner, loser]]);
   expect(await output(documented('traces code:'))).toContain(loser.slice(0, 12));
 
-  const unmeasured = async () => {
-    const functions = Statistics.parse(await api('statistics?by=stage')).breakdown?.stage?.functions ?? [];
-    return ['mint', 'spend'].map((name) =>
-      Object.entries(functions.find((one) => one.function === name)?.latency ?? { all: { mean: null } })
-        .filter(([, { mean }]) => mean === null)
-        .map(([stage]) => stage),
-    );
-  };
   await expect.poll(unmeasured).toEqual([[], []]);
   expect(await output(documented('traces --latency'))).toMatch(
     /fabcoin\.spend: \d+ transactions\n[^]*read-write check +\d+\.\d +\d+\.\d/,
@@ -109,4 +111,10 @@ it("computes a peer's validation codes again with the plugin that the network ha
   const plugin = 'fabcoin=ftl-data/network/plugins/fabcoin/plugin/validation.ts';
   const args = ['ledger', 'verify', '--ledger', ledger, '--blocks-only', '--validation-plugin', plugin, '--json'];
   expect(JSON.parse(await output(args))).toMatchObject({ channelId: 'mychannel', discrepancies: [] });
+});
+
+it("reports the endorser's reason if the chaincode has stopped", async () => {
+  await output(['network', 'chaos', 'kill', 'fabcoin']);
+  const { status, stderr } = await runFtl(documented('fabcoin balance'), { cwd });
+  expect([status, stderr]).toEqual([1, expect.stringMatching(/\(127\.0\.0\.1:\d+: .*fabcoin/)]);
 });

@@ -146,9 +146,10 @@ async function measure(connections: NetworkConnections) {
   return rates;
 }
 
+const ftl = (...args: string[]): string =>
+  execFileSync(process.execPath, [BIN, ...args, '--store', `sqlite:${join(base, 'ftl.db')}`], { encoding: 'utf8' });
+
 function latencyTable(): LatencyTable {
-  const ftl = (...args: string[]): string =>
-    execFileSync(process.execPath, [BIN, ...args, '--store', `sqlite:${join(base, 'ftl.db')}`], { encoding: 'utf8' });
   ftl('import', '--nodes', folder.nodes, ...globSync(folder.records));
   const search = [`channel:${channelOf(Number(values.table))}`, 'chaincode:fabcoin'];
   return JSON.parse(ftl('traces', '--latency', '--json', ...search)) as LatencyTable;
@@ -179,18 +180,22 @@ Latency in ms with blocks of ${values.table} MB. In brackets the paper's, with 2
 ${textTable([['stage', 'mint mean', 'mint 99 %', 'spend mean', 'spend 99 %'], ...byStage])}`);
 }
 
+async function onNetwork(connections: NetworkConnections): ReturnType<typeof measure> {
+  const commands = { program: process.execPath, args: [BIN] };
+  try {
+    await upNetwork({ folder, commands, exitsWithParent: true }, { connect, onProgress() {} }, NEVER);
+    return await measure(connections);
+  } finally {
+    await connections.close();
+    await downNetwork(folder);
+  }
+}
+
 const base = mkdtempSync(join(tmpdir(), 'ftl-fabcoin-'));
 const folder = new NetworkFolder(join(base, 'network'));
 try {
   const layout = await createNetwork(folder.path, LAYOUT);
-  const connections = new NetworkConnections({ folder, layout }, { connect });
-  const commands = { program: process.execPath, args: [BIN] };
-  const rates = await upNetwork({ folder, commands, exitsWithParent: true }, { connect, onProgress() {} }, NEVER)
-    .then(() => measure(connections))
-    .finally(async () => {
-      await connections.close();
-      await downNetwork(folder);
-    });
+  const rates = await onNetwork(new NetworkConnections({ folder, layout }, { connect }));
   const latency = latencyTable();
   if (values.json) {
     process.stdout.write(`${JSON.stringify({ rates, latency }, null, 2)}\n`);
