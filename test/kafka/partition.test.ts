@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { inspect } from 'node:util';
 import { describe, expect, inject, it, onTestFinished } from 'vitest';
+import { AclOperations, AclPermissionTypes, ResourcePatternTypes, ResourceTypes } from '@platformatic/kafka';
 import type { KafkaSettings } from '#config/fabric/kafkaSettings.ts';
 import { freePorts } from '#localnet/ports.ts';
 import { BrokerConnection } from '#node/orderer/consensus/kafka/client/brokerConnection.ts';
@@ -235,6 +236,34 @@ describe('a partition on a secured listener', () => {
       expect(inspect(await wrong.catch((error: unknown) => error), { depth: null })).not.toContain('wrong-secret');
     },
   );
+
+  it('names the ACLs that it lacks, and needs no others', async () => {
+    const { sasl: address, user, password, material } = secured();
+    const topic = uniqueTopic();
+    const resource = {
+      resourceType: ResourceTypes.TOPIC,
+      resourceName: topic,
+      resourcePatternType: ResourcePatternTypes.LITERAL,
+    };
+    const grant = { ...resource, principal: `User:${user}`, host: '*', permissionType: AclPermissionTypes.ALLOW };
+    const allow = (...names: readonly (keyof typeof AclOperations)[]) =>
+      administer(broker, (admin) =>
+        admin.createAcls({ creations: names.map((name) => ({ ...grant, operation: AclOperations[name] })) }),
+      );
+    const settings = {
+      tls: { rootCas: [material.ca], client: null },
+      sasl: { mechanism: 'PLAIN', user, password },
+    } as const;
+    const partition = await open(topic, settings, [address]);
+    await allow('ALTER_CONFIGS');
+    await expect
+      .poll(() => outcome(partition.describe(false)))
+      .toMatch(/^refused: .*needs Read, Write, DescribeConfigs and.*Create/);
+    await allow('READ', 'WRITE', 'DESCRIBE_CONFIGS', 'CREATE');
+    await expect.poll(() => outcome(partition.describe(true))).toBe('done');
+    await partition.produce(values('allowed'));
+    expect(await read(partition, 0)).toEqual(['0 allowed']);
+  });
 
   it('refuses a broker whose certificate is from another CA', async () => {
     const tls = { rootCas: [tlsMaterial().ca], client: null };

@@ -1,7 +1,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { closeSync, openSync } from 'node:fs';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { closeSync, mkdtempSync, openSync } from 'node:fs';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -31,6 +31,7 @@ export interface KafkaBrokerOptions {
 }
 
 const LONGEST_START_MS = 180_000;
+const LISTENERS = 4;
 const STARTED = 'Kafka Server started';
 const SCRAM = ['SCRAM-SHA-256', 'SCRAM-SHA-512'];
 /** The checksum of the jars is pinned. */
@@ -40,7 +41,6 @@ const LOGGING = ['defaultLogLevel=warn', 'log.kafka.server.KafkaRaftServer=info'
 );
 const SETTINGS = {
   'process.roles': 'broker,controller',
-  'node.id': 1,
   'controller.listener.names': 'CONTROLLER',
   'inter.broker.listener.name': 'PLAIN',
   'listener.security.protocol.map': 'CONTROLLER:PLAINTEXT,PLAIN:PLAINTEXT,MUTUAL:SSL,SASL:SASL_SSL',
@@ -55,7 +55,7 @@ const SETTINGS = {
   'offsets.topic.replication.factor': 1,
 };
 
-/** A real Kafka of one node on free ports of 127.0.0.1, with its data in a temporary folder. It opens no port for JMX. */
+/** A node of a real Kafka on free ports of 127.0.0.1, with its data in a temporary folder. It opens no port for JMX. */
 export class KafkaBroker {
   /** `host:port` of the listener without TLS and SASL. */
   readonly address: string;
@@ -97,21 +97,35 @@ export class KafkaBroker {
 
   /** Ready for clients when it returns. @throws Error with the end of its log if it does not start */
   static async start(options: KafkaBrokerOptions = {}): Promise<KafkaBroker> {
+    return (await KafkaBroker.startCluster(1, options))[0] as KafkaBroker;
+  }
+
+  /** Each node is a broker and a controller. Their IDs start at 1. */
+  static async startCluster(count: number, options: KafkaBrokerOptions = {}): Promise<readonly KafkaBroker[]> {
     const javaHome = findJdk();
     if (javaHome === null) {
       throw new Error(`Kafka cannot be started: no JDK ${OLDEST_JAVA} or newer. Run .ci/install kafka`);
     }
-    const jars = await kafkaJars();
-    const folder = await mkdtemp(join(tmpdir(), 'ftl-kafka-'));
-    const broker = new KafkaBroker({ java: join(javaHome, 'bin', 'java'), jars, folder }, await freePorts(4), options);
+    const programs = { java: join(javaHome, 'bin', 'java'), jars: await kafkaJars() };
+    const ports = await freePorts(LISTENERS * count);
+    const brokers = Array.from({ length: count }, () => {
+      const folder = mkdtempSync(join(tmpdir(), 'ftl-kafka-'));
+      return new KafkaBroker({ ...programs, folder }, ports.splice(0, LISTENERS), options);
+    });
+    const cluster = {
+      id: randomBytes(16).toString('base64url'),
+      voters: brokers.map((broker, index) => `${index + 1}@${broker.#controller}`).join(','),
+    };
     try {
-      await broker.#format();
-      await broker.restart();
+      for (const [index, broker] of brokers.entries()) {
+        await broker.#format(index + 1, cluster);
+      }
+      await Promise.all(brokers.map((broker) => broker.restart()));
     } catch (error) {
-      await broker.stop();
+      await Promise.all(brokers.map((broker) => broker.stop()));
       throw error;
     }
-    return broker;
+    return brokers;
   }
 
   /** Starts it on the same data and ports; it must not run. */
@@ -157,7 +171,7 @@ export class KafkaBroker {
     return join(this.#folder, 'server.properties');
   }
 
-  async #format(): Promise<void> {
+  async #format(nodeId: number, cluster: { readonly id: string; readonly voters: string }): Promise<void> {
     const { secured } = this;
     const listeners = [
       `PLAIN://${this.address}`,
@@ -166,9 +180,10 @@ export class KafkaBroker {
     ].join(',');
     const settings = {
       ...SETTINGS,
+      'node.id': nodeId,
       listeners,
       'advertised.listeners': listeners,
-      'controller.quorum.voters': `1@${this.#controller}`,
+      'controller.quorum.voters': cluster.voters,
       'log.dirs': this.dataFolder,
       ...(secured !== null && securitySettings(secured)),
     };
@@ -178,7 +193,7 @@ export class KafkaBroker {
       secured === null
         ? []
         : SCRAM.map((one) => `--add-scram=${one}=[name=${secured.user},password=${secured.password}]`);
-    const clusterId = `--cluster-id=${randomBytes(16).toString('base64url')}`;
+    const clusterId = `--cluster-id=${cluster.id}`;
     const format = ['kafka.tools.StorageTool', 'format', '--config', this.#properties, clusterId, ...users];
     await promisify(execFile)(this.#java, [...this.#javaOptions, ...format], { timeout: LONGEST_START_MS });
   }
@@ -187,6 +202,10 @@ export class KafkaBroker {
 function securitySettings({ material, user, password }: SecuredListeners): Record<string, string> {
   const modules = 'org.apache.kafka.common.security';
   return {
+    // A topic is open to everybody until it has an ACL.
+    'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+    'allow.everyone.if.no.acl.found': 'true',
+    'super.users': 'User:ANONYMOUS',
     'ssl.keystore.type': 'PEM',
     'ssl.keystore.key': material.server.key,
     'ssl.keystore.certificate.chain': material.server.cert,

@@ -265,7 +265,8 @@ export class OrderersUnderLoad {
         for await (const block of this.#blocks(orderer, { from: blocks, to: height - 1 })) {
           digest.update(block.hash).update(block.computedDataHash);
           for (const { channelHeader } of orderer === this.#orderers[0] ? block.envelopes : []) {
-            duplicates += Number(ordered.has(channelHeader.txId));
+            // Configurations have no ID.
+            duplicates += Number(channelHeader.txId !== '' && ordered.has(channelHeader.txId));
             ordered.add(channelHeader.txId);
           }
         }
