@@ -13,7 +13,7 @@ declare module 'vitest' {
 /** One broker for the whole run: that of KAFKA_BROKER, else one started now. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const address = process.env['KAFKA_BROKER'] ?? '';
-  const broker = address === '' ? await KafkaBroker.start({ secured: true }) : null;
+  const broker = address === '' ? await KafkaBroker.start({ secured: true, sessionMs: 60_000 }) : null;
   project.provide('kafkaBroker', broker?.address ?? address);
   project.provide('kafkaSecured', broker?.secured ?? null);
   return async () => broker?.stop();

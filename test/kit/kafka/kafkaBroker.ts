@@ -28,6 +28,8 @@ export interface KafkaBrokerOptions {
   readonly secured?: boolean;
   /** With all of Java's compilers, for measurements. Otherwise it is tuned to use little CPU in a short life. */
   readonly optimising?: boolean;
+  /** Without a heartbeat for this long, it leads no partitions. A restart after a kill waits as long. Default: 4 seconds. */
+  readonly sessionMs?: number;
 }
 
 const LONGEST_START_MS = 180_000;
@@ -44,9 +46,8 @@ const SETTINGS = {
   'controller.listener.names': 'CONTROLLER',
   'inter.broker.listener.name': 'PLAIN',
   'listener.security.protocol.map': 'CONTROLLER:PLAINTEXT,PLAIN:PLAINTEXT,MUTUAL:SSL,SASL:SASL_SSL',
-  // A start takes several heartbeats, and after a kill the rest of the old session.
+  // A start takes several heartbeats.
   'broker.heartbeat.interval.ms': 250,
-  'broker.session.timeout.ms': 4000,
   'num.network.threads': 1,
   'num.io.threads': 4,
   'background.threads': 2,
@@ -65,6 +66,7 @@ export class KafkaBroker {
   readonly #java: string;
   readonly #javaOptions: readonly string[];
   readonly #controller: string;
+  readonly #sessionMs: number;
   #guard: OrphanGuard | null = null;
 
   private constructor(
@@ -75,6 +77,7 @@ export class KafkaBroker {
     const [address = '', controller = '', mutualTls = '', sasl = ''] = ports.map((port) => `${HOST}:${port}`);
     this.address = address;
     this.#controller = controller;
+    this.#sessionMs = options.sessionMs ?? 4000;
     this.secured =
       options.secured === true
         ? { mutualTls, sasl, material: tlsMaterial(), user: 'orderer', password: randomBytes(12).toString('hex') }
@@ -181,6 +184,7 @@ export class KafkaBroker {
     const settings = {
       ...SETTINGS,
       'node.id': nodeId,
+      'broker.session.timeout.ms': this.#sessionMs,
       listeners,
       'advertised.listeners': listeners,
       'controller.quorum.voters': cluster.voters,

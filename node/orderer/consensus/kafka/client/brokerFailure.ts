@@ -98,7 +98,7 @@ function classify(error: unknown): readonly [PartitionErrorCode, string] {
     return ['refused', 'it requires TLS. Set Kafka.TLS.Enabled'];
   }
   // This is all that a client sees of a listener with another security protocol.
-  if (text === 'Connection closed' || innermost?.code === 'ECONNRESET') {
+  if (text === 'Connection closed' || innermost?.code === 'ECONNRESET' || innermost?.code === 'EPIPE') {
     return [
       'unreachable',
       'it closed the connection. If it is running, check that Kafka.TLS and Kafka.SASLPlain match its listener',

@@ -28,7 +28,7 @@ export class IdempotentProducer {
 
   /**
    * Resolves when all replicas in sync have the batch. One call at a time.
-   * @param confirm runs after the broker's response. If it throws, the batch stays in doubt
+   * @param confirm sends a request right behind the batch, which the broker serves after it. If it throws, the batch stays in doubt
    * @throws PartitionError
    */
   async send(leader: BrokerConnection, values: readonly Uint8Array[], confirm: () => Promise<void>): Promise<void> {
@@ -50,15 +50,19 @@ export class IdempotentProducer {
     const sequences = new NumericMap([[`${topic}:0`, this.#sequence]]);
     const producer = { producerId: this.#id, producerEpoch: this.#epoch, sequences };
     this.#inDoubt = [...values];
+    const written = leader.call((one) => produceV11.api.async(one, ALL_REPLICAS, this.#timeoutMs, records, producer));
+    const confirmed = confirm();
+    // The error of the batch says more.
+    confirmed.catch(() => {});
     try {
-      await leader.call((one) => produceV11.api.async(one, ALL_REPLICAS, this.#timeoutMs, records, producer));
+      await written;
     } catch (error) {
       if (STATE_LOST.has(protocolError(error) ?? '')) {
         this.#id = null;
       }
       throw error;
     }
-    await confirm();
+    await confirmed;
     this.#inDoubt = null;
     this.#sequence += values.length;
   }
