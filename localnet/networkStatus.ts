@@ -25,7 +25,7 @@ export interface ChannelStatus {
   readonly status?: string;
   /** Whether an orderer is the Raft leader. */
   readonly leader?: boolean;
-  /** Whether an orderer is connected to the topic of a channel on Kafka. */
+  /** Whether an orderer takes transactions, for a consenter of a channel on Kafka. */
   readonly kafka?: boolean;
   /** The error if the channel's status is not available. */
   readonly error: string | null;
@@ -95,7 +95,8 @@ function ordererStatus(
       const unknown = { name, height: null, hash: null, chaincodes: [], error: null };
       try {
         const info = await ordererChannel(address, name, ASK_MS);
-        const kafka = kafkaChannels.includes(name) ? await isOnKafka(orderer, name) : null;
+        const isConsenter = info.consensusRelation === 'consenter';
+        const kafka = isConsenter && kafkaChannels.includes(name) ? await isOnKafka(orderer, name) : null;
         return { ...unknown, ...info, leader: await isRaftLeader(orderer, name), ...(kafka !== null && { kafka }) };
       } catch (error) {
         return { ...unknown, error: textOfError(error) };

@@ -186,7 +186,7 @@ function statusCommand(): Command {
 Example:
   ftl network status --json | jq '.nodes[] | {name, state}'
 
-Exit status: 0 if all nodes respond, 1 otherwise.`,
+Exit status: 0 if all nodes respond and each channel on Kafka is ordered, 1 otherwise.`,
     )
     .action(async () => {
       const { dir, json } = command.opts<{ dir: string; json?: boolean }>();

@@ -246,10 +246,9 @@ describe('a partition on a secured listener', () => {
       resourcePatternType: ResourcePatternTypes.LITERAL,
     };
     const grant = { ...resource, principal: `User:${user}`, host: '*', permissionType: AclPermissionTypes.ALLOW };
+    const aclOf = (name: keyof typeof AclOperations) => ({ ...grant, operation: AclOperations[name] });
     const allow = (...names: readonly (keyof typeof AclOperations)[]) =>
-      administer(broker, (admin) =>
-        admin.createAcls({ creations: names.map((name) => ({ ...grant, operation: AclOperations[name] })) }),
-      );
+      administer(broker, (admin) => admin.createAcls({ creations: names.map((name) => aclOf(name)) }));
     const settings = {
       tls: { rootCas: [material.ca], client: null },
       sasl: { mechanism: 'PLAIN', user, password },

@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net';
 import { apiVersionsV3, Connection, fetchV15, parseBroker, produceV11 } from '@platformatic/kafka';
 import type { KafkaSettings } from '#config/fabric/kafkaSettings.ts';
 import { PartitionError } from '../partition.ts';
@@ -37,7 +38,9 @@ export class BrokerConnection {
   }
 
   get isOpen(): boolean {
-    return this.#connection.socket?.destroyed === false;
+    // It has none before the first attempt to connect.
+    const socket: Socket | undefined = this.#connection.socket;
+    return !(socket?.destroyed ?? true);
   }
 
   /** Connects, authenticates, and checks the broker's release. */
