@@ -55,8 +55,8 @@ const forwardsOf = (...records: StoredRecord[]) =>
 
 test('marks the call to an orderer whose channel orders by ID, and no other', () => {
   const byId = record(1, 'o1', { ...accepted(1).record.ftl, order_by_id: true });
-  const marksOf = (one: StoredRecord) => traceOf(one).edges.map(({ point, orderById }) => [point, orderById]);
-  expect([marksOf(byId), marksOf(accepted(1))]).toEqual([[['broadcast', true]], [['broadcast', undefined]]]);
+  const marks = [byId, accepted(1)].map((one) => traceOf(one).edges.map(({ point, orderById }) => [point, orderById]));
+  expect(marks).toEqual([[['broadcast', true]], [['broadcast', undefined]]]);
 });
 
 test.each([

@@ -99,7 +99,7 @@ describe('three orderers that order by ID on Kafka', () => {
     await b.kill();
     ids.push(...(await cluster.send(c, 2)));
     await expectOrdered([c], ids);
-    await until(async () => (await consensusTraffic(c)).inFull >= 2);
+    await expect.poll(async () => (await consensusTraffic(c)).inFull, { timeout: 30_000 }).toBeGreaterThanOrEqual(2);
   });
 
   it('all skip a reference whose lease ends with the batch before it, also after a restart, and order its envelope once', async () => {
@@ -135,5 +135,27 @@ describe('three orderers that order by ID on Kafka', () => {
     await until(() => (cluster.kafka.topic?.values.length ?? 0) > before);
     stall.resolve();
     await expectOrdered(cluster.nodes, [...ids, ...(await sending)]);
+    await expect.poll(() => consensusTraffic(a), { timeout: 30_000 }).toMatchObject({ inFull: 1 });
+  });
+
+  it('go on by ID after a migration to Raft', async () => {
+    await using cluster = await three();
+    const [a, , c] = cluster.trio;
+    const ids = await cluster.send(c, 2);
+    await expectOrdered(cluster.nodes, ids);
+    for (const step of [
+      { maintenance: true },
+      { maintenance: true, consensusType: 'etcdraft' },
+      { consensusType: 'etcdraft' },
+    ]) {
+      await cluster.reconfigure(cluster.nodes, step, a);
+      await until(() => cluster.nodes.every(({ chain }) => chain.height === a.chain.height));
+    }
+    // An election can repeat a transaction, or send it in full.
+    await until(async () => {
+      await cluster.send(c, 1);
+      return (await consensusTraffic(a)).byId > 2;
+    });
+    expect(txIdsOf(await allBlocks(a.orderer)).slice(0, 2)).toEqual(ids);
   });
 });

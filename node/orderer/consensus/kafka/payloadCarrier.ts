@@ -160,7 +160,7 @@ export class PayloadCarrier {
   }
 
   #allPosted(): Posted[] {
-    return [...this.#posted.values()].flatMap((all) => [...all]);
+    return [...this.#posted.values().flatMap((all) => all)];
   }
 
   #forget(own: Posted): Posted['verdict'] {
@@ -184,7 +184,7 @@ export class PayloadCarrier {
       const key = Buffer.from(one.clientCertificate).toString('latin1');
       const id = this.#ids.get(key) ?? this.#ids.size + 1;
       this.#ids.set(key, id);
-      return { ...one, id };
+      return Object.assign({ id }, one);
     });
     const self = members[seatIn(bundle)]?.id ?? 0;
     const ids = members.map(({ id }) => id);

@@ -15,11 +15,13 @@ interface Question {
 
 /** A message that Kafka has just delivered is in the next block, or starts the one after it. */
 const CANDIDATE_BLOCKS = 2;
+/** An orderer that was away gets further blocks up to this size, so that not each one costs it a round trip. */
+const READ_AHEAD_BYTES = 4 * 1024 * 1024;
 
 /** Finds the payloads of ordered IDs: in this orderer's store, or else at the other consenters. One `resolve` at a time. */
 export class Fetcher {
   readonly #context: PayloadContext;
-  /** What came in answer to the last questions. It can hold the rest of a block, which is needed next. */
+  /** What came in answer to the last questions. It can hold whole blocks, which are needed next. */
   readonly #fetched = new Map<string, Uint8Array>();
   #question: Question | null = null;
   #request = firstRequest();
@@ -36,12 +38,17 @@ export class Fetcher {
    */
   async resolve(ids: readonly PayloadId[], others: readonly number[], signal: AbortSignal): Promise<Uint8Array[]> {
     const { store, metrics } = this.#context;
-    const known = ids.map(({ hash }) => this.#fetched.get(hash) ?? store.get(hash));
+    const stored = ids.map(({ hash }) => store.get(hash));
+    if (!stored.includes(null)) {
+      return stored as Uint8Array[];
+    }
+    const count = stored.filter((bytes) => bytes === null).length;
+    const known = ids.map(({ hash }, index) => stored[index] ?? this.#fetched.get(hash) ?? null);
     if (!known.includes(null)) {
+      metrics.fetched(count);
       return known as Uint8Array[];
     }
     const missing = new Set(ids.filter((_, index) => known[index] === null).map(({ hash }) => hash));
-    const count = missing.size;
     this.#fetched.clear();
     for (const to of others.toSorted((a, b) => Number(b === this.#lastHelper) - Number(a === this.#lastHelper))) {
       signal.throwIfAborted();
@@ -55,7 +62,7 @@ export class Fetcher {
     signal.throwIfAborted();
     throw new OrdererError(
       'unavailable',
-      `no reachable consenter has ${missing.size} of the ordered payloads, such as that with SHA-256 ${[...missing][0]}. A majority of the consenters has stored them: start those that are down, with their Consensus.WALDir`,
+      `no reachable consenter has ${missing.size} of the ordered payloads, such as that with SHA-256 ${[...missing][0]}. A majority of the consenters has stored them: start those that are down, with their Consensus.WALDir. If this orderer was joined with an old block, remove the channel and join it with the last configuration block`,
     );
   }
 
@@ -147,15 +154,24 @@ async function* find(
       }
     }
   }
-  // Such an orderer was away and lacks the whole block. With Kafka, it would ask for one payload after the other.
-  const isFarBehind = support.height > height + CANDIDATE_BLOCKS;
-  if (!isFarBehind) {
+  const envelopesOf = async (number: number) => (await support.block(number))?.data ?? [];
+  const end = height + CANDIDATE_BLOCKS;
+  if (support.height <= end) {
     yield* fromStore();
+    for (let number = height; number < end && wanted.size > 0; number++) {
+      yield* (await envelopesOf(number)).filter((bytes) => wanted.delete(payloadOf(bytes).hash));
+    }
+    return;
   }
-  for (let number = height; number < height + CANDIDATE_BLOCKS && wanted.size > 0; number++) {
-    const envelopes = (await support.block(number))?.data ?? [];
-    const found = envelopes.filter((bytes) => wanted.delete(payloadOf(bytes).hash));
-    yield* isFarBehind && found.length > 0 ? envelopes : found;
+  // The asker was away, and lacks whole blocks.
+  for (
+    let number = height, bytes = 0;
+    number < end || (number < support.height && bytes < READ_AHEAD_BYTES);
+    number++
+  ) {
+    for (const envelope of await envelopesOf(number)) {
+      bytes += envelope.length;
+      yield envelope;
+    }
   }
-  yield* fromStore();
 }

@@ -196,7 +196,7 @@ export class Replicator {
       if (!this.#isDegraded) {
         this.#isDegraded = true;
         log.warn(
-          `Fewer than ${majority} consenters store payloads, so envelopes are ordered in full. Check that the consenters run and reach each other, and read their logs`,
+          `Fewer than ${majority} consenters store payloads, so envelopes are ordered in full. That is normal while this orderer catches up. Otherwise, check that the consenters run and reach each other, and read their logs`,
         );
       }
     }

@@ -36,7 +36,7 @@ export class EntryAssembler {
    * @throws the reason of the context's signal
    */
   async assemble({ number, parts }: BlockEntry): Promise<BlockView | null> {
-    const { support, signal, log } = this.#context;
+    const { support, signal, log, events } = this.#context;
     try {
       for (let pullMs = FIRST_PULL_MS; number >= support.height; pullMs = Math.min(2 * pullMs, MAX_PULL_MS)) {
         try {
@@ -52,12 +52,16 @@ export class EntryAssembler {
           if (this.#missing === null) {
             this.#missing = `block ${number} waits: ${error.message}`;
             log.warn(this.#missing);
+            events.stopped(this.#missing);
           }
         }
         await this.#pullFor(number, pullMs);
       }
       return null;
     } finally {
+      if (this.#missing !== null && !signal.aborted) {
+        events.resumed();
+      }
       this.#missing = null;
     }
   }
