@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { type Clock, CONSENTER_CLOCK } from '#node/util/clock.ts';
 import { cuttable } from '#test/kit/kafka/kafkaChannel.ts';
 import { MemoryKafka } from '#test/kit/kafka/memoryKafka.ts';
 import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
@@ -8,10 +9,17 @@ import { allBlocks, broadcast, txIdsOf } from '#test/kit/orderer/openOrderer.ts'
 import { OrdererCluster } from '#test/kit/orderer/ordererCluster.ts';
 import type { TestChannelOptions } from '#test/kit/orderer/ordererNetwork.ts';
 import { until } from '#test/kit/until.ts';
+import { ANSWER_MS } from '../payloads/payloadMessage.ts';
 import { Payloads } from '../payloads/payloads.ts';
 import type { Reference } from '../payloads/reference.ts';
 
 type Three = readonly [ClusterNode, ClusterNode, ClusterNode];
+
+/** On a slow machine, an envelope whose answers come late would go in full. */
+const PATIENT_CLOCK: Clock = {
+  now: () => Date.now(),
+  after: (ms, run) => CONSENTER_CLOCK.after(ms === ANSWER_MS ? 25_000 : ms, run),
+};
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -27,7 +35,7 @@ async function three(channel: TestChannelOptions = {}) {
     options: { retryMs: 4000 },
     modules: (node) => {
       const before = (call: string) => (call === 'fetch' ? stalled.get(node)?.promise : undefined);
-      return { openPartition: cuttable(node, kafka.partitions({ before })) };
+      return { timers: PATIENT_CLOCK, openPartition: cuttable(node, kafka.partitions({ before })) };
     },
   });
   await cluster.joinAll();

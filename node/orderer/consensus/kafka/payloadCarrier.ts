@@ -160,7 +160,10 @@ export class PayloadCarrier {
   }
 
   #allPosted(): Posted[] {
-    return [...this.#posted.values().flatMap((all) => all)];
+    return this.#posted
+      .values()
+      .flatMap((all) => all)
+      .toArray();
   }
 
   #forget(own: Posted): Posted['verdict'] {
