@@ -110,7 +110,11 @@ export function openArchive(
     },
     start() {
       archiver.start();
-      shutdown.add(() => Promise.all([archiver.stop(), store.close()]));
+      shutdown.add(() => {
+        const stopped = archiver.stop();
+        store.close();
+        return stopped;
+      });
     },
   };
 }

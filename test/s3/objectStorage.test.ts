@@ -103,10 +103,11 @@ describe('the client of a real store', () => {
   );
 });
 
+const paths = ({ host }: PeerLayout) => network.folder.node(host);
+
 describe('a peer with object storage', () => {
   let peer: PeerLayout;
   let other: PeerLayout;
-  const paths = ({ host }: PeerLayout) => network.folder.node(host);
   const files = (of: PeerLayout) => readdirSync(join(paths(of).data, 'ledgersData/chains/chains', CHANNEL));
   const localFiles = () => files(peer).filter((name) => /\d$/.test(name));
   const health = () => nodeHealth(`127.0.0.1:${peer.operationsPort}`, 10_000);
