@@ -45,6 +45,9 @@ export class CommitterBlocks implements BlockSource {
       onAnswer: (behind) => {
         this.#report('peer_unreachable', null);
         this.#report('behind', behind);
+        if (chain.height > this.#failures.height) {
+          this.#report('block_refused', null);
+        }
       },
       onFailure: (reason, hasTimedOut) => {
         this.#report('peer_unreachable', `no answer from the committer ${options.address}: ${reason}`);
@@ -70,9 +73,6 @@ export class CommitterBlocks implements BlockSource {
       try {
         signal.throwIfAborted();
         for await (const block of client.blocks(next, this.#call.signal)) {
-          if (chain.height > this.#failures.height) {
-            this.#report('block_refused', null);
-          }
           tracer.gossipReceive(chain.channelId, block.view, client.party, 'committer');
           next = block.view.number + 1;
           yield block;
