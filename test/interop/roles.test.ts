@@ -50,7 +50,8 @@ describe.each(await GoTools.all())('a committer and its endorsers beside a Go pe
       collections,
       JSON.stringify([
         { name: 'kept', ...MEMBERS },
-        { name: 'brief', blockToLive: 3, ...MEMBERS },
+        // Peers do not pull data that expires so soon.
+        { name: 'brief', ...MEMBERS, blockToLive: 3, maxPeerCount: 3 },
       ]),
     );
     await deploy(network, {
