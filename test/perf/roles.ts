@@ -1,10 +1,12 @@
 /**
  * An endorser's CPU for a block beside a committer's and a full peer's: `node test/perf/roles.ts [--blocks 60] [--warm-up 40] [--value 512]`.
  *
- * The three peers are real processes with TLS, tracing, LevelDB and history. They commit the same blocks of 100 transactions, each with two
+ * The peers are real processes with TLS and tracing, by default with LevelDB and history. They commit the same blocks of 100 transactions, each with two
  * endorsements, one read and one write. The transactions are signed here, so no peer endorses meanwhile.
  */
+import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { PeerLayout } from '#localnet/layout.ts';
 import { runningProcess } from '#localnet/processes.ts';
@@ -14,7 +16,7 @@ import { LedgerFolders } from '#node/peer/ledgerFolders.ts';
 import { readWriteSet, signedTransaction } from '../kit/blocks/signedBlocks.ts';
 import { CHANNEL, RolesUnderLoad } from '../kit/processes/rolesUnderLoad.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
-import { processUse, THREADS, totalOf } from './processUse.ts';
+import { processUse, totalOf } from './processUse.ts';
 
 const { values } = parseArgs({
   options: {
@@ -24,10 +26,13 @@ const { values } = parseArgs({
   },
 });
 const BLOCK = 100;
+const IDLE_MS = 4000;
+const LEAN = { state: { stateDatabase: 'memory' }, history: { enableHistoryDatabase: false } };
+const NAMES = ['committer', 'endorser', 'endorser, state in memory and no history', 'full peer'];
 
 using folder = temporaryFolder();
 const network = await RolesUnderLoad.create(join(folder.path, 'network'), {
-  endorsers: 1,
+  endorsers: 2,
   fullPeer: true,
   batchTimeout: '1s',
 });
@@ -59,30 +64,36 @@ async function commit(blocks: readonly (readonly Uint8Array[])[]): Promise<void>
 const blocksOf = (count: string) =>
   Array.from({ length: Number(count) }, () => Array.from({ length: BLOCK }, transaction));
 
+/** The wall-clock time of some work, and the CPU of each peer in it, in milliseconds. */
+async function measured(pids: readonly number[], work: () => Promise<unknown>) {
+  const [start, before] = [performance.now(), pids.map((pid) => totalOf(processUse(pid)))];
+  await work();
+  return { ms: performance.now() - start, cpu: pids.map((pid, index) => totalOf(processUse(pid)) - before[index]!) };
+}
+
 try {
+  appendFileSync(join(network.folder.node(network.hosts[2]!).folder, 'core.yaml'), `ledger: ${JSON.stringify(LEAN)}\n`);
   await network.start();
   const pids = await Promise.all(peers.map(async ({ host }) => (await runningProcess(network.folder.node(host).pid))!));
   await commit(blocksOf(values['warm-up']));
   const blocks = blocksOf(values.blocks);
-  const before = pids.map((pid) => processUse(pid));
-  await commit(blocks);
-  const used = pids.map((pid, index) => {
-    const now = processUse(pid);
-    const perBlock = (kind: (typeof THREADS)[number]) => (now[kind] - before[index]![kind]) / blocks.length;
-    return { total: (totalOf(now) - totalOf(before[index]!)) / blocks.length, threads: THREADS.map(perBlock) };
-  });
-  console.log(`${blocks.length} blocks of ${BLOCK} transactions of ${blocks[0]?.[0]?.length} bytes\n`);
-  console.log(`| peer | CPU ms a block | of a full peer's | ${THREADS.join(' | ')} |`);
-  console.log(`| --- | --: | --: |${' --: |'.repeat(THREADS.length)}`);
-  for (const [index, { total, threads }] of used.entries()) {
-    const share = Math.round((100 * total) / used.at(-1)!.total);
-    const parts = threads.map((ms) => ms.toFixed(1)).join(' | ');
-    console.log(`| ${peers[index]?.role ?? 'full'} | ${total.toFixed(1)} | ${share} % | ${parts} |`);
-  }
-  const state = await network.audit();
+  const busy = await measured(pids, () => commit(blocks));
+  // First, compilers and databases finish their work.
+  await delay(IDLE_MS);
+  const idle = await measured(pids, () => delay(IDLE_MS));
+  const all = busy.cpu.map((ms) => ms / blocks.length);
+  const net = busy.cpu.map((ms, index) => (ms - (idle.cpu[index]! * busy.ms) / idle.ms) / blocks.length);
+  const cell = (list: readonly number[], index: number): string =>
+    `${list[index]?.toFixed(1)} (${Math.round((100 * list[index]!) / list.at(-1)!)} %)`;
   console.log(
-    `\n${new Set(state).size === 1 ? 'equal' : 'DIFFERENT'} ledgers; ${await validCount()} of ${made} transactions valid`,
+    `${blocks.length} blocks of ${BLOCK} transactions of ${blocks[0]?.[0]?.length} bytes in ${Math.round(busy.ms)} ms\n`,
   );
+  console.log('| peer | CPU ms a block | without what it uses when idle |\n| --- | --: | --: |');
+  for (const [index, name] of NAMES.entries()) {
+    console.log(`| ${name} | ${cell(all, index)} | ${cell(net, index)} |`);
+  }
+  await network.close();
+  console.log(`\n${await validCount()} of ${made} transactions valid`);
 } finally {
   await network.close();
 }
