@@ -119,13 +119,16 @@ function peerStatus(
     const options = { timeoutMs: ASK_MS };
     return Promise.all(
       (await joinedChannels(client, signer, options)).map(async (name) => {
+        let tip: Pick<ChannelStatus, 'height' | 'hash'> = { height: null, hash: null };
         try {
           const { height, hash } = await chainInfo(client, name, signer, options);
+          tip = { height, hash };
           const definitions = await committedChaincodes(client, name, signer, options);
           const chaincodes = Array.from(definitions, ([key, { version }]) => `${key}:${version}`);
           return { name, height, hash, chaincodes, error: null };
         } catch (error) {
-          return { name, height: null, hash: null, chaincodes: [], error: textOfError(error) };
+          // An endorser without its committer tells its height, but refuses to read its state.
+          return { name, ...tip, chaincodes: [], error: textOfError(error) };
         }
       }),
     );

@@ -97,7 +97,8 @@ async function* heights(
       }
       signature = signer.signSync(greetingBytes(request));
     }
-    yield encodeHeightResponse({ height: runningChannel(channelId, modules).height, signature });
+    // With a block that is still being committed, because `qscc` already shows it to clients.
+    yield encodeHeightResponse({ height: runningChannel(channelId, modules).ledger.height, signature });
   }
 }
 

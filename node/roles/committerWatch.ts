@@ -71,6 +71,14 @@ export class CommitterWatch {
     return this.#round.refusal;
   }
 
+  /** Why proposals are refused at once; null if they run or wait. */
+  get problem(): string | null {
+    if (this.#silence >= this.#options.timeoutMs) {
+      return this.#silent();
+    }
+    return this.#isOutOfReach(this.#height) ? this.#behind(this.#height) : null;
+  }
+
   /** Asks the committer until the signal aborts. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, onFailure } = this.#modules;
@@ -105,7 +113,7 @@ export class CommitterWatch {
       const { value } = await heights.next().finally(() => timer.cancel());
       [this.#answered, this.#height, this.#silentSince, this.#failure] = [question, value, null, null];
       this.#answers.wake();
-      onAnswer(this.#isOutOfReach(value) ? this.#behind(value) : null);
+      onAnswer(this.problem);
       if ((this.#round?.question ?? 0) <= question && !call.signal.aborted) {
         this.#idle = new AbortController();
         await pause(clock, IDLE_MS, this.#idle.signal);
@@ -116,16 +124,15 @@ export class CommitterWatch {
 
   async #catchUp(question: number): Promise<string | null> {
     const { clock, chain } = this.#modules;
-    const { address, timeoutMs } = this.#options;
-    const silence = this.#silentSince === null ? 0 : clock.now() - this.#silentSince;
+    const { timeoutMs } = this.#options;
+    const silence = this.#silence;
     const deadline = new AbortController();
     const { signal } = deadline;
     const timer = clock.after(Math.max(0, timeoutMs - silence), () => deadline.abort());
     try {
       while (this.#answered < question) {
         if (signal.aborted || silence >= timeoutMs) {
-          const cause = this.#failure === null ? '' : `: ${this.#failure}`;
-          return `the committer ${address} has not answered for ${formatMillis(timeoutMs)}${cause}`;
+          return this.#silent();
         }
         await this.#answers.wait(signal);
       }
@@ -139,6 +146,17 @@ export class CommitterWatch {
     } finally {
       timer.cancel();
     }
+  }
+
+  /** Milliseconds. */
+  get #silence(): number {
+    return this.#silentSince === null ? 0 : this.#modules.clock.now() - this.#silentSince;
+  }
+
+  #silent(): string {
+    const { address, timeoutMs } = this.#options;
+    const cause = this.#failure === null ? '' : `: ${this.#failure}`;
+    return `the committer ${address} has not answered for ${formatMillis(timeoutMs)}${cause}`;
   }
 
   #isOutOfReach(height: number): boolean {

@@ -69,6 +69,14 @@ function endorserRole(
   // The channel's configuration may be older than the organisation or its TLS CA.
   const ownRoots = (tls?.clientRoots ?? []).map((pem) => Buffer.from(pem).toString());
   const watches = new WeakMap<PeerChannel, CommitterWatch>();
+  operations.health.register('committer', () =>
+    channels.list().flatMap((channelId) => {
+      const channel = channels.channel(channelId) as PeerChannel;
+      // A channel that has stopped is reported with its own reason.
+      const problem = channel.failure === null ? (watches.get(channel)?.problem ?? null) : null;
+      return problem === null ? [] : { component: 'committer', reason: `channel ${channelId}: ${problem}` };
+    }),
+  );
   return {
     services: [],
     sources: (fed) => {

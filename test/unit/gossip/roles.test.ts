@@ -116,9 +116,12 @@ describe('a committer and two endorsers', () => {
     const { client, admin } = network.client(SECOND);
     await expect(definitionsAt(SECOND)).rejects.toThrow(/the committer \S+ has not answered/);
     expect(await chainInfo(client, CHANNEL, admin)).toMatchObject({ height: channelOf(SECOND).height });
+    const health = () => network.peer(SECOND).operations.health.run();
+    await expect.poll(health).toMatchObject([{ component: 'committer' }]);
     const waiting = definitionsAt(FIRST);
     await network.startPeer(COMMITTER);
     expect((await waiting).size).toBe(0);
+    await expect.poll(health).toEqual([]);
     await orderFor(1, FIRST, SECOND);
   });
 });
