@@ -44,14 +44,20 @@ export class CommitterBlocks implements BlockSource {
       heights: (signal) => client.heights(signal),
       onAnswer: (behind) => {
         this.#report('peer_unreachable', null);
+        this.#report('configuration', null);
         this.#report('behind', behind);
         if (chain.height > this.#failures.height) {
           this.#report('block_refused', null);
         }
       },
-      onFailure: (reason, hasTimedOut) => {
+      onFailure: (reason, kind) => {
+        if (kind === 'refused') {
+          this.#report('peer_unreachable', null);
+          this.#report('configuration', `cannot follow the committer ${options.address}: ${reason}`);
+          return;
+        }
         this.#report('peer_unreachable', `no answer from the committer ${options.address}: ${reason}`);
-        if (hasTimedOut) {
+        if (kind === 'timeout') {
           // If the committer's machine is gone, the call for blocks would wait for its keep-alive.
           this.#call?.abort(new Error(reason));
         }
@@ -125,7 +131,10 @@ export class CommitterBlocks implements BlockSource {
     problems.works(key, problem);
     if (this.#logged.delete(event)) {
       this.#logged.delete('delivery');
-      log.info({ channel: channelId, committer: this.#address, after: event }, 'following the committer again');
+      log.info(
+        { channel: channelId, committer: this.#address, after: event },
+        'a problem with the committer has ended',
+      );
     }
   }
 

@@ -123,8 +123,8 @@ export class CommitterClient {
   }
 }
 
-function ended(): RoleError {
-  return new RoleError('not_served', 'the committer ended the call');
+function ended(): RpcError {
+  return new RpcError('UNAVAILABLE', 'the committer ended the call');
 }
 
 function statusText(status: number, from: number): string {

@@ -109,7 +109,7 @@ function runningChannel(channelId: string, { channels }: CommitterServiceModules
     throw new RpcError('NOT_FOUND', 'the committer has not joined the channel');
   }
   if (channel.failure !== null) {
-    throw new RpcError('UNAVAILABLE', 'the committer has stopped committing the blocks of the channel');
+    throw new RpcError('FAILED_PRECONDITION', 'the committer has stopped committing the blocks of the channel');
   }
   return channel;
 }

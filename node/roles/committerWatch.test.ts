@@ -31,7 +31,7 @@ async function rig() {
         clock.after(ROUND_TRIP_MS, () => resolve({ value }));
       }
     });
-  const failures: (readonly [string, boolean])[] = [];
+  const failures: (readonly [string, string])[] = [];
   const watch = new CommitterWatch(
     { address: 'committer:7051', maxLag: 3, timeoutMs: 5000 },
     {
@@ -108,9 +108,9 @@ describe('a proposal at an endorser', () => {
   });
 
   it.each([
-    ['down', 'connection refused', false],
-    ['frozen', 'no answer for 5 s', true],
-  ] as const)('is refused while the committer is %s, and runs when it is back', async (state, reason, hasTimedOut) => {
+    ['down', 'connection refused', 'connection'],
+    ['frozen', 'no answer for 5 s', 'timeout'],
+  ] as const)('is refused while the committer is %s, and runs when it is back', async (state, reason, kind) => {
     await using own = await rig();
     own.committer.state = state;
     const first = own.propose();
@@ -121,7 +121,7 @@ describe('a proposal at an endorser', () => {
     const second = own.propose();
     await own.clock.run(0);
     expect(second.refusal).toContain(reason);
-    expect(own.failures[0]).toEqual([reason, hasTimedOut]);
+    expect(own.failures[0]).toEqual([reason, kind]);
     own.committer.state = 'up';
     await own.clock.run(6000);
     const third = own.propose();

@@ -1,8 +1,10 @@
 import { formatMillis } from '#base/duration.ts';
 import type { Chain } from '#node/deliver/chain.ts';
+import { RpcError } from '#node/grpc/rpcError.ts';
 import { type Clock, pause } from '#node/util/clock.ts';
 import { connectionErrorText } from '#node/util/errorText.ts';
 import { Waiters } from '#node/util/waiters.ts';
+import { RoleError } from './roleError.ts';
 
 /** Without proposals, the committer is asked this often. */
 const IDLE_MS = 1000;
@@ -13,6 +15,19 @@ const MAX_RETRY_MS = 1000;
 export function retryDelay(failures: number): number {
   return Math.min(MAX_RETRY_MS, MIN_RETRY_MS * 2 ** failures);
 }
+
+/** `refused`: a node has answered, so it is neither down nor cut off. */
+export type FailureKind = 'connection' | 'timeout' | 'refused';
+
+const ANSWERS: ReadonlySet<string> = new Set([
+  'NOT_FOUND',
+  'PERMISSION_DENIED',
+  'INVALID_ARGUMENT',
+  'FAILED_PRECONDITION',
+]);
+
+const isAnswer = (error: unknown): boolean =>
+  error instanceof RoleError || (error instanceof RpcError && ANSWERS.has(error.status));
 
 export interface CommitterWatchOptions {
   /** Of the committer, for messages. */
@@ -28,7 +43,7 @@ export interface CommitterWatchModules {
   readonly heights: (signal: AbortSignal) => AsyncIterator<number, never>;
   /** @param behind why this peer refuses proposals at this height; null if it does not */
   readonly onAnswer: (behind: string | null) => void;
-  readonly onFailure: (reason: string, hasTimedOut: boolean) => void;
+  readonly onFailure: (reason: string, kind: FailureKind) => void;
 }
 
 /**
@@ -49,7 +64,7 @@ export class CommitterWatch {
   #height = 0;
   /** When the first question after the last answer was asked. */
   #silentSince: number | null = null;
-  #failure: string | null = null;
+  #failure: { readonly reason: string; readonly kind: FailureKind } | null = null;
   /** The height of this peer at which a proposal has waited in vain. Others do not wait until it changes. */
   #stuckAt: number | null = null;
   /** The result for the proposals that wait for a question. */
@@ -90,8 +105,9 @@ export class CommitterWatch {
         await this.#askAgainAndAgain(call);
       } catch (error) {
         if (!signal.aborted) {
-          this.#failure = connectionErrorText(error);
-          onFailure(this.#failure, call.signal.aborted);
+          const kind = call.signal.aborted ? 'timeout' : isAnswer(error) ? 'refused' : 'connection';
+          this.#failure = { reason: connectionErrorText(error), kind };
+          onFailure(this.#failure.reason, kind);
         }
       }
       signal.removeEventListener('abort', end);
@@ -155,8 +171,10 @@ export class CommitterWatch {
 
   #silent(): string {
     const { address, timeoutMs } = this.#options;
-    const cause = this.#failure === null ? '' : `: ${this.#failure}`;
-    return `the committer ${address} has not answered for ${formatMillis(timeoutMs)}${cause}`;
+    const cause = this.#failure === null ? '' : `: ${this.#failure.reason}`;
+    return this.#failure?.kind === 'refused'
+      ? `cannot follow the committer ${address}${cause}`
+      : `the committer ${address} has not answered for ${formatMillis(timeoutMs)}${cause}`;
   }
 
   #isOutOfReach(height: number): boolean {

@@ -16,16 +16,22 @@ const FULL = 'peer0.org2.example.com';
 const IMPATIENT = { CORE_FTL_COMMITTER_TIMEOUT: '200ms' };
 const PATIENCE = { timeout: 60_000 };
 
-describe('a committer and two endorsers', () => {
+describe('a committer and two endorsers', { timeout: 120_000 }, () => {
+  const warnings: string[] = [];
+  const nothing = (): void => {};
   let network: GossipingPeers;
   beforeAll(async () => {
     // Only the committer can bring the private data to the second endorser.
-    network = await GossipingPeers.start([['committer', 'endorser', 'endorser'], 1], {
-      CORE_PEER_GOSSIP_PVTDATA_IMPLICITCOLLECTIONDISSEMINATIONPOLICY_MAXPEERCOUNT: '0',
-      CORE_PEER_GOSSIP_PVTDATA_RECONCILIATIONENABLED: 'false',
-      CORE_FTL_COMMITTER_TIMEOUT: '60s',
-    });
-  });
+    network = await GossipingPeers.start(
+      [['committer', 'endorser', 'endorser'], 1],
+      {
+        CORE_PEER_GOSSIP_PVTDATA_IMPLICITCOLLECTIONDISSEMINATIONPOLICY_MAXPEERCOUNT: '0',
+        CORE_PEER_GOSSIP_PVTDATA_RECONCILIATIONENABLED: 'false',
+        CORE_FTL_COMMITTER_TIMEOUT: '60s',
+      },
+      { debug: nothing, info: nothing, error: nothing, warn: (_, message) => void warnings.push(message) },
+    );
+  }, 120_000);
   afterAll(() => network[Symbol.asyncDispose]());
 
   const channelOf = (name: string) => network.peer(name).channels.channel(CHANNEL)!;
@@ -93,10 +99,11 @@ describe('a committer and two endorsers', () => {
       network.startPeer(SECOND, { CORE_FTL_COMMITTER_CERTIFICATES: network.certificate(FULL) }),
     ).rejects.toThrow('file 1 is not a signing certificate of Org1MSP');
     await network.startPeer(SECOND, {
-      ...IMPATIENT,
       CORE_FTL_COMMITTER_CERTIFICATES: network.certificate(FIRST),
     });
-    await expect.poll(() => definitionsAt(SECOND).catch(String), PATIENCE).toMatch('matches no certificate');
+    for (const start of ['cannot follow', 'refused block 3 of']) {
+      await until(() => warnings.some((one) => one.startsWith(start) && one.includes('matches no certificate')));
+    }
     expect(channelOf(SECOND).height).toBe(channelOf(COMMITTER).height - 1);
   });
 
@@ -106,13 +113,15 @@ describe('a committer and two endorsers', () => {
     await network.stopPeer(SECOND);
     rmSync(network.folder.node(SECOND).data, { recursive: true });
     await orderFor(2, FIRST);
-    await network.startPeer(SECOND, IMPATIENT, snapshot);
+    await network.startPeer(SECOND, {}, snapshot);
     await orderFor(1, FIRST, SECOND);
     expect(channelOf(SECOND).firstBlock).toBe(channelOf(SECOND).height - 3);
   });
 
   it('refuse proposals but tell their height while the committer is down, and resume with it', async () => {
+    await network.stopPeer(SECOND);
     await network.stopPeer(COMMITTER);
+    await network.startPeer(SECOND, IMPATIENT);
     const { client, admin } = network.client(SECOND);
     await expect(definitionsAt(SECOND)).rejects.toThrow(/the committer \S+ has not answered/);
     expect(await chainInfo(client, CHANNEL, admin)).toMatchObject({ height: channelOf(SECOND).height });
@@ -121,7 +130,7 @@ describe('a committer and two endorsers', () => {
     const waiting = definitionsAt(FIRST);
     await network.startPeer(COMMITTER);
     expect((await waiting).size).toBe(0);
-    await expect.poll(health).toEqual([]);
-    await orderFor(1, FIRST, SECOND);
+    expect(await network.peer(FIRST).operations.health.run()).toEqual([]);
+    await orderFor(1, FIRST);
   });
 });

@@ -21,6 +21,20 @@ export const ROLES: Subject = {
         '请检查该地址。将提交节点当前的证书加入 `ftl.committer.certificates`，然后重启背书节点。',
       ],
     },
+    committer_not_serving: {
+      patterns: [/cannot follow the committer (?<address>\S+): (?!the signature|the certificate)/],
+      incident: 'misconfiguration',
+      example: 'cannot follow the committer peer0.org1.example.com:7051: the committer has not joined the channel',
+      title: ['A committer does not serve its endorser', '提交节点未向其背书节点提供服务'],
+      cause: [
+        'The peer at {address} answers, but refuses the endorser’s request.',
+        '{address} 处的节点有响应，但拒绝了背书节点的请求。',
+      ],
+      remedy: [
+        'Check that it has `ftl.role: committer`, belongs to the same organisation, and has joined and runs the channel.',
+        '请确认该节点设置了 `ftl.role: committer`，属于同一组织，并且已加入且正在运行该通道。',
+      ],
+    },
     committer_silent: {
       patterns: [
         /the committer (?<address>\S+) has not answered for/,
@@ -33,8 +47,8 @@ export const ROLES: Subject = {
         '提交节点 {address} 未告知其高度。背书节点无法确定自己的状态是否最新，因此拒绝提案。',
       ],
       remedy: [
-        'Check that the committer runs, has joined the channel and has `ftl.role: committer`. The endorser resumes by itself.',
-        '请确认提交节点正在运行、已加入通道并设置了 `ftl.role: committer`。背书节点会自行恢复。',
+        'Check that the committer runs and can be reached. The endorser resumes by itself.',
+        '请确认提交节点正在运行且可以访问。背书节点会自行恢复。',
       ],
     },
     endorser_behind: {
