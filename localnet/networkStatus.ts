@@ -128,7 +128,7 @@ function peerStatus(
           return { name, height, hash, chaincodes, error: null };
         } catch (error) {
           // An endorser without its committer tells its height, but refuses to read its state.
-          return { name, ...tip, chaincodes: [], error: textOfError(error) };
+          return { name, height: tip.height, hash: tip.hash, chaincodes: [], error: textOfError(error) };
         }
       }),
     );

@@ -40,8 +40,8 @@ export function committerService(options: CommitterServiceOptions, modules: Comm
     authorize: (chain, signed) => denialReason(chain, signed, signer.mspId),
     respond: (block, { channelId }, signed) => signedBlock(block, runningChannel(channelId, modules), signed, signer),
     // The address of a connection is not the one at which the endorser listens.
-    trace: (channelId, block, { address: _, ...endorser }) =>
-      tracer.gossipSend(channelId, block, [endorser], 'committer'),
+    trace: (channelId, block, { identity }) =>
+      tracer.gossipSend(channelId, block, [identity === undefined ? {} : { identity }], 'committer'),
   };
   return {
     name: COMMITTER_SERVICE,

@@ -64,6 +64,10 @@ async function commit(blocks: readonly (readonly Uint8Array[])[]): Promise<void>
 const blocksOf = (count: string) =>
   Array.from({ length: Number(count) }, () => Array.from({ length: BLOCK }, transaction));
 
+/** With the share of the last value, which is the full peer's. */
+const cell = (list: readonly number[], index: number): string =>
+  `${list[index]?.toFixed(1)} (${Math.round((100 * list[index]!) / list.at(-1)!)} %)`;
+
 /** The wall-clock time of some work, and the CPU of each peer in it, in milliseconds. */
 async function measured(pids: readonly number[], work: () => Promise<unknown>) {
   const [start, before] = [performance.now(), pids.map((pid) => totalOf(processUse(pid)))];
@@ -83,8 +87,6 @@ try {
   const idle = await measured(pids, () => delay(IDLE_MS));
   const all = busy.cpu.map((ms) => ms / blocks.length);
   const net = busy.cpu.map((ms, index) => (ms - (idle.cpu[index]! * busy.ms) / idle.ms) / blocks.length);
-  const cell = (list: readonly number[], index: number): string =>
-    `${list[index]?.toFixed(1)} (${Math.round((100 * list[index]!) / list.at(-1)!)} %)`;
   console.log(
     `${blocks.length} blocks of ${BLOCK} transactions of ${blocks[0]?.[0]?.length} bytes in ${Math.round(busy.ms)} ms\n`,
   );

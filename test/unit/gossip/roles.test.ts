@@ -15,10 +15,10 @@ const [FIRST, SECOND] = ['peer1.org1.example.com', 'peer2.org1.example.com'] as 
 const FULL = 'peer0.org2.example.com';
 const IMPATIENT = { CORE_FTL_COMMITTER_TIMEOUT: '200ms' };
 const PATIENCE = { timeout: 60_000 };
+const nothing = (): void => {};
 
 describe('a committer and two endorsers', { timeout: 120_000 }, () => {
   const warnings: string[] = [];
-  const nothing = (): void => {};
   let network: GossipingPeers;
   beforeAll(async () => {
     // Only the committer can bring the private data to the second endorser.
