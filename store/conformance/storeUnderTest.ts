@@ -15,9 +15,7 @@ export interface StoreUnderTest {
 }
 export type StoreFactory = () => Promise<StoreUnderTest>;
 /** A fresh place with one open handle, destroyed after the test unless `destroy` does it earlier. */
-export type NewStore = (
-  options?: HandleOptions,
-) => Promise<{
+export type NewStore = (options?: HandleOptions) => Promise<{
   readonly store: TraceStore;
   readonly again: () => Promise<TraceStore>;
   readonly destroy: () => Promise<void>;

@@ -131,7 +131,8 @@ try {
   rmSync(folder, { recursive: true });
 }
 
-const mean = (rounds: readonly number[][], at: number) => rounds.reduce((sum, round) => sum + (round[at] ?? 0), 0) / rounds.length;
+const mean = (rounds: readonly number[][], at: number) =>
+  rounds.reduce((sum, round) => sum + (round[at] ?? 0), 0) / rounds.length;
 const costs = variants.map((variant) =>
   [0, 1].map((at) => (mean(variant.large, at) - mean(variant.small, at)) / count),
 );

@@ -104,15 +104,26 @@ describe('the client of a real store', () => {
 });
 
 const paths = ({ host }: PeerLayout) => network.folder.node(host);
+const files = (of: PeerLayout) => readdirSync(join(paths(of).data, 'ledgersData/chains/chains', CHANNEL));
+const ledger = (of: PeerLayout, ...args: string[]) =>
+  runFtl(['ledger', ...args, '--ledger', paths(of).data], { environment: { FABRIC_CFG_PATH: paths(of).folder } });
+
+/** One peer without the rest of the network. */
+function startPeer(of: PeerLayout) {
+  const child = spawnFtl(['peer', 'node', 'start'], { environment: { FABRIC_CFG_PATH: paths(of).folder } });
+  const ended = finished(child);
+  const stop = (signal: NodeJS.Signals = 'SIGTERM') => {
+    child.kill(signal);
+    return ended;
+  };
+  return { stop, [Symbol.asyncDispose]: async () => void (await stop('SIGKILL')) };
+}
 
 describe('a peer with object storage', () => {
   let peer: PeerLayout;
   let other: PeerLayout;
-  const files = (of: PeerLayout) => readdirSync(join(paths(of).data, 'ledgersData/chains/chains', CHANNEL));
   const localFiles = () => files(peer).filter((name) => /\d$/.test(name));
   const health = () => nodeHealth(`127.0.0.1:${peer.operationsPort}`, 10_000);
-  const ledger = (of: PeerLayout, ...args: string[]) =>
-    runFtl(['ledger', ...args, '--ledger', paths(of).data], { environment: { FABRIC_CFG_PATH: paths(of).folder } });
 
   beforeAll(() => {
     [peer, other] = [network.org1.peers[0] as PeerLayout, network.org2.peers[0] as PeerLayout];
@@ -181,15 +192,4 @@ describe('a peer with object storage', () => {
     expect(await ledger(peer, 'archive', 'restore')).toMatchObject({ status: 0 });
     expect(localFiles()).toContain('blockfile_000000');
   });
-
-  /** One peer without the rest of the network. */
-  function startPeer(of: PeerLayout) {
-    const child = spawnFtl(['peer', 'node', 'start'], { environment: { FABRIC_CFG_PATH: paths(of).folder } });
-    const ended = finished(child);
-    const stop = (signal: NodeJS.Signals = 'SIGTERM') => {
-      child.kill(signal);
-      return ended;
-    };
-    return { stop, [Symbol.asyncDispose]: async () => void (await stop('SIGKILL')) };
-  }
 });

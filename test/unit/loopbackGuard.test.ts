@@ -2,7 +2,13 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, it } from 'vitest';
 import { connectArguments, isLoopback } from '../kit/setup/loopback.ts';
-import { guardChildren, guardConnections, guardDatagrams, guardLookUps, guardReplacement } from '../kit/setup/loopbackGuard.ts';
+import {
+  guardChildren,
+  guardConnections,
+  guardDatagrams,
+  guardLookUps,
+  guardReplacement,
+} from '../kit/setup/loopbackGuard.ts';
 import { takeRefused } from '../kit/setup/refusedTargets.ts';
 
 /** Addresses are only text here: the `connect` below the guard is a stub, which opens nothing. */
