@@ -11,7 +11,6 @@ export const ROOMS = [
   'trace',
   'node',
   'evidence',
-  'fabcoin',
   'localnet',
   'opentelemetry',
   'collector',

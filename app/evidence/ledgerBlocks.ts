@@ -1,6 +1,5 @@
 import { type BlockProvider, headersOf } from '#evidence/export/blockProvider.ts';
 import type { BlockReader } from '#node/ledger/blocks/blockReader.ts';
-import { BlockStoreError } from '#node/ledger/blocks/blockStoreError.ts';
 import type { GoLedger } from '#node/ledger/blocks/goLedger.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 
@@ -8,12 +7,8 @@ import type { BlockView } from '#node/protos/blockView.ts';
 export class LedgerBlocks implements BlockProvider, AsyncDisposable {
   readonly #ledger: GoLedger;
   readonly #readers = new Map<string, Promise<BlockReader & { close(): Promise<void> }>>();
-  readonly #onArchived: (error: unknown) => void;
-  readonly #reported = new Set<string>();
 
-  /** @param onArchived called for blocks that are only in object storage. Another source may have them */
-  constructor(ledger: GoLedger, onArchived: (error: unknown) => void) {
-    this.#onArchived = onArchived;
+  constructor(ledger: GoLedger) {
     this.#ledger = ledger;
   }
 
@@ -27,18 +22,7 @@ export class LedgerBlocks implements BlockProvider, AsyncDisposable {
       this.#readers.set(channel, opened);
     }
     const reader = await opened;
-    try {
-      return number < reader.firstBlock ? null : await reader.byNumber(number);
-    } catch (error) {
-      if (!(error instanceof BlockStoreError && error.code === 'archived')) {
-        throw error;
-      }
-      if (!this.#reported.has(error.message)) {
-        this.#reported.add(error.message);
-        this.#onArchived(error);
-      }
-      return null;
-    }
+    return number < reader.firstBlock ? null : reader.byNumber(number);
   }
 
   headers(channel: string, from: number, to: number): ReturnType<BlockProvider['headers']> {

@@ -31,8 +31,6 @@ export interface KeySpec {
   readonly fallback: unknown;
   readonly state: KeyState;
   readonly note?: string;
-  /** Errors do not show the value. */
-  readonly isSecret?: true;
 }
 
 /**
@@ -52,4 +50,3 @@ const make =
 export const used = make('used');
 export const noEffect = make('no effect');
 export const refused = make('refused');
-export const secret = (note?: string): KeySpec => ({ ...used('text', null, note), isSecret: true });

@@ -28,11 +28,9 @@ function policy(rule: string): ConfigPolicy {
   return { version: 0, modPolicy: ADMINS, unknown: NOTHING, policy: { ...content, unknown: NOTHING } };
 }
 
-export function capabilities(...names: readonly string[]): ConfigValue {
+export function capabilities(name: string): ConfigValue {
   const message = new common.Capabilities();
-  for (const name of names) {
-    message.getCapabilitiesMap().set(name, new common.Capability());
-  }
+  message.getCapabilitiesMap().set(name, new common.Capability());
   return value(message);
 }
 

@@ -1,6 +1,6 @@
-/** The most recent assets or coins that the load can use again. */
-export class AssetPool<Asset = string> {
-  readonly #assets: Asset[] = [];
+/** The most recent assets that the load can use again. */
+export class AssetPool {
+  readonly #ids: string[] = [];
   readonly #limit: number;
 
   constructor(limit: number) {
@@ -8,13 +8,13 @@ export class AssetPool<Asset = string> {
   }
 
   get size(): number {
-    return this.#assets.length;
+    return this.#ids.length;
   }
 
-  add(asset: Asset): void {
-    this.#assets.push(asset);
-    if (this.#assets.length > this.#limit) {
-      this.#assets.shift();
+  add(id: string): void {
+    this.#ids.push(id);
+    if (this.#ids.length > this.#limit) {
+      this.#ids.shift();
     }
   }
 
@@ -22,13 +22,13 @@ export class AssetPool<Asset = string> {
    * Removes and returns an asset, so that no other operation uses it until it is added again. This prevents unintended conflicts.
    * @param random between 0 and 1
    */
-  take(random: number): Asset | null {
-    const [asset] = this.#assets.splice(Math.floor(random * this.#assets.length), 1);
-    return asset ?? null;
+  take(random: number): string | null {
+    const [id] = this.#ids.splice(Math.floor(random * this.#ids.length), 1);
+    return id ?? null;
   }
 
   /** Like `take`, but does not remove the asset. */
-  look(random: number): Asset | null {
-    return this.#assets[Math.floor(random * this.#assets.length)] ?? null;
+  look(random: number): string | null {
+    return this.#ids[Math.floor(random * this.#ids.length)] ?? null;
   }
 }

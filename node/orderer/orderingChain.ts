@@ -56,9 +56,8 @@ export class OrderingChain implements Chain, Participant {
     this.#ledger = ledger;
     this.#modules = modules;
     const { checkExpiration, now } = options;
-    const targets = modules.consensusTypes.values().filter(({ isMigrationTarget = true }) => isMigrationTarget);
     this.processor = new MessageProcessor(
-      { checkExpiration, permittedTypes: new Set(targets.map(({ name }) => name)), now },
+      { checkExpiration, permittedTypes: new Set(modules.consensusTypes.keys()), now },
       {
         signer: modules.signer,
         bundle: () => ledger.bundle,
@@ -164,7 +163,7 @@ export class OrderingChain implements Chain, Participant {
     const type = consensusOf(next, this.#modules.consensusTypes);
     if (type.name === current.orderer?.consensusType) {
       this.#consenter.validateTransition(next);
-    } else if (type.isMigrationTarget !== false) {
+    } else {
       // A migration. The running consenter cannot judge the metadata of another type.
       type.isMember(next);
     }

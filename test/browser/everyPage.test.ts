@@ -5,7 +5,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { launchChromium } from './chromium.ts';
-import { blockApi, byAddress, byRouter, holdApi } from './visits.ts';
 import { openPage } from './watchedPage.ts';
 
 declare const document: {
@@ -98,12 +97,12 @@ test('covers every route of the app with a test address', () => {
 
 test.concurrent.for([
   // Accessibility is checked at the last width.
-  { locale: 'en-GB', colorScheme: 'light', widths: [1920, 1280, 390], visitor: byAddress },
-  { locale: 'zh-CN', colorScheme: 'dark', widths: [1920, 390, 1280], visitor: byRouter },
+  { locale: 'en-GB', colorScheme: 'light', widths: [1920, 1280, 390] },
+  { locale: 'zh-CN', colorScheme: 'dark', widths: [1920, 390, 1280] },
 ] as const)(
   'each page fits and is accessible in $locale, $colorScheme',
   { timeout: 600_000 },
-  async ({ locale, colorScheme, widths, visitor }) => {
+  async ({ locale, colorScheme, widths }) => {
     await using opened = await openPage(browser, ftl.url, { locale, colorScheme });
     const { page, complaints } = opened;
     const problems: string[] = [];
@@ -112,10 +111,11 @@ test.concurrent.for([
         problems.push(`${response.url()} is answered with ${response.status()}`);
       }
     });
-    const visit = await visitor(page, ftl.url);
     for (const address of Object.values(ADDRESSES)) {
       const path = address(example);
-      await visit(path);
+      await page.goto(new URL(path, ftl.url).href);
+      await page.locator('main :is(h1, h2)').first().waitFor();
+      await page.waitForLoadState('networkidle');
       expect(await page.evaluate(() => document.documentElement.lang)).toMatch(locale.slice(0, 2));
       for (const width of widths) {
         await page.setViewportSize({ width, height: 900 });
@@ -142,17 +142,13 @@ test.concurrent.for([
 const WITHOUT_SERVER = new Set(['/trace-file', '/runbooks/:name', '/sign-in', '*']);
 
 /** Opens all pages, several at a time, because they mostly wait. */
-async function visitAll(
-  url: string,
-  prepare: (page: Page) => Promise<(path: string, route: string) => Promise<void>>,
-): Promise<void> {
+async function visitAll(url: string, visit: (page: Page, path: string, route: string) => Promise<void>): Promise<void> {
   const left = Object.entries(ADDRESSES);
   const tab = async (): Promise<void> => {
     await using opened = await openPage(browser, url);
-    const visit = await prepare(opened.page);
     for (let next = left.pop(); next !== undefined; next = left.pop()) {
       const [route, address] = next;
-      await visit(address(example), route);
+      await visit(opened.page, address(example), route);
     }
   };
   await Promise.all(Array.from({ length: 4 }, tab));
@@ -163,19 +159,17 @@ const crashed = (page: Page): Promise<number> =>
 
 test('each page says that the server does not respond', { timeout: 300_000 }, async () => {
   const problems: string[] = [];
-  await visitAll(ftl.url, async (page) => {
-    await blockApi(page);
-    return async (path, route) => {
-      await page.goto(new URL(path, ftl.url).href);
-      const said = page.getByRole(WITHOUT_SERVER.has(route) ? 'heading' : 'alert');
-      await said
-        .first()
-        .waitFor({ timeout: 60_000 })
-        .catch(() => problems.push(`${path} says nothing`));
-      if ((await crashed(page)) > 0) {
-        problems.push(`${path} fails`);
-      }
-    };
+  await visitAll(ftl.url, async (page, path, route) => {
+    await page.route('**/api/**', (request) => request.abort());
+    await page.goto(new URL(path, ftl.url).href);
+    const said = page.getByRole(WITHOUT_SERVER.has(route) ? 'heading' : 'alert');
+    await said
+      .first()
+      .waitFor({ timeout: 60_000 })
+      .catch(() => problems.push(`${path} says nothing`));
+    if ((await crashed(page)) > 0) {
+      problems.push(`${path} fails`);
+    }
   });
   expect(problems).toEqual([]);
 });
@@ -184,15 +178,13 @@ test('renders every page with an empty store', { timeout: 300_000 }, async () =>
   const empty = await startFtl({ imports: [] });
   try {
     const problems: string[] = [];
-    await visitAll(empty.url, async (page) => {
-      const visit = await byRouter(page, empty.url);
-      return async (path) => {
-        await visit(path);
-        await page.locator('main .ant-skeleton').first().waitFor({ state: 'detached' });
-        if ((await crashed(page)) > 0) {
-          problems.push(`${path} fails`);
-        }
-      };
+    await visitAll(empty.url, async (page, path) => {
+      await page.goto(new URL(path, empty.url).href);
+      await page.locator('main :is(h1, h2)').first().waitFor();
+      await page.locator('main .ant-skeleton').first().waitFor({ state: 'detached' });
+      if ((await crashed(page)) > 0) {
+        problems.push(`${path} fails`);
+      }
     });
     expect(problems).toEqual([]);
   } finally {
@@ -209,19 +201,24 @@ test('shows a placeholder on every page while the server is slow, then renders t
   const partial = await startFtl({ imports: globSync(inRepository('recording/logs/peer0.org1.*')) });
   try {
     const problems: string[] = [];
-    await visitAll(partial.url, async (page) => async (path, route) => {
-      const release = await holdApi(page);
+    await visitAll(partial.url, async (page, path, route) => {
+      const slow = Promise.withResolvers<void>();
+      await page.route('**/api/**', async (request) => {
+        await slow.promise;
+        await request.continue();
+      });
       await page.goto(new URL(path, partial.url).href);
       const placeholder = page.locator('main .ant-skeleton').first();
       if (!WITHOUT_DATA.has(route)) {
         await placeholder.waitFor({ timeout: 60_000 }).catch(() => problems.push(`${path} shows no placeholder`));
       }
-      await release();
+      slow.resolve();
       await page.locator('main :is(h1, h2)').first().waitFor();
       await placeholder.waitFor({ state: 'detached' });
       if ((await crashed(page)) > 0) {
         problems.push(`${path} fails`);
       }
+      await page.unrouteAll({ behavior: 'ignoreErrors' });
     });
     expect(problems).toEqual([]);
   } finally {

@@ -304,7 +304,6 @@ test.each([
   [['doctor']],
   [['status']],
   [['incidents']],
-  [['fabcoin']],
 ])('ftl %s --help has examples', async (command) => {
   const { status, stdout } = await runFtl([...command, '--help']);
   expect(status).toBe(0);

@@ -9,16 +9,14 @@ export interface InteropOptions {
   readonly material: Maker;
   /** Of nodes, by full name; ours unless named. */
   readonly nodes?: Readonly<Record<string, Maker>>;
-  /** Number or roles of the peers of each organisation. */
-  readonly organizations: Readonly<Record<string, number | readonly string[]>>;
+  /** Number of peers of each organisation. */
+  readonly organizations: Readonly<Record<string, number>>;
   /** Default 1. */
   readonly orderers?: number;
   /** Ordered in the way that bears with orderers that lie; its genesis block is configtxgen's. */
   readonly bft?: boolean;
   /** Only the first orderers are consenters at the start, with `EtcdRaft.Options` of `configtx.yaml`. The genesis block is configtxgen's. */
-  readonly raft?: { readonly consenters: number; readonly options: object; readonly orderById?: boolean };
-  /** Orders the channel on Kafka. */
-  readonly brokers?: readonly string[];
+  readonly raft?: { readonly consenters: number; readonly options: object };
   /** Settings of an orderer beyond its `orderer.yaml`, as variables of its environment. */
   readonly ordererSettings?: (host: string) => Environment;
   /** Whether all nodes want to know who calls, by TLS certificates. */
@@ -38,7 +36,7 @@ export function ordererHosts(count: number): readonly string[] {
 }
 
 /** For `ftl network create`. */
-export function layoutText({ organizations, members, brokers, orderers = 1 }: InteropOptions): string {
+export function layoutText({ organizations, members, orderers = 1 }: InteropOptions): string {
   const peer = { port: 0, chaincodePort: 0, operationsPort: 0 };
   return stringify(
     {
@@ -55,12 +53,9 @@ export function layoutText({ organizations, members, brokers, orderers = 1 }: In
             operationsPort: 0,
           })),
         },
-        ...Object.entries(organizations).map(([name, peers]) => ({
+        ...Object.entries(organizations).map(([name, count]) => ({
           name,
-          peers:
-            typeof peers === 'number'
-              ? Array.from({ length: peers }, () => peer)
-              : peers.map((role) => ({ role, ...peer })),
+          peers: Array.from({ length: count }, () => peer),
         })),
       ],
       channels: [
@@ -68,7 +63,6 @@ export function layoutText({ organizations, members, brokers, orderers = 1 }: In
           name: CHANNEL,
           batch: { timeout: '200ms', maxMessageCount: 10 },
           ...(members === undefined ? {} : { organizations: members }),
-          ...(brokers === undefined ? {} : { consensus: 'kafka', brokers }),
         },
       ],
       chaincodes: [],

@@ -18,7 +18,7 @@ export interface BlockPrivateDataChannel extends AccessChannel {
  */
 export async function privateDataForPeer(
   block: number,
-  asking: Pick<ConnectedPeer, 'identity' | 'proof'>,
+  asking: ConnectedPeer,
   channel: BlockPrivateDataChannel,
 ): Promise<readonly Uint8Array[]> {
   const stored = await channel.ledger.privateData.ofBlock(block);

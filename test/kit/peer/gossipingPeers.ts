@@ -10,8 +10,6 @@ import { joinOrderer } from '#node/client/participation.ts';
 import { submit } from '#node/client/submit.ts';
 import { approveRequest, joinChannel } from '#node/client/systemChaincodes.ts';
 import { CollectionConfigPackage } from '#node/definitions/collectionConfigPackage.ts';
-import type { Signer } from '#node/crypto/sign.ts';
-import type { GrpcClient } from '#node/grpc/client.ts';
 import { connect } from '#node/grpc/grpcClient.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
@@ -70,11 +68,11 @@ export class GossipingPeers implements AsyncDisposable {
   }
 
   /**
-   * @param peers number or roles of the peers of each organisation, `Org1`, `Org2` …
+   * @param peers number of peers of each organisation, `Org1`, `Org2` …
    * @param settings of all peers, as environment variables
    */
   static async start(
-    peers: readonly (number | readonly PeerLayout['role'][])[],
+    peers: readonly number[],
     settings: Readonly<Record<string, string>> = ELECTED,
     log: LogSink = SILENT,
   ): Promise<GossipingPeers> {
@@ -88,11 +86,7 @@ export class GossipingPeers implements AsyncDisposable {
           domain: 'order.net',
           orderers: [{ name: 'orderer', port: 0, adminPort: 0, operationsPort: 0 }],
         },
-        ...peers.map((one, index) => ({
-          name: names[index],
-          peers:
-            typeof one === 'number' ? Array.from({ length: one }, () => port) : one.map((role) => ({ role, ...port })),
-        })),
+        ...peers.map((count, index) => ({ name: names[index], peers: Array.from({ length: count }, () => port) })),
       ],
       channels: [{ name: CHANNEL, organizations: names, batch: { maxMessageCount: 1 } }],
       chaincodes: [],
@@ -118,22 +112,6 @@ export class GossipingPeers implements AsyncDisposable {
     return [...this.#peers.values()];
   }
 
-  get folder(): NetworkFolder {
-    return this.#folder;
-  }
-
-  /** The file with a peer's signing certificate. */
-  certificate(name: string): string {
-    return join(this.#folder.organization(this.#find(name)[0]).node(name).msp, 'signcerts', `${name}-cert.pem`);
-  }
-
-  /** A connection to a peer, and the administrator of its organisation. */
-  client(name: string): { readonly client: GrpcClient; readonly admin: Signer } {
-    const [organization, peer] = this.#find(name);
-    const admin = this.#connections.signer(organization, 'Admin');
-    return { client: this.#connections.peer(organization, peer), admin };
-  }
-
   /** @param name such as `peer0.org1.example.com` */
   peer(name: string): Peer {
     const peer = this.#peers.get(name);
@@ -154,15 +132,12 @@ export class GossipingPeers implements AsyncDisposable {
     );
   }
 
-  /** Starts a peer, and joins it to the channel if it is not in it yet. @param snapshot to join from, instead of the genesis block */
-  async startPeer(name: string, settings: Readonly<Record<string, string>> = {}, snapshot?: string): Promise<Peer> {
-    const environment = { ...this.#settings, ...settings, CORE_FTL_TRACING_FILE: this.#folder.node(name).records };
+  /** Starts a peer, and joins it to the channel if it is not in it yet. */
+  async startPeer(name: string): Promise<Peer> {
+    const environment = { ...this.#settings, CORE_FTL_TRACING_FILE: this.#folder.node(name).records };
     const peer = await Peer.start(peerSettings(this.#config('core', name, environment), {}), { log: this.#log });
     this.#peers.set(name, peer);
-    if (snapshot !== undefined) {
-      await peer.channels.joinBySnapshot(snapshot);
-      await peer.channels.snapshotJoined();
-    } else if (peer.channels.list().length === 0) {
+    if (peer.channels.list().length === 0) {
       const [organization, layout] = this.#find(name);
       const admin = this.#connections.signer(organization, 'Admin');
       await joinChannel(this.#connections.peer(organization, layout), this.#genesis, admin);

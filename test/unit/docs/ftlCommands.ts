@@ -4,7 +4,6 @@ import { completionCommand } from '../../../cli/commands/completion.ts';
 import { doctorCommand } from '../../../cli/commands/doctor.ts';
 import { evidenceCommand } from '../../../cli/commands/evidence.ts';
 import { explainCommand } from '../../../cli/commands/explain.ts';
-import { fabcoinCommand } from '../../../cli/commands/fabcoin.ts';
 import { importCommand } from '../../../cli/commands/import.ts';
 import { incidentsCommand } from '../../../cli/commands/incidents.ts';
 import { keyCommand } from '../../../cli/commands/key.ts';
@@ -25,7 +24,6 @@ const COMMANDS = [
   doctorCommand,
   evidenceCommand,
   explainCommand,
-  fabcoinCommand,
   importCommand,
   incidentsCommand,
   keyCommand,

@@ -5,7 +5,8 @@ import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { nodesOf } from './model/aroundTrace.ts';
-import { methodWords, stepWord } from './model/blockPath.ts';
+import { methodWords } from './model/blockPath.ts';
+import { pointWord } from './model/terms.ts';
 import { traceTexts } from './texts.ts';
 import { useRecords } from './traceQueries.ts';
 import { WholeRecord } from './wholeRecord.tsx';
@@ -22,7 +23,7 @@ export function EdgeFacts({ trace, edge }: { readonly trace: Trace; readonly edg
   return (
     <dl className="facts">
       <dt>
-        {edge.seq} {stepWord(edge)}
+        {edge.seq} {pointWord(edge.point)}
       </dt>
       <dd>
         {edge.from === null ? text('unknown') : who(edge.from)} → {who(edge.to)}
@@ -64,7 +65,7 @@ export function EdgeFacts({ trace, edge }: { readonly trace: Trace; readonly edg
           <dd>{edge.block}</dd>
         </>
       )}
-      {edge.method !== undefined && edge.method !== 'committer' && (
+      {edge.method !== undefined && (
         <>
           <dt>{text('factGossip')}</dt>
           <dd>{methodWords(edge.method)}</dd>
@@ -76,12 +77,6 @@ export function EdgeFacts({ trace, edge }: { readonly trace: Trace; readonly edg
           <dd>{who(edge.consensus.leader)}</dd>
           <dt>{text('factTerm')}</dt>
           <dd>{edge.consensus.term}</dd>
-        </>
-      )}
-      {edge.orderById && (
-        <>
-          <dt>{text('factOrdering')}</dt>
-          <dd>{text('orderedById')}</dd>
         </>
       )}
       {edge.error && (

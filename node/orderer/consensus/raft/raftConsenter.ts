@@ -61,10 +61,7 @@ export class RaftConsenter implements Consenter {
   /** As in Fabric, one or two consenters go on delivering, or the second could never fetch the blocks that it needs to vote. */
   get unavailable(): string | null {
     const chain = this.#chain;
-    if (chain === null) {
-      return null;
-    }
-    return chain.hasLeader || chain.membership.members.length <= 2 ? chain.missingPayloads : 'no Raft leader';
+    return chain === null || chain.hasLeader || chain.membership.members.length <= 2 ? null : 'no Raft leader';
   }
 
   get status(): ConsenterStatus {
@@ -145,7 +142,7 @@ export class RaftConsenter implements Consenter {
   };
 
   async #halt(): Promise<void> {
-    const { accepted, storage, payloadStore } = this.#modules;
+    const { accepted, storage } = this.#modules;
     // A cluster goes on without this orderer. The only consenter orders what it has accepted.
     const isAlone = this.#chain?.membership.members.every(({ id }) => id === this.#base.id) ?? false;
     if (isAlone) {
@@ -156,7 +153,7 @@ export class RaftConsenter implements Consenter {
     try {
       await accepted.close();
     } finally {
-      await Promise.all([storage.close(), payloadStore.close()]);
+      await storage.close();
       this.#isStopped = true;
     }
   }
