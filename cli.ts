@@ -22,6 +22,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   ledger: async () => (await import('./cli/commands/ledger.ts')).ledgerCommand(),
   evidence: async () => (await import('./cli/commands/evidence.ts')).evidenceCommand(),
   network: async () => (await import('./cli/commands/network.ts')).networkCommand(),
+  fabcoin: async () => (await import('./cli/commands/fabcoin.ts')).fabcoinCommand(),
   peer: async () => (await import('./cli/commands/nodes.ts')).peerCommand(),
   orderer: async () => (await import('./cli/commands/nodes.ts')).ordererCommand(),
   doctor: async () => (await import('./cli/commands/doctor.ts')).doctorCommand(),

@@ -3,14 +3,14 @@ import { LongFilesFirst } from './test/kit/setup/longFilesFirst.ts';
 import { type Suite, SUITES, UNIT } from './test/runner/suites.ts';
 
 function projectOf(suite: Suite, index: number): TestProjectInlineConfiguration {
-  const { name, include, exclude = [], timeoutMs, sharesElasticsearch, workers = 2 } = suite;
+  const { name, include, exclude = [], timeoutMs, sharesServer, workers = 2 } = suite;
   return {
     test: {
       name,
       include: [...include],
       exclude: ['**/node_modules/**', ...exclude],
       setupFiles: ['test/kit/setup/loopbackSetup.ts', 'test/kit/setup/seedSetup.ts', 'test/kit/setup/portsSetup.ts'],
-      globalSetup: sharesElasticsearch ? ['test/elasticsearch/globalSetup.ts'] : [],
+      globalSetup: sharesServer ? [`test/${name}/globalSetup.ts`] : [],
       testTimeout: timeoutMs,
       hookTimeout: Math.max(timeoutMs, 60_000),
       // A busy machine may take a while for what a quiet one does at once.

@@ -32,6 +32,8 @@ for (const file of ['ftl.js', 'compileCache.js', 'fittingNode.js', 'underNode.js
 cpSync(join(root, 'recording'), join(dist, 'recording'), { recursive: true });
 // The chaincode of the local network: JavaScript as it is, with a package.json of its own.
 cpSync(join(root, 'localnet/sample'), join(dist, 'localnet/sample'), { recursive: true });
+const fabcoinManifest = 'fabcoin/chaincode/package.json';
+writeFileSync(join(dist, fabcoinManifest), readFileSync(join(root, fabcoinManifest), 'utf8').replace('.ts"', '.js"'));
 
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 /** The folder's place in the checkout, and its commit; neither where git is not there. */

@@ -11,6 +11,7 @@ export const ROOMS = [
   'trace',
   'node',
   'evidence',
+  'fabcoin',
   'localnet',
   'opentelemetry',
   'collector',

@@ -2,7 +2,7 @@ import { connect } from '#node/grpc/grpcClient.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
 import { downNetwork } from '#localnet/downNetwork.ts';
 import type { Layout } from '#localnet/layout.ts';
-import { DEFAULT_MIX } from '#localnet/load/mix.ts';
+import { mixFor } from '#localnet/load/mix.ts';
 import { networkLoad } from '#localnet/load/networkLoad.ts';
 import type { NetworkFolder } from '#localnet/networkFolder.ts';
 import { upNetwork } from '#localnet/upNetwork.ts';
@@ -61,7 +61,7 @@ async function keepBusy(folder: NetworkFolder, layout: Layout, signal: AbortSign
       {
         channelId: channel.name,
         chaincode: sample.name,
-        mix: DEFAULT_MIX,
+        mix: mixFor(sample),
         rate: GENTLE_RATE,
         inFlight: IN_FLIGHT,
         count: null,

@@ -148,7 +148,7 @@ function edgeLines(trace: Trace, names: ReadonlyMap<string, string>, options: Dr
   const barWidth = Math.max(10, options.width - offsets - froms - tos - details - 26);
   const lines = rows.map((row) => {
     const failed = isFailure(row.edge);
-    const line = `${row.seq} ${row.offset.padStart(offsets)}  ${row.edge.point.padEnd(9)} ${row.from.padStart(froms)} ${ARROWS[row.edge.point]} ${row.to.padEnd(tos)} ${row.detail.padEnd(details)} `;
+    const line = `${row.seq} ${row.offset.padStart(offsets)}  ${stepOf(row.edge).padEnd(9)} ${row.from.padStart(froms)} ${ARROWS[row.edge.point]} ${row.to.padEnd(tos)} ${row.detail.padEnd(details)} `;
     return (failed ? paint('red', line) : line) + paint('cyan', bar(row.edge, start, end, barWidth));
   });
   if (copies > 0) {
@@ -156,6 +156,11 @@ function edgeLines(trace: Trace, names: ReadonlyMap<string, string>, options: Dr
     lines.push(paint('dim', `   not shown: ${what} that had it from another node`));
   }
   return lines;
+}
+
+/** A committer sends its blocks on a stream of its own. */
+function stepOf({ point, method }: Edge): string {
+  return method === 'committer' ? 'validated' : point;
 }
 
 function isFailure(edge: Edge): boolean {
@@ -168,7 +173,7 @@ function isFailure(edge: Edge): boolean {
 function edgeDetail(edge: Edge): string {
   const duration = edge.durationUs === null ? '' : formatDuration(edge.durationUs);
   const derived = edge.source === 'derived' ? '(inferred)' : '';
-  const method = edge.method?.replace('_', ' ') ?? '';
+  const method = edge.method === 'committer' ? 'from the committer' : (edge.method?.replace('_', ' ') ?? '');
   const error = excerptOf(edge.error ?? '', LONGEST_ERROR);
   const status = edge.status === null ? '' : String(edge.status);
   return [status, method, duration, consensusDetail(edge), derived, error].filter(Boolean).join(' ');
@@ -219,6 +224,8 @@ function leaderLines({ leaderChanges = [] }: Trace, names: ReadonlyMap<string, s
   });
 }
 
+const ROLE_WORDS = { committer: 'committer', endorser: 'endorser, code from its committer' } as const;
+
 function commitLines(trace: Trace, names: ReadonlyMap<string, string>, paint: Paint): string[] {
   const lines = trace.commits.map((commit) => {
     const behind =
@@ -227,7 +234,8 @@ function commitLines(trace: Trace, names: ReadonlyMap<string, string>, paint: Pa
         : commit.delayUs === 0
           ? 'first'
           : `${formatDuration(commit.delayUs)} behind the first${commit.catchUp === true ? ', catching up' : ''}`;
-    return `committed  ${names.get(commit.peer) ?? commit.peer}  ${commit.code ?? '?'}  ${commit.at ?? ''}  ${behind}`;
+    const role = commit.role === undefined ? '' : `  (${ROLE_WORDS[commit.role]})`;
+    return `committed  ${names.get(commit.peer) ?? commit.peer}  ${commit.code ?? '?'}  ${commit.at ?? ''}  ${behind}${role}`;
   });
   for (const peer of trace.missing) {
     const name = names.get(peer) ?? peer;

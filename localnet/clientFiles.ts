@@ -5,13 +5,14 @@ import type { Layout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { HOST } from './ports.ts';
 import { prometheusTargets } from './prometheusTargets.ts';
+import { sampleOf } from './samples.ts';
 import { tapeConfig, tapePolicy } from './tapeConfig.ts';
 
 /** Returns the path and content of the files that describe the network to clients, monitoring and the collector. */
 export function clientFiles(folder: NetworkFolder, layout: Layout): readonly (readonly [string, string])[] {
   const tapeFiles = layout.channels.flatMap((channel) => {
     const chaincodes = layout.chaincodes.filter(({ channels }) => channels.includes(channel.name));
-    const chaincode = chaincodes.find(({ path: own }) => own === null) ?? chaincodes[0];
+    const chaincode = chaincodes.find((one) => sampleOf(one) === 'assets') ?? chaincodes[0];
     if (chaincode === undefined) {
       return [];
     }

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { stringify } from 'yaml';
-import type { ChannelLayout, Layout, OrganizationLayout } from './layout.ts';
+import { type ChannelLayout, endorsingPeers, type Layout, type OrganizationLayout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { HOST } from './ports.ts';
 
@@ -67,7 +67,11 @@ function connectionProfile(
       joined.map((channel) => {
         const members = partners.filter((one) => isMember(one, channel));
         // Only the first peer of each organisation endorses, because only it has the chaincode approval.
-        const endorsing = members.flatMap(({ peers }) => peers.slice(0, 1).map(({ host }) => [host, ROLES]));
+        const endorsing = members.flatMap((one) =>
+          endorsingPeers(one)
+            .slice(0, 1)
+            .map(({ host }) => [host, ROLES]),
+        );
         return [channel.name, { orderers: Object.keys(orderers), peers: Object.fromEntries(endorsing) }];
       }),
     ),

@@ -260,6 +260,17 @@ chaincodes:
   it.each([
     ['an invalid channel name', `channels: [{name: My Channel}]`, /configuration for channel My Channel/],
     [
+      'Kafka without brokers',
+      `channels: [{name: c, consensus: kafka}]`,
+      /consensus: kafka and brokers: .* need each other/,
+    ],
+    ['brokers without Kafka', `channels: [{name: c, brokers: ['127.0.0.1:9092']}]`, /need each other/],
+    [
+      'a broker without a port',
+      `channels: [{name: c, consensus: kafka, brokers: [localhost]}]`,
+      /brokers: Invalid broker entry: localhost/,
+    ],
+    [
       'an invalid batch timeout',
       `channels: [{name: c, batch: {timeout: soon}}]`,
       /configuration for channel c: .*soon/,
@@ -363,6 +374,25 @@ chaincodes:
       .map((one) => one.getStaticCollectionConfig()?.getEndorsementPolicy());
     expect(policies?.[0]?.getSignaturePolicy()?.getIdentitiesList()).toHaveLength(1);
     expect(policies?.[1]?.getChannelConfigPolicyReference()).toBe('/Channel/Application/Admins');
+  });
+
+  it('writes the consensus, brokers and ordering by ID of each channel to its genesis block and the saved layout', async () => {
+    const folder = newFolder();
+    const brokers = ['127.0.0.1:9092', '127.0.0.1:9192'];
+    const channels = [{ name: 'a' }, { name: 'b', orderById: true }, { name: 'c', consensus: 'kafka', brokers }];
+    const layout = await createNetwork(folder.path, `${TWO}\nchannels: ${JSON.stringify(channels)}`);
+    const sections = channels.map(({ name }) => {
+      const { orderer } = ChannelBundle.fromBlock(BlockView.fromBytes(readFileSync(folder.genesisBlock(name))));
+      return [orderer?.consensusType, orderer?.kafkaBrokers, orderer?.capabilities.orderById];
+    });
+    expect(sections).toEqual([
+      ['etcdraft', [], false],
+      ['etcdraft', [], true],
+      ['kafka', brokers, false],
+    ]);
+    expect(folder.read().channels).toEqual(layout.channels);
+    const settings = parse(readFileSync(join(folder.node('orderer0.ord.example.com').folder, 'orderer.yaml'), 'utf8'));
+    expect(settings).toMatchObject({ Kafka: { Topic: { ReplicationFactor: 2 } } });
   });
 
   it('puts the policies of a channel under /Channel/Application', async () => {

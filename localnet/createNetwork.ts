@@ -1,6 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { copyPlugin } from '#fabcoin/files.ts';
 import { ChannelBundle } from '#node/channel/bundle.ts';
+import { brokersOf } from '#node/orderer/consensus/kafka/kafkaConsensus.ts';
 import { checkedRaftMetadata } from '#node/orderer/consensus/raftMetadata.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { textOfError } from '#node/util/errorText.ts';
@@ -8,13 +10,14 @@ import { checkChaincodes } from './checkChaincodes.ts';
 import { clientFiles } from './clientFiles.ts';
 import type { ChannelProfile } from './genesis/channelProfile.ts';
 import { genesisBlock } from './genesis/genesisBlock.ts';
-import { type ChannelLayout, type Layout, readLayout } from './layout.ts';
+import { type ChannelLayout, type Layout, type PeerLayout, readLayout } from './layout.ts';
 import { writeMaterial } from './material/createMaterial.ts';
 import { NetworkError } from './networkError.ts';
 import { NetworkFolder } from './networkFolder.ts';
 import { nodeConfigs } from './nodeConfigs.ts';
 import { consenterProfile } from './orderers.ts';
 import { choosePorts, HOST } from './ports.ts';
+import type { Sample } from './samples.ts';
 import { createFolderAtomically } from './createFolderAtomically.ts';
 
 export interface CreateOptions {
@@ -23,6 +26,8 @@ export interface CreateOptions {
   readonly base?: string;
   /** Overrides the layout. */
   readonly gossip?: boolean;
+  /** A sample chaincode that the network must have. */
+  readonly sample?: Sample;
 }
 
 /**
@@ -31,11 +36,15 @@ export interface CreateOptions {
  * @throws NetworkError `exists`, `bad_layout`, `port_taken`, `io`; no files are left behind
  */
 export async function createNetwork(path: string, layoutText: string, options: CreateOptions = {}): Promise<Layout> {
-  const read = readLayout(layoutText);
+  const read = readLayout(layoutText, undefined, options.sample);
   const base = options.base ?? '.';
   const layout = await choosePorts({
     ...read,
     gossip: options.gossip ?? read.gossip,
+    organizations: read.organizations.map((one) => ({
+      ...one,
+      peers: one.peers.map((peer) => withArchivePaths(peer, base)),
+    })),
     chaincodes: read.chaincodes.map((one) => withPath(one, base)),
   });
   const now = options.now ?? new Date();
@@ -48,10 +57,16 @@ export async function createNetwork(path: string, layoutText: string, options: C
       write(folder.genesisBlock(channel.name), block);
       const bundle = ChannelBundle.fromBlock(BlockView.fromBytes(block));
       checkAccess(bundle);
-      checkRaft(bundle);
+      checkOrdering(bundle, 'raft', checkedRaftMetadata);
+      if (channel.consensus === 'kafka') {
+        checkOrdering(bundle, 'brokers', brokersOf);
+      }
       bundles.set(channel.name, bundle);
     }
     checkChaincodes(layout, bundles);
+    if (layout.chaincodes.some(({ sample }) => sample === 'fabcoin')) {
+      copyPlugin(folder.fabcoinPlugin);
+    }
     // Uses the final folder, because some of the paths in these files are absolute.
     for (const [file, text] of nodeConfigs(new NetworkFolder(path), layout)) {
       write(join(partial, relative(path, file)), text);
@@ -77,11 +92,11 @@ function checkAccess({ channelId, application, policies }: ChannelBundle): void 
 }
 
 /** Orderers would refuse to join the channel. */
-function checkRaft(bundle: ChannelBundle): void {
+function checkOrdering(bundle: ChannelBundle, key: string, check: (bundle: ChannelBundle) => unknown): void {
   try {
-    checkedRaftMetadata(bundle);
+    check(bundle);
   } catch (cause) {
-    const message = `invalid layout:\n  channels (${bundle.channelId}): raft: ${textOfError(cause)}`;
+    const message = `invalid layout:\n  channels (${bundle.channelId}): ${key}: ${textOfError(cause)}`;
     throw new NetworkError('bad_layout', message, { cause });
   }
 }
@@ -92,6 +107,19 @@ function withoutUndefined<V>(values: Readonly<Record<string, V | undefined>>): R
 
 function withPath<C extends { readonly path: string | null }>(chaincode: C, base: string): C {
   return chaincode.path === null ? chaincode : { ...chaincode, path: resolve(base, chaincode.path) };
+}
+
+function withArchivePaths<P extends Pick<PeerLayout, 'archive'>>(peer: P, base: string): P {
+  if (peer.archive === undefined) {
+    return peer;
+  }
+  const { accessKeyIdFile, secretAccessKeyFile, rootCAs } = peer.archive;
+  const paths = {
+    accessKeyIdFile: resolve(base, accessKeyIdFile),
+    secretAccessKeyFile: resolve(base, secretAccessKeyFile),
+    rootCAs: rootCAs?.map((path) => resolve(base, path)),
+  };
+  return { ...peer, archive: { ...peer.archive, ...paths } };
 }
 
 function write(file: string, content: string | Uint8Array): void {
@@ -124,6 +152,8 @@ function channelProfile(folder: NetworkFolder, layout: Layout, channel: ChannelL
       consenters: ordering.flatMap((organization) =>
         organization.orderers.map((orderer) => consenterProfile(folder, { organization, orderer })),
       ),
+      kafkaBrokers: channel.brokers,
+      orderById: channel.orderById,
       raft: withoutUndefined(channel.raft ?? {}),
       ...(timeout === undefined ? {} : { batchTimeout: timeout }),
       batchSize: withoutUndefined(batchSize),

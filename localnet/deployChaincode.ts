@@ -17,7 +17,7 @@ import { CollectionConfig } from '#node/definitions/collectionConfig.ts';
 import { CollectionConfigPackage } from '#node/definitions/collectionConfigPackage.ts';
 import { parsePolicy } from '#node/policy/policyDsl.ts';
 import type { NetworkConnections } from './connections.ts';
-import type { ChaincodeLayout, OrganizationLayout, PeerLayout } from './layout.ts';
+import { type ChaincodeLayout, endorsingPeers, type OrganizationLayout, type PeerLayout } from './layout.ts';
 import type { CollectionInput } from './layoutSchema.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { NetworkError } from './networkError.ts';
@@ -83,7 +83,7 @@ export async function deployChaincode(
   for (const channelId of chaincode.channels) {
     const members = membersOf(channelId, connections);
     const installs = members.flatMap((organization) =>
-      organization.peers.map((node) => () => install(organization, node, packaged, connections)),
+      endorsingPeers(organization).map((node) => () => install(organization, node, packaged, connections)),
     );
     // The first installation fills the build caches for the others.
     await installs[0]?.();

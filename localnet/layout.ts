@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import {
-  type ChaincodeInput,
+  type ArchiveInput,
   type ChannelInput,
   type CollectionInput,
   type LayoutInput,
@@ -8,6 +8,7 @@ import {
   type OrganizationInput,
 } from './layoutSchema.ts';
 import { NetworkError } from './networkError.ts';
+import { FABCOIN_PLUGIN, type Sample, withFabcoinPolicies, withSample } from './samples.ts';
 
 /** A port request of the layout. */
 export interface PortRequest {
@@ -44,9 +45,13 @@ export interface PeerLayout<P = number> {
   readonly name: string;
   /** Host name with the domain. */
   readonly host: string;
+  /** Absent without object storage. */
+  readonly archive?: ArchiveInput | undefined;
   readonly port: P;
   readonly chaincodePort: P;
   readonly operationsPort: P;
+  /** Absent for a full peer. */
+  readonly role?: 'committer' | 'endorser' | undefined;
 }
 
 export interface OrdererLayout<P = number> {
@@ -65,6 +70,11 @@ export interface ChannelLayout {
   readonly organizations: readonly string[];
   readonly capabilities: NonNullable<ChannelInput['capabilities']>;
   readonly batch: NonNullable<ChannelInput['batch']>;
+  /** At the channel's creation. */
+  readonly consensus: NonNullable<ChannelInput['consensus']>;
+  /** Empty unless the consensus is `kafka`. */
+  readonly brokers: readonly string[];
+  readonly orderById: boolean;
   /** Null for Fabric's defaults. */
   readonly raft: NonNullable<ChannelInput['raft']> | null;
   readonly policies: Readonly<Record<string, string>>;
@@ -76,8 +86,10 @@ export interface ChaincodeLayout<P = number> {
   readonly version: string;
   readonly sequence: number;
   readonly channels: readonly string[];
-  /** Null for the sample chaincode. */
+  /** Null for a sample chaincode. */
   readonly path: string | null;
+  /** Absent for the sample `assets`. */
+  readonly sample?: 'fabcoin' | undefined;
   readonly run: 'service' | 'peer';
   /** Port of the chaincode service; null if the peers start the chaincode. */
   readonly port: P | null;
@@ -96,7 +108,6 @@ const defaultOrganizations = (orderers = 1): readonly OrganizationInput[] => [
   { name: 'Org1', peers: 2 },
   { name: 'Org2', peers: 2 },
 ];
-const DEFAULT_CHAINCODES: readonly ChaincodeInput[] = [{ name: 'assets' }];
 const DEFAULT_CHANNELS: readonly ChannelInput[] = [{ name: 'mychannel' }];
 /** Whether new networks use gossip. */
 export const DEFAULT_GOSSIP = true;
@@ -106,9 +117,10 @@ const DEFAULT_BATCH = { timeout: '500ms', maxMessageCount: 100 };
  * Parses a layout. Missing parts are taken from the default network.
  * @param text YAML; empty for the default network
  * @param gossip value for a layout that does not set it
+ * @param sample a sample chaincode that the network must have
  * @throws NetworkError `bad_layout` with the location of the error and the expected value
  */
-export function readLayout(text: string, gossip: boolean = DEFAULT_GOSSIP): Layout<PortRequest> {
+export function readLayout(text: string, gossip: boolean = DEFAULT_GOSSIP, sample?: Sample): Layout<PortRequest> {
   let content: unknown;
   try {
     content = parse(text) ?? {};
@@ -126,7 +138,8 @@ export function readLayout(text: string, gossip: boolean = DEFAULT_GOSSIP): Layo
     const lines = parsed.error.issues.map((issue) => `  ${issue.path.join('.') || 'layout'}: ${issue.message}`);
     throw new NetworkError('bad_layout', `invalid layout:\n${lines.join('\n')}`, { cause: parsed.error });
   }
-  return checked({ gossip: parsed.data.gossip ?? gossip, ...completed(parsed.data) });
+  const input = { ...parsed.data, chaincodes: [...withSample(parsed.data.chaincodes, sample)] };
+  return checked(withFabcoinPolicies({ gossip: input.gossip ?? gossip, ...completed(input) }));
 }
 
 function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
@@ -150,9 +163,11 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
         return {
           name,
           host: `${name}.${domain}`,
+          archive: peer.archive,
           port: portRequest(peer.port, usual.port),
           chaincodePort: portRequest(peer.chaincodePort, usual.chaincodePort),
           operationsPort: portRequest(peer.operationsPort, usual.operationsPort),
+          role: peer.role,
         };
       }),
       orderers: listed(one.orderers).map((orderer, index) => {
@@ -175,28 +190,38 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
     organizations: one.organizations ?? withPeers.map(({ name }) => name),
     capabilities: one.capabilities ?? {},
     batch: { ...DEFAULT_BATCH, ...one.batch },
+    consensus: one.consensus ?? 'etcdraft',
+    brokers: one.brokers ?? [],
+    orderById: one.orderById ?? false,
     raft: one.raft ?? null,
     policies: one.policies ?? {},
     acls: one.acls ?? null,
   }));
-  const chaincodes = (input.chaincodes ?? DEFAULT_CHAINCODES).map((one, index): ChaincodeLayout<PortRequest> => {
+  const chaincodes = (input.chaincodes ?? []).map((one, index): ChaincodeLayout<PortRequest> => {
     const run = one.run ?? 'service';
+    const isFabcoin = one.sample === 'fabcoin';
     return {
       name: one.name,
       version: one.version ?? '1.0',
       sequence: one.sequence ?? 1,
       channels: one.channels ?? channels.map(({ name }) => name),
       path: one.path ?? null,
+      sample: one.sample,
       run,
       port: run === 'service' ? portRequest(one.port, 9999 - index) : null,
       policy: one.policy ?? '',
       initRequired: one.initRequired ?? false,
       endorsementPlugin: one.endorsementPlugin ?? 'escc',
-      validationPlugin: one.validationPlugin ?? 'vscc',
-      collections: one.collections ?? (one.path === undefined ? null : []),
+      validationPlugin: one.validationPlugin ?? (isFabcoin ? FABCOIN_PLUGIN : 'vscc'),
+      collections: one.collections ?? (one.path === undefined && !isFabcoin ? null : []),
     };
   });
   return { organizations, removedOrderers: input.removedOrderers ?? [], channels, chaincodes };
+}
+
+/** The peers of an organisation that run chaincode. */
+export function endorsingPeers({ peers }: Pick<OrganizationLayout, 'peers'>): readonly PeerLayout[] {
+  return peers.filter(({ role }) => role !== 'committer');
 }
 
 /** @param number of the peer in the whole network, from 0 */
@@ -254,10 +279,22 @@ function checked(layout: Layout<PortRequest>): Layout<PortRequest> {
   if (withPeers.size === 0) {
     refuse('organizations', 'at least one organisation must have peers');
   }
+  for (const { name, peers } of organizations.filter((one) => one.peers.some(({ role }) => role !== undefined))) {
+    const count = (wanted: PeerLayout['role']): number => peers.filter(({ role }) => role === wanted).length;
+    if (count('committer') !== 1 || count('endorser') === 0 || count(undefined) > 0) {
+      refuse(
+        `organizations (${name})`,
+        'with roles, one peer must be the committer and all others endorsers, at least one',
+      );
+    }
+  }
   for (const channel of channels) {
     const stranger = channel.organizations.find((name) => !withPeers.has(name));
     if (stranger !== undefined) {
       refuse(`channels (${channel.name})`, `${stranger} is not an organisation with peers`);
+    }
+    if ((channel.consensus === 'kafka') !== channel.brokers.length > 0) {
+      refuse(`channels (${channel.name})`, 'consensus: kafka and brokers: [HOST:PORT] need each other');
     }
   }
   for (const chaincode of chaincodes) {
@@ -291,9 +328,11 @@ export function layoutInput({ gossip, organizations, removedOrderers, channels, 
       ...(orderers.length === 0 ? {} : { orderers: orderers.map(withoutHost) }),
     })),
     ...(removedOrderers.length === 0 ? {} : { removedOrderers: [...removedOrderers] }),
-    channels: channels.map(({ acls, raft, organizations: names, ...one }) => ({
+    channels: channels.map(({ acls, raft, consensus, brokers, orderById, organizations: names, ...one }) => ({
       ...one,
       organizations: [...names],
+      ...(consensus === 'kafka' ? { consensus, brokers: [...brokers] } : {}),
+      ...(orderById ? { orderById } : {}),
       ...(raft === null ? {} : { raft }),
       ...(acls === null ? {} : { acls }),
     })),

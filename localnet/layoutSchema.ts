@@ -12,7 +12,31 @@ const domain = z
   .regex(/^[a-z0-9][a-z0-9-]*([.][a-z0-9-]+)*$/, 'a domain in lower case, such as org1.example.com');
 const mspId = z.string().regex(/^[A-Za-z0-9.-]+$/, 'letters, digits, dots and hyphens only');
 
-const peer = z.strictObject({ name: name.optional(), port, chaincodePort: port, operationsPort: port });
+/** Keys of `ftl.archive` in `core.yaml`. Credentials are in files, because the layout is saved with the network. */
+const archive = z.strictObject({
+  endpoint: z.url({ protocol: /^https?$/ }).regex(/^[^@?#]*$/, 'a URL without user, password and query'),
+  region: z.string().optional(),
+  bucket: z.string().min(1),
+  prefix: z.string().optional(),
+  pathStyle: z.boolean().optional(),
+  accessKeyIdFile: z.string().min(1),
+  secretAccessKeyFile: z.string().min(1),
+  rootCAs: z.array(z.string()).optional(),
+  localSize: z.union([z.int().min(0), z.string()]).optional(),
+  fileSize: z.union([z.int().min(1), z.string()]).optional(),
+  timeout: z.string().optional(),
+  catchUp: z.boolean().optional(),
+});
+
+const peer = z.strictObject({
+  name: name.optional(),
+  port,
+  chaincodePort: port,
+  operationsPort: port,
+  /** Default: a full peer. */
+  role: z.enum(['committer', 'endorser']).optional(),
+  archive: archive.optional(),
+});
 const orderer = z.strictObject({
   name: name.optional(),
   port,
@@ -58,6 +82,12 @@ const channel = z.strictObject({
       preferredMaxBytes: size,
     })
     .optional(),
+  /** Default `etcdraft`. */
+  consensus: z.enum(['etcdraft', 'kafka']).optional(),
+  /** `host:port` of Kafka's brokers, which the network does not start. */
+  brokers: z.array(z.string()).min(1).optional(),
+  /** Whether consensus orders the hashes of transactions, which the orderers exchange beside it. */
+  orderById: z.boolean().optional(),
   raft: z
     .strictObject({
       tickInterval: z.string().optional(),
@@ -96,6 +126,8 @@ const chaincode = z.strictObject({
   channels: z.array(z.string()).min(1).optional(),
   /** Folder of a Node chaincode or a Go module. Default: the sample chaincode. */
   path: z.string().optional(),
+  /** Another sample than `assets`, instead of a `path`. */
+  sample: z.literal('fabcoin').optional(),
   /** `service`: FTL starts the chaincode as a service. `peer`: each peer starts it from the installed package. */
   run: z.enum(['service', 'peer']).optional(),
   port,
@@ -117,11 +149,21 @@ export const layoutSchema = z.strictObject({
   /** Written by `ftl network remove-orderer`. */
   removedOrderers: z.array(z.strictObject({ host: z.string(), port: PORT })).optional(),
   channels: z.array(channel).min(1).optional(),
-  chaincodes: z.array(chaincode).optional(),
+  chaincodes: z
+    .array(
+      chaincode.refine(
+        (one) =>
+          one.sample === undefined ||
+          ((one.path ?? one.initRequired ?? false) === false && (one.validationPlugin ?? one.sample) === one.sample),
+        { error: 'the sample fabcoin allows no path, no initRequired and no other validationPlugin' },
+      ),
+    )
+    .optional(),
 });
 
 export type LayoutInput = z.infer<typeof layoutSchema>;
 export type OrganizationInput = z.infer<typeof organization>;
 export type CollectionInput = z.infer<typeof collection>;
+export type ArchiveInput = z.infer<typeof archive>;
 export type ChannelInput = z.infer<typeof channel>;
 export type ChaincodeInput = z.infer<typeof chaincode>;

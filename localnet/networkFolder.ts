@@ -68,6 +68,16 @@ export class NetworkFolder {
     };
   }
 
+  /** The copy of Fabcoin's validation plugin that the peers load. */
+  get fabcoinPlugin(): string {
+    return join(this.path, 'plugins', 'fabcoin');
+  }
+
+  /** The keys of the owners of Fabcoin's coins. */
+  get wallets(): string {
+    return join(this.path, 'wallets');
+  }
+
   /** Caches of npm and Go, shared by all chaincode builds. */
   get buildCaches(): string {
     return join(this.path, 'cache');

@@ -3,6 +3,7 @@ import { chainInfo, committedChaincodes, joinedChannels } from '#node/client/sys
 import { textOfError } from '#node/util/errorText.ts';
 import { isRaftLeader } from './chaos/raftLeader.ts';
 import { type Connect, NetworkConnections } from './connections.ts';
+import { isOnKafka } from './kafkaChannels.ts';
 import type { OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { nodeHealth } from './nodeHealth.ts';
@@ -24,6 +25,8 @@ export interface ChannelStatus {
   readonly status?: string;
   /** Whether an orderer is the Raft leader. */
   readonly leader?: boolean;
+  /** Whether an orderer takes transactions, for a consenter of a channel on Kafka. */
+  readonly kafka?: boolean;
   /** The error if the channel's status is not available. */
   readonly error: string | null;
 }
@@ -54,9 +57,12 @@ export async function networkStatus(
 ): Promise<readonly NodeStatus[]> {
   const layout = folder.read();
   const connections = new NetworkConnections({ folder, layout }, modules);
+  const kafkaChannels = layout.channels.filter(({ consensus }) => consensus === 'kafka').map(({ name }) => name);
   try {
     const nodes = layout.organizations.flatMap((organization) => [
-      ...organization.orderers.map((orderer) => ordererStatus(folder, organization, orderer, connections)),
+      ...organization.orderers.map((orderer) =>
+        ordererStatus(folder, organization, orderer, connections, kafkaChannels),
+      ),
       ...organization.peers.map((peer) => peerStatus(folder, organization, peer, connections)),
     ]);
     const services = layout.chaincodes
@@ -81,6 +87,7 @@ function ordererStatus(
   organization: OrganizationLayout,
   orderer: OrdererLayout,
   connections: NetworkConnections,
+  kafkaChannels: readonly string[],
 ): Promise<NodeStatus> {
   const ask = async (): Promise<readonly ChannelStatus[]> => {
     const address = connections.participation(organization, orderer);
@@ -88,7 +95,9 @@ function ordererStatus(
       const unknown = { name, height: null, hash: null, chaincodes: [], error: null };
       try {
         const info = await ordererChannel(address, name, ASK_MS);
-        return { ...unknown, ...info, leader: await isRaftLeader(orderer, name) };
+        const isConsenter = info.consensusRelation === 'consenter';
+        const kafka = isConsenter && kafkaChannels.includes(name) ? await isOnKafka(orderer, name) : null;
+        return { ...unknown, ...info, leader: await isRaftLeader(orderer, name), ...(kafka !== null && { kafka }) };
       } catch (error) {
         return { ...unknown, error: textOfError(error) };
       }
@@ -110,13 +119,16 @@ function peerStatus(
     const options = { timeoutMs: ASK_MS };
     return Promise.all(
       (await joinedChannels(client, signer, options)).map(async (name) => {
+        let tip: Pick<ChannelStatus, 'height' | 'hash'> = { height: null, hash: null };
         try {
           const { height, hash } = await chainInfo(client, name, signer, options);
+          tip = { height, hash };
           const definitions = await committedChaincodes(client, name, signer, options);
           const chaincodes = Array.from(definitions, ([key, { version }]) => `${key}:${version}`);
           return { name, height, hash, chaincodes, error: null };
         } catch (error) {
-          return { name, height: null, hash: null, chaincodes: [], error: textOfError(error) };
+          // An endorser without its committer tells its height, but refuses to read its state.
+          return { name, height: tip.height, hash: tip.hash, chaincodes: [], error: textOfError(error) };
         }
       }),
     );

@@ -27,9 +27,53 @@ it('peers with gossip bootstrap with the others of their organisation and elect 
   expect(alone.gossip.bootstrap).toEqual(['127.0.0.1:10051']);
 });
 
+const textWith = (given: object) =>
+  JSON.stringify({
+    organizations: [
+      { name: 'Orderer', orderers: 1 },
+      { name: 'Org1', peers: [{ archive: given }, {}] },
+    ],
+  });
+
+it("gives a peer's object storage to its core.yaml only, and refuses credentials in the layout", () => {
+  const archive = { endpoint: 'http://127.0.0.1:1', bucket: 'b', accessKeyIdFile: '/id', secretAccessKeyFile: '/key' };
+  const layout = layoutWith(readLayout(textWith(archive)), ({ number }) => number);
+  const sections = nodeConfigs(new NetworkFolder('/network'), layout).map(([, config]) => parse(config).ftl);
+  expect(sections).toEqual([undefined, { archive }, undefined]);
+  expect(() => readLayout(textWith({ ...archive, secretAccessKey: 'x' }))).toThrow('invalid layout');
+});
+
 it('leaves the gossip defaults unchanged when gossip is off', () => {
   const [peer] = peerSections('gossip: false');
   expect(peer.gossip).not.toHaveProperty('useLeaderElection');
   expect(peer.gossip).not.toHaveProperty('orgLeader');
   expect(peer.deliveryclient).not.toHaveProperty('blockGossipEnabled');
+});
+
+const withPeers = (peers: string): string =>
+  `organizations: [{ name: Orderer, orderers: 1 }, { name: Org1, peers: ${peers} }]`;
+
+it('lets a committer pull blocks without an election, and gives its address and certificate to its endorsers', () => {
+  const layout = layoutWith(readLayout(withPeers('[{ role: endorser }, { role: committer }]')), ({ number }) => number);
+  const [, endorser, committer] = nodeConfigs(new NetworkFolder('/network'), layout).map(([, text]) => parse(text));
+  expect(committer).toMatchObject({
+    peer: { gossip: { useLeaderElection: false, orgLeader: true } },
+    ftl: { role: 'committer' },
+  });
+  expect(endorser.ftl).toEqual({
+    role: 'endorser',
+    committer: {
+      address: '127.0.0.1:8051',
+      certificates: [expect.stringMatching(/^\.\..*signcerts.peer1\.org1\.example\.com-cert\.pem$/)],
+    },
+  });
+});
+
+it.each([
+  '[{ role: endorser }]',
+  '[{ role: committer }]',
+  '[{ role: committer }, { role: committer }, { role: endorser }]',
+  '[{ role: committer }, { role: endorser }, {}]',
+])('refuses an organisation with the peers %s', (peers) => {
+  expect(() => readLayout(withPeers(peers))).toThrow('one peer must be the committer and all others endorsers');
 });

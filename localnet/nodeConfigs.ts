@@ -1,8 +1,10 @@
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { stringify } from 'yaml';
+import { pluginIn } from '#fabcoin/files.ts';
 import type { Layout, OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { HOST } from './ports.ts';
+import { FABCOIN_PLUGIN } from './samples.ts';
 
 const NETWORK_ID = 'ftl';
 
@@ -28,12 +30,16 @@ export function coreYaml(
   folder: NetworkFolder,
   organization: OrganizationLayout,
   peer: PeerLayout,
-  gossip: boolean,
+  { gossip, chaincodes }: Pick<Layout, 'gossip' | 'chaincodes'>,
 ): string {
   const paths = folder.node(peer.host);
   const material = folder.organization(organization).node(peer.host);
   const from = (path: string): string => relative(paths.folder, path);
   const address = `${HOST}:${peer.port}`;
+  const ftl = {
+    ...(peer.role === undefined ? {} : roleKeys(folder, organization, peer)),
+    ...(peer.archive === undefined ? {} : { archive: peer.archive }),
+  };
   return stringify({
     peer: {
       id: peer.host,
@@ -53,8 +59,12 @@ export function coreYaml(
         externalEndpoint: address,
         ...RECONNECT,
         ...(gossip ? GOSSIP : {}),
+        ...(peer.role === 'committer' ? { useLeaderElection: false, orgLeader: true } : {}),
       },
-      deliveryclient: { ...DELIVERY, ...(gossip ? { blockGossipEnabled: true } : {}) },
+      deliveryclient: { ...DELIVERY, ...(gossip && peer.role === undefined ? { blockGossipEnabled: true } : {}) },
+      ...(chaincodes.some(({ sample }) => sample === 'fabcoin') && {
+        handlers: { validators: { [FABCOIN_PLUGIN]: { library: from(pluginIn(folder.fabcoinPlugin)) } } },
+      }),
       tls: {
         enabled: true,
         cert: { file: from(material.tls.certificate) },
@@ -64,7 +74,18 @@ export function coreYaml(
     },
     operations: { listenAddress: `${HOST}:${peer.operationsPort}` },
     metrics: { provider: 'prometheus' },
+    ...(Object.keys(ftl).length === 0 ? {} : { ftl }),
   });
+}
+
+function roleKeys(folder: NetworkFolder, organization: OrganizationLayout, { host, role }: PeerLayout): object {
+  const committer = organization.peers.find((one) => one.role === 'committer');
+  if (role !== 'endorser' || committer === undefined) {
+    return { role };
+  }
+  const { msp } = folder.organization(organization).node(committer.host);
+  const certificate = relative(folder.node(host).folder, join(msp, 'signcerts', `${committer.host}-cert.pem`));
+  return { role, committer: { address: `${HOST}:${committer.port}`, certificates: [certificate] } };
 }
 
 /** Returns the other peers of the organisation, or the peer itself if it is the only one, because Fabric's peer needs a value. */
@@ -74,7 +95,12 @@ function bootstrapPeers({ peers }: OrganizationLayout, peer: PeerLayout): readon
 }
 
 /** Returns the `orderer.yaml` of an orderer. Its participation API requires a client certificate from the organisation's TLS CA. */
-export function ordererYaml(folder: NetworkFolder, organization: OrganizationLayout, orderer: OrdererLayout): string {
+export function ordererYaml(
+  folder: NetworkFolder,
+  organization: OrganizationLayout,
+  orderer: OrdererLayout,
+  channels: Layout['channels'],
+): string {
   const paths = folder.node(orderer.host);
   const organizationPaths = folder.organization(organization);
   const material = organizationPaths.node(orderer.host);
@@ -105,19 +131,26 @@ export function ordererYaml(folder: NetworkFolder, organization: OrganizationLay
     Metrics: { Provider: 'prometheus' },
     // Absolute paths, because Fabric resolves these two relative to the working directory.
     Consensus: { WALDir: `${paths.data}/etcdraft/wal`, SnapDir: `${paths.data}/etcdraft/snapshot` },
+    ...kafkaSection(channels),
   });
 }
 
+/** Fabric's default of three replicas needs three brokers. */
+function kafkaSection(channels: Layout['channels']): object {
+  const counts = channels.filter(({ consensus }) => consensus === 'kafka').map(({ brokers }) => new Set(brokers).size);
+  return counts.length === 0 ? {} : { Kafka: { Topic: { ReplicationFactor: Math.min(3, ...counts) } } };
+}
+
 /** Returns the path and content of each node's configuration file. */
-export function nodeConfigs(folder: NetworkFolder, { gossip, organizations }: Layout): readonly [string, string][] {
-  return organizations.flatMap((organization) => [
+export function nodeConfigs(folder: NetworkFolder, layout: Layout): readonly [string, string][] {
+  return layout.organizations.flatMap((organization) => [
     ...organization.peers.map((peer): [string, string] => [
       `${folder.node(peer.host).folder}/core.yaml`,
-      coreYaml(folder, organization, peer, gossip),
+      coreYaml(folder, organization, peer, layout),
     ]),
     ...organization.orderers.map((orderer): [string, string] => [
       `${folder.node(orderer.host).folder}/orderer.yaml`,
-      ordererYaml(folder, organization, orderer),
+      ordererYaml(folder, organization, orderer, layout.channels),
     ]),
   ]);
 }

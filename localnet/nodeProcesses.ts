@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { FABCOIN_CHAINCODE } from '#fabcoin/files.ts';
 import { cacheVariables } from './buildCaches.ts';
 import { cutsVariable } from './chaos/connectionCuts.ts';
 import type { ChaincodeLayout, Layout, OrdererLayout, PeerLayout } from './layout.ts';
@@ -18,6 +19,9 @@ export interface NodeCommands {
 
 /** The folder of the sample chaincode. */
 export const SAMPLE_FOLDER = fileURLToPath(new URL('sample', import.meta.url));
+
+export const sampleFolderOf = ({ sample }: ChaincodeLayout): string =>
+  sample === 'fabcoin' ? FABCOIN_CHAINCODE : SAMPLE_FOLDER;
 
 const CHAINCODE_PRELOAD = new URL('./chaincodePreload.ts', import.meta.url).href;
 
@@ -58,7 +62,7 @@ export function peerProcess(
 /** Returns the process of a chaincode service. It uses the chaincode's own version of fabric-shim if installed. */
 export function chaincodeProcess(folder: NetworkFolder, chaincode: ChaincodeLayout, packageId: string): PlannedProcess {
   const paths = folder.chaincode(chaincode.name);
-  const code = chaincode.path ?? SAMPLE_FOLDER;
+  const code = chaincode.path ?? sampleFolderOf(chaincode);
   const port = chaincode.port as number;
   return {
     kind: 'chaincode',

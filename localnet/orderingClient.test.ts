@@ -28,7 +28,7 @@ function clientOf(behaviours: Behaviour[]) {
     await vi.advanceTimersByTimeAsync(waitMs);
     return outcome;
   };
-  return { asked, send };
+  return { asked, send, client };
 }
 
 it('sends transactions to all orderers in turn', async () => {
@@ -54,6 +54,16 @@ it('keeps a transaction through an election', async () => {
   const behaviours: Behaviour[] = ['dead', 'SERVICE_UNAVAILABLE', 'SERVICE_UNAVAILABLE'];
   setTimeout(() => behaviours.fill('accepts', 1), 10_000);
   expect(await clientOf(behaviours).send(11_000)).toBe('accepted');
+});
+
+it("tells an orderer's refusal while it retries, and forgets it after a success", async () => {
+  const behaviours: Behaviour[] = ['SERVICE_UNAVAILABLE', 'dead'];
+  const { send, client } = clientOf(behaviours);
+  const sent = send(1000);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(client.lastRefusal?.status).toBe('SERVICE_UNAVAILABLE');
+  behaviours.fill('accepts');
+  expect([await sent, client.lastRefusal]).toEqual(['accepted', null]);
 });
 
 it('fails with the last error if no orderer is available for 30 seconds', async () => {

@@ -25,6 +25,8 @@ const GIVE_UP_MS = 30_000;
  * order it then, and the peers mark the second copy as DUPLICATE_TXID.
  */
 export class OrderingClient {
+  /** The last `SERVICE_UNAVAILABLE` since a transaction was accepted. It tells a caller that gives up early why. */
+  lastRefusal: ClientError | null = null;
   readonly #service: () => OrderingService;
   readonly #failedAt = new WeakMap<Orderer, number>();
   #next = 0;
@@ -51,10 +53,14 @@ export class OrderingClient {
         const sent = orderer.send(envelope, signal);
         await (orderers.length === 1 ? sent : withinLimit(sent, orderer.address));
         this.#failedAt.delete(orderer);
+        this.lastRefusal = null;
         return;
       } catch (error) {
         if (!isCluster || !isUnavailable(error) || this.#closed || Date.now() > deadline) {
           throw error;
+        }
+        if (error instanceof ClientError && error.status === 'SERVICE_UNAVAILABLE') {
+          this.lastRefusal = error;
         }
         this.#failedAt.set(orderer, Date.now());
         tried.add(orderer);

@@ -46,6 +46,19 @@ export async function choosePorts(
   }
 }
 
+/** Selects different free ports in the range of networks. @throws NetworkError `port_taken` */
+export async function freePorts(count: number): Promise<number[]> {
+  const held: Server[] = [];
+  try {
+    while (held.length < count) {
+      held.push(await listenAnywhere(new Set()));
+    }
+    return held.map(portOf);
+  } finally {
+    await Promise.all(held.map(close));
+  }
+}
+
 type PortOf = (wish: PortRequest) => number;
 
 /** Replaces the port requests of a layout with numbers. */
@@ -62,9 +75,8 @@ export function layoutWith(layout: Layout<PortRequest>, of: PortOf): Layout {
 function organizationWith(one: OrganizationLayout<PortRequest>, of: PortOf): OrganizationLayout {
   return {
     ...one,
-    peers: one.peers.map(({ name, host, port, chaincodePort, operationsPort }) => ({
-      name,
-      host,
+    peers: one.peers.map(({ port, chaincodePort, operationsPort, ...rest }) => ({
+      ...rest,
       port: of(port),
       chaincodePort: of(chaincodePort),
       operationsPort: of(operationsPort),
@@ -135,10 +147,10 @@ export async function requireFree(what: string, port: number): Promise<void> {
 }
 
 /** @throws the system's error if no process listens on the port */
-export async function accepts(port: number): Promise<void> {
-  const socket = connect({ host: HOST, port });
+export async function accepts(port: number, host: string = HOST, signal?: AbortSignal): Promise<void> {
+  const socket = connect({ host, port });
   try {
-    await once(socket, 'connect');
+    await once(socket, 'connect', { signal });
   } finally {
     socket.destroy();
   }

@@ -11,7 +11,7 @@ import {
   ordererProcess,
   peerProcess,
   type PlannedProcess,
-  SAMPLE_FOLDER,
+  sampleFolderOf,
 } from './nodeProcesses.ts';
 import { ordererOverrides } from './orderers.ts';
 import { accepts, requireFree } from './ports.ts';
@@ -43,7 +43,7 @@ export type Packages = ReadonlyMap<ChaincodeLayout, PackagedChaincode>;
 export async function packageAll({ folder, layout }: Pick<StartContext, 'folder' | 'layout'>): Promise<Packages> {
   const packages = new Map<ChaincodeLayout, PackagedChaincode>();
   for (const chaincode of layout.chaincodes) {
-    packages.set(chaincode, await packageChaincode(folder, chaincode, SAMPLE_FOLDER));
+    packages.set(chaincode, await packageChaincode(folder, chaincode, sampleFolderOf(chaincode)));
   }
   return packages;
 }

@@ -1,8 +1,15 @@
 import { join, relative } from 'node:path';
 import { stringify } from 'yaml';
-import type { ChaincodeLayout, ChannelLayout, Layout, OrganizationLayout } from './layout.ts';
+import {
+  type ChaincodeLayout,
+  type ChannelLayout,
+  endorsingPeers,
+  type Layout,
+  type OrganizationLayout,
+} from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { HOST } from './ports.ts';
+import { sampleOf } from './samples.ts';
 
 /** Tape replaces `uuid` and `randomNumber1_1000` for each transaction. */
 const SAMPLE_ARGS = ['CreateAsset', 'uuid', 'tape', 'randomNumber1_1000'];
@@ -20,7 +27,7 @@ export function tapeConfig(
 ): string {
   const members = organizations.filter(({ name }) => channel.organizations.includes(name));
   const [orderer, ...others] = organizations.flatMap((one) => nodesOf(folder, one, one.orderers));
-  const peers = members.flatMap((one) => nodesOf(folder, one, one.peers).slice(0, 1));
+  const peers = members.flatMap((one) => nodesOf(folder, one, endorsingPeers(one)).slice(0, 1));
   const [client] = members;
   const text = stringify(
     {
@@ -31,7 +38,7 @@ export function tapeConfig(
       policyFile: relative(folder.path, folder.tape(channel.name).policy),
       channel: channel.name,
       chaincode: chaincode.name,
-      args: chaincode.path === null ? SAMPLE_ARGS : [],
+      args: sampleOf(chaincode) === 'assets' ? SAMPLE_ARGS : [],
       ...(client === undefined ? {} : clientEntries(folder, client)),
       num_of_conn: 4,
       client_per_conn: 10,

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { joinOrderer, ordererChannel, ordererChannels } from '#node/client/participation.ts';
+import { joinOrderer, ordererChannel, ordererChannels, ordererConfigBlock } from '#node/client/participation.ts';
 import { awaitGateways } from './awaitGateways.ts';
 import { undoChaos } from './chaos/undoChaos.ts';
 import { completeProfiles } from './connectionProfile.ts';
@@ -8,6 +8,7 @@ import { deployChaincode } from './deployChaincode.ts';
 import { completeOrdererChange } from './growth/changeOrderers.ts';
 import { joinOrganization } from './growth/joinOrganization.ts';
 import { joinPeers } from './joinPeers.ts';
+import { awaitKafka } from './kafkaChannels.ts';
 import type { Layout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import type { NodeCommands } from './nodeProcesses.ts';
@@ -44,6 +45,7 @@ export async function upNetwork(options: UpOptions, modules: UpModules, signal: 
     await startNodes(nodePlans(context, packages), context);
     onProgress('joining the channels');
     await joinAll(context);
+    await awaitKafka(context);
     const changed = await completeOrdererChange(context);
     for (const [chaincode, packaged] of packages) {
       onProgress(`deploying chaincode ${chaincode.name}`);
@@ -104,14 +106,17 @@ export async function joinOrderers(
   genesis: Uint8Array,
   { layout, connections }: Pick<StartContext, 'layout' | 'connections'>,
 ): Promise<void> {
-  await Promise.all(
-    servingOrderers(layout).map(async ({ organization, orderer }) => {
-      const address = connections.participation(organization, orderer);
-      if (!(await ordererChannels(address)).includes(channelId)) {
-        await joinOrderer(address, genesis);
-      }
-    }),
-  );
+  const addresses = servingOrderers(layout).map((one) => connections.participation(one.organization, one.orderer));
+  const hasChannel = await Promise.all(addresses.map(async (one) => (await ordererChannels(one)).includes(channelId)));
+  const lacking = addresses.filter((_, index) => !hasChannel[index]);
+  const source = addresses[hasChannel.indexOf(true)];
+  const beganOnKafka = layout.channels.some(({ name, consensus }) => name === channelId && consensus === 'kafka');
+  // From the genesis block, an orderer that has lost its ledger would not learn of a migration, and begin a second chain on a new topic.
+  const block =
+    beganOnKafka && source !== undefined && lacking.length > 0
+      ? await ordererConfigBlock(source, channelId, ASK_MS)
+      : genesis;
+  await Promise.all(lacking.map((address) => joinOrderer(address, block)));
 }
 
 async function joinAll({ folder, layout, connections }: StartContext): Promise<void> {

@@ -1,3 +1,4 @@
+import type { CommitStages } from './commitStages.ts';
 import type { BlockSignatures, GossipMethod } from './record.ts';
 
 /** `record`: it logged the creation. `block`: the block's metadata names it (BFT). `leader`: it led when the block was written. */
@@ -33,7 +34,7 @@ export interface BlockPath {
   readonly deliveries: readonly {
     readonly from: string;
     readonly to: string;
-    /** `deliver`: from an orderer; otherwise by gossip, null if it is unknown how. */
+    /** `deliver`: from an orderer; otherwise from a peer, null if it is unknown how. */
     readonly method: 'deliver' | GossipMethod | null;
     readonly sentAt: string | null;
     readonly receivedAt: string | null;
@@ -58,6 +59,8 @@ export interface CommitTiming {
   readonly catchUp: boolean;
   /** Number of transactions by the peer's own validation codes; null if its records do not list them. */
   readonly outcomes: Readonly<Record<string, number>> | null;
+  /** Absent unless the peer is one of FTL's and validated the block itself. */
+  readonly stagesUs?: CommitStages;
 }
 
 /** A row of a list of blocks. */

@@ -24,6 +24,7 @@ export const NODE_EVENTS = {
   chaincode_overdue: 'A chaincode has not responded to a transaction for at least 5 seconds.',
   disk_full: 'The node could not write to its disk.',
   disk_slow: 'The disk is too slow for consensus.',
+  object_storage_failed: 'The peer could not write, read or verify its blocks or snapshots in object storage.',
   configuration:
     'The node could not start or join the channel with its configuration, or the channel configuration does not contain it.',
   not_answering:

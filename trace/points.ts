@@ -37,7 +37,7 @@ export const POINTS = {
     writtenBy: 'orderer',
     hop: 'client or gateway peer → orderer',
     meaning:
-      "The orderer responded with `status` (`common.Status`). FTL's own orderers name their leader and term in `consensus`: a follower forwards the transaction to that leader.",
+      "The orderer responded with `status` (`common.Status`). FTL's own orderers name their leader and term in `consensus`: a follower forwards the transaction to that leader. `order_by_id` says that the channel orders by ID.",
   },
   'deliver.block': {
     scope: 'block',
@@ -49,13 +49,15 @@ export const POINTS = {
     scope: 'block',
     writtenBy: 'peer',
     hop: 'peer → peer',
-    meaning: 'A peer forwarded a block by gossip.',
+    meaning:
+      'A peer forwarded a block by gossip, or with `method: committer` sent a validated block to one of its endorsers.',
   },
   'gossip.commit': {
     scope: 'block',
     writtenBy: 'peer',
     hop: 'forwarding peer or orderer, if known → peer',
-    meaning: 'A peer committed a block. `txs` holds the validation codes if known, `commit_hash` the commit hash.',
+    meaning:
+      'A peer committed a block. `txs` holds the validation codes if known, `commit_hash` the commit hash. `stage` is `object_storage` for a block from the peer’s bucket. With `role: endorser`, the peer took the codes from its committer (`sender`) and did not validate. FTL’s own peers split the commit in `durations_us`: `verify`, `signatures` and `policies` are the validation, `mvcc` is the read-write check, and `privateData`, `blockStore`, `state` and `history` are the ledger.',
   },
   // Details and other events.
   'endorse.caller': {
@@ -120,7 +122,7 @@ export const POINTS = {
     writtenBy: 'orderer',
     hop: '(none)',
     meaning:
-      'The consensus leader created (`stage: created`), or an orderer wrote (`stage: written`) a block. In a cluster, another leader may replace a created block, so only `written` has its hash and transactions.',
+      'The consensus leader created (`stage: created`), or an orderer wrote (`stage: written`) a block. In a cluster, another leader may replace a created block, so only `written` has its hash and transactions. On Kafka there is no leader and no `created`: each orderer cuts the block itself.',
   },
   'deliver.send': {
     scope: 'block',
@@ -139,7 +141,7 @@ export const POINTS = {
     writtenBy: 'peer',
     hop: 'peer → peer',
     meaning:
-      "A peer received a block by gossip. `method`: `push`, `pull` or `state_transfer`. FTL's own peers record only the first copy.",
+      "A peer received a block by gossip. `method`: `push`, `pull` or `state_transfer`; `committer` if an endorser received it from its committer instead. FTL's own peers record only the first copy.",
   },
   'gossip.duplicates': {
     scope: 'block',
@@ -251,7 +253,8 @@ export const POINTS = {
     scope: 'network',
     writtenBy: 'any node',
     hop: '(none)',
-    meaning: 'The node (`sender`) started. `node_version` is its release, if known.',
+    meaning:
+      'The node (`sender`) started. `node_version` is its release, if known, and `role` that of a committer or endorser.',
   },
   'endorse.mismatch': {
     scope: 'tx',

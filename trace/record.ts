@@ -15,9 +15,19 @@ const hexOf = (bytes: number) => z.string().regex(new RegExp(`^[0-9a-f]{${bytes 
 const Timestamp = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?Z$/);
 const BlockNumber = z.int().min(0);
 
-/** How a block came from another peer: forwarded, pulled by digest, or as part of a range that the peer lacked. */
-export const GOSSIP_METHODS = ['push', 'pull', 'state_transfer'] as const;
+/**
+ * How a block came from another peer: forwarded, pulled by digest, as part of a range that the peer lacked, or, without gossip, to an
+ * endorser from its `committer`.
+ */
+export const GOSSIP_METHODS = ['push', 'pull', 'state_transfer', 'committer'] as const;
 export type GossipMethod = (typeof GOSSIP_METHODS)[number];
+
+/** A committer validates for the endorsers of its organisation, which take over its validation codes. Other peers have no role. */
+export const PEER_ROLES = ['committer', 'endorser'] as const;
+export type PeerRole = (typeof PEER_ROLES)[number];
+
+/** The `stage` of a `gossip.commit` whose block no node sent, because the peer took it from its bucket. */
+export const FROM_OBJECT_STORAGE = 'object_storage';
 
 export const BlockRef = z.looseObject({
   number: BlockNumber,
@@ -33,7 +43,13 @@ export const BlockRef = z.looseObject({
 });
 export type BlockRef = z.infer<typeof BlockRef>;
 
-export const TxRef = z.looseObject({ id: z.string(), type: z.string().optional(), code: z.string().optional() });
+export const TxRef = z.looseObject({
+  id: z.string(),
+  type: z.string().optional(),
+  code: z.string().optional(),
+  /** Why one of FTL's own peers found it invalid. */
+  reason: z.string().optional(),
+});
 
 /** A read-write set's summary: keys per namespace, values left out; at most 100 keys of each list, `truncated` says so. */
 export const ReadWriteSummary = z.looseObject({
@@ -61,6 +77,8 @@ export const ChaincodeDefinition = z.looseObject({
   rule: PolicyRule.optional(),
   /** Channel policy that it refers to, e.g. `/Channel/Application/Endorsement`. */
   reference: z.string().optional(),
+  /** Absent for Fabric's built-in `vscc`, and in records of earlier releases. */
+  validation_plugin: z.string().optional(),
   /** Private data collections, at most 100. `members` are MSP IDs, and empty if the collection's policy names more than roles. */
   collections: z
     .array(
@@ -136,6 +154,8 @@ export const ChannelConfig = z.looseObject({
       }),
     )
     .optional(),
+  /** Present if consensus orders the hashes of envelopes. */
+  order_by_id: z.literal(true).optional(),
   /** Raft: `ElectionTick` times `TickInterval`. */
   election_timeout_us: z.int().optional(),
   batch_timeout_us: z.int().optional(),
@@ -344,9 +364,13 @@ export const FtlFields = z.looseObject({
   /** For `endorse.response`: the transaction has no writes, like a query. */
   read_only: z.boolean().optional(),
   duration_us: z.number().min(0).optional(),
+  /** Of a `gossip.commit` of FTL's own peers: the duration of each step. `commitStages.ts` groups them. */
+  durations_us: z.record(z.string(), z.number().min(0)).optional(),
   stage: z.string().optional(),
   /** For a block that came from another peer. */
   method: z.enum(GOSSIP_METHODS).optional(),
+  /** Of a `node.start` or `gossip.commit`. An `endorser` has not validated the block: the codes are those of the `sender`. */
+  role: z.enum(PEER_ROLES).optional(),
   /** Of a `gossip.duplicates`. */
   duplicates: z.int().min(0).optional(),
   /** Release of the node's software (`node.start`). */
@@ -386,6 +410,8 @@ export const FtlFields = z.looseObject({
       quorum: z.int().optional(),
     })
     .optional(),
+  /** Of a `broadcast.response`: the channel orders by ID. An envelope that no majority of the orderers stores still goes in full. */
+  order_by_id: z.literal(true).optional(),
   config: ChannelConfig.optional(),
   /** Of a `block.tx` of type CONFIG that an update led to. */
   config_update: ConfigUpdate.optional(),

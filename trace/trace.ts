@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { FINDING_CODES } from './findings/codes.ts';
 import { Identity } from './identity.ts';
 import { NodeEvent } from './nodeEvents.ts';
-import { ConfigChange, FORWARD_REASONS, GOSSIP_METHODS, ReadWriteSummary } from './record.ts';
+import { ConfigChange, FORWARD_REASONS, GOSSIP_METHODS, PEER_ROLES, ReadWriteSummary } from './record.ts';
 import { SEVERITIES } from './severities.ts';
 import { TX_STATES } from './states.ts';
 import { Text } from './texts/text.ts';
@@ -69,10 +69,12 @@ export const Edge = z.object({
   /** `record`: from a record of a node; `block`: from a block; `derived`: from other evidence. */
   source: z.enum(['record', 'block', 'derived']),
   error: z.string().optional(),
-  /** For `gossip`: whether the peer was sent the block, pulled it, or had it by state transfer. Absent if unknown. */
+  /** For `gossip`: whether the peer was sent the block, pulled it, or had it by state transfer or from its committer. Absent if unknown. */
   method: z.enum(GOSSIP_METHODS).optional(),
   /** For `broadcast` and `forward`: the Raft leader and term that the orderer knew. Only FTL's own orderers record them. */
   consensus: z.object({ leader: z.string().nullable(), term: z.int() }).optional(),
+  /** For `broadcast`: the orderer accepted the transaction for a channel that orders by ID. */
+  orderById: z.literal(true).optional(),
   /** For a `forward` that was late or not the first: why, and how long the orderer had held the transaction before `at`. */
   held: z.object({ reason: z.enum(FORWARD_REASONS), durationUs: z.number() }).optional(),
   /** For a `forward`: the orderer had to hand the transaction over again afterwards. */
@@ -90,6 +92,8 @@ export const Commit = z.object({
   peer: z.string(),
   at: Time,
   code: z.string().nullable(),
+  /** Absent for a full peer. An `endorser` took the code from its committer, so it is not an independent validation. */
+  role: z.enum(PEER_ROLES).optional(),
   /** Delay after the first peer's commit, after clock correction. */
   delayUs: Micros,
   /** The peer was down, started later or was behind, so its commit does not count towards the duration of the transaction. */
@@ -155,6 +159,8 @@ export const PolicyVerdict = z.object({
   text: Text.optional(),
   /** The policy part by part, depth first. Absent if the policy is unknown or refers to another one. */
   parts: z.array(PolicyPart).optional(),
+  /** The validation plugin that decides instead of the policy. Absent if there is none, or if it is unknown. */
+  plugin: z.string().optional(),
 });
 
 export const BlockPosition = z.object({ number: z.int(), hash: z.string().nullable(), index: z.int().nullable() });

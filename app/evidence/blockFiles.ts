@@ -3,6 +3,7 @@ import { uncheckedBlockOf } from '#collector/blocks/blockContent.ts';
 import { BlockError } from '#collector/blocks/blockError.ts';
 import { blockFileKind, readBlockFile as readContent } from '#collector/blocks/blockFile.ts';
 import { ledgerBlocks } from '#collector/blocks/ledgerFile.ts';
+import { archivedBlocks, droppedFiles } from '#collector/sources/archivedBlocks.ts';
 import { byBlockNumber } from '#collector/sources/blockOrder.ts';
 import { withoutNodeData } from '#collector/sources/ledgerFolders.ts';
 import { listFiles } from '#collector/sources/listFiles.ts';
@@ -34,7 +35,12 @@ export async function listBlockFiles(paths: readonly string[]): Promise<readonly
       continue;
     }
     const before = found.size;
-    for (const file of withoutNodeData(await listFiles([path], { recursive: true }))) {
+    const files = await listFiles([path], { recursive: true });
+    const [archived] = await archivedBlocks(droppedFiles(files));
+    if (archived !== undefined) {
+      throw new BlockFileError(archived.folder, archived.reason);
+    }
+    for (const file of withoutNodeData(files)) {
       if ((await blockFileKind(file)) !== null) {
         found.add(file);
       }

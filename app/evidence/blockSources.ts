@@ -13,7 +13,7 @@ export interface BlockPlaces {
   /** Files and folders with one block per file, and ledger folders of peers and orderers. */
   readonly paths: readonly string[];
   readonly deliver: readonly DeliverTarget[];
-  /** A node that cannot deliver blocks. */
+  /** A node that cannot deliver blocks, or a ledger whose blocks are in object storage. */
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -30,7 +30,7 @@ export async function openBlockSources({
   const others: string[] = [];
   for (const path of paths) {
     try {
-      ledgers.push(new LedgerBlocks(await openGoLedger(path)));
+      ledgers.push(new LedgerBlocks(await openGoLedger(path), onFailure));
     } catch (error) {
       if (!(error instanceof BlockStoreError) || error.code !== 'missing_file') {
         throw error;

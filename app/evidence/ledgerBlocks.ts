@@ -1,5 +1,6 @@
 import { type BlockProvider, headersOf } from '#evidence/export/blockProvider.ts';
 import type { BlockReader } from '#node/ledger/blocks/blockReader.ts';
+import { BlockStoreError } from '#node/ledger/blocks/blockStoreError.ts';
 import type { GoLedger } from '#node/ledger/blocks/goLedger.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 
@@ -7,8 +8,12 @@ import type { BlockView } from '#node/protos/blockView.ts';
 export class LedgerBlocks implements BlockProvider, AsyncDisposable {
   readonly #ledger: GoLedger;
   readonly #readers = new Map<string, Promise<BlockReader & { close(): Promise<void> }>>();
+  readonly #onArchived: (error: unknown) => void;
+  readonly #reported = new Set<string>();
 
-  constructor(ledger: GoLedger) {
+  /** @param onArchived called for blocks that are only in object storage. Another source may have them */
+  constructor(ledger: GoLedger, onArchived: (error: unknown) => void) {
+    this.#onArchived = onArchived;
     this.#ledger = ledger;
   }
 
@@ -22,7 +27,18 @@ export class LedgerBlocks implements BlockProvider, AsyncDisposable {
       this.#readers.set(channel, opened);
     }
     const reader = await opened;
-    return number < reader.firstBlock ? null : reader.byNumber(number);
+    try {
+      return number < reader.firstBlock ? null : await reader.byNumber(number);
+    } catch (error) {
+      if (!(error instanceof BlockStoreError && error.code === 'archived')) {
+        throw error;
+      }
+      if (!this.#reported.has(error.message)) {
+        this.#reported.add(error.message);
+        this.#onArchived(error);
+      }
+      return null;
+    }
   }
 
   headers(channel: string, from: number, to: number): ReturnType<BlockProvider['headers']> {

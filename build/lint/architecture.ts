@@ -30,7 +30,8 @@ export const PARTS: Readonly<Record<string, Part>> = {
     imports: ['base/', 'trace/'],
     types: ['config/fabric/'],
   },
-  'localnet/': { contains: 'creates and runs local networks', imports: ['base/', 'trace/', 'node/'] },
+  'fabcoin/': { contains: 'the sample currency: chaincode, validation plugin and wallet', imports: ['node/'] },
+  'localnet/': { contains: 'creates and runs local networks', imports: ['base/', 'trace/', 'node/', 'fabcoin/'] },
   'collector/': {
     contains: 'reads logs and blocks, writes records',
     imports: [
@@ -38,9 +39,11 @@ export const PARTS: Readonly<Record<string, Part>> = {
       'node/protos/',
       'node/grpc/',
       'node/deliver/deliverClient.ts',
+      'node/ledger/blocks/archivedFile.ts',
       'node/ledger/blocks/blockRecord.ts',
       'node/ledger/blocks/blockStoreError.ts',
       'node/channel/bundle.ts',
+      'node/channel/capabilities.ts',
       'node/channel/channelError.ts',
       'node/commit/verifyBlock.ts',
       'node/msp/mspFolder.ts',
@@ -71,7 +74,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
     types: ['server/', 'trace/'],
   },
   'app/': { contains: 'the running service: starts and connects stores, collectors and the server', imports: RUNNING },
-  'cli/': { contains: 'the command `ftl`, with `cli.ts`', imports: [...RUNNING, 'localnet/', 'app/'] },
+  'cli/': { contains: 'the command `ftl`, with `cli.ts`', imports: [...RUNNING, 'fabcoin/', 'localnet/', 'app/'] },
   'elk/': {
     contains: 'Compose and Kubernetes files of the Elastic stack, and their set-up',
     imports: ['base/', 'node/crypto/', 'localnet/material/'],
@@ -94,6 +97,12 @@ export const INNER_RULES: readonly { readonly folder: string; readonly never: Re
     folder: 'store/elasticsearch/',
     never: /^store\/sqlite\//,
     why: 'Back ends share code only through `store/core/`.',
+  },
+  { folder: 'fabcoin/chaincode/', never: /^(?!fabcoin\/chaincode\/)/, why: '`fabcoin/chaincode/` stands alone.' },
+  {
+    folder: 'fabcoin/plugin/',
+    never: /^(?!fabcoin\/chaincode\/rules\.ts)/,
+    why: '`fabcoin/plugin/` uses only the rules of the chaincode and `fabric-ftl/plugins`.',
   },
   { folder: 'server/http/', never: /^server\/(?!http\/)/, why: '`server/http/` imports no feature.' },
   { folder: 'web/src/shared/', never: /^web\/src\/(?!shared\/)[^/]+\//, why: '`web/src/shared/` imports no page.' },

@@ -1,7 +1,9 @@
 import { availableParallelism } from 'node:os';
-import { Command, Option } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { hex } from '#base/bytes.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
+import type { PluginLibraries } from '#node/endorser/pluginLibraries.ts';
+import { archiveCommand } from '../ledger/archiveCommand.ts';
 import { progressBar } from '../progressBar.ts';
 
 const hexOrNull = (bytes: Uint8Array | null): string | null => bytes && hex(bytes);
@@ -14,13 +16,26 @@ const BLOCKS = 'block {value} of {total}';
 const ledgerOption = (): Option => new Option('--ledger <dir>', 'ledger folder').makeOptionMandatory();
 const channelOption = (): Option => new Option('--channel <name>', 'channel, required if the folder contains several');
 
+const pluginOption = (): Option =>
+  new Option(
+    '--validation-plugin <name=module>',
+    'validation plugin that a chaincode needs; may be repeated',
+  ).argParser((text, before: PluginLibraries | undefined) => {
+    const [, name, module] = /^([^=]+)=(.+)$/.exec(text) ?? [];
+    if (name === undefined || module === undefined) {
+      throw new InvalidArgumentError('Must be a name and a file, such as four-eyes=plugins/fourEyes.ts.');
+    }
+    return { ...before, [name]: module };
+  });
+
 export function ledgerCommand(): Command {
   return new Command('ledger')
     .description('Import, verify and inspect ledgers')
     .addCommand(importCommand())
     .addCommand(verifyCommand())
     .addCommand(showCommand())
-    .addCommand(snapshotCommand());
+    .addCommand(snapshotCommand())
+    .addCommand(archiveCommand());
 }
 
 function importCommand(): Command {
@@ -29,10 +44,11 @@ function importCommand(): Command {
     .argument('<blocks...>', 'block files or folders, one block per file; .gz and configtxlator JSON are supported')
     .addOption(ledgerOption())
     .addOption(
-      new Option('--state <kind>', 'state database; memory is rebuilt from the blocks at each start')
+      new Option('--state <kind>', 'state database; memory is saved in checkpoints')
         .choices(['leveldb', 'memory'])
         .default('leveldb'),
     )
+    .addOption(pluginOption())
     .option('--no-pipeline', 'validate a block only after the previous one is committed')
     .option('--json', 'print one JSON line per block: {number, hash, commitHash, codes}')
     .option('--quiet', 'no progress bar')
@@ -55,6 +71,7 @@ message gives the reason; this block and all later ones are not committed.`,
         ledger: string;
         state: 'leveldb' | 'memory';
         pipeline: boolean;
+        validationPlugin?: PluginLibraries;
         json?: boolean;
         quiet?: boolean;
       }>();
@@ -73,6 +90,7 @@ message gives the reason; this block and all later ones are not committed.`,
           paths,
           state: options.state,
           overlap: options.pipeline,
+          validationPlugin: options.validationPlugin,
           signal: abort.signal,
           onStart({ height, files }) {
             total = Math.max(files, height);
@@ -122,6 +140,7 @@ function verifyCommand(): Command {
         .choices(['leveldb', 'memory'])
         .default('memory'),
     )
+    .addOption(pluginOption())
     .option('--blocks-only', 'do not verify the state database, which a running FTL peer has locked')
     .option('--json', 'print the result as JSON')
     .option('--quiet', 'no progress bar')
@@ -134,7 +153,7 @@ Examples:
 
 A Go peer may be running, because its ledger is only read. Stop an FTL peer first, or use --blocks-only. The command verifies the
 hash chain, the orderers' signatures, each validation code and the commit hashes, which it computes again. For an FTL ledger, it
-also compares each key of the state.
+also compares each key of the state. Blocks in object storage are read with the core.yaml in FABRIC_CFG_PATH.
 
 Exit status: 0 if the ledger is valid, 1 if there are discrepancies.`,
     )
@@ -144,6 +163,7 @@ Exit status: 0 if the ledger is valid, 1 if there are discrepancies.`,
         channel?: string;
         state: 'leveldb' | 'memory';
         blocksOnly?: boolean;
+        validationPlugin?: PluginLibraries;
         json?: boolean;
         quiet?: boolean;
       }>();

@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { SAMPLES } from '#localnet/samples.ts';
 import type { LayoutSource } from '../localnet/create.ts';
 import { wholeNumber } from '../commandOptions.ts';
 import { folderOption, jsonOption } from '../localnet/networkOptions.ts';
@@ -13,6 +14,8 @@ const REPEATABLE = 'Transactions continue in the meantime. After an interruption
 const gossipOption = (description: string): Option =>
   new Option('--gossip <state>', description).choices(['on', 'off']);
 
+const sampleOption = (description: string): Option => new Option('--sample <name>', description).choices(SAMPLES);
+
 export function networkCommand(): Command {
   return new Command('network')
     .description('Create and run a local Fabric network, without containers or root')
@@ -25,6 +28,7 @@ export function networkCommand(): Command {
     .addCommand(addOrganizationCommand())
     .addCommand(addOrdererCommand())
     .addCommand(removeOrdererCommand())
+    .addCommand(migrateCommand())
     .addCommand(chaosCommand())
     .addHelpText(
       'after',
@@ -40,11 +44,13 @@ function createCommand(): Command {
     .addOption(folderOption())
     .option('--layout <file>', 'YAML file with organisations, peers, orderers, channels, chaincodes and ports')
     .addOption(gossipOption("whether peers exchange blocks by gossip (default: the layout's choice)"))
+    .addOption(sampleOption("sample chaincode, besides the layout's chaincodes (default: assets if it lists none)"))
     .addHelpText(
       'after',
       `
 Examples:
   ftl network create
+  ftl network create --sample fabcoin
   ftl network create --dir bank --layout bank.yaml
 
 A layout with only \`orderers: 3\` gives the default network three orderers.
@@ -74,6 +80,7 @@ function upCommand(): Command {
     .addOption(folderOption())
     .option('--layout <file>', 'as for create; used only if the folder contains no network yet')
     .addOption(gossipOption('as for create; used only if the folder contains no network yet'))
+    .addOption(sampleOption('as for create; used only if the folder contains no network yet'))
     .addHelpText(
       'after',
       `
@@ -142,6 +149,20 @@ function removeOrdererCommand(): Command {
   return command;
 }
 
+function migrateCommand(): Command {
+  const command = new Command('migrate')
+    .description('Migrate a channel of a running network from Kafka to Raft')
+    .argument('<channel>', 'name of the channel')
+    .addOption(folderOption())
+    .addOption(jsonOption())
+    .addHelpText('after', `\nExample:\n  ftl network migrate mychannel\n\n${REPEATABLE}`)
+    .action(async (name: string) => {
+      const { migrateRun } = await import('../localnet/grow.ts');
+      await migrateRun(name, command.opts());
+    });
+  return command;
+}
+
 function downCommand(): Command {
   const command = new Command('down')
     .description('Stop all processes of the network; ledgers and identities are kept')
@@ -165,7 +186,7 @@ function statusCommand(): Command {
 Example:
   ftl network status --json | jq '.nodes[] | {name, state}'
 
-Exit status: 0 if all nodes respond, 1 otherwise.`,
+Exit status: 0 if all nodes respond and each channel on Kafka is ordered, 1 otherwise.`,
     )
     .action(async () => {
       const { dir, json } = command.opts<{ dir: string; json?: boolean }>();

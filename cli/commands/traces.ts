@@ -30,6 +30,12 @@ export function tracesCommand(): Command {
       `maximum number of traces (default: ${USUAL_LIMIT}, or all with --json, --csv and --send)`,
       wholeNumber(1, 10_000_000),
     )
+    .addOption(
+      new Option(
+        '--latency',
+        'print the mean and 99th percentile of each stage by function, instead of the list',
+      ).conflicts(['csv', 'send', 'limit']),
+    )
     .addSearch()
     .option('--strict', 'exit with 1 and list nothing if no record contains a name, such as a misspelt channel')
     .addOption(
@@ -56,6 +62,7 @@ Examples:
   ftl traces 'chaincode:basic.CreateAsset duration:>2s'
   ftl traces is:wrong --csv > problems.csv
   ftl traces --json | jq .txId
+  ftl traces --latency since:10m
   ftl traces --from 7d --send --otlp-export http://127.0.0.1:4318
 
 Dates and times without an offset are in the time zone of this machine. The list shows times in UTC.
@@ -67,10 +74,11 @@ Exit status: 0, even if no trace matches; 1 for an invalid filter or an unknown 
 and with --send if the destination does not accept all traces.`,
     )
     .action(async () => {
-      const { json, csv, send, strict, limit } = command.opts() as {
+      const { json, csv, send, latency, strict, limit } = command.opts() as {
         json?: true;
         csv?: true;
         send?: true;
+        latency?: true;
         strict?: true;
         limit?: number;
       };
@@ -98,6 +106,11 @@ and with --send if the destination does not accept all traces.`,
             process.exitCode = 1;
             return;
           }
+        }
+        if (latency) {
+          const { printLatencyTable } = await import('../latencyTableText.ts');
+          await printLatencyTable(store, asked, json === true);
+          return;
         }
         const isForPeople = format === 'line' && !send;
         const pages = limitedTraces(store, asked, limit ?? (isForPeople ? USUAL_LIMIT : Infinity));

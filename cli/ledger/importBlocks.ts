@@ -3,6 +3,7 @@ import { BlockPipeline } from '#node/commit/blockPipeline.ts';
 import type { CommittedBlock, ReceivedBlock } from '#node/commit/blockStages.ts';
 import { CommitError } from '#node/commit/commitError.ts';
 import { channelOf } from '#node/commit/verifyBlock.ts';
+import { loadValidationPlugins, type PluginLibraries } from '#node/endorser/pluginLibraries.ts';
 import { channelsIn, type PeerLedger } from '#node/ledger/peerLedger.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { BlockFileError, listBlockFiles, readBlockFile, readBlocks } from '#app/evidence/blockFiles.ts';
@@ -13,6 +14,7 @@ export interface ImportBlocksOptions {
   readonly paths: readonly string[];
   readonly state: 'leveldb' | 'memory';
   readonly overlap: boolean;
+  readonly validationPlugin?: PluginLibraries | undefined;
   readonly signal: AbortSignal;
   /** `height` is the number of blocks in the ledger. */
   readonly onStart?: (start: { readonly channelId: string; readonly height: number; readonly files: number }) => void;
@@ -36,6 +38,7 @@ export interface ImportedBlocks {
  * @throws CommitError, BlockFileError, errors of the stores
  */
 export async function importBlocks(options: ImportBlocksOptions): Promise<ImportedBlocks> {
+  const validationPlugins = await loadValidationPlugins(options.validationPlugin ?? {}, process.cwd());
   const files = await listBlockFiles(options.paths);
   const channelId = await channelFor(options.ledger, files);
   await using ledger = await openFtlLedger({
@@ -44,7 +47,7 @@ export async function importBlocks(options: ImportBlocksOptions): Promise<Import
     state: options.state,
     onRecovery: ({ block, height }) => options.onRecovery?.(block, height),
   });
-  const pipeline = await BlockPipeline.open({ overlap: options.overlap }, { ledger });
+  const pipeline = await BlockPipeline.open({ overlap: options.overlap }, { ledger, validationPlugins });
   options.onStart?.({ channelId, height: ledger.height, files: files.length });
   const codes = new Map<string, number>();
   const counts = { known: 0, added: 0 };

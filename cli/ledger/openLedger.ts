@@ -15,6 +15,7 @@ import { BlocksToLive } from '#node/ledger/blockExpiry.ts';
 import { replayedUpdates, savepointOf, storedCodes } from '#node/ledger/blockUpdates.ts';
 import { hashesWritten } from '#node/ledger/mvcc/expiredUpdates.ts';
 import { PeerLedger, type PeerLedgerOptions } from '#node/ledger/peerLedger.ts';
+import { readerOnDemand } from './peerArchive.ts';
 
 /** A ledger that is opened read-only. */
 export interface ReadLedger extends AsyncDisposable {
@@ -30,7 +31,7 @@ export interface ReadLedger extends AsyncDisposable {
  * @throws BlockStoreError, LedgerError `which_channel`
  */
 export async function openReadOnly(folder: string, channel: string | undefined): Promise<ReadLedger> {
-  const found = await openGoLedger(folder);
+  const found = await openGoLedger(folder, readerOnDemand());
   const channelId = channel ?? (found.channels.length === 1 ? found.channels[0] : undefined);
   if (channelId === undefined) {
     throw new LedgerError(
@@ -76,7 +77,7 @@ export async function stateFromBlocks(blocks: BlockReader): Promise<StateDatabas
  */
 export async function openFtlLedger(options: PeerLedgerOptions): Promise<PeerLedger> {
   try {
-    return await PeerLedger.open(options);
+    return await PeerLedger.open({ ...options, blockFiles: { archive: readerOnDemand() } });
   } catch (cause) {
     if (cause instanceof BlockStoreError && cause.code === 'in_use') {
       throw new LedgerError(

@@ -1,4 +1,5 @@
 import type { BlockReader } from '#node/ledger/blocks/blockReader.ts';
+import { loadValidationPlugins, type PluginLibraries } from '#node/endorser/pluginLibraries.ts';
 import { LedgerError } from '#node/ledger/ledgerError.ts';
 import type { PeerLedger } from '#node/ledger/peerLedger.ts';
 import type { Discrepancy, LedgerVerification } from '#node/commit/verifyLedger.ts';
@@ -11,6 +12,7 @@ export interface VerifyFolderOptions {
   readonly state: 'leveldb' | 'memory';
   /** Does not open the databases, which a running peer has locked. */
   readonly blocksOnly?: boolean | undefined;
+  readonly validationPlugin?: PluginLibraries | undefined;
 }
 
 /** @throws CommitError, LedgerError, BlockStoreError */
@@ -39,6 +41,7 @@ export async function verifyFolder(
       blocks: ledger.blocks,
       scratch: scratch.state,
       state: own?.state ?? null,
+      validationPlugins: await loadValidationPlugins(options.validationPlugin ?? {}, process.cwd()),
       onBlock: ({ number }) => progress.onBlock(number),
     });
   } finally {

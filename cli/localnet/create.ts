@@ -4,12 +4,14 @@ import { createNetwork } from '#localnet/createNetwork.ts';
 import type { Layout } from '#localnet/layout.ts';
 import { NetworkError } from '#localnet/networkError.ts';
 import type { NetworkFolder } from '#localnet/networkFolder.ts';
+import type { Sample } from '#localnet/samples.ts';
 
 /** What the user says about a network to create. */
 export interface LayoutSource {
   /** File name. */
   readonly layout?: string;
   readonly gossip?: 'on' | 'off';
+  readonly sample?: Sample;
 }
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -26,11 +28,12 @@ function forShell(path: string): string {
 }
 
 /** @throws NetworkError */
-export async function createNetworkIn(dir: string, { layout: file, gossip }: LayoutSource): Promise<Layout> {
+export async function createNetworkIn(dir: string, { layout: file, gossip, sample }: LayoutSource): Promise<Layout> {
   const text = file === undefined ? '' : readLayoutFile(file);
   return createNetwork(resolve(dir), text, {
     base: file === undefined ? '.' : dirname(file),
     ...(gossip === undefined ? {} : { gossip: gossip === 'on' }),
+    ...(sample === undefined ? {} : { sample }),
   });
 }
 
@@ -46,8 +49,8 @@ export async function ensureNetwork(
   if (!folder.exists) {
     const layout = await createNetworkIn(folder.path, source);
     say(`Created a network in ${relative('.', folder.path)}: ${summary(layout)}.`);
-  } else if (source.layout !== undefined || source.gossip !== undefined) {
-    const ignored = [source.layout, source.gossip === undefined ? undefined : '--gossip'];
+  } else if (source.layout !== undefined || source.gossip !== undefined || source.sample !== undefined) {
+    const ignored = [source.layout, source.gossip && '--gossip', source.sample && '--sample'];
     say(
       `${relative('.', folder.path)} already contains a network. Ignoring ${ignored.filter((one) => one !== undefined).join(' and ')}.`,
     );

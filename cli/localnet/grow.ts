@@ -3,6 +3,7 @@ import { connect } from '#node/grpc/grpcClient.ts';
 import { addOrderer } from '#localnet/growth/addOrderer.ts';
 import { addOrganization } from '#localnet/growth/addOrganization.ts';
 import { addPeer } from '#localnet/growth/addPeer.ts';
+import { migrateChannel } from '#localnet/growth/migrateChannel.ts';
 import { removeOrderer } from '#localnet/growth/removeOrderer.ts';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { HOST } from '#localnet/ports.ts';
@@ -44,6 +45,12 @@ export async function removeOrdererRun(name: string, { dir, json = false }: Grow
   const options = { folder: new NetworkFolder(resolve(dir)), commands: NODE_COMMANDS, name };
   const removed = await interruptible((signal) => removeOrderer(options, modulesOf(json), signal));
   process.stdout.write(json ? jsonText({ removed }) : `Removed ${removed}.\n`);
+}
+
+export async function migrateRun(name: string, { dir, json = false }: GrowFlags): Promise<void> {
+  const options = { folder: new NetworkFolder(resolve(dir)), commands: NODE_COMMANDS, name };
+  await interruptible((signal) => migrateChannel(options, modulesOf(json), signal));
+  process.stdout.write(json ? jsonText({ migrated: name }) : `Channel ${name} is ordered with Raft.\n`);
 }
 
 function modulesOf(json: boolean): UpModules {

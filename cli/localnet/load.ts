@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { connect } from '#node/grpc/grpcClient.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
-import { DEFAULT_MIX, OPERATIONS, parseMix } from '#localnet/load/mix.ts';
+import { FABCOIN_OPERATIONS, mixFor, OPERATIONS } from '#localnet/load/mix.ts';
 import type { LoadOptions } from '#localnet/load/loadGenerator.ts';
 import type { LoadReport } from '#localnet/load/loadStatistics.ts';
 import { networkLoad } from '#localnet/load/networkLoad.ts';
@@ -33,8 +33,9 @@ const REFRESH_MS = 500;
 
 export async function loadCommandRun(flags: LoadFlags): Promise<void> {
   if (flags.mix === 'help') {
-    const lines = Object.entries(OPERATIONS).map(([name, meaning]) => `  ${name.padEnd(11)} ${meaning}`);
-    process.stdout.write(`${lines.join('\n')}\n`);
+    process.stdout.write(
+      `${operationLines(OPERATIONS)}\nWith the sample fabcoin:\n${operationLines(FABCOIN_OPERATIONS)}`,
+    );
     return;
   }
   const folder = new NetworkFolder(resolve(flags.dir));
@@ -62,6 +63,12 @@ export async function loadCommandRun(flags: LoadFlags): Promise<void> {
   }
 }
 
+function operationLines(operations: Readonly<Record<string, string>>): string {
+  return Object.entries(operations)
+    .map(([name, meaning]) => `  ${name.padEnd(11)} ${meaning}\n`)
+    .join('');
+}
+
 function connectTimeout(dir: string): AbortSignal {
   const controller = new AbortController();
   const message = `the network in ${dir} does not respond. Run \`ftl network status\` for details`;
@@ -73,10 +80,12 @@ function loadOptions(flags: LoadFlags, layout: Layout): LoadOptions {
   const channelId = flags.channel ?? layout.channels[0]?.name ?? '';
   const { count, duration } = flags;
   const seconds = duration ?? (count === undefined ? DEFAULT_DURATION_S : null);
+  const chaincode = flags.chaincode ?? defaultChaincode(channelId, layout)?.name ?? '';
+  const called = layout.chaincodes.find(({ name }) => name === chaincode);
   return {
     channelId,
-    chaincode: flags.chaincode ?? defaultChaincode(channelId, layout)?.name ?? '',
-    mix: flags.mix === undefined ? DEFAULT_MIX : parseMix(flags.mix),
+    chaincode,
+    mix: mixFor(called, flags.mix),
     rate: flags.rate,
     inFlight: flags.inFlight,
     gateway: flags.gateway === true,

@@ -5,11 +5,18 @@ import { type ChannelStatus, networkStatus, type NodeStatus } from '#localnet/ne
 import { terminalText } from '#base/terminalText.ts';
 import { textTable } from '../textTable.ts';
 
-/** @returns whether all nodes respond */
+/** @returns whether all nodes respond, and each channel on Kafka is ordered */
 export async function statusCommandRun(dir: string, json: boolean): Promise<boolean> {
   const nodes = await networkStatus(new NetworkFolder(resolve(dir)), { connect });
   process.stdout.write(json ? `${JSON.stringify({ nodes }, null, 2)}\n` : table(nodes));
-  return nodes.every(({ state }) => state === 'answers');
+  return nodes.every(({ state }) => state === 'answers') && stalledChannels(nodes).length === 0;
+}
+
+/** The channels on Kafka for which no orderer takes transactions. */
+export function stalledChannels(nodes: readonly NodeStatus[]): string[] {
+  const onKafka = nodes.flatMap(({ channels }) => channels).filter(({ kafka }) => kafka !== undefined);
+  const stalled = onKafka.filter(({ name }) => !onKafka.some((one) => one.name === name && one.kafka));
+  return [...new Set(stalled.map(({ name }) => name))];
 }
 
 const COLUMNS = ['NODE', 'STATE', 'HEALTH', 'PID', 'ADDRESS', 'CHANNELS'];
@@ -19,6 +26,9 @@ function table(nodes: readonly NodeStatus[]): string {
     [
       ...(error === null ? [] : [error]),
       ...(health ?? []),
+      ...channels.flatMap((one) =>
+        one.kafka === false ? [`${one.name}: not ordering. \`ftl network logs ${name}\` gives the cause`] : [],
+      ),
       ...channels.flatMap((one) => (one.error === null ? [] : [`${one.name}: ${one.error}`])),
     ].map((text) => terminalText(`${name}: ${text}`)),
   );
@@ -26,9 +36,10 @@ function table(nodes: readonly NodeStatus[]): string {
 }
 
 /** Says nothing about an active consenter that does not lead. */
-function role({ leader, consensusRelation = 'consenter', status = 'active' }: ChannelStatus): string[] {
+function role({ leader, kafka, consensusRelation = 'consenter', status = 'active' }: ChannelStatus): string[] {
   return [
     ...(leader === true ? ['leader'] : []),
+    ...(kafka === undefined ? [] : [kafka ? 'on Kafka' : 'not ordering']),
     ...(consensusRelation === 'consenter' ? [] : ['not a consenter']),
     ...(status === 'active' ? [] : [status]),
   ];

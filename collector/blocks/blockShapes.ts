@@ -202,7 +202,7 @@ const VALUES: Readonly<Record<string, Shape>> = {
   ChannelRestrictions: () => ({ max_count: [1, 'number'] }),
   ConsensusType: () => ({
     type: [1, 'text'],
-    metadata: [2, { chosen: (of) => (of['type'] === 'etcdraft' ? raft : null) }],
+    metadata: [2, { chosen: (of) => (of['type'] === 'etcdraft' || of['type'] === 'kafka' ? raft : null) }],
     state: [3, { names: ['STATE_NORMAL', 'STATE_MAINTENANCE'] }],
   }),
   Consortium: named,

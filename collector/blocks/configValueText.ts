@@ -31,7 +31,7 @@ function consensusText(bytes: Uint8Array): string {
   const type = consensus.getType();
   const isPaused = consensus.getState() === orderer.ConsensusType.State.STATE_MAINTENANCE;
   const consenters =
-    type === 'etcdraft'
+    type === 'etcdraft' || type === 'kafka'
       ? decodeMessage(orderer.etcdraft.ConfigMetadata, consensus.getMetadata_asU8(), 'etcdraft.ConfigMetadata')
           .getConsentersList()
           .map(placeOf)

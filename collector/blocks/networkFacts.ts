@@ -1,4 +1,5 @@
 import { isIP } from 'node:net';
+import { ORDER_BY_ID } from '#node/channel/capabilities.ts';
 import type { ConfigView, ConsenterView, OrganizationView } from '#node/protos/configView.ts';
 import type { CollectionView, DefinitionArguments } from '#node/protos/definitionArguments.ts';
 import type { ChaincodeDefinitionView } from '#node/protos/lifecycleView.ts';
@@ -39,6 +40,7 @@ export function channelConfigOf(config: ConfigView, consenterIds: readonly numbe
     ...(consenters.length === 0
       ? {}
       : { consenters: consenters.map((one, index) => consenterOf(one, one.id ?? numbered[index] ?? index + 1)) }),
+    ...(config.capabilities.orderer.includes(ORDER_BY_ID) ? { order_by_id: true as const } : {}),
     ...(electionTimeoutUs === null ? {} : { election_timeout_us: electionTimeoutUs }),
     ...(batch.timeoutUs === null ? {} : { batch_timeout_us: batch.timeoutUs }),
     ...(batch.maxMessageCount === null ? {} : { max_message_count: batch.maxMessageCount }),
@@ -163,12 +165,13 @@ export function chaincodeDefinitionOf(
   definition: ChaincodeDefinitionView,
   policies?: ReadonlyMap<string, CollectionPolicies>,
 ): ChaincodeDefinition {
-  const { name, sequence, version, policy, collections } = definition;
+  const { name, sequence, version, policy, validationPlugin, collections } = definition;
   return {
     name: printable(name),
     sequence,
     ...(version === null ? {} : { version: printable(version) }),
     ...(policy === null ? { expression: 'unchanged' } : policyFields(policy)),
+    ...(validationPlugin && validationPlugin !== 'vscc' ? { validation_plugin: printable(validationPlugin) } : {}),
     ...(collections === undefined
       ? {}
       : { collections: collections.slice(0, MAX_LISTED).map((one) => collectionOf(one, policies?.get(one.name))) }),

@@ -10,6 +10,7 @@ import type { CollectorMetrics, FileLag } from '../metrics.ts';
 import type { DeadLetters } from '../pipeline/deadLetters.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import { sleep } from '../pipeline/storeWriter.ts';
+import { archivedBlocks, droppedFiles } from './archivedBlocks.ts';
 import { byBlockNumber } from './blockOrder.ts';
 import { blocksOfFile, type BlockResult } from './blocksOfFile.ts';
 import { hasLedgerFileName, withoutNodeData } from './ledgerFolders.ts';
@@ -42,6 +43,7 @@ export class BlockFiles {
   readonly #options: BlockFilesOptions;
   readonly #modules: BlockFilesModules;
   readonly #read = new Map<string, Checkpoint>();
+  readonly #dropped = new Set<string>();
   #seen = new Map<string, string>();
   readonly #stop = new AbortController();
   #running: Promise<void> = Promise.resolve();
@@ -103,7 +105,9 @@ export class BlockFiles {
   }
 
   async #look(): Promise<boolean> {
-    const files = withoutNodeData(await listFiles(this.#options.patterns, { recursive: true }));
+    const paths = await listFiles(this.#options.patterns, { recursive: true });
+    await this.#reportDropped(paths);
+    const files = withoutNodeData(paths);
     const seen = new Map<string, string>();
     let settled = true;
     for (const path of files.toSorted(byBlockNumber)) {
@@ -126,6 +130,18 @@ export class BlockFiles {
     }
     this.#seen = seen;
     return settled;
+  }
+
+  /** Reports once each file that a peer has moved to object storage before it was read to its end. */
+  async #reportDropped(paths: readonly string[]): Promise<void> {
+    const dropped = droppedFiles(paths).filter((path) => !this.#dropped.has(path));
+    dropped.forEach((path) => this.#dropped.add(path));
+    const wasRead = (path: string, size: number): boolean =>
+      this.#read.get(path)?.state.startsWith(`${size} `) === true;
+    for (const { folder, reason } of await archivedBlocks(dropped, wasRead)) {
+      this.#modules.logger.warn({ path: folder, reason }, 'skipped blocks in object storage');
+      this.#modules.deadLetters.add({ origin: { file: folder }, code: 'archived_blocks', reason, line: '' });
+    }
   }
 
   async #take(path: string, state: string): Promise<void> {

@@ -1,5 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { CollectorError, codeOf, messageOf } from '../errors.ts';
+import { archivedBlocks, droppedFiles } from './archivedBlocks.ts';
 import type { Archives } from './archives.ts';
 import { withoutNodeData } from './ledgerFolders.ts';
 import { listFiles } from './listFiles.ts';
@@ -67,8 +68,15 @@ class Finder {
       }
       this.unreadable.push({ file: path, code: 'empty_folder', reason: 'the folder is empty' });
     }
+    await this.#lookAtAll(paths, there?.isFile() === true, 0);
+  }
+
+  async #lookAtAll(paths: readonly string[], isNamed: boolean, depth: number): Promise<void> {
+    for (const { folder, reason } of await archivedBlocks(droppedFiles(paths))) {
+      this.unreadable.push({ file: this.#request.archives.nameOf(folder), code: 'archived_blocks', reason });
+    }
     for (const one of withoutNodeData(paths)) {
-      await this.#look(one, there?.isFile() === true, 0);
+      await this.#look(one, isNamed, depth);
     }
   }
 
@@ -88,9 +96,7 @@ class Finder {
       if (kind.kind !== 'archive') {
         this.files.push({ path, name, size: Number(size), mtimeNs, kind, isNamed });
       } else if (depth < MAX_DEPTH) {
-        for (const one of withoutNodeData(await archives.unpack(path, kind.form, name))) {
-          await this.#look(one, false, depth + 1);
-        }
+        await this.#lookAtAll(await archives.unpack(path, kind.form, name), false, depth + 1);
       }
     } catch (error) {
       if (codeOf(error) === 'aborted') {

@@ -1,4 +1,4 @@
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
@@ -190,6 +190,40 @@ describe('following ledger files', () => {
     write('blockfile_000000', GRAIN);
     await (await start()).untilCaughtUp();
     expect(numbers()).toEqual([1, 2, 0, 1, 2, 3, 4, 5, 6]);
+  });
+});
+
+describe('a ledger folder with block files in object storage', () => {
+  const CHANNEL = 'chains/trade/';
+  const describeFile = (file: number, first: number, last: number, size: number) => {
+    const [sha256, lastHash] = ['0'.repeat(64), '0'.repeat(64)];
+    const rest = { key: 'k', sha256, chunkBytes: 1, chunks: [], lastHash, previousHash: '', expiring: {} };
+    write(`${CHANNEL}blockfile_00000${file}.archived`, JSON.stringify({ format: 1, first, last, size, ...rest }));
+  };
+
+  it('is imported as far as it is on the disk, with an error that names the other blocks', async () => {
+    describeFile(0, 0, 0, 1);
+    describeFile(1, 1, 2, 1);
+    describeFile(2, 3, 3, 1);
+    write(`${CHANNEL}blockfile_000002`, tradeLedger(3));
+    expect(await imported(rig.path(CHANNEL))).toMatchObject({
+      blocks: 1,
+      skipped: [],
+      errors: [{ code: 'archived_blocks', reason: expect.stringContaining('blocks 0 to 2') }],
+    });
+  });
+
+  it('is followed with a dead letter only for a file that was dropped before it was read', async () => {
+    const path = write(`${CHANNEL}blockfile_000000`, tradeLedger(0, 1));
+    await (await start()).untilCaughtUp();
+    await rig.stop();
+    describeFile(0, 0, 1, tradeLedger(0, 1).length);
+    rmSync(path);
+    write(`${CHANNEL}blockfile_000001`, tradeLedger(2));
+    await (await start()).untilCaughtUp();
+    expect(await rig.metric('ftl_collector_dead_letters_total')).toBe(0);
+    describeFile(2, 3, 3, 1);
+    await expect.poll(() => rig.metric('ftl_collector_dead_letters_total')).toBe(1);
   });
 });
 

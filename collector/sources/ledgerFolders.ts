@@ -4,6 +4,8 @@ import { basename, dirname, join, sep } from 'node:path';
 /** The files in the data folder of a peer or orderer. Only its ledger files are of use. */
 
 const LEDGER_FILE = /^blockfile_\d{6,}(?:\.gz|\.zst)?$/;
+/** What an FTL peer with object storage keeps beside its ledger files. */
+const ARCHIVE_FILE = /^blockfile_\d{6,}\.(?:archived(?:\.new)?|partial)$/;
 const LEVEL_DB = /^(?:\d{6,}\.(?:log|ldb|sst|tmp)|LOG(?:\.old)?|LOCK|CURRENT(?:\.bak|\.\d+)?|MANIFEST-\d+)$/;
 /** The path from the data folder (`peer.fileSystemPath`, `FileLedger.Location`) to the folder of a channel. */
 const TO_CHANNEL = /[\\/](?:ledgersData[\\/])?(?:chains[\\/]){1,2}[^\\/]+$/;
@@ -42,6 +44,7 @@ export function withoutNodeData(paths: readonly string[]): readonly string[] {
   const isNodeData = (path: string): boolean =>
     folders.some((folder) => path.startsWith(folder)) ||
     basename(path) === 'bootstrappingSnapshot.info' ||
+    ARCHIVE_FILE.test(basename(path)) ||
     isLevelDbFile(path);
   return paths.filter((path) => hasLedgerFileName(path) || !isNodeData(path));
 }

@@ -1,4 +1,4 @@
-import { type KeyTable, noEffect, refused, used } from './keySpec.ts';
+import { type KeyTable, noEffect, refused, secret, used } from './keySpec.ts';
 
 const DOCKER = 'chaincode runs as a process or a service, not in a container';
 const COUCH = 'the state database is LevelDB or memory';
@@ -180,6 +180,34 @@ export const CORE_KEYS: KeyTable = {
   'metrics.statsd.address': used('text', '127.0.0.1:8125'),
   'metrics.statsd.writeInterval': used('duration', '10s'),
   'metrics.statsd.prefix': used('text', null),
+  'ftl.role': used('text', 'full', '`full`, `committer` or `endorser`'),
+  'ftl.committer.address': used('text', null, 'for an endorser: `host:port` of its committer'),
+  'ftl.committer.certificates': used('paths', null, 'for an endorser: the signing certificates of its committer'),
+  'ftl.committer.maxLag': used('count', 20, 'an endorser that lacks more blocks refuses proposals'),
+  'ftl.committer.timeout': used('duration', '5s', 'how long a proposal waits for the committer and its blocks'),
+  'ftl.archive.endpoint': used(
+    'text',
+    null,
+    'URL of [object storage](../operate/object-storage.md) with the API of S3',
+  ),
+  'ftl.archive.region': used('text', 'us-east-1'),
+  'ftl.archive.bucket': used('text', null, 'must exist'),
+  'ftl.archive.prefix': used('text', null, 'of all keys. Peers may share it'),
+  'ftl.archive.pathStyle': used('switch', true, 'if false, the bucket is a part of the host name'),
+  'ftl.archive.accessKeyId': secret(),
+  'ftl.archive.accessKeyIdFile': used('path', null),
+  'ftl.archive.secretAccessKey': secret(),
+  'ftl.archive.secretAccessKeyFile': used('path', null),
+  'ftl.archive.rootCAs': used('paths', [], 'default: the CAs that Node trusts'),
+  'ftl.archive.localSize': used(
+    'size',
+    '10 GB',
+    'of closed block files that stay on the disk, per channel. Likewise of snapshots',
+  ),
+  'ftl.archive.fileSize': used('size', '64 MB', 'at which a block file is closed. From 1 KB to 256 MB'),
+  'ftl.archive.timeout': used('duration', '15s', 'of a request in which no bytes move'),
+  'ftl.archive.catchUp': used('switch', true, 'whether the peer takes blocks that it lacks from the bucket'),
+  'ftl.state.checkpointInterval': used('duration', '1m', 'of a state in `memory`. A crash replays the blocks since'),
   'ftl.tracing.enabled': used('switch', true, 'whether the node writes trace records'),
   'ftl.tracing.file': used('path', null, 'file for trace records. Default: standard output'),
   'ftl.tracing.maxFileSize': used('size', '100 MB'),

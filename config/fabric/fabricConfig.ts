@@ -168,7 +168,9 @@ export class FabricConfig {
     try {
       content = parse(readText(file)) ?? {};
     } catch (cause) {
-      throw new FabricConfigError('unreadable', `cannot read ${file}: ${(cause as Error).message}`, { cause });
+      // The parser's further lines quote the file, which may have a password.
+      const [reason = ''] = (cause as Error).message.split(/:?\n/);
+      throw new FabricConfigError('unreadable', `cannot read ${file}: ${reason}`);
     }
     if (typeof content !== 'object' || content === null || Array.isArray(content)) {
       throw new FabricConfigError('unreadable', `${file} contains no keys`);
@@ -177,9 +179,11 @@ export class FabricConfig {
       for (const [part, value] of Object.entries(node)) {
         const written = path === '' ? part : `${path}.${part}`;
         const key = names.of(written);
-        if (key !== null) {
+        const isMap = value !== null && typeof value === 'object' && !Array.isArray(value);
+        // Some keys have either a value or the key `File` below them.
+        if (key !== null && !(isMap && `${key.name}.File` in this.#keys)) {
           values.set(key.name, value);
-        } else if (value !== null && typeof value === 'object' && !Array.isArray(value)) {
+        } else if (isMap) {
           walk(value, written);
         } else if (!names.isSection(written)) {
           warnings.push(`${file}: unknown key ${written}`);
@@ -205,9 +209,10 @@ export class FabricConfig {
     }
     const read = readValue(spec.kind, value, this.#folder);
     if (read === null) {
+      const shown = spec.isSecret ? '' : `${JSON.stringify(value)}, which is `;
       throw new FabricConfigError(
         'bad_value',
-        `${key} is ${JSON.stringify(value)}, which is not a valid ${spec.kind} (environment: ${this.#variable(key)})`,
+        `${key} is ${shown}not a valid ${spec.kind} (environment: ${this.#variable(key)})`,
       );
     }
     const isDefault = JSON.stringify(read) === JSON.stringify(readValue(spec.kind, spec.fallback, this.#folder));

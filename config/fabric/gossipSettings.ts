@@ -8,8 +8,8 @@ export interface GossipSettings {
   /** The address for peers of other organisations; empty: they do not learn of this peer. */
   readonly externalEndpoint: string;
   readonly bootstrap: readonly string[];
-  /** Who takes blocks from the orderers: an elected peer, this one (`static`), or never this one (`none`). */
-  readonly leader: 'elected' | 'static' | 'none';
+  /** Who takes blocks from the orderers: an elected peer, this one (`static`), never this one (`none`), or its `committer`. */
+  readonly leader: 'elected' | 'static' | 'none' | 'committer';
   /** Whether this peer passes on the blocks that it takes from the orderers. */
   readonly spreadBlocks: boolean;
   readonly membershipTrackerMs: number;
@@ -123,5 +123,15 @@ export function gossipSettings(config: FabricConfig, peerAddress: string): Gossi
       blockBufferSize: count('state.blockBufferSize'),
       maxRetries: count('state.maxRetries'),
     },
+  };
+}
+
+/** For an endorser, which takes blocks only from its committer: it never leads, and has no room for blocks of other peers. */
+export function withoutBlocks(settings: GossipSettings): GossipSettings {
+  return {
+    ...settings,
+    leader: 'committer',
+    blocks: 0,
+    state: { ...settings.state, enabled: false, blockBufferSize: 0 },
   };
 }

@@ -31,6 +31,8 @@ export interface KeySpec {
   readonly fallback: unknown;
   readonly state: KeyState;
   readonly note?: string;
+  /** Errors do not show the value. */
+  readonly isSecret?: true;
 }
 
 /**
@@ -50,3 +52,4 @@ const make =
 export const used = make('used');
 export const noEffect = make('no effect');
 export const refused = make('refused');
+export const secret = (note?: string): KeySpec => ({ ...used('text', null, note), isSecret: true });

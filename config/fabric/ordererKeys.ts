@@ -1,4 +1,4 @@
-import { type KeyTable, noEffect, refused, used } from './keySpec.ts';
+import { type KeyTable, noEffect, refused, secret, used } from './keySpec.ts';
 
 /** Default of `Consensus.WALDir`. */
 export const WAL_DIR = '/var/hyperledger/production/orderer/etcdraft/wal';
@@ -120,7 +120,28 @@ export const ORDERER_KEYS: KeyTable = {
   'General.Authentication.NoExpirationChecks': used('switch', false),
   'FileLedger.Location': used('path', '/var/hyperledger/production/orderer'),
   'FileLedger.Prefix': noEffect('text', null, 'Fabric ignores it too'),
-  'Kafka.*': noEffect('structure', null, 'Fabric 3 has no Kafka'),
+  'Kafka.Retry.NetworkTimeouts.DialTimeout': used('duration', '10s'),
+  'Kafka.Retry.NetworkTimeouts.ReadTimeout': used('duration', '10s', "time for a broker's response"),
+  'Kafka.Topic.ReplicationFactor': used('count', 3, 'of the topics that the orderer creates'),
+  'Kafka.AdoptTopicIDs': used('texts', [], 'IDs of topics that replace lost ones. Exists only here'),
+  'Kafka.ExtraBrokers': used('texts', [], 'addresses to try beside those of a channel. Exists only here'),
+  'Kafka.TLS.Enabled': used('switch', false),
+  'Kafka.TLS.RootCAs': used('structure', null, 'list of certificates in PEM'),
+  'Kafka.TLS.RootCAs.File': used('path', null),
+  'Kafka.TLS.Certificate': used('text', null, 'PEM. Needed only if the brokers ask for a client certificate'),
+  'Kafka.TLS.Certificate.File': used('path', null),
+  'Kafka.TLS.PrivateKey': secret('PEM'),
+  'Kafka.TLS.PrivateKey.File': used('path', null),
+  'Kafka.SASLPlain.Enabled': used('switch', false),
+  'Kafka.SASLPlain.Mechanism': used('text', 'PLAIN', 'or `SCRAM-SHA-256`, `SCRAM-SHA-512`. Exists only here'),
+  'Kafka.SASLPlain.User': used('text', null),
+  'Kafka.SASLPlain.Password': secret(),
+  'Kafka.SASLPlain.Password.File': used('path', null),
+  'Kafka.*': noEffect(
+    'structure',
+    null,
+    'an orderer retries until it reaches the brokers, and asks them for their version',
+  ),
   'Debug.BroadcastTraceDir': noEffect('path', null, 'trace records show what was broadcast'),
   'Debug.DeliverTraceDir': noEffect('path', null, 'trace records show what was delivered'),
   'Operations.ListenAddress': used('text', '127.0.0.1:8443'),
@@ -156,6 +177,8 @@ export const ORDERER_KEYS: KeyTable = {
     'time without a leader after which a consenter checks whether it was removed',
   ),
   'Consensus.TickIntervalOverride': used('duration', null, "replaces the channels' `TickInterval`"),
+  'ftl.broadcast.pipeline': used('count', 32, 'messages of one Broadcast stream that are handled at once. Fabric: 1'),
+  'ftl.payloads.maxSize': used('size', '1 GB', 'disk space for the payloads of each channel that orders by ID'),
   'ftl.tracing.enabled': used('switch', true, 'whether the node writes trace records'),
   'ftl.tracing.file': used('path', null, 'file for trace records. Default: standard output'),
   'ftl.tracing.maxFileSize': used('size', '100 MB'),

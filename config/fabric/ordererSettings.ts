@@ -1,6 +1,7 @@
 import { type ClusterSettings, clusterSettings } from './clusterSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
+import { type KafkaSettings, kafkaSettings } from './kafkaSettings.ts';
 import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
 import { SNAP_DIR, WAL_DIR } from './ordererKeys.ts';
 import type { TlsSettings } from './tlsSettings.ts';
@@ -11,6 +12,7 @@ const MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
 const HANDSHAKE_MS = 120_000;
 const TIME_WINDOW_MS = 15 * 60_000;
 const INACTIVITY_MS = 5000;
+const MIN_PAYLOAD_BYTES = 64 * 1024 * 1024;
 
 /** The validated settings of `orderer.yaml`. Durations are in milliseconds, sizes in bytes. */
 export interface OrdererSettings {
@@ -27,6 +29,10 @@ export interface OrdererSettings {
   readonly expirationChecks: boolean;
   /** Messages per second and client; null for no limit. */
   readonly throttling: { readonly rate: number; readonly inactivityTimeoutMs: number } | null;
+  /** Messages of one Broadcast stream that are handled at once. */
+  readonly broadcastPipeline: number;
+  /** For each channel that orders by ID. */
+  readonly maxPayloadBytes: number;
   readonly ledgerPath: string;
   /** Folder for Raft's log, and for messages that are not in a block yet. */
   readonly pendingPath: string;
@@ -36,6 +42,7 @@ export interface OrdererSettings {
   /** Null: each channel's own interval. */
   readonly tickIntervalOverrideMs: number | null;
   readonly cluster: ClusterSettings;
+  readonly kafka: KafkaSettings;
   /** Null if the channel participation API is disabled. */
   readonly admin: { readonly host: string; readonly port: number; readonly tls: TlsSettings | null } | null;
   readonly maxRequestBodySize: number;
@@ -94,12 +101,15 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
       rate === 0
         ? null
         : { rate, inactivityTimeoutMs: duration('General.Throttling.InactivityTimeout') || INACTIVITY_MS },
+    broadcastPipeline: config.positive('ftl.broadcast.pipeline', 'count') as number,
+    maxPayloadBytes: maxPayloadBytes(config),
     ledgerPath: config.value('FileLedger.Location', 'path'),
     pendingPath: config.value('Consensus.WALDir', 'text'),
     snapshotPath: snapshotPath(config),
     evictionSuspicionMs: config.positive('Consensus.EvictionSuspicion', 'duration') as number,
     tickIntervalOverrideMs: config.positive('Consensus.TickIntervalOverride', 'duration'),
     cluster: clusterSettings(config, tls),
+    kafka: kafkaSettings(config),
     admin: flag('ChannelParticipation.Enabled') ? admin(config) : null,
     maxRequestBodySize: config.value('ChannelParticipation.MaxRequestBodySize', 'size'),
     tracing: tracingSettings(config),
@@ -114,6 +124,15 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
 function snapshotPath(config: FabricConfig): string | null {
   const [wal, snapshots] = [config.value('Consensus.WALDir', 'text'), config.value('Consensus.SnapDir', 'text')];
   return snapshots === SNAP_DIR && wal !== WAL_DIR ? null : snapshots;
+}
+
+/** The file that is being written is never deleted, so a store with room for only that one would stay full. */
+function maxPayloadBytes(config: FabricConfig): number {
+  const bytes = config.value('ftl.payloads.maxSize', 'size');
+  if (bytes < MIN_PAYLOAD_BYTES) {
+    throw new FabricConfigError('bad_value', `ftl.payloads.maxSize is ${bytes} bytes. Set it to at least 64 MB`);
+  }
+  return bytes;
 }
 
 function admin(config: FabricConfig): NonNullable<OrdererSettings['admin']> {

@@ -1,8 +1,10 @@
 import { networkInterfaces } from 'node:os';
+import { type ArchiveSettings, archiveSettings } from './archiveSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
-import { type GossipSettings, gossipSettings } from './gossipSettings.ts';
+import { type GossipSettings, gossipSettings, withoutBlocks } from './gossipSettings.ts';
 import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
+import { type RoleSettings, roleSettings } from './roleSettings.ts';
 import type { TlsSettings } from './tlsSettings.ts';
 import { type TracingSettings, tracingSettings } from './tracingSettings.ts';
 
@@ -26,6 +28,8 @@ export interface PeerSettings {
   readonly mspConfigPath: string;
   readonly fileSystemPath: string;
   readonly snapshotsPath: string | null;
+  /** Null without object storage. */
+  readonly archive: ArchiveSettings | null;
   readonly tls: TlsSettings | null;
   /** The client certificate of the peer; null without TLS. */
   readonly clientTls: { readonly certificate: Uint8Array; readonly key: Uint8Array } | null;
@@ -70,6 +74,7 @@ export interface PeerSettings {
   };
   /** Of connections to other peers. */
   readonly peerKeepalive: { readonly intervalMs: number; readonly timeoutMs: number };
+  readonly role: RoleSettings;
   readonly gossip: GossipSettings;
   readonly chaincode: {
     readonly devMode: boolean;
@@ -94,6 +99,8 @@ export interface PeerSettings {
     readonly orgMembersAllowedAccess: boolean;
   };
   readonly state: 'leveldb' | 'memory';
+  /** Of a state in memory. */
+  readonly checkpointIntervalMs: number;
   readonly history: boolean;
   readonly totalQueryLimit: number;
   /** Module paths by plugin name, in addition to the built-in `escc` and `vscc`. */
@@ -172,6 +179,8 @@ export function peerSettings(
   const execute = duration('chaincode.executetimeout');
   const executeTimeoutMs = execute < SHORTEST_EXECUTE_MS ? EXECUTE_MS : execute;
   const ownAddress = peerAddress(config, localIp);
+  const role = roleSettings(config);
+  const gossip = gossipSettings(config, ownAddress);
   return {
     id: config.value('peer.id', 'text'),
     listenAddress: address(config, 'peer.listenAddress') as string,
@@ -182,6 +191,7 @@ export function peerSettings(
     mspConfigPath: config.value('peer.mspConfigPath', 'path'),
     fileSystemPath: config.value('peer.fileSystemPath', 'path'),
     snapshotsPath: config.get('ledger.snapshots.rootDir', 'path'),
+    archive: archiveSettings(config),
     tls,
     clientTls:
       tls === null
@@ -216,7 +226,8 @@ export function peerSettings(
     },
     transientRetention: count('peer.gossip.pvtData.transientstoreMaxBlockRetention'),
     privateData: {
-      pullRetryMs: duration('peer.gossip.pvtData.pullRetryThreshold'),
+      // The committer has already waited, and sends what it has got.
+      pullRetryMs: role.name === 'endorser' ? 0 : duration('peer.gossip.pvtData.pullRetryThreshold'),
       skipInvalidTransactions: config.value('peer.gossip.pvtData.skipPullingInvalidTransactionsDuringCommit', 'switch'),
       pushAckTimeoutMs: duration('peer.gossip.pvtData.pushAckTimeout'),
       btlPullMargin: count('peer.gossip.pvtData.btlPullMargin'),
@@ -246,7 +257,8 @@ export function peerSettings(
       intervalMs: duration('peer.keepalive.client.interval'),
       timeoutMs: duration('peer.keepalive.client.timeout'),
     },
-    gossip: gossipSettings(config, ownAddress),
+    role,
+    gossip: role.name === 'endorser' ? withoutBlocks(gossip) : gossip,
     chaincode: {
       devMode: oneOf(config, 'chaincode.mode', ['net', 'dev']) === 'dev',
       // Chaincode is installed through a system chaincode, so the timeout must not be shorter than the execution timeout.
@@ -270,6 +282,7 @@ export function peerSettings(
       orgMembersAllowedAccess: config.value('peer.discovery.orgMembersAllowedAccess', 'switch'),
     },
     state: stateDatabase(config),
+    checkpointIntervalMs: config.positive('ftl.state.checkpointInterval', 'duration') as number,
     history: config.value('ledger.history.enableHistoryDatabase', 'switch'),
     totalQueryLimit: count('ledger.state.totalQueryLimit'),
     endorsementPlugins: libraries(config, 'peer.handlers.endorsers'),

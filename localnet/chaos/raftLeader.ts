@@ -24,7 +24,8 @@ export async function raftLeader(
   layout: Pick<Layout, 'channels' | 'organizations'>,
   channelId: string,
 ): Promise<string> {
-  if (!layout.channels.some(({ name }) => name === channelId)) {
+  const channel = layout.channels.find(({ name }) => name === channelId);
+  if (channel === undefined) {
     throw new NetworkError('not_found', `this network has no channel ${channelId}`);
   }
   const answers = await Promise.all(
@@ -32,6 +33,12 @@ export async function raftLeader(
   );
   const leaders = answers.flat();
   const [leader] = leaders;
+  if (leader === undefined && channel.consensus === 'kafka') {
+    throw new NetworkError(
+      'not_found',
+      `no orderer leads channel ${channelId}. A channel on Kafka has no leader, so name an orderer instead`,
+    );
+  }
   if (leader === undefined) {
     throw new NetworkError(
       'not_found',

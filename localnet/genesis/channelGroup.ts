@@ -1,4 +1,5 @@
 import { common, orderer, peer } from '@hyperledger/fabric-protos';
+import { ORDER_BY_ID } from '#node/channel/capabilities.ts';
 import type { ConfigGroup, ConfigValue } from '#node/channel/configGroup.ts';
 import { mspConfigOf } from '#node/msp/mspDefinition.ts';
 import { readMspFolder } from '#node/msp/mspFolder.ts';
@@ -54,8 +55,11 @@ function ordererGroup(profile: OrdererProfile, capability: string): ConfigGroup 
   batchTimeout.setTimeout(profile.batchTimeout ?? '2s');
   const restrictions = new orderer.ChannelRestrictions();
   restrictions.setMaxCount(profile.maxChannels ?? 0);
+  const brokers = new orderer.KafkaBrokers();
+  brokers.setBrokersList([...(profile.kafkaBrokers ?? [])]);
+  const isKafka = brokers.getBrokersList().length > 0;
   const consensus = new orderer.ConsensusType();
-  consensus.setType('etcdraft');
+  consensus.setType(isKafka ? 'kafka' : 'etcdraft');
   consensus.setMetadata(raftMetadata(profile).serializeBinary());
   return group({
     groups: new Map(
@@ -68,8 +72,9 @@ function ordererGroup(profile: OrdererProfile, capability: string): ConfigGroup 
       ['BatchSize', value(batchSize)],
       ['BatchTimeout', value(batchTimeout)],
       ['ChannelRestrictions', value(restrictions)],
-      ['Capabilities', capabilities(capability)],
+      ['Capabilities', capabilities(capability, ...(profile.orderById === true ? [ORDER_BY_ID] : []))],
       ['ConsensusType', value(consensus)],
+      ...(isKafka ? ([['KafkaBrokers', value(brokers)]] as const) : []),
     ]),
     policies: policies({ ...META_POLICIES, BlockValidation: 'ANY Writers', ...profile.policies }),
   });

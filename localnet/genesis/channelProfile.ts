@@ -40,8 +40,10 @@ export interface PeerOrganizationProfile extends OrganizationProfile {
 
 export interface OrdererProfile {
   readonly organizations: readonly OrdererOrganizationProfile[];
-  /** Consenters of etcdraft. */
   readonly consenters: readonly ConsenterProfile[];
+  /** `host:port`. With any, the consensus type is `kafka`, otherwise `etcdraft`. Both list their consenters in Raft's metadata. */
+  readonly kafkaBrokers?: readonly string[];
+  readonly orderById?: boolean;
   readonly raft?: Partial<RaftOptions>;
   readonly batchSize?: Partial<{
     readonly maxMessageCount: number;

@@ -28,9 +28,11 @@ function policy(rule: string): ConfigPolicy {
   return { version: 0, modPolicy: ADMINS, unknown: NOTHING, policy: { ...content, unknown: NOTHING } };
 }
 
-export function capabilities(name: string): ConfigValue {
+export function capabilities(...names: readonly string[]): ConfigValue {
   const message = new common.Capabilities();
-  message.getCapabilitiesMap().set(name, new common.Capability());
+  for (const name of names) {
+    message.getCapabilitiesMap().set(name, new common.Capability());
+  }
   return value(message);
 }
 

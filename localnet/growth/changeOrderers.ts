@@ -128,8 +128,11 @@ async function retire(removed: NetworkOrderer, context: StartContext): Promise<v
       context,
       first,
     );
-    const batchTimeoutMs = ChannelBundle.fromConfig(name, config).orderer?.batchTimeoutMs ?? 0;
-    await awaitRemoval(name, removed, 2 * batchTimeoutMs, context);
+    const section = ChannelBundle.fromConfig(name, config).orderer;
+    await awaitRemoval(name, removed, 2 * (section?.batchTimeoutMs ?? 0), context);
+    if (section?.consensusType !== 'kafka') {
+      await awaitLeader(name, context);
+    }
   }
   onProgress(`stopping ${host}`);
   await stopProcess(folder.node(host).pid, GRACE_MS);
@@ -155,20 +158,23 @@ async function awaitPeers(channel: ChannelLayout, sequence: number, context: Sta
   );
 }
 
-/** Raft changes its members after the configuration block, and may need the vote of the removed orderer for that. That orderer remains
- * a consenter until it has passed its accepted transactions on. */
+/** A removed orderer remains a consenter until it has passed its accepted transactions on. */
 async function awaitRemoval(
   channelId: string,
   { organization, orderer }: NetworkOrderer,
   passOnMs: number,
   context: StartContext,
 ): Promise<void> {
-  const { layout, connections, signal } = context;
-  const address = connections.participation(organization, orderer);
+  const address = context.connections.participation(organization, orderer);
   const hasLeft = async () =>
     !(await ordererChannels(address, ASK_MS)).includes(channelId) ||
     (await ordererChannel(address, channelId, ASK_MS)).consensusRelation !== 'consenter';
   await notices(orderer.host, hasLeft, context, passOnMs);
+}
+
+/** Raft changes its members after the configuration block, and may need the vote of the removed orderer for that. */
+async function awaitLeader(channelId: string, context: StartContext): Promise<void> {
+  const { layout, signal } = context;
   const remaining = servingOrderers(layout).map((one) => one.orderer);
   const leadsTheRest = async (one: OrdererLayout) =>
     (await isAwake(one.host, context)) &&

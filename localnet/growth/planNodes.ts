@@ -60,7 +60,8 @@ export async function withNewPeer(layout: Layout, organizationName: string): Pro
   while (grown.peers.some(({ name }) => name === `peer${number}`)) {
     number++;
   }
-  const added = await newPeers(layout, grown.domain, [`peer${number}`]);
+  const role = grown.peers.some((one) => one.role === 'committer') ? ({ role: 'endorser' } as const) : {};
+  const added = (await newPeers(layout, grown.domain, [`peer${number}`])).map((peer) => Object.assign(peer, role));
   return checked({
     ...layout,
     organizations: layout.organizations.map((one) =>

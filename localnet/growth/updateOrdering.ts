@@ -74,15 +74,19 @@ export async function updateOrdering(
   let [target, sendAt, reason, refusals] = [first, 0, '', 0];
   for (;;) {
     signal.throwIfAborted();
-    const { config } = ChannelBundle.fromBlock(await lastConfigBlock(channelId, context));
+    const { config, orderer } = ChannelBundle.fromBlock(await lastConfigBlock(channelId, context));
     const next = change(config);
     if (next === null) {
       return config;
     }
     if (Date.now() > deadline) {
+      const need =
+        orderer?.consensusType === 'kafka'
+          ? "The channel's Kafka brokers must run"
+          : 'A majority of the orderers must run before and after the change';
       throw new NetworkError(
         'not_ready',
-        `cannot update channel ${channelId}: ${reason}. A majority of the orderers must run before and after the change. Check \`ftl network status\`, then repeat the command`,
+        `cannot update channel ${channelId}: ${reason}. ${need}. Check \`ftl network status\`, then repeat the command`,
       );
     }
     if (Date.now() >= sendAt) {
@@ -92,7 +96,9 @@ export async function updateOrdering(
         [sendAt, reason] = [Date.now() + RESEND_MS, 'the update was accepted, but is not in a block'];
       } catch (error) {
         const isLate = error instanceof Error && error.name === 'TimeoutError';
-        [sendAt, reason] = [Date.now() + REFUSED_MS, isLate ? 'no orderer accepts the update' : textOfError(error)];
+        const refusal = connections.broadcaster.lastRefusal;
+        const unaccepted = `no orderer accepts the update${refusal === null ? '' : ` (${refusal.message})`}`;
+        [sendAt, reason] = [Date.now() + REFUSED_MS, isLate ? unaccepted : textOfError(error)];
         if (++refusals === 3) {
           onProgress(`retrying: ${reason}`);
         }

@@ -1,6 +1,6 @@
-/** The most recent assets that the load can use again. */
-export class AssetPool {
-  readonly #ids: string[] = [];
+/** The most recent assets or coins that the load can use again. */
+export class AssetPool<Asset = string> {
+  readonly #assets: Asset[] = [];
   readonly #limit: number;
 
   constructor(limit: number) {
@@ -8,13 +8,13 @@ export class AssetPool {
   }
 
   get size(): number {
-    return this.#ids.length;
+    return this.#assets.length;
   }
 
-  add(id: string): void {
-    this.#ids.push(id);
-    if (this.#ids.length > this.#limit) {
-      this.#ids.shift();
+  add(asset: Asset): void {
+    this.#assets.push(asset);
+    if (this.#assets.length > this.#limit) {
+      this.#assets.shift();
     }
   }
 
@@ -22,13 +22,13 @@ export class AssetPool {
    * Removes and returns an asset, so that no other operation uses it until it is added again. This prevents unintended conflicts.
    * @param random between 0 and 1
    */
-  take(random: number): string | null {
-    const [id] = this.#ids.splice(Math.floor(random * this.#ids.length), 1);
-    return id ?? null;
+  take(random: number): Asset | null {
+    const [asset] = this.#assets.splice(Math.floor(random * this.#assets.length), 1);
+    return asset ?? null;
   }
 
   /** Like `take`, but does not remove the asset. */
-  look(random: number): string | null {
-    return this.#ids[Math.floor(random * this.#ids.length)] ?? null;
+  look(random: number): Asset | null {
+    return this.#assets[Math.floor(random * this.#assets.length)] ?? null;
   }
 }

@@ -1,6 +1,6 @@
 import { NetworkError } from '../networkError.ts';
 
-/** The operations of a load, with their descriptions. */
+/** The operations of a load of the sample `assets`, with their descriptions. */
 export const OPERATIONS = {
   create: 'creates an asset',
   update: 'changes the value of an asset',
@@ -17,7 +17,15 @@ export const OPERATIONS = {
   forged: 'sends a proposal with an invalid signature',
 } as const;
 
-export type Operation = keyof typeof OPERATIONS;
+export const FABCOIN_OPERATIONS = {
+  mint: 'lets the central banks create a coin',
+  spend: 'gives a coin to another owner, with one input and one output',
+  conflict: 'spends one coin in two transactions at the same time; only one can be valid',
+  steal: 'spends a coin with the signature of another owner, which only the validation plugin notices',
+  overspend: 'spends more than a coin is worth, which the chaincode refuses',
+} as const;
+
+export type Operation = keyof typeof OPERATIONS | keyof typeof FABCOIN_OPERATIONS;
 
 /** Weights by operation. Other operations are not used. */
 export type Mix = Readonly<Partial<Record<Operation, number>>>;
@@ -39,17 +47,30 @@ export const DEFAULT_MIX: Mix = {
   forged: 1,
 };
 
+const FABCOIN_MIX: Mix = { mint: 20, spend: 75, conflict: 3, steal: 1, overspend: 1 };
+
+/**
+ * The mix for a chaincode. Those that are not a sample are called like `assets`.
+ * @param text as the user wrote it (default: the usual mix)
+ * @throws NetworkError `bad_layout`
+ */
+export function mixFor(chaincode: { readonly sample?: 'fabcoin' | undefined } | undefined, text?: string): Mix {
+  const [operations, usual] =
+    chaincode?.sample === 'fabcoin' ? [FABCOIN_OPERATIONS, FABCOIN_MIX] : [OPERATIONS, DEFAULT_MIX];
+  return text === undefined ? usual : parseMix(text, operations);
+}
+
 /**
  * Reads a mix such as `create=80,read=20`.
  * @throws NetworkError `bad_layout`
  */
-export function parseMix(text: string): Mix {
+export function parseMix(text: string, operations: Readonly<Record<string, string>> = OPERATIONS): Mix {
   const mix: Partial<Record<Operation, number>> = {};
   for (const part of text.split(',')) {
     const [name = '', weight = '1'] = part.split('=').map((side) => side.trim());
     const number = Number(weight);
-    if (!Object.hasOwn(OPERATIONS, name)) {
-      const known = Object.keys(OPERATIONS).join(', ');
+    if (!Object.hasOwn(operations, name)) {
+      const known = Object.keys(operations).join(', ');
       throw new NetworkError('bad_layout', `${name === '' ? 'an empty name' : name} is not an operation. Use ${known}`);
     }
     if (!Number.isFinite(number) || number < 0) {

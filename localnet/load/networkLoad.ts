@@ -1,12 +1,14 @@
 import { committedDefinition } from '#node/client/systemChaincodes.ts';
 import type { Signer } from '#node/crypto/sign.ts';
 import { GatewayClient } from '#node/client/gateway.ts';
+import { centralBanks } from '../centralBanks.ts';
 import type { NetworkConnections } from '../connections.ts';
-import type { OrganizationLayout, PeerLayout } from '../layout.ts';
+import { endorsingPeers, type OrganizationLayout, type PeerLayout } from '../layout.ts';
 import { SAMPLE_COLLECTION } from '../deployChaincode.ts';
 import { NetworkError } from '../networkError.ts';
+import { anyPeerOf, namedBy } from '../samples.ts';
 import { LoadGenerator, type LoadModules, type LoadOptions } from './loadGenerator.ts';
-import { GatewayRoute } from './transactionRoute.ts';
+import { DirectRoute, GatewayRoute } from './transactionRoute.ts';
 
 /** How long a peer has to answer before another one is tried. */
 const CONNECT_MS = 1000;
@@ -26,7 +28,8 @@ export async function networkLoad(
   if (channel === undefined) {
     throw new NetworkError('not_found', `this network has no channel ${options.channelId}`);
   }
-  if (!layout.chaincodes.some(({ name, channels }) => name === options.chaincode && channels.includes(channel.name))) {
+  const chaincode = layout.chaincodes.find(({ name }) => name === options.chaincode);
+  if (chaincode?.channels.includes(channel.name) !== true) {
     throw new NetworkError('not_found', `channel ${channel.name} has no chaincode ${options.chaincode}`);
   }
   const members = await Promise.all(
@@ -59,7 +62,7 @@ export async function networkLoad(
     commits,
     ...(options.gateway === true
       ? {
-          gateways: new Map(
+          routes: new Map(
             members.map(({ organization, first }) => [
               organization.mspId,
               new GatewayRoute(new GatewayClient(connections.peer(organization, first))),
@@ -68,12 +71,44 @@ export async function networkLoad(
         }
       : {}),
   };
-  return new LoadGenerator(options, modules);
+  if (chaincode.sample !== 'fabcoin') {
+    return new LoadGenerator(options, modules);
+  }
+  const organizations = members.map(({ organization }) => organization);
+  return new LoadGenerator(options, {
+    routes: singleEndorserRoutes(chaincode.policy, organizations, modules),
+    ...modules,
+    banks: centralBanks(channel, connections),
+  });
+}
+
+/**
+ * Each user asks one peer, if possible of its own organisation. Empty unless any peer satisfies the policy.
+ * @param organizations in the order of the endorsers
+ */
+function singleEndorserRoutes(
+  policy: string,
+  organizations: readonly OrganizationLayout[],
+  modules: LoadModules,
+): ReadonlyMap<string, DirectRoute> {
+  const named = namedBy(policy, organizations);
+  if (policy !== anyPeerOf(named.map(({ mspId }) => mspId))) {
+    return new Map();
+  }
+  return new Map(
+    organizations.map((one) => {
+      const at = organizations.indexOf(named.includes(one) ? one : (named[0] as OrganizationLayout));
+      return [one.mspId, new DirectRoute(modules.endorsers.slice(at, at + 1), modules)];
+    }),
+  );
 }
 
 /** The first peer that answers, or the first one of all, whose error tells the rest. @throws NetworkError `bad_layout` */
-async function firstRunning(organization: OrganizationLayout, connections: NetworkConnections): Promise<PeerLayout> {
-  const [first, ...others] = organization.peers;
+export async function firstRunning(
+  organization: OrganizationLayout,
+  connections: NetworkConnections,
+): Promise<PeerLayout> {
+  const [first, ...others] = endorsingPeers(organization);
   if (first === undefined) {
     throw new NetworkError('bad_layout', `${organization.name} has no peers`);
   }

@@ -1,9 +1,15 @@
 import { type MspVersion, mspVersionOf } from '#node/msp/mspVersion.ts';
 import { ChannelError } from './channelError.ts';
 
+/**
+ * FTL's own capability of the Orderer section. Go's peers do not check that section's capabilities, so they commit the channel's blocks.
+ * Go's orderers refuse the channel. A consensus type of its own would lock out the peers of Fabric 3.
+ */
+export const ORDER_BY_ID = 'FTL_ORDER_BY_ID';
+
 const KNOWN = {
   Channel: ['V1_1', 'V1_3', 'V1_4_2', 'V1_4_3', 'V2_0', 'V3_0'],
-  Orderer: ['V1_1', 'V1_4_2', 'V2_0'],
+  Orderer: ['V1_1', 'V1_4_2', 'V2_0', ORDER_BY_ID],
   Application: [
     'V1_1',
     'V1_2',
@@ -98,6 +104,11 @@ export class OrdererCapabilities extends Capabilities<(typeof KNOWN.Orderer)[num
 
   get useChannelCreationPolicyAsAdmins(): boolean {
     return this.any('V2_0');
+  }
+
+  /** Whether consensus orders the hashes of envelopes, which the orderers exchange beside it. */
+  get orderById(): boolean {
+    return this.any(ORDER_BY_ID);
   }
 }
 

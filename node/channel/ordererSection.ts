@@ -31,13 +31,15 @@ const IN_SECTION = 'initializing channelconfig failed: could not create channel 
 
 /** The Orderer section of a channel's configuration. */
 export class OrdererSection {
-  /** `etcdraft` or `BFT`; in old channels `kafka` or `solo`. */
+  /** `etcdraft`, `BFT` or `kafka`; in old channels also `solo`. */
   readonly consensusType: string;
   readonly consensusMetadata: Uint8Array;
   /** Whether the ordering service accepts only configuration updates. */
   readonly maintenance: boolean;
   readonly batchSize: BatchSize;
   readonly batchTimeoutNs: bigint;
+  /** `host:port`. A channel that has migrated from Kafka may still have them. */
+  readonly kafkaBrokers: readonly string[];
   /** 0 for unlimited. */
   readonly maxChannels: number;
   /** Consenters of BFT, in the order of the configuration. */
@@ -54,6 +56,7 @@ export class OrdererSection {
     this.maintenance = values.ConsensusType?.getState() === orderer.ConsensusType.State.STATE_MAINTENANCE;
     this.batchSize = checkedBatchSize(values.BatchSize, path);
     this.batchTimeoutNs = checkedTimeout(values.BatchTimeout?.getTimeout() ?? '', path);
+    this.kafkaBrokers = values.KafkaBrokers?.getBrokersList() ?? [];
     this.maxChannels = values.ChannelRestrictions?.getMaxCount() ?? 0;
     this.consenters = (values.Orderers?.getConsenterMappingList() ?? []).map((one) => ({
       id: one.getId(),
@@ -83,9 +86,9 @@ export class OrdererSection {
     return Number(this.batchTimeoutNs) / 1e6;
   }
 
-  /** Null for another consensus type. @throws ProtoError */
+  /** A channel on Kafka lists its consenters in the same message. Null for another consensus type. @throws ProtoError */
   raftMetadata(): orderer.etcdraft.ConfigMetadata | null {
-    return this.consensusType === 'etcdraft'
+    return this.consensusType === 'etcdraft' || this.consensusType === 'kafka'
       ? decodeMessage(orderer.etcdraft.ConfigMetadata, this.consensusMetadata, 'etcdraft.ConfigMetadata')
       : null;
   }

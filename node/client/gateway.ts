@@ -1,6 +1,7 @@
-import { common, gateway, peer } from '@hyperledger/fabric-protos';
+import { common, gateway, google, peer } from '@hyperledger/fabric-protos';
 import type { Signer } from '#node/crypto/sign.ts';
 import type { CallOptions, GrpcClient } from '#node/grpc/client.ts';
+import { RpcError } from '#node/grpc/rpcError.ts';
 import { decodeMessage } from '#node/protos/decodeMessage.ts';
 import type { MessageType } from '#node/protos/messageType.ts';
 import { validationCodeName } from '#node/protos/enumNames.ts';
@@ -90,7 +91,7 @@ export class GatewayClient {
     try {
       return await this.#client.unary(`${SERVICE}/${method}`, request, options);
     } catch (error) {
-      throw callError(error, { address: this.#client.address });
+      throw callError(withDetails(error), { address: this.#client.address });
     }
   }
 
@@ -104,6 +105,24 @@ export class GatewayClient {
 }
 
 const NOTHING = new Uint8Array(0);
+
+/** A gateway's message only refers to its details, which say what each node has answered. */
+function withDetails(error: unknown): unknown {
+  if (!(error instanceof RpcError) || error.statusDetails === null) {
+    return error;
+  }
+  try {
+    const details = decodeMessage(google.rpc.Status, error.statusDetails, 'google.rpc.Status')
+      .getDetailsList()
+      .filter((any) => any.getTypeName() === 'gateway.ErrorDetail')
+      .map((any) => decodeMessage(gateway.ErrorDetail, any.getValue_asU8(), 'gateway.ErrorDetail'))
+      .map((detail) => `${detail.getAddress()}: ${detail.getMessage()}`);
+    const message = `${error.message.replace(/, see attached details for more info$/, '')} (${details.join('; ')})`;
+    return details.length === 0 ? error : new RpcError(error.status, message, { cause: error });
+  } catch {
+    return error;
+  }
+}
 
 function signed(bytes: Uint8Array): peer.SignedProposal {
   return decodeMessage(peer.SignedProposal, bytes, 'protos.SignedProposal');

@@ -33,9 +33,16 @@ export interface Proposal {
   readonly ledgerPayload: Uint8Array;
 }
 
+/** For arguments that depend on the transaction ID. Pass the nonce on in the request. */
+export function newTransactionId(
+  signer: Signer,
+  nonce: Uint8Array = new Uint8Array(randomBytes(NONCE_BYTES)),
+): { readonly nonce: Uint8Array; readonly txId: string } {
+  return { nonce, txId: hash('sha256', Buffer.concat([nonce, signer.identity]), 'hex') };
+}
+
 export function createProposal(request: ProposalRequest, signer: Signer): Proposal {
-  const nonce = request.nonce ?? new Uint8Array(randomBytes(NONCE_BYTES));
-  const txId = hash('sha256', Buffer.concat([nonce, signer.identity]), 'hex');
+  const { nonce, txId } = newTransactionId(signer, request.nonce);
   const extension = new peer.ChaincodeHeaderExtension();
   extension.setChaincodeId(chaincodeId(request.chaincode));
   const channelBytes = channelHeader({

@@ -9,6 +9,7 @@ import { checkBlock } from './checkBlock.ts';
 import { type CheckedTransaction, checkTransactions, uncheckedTransactions } from './checkSignatures.ts';
 import { commitBlock } from './commitBlock.ts';
 import { CommitError } from './commitError.ts';
+import { withCommittersCodes } from './committersResult.ts';
 import { applyConfigurations } from './configTransactions.ts';
 import { isConfigBlock } from './envelopeForm.ts';
 import { PolicyEvaluator } from './policyEvaluator.ts';
@@ -74,6 +75,8 @@ interface StartedBlock {
  *   │              private data, block store, state, history                        ledger/peerLedger.ts
  * CommittedBlock   hook `gossip.commit`
  * ```
+ *
+ * An endorser takes the codes from its committer (committersResult.ts), and checks only the block and a new configuration.
  */
 export class BlockPipeline {
   readonly #ledger: CommitLedger;
@@ -168,11 +171,13 @@ export class BlockPipeline {
     const bundle = this.#bundle ?? this.#genesisBundle(view);
     const durations: Durations = {};
     const checks = Promise.all([
-      timed(durations, 'signatures', () =>
-        view.number === 0
-          ? Promise.resolve(uncheckedTransactions(view.envelopes))
-          : checkTransactions(view.envelopes, bundle, this.#limit),
-      ),
+      received.isValidated === true
+        ? withCommittersCodes(view)
+        : timed(durations, 'signatures', () =>
+            view.number === 0
+              ? Promise.resolve(uncheckedTransactions(view.envelopes))
+              : checkTransactions(view.envelopes, bundle, this.#limit),
+          ),
       // A genesis block has no signatures, so its source must be trusted.
       view.number === 0 ? null : timed(durations, 'verify', () => verifyBlockSignatures(view, bundle)),
     ]).then(([transactions]) => transactions);
@@ -202,7 +207,10 @@ export class BlockPipeline {
     const { number } = view;
     let verdicts: readonly Verdict[] = transactions.map(({ verdict }) => verdict);
     let newBundle: ChannelBundle | null = bundle;
-    if (number > 0) {
+    if (verified.isValidated === true) {
+      const applied = await applyConfigurations(number, transactions, bundle);
+      newBundle = applied === null ? null : usable(applied);
+    } else if (number > 0) {
       const evaluator = this.#evaluator ?? new PolicyEvaluator(bundle);
       const { state, blocks } = this.#ledger;
       await timed(verified.durations, 'policies', async () => {
@@ -214,6 +222,7 @@ export class BlockPipeline {
           state,
           blocks,
           plugins: this.#plugins,
+          inFlight: this.#limit.concurrency,
         });
         const applied = await applyConfigurations(number, transactions, bundle);
         newBundle = applied === null ? null : usable(applied);

@@ -14,6 +14,8 @@ export type CommitStep =
   | 'policies'
   /** Versions and ranges that the transactions read. */
   | 'mvcc'
+  /** On an endorser, in place of the three before: the writes of the transactions that its committer found valid. */
+  | 'writes'
   | 'blockStore'
   | 'privateData'
   | 'state'
@@ -28,6 +30,8 @@ export interface ReceivedBlock {
   readonly sender?: Party | null;
   /** Private data of its transactions, as far as it is available. */
   readonly privateData?: readonly TxPrivateData[];
+  /** The source has verified that this peer's committer signed the codes and the commit hash in the block's metadata. */
+  readonly isValidated?: boolean;
 }
 
 /** A block that follows the previous one, is complete, and has the signatures that the channel requires. */

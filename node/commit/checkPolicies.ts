@@ -1,22 +1,16 @@
-import type { ChannelBundle } from '#node/channel/bundle.ts';
 import type { ChaincodeDefinitions } from '#node/definitions/chaincodeDefinitions.ts';
-import type { StateReader } from '#node/ledger/state/stateDatabase.ts';
 import type { NamespaceView } from '#node/protos/readWriteSetView.ts';
 import type { CheckedEndorsers } from './checkEndorsers.ts';
 import type { CheckedTransaction } from './checkSignatures.ts';
 import { type EndorsementRules, endorsementRules } from './endorsementRules.ts';
 import { KeyLevelPolicies, someWrittenKeys, writtenKeys } from './keyLevelPolicies.ts';
 import type { PolicyAnswer, PolicyEvaluator } from './policyEvaluator.ts';
-import { runValidationPlugins, type PluginAnswers } from './runValidationPlugins.ts';
+import { type PluginAnswers, runValidationPlugins, type ValidationPluginModules } from './runValidationPlugins.ts';
 import type { ValidationPlugins } from './validationPlugins.ts';
 import { Code, invalid, VALID, type Verdict } from './verdict.ts';
 
-export interface PolicyModules {
-  readonly bundle: ChannelBundle;
-  readonly evaluator: PolicyEvaluator;
+export interface PolicyModules extends ValidationPluginModules {
   readonly definitions: ChaincodeDefinitions;
-  /** The state after the previous block. */
-  readonly state: StateReader;
   /** In addition to Fabric's own. */
   readonly plugins?: ValidationPlugins;
 }
@@ -49,15 +43,11 @@ export async function checkPolicies(
     views.push(...(transaction as CheckedTransaction).envelope.transaction.action.readWriteSet.namespaces);
   }
   const keyLevel = await KeyLevelPolicies.load(modules.state, views);
-  const hasPlugins = [...rules.values()].some((one) => typeof one !== 'string' && one.plugin !== undefined);
-  const answers: PluginAnswers[] = [];
-  for (const one of hasPlugins ? transactions : []) {
-    answers.push(one === null ? new Map() : await runValidationPlugins(one, rules, modules));
-  }
+  const answers = await runValidationPlugins(transactions, rules, modules);
   return transactions.map((one, index) =>
     one === null || one.written === null
       ? VALID
-      : checkTransactionPolicies(one, rules, keyLevel, modules.evaluator, answers[index]),
+      : checkTransactionPolicies(one, rules, keyLevel, modules.evaluator, answers.get(index)),
   );
 }
 

@@ -14,6 +14,7 @@ import {
   timed,
   type ValidatedBlock,
 } from './blockStages.ts';
+import { requireCommittersResult } from './committersResult.ts';
 import type { TxCode } from './verdict.ts';
 
 const { TRANSACTIONS_FILTER, COMMIT_HASH } = common.BlockMetadataIndex;
@@ -29,8 +30,14 @@ export async function commitBlock(
   ledger: CommitLedger,
 ): Promise<{ readonly committed: CommittedBlock; readonly prepared: PreparedBlock }> {
   const durations: Durations = { ...validated.durations };
-  const result = await timed(durations, 'mvcc', () => ledger.validateReads(validated.view, validated.codes));
+  const mvcc = validated.isValidated !== true;
+  const result = await timed(durations, mvcc ? 'mvcc' : 'writes', () =>
+    ledger.validateReads(validated.view, validated.codes, { mvcc }),
+  );
   const hash = nextCommitHash(validated.view.number, result, ledger.commitHash);
+  if (!mvcc) {
+    requireCommittersResult(validated.view, result.codes, hash);
+  }
   const stored = stampBlock(validated.view, result.codes, hash);
   const privateData = validated.privateData ?? [];
   const prepared: PreparedBlock = {

@@ -11,7 +11,7 @@ import { CodedError } from '#node/util/codedError.ts';
  * What the block requires from the node: `config_rejected` (a configuration that the current one does not allow), `unsupported_capability`,
  * `unknown_plugin` (a validation plugin that this node does not have), `plugin_failed` (a plugin that could not decide), `state_unreadable`
  * (state that validation depends on is damaged; Fabric halts the channel as well), `beyond_limits` (a message with more fields or levels
- * than this node reads. Other peers may read it, so any code could cause a fork).
+ * than this node reads. Other peers may read it, so any code could cause a fork), `diverged` (an endorser's commit hash is not its committer's).
  *
  * The pipeline: `closed`, `halted` (an earlier block failed).
  */
@@ -30,6 +30,7 @@ export type CommitErrorCode =
   | 'plugin_failed'
   | 'state_unreadable'
   | 'beyond_limits'
+  | 'diverged'
   | 'closed'
   | 'halted';
 

@@ -1,5 +1,5 @@
 import type { BlockReader } from '#node/ledger/blocks/blockReader.ts';
-import type { MvccResult } from '#node/ledger/mvcc/mvcc.ts';
+import type { MvccOptions, MvccResult } from '#node/ledger/mvcc/mvcc.ts';
 import type { PreparedBlock, RunStep } from '#node/ledger/peerLedger.ts';
 import type { StateReader } from '#node/ledger/state/stateDatabase.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
@@ -17,6 +17,6 @@ export interface CommitLedger {
   /** The current serialised `common.ConfigEnvelope`; null for an empty ledger. */
   configEnvelope(): Promise<Uint8Array | null>;
   /** Compares the reads of the next block's transactions with the state. Writes nothing. */
-  validateReads(block: BlockView, codes: Uint8Array): Promise<MvccResult>;
+  validateReads(block: BlockView, codes: Uint8Array, options?: MvccOptions): Promise<MvccResult>;
   commit(prepared: PreparedBlock, runStep: RunStep): Promise<void>;
 }

@@ -45,7 +45,7 @@ export class CommitMetrics {
     const { channelId: channel, durations } = block;
     const blockStore = seconds(durations, 'blockStore');
     this.#blocks.committed(channel, block.number + 1, blockStore);
-    this.#processing.observe({ channel }, seconds(durations, 'mvcc'));
+    this.#processing.observe({ channel }, seconds(durations, 'mvcc') + seconds(durations, 'writes'));
     this.#blocksAndPrivateData.observe({ channel }, blockStore + seconds(durations, 'privateData'));
     this.#state.observe({ channel }, seconds(durations, 'state'));
     for (const [step, microseconds] of Object.entries(durations)) {

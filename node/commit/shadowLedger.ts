@@ -1,5 +1,5 @@
 import type { BlockReader } from '#node/ledger/blocks/blockReader.ts';
-import type { MvccResult } from '#node/ledger/mvcc/mvcc.ts';
+import type { MvccOptions, MvccResult } from '#node/ledger/mvcc/mvcc.ts';
 import { validateAndPrepare } from '#node/ledger/mvcc/validateAndPrepare.ts';
 import { definedCollections } from '#node/ledger/blockCollections.ts';
 import { BlocksToLive } from '#node/ledger/blockExpiry.ts';
@@ -55,8 +55,8 @@ export class ShadowLedger implements CommitLedger {
     return (await this.state.get(CONFIG_NAMESPACE, CONFIG_KEY))?.value ?? null;
   }
 
-  validateReads(block: BlockView, codes: Uint8Array): Promise<MvccResult> {
-    return validateAndPrepare(block, codes, this.state);
+  validateReads(block: BlockView, codes: Uint8Array, options?: MvccOptions): Promise<MvccResult> {
+    return validateAndPrepare(block, codes, this.state, options);
   }
 
   async commit({ block, result, commitHash }: PreparedBlock): Promise<void> {

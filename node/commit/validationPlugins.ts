@@ -1,3 +1,4 @@
+import type { KeyObject } from 'node:crypto';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
 import type { StateReader } from '#node/ledger/state/stateDatabase.ts';
 import type { MspIdentity } from '#node/msp/mspIdentity.ts';
@@ -21,11 +22,16 @@ export interface ValidationContext {
   readonly parameter: Uint8Array;
   /** Evaluates a serialised `protos.ApplicationPolicy` for the endorsers. @returns null if it is satisfied, else the reason */
   readonly evaluatePolicy: (policy: Uint8Array) => string | null;
+  /**
+   * Verifies a signature on the peer's threads, by Fabric's rules: ECDSA in DER over SHA-256 with a low S, or Ed25519. Never rejects. The
+   * threads keep a key by its object, so reuse the object.
+   */
+  readonly verifySignature: (key: KeyObject, message: Uint8Array, signature: Uint8Array) => Promise<boolean>;
 }
 
 /**
  * Decides instead of Fabric's `vscc` (core/handlers/validation/api). Every peer must reach the same result, so a plugin may use only what
- * is in the context.
+ * is in the context. The calls for a block start in its order, but they overlap, so none may depend on another.
  */
 export interface ValidationPlugin {
   /**

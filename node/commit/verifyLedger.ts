@@ -7,6 +7,7 @@ import { isPrivateNamespace } from '#node/ledger/state/namespaces.ts';
 import { BlockPipeline } from './blockPipeline.ts';
 import type { CommittedBlock, ReceivedBlock } from './blockStages.ts';
 import { ShadowLedger } from './shadowLedger.ts';
+import type { ValidationPlugins } from './validationPlugins.ts';
 
 /** An inconsistency in a stored ledger. */
 export type Discrepancy =
@@ -49,6 +50,7 @@ export interface VerifyLedgerModules {
   /** The ledger's own state to compare with; null if it is not available. */
   readonly state: StateDatabase | null;
   readonly onBlock?: (block: CommittedBlock) => void;
+  readonly validationPlugins?: ValidationPlugins;
 }
 
 /**
@@ -62,10 +64,11 @@ export async function verifyLedger({
   scratch,
   state,
   onBlock,
+  validationPlugins = {},
 }: VerifyLedgerModules): Promise<LedgerVerification> {
   const found = new Findings();
   const shadow = new ShadowLedger(blocks, scratch);
-  const pipeline = await BlockPipeline.open({}, { ledger: shadow });
+  const pipeline = await BlockPipeline.open({}, { ledger: shadow, validationPlugins });
   let transactions = 0;
   let count = 0;
   for await (const computed of pipeline.run(received(blocks))) {

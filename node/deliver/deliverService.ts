@@ -44,6 +44,8 @@ export interface Delivery {
   readonly authorize: Authorize;
   /** Encodes one block for the client, as a serialised `DeliverResponse`. */
   respond(block: BlockView, chain: Chain, signed: SignedData): Uint8Array | Promise<Uint8Array>;
+  /** Records a block that was sent to a node. Default: as `deliver.send`. */
+  readonly trace?: Tracer['deliverSend'];
 }
 
 /**
@@ -181,7 +183,9 @@ export class DeliverService {
         seek.headersOnly && !isConfigBlock(block)
           ? headerResponse(block)
           : await delivery.respond(block, chain, signed);
-      if (isNode) {
+      if (isNode && delivery.trace !== undefined) {
+        delivery.trace(channelId, block, receiver);
+      } else if (isNode) {
         this.#modules.tracer.deliverSend(channelId, block, receiver);
       }
       tell.sent();

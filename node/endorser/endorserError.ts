@@ -8,7 +8,7 @@ import { CodedError } from '#node/util/codedError.ts';
  * - `bad_header`: invalid type, epoch, nonce, creator or transaction ID;
  * - `access_denied`: the MSPs do not accept the identity, or the signature is not the creator's;
  * - `duplicate`: the transaction is already in the ledger; `not_allowed`: the channel's access control denies it;
- * - `stopped`: the channel has stopped committing blocks (UNAVAILABLE);
+ * - `stopped`: the channel has stopped committing blocks, or the peer's role does not let it run the chaincode now (UNAVAILABLE);
  * - `unknown_channel`; `not_defined`: the channel has no such chaincode, or none that can run here;
  * - `bad_invocation`: initialisation was requested or is missing; `simulation`: the chaincode or one of its requests to the peer failed;
  * - `private_data`: private data could not be stored; `plugin`: the endorsement plugin is missing or failed.

@@ -6,7 +6,7 @@ import type { NodeContext } from '#node/start/nodeContext.ts';
 import type { EndorserMetrics } from './metrics.ts';
 import { loadEndorsementPlugins } from './pluginLibraries.ts';
 import type { PrivateDataDistributor } from './privateData.ts';
-import { Endorser } from './processProposal.ts';
+import { Endorser, type Readiness } from './processProposal.ts';
 
 export interface OpenEndorserModules extends Pick<PeerChaincode, 'chaincodes' | 'systemChaincodes' | 'definitions'> {
   readonly channels: JoinedChannels;
@@ -14,6 +14,7 @@ export interface OpenEndorserModules extends Pick<PeerChaincode, 'chaincodes' | 
   readonly metrics: EndorserMetrics;
   /** Default: private data stay on this peer. */
   readonly distributor?: PrivateDataDistributor;
+  readonly readiness?: Readiness | undefined;
 }
 
 /** Creates the endorser, whose `service` is `protos.Endorser`. @throws EndorserError `plugin` */

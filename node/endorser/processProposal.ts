@@ -40,6 +40,9 @@ export interface EndorserOptions {
   readonly implicitCollections: ImplicitCollectionOptions;
 }
 
+/** Resolves with null when the peer's role lets it run a chaincode on the channel's state, otherwise with the reason. Never rejects. */
+export type Readiness = (channel: PeerChannel, chaincode: string) => Promise<string | null>;
+
 export interface EndorserModules extends ExecutionModules {
   readonly channels: PeerChannels;
   /** MSP for proposals outside any channel. */
@@ -49,6 +52,8 @@ export interface EndorserModules extends ExecutionModules {
   readonly signer: Signer;
   /** Default: private data stay on this peer. */
   readonly distributor?: PrivateDataDistributor;
+  /** Default: always ready. */
+  readonly readiness?: Readiness | undefined;
   readonly metrics?: EndorserMetrics;
   /** Default: the system clock. */
   readonly now?: () => Date;
@@ -65,6 +70,7 @@ export interface EndorserModules extends ExecutionModules {
  *   │               chaincode and input decode; proposal hash                   unpackProposal.ts
  * UnpackedProposal
  *   │               the channel exists on this peer
+ *   │               an endorser waits for its committer's blocks                roles/committerWatch.ts
  *   │               type, epoch, nonce, transaction ID; creator and signature   checkProposal.ts
  * CheckedProposal
  *   │               not in the ledger; creator may propose; the channel is healthy
@@ -141,7 +147,7 @@ export class Endorser {
     trace: ProposalTrace,
   ): Promise<Answer> {
     const { authFilters = {} } = this.#options;
-    const { channels, localMsp, now = () => new Date() } = this.#modules;
+    const { channels, localMsp, readiness, now = () => new Date() } = this.#modules;
     checkAuthFilters(received, authFilters, now());
     if (invocation.value === null) {
       throw invocation.error;
@@ -155,10 +161,16 @@ export class Endorser {
     if (channel === null) {
       return this.#endorse(await checkProposal(unpacked, localMsp), null, trace);
     }
+    // First, because the blocks that it waits for may change the configuration. Only a creator with access learns the reason.
+    const unready =
+      readiness === undefined || channel.failure !== null ? null : await readiness(channel, unpacked.chaincode);
     // Use one configuration for all checks, even if a block changes it in the meantime.
     const { bundle } = channel;
     const proposal = await checkProposal(unpacked, bundle.mspManager);
     await this.#checkChannel(proposal, channel, bundle);
+    if (unready !== null && !WITHOUT_SIMULATOR.has(proposal.chaincode)) {
+      throw new EndorserError('stopped', `channel '${channelId}': ${unready}`);
+    }
     return this.#endorse(proposal, channel, trace);
   }
 

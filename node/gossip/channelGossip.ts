@@ -175,7 +175,7 @@ export class ChannelGossip {
       this.#lead(true, 'static');
     }
     this.#background.repeat(this.#settings.membershipTrackerMs, () => this.#watchMembers());
-    if (!this.#settings.state.enabled && this.#settings.leader !== 'static') {
+    if (!this.#settings.state.enabled && (election !== null || this.#settings.leader === 'none')) {
       this.#background.repeat(this.#settings.membershipTrackerMs, () => this.#watchHeight());
     }
   }

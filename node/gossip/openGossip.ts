@@ -72,9 +72,11 @@ export function openGossip(settings: PeerSettings, context: NodeContext, modules
       leads: (channel, leads) => metrics.state.leads(channel, leads),
     },
     chaincodes: async (channelId) => [
-      ...(await definitions.definitions(channelId)).flatMap(({ name, definition, approved, installed }) =>
-        // Peers compare the sequence, not the version that people gave.
-        approved && installed !== null ? { name, version: String(definition.sequence) } : [],
+      // A committer runs only system chaincodes.
+      ...(settings.role.name === 'committer' ? [] : await definitions.definitions(channelId)).flatMap(
+        ({ name, definition, approved, installed }) =>
+          // Peers compare the sequence, not the version that people gave.
+          approved && installed !== null ? { name, version: String(definition.sequence) } : [],
       ),
       LIFECYCLE,
     ],

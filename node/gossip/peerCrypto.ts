@@ -10,7 +10,7 @@ import type { BlockView } from '#node/protos/blockView.ts';
 import { IdentityView } from '#node/protos/serializedIdentity.ts';
 import type { GossipCrypto, KnownIdentity } from './gossipCrypto.ts';
 
-const READERS = '/Channel/Application/Readers';
+export const READERS = '/Channel/Application/Readers';
 
 export interface PeerCryptoModules {
   readonly localMsp: X509Msp;

@@ -168,8 +168,18 @@ class Stream implements ClientStream {
   }
 }
 
-function rpcError({ code, details }: { readonly code: number; readonly details: string }): RpcError {
-  return new RpcError(STATUS_NAMES.get(code) ?? 'UNKNOWN', details.replace(CONNECTION_WORDS, '').replace(NO_NOTE, ''));
+function rpcError({
+  code,
+  details,
+  metadata,
+}: Omit<grpc.StatusObject, 'metadata'> & Partial<grpc.StatusObject>): RpcError {
+  const [statusDetails] = metadata?.get('grpc-status-details-bin') ?? [];
+  const message = details.replace(CONNECTION_WORDS, '').replace(NO_NOTE, '');
+  return new RpcError(
+    STATUS_NAMES.get(code) ?? 'UNKNOWN',
+    message,
+    statusDetails instanceof Uint8Array ? { statusDetails } : {},
+  );
 }
 
 /** Name that the server's certificate must have. */

@@ -3,6 +3,7 @@ import { addExpiredUpdates, type ExpiringBlock, hashesWritten } from './mvcc/exp
 import type { MvccResult } from './mvcc/mvcc.ts';
 import type { LedgerStores } from './ledgerStores.ts';
 import type { CollectionConfigInfo } from './privateData/collectionHistory.ts';
+import { hashedKeyBytes } from './state/namespaces.ts';
 import type { StateReader } from './state/stateDatabase.ts';
 
 const PREFIX_BYTES = 'slscc\0'.length;
@@ -52,6 +53,10 @@ export class BlocksToLive {
     return Math.max(0, ...this.#all());
   }
 
+  expires(namespace: string, collection: string): boolean {
+    return this.#byChaincode.get(namespace)?.has(collection) === true;
+  }
+
   /** Deletes the data that expires with block `number` from the state. */
   async addExpired(number: number, { updates }: MvccResult, source: ExpirySource): Promise<void> {
     const lives = new Set(this.#all());
@@ -79,7 +84,7 @@ function blocksToLive(bytes: Uint8Array): ReadonlyMap<string, number> {
 
 /**
  * Reads expiring data from the peer's own stores. For blocks before the snapshot that the channel was joined from, the snapshot provides
- * the hashes.
+ * the hashes. For archived blocks they are on the disk, so that a commit never waits for object storage.
  */
 export function expirySource({ blocks, privateData, state }: LedgerStores): ExpirySource {
   return {
@@ -88,6 +93,15 @@ export function expirySource({ blocks, privateData, state }: LedgerStores): Expi
       const privateWriteSets = await privateData.evenExpired(number);
       if (number < blocks.firstBlock) {
         return { number, hashes: await privateData.snapshotHashesOfBlock(number), privateWriteSets };
+      }
+      const archived = await blocks.archivedFileOf(number);
+      if (archived !== null) {
+        const written = (archived.expiring[number] ?? []).map(([namespace, collection, keyHash]) => ({
+          namespace,
+          collection,
+          keyHash: hashedKeyBytes(keyHash),
+        }));
+        return { number, hashes: written, privateWriteSets };
       }
       const block = await blocks.byNumber(number);
       const hashes = block === null ? [] : hashesWritten(block, block.transactionsFilter);

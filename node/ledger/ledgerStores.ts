@@ -2,14 +2,15 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { closeAll } from '#node/util/closeAll.ts';
 import { makeFolder } from '#base/makeFolder.ts';
-import { BlockStore } from './blocks/blockStore.ts';
+import { BlockStore, type BlockStoreOptions } from './blocks/blockStore.ts';
 import { blockToLiveBy } from './blockCollections.ts';
 import { HistoryDatabase } from './history/historyDatabase.ts';
 import { CollectionHistory } from './privateData/collectionHistory.ts';
 import { PrivateDataStore } from './privateData/privateDataStore.ts';
+import { type CheckpointOptions, CheckpointSchedule } from './state/checkpointSchedule.ts';
 import { LevelStateDatabase } from './state/levelStateDatabase.ts';
 import { MemoryStateDatabase } from './state/memoryStateDatabase.ts';
-import { readStateCheckpoint, writeStateCheckpoint } from './state/stateCheckpoint.ts';
+import { readStateCheckpoint } from './state/stateCheckpoint.ts';
 import type { StateDatabase } from './state/stateDatabase.ts';
 import { StateError } from './state/stateError.ts';
 
@@ -32,10 +33,13 @@ export interface StoreOptions {
   readonly folder: string;
   readonly channelId: string;
   /**
-   * Where the world state is stored. With `memory`, a checkpoint is written when the ledger is closed. After a crash, the state is
-   * rebuilt from the last checkpoint and the blocks after it. Default `leveldb`.
+   * Where the world state is stored. With `memory`, checkpoints are written from time to time and when the ledger is closed. After a
+   * crash, the state is rebuilt from the last checkpoint and the blocks after it. Default `leveldb`.
    */
   readonly state?: 'leveldb' | 'memory';
+  readonly checkpoints?: CheckpointOptions | undefined;
+  /** For a peer with object storage. */
+  readonly blockFiles?: Partial<Pick<BlockStoreOptions, 'archive' | 'maxFileBytes'>> | undefined;
   /** Whether to keep the history of each key. Default true. */
   readonly history?: boolean;
 }
@@ -46,6 +50,8 @@ export interface LedgerStores {
   readonly privateData: PrivateDataStore;
   readonly collections: CollectionHistory;
   readonly state: StateDatabase;
+  /** Null unless the state is in memory. */
+  readonly checkpoints: CheckpointSchedule | null;
   /** Null if the ledger keeps no history. */
   readonly history: HistoryDatabase | null;
   close(): Promise<void>;
@@ -64,7 +70,10 @@ export async function openStores(options: StoreOptions): Promise<LedgerStores> {
   const closeOpened = (): Promise<void> => closeAll(opened.toReversed());
   try {
     const blocks = keep(
-      await BlockStore.open(join(folder, LEDGER_FOLDERS.blocks), channelId, { cacheBytes: BLOCK_CACHE_BYTES }),
+      await BlockStore.open(join(folder, LEDGER_FOLDERS.blocks), channelId, {
+        cacheBytes: BLOCK_CACHE_BYTES,
+        ...options.blockFiles,
+      }),
     );
     const collections = keep(await CollectionHistory.open(folder, channelId));
     const privateData = keep(await PrivateDataStore.open(folder, channelId, blockToLiveBy(collections)));
@@ -73,22 +82,8 @@ export async function openStores(options: StoreOptions): Promise<LedgerStores> {
       options.history === false
         ? null
         : keep(await HistoryDatabase.open(await channelPath(folder, LEDGER_FOLDERS.history, channelId)));
-    return {
-      blocks,
-      privateData,
-      collections,
-      state,
-      history,
-      async close() {
-        try {
-          if (state instanceof MemoryStateDatabase) {
-            await writeStateCheckpoint(state, await channelPath(folder, LEDGER_FOLDERS.checkpoint, channelId));
-          }
-        } finally {
-          await closeOpened();
-        }
-      },
-    };
+    const checkpoints = state instanceof MemoryStateDatabase ? keep(await scheduleCheckpoints(state, options)) : null;
+    return { blocks, privateData, collections, state, checkpoints, history, close: closeOpened };
   } catch (error) {
     await closeOpened().catch(() => {});
     throw error;
@@ -111,6 +106,13 @@ async function openState({ folder, channelId, state }: StoreOptions): Promise<St
     }
     throw error;
   }
+}
+
+async function scheduleCheckpoints(state: MemoryStateDatabase, options: StoreOptions): Promise<CheckpointSchedule> {
+  const { folder, channelId } = options;
+  const file = await channelPath(folder, LEDGER_FOLDERS.checkpoint, channelId);
+  const height = ((await state.savepoint())?.block ?? -1) + 1;
+  return new CheckpointSchedule({ channelId, file, height }, state, options.checkpoints);
 }
 
 async function channelPath(folder: string, name: string, channelId: string): Promise<string> {

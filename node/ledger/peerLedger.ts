@@ -5,10 +5,11 @@ import { makeFolder } from '#base/makeFolder.ts';
 import { BlocksToLive, expirySource } from './blockExpiry.ts';
 import { blockToLiveBy } from './blockCollections.ts';
 import { applyState, purgedKeys, purgeMarkers } from './blockUpdates.ts';
+import { completeReplay } from './checkpointRecovery.ts';
 import { LedgerError } from './ledgerError.ts';
 import { recoverDatabases, lastCommitHash, type RecoveryProgress } from './ledgerRecovery.ts';
 import { LEDGER_FOLDERS, type LedgerStores, openStores, type StoreOptions } from './ledgerStores.ts';
-import type { MvccResult } from './mvcc/mvcc.ts';
+import type { MvccOptions, MvccResult } from './mvcc/mvcc.ts';
 import { addPrivateUpdates, addPurges } from './mvcc/privateUpdates.ts';
 import { validateAndPrepare } from './mvcc/validateAndPrepare.ts';
 import { lateUpdates } from './privateData/lateUpdates.ts';
@@ -83,6 +84,7 @@ export class PeerLedger implements AsyncDisposable {
     try {
       stores.privateData.alignWith(stores.blocks.height);
       await recoverDatabases(stores, options.onRecovery ?? (() => {}));
+      await completeReplay(stores);
       return new PeerLedger(options, stores, await lastCommitHash(stores, options));
     } catch (error) {
       await stores.close().catch(() => {});
@@ -122,6 +124,11 @@ export class PeerLedger implements AsyncDisposable {
     return this.blocks.height;
   }
 
+  /** The first block that the ledger would read if it were opened after a kill. */
+  get replayFrom(): number {
+    return Math.min(this.blocks.height - 1, this.#stores.checkpoints?.height ?? Infinity);
+  }
+
   /** The height and hash that the next block must follow. */
   get tip(): { readonly height: number; readonly hash: Uint8Array | null } {
     return { height: this.blocks.height, hash: this.blocks.lastHash.length === 0 ? null : this.blocks.lastHash };
@@ -138,8 +145,8 @@ export class PeerLedger implements AsyncDisposable {
   }
 
   /** Runs MVCC on the next block against the state. Writes nothing. */
-  validateReads(block: BlockView, codes: Uint8Array): Promise<MvccResult> {
-    return validateAndPrepare(block, codes, this.state);
+  validateReads(block: BlockView, codes: Uint8Array, options?: MvccOptions): Promise<MvccResult> {
+    return validateAndPrepare(block, codes, this.state, options);
   }
 
   /**
@@ -167,6 +174,7 @@ export class PeerLedger implements AsyncDisposable {
       const updates = await lateUpdates(found, this.state);
       if (!updates.isEmpty) {
         await this.state.apply(updates, null);
+        await this.#stores.checkpoints?.changedByLateData(found.map(({ block }) => block));
       }
       await this.privateData.reconcile(found, inVain);
     });
@@ -206,6 +214,7 @@ export class PeerLedger implements AsyncDisposable {
       }
       await runStep('blockStore', () => blocks.append(block));
       await runStep('state', async () => lives.define(await applyState(block, result, this.#stores)));
+      this.#stores.checkpoints?.changed();
       if (history !== null) {
         await runStep('history', () => history.commit(block, result.codes));
       }

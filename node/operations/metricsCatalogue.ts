@@ -1,4 +1,6 @@
 import { Registry } from 'prom-client';
+import { kafkaMetrics } from '#node/orderer/consensus/kafka/kafkaMetrics.ts';
+import { payloadMetrics } from '#node/orderer/consensus/payloads/payloadMetrics.ts';
 import { raftMetrics } from '#node/orderer/consensus/raft/raftMetrics.ts';
 import { OrdererMetrics } from '#node/orderer/ordererMetrics.ts';
 import { commonMetrics, ordererNodeMetrics, peerMetrics } from './nodeMetrics.ts';
@@ -36,7 +38,13 @@ function declared(kind: NodeKind): Registry {
   commonMetrics(registry, { version: '', folder: '', tracing: () => null });
   const declare = {
     peer: [peerMetrics],
-    orderer: [ordererNodeMetrics, raftMetrics, (all: Registry) => new OrdererMetrics(all)],
+    orderer: [
+      ordererNodeMetrics,
+      raftMetrics,
+      kafkaMetrics,
+      payloadMetrics,
+      (all: Registry) => new OrdererMetrics(all),
+    ],
   };
   for (const room of declare[kind]) {
     room(registry);

@@ -7,6 +7,7 @@ import { GossipMetrics } from '#node/gossip/gossipMetrics.ts';
 import { PrivateDataMetrics } from '#node/gossip/privateData/privateDataMetrics.ts';
 import { StateMetrics } from '#node/gossip/stateMetrics.ts';
 import { GrpcMetrics } from '#node/grpc/grpcMetrics.ts';
+import { type ArchiveMetrics, archiveMetrics } from '#node/ledger/archive/archiveMetrics.ts';
 import { BlockStoreMetrics } from '#node/ledger/blocks/blockStoreMetrics.ts';
 import { ClusterMetrics } from '#node/orderer/cluster/clusterMetrics.ts';
 import { declareTraceMetrics, type TraceStatistics } from '#node/tracing/traceMetrics.ts';
@@ -22,6 +23,7 @@ export interface PeerMetrics {
   readonly endorser: EndorserMetrics;
   readonly chaincode: ChaincodeMetrics;
   readonly blocks: BlockStoreMetrics;
+  readonly archive: ArchiveMetrics;
   readonly commit: CommitMetrics;
   readonly gossip: GossipMetrics;
   readonly state: StateMetrics;
@@ -36,6 +38,7 @@ export function peerMetrics(registry: Registry): PeerMetrics {
     endorser: createEndorserMetrics(registry),
     chaincode: chaincodeMetrics(registry),
     blocks,
+    archive: archiveMetrics(registry),
     commit: new CommitMetrics(registry, { blocks }),
     gossip: new GossipMetrics(registry),
     state: new StateMetrics(registry),

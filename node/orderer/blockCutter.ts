@@ -1,4 +1,5 @@
 import type { BatchSize } from '#node/channel/ordererSection.ts';
+import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 
 /** Result of adding a message: the batches that are now complete (none to two), and whether messages are still pending. */
 export interface Cut<T> {
@@ -13,6 +14,11 @@ export interface BlockCutterOptions<T> {
   readonly sizeOf: (message: T) => number;
   /** Called with the time that a batch took to fill, in seconds. */
   readonly onCut?: (seconds: number) => void;
+}
+
+/** What an envelope counts towards the size of a batch. */
+export function batchBytesOf({ payloadBytes, signature }: EnvelopeView): number {
+  return payloadBytes.length + signature.length;
 }
 
 /**
@@ -34,20 +40,22 @@ export class BlockCutter<T> {
     return this.#batch.length;
   }
 
+  /** Whether a message of this size would not join the pending ones, but follow their batch. */
+  overflows(size: number): boolean {
+    return this.#batch.length > 0 && this.#bytes + size > this.#options.batchSize().preferredMaxBytes;
+  }
+
   ordered(message: T): Cut<T> {
     const { preferredMaxBytes, maxMessageCount } = this.#options.batchSize();
     const batches: (readonly T[])[] = [];
     const size = this.#options.sizeOf(message);
+    if (this.overflows(size)) {
+      batches.push(this.cut());
+    }
     if (size > preferredMaxBytes) {
-      if (this.#batch.length > 0) {
-        batches.push(this.cut());
-      }
       batches.push([message]);
       this.#options.onCut?.(0);
       return { batches, pending: false };
-    }
-    if (this.#bytes + size > preferredMaxBytes) {
-      batches.push(this.cut());
     }
     if (this.#batch.length === 0) {
       this.#startedAt = performance.now();

@@ -132,10 +132,11 @@ export class Broadcast {
   /** Called when the response is sent, so that records and responses of a stream have the same order. */
   #record({ step, status, error, at: { started, validated } }: Answer): void {
     const ended = performance.now();
+    const chain = step === null ? null : this.#modules.chains.chain(step.channelId);
     this.#modules.metrics?.broadcast(
       {
         // Names of channels that do not exist would create a new label value each.
-        channel: step !== null && this.#modules.chains.chain(step.channelId) !== null ? step.channelId : 'unknown',
+        channel: step !== null && chain !== null ? step.channelId : 'unknown',
         type: step?.type !== undefined && Object.hasOwn(common.HeaderType, step.type) ? step.type : 'unknown',
         status: STATUS_NAMES.get(status) ?? String(status),
       },
@@ -145,11 +146,12 @@ export class Broadcast {
       },
     );
     if (step !== null) {
+      const isById = step.type !== 'CONFIG_UPDATE' && chain?.bundle?.orderer?.capabilities.orderById === true;
       this.#modules.tracer.broadcastResponse({
         ...step,
         status,
         durationUs: Math.round((ended - started) * 1000),
-        ...(error === null ? {} : { error: recordedText(error) }),
+        ...(error === null ? isById && { orderById: true } : { error: recordedText(error) }),
       });
     }
   }

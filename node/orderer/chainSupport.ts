@@ -19,6 +19,8 @@ export interface ChainSupportModules extends PullerModules {
   readonly statusChanged: () => void;
 }
 
+type OnBlock = (block: BlockView) => void | Promise<void>;
+
 /** What a channel provides to one consenter, from its opening to its halt. */
 export class ChainSupport implements ConsenterSupport {
   readonly channelId: string;
@@ -106,20 +108,24 @@ export class ChainSupport implements ConsenterSupport {
     return durable;
   }
 
-  async pullBlocks(
-    last: number,
-    signal: AbortSignal,
-    onBlock?: (block: BlockView) => void | Promise<void>,
-  ): Promise<void> {
-    for await (const block of this.#puller.upTo(last, signal)) {
+  pullBlocks(last: number, signal: AbortSignal, onBlock?: OnBlock): Promise<void> {
+    return this.#append(this.#puller.upTo(last, signal), onBlock);
+  }
+
+  pullAvailable(signal: AbortSignal, onBlock: OnBlock): Promise<void> {
+    return this.#append(this.#puller.available(signal), onBlock);
+  }
+
+  pullLastConfig(signal: AbortSignal): Promise<BlockView | null> {
+    return this.#puller.lastConfig(signal);
+  }
+
+  async #append(blocks: AsyncIterable<BlockView>, onBlock: OnBlock | undefined): Promise<void> {
+    for await (const block of blocks) {
       await this.#ledger.append(block);
       this.resetTip();
       await onBlock?.(block);
     }
     await this.#ledger.flush();
-  }
-
-  pullLastConfig(signal: AbortSignal): Promise<BlockView | null> {
-    return this.#puller.lastConfig(signal);
   }
 }

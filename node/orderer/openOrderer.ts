@@ -1,6 +1,8 @@
 import type { OrdererSettings } from '#config/fabric/ordererSettings.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
 import type { Cluster } from './cluster/cluster.ts';
+import { kafkaPartitions } from './consensus/kafka/client/kafkaPartitions.ts';
+import type { ChainLog } from './consensus/raft/chainContext.ts';
 import { Orderer } from './orderer.ts';
 
 /**
@@ -15,7 +17,10 @@ export async function openOrderer(
 ): Promise<Orderer> {
   const { tls, admin } = settings;
   const log = operations.logs.named('orderer.common.multichannel');
-  const raftLog = operations.logs.named('orderer.consensus.etcdraft');
+  const chainLog = (type: string): ChainLog => {
+    const named = operations.logs.named(`orderer.consensus.${type}`);
+    return { info: (message) => named.info({}, message), warn: (message) => named.warn({}, message) };
+  };
   const orderer = await Orderer.open(
     {
       folder: settings.ledgerPath,
@@ -24,7 +29,9 @@ export async function openOrderer(
       evictionSuspicionMs: settings.evictionSuspicionMs,
       tickIntervalOverrideMs: settings.tickIntervalOverrideMs,
       serverCertificate: (settings.cluster.listener?.tls ?? tls)?.certificate ?? null,
-      broadcast: { pipeline: 32, throttling: settings.throttling },
+      adoptedTopicIds: settings.kafka.adoptedTopicIds,
+      broadcast: { pipeline: settings.broadcastPipeline, throttling: settings.throttling },
+      payloads: { maxBytes: settings.maxPayloadBytes },
       checkExpiration: settings.expirationChecks,
       participation:
         admin === null ? null : { enabled: true, maxRequestBodySize: settings.maxRequestBodySize, ...admin },
@@ -36,7 +43,9 @@ export async function openOrderer(
       registry: operations.registry,
       warn: (message, error) => log.warn({ err: error }, message),
       info: (message) => log.info({}, message),
-      raftLog: { info: (message) => raftLog.info({}, message), warn: (message) => raftLog.warn({}, message) },
+      raftLog: chainLog('etcdraft'),
+      kafkaLog: chainLog('kafka'),
+      openPartition: kafkaPartitions(settings.kafka),
       onConfig,
     },
   );

@@ -8,6 +8,9 @@ import { Broadcast, type BroadcastOptions } from './broadcast.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { GrpcCluster } from './cluster/grpcCluster.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
+import { KafkaConsensus } from './consensus/kafka/kafkaConsensus.ts';
+import type { OpenPartition } from './consensus/kafka/partition.ts';
+import type { PayloadLimits } from './consensus/payloads/payloadStore.ts';
 import type { PendingDurability } from './consensus/raft/accepted/pendingLog.ts';
 import type { ChainLog } from './consensus/raft/chainContext.ts';
 import { RaftConsensus } from './consensus/raft/raftConsensus.ts';
@@ -29,12 +32,16 @@ export interface OrdererOptions {
   /** PEM of the TLS server's certificate, by which this orderer finds itself among a channel's consenters; null without TLS. */
   readonly serverCertificate: string | Uint8Array | null;
   readonly pending: PendingDurability;
+  /** Of each channel that orders by ID. */
+  readonly payloads: PayloadLimits;
   readonly blocks: Partial<BlockStoreOptions>;
   readonly broadcast: BroadcastOptions;
   /** Reject clients whose certificate has expired. */
   readonly checkExpiration: boolean;
   /** Delay before a failed block write is retried, in milliseconds. */
   readonly retryMs: number;
+  /** IDs of Kafka topics on which a channel may continue, although its ledger names another one. */
+  readonly adoptedTopicIds: readonly string[];
   /** Null: no participation API. */
   readonly participation: ParticipationOptions | null;
 }
@@ -45,11 +52,13 @@ export const ORDERER_DEFAULTS = {
   evictionSuspicionMs: 10 * 60_000,
   tickIntervalOverrideMs: null,
   pending: 'written',
+  payloads: { maxBytes: 1024 * 1024 * 1024 },
   // Enough for the blocks that peers request right after their creation.
   blocks: { ...BLOCK_STORE_DEFAULTS, cacheBytes: 4 * 1024 * 1024, indexesTxIds: false },
   broadcast: { pipeline: 32, throttling: null },
   checkExpiration: true,
   retryMs: 1000,
+  adoptedTopicIds: [],
   participation: null,
 } as const satisfies Omit<OrdererOptions, 'folder' | 'pendingFolder' | 'serverCertificate'>;
 
@@ -69,9 +78,12 @@ export interface OrdererModules {
   readonly now?: () => Date;
   /** Log messages about elections, snapshots and membership. */
   readonly raftLog?: ChainLog;
+  /** Reaches Kafka. Without it, the orderer does not have that consensus type. */
+  readonly openPartition?: OpenPartition;
+  readonly kafkaLog?: ChainLog;
   /** Timers of the consenters, which tests replace. */
   readonly timers?: Clock;
-  /** Replaces Raft. Channels refer to each type by its name. */
+  /** Replaces Raft and Kafka. Channels refer to each type by its name. */
   readonly consensusTypes?: readonly ConsensusType[];
 }
 
@@ -109,11 +121,15 @@ export class Orderer {
     const all: OrdererOptions = { ...ORDERER_DEFAULTS, ...options };
     const { signer, tracer = NO_TRACER, registry, cluster = new GrpcCluster({}), now = () => new Date() } = modules;
     const metrics = registry === undefined ? null : new OrdererMetrics(registry);
+    const { openPartition, timers: clock } = modules;
     const consensusTypes = modules.consensusTypes ?? [
       new RaftConsensus(
         { ...all, walFolder: all.pendingFolder },
-        { cluster, identity: signer.identity, tracer, registry, log: modules.raftLog, clock: modules.timers },
+        { cluster, identity: signer.identity, tracer, registry, log: modules.raftLog, clock },
       ),
+      ...(openPartition === undefined
+        ? []
+        : [new KafkaConsensus(all, { openPartition, cluster, tracer, registry, log: modules.kafkaLog, clock })]),
     ];
     const registrar = await Registrar.open(
       { folder: all.folder, blocks: all.blocks, checkExpiration: all.checkExpiration, now },

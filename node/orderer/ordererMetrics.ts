@@ -13,6 +13,21 @@ export const DURATION_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.
 const STATUS = { inactive: 0, active: 1, onboarding: 2, failed: 3 } as const;
 const RELATION = { other: 0, consenter: 1, follower: 2, 'config-tracker': 3 } as const;
 
+/** The consensus types share it. */
+export function blockFillHistogram(registry: Registry): HeldHistogram<'channel'> {
+  const name = 'blockcutter_block_fill_duration';
+  return (
+    (registry.getSingleMetric(name) as HeldHistogram<'channel'> | undefined) ??
+    new HeldHistogram({
+      name,
+      help: 'The time from first transaction enqueuing to the block being cut in seconds.',
+      buckets: DURATION_BUCKETS,
+      labelNames: ['channel'],
+      registers: [registry],
+    })
+  );
+}
+
 /** Metrics of an orderer, with Fabric's names and labels. Those of Raft are in `consensus/raft/raftMetrics.ts`. */
 export class OrdererMetrics {
   readonly blocks: BlockStoreMetrics;

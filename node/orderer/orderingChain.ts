@@ -56,8 +56,9 @@ export class OrderingChain implements Chain, Participant {
     this.#ledger = ledger;
     this.#modules = modules;
     const { checkExpiration, now } = options;
+    const targets = modules.consensusTypes.values().filter(({ isMigrationTarget = true }) => isMigrationTarget);
     this.processor = new MessageProcessor(
-      { checkExpiration, permittedTypes: new Set(modules.consensusTypes.keys()), now },
+      { checkExpiration, permittedTypes: new Set(targets.map(({ name }) => name)), now },
       {
         signer: modules.signer,
         bundle: () => ledger.bundle,
@@ -163,7 +164,7 @@ export class OrderingChain implements Chain, Participant {
     const type = consensusOf(next, this.#modules.consensusTypes);
     if (type.name === current.orderer?.consensusType) {
       this.#consenter.validateTransition(next);
-    } else {
+    } else if (type.isMigrationTarget !== false) {
       // A migration. The running consenter cannot judge the metadata of another type.
       type.isMember(next);
     }

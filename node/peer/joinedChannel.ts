@@ -35,8 +35,7 @@ const BAD_BLOCK: ReadonlySet<CommitErrorCode> = new Set<CommitErrorCode>([
   'block_signature',
 ]);
 
-export interface JoinedChannelOptions extends Pick<PeerLedgerOptions, 'state' | 'history' | 'onRecovery'> {
-  readonly channelId: string;
+export interface JoinedChannelOptions extends Omit<PeerLedgerOptions, 'folder'> {
   readonly folders: LedgerFolders;
   /** The peer's own organisation. */
   readonly mspId: string;
@@ -111,13 +110,7 @@ export class JoinedChannel implements PeerChannel {
     genesis: BlockView | null = null,
   ): Promise<JoinedChannel> {
     const { channelId, folders } = options;
-    const ledger = await PeerLedger.open({
-      folder: folders.ledgers,
-      channelId,
-      ...(options.state === undefined ? {} : { state: options.state }),
-      ...(options.history === undefined ? {} : { history: options.history }),
-      ...(options.onRecovery === undefined ? {} : { onRecovery: options.onRecovery }),
-    });
+    const ledger = await PeerLedger.open({ ...options, folder: folders.ledgers });
     let transientStore: TransientStore | null = null;
     let snapshots: SnapshotRequests | null = null;
     try {

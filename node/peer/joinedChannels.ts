@@ -5,6 +5,7 @@ import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import { CommitError } from '#node/commit/commitError.ts';
 import type { BlockSources } from '#node/deliver/blockSource.ts';
 import type { Chains } from '#node/deliver/chain.ts';
+import { ArchiveError } from '#node/ledger/archive/objectStore.ts';
 import { CHANNEL_ID } from '#node/ledger/blocks/channelId.ts';
 import { SnapshotError } from '#node/ledger/snapshots/snapshotError.ts';
 import { verifySnapshot } from '#node/ledger/snapshots/snapshotMetadata.ts';
@@ -161,7 +162,7 @@ export class JoinedChannels implements PeerChannels, Chains {
 
   #failed(channelId: string, error: unknown): void {
     this.#tellFailure(channelId, error);
-    if (isDiskError(error) && !this.#recovering.has(channelId)) {
+    if (mayPass(error) && !this.#recovering.has(channelId)) {
       const recovered = this.#recover(channelId).finally(() => this.#recovering.delete(channelId));
       this.#recovering.set(channelId, recovered);
     }
@@ -169,10 +170,10 @@ export class JoinedChannels implements PeerChannels, Chains {
 
   /** Until then the failed channel still serves reads. Never rejects. */
   async #recover(channelId: string): Promise<void> {
-    const { folders, retryMs } = this.#options;
-    for (;;) {
+    const { folders, retryMs = 1000 } = this.#options;
+    for (let attempt = 1; ; attempt++) {
       try {
-        await waitUntilWritable(folders.ledgers, this.#ending.signal, retryMs);
+        await waitUntilWritable(folders.ledgers, this.#ending.signal, retryMs * Math.min(attempt, 15));
       } catch {
         return;
       }
@@ -186,7 +187,7 @@ export class JoinedChannels implements PeerChannels, Chains {
         return;
       } catch (error) {
         this.#tellFailure(channelId, error);
-        if (!isDiskError(error)) {
+        if (!mayPass(error)) {
           return;
         }
       }
@@ -233,6 +234,11 @@ export class JoinedChannels implements PeerChannels, Chains {
       channel.follow(this.#modules.sources(channel));
     }
   }
+}
+
+/** The disk, or the object storage with the blocks that a recovery needs, may work again later. */
+function mayPass(error: unknown): boolean {
+  return isDiskError(error) || (error instanceof ArchiveError && error.code === 'unavailable');
 }
 
 /** @throws PeerChannelError `bad_genesis` */

@@ -1,6 +1,7 @@
 import type { PeerSettings } from '#config/fabric/peerSettings.ts';
 import type { ValidationPlugins } from '#node/commit/validationPlugins.ts';
 import type { BlockSources } from '#node/deliver/blockSource.ts';
+import type { CheckpointOptions } from '#node/ledger/state/checkpointSchedule.ts';
 import type { PeerMetrics } from '#node/operations/nodeMetrics.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
 import { ChannelHealth } from './channelHealth.ts';
@@ -20,19 +21,30 @@ export interface OpenChannelsModules {
 /** Opens the channels that the peer has joined, with logs, metrics and health checks. They commit no blocks before `start`. */
 export async function openChannels(
   settings: PeerSettings,
-  { tracer, operations, shutdown }: NodeContext,
+  context: NodeContext,
   { metrics, validationPlugins, sources, privateDataSource, onConfig }: OpenChannelsModules,
 ): Promise<JoinedChannels> {
+  const { tracer, operations, shutdown } = context;
   const { localMspId: mspId, state, history, transientRetention, privateData: privateDataPull } = settings;
   const log = operations.logs.named('kvledger');
   const folders = new LedgerFolders(settings.fileSystemPath, settings.snapshotsPath);
   folders.make();
+  const archive =
+    settings.archive &&
+    (await import('./openArchive.ts')).openArchive(settings.archive, context, {
+      metrics: metrics.archive,
+      snapshots: folders.snapshots,
+    });
   const health = new ChannelHealth();
   operations.health.register('channels', () => health.check());
 
   const opened = (channel: JoinedChannel): void => {
     const { channelId, height, joinedBy } = channel;
     onConfig();
+    archive?.add(channel);
+    if (archive === null && channel.ledger.blocks.files.hasArchived) {
+      log.warn({ channel: channelId }, 'ftl.archive is not set, so block files that were dropped cannot be read');
+    }
     if (health.opened(channel)) {
       log.info({ channel: channelId, height }, 'channel recovered');
     }
@@ -50,12 +62,34 @@ export async function openChannels(
       }
     });
   };
-  const channels = await JoinedChannels.open(
-    { folders, mspId, state, history, transientRetention, privateDataPull },
+  const checkpoints: CheckpointOptions = {
+    intervalMs: settings.checkpointIntervalMs,
+    onCheckpoint: (channel, result) =>
+      'error' in result
+        ? log.warn({ channel, err: result.error }, 'failed to write state checkpoint, retrying')
+        : log.info({ channel, ...result }, 'state checkpoint written'),
+  };
+  const channels: JoinedChannels = await JoinedChannels.open(
+    {
+      folders,
+      mspId,
+      state,
+      checkpoints,
+      blockFiles: archive?.blockFiles,
+      history,
+      transientRetention,
+      privateDataPull,
+    },
     {
       tracer,
       validationPlugins,
-      sources,
+      sources: (chain) => {
+        const channel = channels.channel(chain.channelId);
+        // An endorser does not validate, so it takes blocks only from its committer.
+        return archive === null || channel === null || settings.role.name === 'endorser'
+          ? sources(chain)
+          : archive.catchUp(channel, sources(chain));
+      },
       ...(privateDataSource === undefined ? {} : { privateDataSource }),
       onOpen: opened,
       onRecovery: (channel, { block, height }) => log.info({ channel, block, height }, 'recovering databases'),
@@ -74,6 +108,7 @@ export async function openChannels(
     },
   );
   shutdown.add(() => channels.close());
+  archive?.start();
   health.allOpen();
   return channels;
 }

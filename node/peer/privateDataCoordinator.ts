@@ -4,7 +4,7 @@ import type { CollectionConfig } from '#node/definitions/collectionConfig.ts';
 import { CollectionConfigPackage } from '#node/definitions/collectionConfigPackage.ts';
 import { isEligible } from '#node/definitions/collectionMembers.ts';
 import { definedCollections } from '#node/ledger/blockCollections.ts';
-import type { MvccResult } from '#node/ledger/mvcc/mvcc.ts';
+import type { MvccOptions, MvccResult } from '#node/ledger/mvcc/mvcc.ts';
 import type { PeerLedger, PreparedBlock, RunStep } from '#node/ledger/peerLedger.ts';
 import {
   type ExpectedPrivateData,
@@ -82,8 +82,8 @@ export class PrivateDataCoordinator implements CommitLedger {
     return this.#modules.ledger.configEnvelope();
   }
 
-  validateReads(block: BlockView, codes: Uint8Array): Promise<MvccResult> {
-    return this.#modules.ledger.validateReads(block, codes);
+  validateReads(block: BlockView, codes: Uint8Array, options?: MvccOptions): Promise<MvccResult> {
+    return this.#modules.ledger.validateReads(block, codes, options);
   }
 
   async commit(prepared: PreparedBlock, runStep: RunStep): Promise<void> {

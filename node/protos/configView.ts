@@ -113,7 +113,7 @@ export class ConfigView {
 
   /** Raft: for how long followers wait at least for a silent leader, in microseconds. Null for other types of consensus. */
   get electionTimeoutUs(): number | null {
-    const options = this.#raft?.getOptions();
+    const options = this.consensusType === 'etcdraft' ? this.#raft?.getOptions() : undefined;
     const tick = options === undefined ? null : goDurationUs(options.getTickInterval());
     const timeout = (tick ?? 0) * (options?.getElectionTick() ?? 0);
     return timeout > 0 && Number.isSafeInteger(timeout) ? timeout : null;
@@ -177,9 +177,10 @@ export class ConfigView {
     return this.#consensus;
   }
 
+  /** FTL's channels on Kafka list their consenters in the same message. */
   get #raft(): orderer.etcdraft.ConfigMetadata | null {
     const consensus = this.#consensusType;
-    return consensus?.getType() === 'etcdraft'
+    return consensus?.getType() === 'etcdraft' || consensus?.getType() === 'kafka'
       ? decodeMessage(orderer.etcdraft.ConfigMetadata, consensus.getMetadata_asU8(), 'etcdraft.ConfigMetadata')
       : null;
   }

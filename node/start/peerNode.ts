@@ -18,6 +18,7 @@ import { AccessControl } from '#node/peer/accessControl.ts';
 import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
 import { openChannels } from '#node/peer/openChannels.ts';
 import { snapshotService } from '#node/peer/snapshotService.ts';
+import { openRole } from '#node/roles/openRole.ts';
 import { reachable } from '#node/util/address.ts';
 import { watchCertificates } from './certificateExpiry.ts';
 import { ClientRoots } from './clientRoots.ts';
@@ -80,7 +81,7 @@ async function startParts(settings: PeerSettings, modules: NodeModules, shutdown
   const channels = await openChannels(settings, context, {
     metrics,
     validationPlugins: await loadValidationPlugins(settings.validationPlugins, process.cwd()),
-    sources: (chain) => sources(chain),
+    sources: (chain) => role.sources(chain),
     privateDataSource: (channelId) => privateData.source(channelId),
     onConfig: () => clientRoots.refresh(),
   });
@@ -94,6 +95,7 @@ async function startParts(settings: PeerSettings, modules: NodeModules, shutdown
     tlsRoots: () => clientRoots.pem,
   });
   const deliver = openDeliver(settings, context, { chains: channels, metrics: metrics.deliver });
+  const role = openRole(settings, context, { ...chaincode, channels, deliver, sources });
   const endorsers = new EndorsementAnalyzer({ peers: gossip, channels, definitions: chaincode.definitions });
   const known = { channels, peers: gossip, endorsers };
   const endorser = await openEndorser(settings, context, {
@@ -102,6 +104,7 @@ async function startParts(settings: PeerSettings, modules: NodeModules, shutdown
     access,
     metrics: metrics.endorser,
     distributor: privateData.distributor,
+    readiness: role.readiness,
   });
   const services = [
     endorser.service,
@@ -111,6 +114,7 @@ async function startParts(settings: PeerSettings, modules: NodeModules, shutdown
     },
     snapshotService({ access, channels }),
     service,
+    ...role.services,
     ...(settings.discovery.enabled ? [openDiscovery(settings, context, known)] : []),
     ...(settings.gateway.enabled ? [openGateway(settings, context, { ...known, ...chaincode, access, endorser })] : []),
   ];
@@ -118,8 +122,9 @@ async function startParts(settings: PeerSettings, modules: NodeModules, shutdown
   clientRoots.guard(server);
 
   const log = operations.logs.named('nodeCmd');
+  const { name: roleName } = settings.role;
   watchCertificates(context, shownCertificates(settings), log);
-  tracer.nodeStart(NODE_RELEASE, reachable(settings.address, server.port));
+  tracer.nodeStart(NODE_RELEASE, reachable(settings.address, server.port), roleName === 'full' ? undefined : roleName);
   await gossip.start();
   privateData.start();
   shutdown.add(() => privateData.close());
@@ -131,6 +136,7 @@ async function startParts(settings: PeerSettings, modules: NodeModules, shutdown
       chaincode: chaincode.address,
       operations: operations.address,
       msp: settings.localMspId,
+      ...(roleName === 'full' ? {} : { role: roleName }),
       channels: channels.list(),
     },
     `peer ${settings.id} is ready`,

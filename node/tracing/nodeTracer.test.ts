@@ -149,6 +149,11 @@ describe('records of a transaction', () => {
     ]);
   });
 
+  it('say that a channel orders by ID', async () => {
+    const records = await traced((tracer) => tracer.broadcastResponse({ ...step, orderById: true }));
+    expect(records).toMatchObject([{ point: 'broadcast.response', order_by_id: true }]);
+  });
+
   it('report a refused update of the configuration as an event, because it has no ID', async () => {
     const error = 'error authorizing update: policy not satisfied';
     const records = await traced((tracer) => {

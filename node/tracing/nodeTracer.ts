@@ -4,11 +4,11 @@ import { commitRecord } from '#node/commit/commitRecord.ts';
 import type { MissingPrivateData } from '#node/ledger/privateData/privateData.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { PartialIdentity } from '#trace/identity.ts';
-import { type BlockRef, type GossipMethod, traceIdOf } from '#trace/record.ts';
+import { type BlockRef, FROM_OBJECT_STORAGE, type GossipMethod, type PeerRole, traceIdOf } from '#trace/record.ts';
 import { formatMillis } from '#base/duration.ts';
 import type { RecordFields } from './recordLines.ts';
 import type { RecordWriter } from './recordWriter.ts';
-import type { Party } from './party.ts';
+import { OBJECT_STORAGE, type Party } from './party.ts';
 import { PartyRecords } from './partyRecords.ts';
 import { blockRef, differenceOf, txRefs } from './recordParts.ts';
 import type {
@@ -43,15 +43,17 @@ export class NodeTracer implements Tracer {
   readonly #parties = new PartyRecords();
   readonly #leaders = new Map<string, ChannelLeader>();
   readonly #traceIds = new Map<string, string>();
+  #role: { readonly role?: PeerRole } = {};
 
   constructor(modules: { readonly writer: Pick<RecordWriter, 'record' | 'self'> }) {
     this.#writer = modules.writer;
     this.#self = modules.writer.self;
   }
 
-  nodeStart(version: string, address?: string): void {
+  nodeStart(version: string, address?: string, role?: PeerRole): void {
+    this.#role = role === undefined ? {} : { role };
     const sender = address === undefined ? this.#self : { ...this.#self, address };
-    this.#record(() => ({ point: 'node.start', sender, node_version: version }));
+    this.#record(() => ({ point: 'node.start', sender, node_version: version, ...this.#role }));
   }
 
   nodeEvent({ event, channelId = '', other }: NodeProblem, stage: 'began' | 'lasts' | 'ended', error?: string): void {
@@ -148,6 +150,9 @@ export class NodeTracer implements Tracer {
       if (consensus !== undefined) {
         fields.consensus = consensus;
       }
+      if (step.orderById === true) {
+        fields.order_by_id = true;
+      }
       return fields;
     });
     const { type, error, channelId } = step;
@@ -173,16 +178,16 @@ export class NodeTracer implements Tracer {
     this.#held(channelId, txId, { stage: 'dropped', error: error.slice(0, MAX_ERROR) });
   }
 
-  orderBlock(channelId: string, block: BlockView, stage: 'created' | 'written', durationUs: number): void {
+  orderBlock(channelId: string, block: BlockView, stage: 'created' | 'written' | 'cut', durationUs: number): void {
     const { consensus, isCluster = false } = this.#leaders.get(channelId) ?? {};
     // The next leader may replace a created block, and stores would place its transactions in a block that does not have them.
     const isFinal = !isCluster || stage === 'written';
-    // One record of all orderers lists the transactions.
-    const isListing = isCluster ? isFinal && consensus?.leader === consensus?.node : stage === 'created';
+    // With Raft, one record of all orderers lists the transactions. With Kafka none stands out, and none proposes the block.
+    const isListing = isCluster ? isFinal && consensus?.leader === consensus?.node : stage !== 'written';
     this.#record(() => ({
       point: 'order.block',
       channel: channelId,
-      stage,
+      stage: stage === 'cut' ? 'written' : stage,
       sender: this.#self,
       block: isFinal ? blockRef(block) : { number: block.number },
       ...(isListing ? { txs: txRefs(block) } : {}),
@@ -224,10 +229,13 @@ export class NodeTracer implements Tracer {
 
   commit(block: CommittedBlock): void {
     this.#record(() => {
-      const from = block.sender === null ? {} : { sender: this.#parties.of(block.sender) };
+      const isArchived = block.sender === OBJECT_STORAGE;
+      const from = block.sender === null || isArchived ? {} : { sender: this.#parties.of(block.sender) };
       // The writer adds version and time.
       const { version: _, ...fields } = commitRecord(block, { at: '', self: this.#self, ...from }).ftl;
-      return fields;
+      // No peer validates a genesis block, whatever its role.
+      const role = block.number === 0 ? {} : this.#role;
+      return { ...fields, ...role, ...(isArchived && { stage: FROM_OBJECT_STORAGE }) };
     });
   }
 
@@ -255,12 +263,13 @@ export class NodeTracer implements Tracer {
     }));
   }
 
-  gossipSend(channelId: string, block: BlockView, receivers: readonly Party[]): void {
+  gossipSend(channelId: string, block: BlockView, receivers: readonly Party[], method?: GossipMethod): void {
     let ref: BlockRef | undefined;
     for (const receiver of receivers) {
       this.#record(() => ({
         point: 'gossip.send',
         channel: channelId,
+        ...(method === undefined ? {} : { method }),
         sender: this.#self,
         receiver: this.#parties.of({ kind: 'peer', ...receiver }),
         block: (ref ??= blockRef(block)),

@@ -13,6 +13,9 @@ export interface Party {
   readonly seat?: string;
 }
 
+/** The sender of blocks that a peer took from its bucket. Records do not name it as a participant. */
+export const OBJECT_STORAGE: Party = {};
+
 /** The claimed creator of a request, and the address that it came from. These can differ, because a gateway forwards requests of others. */
 export function callerOf(creator: Uint8Array, address: string): Party {
   try {

@@ -3,7 +3,7 @@ import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import type { MissingPrivateData } from '#node/ledger/privateData/privateData.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { NodeEventKind } from '#trace/nodeEvents.ts';
-import type { ForwardReason, GossipMethod } from '#trace/record.ts';
+import type { ForwardReason, GossipMethod, PeerRole } from '#trace/record.ts';
 import type { Party } from './party.ts';
 
 export interface TransactionStep {
@@ -21,6 +21,8 @@ export interface TransactionStep {
 export interface StepResult extends TransactionStep {
   /** For an endorsement: whether it writes nothing. A query does not appear in a block. */
   readonly readOnly?: boolean;
+  /** For an accepted transaction: whether its channel orders by ID. */
+  readonly orderById?: boolean;
   /** Status of the response; values from 200 on are Fabric's. */
   readonly status: number;
   readonly error?: string;
@@ -76,8 +78,8 @@ export interface LateForward {
  * call never throws, never waits and takes a few microseconds.
  */
 export interface Tracer {
-  /** @param address `host:port` at which other nodes reach this one; absent if unknown */
-  nodeStart(version: string, address?: string): void;
+  /** @param address `host:port` at which other nodes reach this one; absent if unknown @param role also for the records of commits */
+  nodeStart(version: string, address?: string, role?: PeerRole): void;
   /** `NodeProblems` decides when to call it. */
   nodeEvent(problem: NodeProblem, stage: 'began' | 'lasts' | 'ended', error?: string): void;
   endorseRequest(step: TransactionStep): void;
@@ -99,8 +101,8 @@ export interface Tracer {
   chaincodeOverdue(overdue: OverdueChaincode): void;
   broadcastRequest(step: TransactionStep): void;
   broadcastResponse(step: StepResult): void;
-  /** An orderer created (`created`) or wrote (`written`) a block. */
-  orderBlock(channelId: string, block: BlockView, stage: 'created' | 'written', durationUs: number): void;
+  /** An orderer created (`created`) or wrote (`written`) a block, or cut it from Kafka and wrote it (`cut`). */
+  orderBlock(channelId: string, block: BlockView, stage: 'created' | 'written' | 'cut', durationUs: number): void;
   /** A Deliver service sent a block to `receiver`. */
   deliverSend(channelId: string, block: BlockView, receiver: Party): void;
   /** A peer starts to pull blocks from `orderer`. */
@@ -113,7 +115,7 @@ export interface Tracer {
   privateDataMissing(channelId: string, block: BlockView, missing: readonly MissingPrivateData[]): void;
   configUpdate(channelId: string, block: BlockView, sequence: number): void;
   /** A peer forwarded a block to other peers. */
-  gossipSend(channelId: string, block: BlockView, receivers: readonly Party[]): void;
+  gossipSend(channelId: string, block: BlockView, receivers: readonly Party[], method?: GossipMethod): void;
   /** A peer received the first copy of a block from another peer. */
   gossipReceive(channelId: string, block: BlockView, sender: Party, method: GossipMethod): void;
   /** @param count of the block's copies after the first, when no more are counted */

@@ -49,6 +49,10 @@ export const BlockDetails = Block.extend({
         .record(z.string(), z.int())
         .nullable()
         .describe('Number of transactions by the validation codes in the peer’s own records'),
+      stagesUs: z
+        .object({ validation: z.number(), readWriteCheck: z.number(), ledger: z.number() })
+        .describe('The parts of the commit. Absent unless the peer is one of FTL’s and validated the block itself')
+        .optional(),
     }),
   ),
   ordering: z.array(z.object({ orderer: z.string(), stage: z.enum(['created', 'written']), at: z.string() })),

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { z } from 'zod';
+import { sampleTraces } from '#store/sampleTraces.ts';
 import { at, O1, orderer, P1, P2, peer, record, txIdOf } from '#store/conformance/exampleRecords.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import type { Principal } from '../http/principal.ts';
-import { sampleTraces } from './sampleTraces.ts';
 import { Differences, LatencyMapAnswer } from './schemas.ts';
 
 const COUNT = 200;

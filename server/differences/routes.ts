@@ -1,3 +1,4 @@
+import { sampleTraces } from '#store/sampleTraces.ts';
 import { compareGroups, FALSE_ALARM_RATE, MIN_DIFFERENCE } from '#trace/differences/compareGroups.ts';
 import { latencyMapOf } from '#trace/differences/latencyMap.ts';
 import { DIMENSIONS } from '#trace/differences/schemas.ts';
@@ -11,7 +12,6 @@ import { noticesOf } from '../names/nameNotices.ts';
 import { contentsNotices } from '../traces/contentsNotices.ts';
 import { readTraceQuery } from '../traces/traceConditions.ts';
 import { withValues } from './comparedValues.ts';
-import { sampleTraces } from './sampleTraces.ts';
 import { Differences, DifferencesQuery, LatencyMapAnswer, LatencyMapQuery } from './schemas.ts';
 import { MAX_COMPARED, selectArea, selectSearch, timedOf } from './selection.ts';
 

@@ -1,3 +1,4 @@
+import { type Sample, sampleTraces } from '#store/sampleTraces.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { TIMED_STATES } from '#store/core/statistics/timedStates.ts';
 import { type Groups, percentileOf } from '#trace/differences/compareGroups.ts';
@@ -6,7 +7,6 @@ import type { TraceSearch } from '#trace/reader.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import type { TraceConditions } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { type Sample, sampleTraces } from './sampleTraces.ts';
 
 /** Of each of the two groups. */
 export const MAX_COMPARED = 5000;

@@ -4,6 +4,7 @@ import { asUtc, given } from '../http/given.ts';
 import { channelNotices } from '../names/knownNames.ts';
 import { NoInput } from '../http/noInput.ts';
 import { type Frozen, jsonOperation } from '../http/operation.ts';
+import { latencyTable } from './latencyTable.ts';
 import { Statistics, StatisticsQuery } from './schemas.ts';
 
 type Severities = Frozen<z.output<typeof Statistics>>['findings'];
@@ -14,17 +15,26 @@ export const getStatistics = jsonOperation({
   tag: 'traces',
   summary: 'Throughput by outcome, latency of each stage, findings, and calls between nodes',
   description:
-    'Durations in microseconds. `latency` is that of committed transactions, valid or invalid. Only `endorse` includes all others that are not queries. `states` counts transactions by state, `outcomes` by validation code. `NONE` counts those without a code, such as queries. With `by`, `breakdown` has the figures of up to 200 functions, organisations or nodes. Counts are exact. Percentiles are exact for up to 20,000 transactions and estimated from a sample for more.',
+    'Durations in microseconds. `latency` is that of committed transactions, valid or invalid. Only `endorse` includes all others that are not queries. `states` counts transactions by state, `outcomes` by validation code. `NONE` counts those without a code, such as queries. With `by`, `breakdown` has the figures of up to 200 functions, organisations or nodes. Counts are exact. Percentiles are exact for up to 20,000 transactions and estimated from a sample for more. `by=stage` gives the mean and the percentiles of each stage of the committed transactions, by function. It splits `commit` into `validation`, `readWriteCheck` and `ledger`, which only FTL’s own peers record.',
   params: NoInput,
   query: StatisticsQuery,
   answer: { name: 'Statistics', schema: Statistics, description: 'The statistics', example: STATISTICS_EXAMPLE },
   problems: ['invalid_request'],
   exampleQuery: 'channel=mychannel&from=2026-11-21T00:20:00Z',
   async handle({ query }, { store }) {
-    const { from, to, strict: _strict, ...others } = query;
-    const statistics = await store.statistics(given({ ...others, from: from && asUtc(from), to: to && asUtc(to) }));
+    const { from, to, channel, bucketUs, by = [] } = query;
+    const selection = given({ channel, from: from && asUtc(from), to: to && asUtc(to) });
+    const parts = by.filter((part) => part !== 'stage');
+    const statistics = await store.statistics({
+      ...selection,
+      ...given({ bucketUs }),
+      ...(parts.length > 0 && { by: parts }),
+    });
+    const withTable = by.includes('stage') && {
+      breakdown: { ...statistics.breakdown, stage: await latencyTable(store, selection) },
+    };
     const notices = await channelNotices(store, query, Object.keys(statistics.outcomes).length === 0);
     // The store types severities as text, but they come from the catalogue of findings.
-    return { body: { ...statistics, findings: statistics.findings as Severities, ...notices } };
+    return { body: { ...statistics, ...withTable, findings: statistics.findings as Severities, ...notices } };
   },
 });

@@ -18,10 +18,10 @@ export const StatisticsQuery = z.strictObject({
   channel: z.string().max(249).optional(),
   bucketUs: Micros.optional(),
   by: z
-    .array(z.enum(BREAKDOWNS))
+    .array(z.enum([...BREAKDOWNS, 'stage']))
     .min(1)
     .describe(
-      'Adds `breakdown`: the figures of each chaincode function, organisation (of the creator), node (that endorsed or committed) or kind of finding. Repeated or comma-separated',
+      'Adds `breakdown`: the figures of each chaincode function, organisation (of the creator), node (that endorsed or committed) or kind of finding. `stage` adds the latency table of each function. Repeated or comma-separated',
     )
     .optional(),
   ...STRICT,
@@ -64,6 +64,32 @@ const FindingFigures = z.object({
   organizations: z.array(z.object({ msp: z.string().nullable(), count: z.int() })),
   identities: z.array(z.object({ id: z.string(), count: z.int() })),
 });
+const StageFigures = Percentiles.extend({
+  count: z.int().describe('Number of the transactions read whose duration of this stage is known'),
+  mean: z.number().nullable(),
+});
+export const LatencyTable = z.object({
+  total: z.int().describe('Number of committed transactions whose start is known'),
+  read: z.int().describe('Number of those that were read. If it is lower, they are a sample'),
+  functions: z.array(
+    z.object({
+      chaincode: z.string().nullable(),
+      function: z.string().nullable().describe('Null if it is unknown or hidden'),
+      count: z.int(),
+      latency: z.object({
+        endorse: StageFigures,
+        order: StageFigures,
+        deliver: StageFigures,
+        commit: StageFigures,
+        validation: StageFigures,
+        readWriteCheck: StageFigures,
+        ledger: StageFigures,
+        total: StageFigures,
+      }),
+    }),
+  ),
+});
+export type LatencyTable = z.infer<typeof LatencyTable>;
 export const Statistics = z.object({
   from: z.string().nullable(),
   to: z.string().nullable(),
@@ -90,6 +116,7 @@ export const Statistics = z.object({
       organization: z.array(OrganizationFigures).optional(),
       node: z.array(NodeFigures).optional(),
       finding: z.array(FindingFigures).optional(),
+      stage: LatencyTable.optional(),
     })
     .optional(),
   ...NAME_NOTICES,

@@ -177,6 +177,7 @@ function configurationOf({ block, at, value }: FromBlock<ChannelConfig>): Detail
     })),
     ordererAddresses: value.orderer_addresses ?? [],
     consensus: value.consensus ?? null,
+    ...(value.order_by_id && { orderById: true }),
     consenters: (value.consenters ?? []).map(({ address, name, msp }) => ({
       address,
       name: name ?? null,

@@ -18,6 +18,7 @@ const ChannelConfiguration = z.object({
   organizations: z.array(ChannelOrganization),
   ordererAddresses: z.array(z.string()).describe('Of the whole channel, as in older networks'),
   consensus: z.string().nullable(),
+  orderById: z.literal(true).optional().describe('Present if consensus orders the hashes of envelopes'),
   consenters: z.array(z.object({ address: z.string(), name: z.string().nullable(), msp: z.string().nullable() })),
   batchTimeoutUs: z.int().nullable(),
   maxMessageCount: z.int().nullable(),

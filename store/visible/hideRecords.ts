@@ -38,7 +38,8 @@ export function withoutContents({ id, record }: StoredRecord, txId: string): Sto
         ...(sender !== undefined && { sender: withoutClient(sender) }),
         ...(receiver !== undefined && { receiver: withoutClient(receiver) }),
         ...(endorsers !== undefined && { endorsers }),
-        ...(txs !== undefined && { txs: txs.filter((tx) => tx.id === txId) }),
+        // A reason may name keys and values.
+        ...(txs !== undefined && { txs: txs.filter((tx) => tx.id === txId).map(({ reason: _reason, ...tx }) => tx) }),
       },
     },
   };

@@ -304,6 +304,7 @@ test.each([
   [['doctor']],
   [['status']],
   [['incidents']],
+  [['fabcoin']],
 ])('ftl %s --help has examples', async (command) => {
   const { status, stdout } = await runFtl([...command, '--help']);
   expect(status).toBe(0);

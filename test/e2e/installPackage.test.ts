@@ -20,8 +20,8 @@ const NOT_CLONED = new Set(
 const LAYOUT = `organizations:
   - { name: Orderer, domain: example.com, orderers: [{ name: orderer, port: 0, adminPort: 0, operationsPort: 0 }] }
   - { name: Org1, peers: [{ port: 0, chaincodePort: 0, operationsPort: 0 }] }
-chaincodes: [{ name: assets, port: 0 }]
 `;
+const CHAINCODES = { assets: '{ name: assets, port: 0 }', fabcoin: '{ name: fabcoin, sample: fabcoin, port: 0 }' };
 
 let folder: string;
 let registry: PackageRegistry;
@@ -38,10 +38,10 @@ afterAll(async () => {
 });
 
 /** What somebody does who has just installed FTL: starts it, looks at the page, ends it. Every test file fails that leaves a process. */
-async function showTraces(command: string): Promise<Finished> {
+async function showTraces(command: string, sample: keyof typeof CHAINCODES): Promise<Finished> {
   const cwd = join(folder, 'data');
   mkdirSync(cwd);
-  writeFileSync(join(cwd, 'layout.yaml'), LAYOUT);
+  writeFileSync(join(cwd, 'layout.yaml'), `${LAYOUT}chaincodes: [${CHAINCODES[sample]}]`);
   expect(await runFtl(['network', 'create', '--layout', 'layout.yaml'], { cwd, command })).toMatchObject({ status: 0 });
   const ftl = spawnServing(['start'], { cwd, command });
   try {
@@ -50,7 +50,9 @@ async function showTraces(command: string): Promise<Finished> {
     const script = /src="(?<path>\/assets\/[^"]+\.js)"/.exec(page)?.groups?.['path'] ?? 'none';
     expect((await fetch(new URL(script, url))).headers.get('content-type')).toContain('javascript');
     const traces = async () => TraceList.parse(await (await fetch(`${url}/api/v1/traces`)).json()).items;
-    await expect.poll(async () => (await traces()).some(({ code }) => code === 'VALID')).toBe(true);
+    await expect
+      .poll(async () => (await traces()).some(({ code, chaincode }) => code === 'VALID' && chaincode === sample))
+      .toBe(true);
   } finally {
     await ftl.end('SIGINT');
   }
@@ -67,7 +69,7 @@ test('shows traces after a global install of the `npm pack` archive', PATIENCE, 
   const everywhere = join(folder, 'everywhere');
   await npm(folder, 'install', '--global', '--prefix', everywhere, join(folder, archive));
   const command = join(everywhere, 'bin/ftl');
-  expect(await showTraces(command)).toMatchObject({ status: 0, signal: null });
+  expect(await showTraces(command, 'assets')).toMatchObject({ status: 0, signal: null });
   // The verifier runs in a thread, whose module the build must find too.
   const evidence = join(CHECKOUT, 'test/vectors/evidence/transaction-1.zip');
   expect(await runFtl(['evidence', 'verify', evidence], { command })).toMatchObject({ status: 0, stderr: '' });
@@ -89,7 +91,7 @@ function checkExamples(project: string): string {
   return spawnSync(process.execPath, [tsc, '-p', project], { encoding: 'utf8' }).stdout;
 }
 
-test('shows traces and provides type declarations after an install from a git URL', PATIENCE, async () => {
+test('shows traces of Fabcoin and provides type declarations after an install from a git URL', PATIENCE, async () => {
   const sources = join(folder, 'sources');
   cpSync(CHECKOUT, sources, { recursive: true, filter: (path) => !NOT_CLONED.has(path) });
   // The registry packs anew what was installed: other bytes.
@@ -104,5 +106,8 @@ test('shows traces and provides type declarations after an install from a git UR
   writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
   await npm(project, 'install', `git+file://${sources}`);
   expect(checkExamples(project)).toBe('');
-  expect(await showTraces(join(project, 'node_modules/.bin/ftl'))).toMatchObject({ status: 0, signal: null });
+  expect(await showTraces(join(project, 'node_modules/.bin/ftl'), 'fabcoin')).toMatchObject({
+    status: 0,
+    signal: null,
+  });
 });

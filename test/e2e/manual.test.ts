@@ -37,6 +37,9 @@ const LAYOUT = JSON.stringify({
 /** Its commands make, run and end the network that other pages follow. */
 const NETWORK_PAGE = 'docs/develop/local-network.md';
 
+/** It needs a network of its own, so fabcoin.test.ts runs its commands. */
+const FABCOIN_PAGE = 'docs/develop/fabcoin.md';
+
 /** Their commands use the account of another page. */
 const WITH_ACCOUNT: ReadonlySet<string> = new Set(['docs/develop/api.md', 'docs/operate/upgrade-and-backup.md']);
 
@@ -145,7 +148,7 @@ const pages = PAGES.filter((page) => codeBlocks(page).some(({ language }) => lan
 describe('the commands in the manual', () => {
   beforeAll(() => ['curl', 'openssl', 'unzip'].forEach((name) => requireProgram(name)));
 
-  it.concurrent.each(pages.filter((page) => page !== NETWORK_PAGE))(
+  it.concurrent.each(pages.filter((page) => page !== NETWORK_PAGE && page !== FABCOIN_PAGE))(
     'runs every command of %s as written',
     { timeout: 300_000 },
     async (page) => {

@@ -14,7 +14,9 @@ afterAll(async () => {
 it('three orderers lose no accepted transaction and keep equal ledgers when they are killed, frozen and restarted under load', {
   timeout: 400_000,
 }, async () => {
-  const orderers = await OrderersUnderLoad.create(join(folder.path, 'network'), 3, 200_000);
+  // An orderer that was down then needs a snapshot.
+  const raft = { snapshotIntervalBytes: 200_000 };
+  const orderers = await OrderersUnderLoad.create(join(folder.path, 'network'), 3, { raft });
   started = orderers;
   await orderers.start();
   const ordersOn = async (): Promise<void> => {

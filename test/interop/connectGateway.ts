@@ -7,12 +7,18 @@ import { IdentityView } from '#node/protos/serializedIdentity.ts';
 import type { InteropNetwork } from './interopNetwork.ts';
 
 /** An application of the peer's organisation, connected until the stack's end. */
-export function connectGateway({ folder, layout }: InteropNetwork, host: string, stack: AsyncDisposableStack): Gateway {
+export function connectGateway(
+  { folder, layout, mutualTls }: InteropNetwork,
+  host: string,
+  stack: AsyncDisposableStack,
+): Gateway {
   const isHost = (peer: PeerLayout): boolean => peer.host === host;
   const organization = layout.organizations.find(({ peers }) => peers.some(isHost)) as OrganizationLayout;
   const { port } = organization.peers.find(isHost) as PeerLayout;
   const paths = folder.organization(organization);
-  const tls = credentials.createSsl(readFileSync(paths.tlsCaCertificate));
+  const { key, certificate } = paths.user('User1').tls;
+  const own = mutualTls ? [readFileSync(key), readFileSync(certificate)] : [];
+  const tls = credentials.createSsl(readFileSync(paths.tlsCaCertificate), ...own);
   const client = new Client(`127.0.0.1:${port}`, tls, { 'grpc.ssl_target_name_override': host });
   stack.defer(() => client.close());
   const signer = readSigner(paths.user('User1').msp, organization.mspId);

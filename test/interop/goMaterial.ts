@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { stringify } from 'yaml';
 import type { Layout, OrganizationLayout } from '#localnet/layout.ts';
 import type { NetworkFolder } from '#localnet/networkFolder.ts';
+import { ORDER_BY_ID } from '#node/channel/capabilities.ts';
 import type { GoTools } from './goTools.ts';
 import type { InteropOptions } from './interopLayout.ts';
 
@@ -73,7 +74,11 @@ function etcdRaft(
   raft: OrderingOptions['raft'],
 ): Consensus {
   const Consenters = consenters(folder, ordering).slice(0, raft?.consenters);
-  const keys = { OrdererType: 'etcdraft', EtcdRaft: { Consenters, Options: raft?.options } };
+  const keys = {
+    OrdererType: 'etcdraft',
+    EtcdRaft: { Consenters, Options: raft?.options },
+    ...(raft?.orderById === true && { Capabilities: { V2_0: true, [ORDER_BY_ID]: true } }),
+  };
   return { capability: 'V2_0', keys };
 }
 
@@ -126,12 +131,12 @@ function configtx(folder: NetworkFolder, layout: Layout, consensus: typeof smart
     Policies: metaPolicies('MAJORITY Admins'),
     ...capabilities(capability),
     Orderer: {
+      ...capabilities('V2_0'),
       ...keys,
       BatchTimeout: '200ms',
       BatchSize: batchSize,
       Organizations: ordering.map((one) => organizationEntry(folder, one)),
       Policies: { ...metaPolicies('MAJORITY Admins'), BlockValidation: meta('ANY Writers') },
-      ...capabilities('V2_0'),
     },
     Application: {
       Organizations: layout.organizations

@@ -9,14 +9,16 @@ export interface InteropOptions {
   readonly material: Maker;
   /** Of nodes, by full name; ours unless named. */
   readonly nodes?: Readonly<Record<string, Maker>>;
-  /** Number of peers of each organisation. */
-  readonly organizations: Readonly<Record<string, number>>;
+  /** Number or roles of the peers of each organisation. */
+  readonly organizations: Readonly<Record<string, number | readonly string[]>>;
   /** Default 1. */
   readonly orderers?: number;
   /** Ordered in the way that bears with orderers that lie; its genesis block is configtxgen's. */
   readonly bft?: boolean;
   /** Only the first orderers are consenters at the start, with `EtcdRaft.Options` of `configtx.yaml`. The genesis block is configtxgen's. */
-  readonly raft?: { readonly consenters: number; readonly options: object };
+  readonly raft?: { readonly consenters: number; readonly options: object; readonly orderById?: boolean };
+  /** Orders the channel on Kafka. */
+  readonly brokers?: readonly string[];
   /** Settings of an orderer beyond its `orderer.yaml`, as variables of its environment. */
   readonly ordererSettings?: (host: string) => Environment;
   /** Whether all nodes want to know who calls, by TLS certificates. */
@@ -36,7 +38,7 @@ export function ordererHosts(count: number): readonly string[] {
 }
 
 /** For `ftl network create`. */
-export function layoutText({ organizations, members, orderers = 1 }: InteropOptions): string {
+export function layoutText({ organizations, members, brokers, orderers = 1 }: InteropOptions): string {
   const peer = { port: 0, chaincodePort: 0, operationsPort: 0 };
   return stringify(
     {
@@ -53,9 +55,12 @@ export function layoutText({ organizations, members, orderers = 1 }: InteropOpti
             operationsPort: 0,
           })),
         },
-        ...Object.entries(organizations).map(([name, count]) => ({
+        ...Object.entries(organizations).map(([name, peers]) => ({
           name,
-          peers: Array.from({ length: count }, () => peer),
+          peers:
+            typeof peers === 'number'
+              ? Array.from({ length: peers }, () => peer)
+              : peers.map((role) => ({ role, ...peer })),
         })),
       ],
       channels: [
@@ -63,6 +68,7 @@ export function layoutText({ organizations, members, orderers = 1 }: InteropOpti
           name: CHANNEL,
           batch: { timeout: '200ms', maxMessageCount: 10 },
           ...(members === undefined ? {} : { organizations: members }),
+          ...(brokers === undefined ? {} : { consensus: 'kafka', brokers }),
         },
       ],
       chaincodes: [],

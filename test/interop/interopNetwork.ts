@@ -24,7 +24,7 @@ export class InteropNetwork implements AsyncDisposable {
   readonly folder: NetworkFolder;
   readonly layout: Layout;
   readonly #makers: Readonly<Record<string, Maker>>;
-  readonly #mutualTls: boolean;
+  readonly mutualTls: boolean;
   readonly #peers: (host: string) => Environment;
   readonly #orderers: (host: string) => Environment;
   readonly #processes = new Map<string, ChildProcess>();
@@ -34,7 +34,7 @@ export class InteropNetwork implements AsyncDisposable {
     this.folder = folder;
     this.layout = layout;
     this.#makers = options.nodes ?? {};
-    this.#mutualTls = options.mutualTls ?? false;
+    this.mutualTls = options.mutualTls ?? false;
     this.#peers = options.peers ?? (() => ({}));
     this.#orderers = options.ordererSettings ?? (() => ({}));
   }
@@ -188,7 +188,7 @@ export class InteropNetwork implements AsyncDisposable {
   flagsOf(orderer: OrdererLayout): readonly string[] {
     const { tlsCaCertificate } = this.folder.organization(this.ordering);
     const server = ['-o', `${HOST}:${orderer.port}`, '--tls', '--cafile', tlsCaCertificate];
-    if (!this.#mutualTls) {
+    if (!this.mutualTls) {
       return server;
     }
     const { certificate, key } = this.folder.organization(this.organization('Org1')).user('Admin').tls;
@@ -231,12 +231,12 @@ export class InteropNetwork implements AsyncDisposable {
     return new PeerCommand(this.tools, {
       FABRIC_CFG_PATH: this.folder.node(host).folder,
       CORE_PEER_MSPCONFIGPATH: this.folder.organization(organization).user(user).msp,
-      ...(this.#mutualTls ? clientTls(this.folder.organization(organization).user(user)) : {}),
+      ...(this.mutualTls ? clientTls(this.folder.organization(organization).user(user)) : {}),
     });
   }
 
   #tlsEnvironment(host: string): Environment {
-    if (!this.#mutualTls) {
+    if (!this.mutualTls) {
       return {};
     }
     const roots = this.layout.organizations.map((one) => this.folder.organization(one).tlsCaCertificate);

@@ -151,11 +151,13 @@ export class RaftOrderers implements AsyncDisposable {
     const blocks = this.#ledgers.get(host) ?? [];
     this.#ledgers.set(host, blocks);
     const client = this.#connections.orderer(this.#network.ordering, this.#layout(host));
+    // In maintenance mode, only the ordering organisations may read.
+    const signer = this.#connections.signer(this.#network.ordering, 'Admin');
     await until(`${host} delivers its blocks`, async () => {
       const { height } = await this.channel(host);
       const seek = { channelId: CHANNEL, from: blocks.length, to: height - 1, bestEffort: true };
       for await (const block of height > blocks.length
-        ? deliverBlocks({ ...seek, client, service: 'orderer', signer: this.#user })
+        ? deliverBlocks({ ...seek, client, service: 'orderer', signer })
         : []) {
         blocks.push(block);
       }

@@ -3,7 +3,7 @@
  * a random orderer under load. At the end it reads all ledgers. It keeps the network's folder if something is lost or differs,
  * or more than 0.1 % are duplicates.
  *
- *     node test/perf/raftChaos.ts [--faults 100] [--orderers 3] [--full-load 30] [--seed 1]
+ *     node test/perf/raftChaos.ts [--faults 100] [--orderers 3] [--full-load 30] [--seed 1] [--by-id]
  */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -17,6 +17,7 @@ const { values } = parseArgs({
     faults: { type: 'string', default: '100' },
     orderers: { type: 'string', default: '3' },
     'full-load': { type: 'string', default: '30' },
+    'by-id': { type: 'boolean', default: false },
     seed: { type: 'string', default: '1' },
   },
 });
@@ -30,7 +31,9 @@ const MAX_CALM_MS = 1000;
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 const random = new SeededRandom(Number(values.seed));
 const folder = temporaryFolder();
-const orderers = await OrderersUnderLoad.create(join(folder.path, 'network'), Number(values.orderers));
+const orderers = await OrderersUnderLoad.create(join(folder.path, 'network'), Number(values.orderers), {
+  orderById: values['by-id'],
+});
 
 async function fullLoad(seconds: number): Promise<void> {
   await delay(1000);

@@ -10,8 +10,8 @@ export interface Suite {
   readonly need?: Need;
   /** The page is built first. */
   readonly servesPage?: true;
-  /** All files share one Elasticsearch. */
-  readonly sharesElasticsearch?: true;
+  /** All files share one server, which `globalSetup.ts` in the suite's folder starts. */
+  readonly sharesServer?: true;
   /** Files at once; by default one for each core of a small machine. More pay where tests wait for timers or a server. */
   readonly workers?: number;
 }
@@ -29,7 +29,7 @@ const inFolder = (name: string) => ({ name, include: [`test/${name}/**/*.test.ts
 export const UNIT: Suite = {
   name: 'unit',
   include: [
-    '{app,base,store,trace,node,evidence,localnet,opentelemetry,collector,server,config,cli,build}/**/*.test.ts',
+    '{app,base,store,trace,node,evidence,fabcoin,localnet,opentelemetry,collector,server,config,cli,build}/**/*.test.ts',
     'web/src/**/*.test.ts',
     'test/{unit,runner}/**/*.test.ts',
   ],
@@ -47,7 +47,9 @@ export const OTHER_SUITES: readonly Suite[] = [
   inFolder('tools'),
   { ...inFolder('e2e'), exclude: SMOKE, workers: 3, servesPage: true },
   { ...inFolder('browser'), exclude: SMOKE, servesPage: true },
-  { ...inFolder('elasticsearch'), timeoutMs: 300_000, workers: 3, sharesElasticsearch: true },
+  { ...inFolder('elasticsearch'), timeoutMs: 300_000, workers: 3, sharesServer: true },
+  { ...inFolder('kafka'), timeoutMs: 180_000, workers: 3, sharesServer: true },
+  inFolder('s3'),
   { ...inFolder('recordings'), need: 'shared' },
   { ...inFolder('container'), timeoutMs: 600_000, need: 'containers' },
   { ...inFolder('logstash'), timeoutMs: 600_000, workers: 1, need: 'LOGSTASH_HOME' },

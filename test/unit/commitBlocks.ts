@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { BlockPipeline, type BlockPipelineOptions } from '#node/commit/blockPipeline.ts';
+import { BlockPipeline, type BlockPipelineModules, type BlockPipelineOptions } from '#node/commit/blockPipeline.ts';
 import type { CommittedBlock, ReceivedBlock } from '#node/commit/blockStages.ts';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { BlockView } from '#node/protos/blockView.ts';
@@ -54,17 +54,20 @@ export interface TestLedger extends AsyncDisposable {
   readonly folder: string;
 }
 
+export type TestLedgerOptions = BlockPipelineOptions &
+  Pick<BlockPipelineModules, 'validationPlugins'> & { readonly state?: 'leveldb' | 'memory' };
+
 /** A ledger in a folder of its own, which goes with it. */
 export async function testLedger(
-  options: BlockPipelineOptions & { readonly state?: 'leveldb' | 'memory'; readonly channelId?: string } = {},
+  options: TestLedgerOptions & { readonly channelId?: string } = {},
 ): Promise<TestLedger> {
   const folder = await mkdtemp(join(tmpdir(), 'ftl-commit-'));
-  const { channelId = 'mychannel', state = 'memory' } = options;
+  const { channelId = 'mychannel', state = 'memory', validationPlugins = {} } = options;
   const ledger = await PeerLedger.open({ folder, channelId, state });
   return {
     ledger,
     folder,
-    pipeline: await BlockPipeline.open(options, { ledger }),
+    pipeline: await BlockPipeline.open(options, { ledger, validationPlugins }),
     async [Symbol.asyncDispose]() {
       await ledger.close();
       await rm(folder, { recursive: true, force: true });

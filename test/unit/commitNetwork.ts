@@ -17,8 +17,7 @@ import {
   type TestOrganization,
 } from '../kit/channel/signedChannel.ts';
 import { ownOrganization } from '../kit/organization/ownOrganization.ts';
-import { commitAll, testLedger, type TestLedger } from './commitBlocks.ts';
-import type { BlockPipelineOptions } from '#node/commit/blockPipeline.ts';
+import { commitAll, testLedger, type TestLedger, type TestLedgerOptions } from './commitBlocks.ts';
 
 export const CHANNEL = 'own';
 
@@ -56,7 +55,7 @@ export const define = (parts: DefinitionParts): Uint8Array =>
 
 /** A channel of two organisations with chaincode `basic`, whose policy is MAJORITY of them, in a ledger of its own. */
 export async function ownChannel(
-  options: BlockPipelineOptions & { readonly state?: 'leveldb' | 'memory' } = {},
+  options: TestLedgerOptions = {},
   definitions: readonly DefinitionParts[] = [{ name: 'basic', policy: MAJORITY }],
   config = channelConfig([org1, org2], orderers),
 ): Promise<TestLedger & { readonly maker: BlockMaker; block(...data: Uint8Array[]): Promise<CommittedBlock> }> {

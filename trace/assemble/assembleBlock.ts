@@ -1,6 +1,7 @@
 import { formatTime } from '#base/timestamps.ts';
 import type { StoredRecord } from '../record.ts';
 import type { BlockPath, CommitTiming } from '../block.ts';
+import { commitStagesOf } from '../commitStages.ts';
 import { BlockEvidence } from './blockEvidence.ts';
 import { NO_LATE_PEERS } from './catchUp.ts';
 import { causalClocks } from './causality.ts';
@@ -94,7 +95,9 @@ function timingsOf(
       const at = timed.get(id)!.at!;
       const delayUs = isMixed ? null : at - first;
       const catchUp = catchingUp.has(id);
-      return [id, { correctedAt: formatTime(at), delayUs, catchUp, outcomes: outcomesOf(item) }];
+      const timing = { correctedAt: formatTime(at), delayUs, catchUp, outcomes: outcomesOf(item) };
+      const stagesUs = commitStagesOf(item.ftl);
+      return [id, stagesUs === null ? timing : Object.assign(timing, { stagesUs })];
     }),
   );
 }

@@ -1,4 +1,5 @@
 import type { Identity } from '../identity.ts';
+import { FROM_OBJECT_STORAGE } from '../record.ts';
 import type { EdgeDraft } from './edgeDraft.ts';
 import type { Item } from './evidence.ts';
 
@@ -15,6 +16,9 @@ export function sourceOf(
   commit: Item | null,
   pulledFrom: Identity | null,
 ): EdgeDraft | null {
+  if (commit?.ftl.stage === FROM_OBJECT_STORAGE) {
+    return null;
+  }
   const inbound = deliveries.filter(({ from, to }) => to.id === peer.id && from !== null);
   const from = (sender: Identity) => inbound.find((draft) => draft.from?.id === sender.id) ?? null;
   const named = commit?.sender ?? null;

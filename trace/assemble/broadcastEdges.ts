@@ -19,6 +19,7 @@ export interface Broadcast {
   caller: Identity | null;
   /** The leader and term that the orderer knew when it responded. */
   consensus: FtlFields['consensus'];
+  orderById: boolean;
   readonly records: string[];
 }
 
@@ -48,6 +49,7 @@ export function findBroadcasts(evidence: Evidence): Broadcast[] {
       isAccepted: false,
       caller: null,
       consensus: undefined,
+      orderById: false,
       records: [],
     };
     found.push(one);
@@ -90,6 +92,7 @@ export function findBroadcasts(evidence: Evidence): Broadcast[] {
       } else {
         one.response ??= item;
         one.consensus ??= item.ftl.consensus;
+        one.orderById ||= item.ftl.order_by_id === true;
       }
       one.caller ??= namedCaller(evidence, item);
     }
@@ -122,6 +125,7 @@ export function broadcastEdges(
       const known = leader === node ? orderer : leader === 0 ? null : network.consenter(channel, leader);
       draft.consensus = { leader: known?.id ?? null, term };
     }
+    draft.orderById = one.orderById;
     draft.records.push(...records);
   }
   return drafts;

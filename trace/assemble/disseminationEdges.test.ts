@@ -216,6 +216,11 @@ test("derives a block's source from the commit, else the last transfer request, 
   expect(derived(commitOf(), [], P11)).toBeNull();
 });
 
+test('derives no edge for a block that the peer took from object storage', () => {
+  const commit = commitOf();
+  expect(derived({ ...commit, ftl: { ...commit.ftl, stage: 'object_storage' } }, [], O1)).toBeNull();
+});
+
 test("derives no edge when the block's source is known, unless the commit names another sender", () => {
   const known = [item(5, 'gossip.receive', { sender: P01, receiver: P11 })];
   expect(derived(commitOf(), known, O1)).toBeNull();

@@ -1,4 +1,5 @@
 import type { Identity } from '../identity.ts';
+import { FROM_OBJECT_STORAGE } from '../record.ts';
 import { isAfter } from './blockSource.ts';
 import { draftEdge, type EdgeDraft } from './edgeDraft.ts';
 import type { Item, Scope } from './evidence.ts';
@@ -7,7 +8,7 @@ import { pullsOf, startBefore } from './networkIndex.ts';
 /** Returns the draft with this point between two nodes, and creates it if necessary. */
 type EdgeBetween = (point: 'deliver' | 'gossip', from: Identity, to: Identity) => EdgeDraft;
 
-/** Edges for the delivery of the block to the peers: from an orderer, by gossip or by state transfer. */
+/** Edges for the delivery of the block to the peers: from an orderer, by gossip, by state transfer or from a committer. */
 export function disseminationEdges(scope: Scope, items: readonly Item[], block: number): EdgeDraft[] {
   const drafts: EdgeDraft[] = [];
   const byReceiver = new Map<string, EdgeDraft[]>();
@@ -49,7 +50,7 @@ export function disseminationEdges(scope: Scope, items: readonly Item[], block: 
         const peer = sender ?? item.clock;
         if (peer && receiver && peer.id !== receiver.id) {
           const draft = between('gossip', peer, receiver);
-          draft.method ??= 'push';
+          draft.method ??= item.ftl.method ?? 'push';
           leave(draft, item);
         }
         break;
@@ -183,7 +184,7 @@ export function derivedEdge(
   let request: Item | undefined;
   if (named && named.id !== peer.id) {
     from = named;
-  } else if (inbound.some((draft) => !isAfter(draft, commit))) {
+  } else if (commit.ftl.stage === FROM_OBJECT_STORAGE || inbound.some((draft) => !isAfter(draft, commit))) {
     return null;
   } else {
     request = items.findLast(
@@ -199,7 +200,7 @@ export function derivedEdge(
     return null;
   }
   const draft = draftEdge(from.kind === 'orderer' ? 'deliver' : 'gossip', from, peer, 'derived');
-  draft.method = request?.ftl.method;
+  draft.method = commit.ftl.role === 'endorser' ? 'committer' : request?.ftl.method;
   draft.block = commit.ftl.block!.number;
   draft.start = request ?? null;
   draft.records.push(...(request ? [request.id] : []), commit.id);

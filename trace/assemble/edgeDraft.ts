@@ -23,6 +23,7 @@ export interface EdgeDraft {
   /** How the block came from another peer, if a record shows it. */
   method: GossipMethod | undefined;
   consensus: Edge['consensus'];
+  orderById: boolean;
   held: Edge['held'];
   repeated: boolean;
   /** The peer had the block from another node. */
@@ -50,6 +51,7 @@ export function draftEdge(
     duration: null,
     method: undefined,
     consensus: undefined,
+    orderById: false,
     held: undefined,
     repeated: false,
     redundant: false,

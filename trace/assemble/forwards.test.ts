@@ -53,6 +53,12 @@ const forwardsOf = (...records: StoredRecord[]) =>
     .edges.filter(({ point }) => point === 'forward')
     .map(({ from, to, consensus, held }) => `${from} → ${to} ${consensus?.term} ${held?.reason ?? 'at once'}`);
 
+test('marks the call to an orderer whose channel orders by ID, and no other', () => {
+  const byId = record(1, 'o1', { ...accepted(1).record.ftl, order_by_id: true });
+  const marks = [byId, accepted(1)].map((one) => traceOf(one).edges.map(({ point, orderById }) => [point, orderById]));
+  expect(marks).toEqual([[['broadcast', true]], [['broadcast', undefined]]]);
+});
+
 test.each([
   ['none if the leader accepted it', [accepted(1)], []],
   ['one from a follower to its leader', [accepted(2)], ['O/o1 → O/o2 2 at once']],

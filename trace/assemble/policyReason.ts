@@ -11,9 +11,10 @@ const TEXTS = defineTexts('policyReason', {
     '，但节点接受了该交易，因此必定适用了键级或集合级策略',
   ],
   rejectedAnyway: [
-    ', but the peers rejected the transaction, so a key-level or collection-level policy was not satisfied or the endorsers signed different results',
-    '，但节点拒绝了该交易，因此未满足键级或集合级策略，或者背书节点签署了不同的结果',
+    ', but the peers rejected the transaction, so a key-level or collection-level policy was not satisfied, a validation plugin refused it, or the endorsers signed different results',
+    '，但节点拒绝了该交易，因此未满足键级或集合级策略，或者验证插件拒绝了该交易，或者背书节点签署了不同的结果',
   ],
+  byPlugin: [', but the validation plugin {plugin} decides', '，但由验证插件 {plugin} 决定'],
   endorsed: ['{who} endorsed; {asks}{contradiction}.', '背书组织：{who}；{asks}{contradiction}。'],
 });
 
@@ -48,6 +49,7 @@ export function policyReason(
   satisfied: boolean | null,
   outcome: Judged | null,
   endorsers: readonly Identity[],
+  plugin?: string,
 ): Text | null {
   if (satisfied === null) {
     return null;
@@ -58,6 +60,6 @@ export function policyReason(
   return TEXTS.endorsed({
     who: organisationsOf(endorsers),
     asks,
-    contradiction,
+    contradiction: plugin === undefined ? contradiction : TEXTS.byPlugin({ plugin }),
   });
 }

@@ -76,6 +76,21 @@ describe('judgePolicy', () => {
     expect(refused.reason).toContain('the endorsers signed different results');
   });
 
+  test('does not conclude from the validation code that the policy failed if a validation plugin decides', () => {
+    const definition = { name: 'basic', sequence: 2, expression: 'Org1', rule: org1, validation_plugin: 'coins' };
+    const change = stored(T0, null, {
+      point: 'chaincode.definition',
+      channel: CHANNEL,
+      block: { number: 48 },
+      definition,
+    });
+    expect(judge({ block: 49, code: 'ENDORSEMENT_POLICY_FAILURE' }, [...policyFacts(), change])).toMatchObject({
+      satisfied: true,
+      plugin: 'coins',
+      reason: 'Org1MSP and Org2MSP endorsed; the policy is Org1, but the validation plugin coins decides.',
+    });
+  });
+
   test("uses the chaincode definition in force at the transaction's block or time", () => {
     const definition = {
       name: 'basic',

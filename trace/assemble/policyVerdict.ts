@@ -79,13 +79,16 @@ export function judgePolicy(question: PolicyQuestion): Verdict {
     refersTo === APPLICATION_ENDORSEMENT && config?.endorsement ? config.endorsement.expression : definition.expression;
   const isOpen = outcome?.satisfied === true ? question.doResultsDiffer === true : !areAllEndorsers;
   const judged = isOpen ? null : outcome?.satisfied;
-  const satisfied = decided ?? judged ?? null;
+  const plugin = definition.validation_plugin;
+  // A plugin may refuse a transaction for any reason, so the code says nothing about the policy.
+  const satisfied = (plugin === undefined ? decided : null) ?? judged ?? null;
   const satisfiedBy = [...(outcome?.by ?? [])].toSorted();
   return {
     expression,
     satisfied,
     satisfiedBy,
-    ...because(policyReason(expression, satisfied, outcome, endorsers)),
+    ...because(policyReason(expression, satisfied, outcome, endorsers, plugin)),
+    ...(plugin !== undefined && { plugin }),
     ...(outcome !== null && { parts: [...outcome.parts()] }),
   };
 }

@@ -110,6 +110,9 @@ export class TimedBlock {
         delayUs: at - first,
         records,
       };
+      if (item.ftl.role !== undefined) {
+        commit.role = item.ftl.role;
+      }
       if (catchingUp.has(peer.id)) {
         commit.catchUp = true;
       }

@@ -85,6 +85,13 @@ export function witnessesOf(
       conflicts.push({ ...ftl.conflict, record: id });
     }
   }
+  for (const { item, index, tx } of mentions) {
+    // Only the reason tells which policy or plugin it was.
+    const isRefusal = tx.code === 'ENDORSEMENT_POLICY_FAILURE' && tx.reason !== undefined;
+    if (isRefusal && item.ftl.block?.number === occurrence?.block && index === occurrence?.index) {
+      reasons.push({ peer: (item.receiver ?? item.clock)?.id ?? null, text: tx.reason!, record: item.id });
+    }
+  }
   return {
     codeWitnesses: occurrence?.witnesses.concat(dissenters) ?? [],
     denials: denialsOf(block.lists, mentions),

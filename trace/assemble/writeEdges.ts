@@ -121,6 +121,9 @@ function writeEdge(one: TimedEdge, seq: number, codes: ReadonlyMap<string, strin
   if (draft.consensus !== undefined) {
     edge.consensus = draft.consensus;
   }
+  if (draft.orderById) {
+    edge.orderById = true;
+  }
   if (draft.held !== undefined) {
     edge.held = draft.held;
   }

@@ -10,8 +10,10 @@ import { IDENTITIES } from './subjects/identities.ts';
 import { LEDGER } from './subjects/ledger.ts';
 import { LIFECYCLE } from './subjects/lifecycle.ts';
 import { ORDERING } from './subjects/ordering.ts';
+import { KAFKA } from './subjects/kafka.ts';
 import { OWN_ORDERER } from './subjects/ownOrderer.ts';
 import { PRIVATE_DATA } from './subjects/privateData.ts';
+import { ROLES } from './subjects/roles.ts';
 import { STARTUP } from './subjects/startup.ts';
 import { TLS } from './subjects/tls.ts';
 import { VALIDATION } from './subjects/validation.ts';
@@ -26,9 +28,11 @@ export const SUBJECTS: readonly Subject[] = [
   ENDORSEMENT,
   ORDERING,
   OWN_ORDERER,
+  KAFKA,
   CHANNELS,
   VALIDATION,
   PRIVATE_DATA,
+  ROLES,
   IDENTITIES,
   FABRIC_CA,
   CLIENTS,

@@ -3,6 +3,7 @@ import type { HashWitness } from '../assemble/traceWithoutFindings.ts';
 import { joined, SEMICOLON } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text } from '../texts/text.ts';
+import { adoptedCodes } from './adoptedCodes.ts';
 import type { FindingRule } from './rule.ts';
 import { distinct, enumerate, listOf } from './wording.ts';
 
@@ -38,7 +39,7 @@ export const blockHashDiverges: FindingRule = {
   title: 'Conflicting hashes for the same block number',
   explanation:
     'One block number has two block hashes, which means a fork, or two commit hashes, which means that the peers’ states or validation codes differ. This must never happen in Fabric. Stop submitting transactions, keep the evidence and compare the ledgers. If the network was recreated under the same names, the store contains records of both networks.',
-  find({ hashWitnesses, block, channel, beginnings }) {
+  find({ hashWitnesses, block, channel, beginnings, commits }) {
     const told: Text[] = [];
     const records: string[] = [];
     const identities: string[] = [];
@@ -80,6 +81,7 @@ export const blockHashDiverges: FindingRule = {
           block: `${block?.number}`,
           conflicts: joined(told, SEMICOLON),
         }),
+        ...adoptedCodes(commits),
       ],
       records: distinct(records),
       identities,

@@ -28,6 +28,7 @@ export const CAUSE_PHRASES: Readonly<Record<NodeEventKind, () => Text>> = define
   chaincode_overdue: ['received no response from its chaincode', '未收到其链码的响应'],
   disk_full: ['could not write to its disk', '无法写入其磁盘'],
   disk_slow: ['had a slow disk', '的磁盘过慢'],
+  object_storage_failed: ['could not use its object storage', '无法使用其对象存储'],
   configuration: ['could not start with its configuration', '无法以其配置启动'],
   not_answering: ['did not respond', '没有响应'],
   channel_stopped: ['stopped processing the channel', '停止处理该通道'],

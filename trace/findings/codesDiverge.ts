@@ -1,6 +1,7 @@
 import { agree } from '../assemble/selectBlock.ts';
 import { joined, SEMICOLON } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
+import { adoptedCodes } from './adoptedCodes.ts';
 import type { FindingRule } from './rule.ts';
 import { distinct, listOf } from './wording.ts';
 
@@ -19,7 +20,7 @@ export const codesDiverge: FindingRule = {
   title: 'Peers disagree on the validation code',
   explanation:
     'Two peers gave the transaction different validation codes, so their states differ. This must never happen in Fabric. Compare their ledgers, versions and chaincode definitions immediately.',
-  find({ codeWitnesses, block }) {
+  find({ codeWitnesses, block, commits }) {
     if (agree(codeWitnesses)) {
       return null;
     }
@@ -45,6 +46,7 @@ export const codesDiverge: FindingRule = {
           block: `${block?.number}`,
           told: joined(told, SEMICOLON),
         }),
+        ...adoptedCodes(commits),
       ],
       records: distinct(codeWitnesses.map(({ record }) => record)),
       identities: codeWitnesses.flatMap(({ peer }) => peer?.id ?? []),

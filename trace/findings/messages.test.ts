@@ -313,6 +313,14 @@ test.for<[FindingCode, Partial<TraceWithoutFindings>, message: string, inChinese
     'The endorsement policy was not satisfied in block 4. Policy: MAJORITY Endorsement. A peer reported: “not met (endorsed by Org1MSP)”.',
   ],
   [
+    'policy_failed',
+    invalid('ENDORSEMENT_POLICY_FAILURE', {
+      endorsers: [],
+      policy: { ...healthy.policy, expression: null, plugin: 'coins2' },
+    }),
+    'It was refused in block 4. Its chaincode has the validation plugin coins2. Its endorsers are unknown.',
+  ],
+  [
     'duplicate_txid',
     {
       duplicates: [

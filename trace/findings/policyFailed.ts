@@ -9,6 +9,10 @@ const TEXTS = defineTexts('policyFailed', {
     'The endorsement policy was not satisfied in block {block}.',
     '该交易在区块 {block} 中未满足背书策略。',
   ],
+  refused: [
+    'It was refused in block {block}. Its chaincode has the validation plugin {plugin}.',
+    '该交易在区块 {block} 中被拒绝。其链码使用验证插件 {plugin}。',
+  ],
   endorsers: ['Endorsed by {peers}.', '背书节点：{peers}。'],
   policy: ['Policy: {expression}.', '策略：{expression}。'],
   changed: [
@@ -22,7 +26,7 @@ export const policyFailed: FindingRule = {
   severity: 'error',
   title: 'The endorsement policy was not satisfied',
   explanation:
-    'The transaction is in a block, but its endorsements do not satisfy the endorsement policy of the chaincode, a collection or a key. The peers marked it invalid, so it did not change the state.',
+    'The transaction is in a block, but its endorsements do not satisfy the endorsement policy of the chaincode, a collection or a key, or the chaincode’s validation plugin refused it. The peers marked it invalid, so it did not change the state.',
   find({ code, block, endorsers, policy, policyChange, reasons, verdictRecords }) {
     if (code !== 'ENDORSEMENT_POLICY_FAILURE') {
       return null;
@@ -31,13 +35,12 @@ export const policyFailed: FindingRule = {
     // The peer's reason may name the endorsers even if the block was not collected.
     const isSaid = reason?.text.includes('(endorsed by ') === true;
     const unknown = isSaid ? [] : [TEXTS.endorsersUnknown()];
-    const { expression } = policy;
+    const { expression, plugin } = policy;
+    const where = { block: `${block?.number}` };
     return {
       severity: 'error',
       message: [
-        TEXTS.notSatisfied({
-          block: `${block?.number}`,
-        }),
+        plugin === undefined ? TEXTS.notSatisfied(where) : TEXTS.refused({ ...where, plugin }),
         ...(endorsers.length === 0 ? unknown : [TEXTS.endorsers({ peers: listOf(endorsers) })]),
         ...(expression === null ? [] : [TEXTS.policy({ expression })]),
         ...(policyChange ? [TEXTS.changed({ ...policyChange })] : []),

@@ -97,6 +97,27 @@ describe('a peer that runs but does not commit', () => {
     expect(await found(scenario)).toEqual([['node_cut_off', [P11.id], 20, null]]);
   });
 
+  test('blames a silent committer, and not its only endorser, on an idle channel', async () => {
+    const event = {
+      point: 'node.event',
+      source: 'record',
+      channel: CHANNEL,
+      sender: P11.full,
+      receiver: P01.full,
+    } as const;
+    const scenario = new Scenario()
+      .blocks(0, 20)
+      .add(1, P11, { ...event, event: 'configuration', stage: 'ended' })
+      .add(30, P11, {
+        ...event,
+        event: 'peer_unreachable',
+        stage: 'began',
+        error: `no answer from the committer ${P01.address}: connection refused`,
+      })
+      .add(60, P11, { ...event, event: 'behind', stage: 'ended' });
+    expect((await found(scenario)).map(([kind, nodes]) => [kind, nodes])).toEqual([['node_unreachable', [P01.id]]]);
+  });
+
   test('groups peers that fall behind at the same time into one incident', async () => {
     expect(await found(new Scenario().blocks(0, 20).blocks(20, 80, { timeOf: twoPeersLate }))).toEqual([
       ['peer_behind', [P01.id, P02.id], 20, 60],

@@ -105,7 +105,8 @@ const OPAQUE: Readonly<Record<string, string | ((message: DynamicMessage, key: s
     byNumber(message, 'type', { 0: 'msp.FabricMSPConfig', 1: 'msp.IdemixMSPConfig' }),
   'orderer.ConsensusType.metadata': (message) => {
     const type = message.fields.get('type');
-    return type === 'etcdraft'
+    // Go's configtxlator drops the consenters of a channel on Kafka.
+    return type === 'etcdraft' || type === 'kafka'
       ? 'etcdraft.ConfigMetadata'
       : type === 'BFT'
         ? 'orderer.smartbft.Options'

@@ -18,7 +18,7 @@ export interface BlockPrivateDataChannel extends AccessChannel {
  */
 export async function privateDataForPeer(
   block: number,
-  asking: ConnectedPeer,
+  asking: Pick<ConnectedPeer, 'identity' | 'proof'>,
   channel: BlockPrivateDataChannel,
 ): Promise<readonly Uint8Array[]> {
   const stored = await channel.ledger.privateData.ofBlock(block);

@@ -88,7 +88,7 @@ export class CollectionAccess {
   }
 
   /** The identity of a connected peer; null if the channel's MSPs reject it, or if its proof is invalid. */
-  async provenIdentity({ identity, proof }: ConnectedPeer): Promise<MspIdentity | null> {
+  async provenIdentity({ identity, proof }: Pick<ConnectedPeer, 'identity' | 'proof'>): Promise<MspIdentity | null> {
     const { identities } = await validIdentities([{ identity, ...proof }], this.#bundle.mspManager);
     return identities[0] ?? null;
   }

@@ -1,4 +1,5 @@
 import { sleep } from '#node/deliver/sleep.ts';
+import { ArchiveError } from '#node/ledger/archive/objectStore.ts';
 import type { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { expectedHashes } from '#node/ledger/privateData/expectedHashes.ts';
 import { checkReconciled, type ExpectedHashes } from '#node/ledger/privateData/hashCheck.ts';
@@ -104,7 +105,13 @@ export class PrivateDataReconciler {
     const inVain: MissingEntry[] = [];
     const wanted: { readonly entry: MissingEntry; readonly hashes: ExpectedHashes; readonly want: WantedData }[] = [];
     for (const entry of entries) {
-      const hashes = await expectedHashes(entry, ledger);
+      // The archive reports a block that it cannot read. The next run tries it again, and this one continues with other blocks.
+      const hashes = await expectedHashes(entry, ledger).catch((error: unknown) =>
+        error instanceof ArchiveError ? null : Promise.reject(error),
+      );
+      if (hashes === null) {
+        continue;
+      }
       const nothing = check(entry, new Uint8Array(0), hashes);
       if (nothing !== null) {
         // All keys were purged, so there is nothing to ask for.

@@ -1,6 +1,13 @@
 import { constants } from 'node:fs';
-import { type FileHandle, mkdir, open, readdir, stat } from 'node:fs/promises';
+import { type FileHandle, mkdir, open, readdir, stat, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
+import {
+  ARCHIVED_SUFFIX,
+  type ArchivedFile,
+  type ArchiveReader,
+  readArchivedFile,
+  writeArchivedFile,
+} from './archivedFile.ts';
 import { BlockStoreError } from './blockStoreError.ts';
 
 const PREFIX = 'blockfile_';
@@ -30,30 +37,48 @@ export async function syncFolder(folder: string): Promise<void> {
   }
 }
 
-/** The files `blockfile_000000`, `blockfile_000001`, … of one channel. Reads at any offset, appends to the last file. */
+/**
+ * The files `blockfile_000000`, `blockfile_000001`, … of one channel. Reads at any offset, appends to the last file. A file that was
+ * dropped from the disk is read from object storage.
+ */
 export class BlockFiles {
   readonly folder: string;
   readonly #readers = new Map<number, Promise<FileHandle>>();
   /** Evicted file handles that may still have reads in progress. They are closed later. */
-  readonly #retired: Promise<FileHandle>[] = [];
+  readonly #retired: { readonly file: number; readonly handle: Promise<FileHandle> }[] = [];
+  readonly #archive: ArchiveReader | null;
+  /** The descriptions that were used last. */
+  readonly #archived = new Map<number, ArchivedFile>();
+  #hasArchived = false;
   #writer: { readonly file: number; readonly handle: FileHandle } | null = null;
 
-  constructor(folder: string) {
+  constructor(folder: string, archive: ArchiveReader | null = null) {
     this.folder = folder;
+    this.#archive = archive;
+  }
+
+  /** Whether any file has a copy in object storage, as of `count`. */
+  get hasArchived(): boolean {
+    return this.#hasArchived;
+  }
+
+  path(file: number): string {
+    return join(this.folder, blockFileName(file));
   }
 
   /**
-   * The number of files.
+   * The number of files, including those in object storage.
    * @throws BlockStoreError `missing_file` if a file between the first and the last is missing
    */
   async count(): Promise<number> {
     const names = await readdir(this.folder);
-    const numbers = names
-      .filter((name) => /^blockfile_\d{6,}$/.test(name))
-      .map((name) => Number(name.slice(PREFIX.length)));
-    const there = new Set(numbers);
+    const local = new Set(numbersIn(names, ''));
+    const archived = numbersIn(names, ARCHIVED_SUFFIX);
+    this.#hasArchived = archived.length > 0;
+    const there = new Set([...local, ...archived]);
     for (let number = 0; number < there.size; number++) {
-      if (!there.has(number)) {
+      // The last file is never dropped.
+      if (!(number === there.size - 1 ? local : there).has(number)) {
         throw new BlockStoreError('missing_file', `${blockFileName(number)} is missing in ${this.folder}`);
       }
     }
@@ -62,14 +87,49 @@ export class BlockFiles {
 
   /** The size of a file in bytes, or 0 if it does not exist. */
   async size(file: number): Promise<number> {
+    return (await this.localSize(file)) ?? (await this.archived(file))?.size ?? 0;
+  }
+
+  /** Null if the file is not on the disk. */
+  async localSize(file: number): Promise<number | null> {
     try {
-      return (await stat(join(this.folder, blockFileName(file)))).size;
+      return (await stat(this.path(file))).size;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-        return 0;
+        return null;
       }
       throw error;
     }
+  }
+
+  /** The description of a file's copy in object storage, or null if it has none. @throws BlockStoreError `corrupt` */
+  async archived(file: number): Promise<ArchivedFile | null> {
+    const found = this.#archived.get(file) ?? (await readArchivedFile(this.path(file)));
+    this.#archived.delete(file);
+    if (found !== null) {
+      this.#archived.set(file, found);
+    }
+    if (this.#archived.size > MAX_OPEN) {
+      this.#archived.delete(this.#archived.keys().next().value as number);
+    }
+    return found;
+  }
+
+  /** Records durably that the file has a verified copy. */
+  async setArchived(file: number, archived: ArchivedFile): Promise<void> {
+    await writeArchivedFile(this.path(file), archived);
+    await syncFolder(this.folder);
+    this.#archived.delete(file);
+    this.#hasArchived = true;
+  }
+
+  /** Removes an archived file from the disk. Closes its handles, which would keep its space. */
+  async drop(file: number): Promise<void> {
+    await unlink(this.path(file));
+    const handles = this.#retired.filter((one) => one.file === file).map(({ handle }) => handle);
+    const current = this.#readers.get(file);
+    this.#readers.delete(file);
+    await Promise.all([...handles, ...(current === undefined ? [] : [current])].map(closeQuietly));
   }
 
   /** @throws BlockStoreError `corrupt` if the file ends too early */
@@ -83,6 +143,25 @@ export class BlockFiles {
 
   /** Reads up to `length` bytes, fewer at the end of the file. */
   async readUpTo(file: number, offset: number, length: number): Promise<Uint8Array> {
+    try {
+      return await this.#readLocal(file, offset, length);
+    } catch (error) {
+      // Also if the file was dropped during the read.
+      const archived = (await this.localSize(file)) === null ? await this.archived(file) : null;
+      if (archived === null) {
+        throw error;
+      }
+      if (this.#archive === null) {
+        throw new BlockStoreError(
+          'archived',
+          `blocks ${archived.first} to ${archived.last} of ${this.folder} are only in object storage, which is not configured here. \`ftl ledger archive restore\` downloads them`,
+        );
+      }
+      return this.#archive.read(archived, offset, length);
+    }
+  }
+
+  async #readLocal(file: number, offset: number, length: number): Promise<Uint8Array> {
     const handle = await this.#reader(file);
     const bytes = new Uint8Array(length);
     let done = 0;
@@ -104,8 +183,7 @@ export class BlockFiles {
       this.#writer = null;
     }
     await mkdir(this.folder, { recursive: true });
-    const path = join(this.folder, blockFileName(file));
-    const handle = await open(path, constants.O_RDWR | constants.O_CREAT, 0o640);
+    const handle = await open(this.path(file), constants.O_RDWR | constants.O_CREAT, 0o640);
     this.#writer = { file, handle };
     await syncFolder(this.folder);
   }
@@ -132,10 +210,10 @@ export class BlockFiles {
   }
 
   async close(): Promise<void> {
-    const handles = [...this.#readers.values(), ...this.#retired];
+    const handles = [...this.#readers.values(), ...this.#retired.map(({ handle }) => handle)];
     this.#readers.clear();
     this.#retired.length = 0;
-    await Promise.all(handles.map(async (opened) => (await opened).close()));
+    await Promise.all(handles.map(closeQuietly));
     await this.#writer?.handle.close();
     this.#writer = null;
   }
@@ -154,7 +232,7 @@ export class BlockFiles {
       this.#readers.set(file, known);
       return known;
     }
-    const opened = open(join(this.folder, blockFileName(file)), constants.O_RDONLY).catch((cause: unknown) => {
+    const opened = open(this.path(file), constants.O_RDONLY).catch((cause: unknown) => {
       this.#readers.delete(file);
       throw (cause as NodeJS.ErrnoException).code === 'ENOENT'
         ? new BlockStoreError('missing_file', `${blockFileName(file)} is missing in ${this.folder}`, { cause })
@@ -170,12 +248,22 @@ export class BlockFiles {
 
   /** Closes the oldest of the evicted handles, whose reads ended long ago. */
   #retire(file: number): void {
-    this.#retired.push(this.#readers.get(file) as Promise<FileHandle>);
+    this.#retired.push({ file, handle: this.#readers.get(file) as Promise<FileHandle> });
     this.#readers.delete(file);
-    if (this.#retired.length > MAX_OPEN) {
-      const longest = this.#retired.shift() as Promise<FileHandle>;
-      // The handle is read-only, so no data is lost if it cannot be closed.
-      longest.then((handle) => handle.close()).catch(() => undefined);
+    for (const { handle } of this.#retired.splice(0, this.#retired.length - MAX_OPEN)) {
+      void closeQuietly(handle);
     }
   }
+}
+
+/** The handle is read-only, so no data is lost if it cannot be closed. */
+function closeQuietly(opened: Promise<FileHandle>): Promise<void> {
+  return opened.then((handle) => handle.close()).catch(() => undefined);
+}
+
+function numbersIn(names: readonly string[], suffix: string): readonly number[] {
+  return names.flatMap((name) => {
+    const [, number, rest] = /^blockfile_(\d{6,})(.*)$/.exec(name) ?? [];
+    return rest === suffix ? [Number(number)] : [];
+  });
 }

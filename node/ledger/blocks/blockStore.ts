@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { BlockView } from '#node/protos/blockView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import { makeFolder } from '#base/makeFolder.ts';
+import type { ArchivedFile, ArchiveReader } from './archivedFile.ts';
 import { BlockFiles } from './blockFiles.ts';
 import { encodeRecord } from './blockRecord.ts';
 import { type Recovery, recover } from './blockRecovery.ts';
@@ -35,6 +36,8 @@ export interface BlockStoreOptions {
   readonly cacheBytes: number;
   /** Whether appended transactions can be found by their ID. Default true. An orderer never looks for one. */
   readonly indexesTxIds: boolean;
+  /** Reads files that were dropped from the disk. Default: none. */
+  readonly archive?: ArchiveReader;
 }
 
 export const BLOCK_STORE_DEFAULTS: BlockStoreOptions = {
@@ -91,7 +94,7 @@ export class BlockStore extends StoredBlocks {
     const blocks = channelFolder(folder, channelId);
     await refuseForeign(folder);
     makeFolder(blocks);
-    const files = new BlockFiles(blocks);
+    const files = new BlockFiles(blocks, options.archive);
     const index = await LevelBlockIndex.open(join(folder, 'index', channelId));
     try {
       const boot = await readBootstrapInfo(blocks);
@@ -161,6 +164,26 @@ export class BlockStore extends StoredBlocks {
     const done = this.#queue.then(() => this.#flush());
     this.#queue = done.catch(() => undefined);
     return done;
+  }
+
+  /** The number of files before the one with the last block. They never change again. */
+  async closedFiles(): Promise<number> {
+    return this.height > this.firstBlock ? ((await this.#index.place(this.height - 1))?.file ?? 0) : 0;
+  }
+
+  /** The description of the file with this block, if that has a copy in object storage. */
+  async archivedFileOf(block: number): Promise<ArchivedFile | null> {
+    const place = this.files.hasArchived ? await this.#index.place(block) : null;
+    const archived = place === null ? null : await this.files.archived(place.file);
+    return archived !== null && block <= archived.last ? archived : null;
+  }
+
+  /** Removes a closed file from the disk. Its copy must have been verified. */
+  async dropFile(file: number): Promise<void> {
+    this.#usable();
+    // After a power cut, the store must open without this file.
+    await this.#index.setDurableHeight(this.#durableHeight, { sync: true });
+    await this.files.drop(file);
   }
 
   /** Every transaction ID once, ordered by length and then by bytes, as in Fabric's snapshots. */

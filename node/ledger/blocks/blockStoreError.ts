@@ -9,6 +9,7 @@ import { CodedError } from '#node/util/codedError.ts';
  * - `corrupt`: a block in the files differs from what was written, and a torn write cannot explain it; `missing_file`: a gap in the
  *   files;
  * - `before_snapshot`: the channel was joined from a snapshot, and the requested data is older;
+ * - `archived`: the requested data is only in object storage, and none is configured;
  * - `foreign_folder`: the folder belongs to a Go peer, so FTL only reads it; `in_use`: another process has opened it;
  * - `not_empty`: a snapshot needs a folder without blocks; `read_only`, `closed`, `failed` (an earlier write failed): the store does not
  *   accept the operation in its current state.
@@ -22,6 +23,7 @@ export type BlockStoreErrorCode =
   | 'corrupt'
   | 'missing_file'
   | 'before_snapshot'
+  | 'archived'
   | 'foreign_folder'
   | 'in_use'
   | 'not_empty'

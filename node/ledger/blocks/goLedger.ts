@@ -1,5 +1,6 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ArchiveReader } from './archivedFile.ts';
 import { BlockFiles } from './blockFiles.ts';
 import { BLOCK_STORE_DEFAULTS, channelFolder } from './blockStore.ts';
 import { BlockStoreError } from './blockStoreError.ts';
@@ -27,16 +28,17 @@ export class ReadOnlyBlockStore extends StoredBlocks {
 
   /**
    * Reads the first bytes of each block and checks that the numbers are consecutive. If hashes do not match, the ledger still opens and
-   * `chainBreaks` lists the blocks, so that a damaged copy can be examined. Block data is not checked.
+   * `chainBreaks` lists the blocks, so that a damaged copy can be examined. Block data is not checked. Files in object storage
+   * are read only when one of their blocks is needed.
    * @throws BlockStoreError `corrupt`, `missing_file`
    */
   static async open(
     folder: string,
     channelId: string,
-    options: { readonly cacheBytes?: number } = {},
+    options: { readonly cacheBytes?: number; readonly archive?: ArchiveReader | undefined } = {},
   ): Promise<ReadOnlyBlockStore> {
     const blocks = channelFolder(folder, channelId);
-    const files = new BlockFiles(blocks);
+    const files = new BlockFiles(blocks, options.archive);
     try {
       const boot = await readBootstrapInfo(blocks);
       const index = new ScannedBlockIndex(files, boot);
@@ -80,9 +82,10 @@ const BELOW = ['.', 'chains', join('ledgersData', 'chains')];
 /**
  * Opens a Go peer's ledger read-only. `folder` may be its `peer.fileSystemPath` (`/var/hyperledger/production`), `ledgersData` in it,
  * `ledgersData/chains`, or a folder of an FTL node. The folders of orderers (`orderer.FileLedger.Location`) have the same layout.
+ * @param archive reads block files that an FTL peer has dropped from the disk
  * @throws BlockStoreError `missing_file` if it finds no channel
  */
-export async function openGoLedger(folder: string): Promise<GoLedger> {
+export async function openGoLedger(folder: string, archive?: ArchiveReader): Promise<GoLedger> {
   for (const below of BELOW) {
     const candidate = join(folder, below);
     const channels = await channelsIn(join(candidate, 'chains'));
@@ -95,7 +98,7 @@ export async function openGoLedger(folder: string): Promise<GoLedger> {
             const detail = `channel ${JSON.stringify(channelId)} not found in ${candidate}, which has ${channels.join(', ')}`;
             return Promise.reject(new BlockStoreError('missing_file', detail));
           }
-          return ReadOnlyBlockStore.open(candidate, channelId);
+          return ReadOnlyBlockStore.open(candidate, channelId, { archive });
         },
       };
     }

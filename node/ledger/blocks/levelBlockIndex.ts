@@ -93,8 +93,8 @@ export class LevelBlockIndex implements BlockIndex {
   }
 
   /** Call this after the files were synced. */
-  async setDurableHeight(height: number): Promise<void> {
-    await this.#db.put(DURABLE, encodeNumbers([height]));
+  async setDurableHeight(height: number, options: { readonly sync?: boolean } = {}): Promise<void> {
+    await this.#db.put(DURABLE, encodeNumbers([height]), options);
   }
 
   /** Adds the next block. An ID that is already indexed keeps its first occurrence. */

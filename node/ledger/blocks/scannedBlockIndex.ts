@@ -1,8 +1,9 @@
 import { blockHeaderHash } from '#node/protos/blockHeader.ts';
+import type { ArchivedFile } from './archivedFile.ts';
 import type { BlockFiles } from './blockFiles.ts';
 import type { BlockIndex, KnownTx } from './blockIndex.ts';
 import { decodeRecord, decodeRecordHeader, type EnvelopePlace, type RecordHeader } from './blockRecord.ts';
-import { nameOf, type RecordPlace, scanFile } from './blockScan.ts';
+import { endOf, nameOf, type RecordPlace, scanFile } from './blockScan.ts';
 import { BlockStoreError } from './blockStoreError.ts';
 import type { BootstrapInfo } from './bootstrapInfo.ts';
 import { indexedBlock } from './indexedBlock.ts';
@@ -14,7 +15,7 @@ const PLACE = 4;
 /**
  * An in-memory index of read-only block files. It reads the first bytes of each block to index the positions and hashes of all blocks
  * (about 150 bytes per block). It indexes transaction IDs (about 150 bytes each) only at the first lookup of an ID, which reads all
- * blocks.
+ * blocks. A file in object storage is scanned at the first lookup that needs it.
  */
 export class ScannedBlockIndex implements BlockIndex {
   readonly #files: BlockFiles;
@@ -23,6 +24,8 @@ export class ScannedBlockIndex implements BlockIndex {
   readonly #numbers = new Map<string, number>();
   readonly #transactions = new Map<string, KnownTx>();
   readonly #chainBreaks: number[] = [];
+  /** Files in object storage that were not scanned yet, with the tip before each. */
+  readonly #skipped = new Map<number, { readonly tip: ChainTip; scan: Promise<void> | null }>();
   #indexed: number;
   #tip: ChainTip;
   #end = 0;
@@ -56,10 +59,18 @@ export class ScannedBlockIndex implements BlockIndex {
   async refresh(): Promise<void> {
     const count = await this.#files.count();
     for (let file = this.#file; file < count; file++) {
-      const walk = scanFile(this.#files, file, file === this.#file ? this.#end : 0);
+      const from = file === this.#file ? this.#end : 0;
+      const isDropped = from === 0 && this.#files.hasArchived && (await this.#files.localSize(file)) === null;
+      const archived = isDropped ? await this.#files.archived(file) : null;
+      if (archived !== null) {
+        this.#skip(file, archived);
+        continue;
+      }
+      const walk = scanFile(this.#files, file, from);
       let step = await walk.next();
       for (; step.done !== true; step = await walk.next()) {
-        this.#add(step.value.place, step.value.head);
+        this.#tip = this.#add(step.value.place, step.value.head, this.#tip);
+        this.#end = endOf(step.value.place);
       }
       const { offset, torn } = step.value;
       if (torn !== null && file < count - 1) {
@@ -71,6 +82,7 @@ export class ScannedBlockIndex implements BlockIndex {
 
   async place(number: number): Promise<RecordPlace | null> {
     const at = (number - this.#first) * PLACE;
+    await this.#scanSkipped(this.#places[at] ?? -1);
     const [file, offset, prefix, length] = this.#places.slice(at, at + PLACE);
     return at < 0 || length === undefined
       ? null
@@ -91,7 +103,13 @@ export class ScannedBlockIndex implements BlockIndex {
   }
 
   async numberOf(hash: Uint8Array): Promise<number | null> {
-    return this.#numbers.get(nameOfHash(hash)) ?? null;
+    const name = nameOfHash(hash);
+    for (const file of this.#skipped.keys()) {
+      if (!this.#numbers.has(name)) {
+        await this.#scanSkipped(file);
+      }
+    }
+    return this.#numbers.get(name) ?? null;
   }
 
   async transaction(txId: string): Promise<KnownTx | null> {
@@ -114,7 +132,40 @@ export class ScannedBlockIndex implements BlockIndex {
     return this.#places.at(-PLACE) ?? 0;
   }
 
-  #add(place: RecordPlace, head: Uint8Array): void {
+  #skip(file: number, { first, last, size, lastHash, previousHash }: ArchivedFile): void {
+    const { height } = this.#tip;
+    if (first !== height) {
+      throw new BlockStoreError('corrupt', `${nameOf(file, 0)} contains block ${first}, expected block ${height}`);
+    }
+    this.#skipped.set(file, { tip: this.#tip, scan: null });
+    for (let number = first; number <= last; number++) {
+      this.#places.push(file, 0, 0, 0);
+    }
+    this.#end = size;
+    this.#tip = {
+      height: last + 1,
+      lastHash: Buffer.from(lastHash, 'hex'),
+      previousHash: Buffer.from(previousHash, 'hex'),
+    };
+  }
+
+  async #scanSkipped(file: number): Promise<void> {
+    const skipped = this.#skipped.get(file);
+    if (skipped === undefined) {
+      return;
+    }
+    const scan = async (): Promise<void> => {
+      let { tip } = skipped;
+      for await (const { place, head } of scanFile(this.#files, file, 0)) {
+        tip = this.#add(place, head, tip);
+      }
+      this.#skipped.delete(file);
+    };
+    await (skipped.scan ??= scan().finally(() => (skipped.scan = null)));
+  }
+
+  /** @returns the tip after the block */
+  #add(place: RecordPlace, head: Uint8Array, tip: ChainTip): ChainTip {
     const name = nameOf(place.file, place.offset);
     let header: RecordHeader;
     try {
@@ -122,20 +173,23 @@ export class ScannedBlockIndex implements BlockIndex {
     } catch (cause) {
       throw new BlockStoreError('corrupt', `${name} does not contain a block`, { cause });
     }
-    if (header.number !== this.#tip.height) {
-      throw new BlockStoreError(
-        'corrupt',
-        `${name} contains block ${header.number}, expected block ${this.#tip.height}`,
-      );
+    if (header.number !== tip.height) {
+      throw new BlockStoreError('corrupt', `${name} contains block ${header.number}, expected block ${tip.height}`);
     }
-    if (Buffer.compare(header.previousHash, this.#tip.lastHash) !== 0) {
+    if (Buffer.compare(header.previousHash, tip.lastHash) !== 0) {
       this.#chainBreaks.push(header.number);
     }
     const hash = blockHeaderHash(header.number, header.previousHash, header.dataHash);
     this.#numbers.set(nameOfHash(hash), header.number);
-    this.#places.push(place.file, place.offset, place.prefix, place.length);
-    this.#end = place.offset + place.prefix + place.length;
-    this.#tip = { height: header.number + 1, lastHash: hash, previousHash: header.previousHash.slice() };
+    this.#places.splice(
+      (header.number - this.#first) * PLACE,
+      PLACE,
+      place.file,
+      place.offset,
+      place.prefix,
+      place.length,
+    );
+    return { height: header.number + 1, lastHash: hash, previousHash: header.previousHash.slice() };
   }
 
   /** Only one scan runs at a time, and each starts where the previous one ended. */

@@ -19,7 +19,7 @@ export interface ChainTip {
 export abstract class StoredBlocks implements BlockReader {
   readonly channelId: string;
   readonly firstBlock: number;
-  protected readonly files: BlockFiles;
+  readonly files: BlockFiles;
   protected readonly cache: BlockCache;
   protected tip: ChainTip;
   protected closed = false;

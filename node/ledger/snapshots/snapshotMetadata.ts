@@ -119,7 +119,8 @@ function parsed<T>(schema: { parse(value: unknown): T }, json: string, name: str
   }
 }
 
-async function fileHash(path: string, name: string): Promise<string> {
+/** SHA-256, hex. @throws SnapshotError `missing_file` */
+export async function fileHash(path: string, name: string): Promise<string> {
   const digest = createHash('sha256');
   try {
     await pipeline(createReadStream(path), digest);

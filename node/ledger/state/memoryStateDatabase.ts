@@ -111,6 +111,37 @@ export class MemoryStateDatabase implements StateDatabase {
     }
   }
 
+  /**
+   * All entries as of the first call of `next`, in any order and some of them twice. Unlike `scan`, it sorts nothing, so no step takes
+   * long, however large the state is and however much changes meanwhile.
+   */
+  *unordered(): Generator<VersionedEntry, void> {
+    this.#check();
+    const snapshot = new MemorySnapshot(this, this.#savepoint, () => {});
+    const tables = Array.from(this.#tables, ([namespace, { values }]) => ({ namespace, values, size: values.size }));
+    this.#snapshots.add(snapshot);
+    try {
+      for (const { namespace, values, size } of tables) {
+        // A map keeps the order of insertion, so keys that were added since come last.
+        for (const [key, found] of values.entries().take(size)) {
+          if (snapshot.undo.get(namespace)?.has(key) !== true) {
+            yield { namespace, key, ...found };
+          }
+        }
+      }
+    } finally {
+      this.#snapshots.delete(snapshot);
+    }
+    this.#check();
+    for (const [namespace, keys] of snapshot.undo) {
+      for (const [key, before] of keys) {
+        if (before !== null) {
+          yield { namespace, key, ...before };
+        }
+      }
+    }
+  }
+
   async load(entries: AsyncIterable<VersionedEntry> | Iterable<VersionedEntry>, savepoint: Height): Promise<void> {
     this.#check();
     if (this.#tables.size > 0 || this.#savepoint !== null) {
@@ -268,9 +299,9 @@ function withUndone(
 
 class MemorySnapshot implements StateSnapshot {
   readonly height: Height | null;
+  readonly undo: Undo = new Map();
   readonly #database: MemoryStateDatabase;
   readonly #release: () => void;
-  readonly #undo: Undo = new Map();
   #closed = false;
 
   constructor(database: MemoryStateDatabase, height: Height | null, release: () => void) {
@@ -280,7 +311,7 @@ class MemorySnapshot implements StateSnapshot {
   }
 
   keep(namespace: string, key: string, before: VersionedValue | null): void {
-    const keys = getOrMake(this.#undo, namespace, () => new Map<string, VersionedValue | null>());
+    const keys = getOrMake(this.undo, namespace, () => new Map<string, VersionedValue | null>());
     if (!keys.has(key)) {
       keys.set(key, before);
     }
@@ -326,6 +357,6 @@ class MemorySnapshot implements StateSnapshot {
     if (this.#closed) {
       throw new StateError('closed', 'the snapshot is closed');
     }
-    return this.#undo;
+    return this.undo;
   }
 }

@@ -1,6 +1,7 @@
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { MemoryStateDatabase } from './memoryStateDatabase.ts';
 import { readStateCheckpoint, writeStateCheckpoint } from './stateCheckpoint.ts';
@@ -58,6 +59,23 @@ describe('a checkpoint of state', () => {
     const back = await readStateCheckpoint(file);
     expect(await all(back as MemoryStateDatabase)).toEqual(before);
     expect(await back?.savepoint()).toEqual({ block: 7, tx: 300 });
+  });
+
+  it('shows one moment when keys are changed, deleted and added again between its writes', async () => {
+    const file = join(folder, 'busy');
+    const state = await filled();
+    const before = await all(state);
+    const writing = writeStateCheckpoint(state, file);
+    for (let block = 8; (await Promise.race([writing, nextTurn('turn')])) === 'turn'; block++) {
+      const keys = [1, 37, 997].map((step): [string, string | null] => [
+        `key${(block * step) % 4100}`,
+        (block + step) % 3 === 0 ? null : 'new',
+      ]);
+      const updates = publicUpdates(block, { ns: Object.fromEntries(keys), é: { '😀\0': block % 2 ? 'y' : null } });
+      await state.apply(updates, { block, tx: 0 });
+    }
+    expect((await state.savepoint())?.block).toBeGreaterThan(7);
+    expect(await all((await readStateCheckpoint(file)) as MemoryStateDatabase)).toEqual(before);
   });
 
   it('is none where nothing was committed, and none where there is no file', async () => {

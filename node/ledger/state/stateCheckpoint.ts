@@ -11,13 +11,15 @@ import { decodeStoredValue, encodeStoredValue } from './storedValue.ts';
 /**
  * A file with the complete in-memory state, so that a restart replays only later blocks. Format: `FTLSTATE1\n`, then for each key three
  * fields (namespace, key, stored value), each preceded by its length (4 bytes, big-endian). The file ends with a length that no field
- * has, the savepoint, and the SHA-256 of everything before.
+ * has, the savepoint, and the SHA-256 of everything before. Keys are in any order, and may be repeated with the same value.
  */
 const MAGIC = Buffer.from('FTLSTATE1\n');
 /** A length that no field has. It marks the savepoint. */
 const END = 0xffff_ffff;
 const HASH_BYTES = 32;
-const WRITE_BYTES = 1024 * 1024;
+const READ_BYTES = 1024 * 1024;
+/** Encoding this much takes about a millisecond. Commits continue during each write. */
+const WRITE_BYTES = 64 * 1024;
 /** Longer than any field in a block can be. */
 const MAX_FIELD = 256 * 1024 * 1024;
 
@@ -28,14 +30,13 @@ const MAX_FIELD = 256 * 1024 * 1024;
  * @throws StateError `io`
  */
 export async function writeStateCheckpoint(state: MemoryStateDatabase, file: string): Promise<Height | null> {
-  const entries = state.scan()[Symbol.asyncIterator]();
+  const entries = state.unordered();
   // Takes the snapshot first, before any other code can run.
-  let step = entries.next();
+  const first = entries.next();
   const savepoint = await state.savepoint();
   const temporary = `${file}.new`;
   try {
     if (savepoint === null) {
-      await step;
       return null;
     }
     const handle = await open(temporary, 'w');
@@ -50,7 +51,7 @@ export async function writeStateCheckpoint(state: MemoryStateDatabase, file: str
         parts = [];
         size = 0;
       };
-      for (let item = await step; item.done !== true; step = entries.next(), item = await step) {
+      for (let item = first; item.done !== true; item = entries.next()) {
         const { namespace, key, value, metadata, version } = item.value;
         for (const field of [Buffer.from(namespace), Buffer.from(key), encodeStoredValue(value, metadata, version)]) {
           parts.push(lengthOf(field.length), field);
@@ -74,7 +75,7 @@ export async function writeStateCheckpoint(state: MemoryStateDatabase, file: str
     await rm(temporary, { force: true });
     throw cause instanceof StateError ? cause : new StateError('io', `cannot write ${file}`, { cause });
   } finally {
-    await entries.return?.();
+    entries.return();
   }
 }
 
@@ -107,7 +108,7 @@ class CheckpointReader {
   #rest: Buffer = Buffer.alloc(0);
 
   constructor(file: string) {
-    this.#stream = createReadStream(file, { highWaterMark: WRITE_BYTES });
+    this.#stream = createReadStream(file, { highWaterMark: READ_BYTES });
     this.#chunks = this.#stream.iterator() as AsyncIterator<Buffer>;
   }
 
@@ -192,7 +193,7 @@ class CheckpointReader {
 }
 
 function lengthOf(length: number): Uint8Array {
-  const bytes = Buffer.alloc(4);
+  const bytes = Buffer.allocUnsafe(4);
   bytes.writeUInt32BE(length);
   return bytes;
 }

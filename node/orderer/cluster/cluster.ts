@@ -1,5 +1,6 @@
 import type { ConnectOptions } from '#node/grpc/client.ts';
 import type { GrpcService } from '#node/grpc/service.ts';
+import type { MessageParts } from './stepRequest.ts';
 
 /** Another consenter of a channel, as the channel's configuration lists it. */
 export interface ClusterMember {
@@ -13,8 +14,8 @@ export interface ClusterMember {
   readonly clientCertificate: Uint8Array;
 }
 
-/** Consensus messages and submitted envelopes have streams of their own, so that neither waits for the other. */
-export type StreamKind = 'consensus' | 'submit';
+/** Consensus messages, submitted envelopes and the payloads of ordering by ID have streams of their own, so that none waits for another. */
+export type StreamKind = 'consensus' | 'submit' | 'payload';
 
 /**
  * Receives a channel's messages from its members. The bytes are views of the network's buffers, which nobody changes. An error ends the
@@ -34,6 +35,8 @@ export interface ClusterHandler {
     lastValidationSeq: number,
     isLastCopy: boolean,
   ): Promise<void> | undefined;
+  /** Takes a message of `sendPayloads`. */
+  onPayloads(from: number, message: Uint8Array): void;
   /**
    * A stream to a member could not be opened, or has ended. Any message that was sent on it may be lost. The next message opens a new
    * stream. Never called from within `sendConsensus` or `submit`, or after `close`.
@@ -63,6 +66,8 @@ export interface ChannelCluster {
    * for `General.Cluster.RPCTimeout`
    */
   submit(to: number, envelope: Uint8Array, lastValidationSeq: number, gatherMs?: number): Promise<void>;
+  /** Sends a message of ordering by ID, which only FTL's orderers read. It resolves and throws as `submit` does. */
+  sendPayloads(to: number, message: MessageParts): Promise<void>;
   /** Resets the streams of submitted envelopes, so that the members discard those that they have not read. No failure is reported. */
   cancelSubmits(): void;
   /** Sends what is queued if the connections take it, and ends the streams. Calling it again is not an error. */

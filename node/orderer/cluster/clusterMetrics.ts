@@ -3,7 +3,7 @@ import { ByLabels, HeldHistogram, type HistogramSeries } from '#node/metrics/hel
 import type { StreamKind } from './cluster.ts';
 
 const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
-const MESSAGE_TYPES = { consensus: 'consensus', submit: 'transaction' } as const;
+const MESSAGE_TYPES = { consensus: 'consensus', submit: 'transaction', payload: 'payload' } as const;
 
 /** The queue of one kind of messages for one member of a channel. */
 export interface EgressQueue {

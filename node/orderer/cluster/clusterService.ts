@@ -76,6 +76,8 @@ async function receive(
     log.checkExpiry(certificate, 'client', request.channel, endpoint);
     if (request.kind === 'consensus') {
       channel.handler.onConsensus(from, request.payload, request.metadata);
+    } else if (request.kind === 'payload') {
+      channel.handler.onPayloads(from, request.payload);
     } else {
       const room = channel.handler.onSubmit(from, request.envelope, request.lastValidationSeq, isGo);
       if (room !== undefined) {

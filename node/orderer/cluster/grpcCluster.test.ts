@@ -67,6 +67,7 @@ class TestNode {
         this.received.push(`${channelId} ${from} submits at ${sequence}: ${shown(envelope)}`);
         return this.room;
       },
+      onPayloads: () => {},
       onStreamFailure: (to, kind, { message }) => this.failures.push(`${to} ${kind}: ${message}`),
     });
     channel.configure(members, authority.certificatePem);

@@ -112,9 +112,12 @@ export class GrpcCluster implements Cluster {
         { channelId, endpoint, kind, capacity, timeoutMs, maxMessageBytes },
         { connection, metrics: this.#metrics, log: this.#log, onFailure: (error) => onFailure(kind, error) },
       );
-    const streams = { consensus: stream('consensus'), submit: stream('submit') };
+    const streams: { -readonly [K in keyof Link['streams']]: Link['streams'][K] } = {
+      consensus: stream('consensus'),
+      submit: stream('submit'),
+    };
     const release = async (): Promise<void> => {
-      await Promise.all([streams.consensus.close(), streams.submit.close()]);
+      await Promise.all(Object.values(streams).map((one) => one.close()));
       if (--shared.links === 0) {
         this.#connections.delete(name);
         this.#metrics?.connections.delete(connection);
@@ -125,7 +128,7 @@ export class GrpcCluster implements Cluster {
       const closing = release().finally(() => this.#closing.delete(closing));
       this.#closing.add(closing);
     };
-    return { connection, streams, close };
+    return { connection, streams, payloadStream: () => (streams.payload ??= stream('payload')), close };
   }
 
   #connection(endpoint: string, { rawPublicKey }: Certificate): MemberConnection {

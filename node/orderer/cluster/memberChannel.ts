@@ -4,12 +4,14 @@ import { OrdererError } from '../ordererError.ts';
 import type { ChannelCluster, ClusterHandler, ClusterMember, StreamKind } from './cluster.ts';
 import type { EgressStream } from './egressStream.ts';
 import type { MemberConnection } from './memberConnection.ts';
-import { encodeConsensus, encodeSubmit } from './stepRequest.ts';
+import { encodeConsensus, encodePayloads, encodeSubmit, type MessageParts } from './stepRequest.ts';
 
 /** A channel's streams to one server. */
 export interface Link {
   readonly connection: MemberConnection;
-  readonly streams: Readonly<Record<StreamKind, EgressStream>>;
+  /** That of payloads exists from the first call of `payloadStream` on. */
+  readonly streams: Readonly<Record<'consensus' | 'submit', EgressStream> & { payload?: EgressStream }>;
+  payloadStream(): EgressStream;
   /** Ends the streams after their queued messages, and the connection if no other channel uses it. */
   close(): void;
 }
@@ -101,10 +103,12 @@ export class MemberChannel implements ChannelCluster {
 
   submit(to: number, envelope: Uint8Array, lastValidationSeq: number, gatherMs?: number): Promise<void> {
     const stream = this.#members.get(to)?.link.streams.submit;
-    return (
-      stream?.send(encodeSubmit(this.#channelId, envelope, lastValidationSeq), gatherMs) ??
-      Promise.reject(new OrdererError('unavailable', `node ${to} is not a consenter of channel ${this.#channelId}`))
-    );
+    return stream?.send(encodeSubmit(this.#channelId, envelope, lastValidationSeq), gatherMs) ?? this.#unknown(to);
+  }
+
+  sendPayloads(to: number, message: MessageParts): Promise<void> {
+    const stream = this.#members.get(to)?.link.payloadStream();
+    return stream?.send(encodePayloads(this.#channelId, message)) ?? this.#unknown(to);
   }
 
   cancelSubmits(): void {
@@ -119,6 +123,12 @@ export class MemberChannel implements ChannelCluster {
       this.#closed = true;
       this.#modules.onClose();
     }
+  }
+
+  #unknown(id: number): Promise<never> {
+    return Promise.reject(
+      new OrdererError('unavailable', `node ${id} is not a consenter of channel ${this.#channelId}`),
+    );
   }
 
   /** A member has a new endpoint or key. Nobody watches its old streams any more, so what they carry counts as lost. */

@@ -1,3 +1,4 @@
+import { sizeOf } from '#node/grpc/messageReader.ts';
 import { bytesSize } from '#node/protos/blockEncoder.ts';
 import { lengthTag, varintTag, WireScanner } from '#node/protos/wireScanner.ts';
 import { WireWriter } from '#node/protos/wireWriter.ts';
@@ -15,13 +16,16 @@ export type StepRequest =
       readonly channel: string;
       readonly envelope: Uint8Array;
       readonly lastValidationSeq: number;
-    };
+    }
+  | { readonly kind: 'payload'; readonly channel: string; readonly payload: Uint8Array };
 
 /** An encoded message in parts, so that blocks and envelopes are not copied into it. */
 export type MessageParts = readonly Uint8Array[];
 
 const CONSENSUS = lengthTag(1);
 const SUBMIT = lengthTag(2);
+/** FTL's own member of the `oneof`, with the fields of a consensus request. */
+const PAYLOADS = lengthTag(1000);
 const CHANNEL = lengthTag(1);
 const PAYLOAD = lengthTag(2);
 const METADATA = lengthTag(3);
@@ -46,19 +50,32 @@ export function encodeSubmit(channel: string, envelope: Uint8Array, lastValidati
   return wrapped(SUBMIT, before.varint(ENVELOPE).varint(envelope.length).finish(), envelope, EMPTY);
 }
 
+export function encodePayloads(channel: string, message: MessageParts): MessageParts {
+  const size = sizeOf(message);
+  const before = new WireWriter(HEAD_BYTES).string(1, channel).varint(PAYLOAD).varint(size).finish();
+  return [
+    new WireWriter(20)
+      .varint(PAYLOADS)
+      .varint(before.length + size)
+      .finish(),
+    before,
+    ...message,
+  ];
+}
+
 function wrapped(tag: number, before: Uint8Array, body: Uint8Array, after: Uint8Array): MessageParts {
   const head = new WireWriter(20).varint(tag).varint(before.length + body.length + after.length);
   return [head.finish(), before, body, after];
 }
 
-/** @returns null if it is neither kind @throws ProtoError */
+/** @returns null if it is of no known kind @throws ProtoError */
 export function decodeStepRequest(bytes: Uint8Array): StepRequest | null {
   let request: StepRequest | null = null;
   scanner.start(bytes, 'StepRequest');
   for (let tag = scanner.next(); tag !== 0; tag = scanner.next()) {
-    if (tag === CONSENSUS || tag === SUBMIT) {
+    if (tag === CONSENSUS || tag === SUBMIT || tag === PAYLOADS) {
       const outer = scanner.enter();
-      request = tag === CONSENSUS ? readConsensus() : readSubmit();
+      request = tag === SUBMIT ? readSubmit() : readConsensus(tag === CONSENSUS ? 'consensus' : 'payload');
       scanner.leave(outer);
     } else {
       scanner.skip();
@@ -67,7 +84,7 @@ export function decodeStepRequest(bytes: Uint8Array): StepRequest | null {
   return request;
 }
 
-function readConsensus(): StepRequest {
+function readConsensus(kind: 'consensus' | 'payload'): StepRequest {
   let channel = '';
   let payload: Uint8Array = EMPTY;
   let metadata: Uint8Array = EMPTY;
@@ -82,7 +99,7 @@ function readConsensus(): StepRequest {
       scanner.skip();
     }
   }
-  return { kind: 'consensus', channel, payload, metadata };
+  return { kind, channel, payload, metadata };
 }
 
 function readSubmit(): StepRequest {

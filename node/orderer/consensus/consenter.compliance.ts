@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { OrdererError } from '../ordererError.ts';
 import type { Orderer } from '../orderer.ts';
-import { OrdererNetwork } from '#test/kit/orderer/ordererNetwork.ts';
+import { OrdererNetwork, type TestChannelOptions } from '#test/kit/orderer/ordererNetwork.ts';
 import { allBlocks, blockOf, chainOf, orderedUpTo, txIdsOf } from '#test/kit/orderer/openOrderer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import type { Consenter } from './consenter.ts';
@@ -15,7 +15,7 @@ function idsOf(envelopes: readonly EnvelopeView[]): string[] {
 }
 
 /** What every consenter keeps to. */
-export function consenterCompliance(name: string, open: OpenOrderer): void {
+export function consenterCompliance(name: string, open: OpenOrderer, channel: TestChannelOptions = {}): void {
   describe(`${name}: a consenter`, () => {
     const network = new OrdererNetwork();
     let folder: ReturnType<typeof temporaryFolder>;
@@ -31,7 +31,10 @@ export function consenterCompliance(name: string, open: OpenOrderer): void {
     beforeEach(async () => {
       folder = temporaryFolder();
       orderer = await open(folder.path, network);
-      await orderer.registrar.join('mychannel', network.genesis({ maxMessageCount: 10, batchTimeout: '20ms' }));
+      await orderer.registrar.join(
+        'mychannel',
+        network.genesis({ ...channel, maxMessageCount: 10, batchTimeout: '20ms' }),
+      );
     });
     afterEach(async () => {
       await orderer.close();
@@ -56,7 +59,7 @@ export function consenterCompliance(name: string, open: OpenOrderer): void {
 
     it('gives a configuration a block of its own, behind what came before it', async () => {
       const chain = chainOf(orderer);
-      const update = await network.update(chain.bundle, { maxMessageCount: 3 });
+      const update = await network.update(chain.bundle, { ...channel, maxMessageCount: 3 });
       const config = await chain.processor.processConfigUpdate(EnvelopeView.fromBytes(update));
       const [before, after] = [messages(4), messages(3)];
       await Promise.all([orderAll(before), consenter().configure(config.envelope, config.sequence), orderAll(after)]);

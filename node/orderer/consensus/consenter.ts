@@ -98,6 +98,8 @@ export interface ConsenterSupport {
    * @throws the signal's reason; what `onBlock` throws; as `writeBlock`
    */
   pullBlocks(last: number, signal: AbortSignal, onBlock?: (block: BlockView) => void | Promise<void>): Promise<void>;
+  /** The same for the blocks that an orderer has now, without retries. The whole ledger survives a power failure when it resolves. */
+  pullAvailable(signal: AbortSignal, onBlock: (block: BlockView) => void): Promise<void>;
   /**
    * Asks the other orderers once for the configuration block of the longest chain, and verifies its signatures under the configuration in
    * force. Appends nothing.
@@ -106,8 +108,8 @@ export interface ConsenterSupport {
    */
   pullLastConfig(signal: AbortSignal): Promise<BlockView | null>;
   /**
-   * Reports that a configuration has removed this orderer, and that the consenter has done its last duty. Returns at once. The
-   * channel then calls `halt` and follows the other orderers. If the configuration names the orderer again, now or later, it opens a new consenter.
+   * Reports that a configuration has removed this orderer or changed the consensus type, and that the consenter has done its last duty. Returns
+   * at once. The channel then calls `halt` and follows the other orderers. If the configuration names the orderer, now or later, it opens a new consenter.
    */
   evicted(): void;
   /** Reports that the consenter's `failure` or `status` may have changed, for the log and the participation metrics. */
@@ -118,6 +120,8 @@ export interface ConsenterSupport {
 export interface ConsensusType {
   /** Name in the channel's configuration. */
   readonly name: string;
+  /** False if no channel may migrate to this type. */
+  readonly isMigrationTarget?: boolean;
   /**
    * Whether a configuration makes this orderer one of the channel's consenters.
    * @throws OrdererError for an invalid configuration

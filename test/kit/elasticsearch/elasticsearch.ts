@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { elasticsearchHome, startablePlace } from './elasticsearchDistribution.ts';
+import { QUICK_JAVA } from '../processes/javaPrograms.ts';
 import { OrphanGuard } from '../processes/orphanGuard.ts';
 
 export interface ElasticsearchOptions {
@@ -23,10 +24,8 @@ export interface ElasticsearchOptions {
 /** `nobody`, by number: Elasticsearch refuses to run as root. */
 const NOBODY = 65_534;
 const LONGEST_START_MS = 180_000;
-/** A server that lives for minutes: the optimising compiler costs more than it brings, and nobody looks at counters in /tmp. */
-const QUICK = '-XX:TieredStopAtLevel=1 -XX:-UsePerfData';
 const QUICK_SERVER = [
-  ...QUICK.split(' '),
+  ...QUICK_JAVA,
   // With one compiler the default is 48 MiB. Filling it causes full collections, which discard compiled code.
   '-XX:ReservedCodeCacheSize=256m',
   '-XX:-UseCodeCacheFlushing',
@@ -109,7 +108,7 @@ export class ElasticsearchNode {
         ES_PATH_CONF: this.configFolder,
         // The server's temporary files, and those of its launcher.
         ES_TMPDIR: join(this.#folder, 'tmp'),
-        CLI_JAVA_OPTS: `-Djava.io.tmpdir=${join(this.#folder, 'tmp')} ${QUICK}`,
+        CLI_JAVA_OPTS: `-Djava.io.tmpdir=${join(this.#folder, 'tmp')} ${QUICK_JAVA.join(' ')}`,
       },
       ...(isRoot() && { uid: NOBODY, gid: NOBODY }),
     });

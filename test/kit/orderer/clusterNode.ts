@@ -65,6 +65,10 @@ export class ClusterNode {
     return this.#running !== null;
   }
 
+  get isCut(): boolean {
+    return this.#isCut;
+  }
+
   get orderer(): Orderer {
     if (this.#running === null) {
       throw new Error(`${this.name} is not running`);
@@ -190,6 +194,8 @@ export class ClusterNode {
           sendConsensus: (...message) => !this.#isCut && channel.sendConsensus(...message),
           submit: (...message) =>
             this.#isCut ? Promise.reject(new OrdererError('unavailable', 'cut off')) : channel.submit(...message),
+          sendPayloads: (...message) =>
+            this.#isCut ? Promise.reject(new OrdererError('unavailable', 'cut off')) : channel.sendPayloads(...message),
           cancelSubmits: () => channel.cancelSubmits(),
           close: () => channel.close(),
         };

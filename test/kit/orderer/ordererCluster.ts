@@ -75,7 +75,9 @@ export class OrdererCluster implements AsyncDisposable {
   ): Promise<BlockView> {
     const { bundle } = through.chain;
     const consenters = members.map(({ tls }) => tls);
-    await accepted(through, await this.network.update(bundle, this.#channel(options), { consenters }));
+    // In maintenance mode, only the ordering organisations may write.
+    const creator = bundle.orderer?.maintenance === true ? this.network.ordererOrg.client : this.network.org1.client;
+    await accepted(through, await this.network.update(bundle, this.#channel(options), { consenters, creator }));
     await until(() => through.chain.bundle.sequence > bundle.sequence);
     const last = (await through.chain.block(through.chain.height - 1)) as BlockView;
     return (await through.chain.block(last.lastConfig as number)) as BlockView;

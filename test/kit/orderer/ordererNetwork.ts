@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { common, msp, orderer } from '@hyperledger/fabric-protos';
 import { ChannelBundle } from '#node/channel/bundle.ts';
+import { ORDER_BY_ID } from '#node/channel/capabilities.ts';
 import { computeUpdate } from '#node/channel/computeUpdate.ts';
 import type { Config, ConfigGroup, ConfigValue } from '#node/channel/configGroup.ts';
 import { encodeConfigUpdate } from '#node/channel/configUpdate.ts';
@@ -26,6 +27,10 @@ export interface TestChannelOptions {
   readonly batchTimeout?: string;
   readonly maintenance?: boolean;
   readonly consensusType?: string;
+  /** Makes `kafka` the default consensus type. */
+  readonly kafkaBrokers?: readonly string[];
+  /** Default: as it is, which is off in a new channel. */
+  readonly orderById?: boolean;
   readonly maxInflightBlocks?: number;
   readonly tickInterval?: string;
   readonly electionTick?: number;
@@ -151,7 +156,7 @@ function withOrdererValues(config: Config, values: ReadonlyMap<string, Uint8Arra
   const section = root.groups.get('Orderer') as ConfigGroup;
   const merged = new Map(section.values);
   for (const [name, value] of values) {
-    merged.set(name, { ...(section.values.get(name) as ConfigValue), value });
+    merged.set(name, { ...((section.values.get(name) ?? section.values.get('BatchSize')) as ConfigValue), value });
   }
   const groups = new Map(root.groups).set('Orderer', { ...section, values: merged });
   return { ...config, channelGroup: { ...root, groups } };
@@ -169,16 +174,28 @@ function ordererValues(
   timeout.setTimeout(options.batchTimeout ?? '20ms');
   const { ConsensusType } = orderer;
   const consensus = new ConsensusType();
-  consensus.setType(options.consensusType ?? 'etcdraft');
+  consensus.setType(options.consensusType ?? (options.kafkaBrokers === undefined ? 'etcdraft' : 'kafka'));
   consensus.setState(
     options.maintenance === true ? ConsensusType.State.STATE_MAINTENANCE : ConsensusType.State.STATE_NORMAL,
   );
   consensus.setMetadata(raftMetadata(consenters, options));
+  const brokers = new orderer.KafkaBrokers();
+  brokers.setBrokersList([...(options.kafkaBrokers ?? [])]);
   return new Map([
+    ...(options.kafkaBrokers === undefined ? [] : [['KafkaBrokers', brokers.serializeBinary()] as const]),
     ['BatchSize', size.serializeBinary()],
     ['BatchTimeout', timeout.serializeBinary()],
+    ...(options.orderById === undefined ? [] : [['Capabilities', capabilities(options.orderById)] as const]),
     ['ConsensusType', consensus.serializeBinary()],
   ]);
+}
+
+function capabilities(orderById: boolean): Uint8Array {
+  const message = new common.Capabilities();
+  for (const name of orderById ? [ORDER_BY_ID, 'V2_0'] : ['V2_0']) {
+    message.getCapabilitiesMap().set(name, new common.Capability());
+  }
+  return message.serializeBinary();
 }
 
 function raftMetadata(consenters: readonly TestConsenter[], channel: TestChannelOptions): Uint8Array {

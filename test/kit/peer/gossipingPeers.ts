@@ -10,6 +10,8 @@ import { joinOrderer } from '#node/client/participation.ts';
 import { submit } from '#node/client/submit.ts';
 import { approveRequest, joinChannel } from '#node/client/systemChaincodes.ts';
 import { CollectionConfigPackage } from '#node/definitions/collectionConfigPackage.ts';
+import type { Signer } from '#node/crypto/sign.ts';
+import type { GrpcClient } from '#node/grpc/client.ts';
 import { connect } from '#node/grpc/grpcClient.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
@@ -68,11 +70,11 @@ export class GossipingPeers implements AsyncDisposable {
   }
 
   /**
-   * @param peers number of peers of each organisation, `Org1`, `Org2` …
+   * @param peers number or roles of the peers of each organisation, `Org1`, `Org2` …
    * @param settings of all peers, as environment variables
    */
   static async start(
-    peers: readonly number[],
+    peers: readonly (number | readonly PeerLayout['role'][])[],
     settings: Readonly<Record<string, string>> = ELECTED,
     log: LogSink = SILENT,
   ): Promise<GossipingPeers> {
@@ -86,7 +88,11 @@ export class GossipingPeers implements AsyncDisposable {
           domain: 'order.net',
           orderers: [{ name: 'orderer', port: 0, adminPort: 0, operationsPort: 0 }],
         },
-        ...peers.map((count, index) => ({ name: names[index], peers: Array.from({ length: count }, () => port) })),
+        ...peers.map((one, index) => ({
+          name: names[index],
+          peers:
+            typeof one === 'number' ? Array.from({ length: one }, () => port) : one.map((role) => ({ role, ...port })),
+        })),
       ],
       channels: [{ name: CHANNEL, organizations: names, batch: { maxMessageCount: 1 } }],
       chaincodes: [],
@@ -112,6 +118,22 @@ export class GossipingPeers implements AsyncDisposable {
     return [...this.#peers.values()];
   }
 
+  get folder(): NetworkFolder {
+    return this.#folder;
+  }
+
+  /** The file with a peer's signing certificate. */
+  certificate(name: string): string {
+    return join(this.#folder.organization(this.#find(name)[0]).node(name).msp, 'signcerts', `${name}-cert.pem`);
+  }
+
+  /** A connection to a peer, and the administrator of its organisation. */
+  client(name: string): { readonly client: GrpcClient; readonly admin: Signer } {
+    const [organization, peer] = this.#find(name);
+    const admin = this.#connections.signer(organization, 'Admin');
+    return { client: this.#connections.peer(organization, peer), admin };
+  }
+
   /** @param name such as `peer0.org1.example.com` */
   peer(name: string): Peer {
     const peer = this.#peers.get(name);
@@ -132,12 +154,15 @@ export class GossipingPeers implements AsyncDisposable {
     );
   }
 
-  /** Starts a peer, and joins it to the channel if it is not in it yet. */
-  async startPeer(name: string): Promise<Peer> {
-    const environment = { ...this.#settings, CORE_FTL_TRACING_FILE: this.#folder.node(name).records };
+  /** Starts a peer, and joins it to the channel if it is not in it yet. @param snapshot to join from, instead of the genesis block */
+  async startPeer(name: string, settings: Readonly<Record<string, string>> = {}, snapshot?: string): Promise<Peer> {
+    const environment = { ...this.#settings, ...settings, CORE_FTL_TRACING_FILE: this.#folder.node(name).records };
     const peer = await Peer.start(peerSettings(this.#config('core', name, environment), {}), { log: this.#log });
     this.#peers.set(name, peer);
-    if (peer.channels.list().length === 0) {
+    if (snapshot !== undefined) {
+      await peer.channels.joinBySnapshot(snapshot);
+      await peer.channels.snapshotJoined();
+    } else if (peer.channels.list().length === 0) {
       const [organization, layout] = this.#find(name);
       const admin = this.#connections.signer(organization, 'Admin');
       await joinChannel(this.#connections.peer(organization, layout), this.#genesis, admin);

@@ -1,13 +1,18 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { orderer as ordererProtos } from '@hyperledger/fabric-protos';
 import { NODE_COMMANDS } from '../../../cli/localnet/nodeCommands.ts';
 import { killNode, pauseNode, resumeNode } from '#localnet/chaos/disturbNode.ts';
 import { raftLeader, raftMetric } from '#localnet/chaos/raftLeader.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
 import { downNetwork } from '#localnet/downNetwork.ts';
-import type { Layout } from '#localnet/layout.ts';
+import { valueChange } from '#localnet/growth/ordererConfig.ts';
+import { updateOrdering } from '#localnet/growth/updateOrdering.ts';
+import { awaitKafka } from '#localnet/kafkaChannels.ts';
+import type { ChannelLayout, Layout } from '#localnet/layout.ts';
+import type { ChannelInput } from '#localnet/layoutSchema.ts';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { allOrderers, type NetworkOrderer } from '#localnet/orderers.ts';
 import { stopProcess } from '#localnet/processes.ts';
@@ -22,7 +27,6 @@ import { deliverBlocks } from '#node/deliver/deliverClient.ts';
 import type { SeekRequest } from '#node/deliver/seekEnvelope.ts';
 import { connect } from '#node/grpc/grpcClient.ts';
 
-const CHANNEL = 'mychannel';
 /** Gives an envelope about the size of a transaction with two endorsements. */
 const RESULT = { payload: new Uint8Array(2000), endorsements: [] };
 const PATIENCE_MS = 60_000;
@@ -54,20 +58,24 @@ export class OrderersUnderLoad {
   readonly #context: StartContext;
   readonly #orderers: readonly NetworkOrderer[];
   readonly #user: Signer;
+  readonly #channel: ChannelLayout;
   readonly #accepted = new Set<string>();
+  /** What `inBlocksOf` has read. */
+  readonly #seen = { blocks: 0, txIds: new Set<string>() };
 
   private constructor(folder: NetworkFolder, layout: Layout) {
     const connections = new NetworkConnections({ folder, layout }, { connect });
     const { signal } = new AbortController();
     const rest = { commands: NODE_COMMANDS, onProgress: () => {}, exitsWithParent: true, started: [] };
     this.#context = { folder, layout, connections, signal, ...rest };
+    this.#channel = layout.channels[0] as ChannelLayout;
     this.#orderers = allOrderers(layout);
     this.hosts = this.#orderers.map(({ orderer }) => orderer.host);
     this.#user = connections.signer(connections.organization('Org1'), 'User1');
   }
 
-  /** @param snapshotIntervalBytes a small value makes an orderer that was down need a snapshot */
-  static async create(path: string, count: number, snapshotIntervalBytes?: number): Promise<OrderersUnderLoad> {
+  /** @param channel keys of the channel in the layout */
+  static async create(path: string, count: number, channel: Partial<ChannelInput> = {}): Promise<OrderersUnderLoad> {
     const orderers = Array.from({ length: count }, () => ({ port: 0, adminPort: 0, operationsPort: 0 }));
     const layout = {
       organizations: [
@@ -75,11 +83,20 @@ export class OrderersUnderLoad {
         { name: 'Org1', peers: [{ port: 0, chaincodePort: 0, operationsPort: 0 }] },
       ],
       channels: [
-        { name: CHANNEL, batch: { timeout: '100ms' }, raft: { tickInterval: '100ms', snapshotIntervalBytes } },
+        {
+          name: 'mychannel',
+          batch: { timeout: '100ms' },
+          ...channel,
+          raft: { tickInterval: '100ms', ...channel.raft },
+        },
       ],
       chaincodes: [],
     };
     return new OrderersUnderLoad(new NetworkFolder(path), await createNetwork(path, JSON.stringify(layout)));
+  }
+
+  get network(): Pick<StartContext, 'folder' | 'layout'> {
+    return this.#context;
   }
 
   get accepted(): number {
@@ -88,8 +105,12 @@ export class OrderersUnderLoad {
 
   async start(): Promise<void> {
     await this.#start(this.hosts);
-    await joinOrderers(CHANNEL, readFileSync(this.#context.folder.genesisBlock(CHANNEL)), this.#context);
-    await this.leader();
+    await joinOrderers(
+      this.#channel.name,
+      readFileSync(this.#context.folder.genesisBlock(this.#channel.name)),
+      this.#context,
+    );
+    await (this.#channel.consensus === 'kafka' ? awaitKafka(this.#context) : this.leader());
   }
 
   async close(): Promise<void> {
@@ -99,13 +120,15 @@ export class OrderersUnderLoad {
 
   /** Waits until exactly one orderer leads. */
   leader(): Promise<string> {
-    return this.#eventually('the leader', () => raftLeader(this.#context.layout, CHANNEL));
+    return this.#eventually('the leader', () => raftLeader(this.#context.layout, this.#channel.name));
   }
 
   /** The changes of leader that each orderer has seen since its start. */
   leaderChanges(): Promise<readonly number[]> {
     return Promise.all(
-      this.#orderers.map(async ({ orderer }) => (await raftMetric(orderer, 'leader_changes', CHANNEL)) ?? Number.NaN),
+      this.#orderers.map(
+        async ({ orderer }) => (await raftMetric(orderer, 'leader_changes', this.#channel.name)) ?? Number.NaN,
+      ),
     );
   }
 
@@ -133,6 +156,43 @@ export class OrderersUnderLoad {
     return height;
   }
 
+  /** Waits until further transactions are accepted, and then until this orderer delivers all that were accepted so far. */
+  async inBlocksOf(host: string): Promise<void> {
+    const before = this.accepted;
+    await this.#eventually('Broadcast', async () => {
+      if (this.accepted === before) {
+        throw new Error('no transaction is accepted');
+      }
+    });
+    const seen = this.#seen;
+    const awaited = this.#accepted.difference(seen.txIds);
+    const source = this.#orderers[this.hosts.indexOf(host)] as NetworkOrderer;
+    await this.#eventually(`the ledger of ${host}`, async () => {
+      for await (const block of this.#blocks(source, { from: seen.blocks }, AbortSignal.timeout(PATIENCE_MS))) {
+        for (const { channelHeader } of block.envelopes) {
+          seen.txIds.add(channelHeader.txId);
+          awaited.delete(channelHeader.txId);
+        }
+        seen.blocks = block.number + 1;
+        if (awaited.size === 0) {
+          return;
+        }
+      }
+      throw new Error(`${awaited.size} accepted transactions are in no block`);
+    });
+  }
+
+  /** Updates the configuration, and waits for its block. */
+  async setMaxMessageCount(count: number): Promise<void> {
+    const change = valueChange(['Orderer'], 'BatchSize', (bytes) => {
+      const size = ordererProtos.BatchSize.deserializeBinary(bytes);
+      const isSet = size.getMaxMessageCount() === count;
+      size.setMaxMessageCount(count);
+      return isSet ? null : size.serializeBinary();
+    });
+    await updateOrdering(this.#channel.name, change, this.#context);
+  }
+
   /** Sends to all orderers until `during` resolves. */
   async underLoad<T>({ inFlight, pauseMs }: Load, during: () => Promise<T>): Promise<T> {
     const stop = new AbortController();
@@ -140,7 +200,7 @@ export class OrderersUnderLoad {
     const send = async ({ organization, orderer }: NetworkOrderer): Promise<void> => {
       const stream = this.#context.connections.broadcasterOf(organization, orderer);
       while (!signal.aborted) {
-        const proposal = createProposal({ channelId: CHANNEL, chaincode: 'none', args: [] }, this.#user);
+        const proposal = createProposal({ channelId: this.#channel.name, chaincode: 'none', args: [] }, this.#user);
         try {
           await stream.send(await assembleTransaction(proposal, RESULT, this.#user), AbortSignal.any([signal]));
           this.#accepted.add(proposal.txId);
@@ -205,7 +265,8 @@ export class OrderersUnderLoad {
         for await (const block of this.#blocks(orderer, { from: blocks, to: height - 1 })) {
           digest.update(block.hash).update(block.computedDataHash);
           for (const { channelHeader } of orderer === this.#orderers[0] ? block.envelopes : []) {
-            duplicates += Number(ordered.has(channelHeader.txId));
+            // Configurations have no ID.
+            duplicates += Number(channelHeader.txId !== '' && ordered.has(channelHeader.txId));
             ordered.add(channelHeader.txId);
           }
         }
@@ -224,13 +285,15 @@ export class OrderersUnderLoad {
 
   #blocks(one: NetworkOrderer, seek: Omit<SeekRequest, 'channelId'>, signal = this.#context.signal) {
     const source = { client: this.#client(one), service: 'orderer', signer: this.#user, signal } as const;
-    return deliverBlocks({ channelId: CHANNEL, bestEffort: true, ...seek, ...source });
+    return deliverBlocks({ channelId: this.#channel.name, bestEffort: true, ...seek, ...source });
   }
 
   #heights(): Promise<number[]> {
     return Promise.all(
       this.#orderers.map(async ({ organization, orderer }) => {
-        return (await ordererChannel(this.#context.connections.participation(organization, orderer), CHANNEL)).height;
+        return (
+          await ordererChannel(this.#context.connections.participation(organization, orderer), this.#channel.name)
+        ).height;
       }),
     );
   }

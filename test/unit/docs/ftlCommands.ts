@@ -4,6 +4,7 @@ import { completionCommand } from '../../../cli/commands/completion.ts';
 import { doctorCommand } from '../../../cli/commands/doctor.ts';
 import { evidenceCommand } from '../../../cli/commands/evidence.ts';
 import { explainCommand } from '../../../cli/commands/explain.ts';
+import { fabcoinCommand } from '../../../cli/commands/fabcoin.ts';
 import { importCommand } from '../../../cli/commands/import.ts';
 import { incidentsCommand } from '../../../cli/commands/incidents.ts';
 import { keyCommand } from '../../../cli/commands/key.ts';
@@ -24,6 +25,7 @@ const COMMANDS = [
   doctorCommand,
   evidenceCommand,
   explainCommand,
+  fabcoinCommand,
   importCommand,
   incidentsCommand,
   keyCommand,

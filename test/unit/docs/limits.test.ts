@@ -7,6 +7,8 @@ import { MAX_TARGETS } from '#server/monitoring/nodes/nodeTarget.ts';
 import { LIMITS } from '#server/http/limits.ts';
 import { MAX_MAPPED } from '#server/differences/routes.ts';
 import { MAX_COMPARED } from '#server/differences/selection.ts';
+import { MAX_TABULATED, MAX_TABULATED_BLOCKS } from '#server/statistics/latencyTable.ts';
+import { MAX_COINS } from '#fabcoin/chaincode/rules.ts';
 import { LIVE } from '#server/live/options.ts';
 import { readPage } from './pages.ts';
 
@@ -22,6 +24,11 @@ it.each([
     'docs/operate/latency.md',
     `at most ${number(MAX_MAPPED)} transactions, and a comparison at most ${number(MAX_COMPARED)}`,
   ],
+  [
+    'docs/operate/latency.md',
+    `at most ${number(MAX_TABULATED)} transactions, and for the parts at most ${MAX_TABULATED_BLOCKS}`,
+  ],
+  ['docs/develop/fabcoin.md', `at most ${MAX_COINS} inputs and ${MAX_COINS} outputs`],
   ['docs/operate/monitoring.md', `scrapes up to ${MAX_TARGETS} nodes`],
   ['docs/operate/troubleshooting.md', `a window above ${number(BEATS_DEFAULTS.maxWindow)} events`],
   ['docs/operate/troubleshooting.md', `an event above ${BEATS_DEFAULTS.maxEventBytes / 1024 / 1024} MiB`],

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { environmentName, OPTIONS } from '#config/options.ts';
+import { ORDER_BY_ID } from '#node/channel/capabilities.ts';
 import { CORE_KEYS } from '#config/fabric/coreKeys.ts';
 import { ORDERER_KEYS } from '#config/fabric/ordererKeys.ts';
 import { PORTS_VARIABLE } from '#localnet/ports.ts';
@@ -36,6 +37,8 @@ const ENVIRONMENT = new Set([
   ...Object.keys(OPTIONS).map((key) => environmentName(key as keyof typeof OPTIONS)),
   'FTL_CONFIG',
   PORTS_VARIABLE,
+  // A capability, which looks like a variable.
+  ORDER_BY_ID,
 ]);
 
 /** `peer.tls.*` stands for all below it. */
@@ -73,7 +76,7 @@ describe.each(HAND_WRITTEN)('%s', (page) => {
   it('names only files that exist', () => {
     const paths = namesIn(
       page,
-      /(?<![\w./@-])(?:elk|test|deploy|grafana|collector|node|trace|server|cli|web|build|config|localnet|store|app|base)\/[\w./-]*[\w/](?![\w*{-])/g,
+      /(?<![\w./@-])(?:elk|test|deploy|grafana|collector|node|trace|server|cli|web|build|config|fabcoin|localnet|store|app|base)\/[\w./-]*[\w/](?![\w*{-])/g,
     );
     expect(paths.filter((path) => !existsSync(join(ROOT, path)) && !MADE.test(path))).toEqual([]);
   });

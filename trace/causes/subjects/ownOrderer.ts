@@ -56,6 +56,32 @@ export const OWN_ORDERER: Subject = {
         '请保留副本，删除该文件并重启。其中尚未进入区块的交易必须重新提交。',
       ],
     },
+    payload_missing: {
+      patterns: [/no reachable consenter has \d+ of the ordered payloads/],
+      example: 'block 43 waits: no reachable consenter has 2 of the ordered payloads',
+      title: ['The orderer lacks a transaction whose ID is ordered', '排序节点缺少一笔 ID 已排序的交易'],
+      cause: [
+        'The channel orders by ID, and no consenter that this orderer reaches has the transaction. Its next block waits for it.',
+        '该通道按 ID 排序，而此排序节点能连接的共识节点都没有这笔交易。它的下一个区块在等待该交易。',
+      ],
+      remedy: [
+        'Start the consenters that are down, with their `Consensus.WALDir`. If this orderer was joined with an old block, remove the channel and join it with the last configuration block.',
+        '请启动已停止的共识节点，并保留其 `Consensus.WALDir`。若此排序节点是用旧区块加入的，请移除该通道，再用最新的配置区块加入。',
+      ],
+    },
+    payload_file_corrupt: {
+      patterns: [/\.payloads is corrupt from byte \d+/],
+      example: '/data/wal/trade/payloads/0000000000000001.payloads is corrupt from byte 300 on',
+      title: ['A file of payloads is damaged', '保存交易内容的文件已损坏'],
+      cause: [
+        'A file in `Consensus.WALDir` that holds transactions of a channel that orders by ID is corrupt.',
+        '`Consensus.WALDir` 中某个文件已损坏，它保存着按 ID 排序的通道的交易。',
+      ],
+      remedy: [
+        'Delete the file and restart. The orderer fetches what it needs from the other consenters.',
+        '请删除该文件并重启。排序节点会从其他共识节点获取所需的交易。',
+      ],
+    },
     raft_entries_lost: {
       patterns: [/The Raft log of this node was lost, damaged or replaced/],
       example:

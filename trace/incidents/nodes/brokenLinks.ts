@@ -23,6 +23,10 @@ const TEXTS = defineTexts('incident.link', {
     '{node} and {others} run, but have had no connection from {time} on.',
     '{node} 和 {others} 都在运行，但自 {time} 起无法相互连接。',
   ],
+  noEndorsements: [
+    'It is a committer, and its endorsers refuse proposals without it.',
+    '它是提交节点，其背书节点在没有它时会拒绝提案。',
+  ],
 });
 
 /** A node could not reach another one for a while. */
@@ -100,10 +104,12 @@ function incidentOf(timeline: Timeline, links: readonly Link[]): Draft {
   const to = links.map((link) => link.to).reduce(laterEnd);
   const all = uniqueIds(links.flatMap((link) => [link.caller, link.called]));
   const centres = all.filter((id) => links.every((link) => link.caller === id || link.called === id));
-  const centre = centres.length === 1 ? centres[0]! : caller;
   const isSilent = (id: string) =>
     between(timeline.node(id).life, from + SECOND, to ?? Infinity).length === 0 &&
     !links.some((link) => link.caller === id);
+  // A single link has two centres. An endorser asks its committer every second, so a silent one is the cause.
+  const isLostCommitter = reports[0]!.message.startsWith('no answer from the committer ') && isSilent(called);
+  const centre = centres.length === 1 ? centres[0]! : isLostCommitter ? called : caller;
   const channels = timeline.channels.filter((channel) => all.every((id) => timeline.node(id).channels.has(channel)));
   const common = {
     area: all.some((id) => timeline.names.kindOf(id) === 'orderer') && isSilent(called) ? 'ordering' : 'peers',
@@ -121,7 +127,7 @@ function incidentOf(timeline: Timeline, links: readonly Link[]): Draft {
         : null,
   } satisfies Partial<Draft>;
   const time = timeValue(from);
-  if (centres.length === 1 && isSilent(centre)) {
+  if ((centres.length === 1 || isLostCommitter) && isSilent(centre)) {
     const node = { node: centre };
     const others = nodeList(all.filter((id) => id !== centre));
     const title = (to === null ? TITLES.unreachable : TITLES.wasUnreachable)({ node });
@@ -131,7 +137,9 @@ function incidentOf(timeline: Timeline, links: readonly Link[]): Draft {
       severity: 'error',
       nodes: [centre],
       title,
-      cause: CAUSES.unreachable({ node, others, time }),
+      cause: isLostCommitter
+        ? paragraph(CAUSES.unreachable({ node, others, time }), TEXTS.noEndorsements())
+        : CAUSES.unreachable({ node, others, time }),
       remedy: REMEDIES.reach({ node }),
     };
   }

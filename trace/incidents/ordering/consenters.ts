@@ -18,6 +18,8 @@ export interface Consenters {
   readonly removals: readonly Removal[];
   at(time: number): readonly string[];
   isRemovedAt(orderer: string, time: number): boolean;
+  /** Such a channel has no leader, and needs only one orderer. */
+  isOnKafkaAt(time: number): boolean;
 }
 
 /** The number of orderers that must respond. */
@@ -48,6 +50,7 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
           block,
           at: timeline.blocks(channel).find(({ number }) => number === block)?.at ?? Date.parse(at),
           isBft: /bft/i.test(value.consensus ?? ''),
+          isOnKafka: value.consensus === 'kafka',
           orderers: value.consenters.map(({ address, name, msp }) =>
             names.of({
               kind: 'orderer',
@@ -86,6 +89,9 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
   const leaders = timeline.views.flatMap((view) => (view.channel === channel ? (view.leader ?? []) : []));
   const seen = timeline.nodes.filter(({ id, channels }) => names.kindOf(id) === 'orderer' && channels.has(channel));
   const named = [...new Set([...seen.map(({ id }) => id), ...leaders])];
+  const namesKafka = timeline.reports.some(
+    (one) => one.channel === channel && /\bKafka (?:broker|topic)/.test(one.message),
+  );
   return {
     isBft: configs.at(-1)?.isBft ?? showsBft(timeline, channel),
     isComplete: configs.length > 0,
@@ -95,6 +101,7 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
         (id) => !isRemovedAt(id, time),
       ),
     isRemovedAt,
+    isOnKafkaAt: (time) => (configs.findLast(({ at }) => at <= time) ?? configs[0])?.isOnKafka ?? namesKafka,
   };
 }
 

@@ -65,7 +65,10 @@ const isSign = ({ kind, message, isEnd }: Report): boolean =>
 /** Periods in which a channel had no leader. Most of them are consequences of other incidents. */
 export function noLeaderIncidents(timeline: Timeline): NoLeaderDraft[] {
   return timeline.channels.flatMap((channel) => {
-    const signs = timeline.reports.filter((report) => report.channel === channel && isSign(report));
+    const signs = timeline.reports.filter(
+      (report) =>
+        report.channel === channel && isSign(report) && !consentersOf(timeline, channel).isOnKafkaAt(report.at),
+    );
     const drafts: NoLeaderDraft[] = [];
     for (let index = 0; index < signs.length; ) {
       let end = endAfter(timeline, channel, signs[index]!.at);

@@ -40,6 +40,7 @@ const TEXTS = defineTexts('incident.quorum', {
     'Find out why {nodes} failed at the same time. Run the orderers on separate hosts, and stop only one at a time.',
     '查明 {nodes} 为何同时故障。请在不同的主机上运行排序节点，并且一次只停止一个。',
   ],
+  none: ['No orderer of {channel} could order at that time.', '当时通道 {channel} 没有任何排序节点能够排序。'],
   only: [
     'It is the only orderer of {channel}, so nothing can be ordered without it.',
     '它是通道 {channel} 唯一的排序节点，没有它就无法排序。',
@@ -60,11 +61,15 @@ export function withLostQuorums(timeline: Timeline, drafts: readonly NodeDraft[]
       .filter(({ outage }) => !outage.isBrief && consenters.at(outage.from).includes(outage.node))
       .filter((one) => one.kind !== 'channel_stopped' || (one.channel ?? channel) === channel);
     for (const { period, away } of standstills(timeline, channel, members)) {
-      if (consenters.at(period.from).length === 1) {
-        const [only] = away as [NodeDraft];
+      const isAlone = consenters.at(period.from).length === 1;
+      if (isAlone || consenters.isOnKafkaAt(period.from)) {
+        // On Kafka, the last orderer to fail stops the channel.
+        const only = isAlone ? away[0]! : away.reduce((a, b) => (b.from > a.from ? b : a));
         const known = replaced.get(only) ?? only;
         // Without the configuration, there may be orderers that no log names.
-        const cause = consenters.isComplete ? paragraph(known.cause, TEXTS.only({ channel })) : known.cause;
+        const cause = consenters.isComplete
+          ? paragraph(known.cause, (isAlone ? TEXTS.only : TEXTS.none)({ channel }))
+          : known.cause;
         const standstill = { evidence: [], nodes: [], fit: fitOfStandstill(channel, period) };
         replaced.set(only, {
           ...absorb(known, standstill),
@@ -109,7 +114,7 @@ function standstills(timeline: Timeline, channel: string, members: readonly Node
   const found: Standstill[] = [];
   for (const { from } of members) {
     const count = consenters.at(from).length;
-    const tolerated = count - quorumOf(count, consenters.isBft);
+    const tolerated = count - (consenters.isOnKafkaAt(from) ? 1 : quorumOf(count, consenters.isBft));
     const ends = members
       .filter((one) => isAwayAt(timeline, one, from))
       .map(endOf)

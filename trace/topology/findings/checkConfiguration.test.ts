@@ -181,6 +181,8 @@ describe('consenters', () => {
     ['etcdraft', 4, null],
     ['BFT', 3, 'too few to tolerate a malicious one. 4 consenters tolerate one failure.'],
     ['BFT', 4, null],
+    ['kafka', 1, '2 consenters tolerate one failure.'],
+    ['kafka', 2, null],
     ['solo', 0, null],
   ])('judges the quorum margin of %s with %i', ([consensus, count, words]) => {
     expect(check({ config: { consensus, consenters: consenters(count) } })).toEqual(

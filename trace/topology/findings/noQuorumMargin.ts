@@ -23,13 +23,14 @@ export const NO_QUORUM_MARGIN: CatalogueEntry = {
   severity: 'warning',
   title: 'The ordering service tolerates no failure',
   explanation:
-    'To tolerate one failure, Raft needs 3 and BFT needs 4 consenters. With 2, either one stops the channel, which is worse than with a single consenter. A single consenter is usual in development, so the finding is then `info`, as it is for 3 with BFT.',
+    'To tolerate one failure, Kafka needs 2, Raft 3 and BFT 4 consenters. With 2 in Raft or BFT, either one stops the channel, which is worse than with a single consenter. A single consenter is usual in development, so the finding is then `info`, as it is for 3 with BFT.',
 };
 
 export function missingQuorumMargin({ channel, history }: ChannelEvidence): NetworkFinding[] {
   const config = history.configs.at(-1);
   const consenters = config?.value.consenters ?? [];
-  const count = config?.value.consensus === 'BFT' ? 4 : 3;
+  const consensus = config?.value.consensus;
+  const count = consensus === 'BFT' ? 4 : consensus === 'kafka' ? 2 : 3;
   const what = [TEXTS.one, TEXTS.two, TEXTS.notByzantine][consenters.length - 1];
   if (config === undefined || what === undefined || consenters.length >= count) {
     return [];

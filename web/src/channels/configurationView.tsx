@@ -76,7 +76,10 @@ function OrderingService({ configuration }: { readonly configuration: Configurat
       <h2 id="h-ordering">{text('ordering')}</h2>
       <dl className="facts pad">
         <dt>{text('consensus')}</dt>
-        <dd>{consensus === null ? text('unknown') : userText(consensus)}</dd>
+        <dd>
+          {consensus === null ? text('unknown') : userText(consensus)}
+          {configuration.orderById && text('byId')}
+        </dd>
         <dt>{text('batch')}</dt>
         <dd>{batchOf(configuration, text)}</dd>
         <dt>{text('ofOrganizations')}</dt>

@@ -5,8 +5,7 @@ import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { nodesOf } from './model/aroundTrace.ts';
-import { methodWords } from './model/blockPath.ts';
-import { pointWord } from './model/terms.ts';
+import { methodWords, stepWord } from './model/blockPath.ts';
 import { traceTexts } from './texts.ts';
 import { useRecords } from './traceQueries.ts';
 import { WholeRecord } from './wholeRecord.tsx';
@@ -23,7 +22,7 @@ export function EdgeFacts({ trace, edge }: { readonly trace: Trace; readonly edg
   return (
     <dl className="facts">
       <dt>
-        {edge.seq} {pointWord(edge.point)}
+        {edge.seq} {stepWord(edge)}
       </dt>
       <dd>
         {edge.from === null ? text('unknown') : who(edge.from)} → {who(edge.to)}
@@ -65,7 +64,7 @@ export function EdgeFacts({ trace, edge }: { readonly trace: Trace; readonly edg
           <dd>{edge.block}</dd>
         </>
       )}
-      {edge.method !== undefined && (
+      {edge.method !== undefined && edge.method !== 'committer' && (
         <>
           <dt>{text('factGossip')}</dt>
           <dd>{methodWords(edge.method)}</dd>
@@ -77,6 +76,12 @@ export function EdgeFacts({ trace, edge }: { readonly trace: Trace; readonly edg
           <dd>{who(edge.consensus.leader)}</dd>
           <dt>{text('factTerm')}</dt>
           <dd>{edge.consensus.term}</dd>
+        </>
+      )}
+      {edge.orderById && (
+        <>
+          <dt>{text('factOrdering')}</dt>
+          <dd>{text('orderedById')}</dd>
         </>
       )}
       {edge.error && (

@@ -121,6 +121,7 @@ function CommitTable({ trace, selected, onSelect }: Part) {
                 </th>
                 <td className={`${verdict.tone}-text`} title={verdict.plain}>
                   {verdict.symbol} {verdict.label}
+                  {commit.role !== undefined && <span className="muted"> {text(`role_${commit.role}`)}</span>}
                 </td>
                 <BlockSource arrival={arrivals.get(commit.peer)} duplicates={commit.duplicates ?? 0} nameOf={name} />
                 <td title={commit.rawAt ? text('originalTime', { time: formatDateTime(commit.rawAt) }) : ''}>

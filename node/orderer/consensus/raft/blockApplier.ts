@@ -3,14 +3,19 @@ import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { OrdererError, textOfError } from '../../ordererError.ts';
 import { Wakeup } from '../../wakeup.ts';
+import type { Payloads } from '../payloads/payloads.ts';
+import type { PayloadId } from '../payloads/reference.ts';
 import { REPLACE_CONSENTER } from '../replaceConsenter.ts';
+import { type BlockEntry, decodeBlockEntry, encodeBlockEntry, isId } from './blockEntry.ts';
 import { type ChainContext, microsecondsSince, RetriedWrites } from './chainContext.ts';
 import { type ChannelOptions, channelOptionsOf } from './channelOptions.ts';
 import type { ConfChange, Entry, Snapshot } from './core/messages.ts';
 import { decodeConfChange } from './core/wire.ts';
+import { EntryAssembler } from './entryAssembler.ts';
 import { changeMembership, consentersOf, encodeBlockMetadata, type Membership } from './membership.ts';
 
 export interface BlockApplierModules {
+  readonly payloads: Pick<Payloads, 'resolve' | 'release'>;
   /** A block is in the ledger, and its configuration is in force. */
   readonly onBlock: (block: BlockView, isConfig: boolean) => void;
   readonly onConfChange: (change: ConfChange) => void;
@@ -39,6 +44,7 @@ export class BlockApplier {
   readonly #context: ChainContext;
   readonly #modules: BlockApplierModules;
   readonly #writes: RetriedWrites;
+  readonly #assembler: EntryAssembler;
   readonly #wakeup = new Wakeup();
   /** Blocks that this node has proposed, by the data of their entry. They need no decoding. */
   readonly #proposed = new WeakMap<Uint8Array, BlockView>();
@@ -51,6 +57,8 @@ export class BlockApplier {
     this.#context = context;
     this.#modules = modules;
     this.#writes = new RetriedWrites(context);
+    const pull = (last: number, signal: AbortSignal) => this.#pullBlocks(last, signal);
+    this.#assembler = new EntryAssembler(context, { payloads: modules.payloads, pull });
     this.height = context.support.height;
     this.membership = membership;
     this.options = channelOptionsOf(context.support.bundle);
@@ -58,6 +66,10 @@ export class BlockApplier {
 
   get failure(): string | null {
     return this.#writes.failure;
+  }
+
+  get missingPayloads(): string | null {
+    return this.#assembler.missing;
   }
 
   get isFull(): boolean {
@@ -87,10 +99,14 @@ export class BlockApplier {
     }
   }
 
-  /** @returns the data of the block's entry */
-  propose(block: BlockView): Uint8Array {
-    this.#proposed.set(block.bytes, block);
-    return block.bytes;
+  /**
+   * @param ids of the envelopes that are ordered by ID; null for the others
+   * @returns the data of the block's entry
+   */
+  propose(block: BlockView, ids: readonly (PayloadId | null)[]): Uint8Array {
+    const data = ids.some((id) => id !== null) ? encodeBlockEntry(block, ids) : block.bytes;
+    this.#proposed.set(data, block);
+    return data;
   }
 
   apply(entry: Entry): void {
@@ -164,14 +180,24 @@ export class BlockApplier {
 
   async #applyBlock({ data, index, term }: Entry): Promise<void> {
     const { support, log, metrics } = this.#context;
-    const block = this.#proposed.get(data) ?? BlockView.fromBytes(data);
+    const entry = decodeBlockEntry(data);
+    const ids = entry?.parts.filter(isId) ?? [];
+    const block =
+      this.#proposed.get(data) ?? (entry === null ? BlockView.fromBytes(data) : await this.#assemble(entry));
     this.#proposed.delete(data);
-    this.#bytesSinceSnapshot += data.length;
-    if (block.number < this.height) {
-      await this.#checkWritten(block);
+    // With the payloads, because a restart reads the blocks of all entries since the snapshot.
+    this.#bytesSinceSnapshot += ids.reduce((sum, { size }) => sum + size, data.length);
+    if (block === null || block.number < this.height) {
+      await this.#checkWritten(block ?? (entry as BlockEntry));
       return;
     }
     const isDurable = await this.#write(block, index);
+    if (!isConfigBlock(block)) {
+      metrics.ordered(data.length, ids.length, block.data.length - ids.length);
+    }
+    if (isDurable) {
+      this.#modules.payloads.release(this.height);
+    }
     if (isDurable && this.#bytesSinceSnapshot >= this.options.snapshotIntervalBytes) {
       log.info(`Taking a snapshot at block [${block.number}] (index: ${index})`);
       this.#bytesSinceSnapshot = 0;
@@ -179,6 +205,18 @@ export class BlockApplier {
       this.#modules.takeSnapshot({ index, term, voters: this.voters, data: support.lastBlock.bytes });
       metrics.snapshotBlock.set(block.number);
     }
+  }
+
+  /** @returns null if the ledger has a block of this number */
+  async #assemble(entry: BlockEntry): Promise<BlockView | null> {
+    if (entry.number > this.height) {
+      throw this.#mismatch(entry);
+    }
+    const block = await this.#assembler.assemble(entry);
+    if (block !== null && Buffer.compare(block.hash, entry.hash) !== 0) {
+      throw this.#mismatch(entry);
+    }
+    return block;
   }
 
   /** @returns whether the block survives a power failure */
@@ -238,14 +276,14 @@ export class BlockApplier {
   }
 
   /** A different block under the same number is a fork, which must not grow. */
-  async #checkWritten(block: BlockView): Promise<void> {
+  async #checkWritten(block: Pick<BlockView, 'number' | 'hash'>): Promise<void> {
     const written = await this.#context.support.block(block.number);
     if (written === null || Buffer.compare(block.hash, written.hash) !== 0) {
       throw this.#mismatch(block);
     }
   }
 
-  #mismatch(block: BlockView): OrdererError {
+  #mismatch(block: Pick<BlockView, 'number'>): OrdererError {
     return new OrdererError(
       'corrupt',
       `block ${block.number} of the Raft log does not match the ledger, whose height is ${this.height}. Restore FileLedger.Location, Consensus.WALDir and Consensus.SnapDir from the same backup. Or, if the channel has other consenters, ${REPLACE_CONSENTER}`,

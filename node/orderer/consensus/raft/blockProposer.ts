@@ -2,9 +2,10 @@ import type { Timer } from '#node/util/clock.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { Waiters } from '#node/util/waiters.ts';
-import { BlockCutter } from '../../blockCutter.ts';
+import { batchBytesOf, BlockCutter } from '../../blockCutter.ts';
 import { OrdererError } from '../../ordererError.ts';
 import { Wakeup } from '../../wakeup.ts';
+import { covers, type PayloadId, type Reference } from '../payloads/reference.ts';
 import { type ChainContext, microsecondsSince } from './chainContext.ts';
 import type { ChannelOptions } from './channelOptions.ts';
 
@@ -18,14 +19,19 @@ export interface Proposal {
   readonly from?: number;
   /** Its number among the messages that this orderer has accepted. Missing if it was forwarded. */
   readonly sequence?: number;
+  /** Present if a majority of the consenters has stored the envelope. */
+  readonly reference?: Reference;
 }
 
 export interface BlockProposerModules {
   readonly ledger: { readonly height: number; readonly options: ChannelOptions };
   /** Whether the log of earlier terms is applied, and no change of membership is half done. */
   readonly isSettled: () => boolean;
-  /** @returns false if Raft takes no entry now */
-  readonly propose: (block: BlockView) => boolean;
+  /**
+   * @param ids for each envelope that may be ordered by its ID; null for the others
+   * @returns false if Raft takes no entry now
+   */
+  readonly propose: (block: BlockView, ids: readonly (PayloadId | null)[]) => boolean;
   /** Called before a configuration block is proposed. The leadership may end meanwhile. */
   readonly beforeConfig: (block: BlockView, proposal: Proposal) => Promise<void>;
   /** A message does not pass its checks under the configuration in force. */
@@ -40,7 +46,7 @@ const MAX_FORWARDED_BYTES = 32 * 1024 * 1024;
 export class BlockProposer {
   readonly #context: ChainContext;
   readonly #modules: BlockProposerModules;
-  readonly #cutter: BlockCutter<EnvelopeView>;
+  readonly #cutter: BlockCutter<Proposal>;
   readonly #end = new AbortController();
   readonly #wakeup = new Wakeup();
   readonly #room = new Waiters();
@@ -58,9 +64,9 @@ export class BlockProposer {
   constructor(context: ChainContext, modules: BlockProposerModules) {
     this.#context = context;
     this.#modules = modules;
-    this.#cutter = new BlockCutter<EnvelopeView>({
+    this.#cutter = new BlockCutter<Proposal>({
       batchSize: () => modules.ledger.options.batchSize,
-      sizeOf: ({ payloadBytes, signature }) => payloadBytes.length + signature.length,
+      sizeOf: ({ envelope }) => batchBytesOf(envelope),
       onCut: (seconds) => context.metrics.blockFill.observe(seconds),
     });
   }
@@ -161,7 +167,7 @@ export class BlockProposer {
         if (isStale) {
           await support.processNormal(proposal.envelope);
         }
-        for (const batch of this.#add(proposal.envelope)) {
+        for (const batch of this.#add(proposal)) {
           await this.#proposeBatch(batch);
         }
       } catch (error) {
@@ -175,9 +181,9 @@ export class BlockProposer {
   }
 
   /** @returns the batches that are complete */
-  #add(envelope: EnvelopeView): readonly (readonly EnvelopeView[])[] {
+  #add(proposal: Proposal): readonly (readonly Proposal[])[] {
     this.#end.signal.throwIfAborted();
-    const { batches, pending } = this.#cutter.ordered(envelope);
+    const { batches, pending } = this.#cutter.ordered(proposal);
     if (pending) {
       this.#timer ??= this.#context.clock.after(this.#modules.ledger.options.batchTimeoutMs, () => {
         this.#isDue = true;
@@ -197,7 +203,7 @@ export class BlockProposer {
     const block = await this.#context.support.createConfigBlock(envelope);
     const durationUs = microsecondsSince(started);
     await beforeConfig(block, proposal);
-    await this.#propose(block, durationUs);
+    await this.#propose(block, [null], durationUs);
     // Later messages must be checked under the new configuration, and committed by the new consenters.
     await this.#until(() => ledger.height > block.number && isSettled());
   }
@@ -209,16 +215,20 @@ export class BlockProposer {
     }
   }
 
-  async #proposeBatch(batch: readonly EnvelopeView[]): Promise<void> {
+  async #proposeBatch(batch: readonly Proposal[]): Promise<void> {
     await this.#untilRoom();
     const started = performance.now();
-    const block = this.#context.support.createBlock(batch);
-    await this.#propose(block, microsecondsSince(started));
+    const { support } = this.#context;
+    const block = support.createBlock(batch.map(({ envelope }) => envelope));
+    const ids = batch.map(({ reference }) =>
+      reference !== undefined && covers(reference, block.number, support.bundle.sequence) ? reference : null,
+    );
+    await this.#propose(block, ids, microsecondsSince(started));
   }
 
-  async #propose(block: BlockView, durationUs: number): Promise<void> {
+  async #propose(block: BlockView, ids: readonly (PayloadId | null)[], durationUs: number): Promise<void> {
     const { tracer, support } = this.#context;
-    await this.#until(() => this.#modules.propose(block));
+    await this.#until(() => this.#modules.propose(block, ids));
     this.#proposedHeight = block.number + 1;
     tracer.orderBlock(support.channelId, block, 'created', durationUs);
   }

@@ -3,6 +3,7 @@ import type { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import { textOfError } from '../../ordererError.ts';
 import type { ConsenterSupport } from '../consenter.ts';
+import type { PayloadMetrics } from '../payloads/payloadMetrics.ts';
 import type { ChannelOptions } from './channelOptions.ts';
 import type { ChannelMetrics } from './raftMetrics.ts';
 
@@ -24,7 +25,7 @@ export interface ChainContext {
   readonly log: ChainLog;
   readonly tracer: Tracer;
   readonly events: ConsenterEvents;
-  readonly metrics: ChannelMetrics;
+  readonly metrics: ChannelMetrics & PayloadMetrics;
   /** Aborts when the consenter has halted or failed for good. */
   readonly signal: AbortSignal;
   /** Called whenever a part has made progress, or its `failure` has changed. */

@@ -104,8 +104,8 @@ export class LeaderDuties {
       ledger: applier,
       // A leader's first entry follows all entries of earlier terms.
       isSettled: () => applier.term === term && pendingConfChange(applier.membership, applier.voters) === null,
-      propose: (block) => {
-        const isProposed = node.term === term && node.propose(applier.propose(block)) !== null;
+      propose: (block, ids) => {
+        const isProposed = node.term === term && node.propose(applier.propose(block, ids)) !== null;
         replica.flush();
         return isProposed;
       },

@@ -2,7 +2,9 @@ import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import type { ChannelBundle } from '../../../channel/bundle.ts';
 import type { ChannelCluster } from '../../cluster/cluster.ts';
-import { type OrdererError, textOfError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '../../ordererError.ts';
+import type { Payloads } from '../payloads/payloads.ts';
+import { BY_ID, decodeReference, encodeReference, type Reference } from '../payloads/reference.ts';
 import type { AcceptedMessages } from './accepted/acceptedMessages.ts';
 import type { HandedMessage } from './accepted/acceptedTypes.ts';
 import type { BlockProposer, Proposal } from './blockProposer.ts';
@@ -11,6 +13,7 @@ import type { ChainContext } from './chainContext.ts';
 export interface MessageRouterModules {
   readonly link: ChannelCluster;
   readonly accepted: Pick<AcceptedMessages, 'accept' | 'isFull'>;
+  readonly payloads: Payloads;
   /** Null unless this orderer leads. */
   readonly proposer: () => BlockProposer | null;
 }
@@ -20,6 +23,10 @@ export class MessageRouter {
   readonly #context: ChainContext;
   readonly #modules: MessageRouterModules;
   #lastForward: Promise<void> | null = null;
+  #lastReplication: Promise<unknown> | null = null;
+  /** Rises when the term or its leader changes. */
+  #epoch = 0;
+  #isFinishing = false;
 
   constructor(context: ChainContext, modules: MessageRouterModules) {
     this.#context = context;
@@ -34,18 +41,40 @@ export class MessageRouter {
     timer.cancel();
   }
 
-  /** @returns for a forward, a promise that rejects if the message may not have left this node */
+  /** For a stop: from now on, no message waits for its payload to be stored. Resolves when those that did are handed over. */
+  async finish(): Promise<void> {
+    this.#isFinishing = true;
+    this.#modules.payloads.giveUp();
+    await this.#lastReplication;
+  }
+
+  /** Messages that still wait for their payload to be stored stay on this node. */
+  leaderLost(): void {
+    this.#epoch++;
+    this.#modules.payloads.giveUp();
+  }
+
+  /** @returns for a forward or a message that is ordered by ID, a promise that rejects if the message may not have left this node */
   handOver(message: HandedMessage, leader: number): Promise<void> | undefined {
     const { tracer, support } = this.#context;
     if (message.late !== null) {
       tracer.orderForward({ channelId: support.channelId, txId: txIdOf(message.envelope), ...message.late });
     }
-    if (leader === this.#context.id) {
-      return this.#modules.proposer()?.push(message);
+    const { payloads } = this.#modules;
+    if (!payloads.isActive || this.#isFinishing) {
+      return this.#give(message, leader, null);
     }
-    const gatherMs = gatherMsOf(support.bundle);
-    this.#lastForward = this.#modules.link.submit(leader, message.envelope.bytes, message.configSequence, gatherMs);
-    return this.#lastForward;
+    // The leader may have dropped the last copy for lack of its payload.
+    const isRetry = message.attempt > 1 && message.late?.reason === 'retry';
+    const epoch = this.#epoch;
+    const replication = payloads.replicate(message.kind === 'config' || isRetry ? null : message.envelope);
+    this.#lastReplication = replication;
+    return replication.then((reference) => {
+      if (epoch !== this.#epoch) {
+        throw new OrdererError('unavailable', 'the leader has changed');
+      }
+      return this.#give(message, leader, reference);
+    });
   }
 
   /**
@@ -63,6 +92,9 @@ export class MessageRouter {
       return undefined;
     }
     try {
+      if (bytes[0] === BY_ID && isLeading) {
+        return this.#referenced(proposer, decodeReference(bytes), { from, configSequence });
+      }
       const envelope = EnvelopeView.fromBytes(bytes);
       const kind = envelope.channelHeader.typeName === 'CONFIG' ? 'config' : 'normal';
       if (isLeading) {
@@ -93,6 +125,30 @@ export class MessageRouter {
     log.warn(
       `Transaction ${txIdOf(envelope)} is in block [${blockNumber}] a second time. Peers mark that copy DUPLICATE_TXID`,
     );
+  }
+
+  #give(message: HandedMessage, leader: number, reference: Reference | null): Promise<void> | undefined {
+    const { id, support } = this.#context;
+    if (leader === id) {
+      return this.#modules.proposer()?.push(reference === null ? message : { ...message, reference });
+    }
+    const bytes = reference === null ? message.envelope.bytes : encodeReference(reference);
+    this.#lastForward = this.#modules.link.submit(leader, bytes, message.configSequence, gatherMsOf(support.bundle));
+    return this.#lastForward;
+  }
+
+  /** The sender has waited for this orderer to store the payload. If that is gone already, the sender repeats the message in full. */
+  #referenced(
+    proposer: BlockProposer,
+    reference: Reference,
+    origin: { readonly from: number; readonly configSequence: number },
+  ): Promise<void> | undefined {
+    const envelope = this.#modules.payloads.stored(reference);
+    if (envelope === null) {
+      this.#context.metrics.proposalFailures.inc();
+      return undefined;
+    }
+    return proposer.push({ envelope, kind: 'normal', reference, ...origin });
   }
 }
 

@@ -2,6 +2,8 @@ import { ordererTlsRoots } from '#node/deliver/ordererEndpoints.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { ChannelCluster, Cluster, ClusterMember, StreamKind } from '../../cluster/cluster.ts';
 import { textOfError } from '../../ordererError.ts';
+import { Payloads } from '../payloads/payloads.ts';
+import type { PayloadStore } from '../payloads/payloadStore.ts';
 import type { AcceptedMessages } from './accepted/acceptedMessages.ts';
 import { passOn } from './accepted/passOn.ts';
 import { BlockApplier } from './blockApplier.ts';
@@ -20,6 +22,7 @@ export interface RaftChainModules {
   readonly node: RaftNode;
   readonly storage: RaftStorage;
   readonly accepted: AcceptedMessages;
+  readonly payloadStore: PayloadStore;
   readonly cluster: Cluster;
   readonly certificates: OwnCertificates;
   /** Of the ledger's last block. */
@@ -34,7 +37,7 @@ export interface RaftChainModules {
  *
  * ```
  * accepted/         on disk until it is in a block
- * messageRouter.ts  to the leader, which may be this node
+ * messageRouter.ts  to the leader, which may be this node                 ../payloads/, if the channel orders by ID
  * blockProposer.ts  cut into blocks; an entry is one unsigned block        leaderDuties.ts
  * replica.ts        saved, replicated, committed                           core/, storage/
  * blockApplier.ts   signed and appended to the ledger, on every consenter
@@ -45,6 +48,7 @@ export class RaftChain {
   readonly #context: ChainContext;
   readonly #modules: RaftChainModules;
   readonly #link: ChannelCluster;
+  readonly #payloads: Payloads;
   readonly #applier: BlockApplier;
   readonly #replica: Replica;
   readonly #duties: LeaderDuties;
@@ -69,11 +73,18 @@ export class RaftChain {
     const link = cluster.open(context.support.channelId, {
       onConsensus: (from, payload, metadata) => this.#replica.receive(from, payload, metadata),
       onSubmit: (...submit) => this.router.submitted(...submit),
+      onPayloads: (from, message) => this.#payloads.receive(from, message),
       onStreamFailure: (to, kind, error) => this.#streamFailed(to, kind, error),
     });
+    // The leader cuts blocks from its store, so it must have the payloads.
+    const payloads = new Payloads(
+      { ...context, store: modules.payloadStore, link },
+      { waiting: accepted, required: () => this.#leader },
+    );
     const applier = new BlockApplier(
       context,
       {
+        payloads,
         onBlock: (block, isConfig) => this.#blockWritten(block, isConfig),
         onConfChange: (change) => this.#votersChanged(change),
         onCaughtUp: () => (this.#isListed ? this.#votersSettled() : this.#evict()),
@@ -82,6 +93,7 @@ export class RaftChain {
       membership,
     );
     this.#link = link;
+    this.#payloads = payloads;
     this.#applier = applier;
     this.#isolation = new Isolation(
       context,
@@ -105,7 +117,7 @@ export class RaftChain {
       onRejected: ({ sequence }, error) =>
         sequence === undefined ? context.metrics.proposalFailures.inc() : accepted.drop({ sequence }, error),
     });
-    this.router = new MessageRouter(context, { link, accepted, proposer: () => this.#duties.proposer });
+    this.router = new MessageRouter(context, { link, accepted, payloads, proposer: () => this.#duties.proposer });
   }
 
   get membership(): Membership {
@@ -118,6 +130,11 @@ export class RaftChain {
 
   get hasLeader(): boolean {
     return this.#leader !== NO_NODE;
+  }
+
+  /** Why the ledger is behind the committed entries, if that is for lack of payloads. */
+  get missingPayloads(): string | null {
+    return this.#applier.missingPayloads;
   }
 
   /** What needs an operator. It ends by itself when the cause is gone. */
@@ -186,6 +203,7 @@ export class RaftChain {
     const { until } = this.#context;
     const { accepted } = this.#modules;
     await accepted.flush();
+    await this.router.finish();
     const isAlone = (): boolean => this.membership.members.length === 1 && this.#linked.length === 0;
     const isDone = (): boolean => {
       const { proposer } = this.#duties;
@@ -214,6 +232,7 @@ export class RaftChain {
   async close(): Promise<void> {
     const { metrics } = this.#context;
     this.#modules.accepted.leaderLost();
+    this.router.leaderLost();
     this.#link.close();
     metrics.isLeader.set(0);
     metrics.activeNodes.set(0);
@@ -239,6 +258,7 @@ export class RaftChain {
     this.#term = term;
     this.#hasReadyLeader = false;
     accepted.leaderLost();
+    this.router.leaderLost();
     events.leader(leader, term);
   }
 
@@ -268,6 +288,8 @@ export class RaftChain {
     this.#context.events.sendFailed(to, textOfError(error));
     if (kind === 'consensus') {
       this.#replica.unreachable(to);
+    } else if (kind === 'payload') {
+      this.#payloads.streamFailed(to);
     } else if (to === this.#leader) {
       this.#unreachable(to);
       this.#modules.accepted.forwardFailed();
@@ -282,7 +304,7 @@ export class RaftChain {
   }
 
   #configure(): void {
-    const { id, timing, events, log } = this.#context;
+    const { id, timing, events, log, support } = this.#context;
     const { certificates } = this.#modules;
     const { members } = this.membership;
     const own = members.find((member) => member.id === id);
@@ -292,6 +314,11 @@ export class RaftChain {
     }
     this.#certificateProblem = own === undefined || members.length === 1 ? null : certificates.clientProblem(own);
     events.configure(members, timing.tickMs * timing.electionTick);
+    this.#payloads.configure(
+      support.bundle,
+      id,
+      members.map((member) => member.id),
+    );
     this.#configureLink();
   }
 

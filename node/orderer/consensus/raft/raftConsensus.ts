@@ -2,10 +2,13 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Registry } from 'prom-client';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import { type Clock, CONSENTER_CLOCK } from '#node/util/clock.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import type { Cluster, ClusterMember } from '../../cluster/cluster.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
+import { type PayloadMetrics, payloadMetrics } from '../payloads/payloadMetrics.ts';
+import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/payloadStore.ts';
 import type { PendingDurability } from './accepted/pendingLog.ts';
 import type { ChainLog } from './chainContext.ts';
 import { channelOptionsOf } from './channelOptions.ts';
@@ -23,6 +26,7 @@ export interface RaftConsensusOptions {
   /** `Consensus.SnapDir`. Null: a subfolder of each channel's folder in `walFolder`. */
   readonly snapshotFolder: string | null;
   readonly pending: PendingDurability;
+  readonly payloads: PayloadLimits;
   /** PEM of the certificate of this orderer's TLS server, by which it finds itself among the consenters. Null without TLS. */
   readonly serverCertificate: string | Uint8Array | null;
   /** Delay before a failed write is retried, in milliseconds. */
@@ -48,14 +52,16 @@ export class RaftConsensus implements ConsensusType {
   readonly #options: RaftConsensusOptions;
   readonly #modules: RaftConsensusModules;
   readonly #certificates: OwnCertificates;
-  readonly #metricsOf: (channelId: string) => ChannelMetrics;
+  readonly #metricsOf: (channelId: string) => ChannelMetrics & PayloadMetrics;
 
   /** @throws CryptoError for a certificate that cannot be read */
   constructor(options: RaftConsensusOptions, modules: RaftConsensusModules) {
     this.#options = options;
     this.#modules = modules;
     this.#certificates = new OwnCertificates(options.serverCertificate, modules.cluster.clientCertificate);
-    this.#metricsOf = raftMetrics(modules.registry ?? new Registry());
+    const { registry = new Registry() } = modules;
+    const [ofRaft, ofPayloads] = [raftMetrics(registry), payloadMetrics(registry)];
+    this.#metricsOf = (channelId) => ({ ...ofRaft(channelId), ...ofPayloads(channelId) });
   }
 
   isMember(bundle: ChannelBundle): boolean {
@@ -76,21 +82,32 @@ export class RaftConsensus implements ConsensusType {
     const { id } = membership.members.find((one) => certificates.isServerOf(one)) as ClusterMember;
     const log = this.#logOf(channelId, id);
     const folders = this.#foldersOf(channelId);
-    const ledger = { lastBlock, raftIndex, consenterIds: membership.members.map((one) => one.id), identity, hasGrown };
+    // The block of a migration has no metadata of a consenter, like a genesis block.
+    const isFirst = lastBlock.number === 0 || (isConfigBlock(lastBlock) && support.consenterMetadata.length === 0);
+    const ledger = {
+      lastBlock,
+      raftIndex,
+      consenterIds: membership.members.map((one) => one.id),
+      identity,
+      hasGrown,
+      isFirst,
+    };
     const { storage, restored } = await openChannelStorage(folders, ledger, (message) => log.warn(message));
+    let payloadStore: PayloadStore | undefined;
     try {
+      payloadStore = await PayloadStore.open(payloadFolder(this.#options.walFolder, channelId), this.#options.payloads);
       const { tickMs, electionTick, heartbeatTick, maxInflightBlocks, batchSize } = channelOptionsOf(bundle);
       const timing = { tickMs: tickIntervalOverrideMs ?? tickMs, electionTick, heartbeatTick };
       const limits = { maxBytesPerMessage: batchSize.preferredMaxBytes, maxInflightMessages: maxInflightBlocks };
       const node = new RaftNode({ id, electionTick, heartbeatTick, ...limits, random: Math.random }, restored);
-      const origin = restored === null && lastBlock.number === 0 ? 'bootstrap' : (restored?.snapshot ?? null);
+      const origin = restored === null && isFirst ? 'bootstrap' : (restored?.snapshot ?? null);
       return await RaftConsenter.open(
         { id, support, timing, retryMs, clock, log, tracer, metrics: this.#metricsOf(channelId) },
-        { node, storage, cluster, certificates, membership, origin, evictionSuspicionMs },
+        { node, storage, payloadStore, cluster, certificates, membership, origin, evictionSuspicionMs },
         { folder: folders.walFolder, durability: pending, raftIndex, term: node.term },
       );
     } catch (error) {
-      await storage.close();
+      await Promise.all([storage.close(), payloadStore?.close()]);
       throw error;
     }
   }

@@ -61,7 +61,10 @@ export class RaftConsenter implements Consenter {
   /** As in Fabric, one or two consenters go on delivering, or the second could never fetch the blocks that it needs to vote. */
   get unavailable(): string | null {
     const chain = this.#chain;
-    return chain === null || chain.hasLeader || chain.membership.members.length <= 2 ? null : 'no Raft leader';
+    if (chain === null) {
+      return null;
+    }
+    return chain.hasLeader || chain.membership.members.length <= 2 ? chain.missingPayloads : 'no Raft leader';
   }
 
   get status(): ConsenterStatus {
@@ -142,7 +145,7 @@ export class RaftConsenter implements Consenter {
   };
 
   async #halt(): Promise<void> {
-    const { accepted, storage } = this.#modules;
+    const { accepted, storage, payloadStore } = this.#modules;
     // A cluster goes on without this orderer. The only consenter orders what it has accepted.
     const isAlone = this.#chain?.membership.members.every(({ id }) => id === this.#base.id) ?? false;
     if (isAlone) {
@@ -153,7 +156,7 @@ export class RaftConsenter implements Consenter {
     try {
       await accepted.close();
     } finally {
-      await storage.close();
+      await Promise.all([storage.close(), payloadStore.close()]);
       this.#isStopped = true;
     }
   }

@@ -1,6 +1,6 @@
 import { Counter, Gauge, type Registry } from 'prom-client';
 import { HeldCounter, HeldHistogram } from '#node/metrics/heldSeries.ts';
-import { DURATION_BUCKETS } from '../../ordererMetrics.ts';
+import { blockFillHistogram, DURATION_BUCKETS } from '../../ordererMetrics.ts';
 
 interface Level {
   set(value: number): void;
@@ -58,12 +58,7 @@ export function raftMetrics(registry: Registry): (channel: string) => ChannelMet
     ...named('data_persist_duration', 'The time taken for etcd/raft data to be persisted in storage (in seconds).'),
     buckets: DURATION_BUCKETS,
   });
-  const blockFill = new HeldHistogram({
-    name: 'blockcutter_block_fill_duration',
-    help: 'The time from first transaction enqueuing to the block being cut in seconds.',
-    buckets: DURATION_BUCKETS,
-    ...common,
-  });
+  const blockFill = blockFillHistogram(registry);
   return (channel) => {
     // As in Fabric, a series appears with its first value.
     const normal = once(() => normalProposals.held({ channel }));

@@ -7,7 +7,7 @@ export const CHINESE_EXPLANATIONS: Readonly<Record<Finding['code'], string>> = {
   endorsements_differ:
     '对于同一提案，背书节点返回了不同的结果。常见原因：某个节点落后或运行不同版本的链码，或者链码不是确定性的（时间、随机数、map 的遍历顺序）。',
   policy_failed:
-    '交易在区块中，但其背书不满足链码、私有数据集合或键的背书策略。节点将其标记为无效，因此它没有更改状态。',
+    '交易在区块中，但其背书不满足链码、私有数据集合或键的背书策略，或者链码的验证插件拒绝了它。节点将其标记为无效，因此它没有更改状态。',
   mvcc_conflict:
     '在背书与提交之间，另一笔交易更改了这笔交易读取过的键（MVCC_READ_CONFLICT）。客户端可以用新的交易重试。',
   phantom_read: '在背书与提交之间，另一笔交易更改了范围查询的结果（PHANTOM_READ_CONFLICT）。客户端可以用新的交易重试。',

@@ -26,6 +26,7 @@ const NAMED = [
   'endorsements_differ',
   'paused',
   'disk_slow',
+  'object_storage_failed',
   'channel_stopped',
   'stopped',
   'panic',

@@ -30,7 +30,7 @@ const edge = z.looseObject({
   block: z.nullable(z.int()),
   source: z.enum(['record', 'block', 'derived']),
   error: z.optional(text),
-  method: z.optional(z.enum(['push', 'pull', 'state_transfer'])),
+  method: z.optional(z.enum(['push', 'pull', 'state_transfer', 'committer'])),
   consensus: z.optional(z.looseObject({ leader: z.nullable(text), term: z.int() })),
   held: z.optional(
     z.looseObject({ reason: z.enum(['no_leader', 'leader_changed', 'retry', 'restart']), durationUs: z.number() }),
@@ -104,6 +104,7 @@ const trace = z.looseObject({
       code: z.nullable(text),
       delayUs: micros,
       rawAt: z.optional(text),
+      role: z.optional(z.enum(['committer', 'endorser'])),
       commitHash: z.optional(text),
       records: ids,
     }),

@@ -3,7 +3,7 @@ import { lettersIn } from '../../shared/graph/textWidth.ts';
 import { toneOfEdge } from '../../shared/model/outcome.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { traceTexts } from '../texts.ts';
-import { pointWord } from './terms.ts';
+import { stepWord } from './blockPath.ts';
 
 /** Pixels: an average letter in a wide font, and the distance between a label and its bar or the next one. */
 const LETTER = 7;
@@ -17,7 +17,7 @@ export type LabelSide = 'inside' | 'after' | 'before';
 /** `2 endorse 2.7 ms`, `9 commit: ✘ invalid`. */
 export function barWords(edge: Edge): string {
   const tone = toneOfEdge(edge);
-  const step = `${edge.seq} ${pointWord(edge.point)}`;
+  const step = `${edge.seq} ${stepWord(edge)}`;
   if (edge.point === 'commit') {
     return tone === 'unknown' ? step : `${step} ${traceTexts.text(tone === 'good' ? 'edgeValid' : 'edgeInvalid')}`;
   }

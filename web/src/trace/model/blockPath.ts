@@ -1,11 +1,21 @@
 import type { Edge, Trace } from '../../shared/api/types.ts';
 import { traceTexts } from '../texts.ts';
+import { pointWord } from './terms.ts';
 
 type Method = NonNullable<Edge['method']>;
 
-const METHODS = { push: 'methodPush', pull: 'methodPull', state_transfer: 'methodStateTransfer' } as const;
+const METHODS = {
+  push: 'methodPush',
+  pull: 'methodPull',
+  state_transfer: 'methodStateTransfer',
+  committer: 'methodCommitter',
+} as const;
 
 export const methodWords = (method: Method): string => traceTexts.text(METHODS[method]);
+
+/** The name of an edge's step. A committer sends its blocks on a stream of its own, not by gossip. */
+export const stepWord = ({ point, method }: Pick<Edge, 'point' | 'method'>): string =>
+  method === 'committer' ? methodWords(method) : pointWord(point);
 
 /** How the block came to a peer. */
 export interface Arrival {

@@ -111,6 +111,9 @@ function describe(trace: Trace): Sentence[] {
     if (edge.status === null) {
       return text('committed', { to, block, behind });
     }
+    if (commit?.role === 'endorser') {
+      return text('committedAsEndorser', { to, block, behind, code: edge.status });
+    }
     return edge.status === 'VALID'
       ? text('committedValid', { to, block, behind })
       : text('committedInvalid', { to, block, behind, code: edge.status });
@@ -145,7 +148,12 @@ function describe(trace: Trace): Sentence[] {
   }
 }
 
-const GOSSIP_STORIES = { push: 'push', pull: 'pull', state_transfer: 'stateTransfer' } as const;
+const GOSSIP_STORIES = {
+  push: 'push',
+  pull: 'pull',
+  state_transfer: 'stateTransfer',
+  committer: 'fromCommitter',
+} as const;
 
 const HELD_STORIES = {
   no_leader: 'heldNoLeader',

@@ -94,6 +94,11 @@ export class AcceptedMessages {
     return this.#size;
   }
 
+  /** Their size. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
   get isFull(): boolean {
     if (this.#size < MAX_MESSAGES && this.#bytes < MAX_BYTES) {
       return false;

@@ -17,6 +17,8 @@ export interface LedgerState {
   readonly identity: Uint8Array;
   /** `ConsenterSupport.hasGrown`. */
   readonly hasGrown: boolean;
+  /** Whether Raft starts at `lastBlock`, because the channel has migrated with it. A genesis block need not say so. */
+  readonly isFirst?: boolean;
 }
 
 /** The names of etcd's write-ahead log: sequence and first index. */
@@ -27,7 +29,7 @@ const GO_WAL_NAME = /^[\da-f]{16}-[\da-f]{16}\.wal$/u;
  *
  * - the only consenter has every committed block in its ledger, so its log starts with a snapshot of the last one. This converts the
  *   channels of releases without Raft;
- * - in a cluster, the channel is new or this orderer was added, and `restored` is null. But an orderer that has been a consenter under
+ * - in a cluster, the channel is new, has just migrated, or this orderer was added, and `restored` is null. But an orderer that has been a consenter under
  *   this ID has voted and acknowledged entries, and must not return without them.
  *
  * @throws OrdererError `corrupt`; errors of the file system
@@ -79,6 +81,9 @@ async function startLog(
   if (consenterIds.length > 1) {
     if (hasGoLog) {
       throw new OrdererError('corrupt', `${goLog}. Start the Go orderer again, or ${REPLACE_CONSENTER}`);
+    }
+    if (ledger.isFirst === true) {
+      return null;
     }
     if (hasWrittenLastBlock(ledger)) {
       throw new OrdererError(

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 
 /**
- * A record of the write-ahead log, the pending log or a snapshot file. On disk, with big-endian numbers:
+ * A record of the write-ahead log, the pending log, the payload store or a snapshot file. On disk, with big-endian numbers:
  *
  * ```
  * CRC-32 of the rest (4) | length of data (4) | position (6) | epoch (6) | kind (1) | data
@@ -10,7 +10,7 @@ import { crc32 } from 'node:zlib';
 export interface LogRecord {
   /** Below 16. Each type of file defines its own kinds. */
   readonly kind: number;
-  /** A Raft index, or the sequence of a message. */
+  /** A Raft index, the sequence of a message, or the end of a payload's lease. */
   readonly position: number;
   /** A Raft term, the sequence of a configuration, or a ledger height. */
   readonly epoch: number;
@@ -30,6 +30,11 @@ const HEADER_BYTES = 21;
 const NUMBER_BYTES = 6;
 const MAX_KIND = 15;
 const SECTOR_BYTES = 512;
+
+/** The record's size on disk. */
+export function recordBytes({ data }: LogRecord): number {
+  return HEADER_BYTES + data.length;
+}
 
 /** Returns the parts to write one after the other. The data are not copied. */
 export function encodeRecords(records: readonly LogRecord[]): Uint8Array[] {
@@ -57,19 +62,18 @@ export function decodeRecords(bytes: Buffer): DecodedRecords {
   const records: LogRecord[] = [];
   let at = 0;
   while (isIntact(bytes, at)) {
-    const end = claimedEnd(bytes, at);
-    records.push({
-      kind: bytes[at + 20] as number,
-      position: bytes.readUIntBE(at + 8, NUMBER_BYTES),
-      epoch: bytes.readUIntBE(at + 14, NUMBER_BYTES),
-      data: bytes.subarray(at + HEADER_BYTES, end),
-    });
-    at = end;
+    records.push(recordAt(bytes, at));
+    at = claimedEnd(bytes, at);
   }
   if (at === bytes.length) {
     return { records, end: at, rest: 'none' };
   }
   return { records, end: at, rest: isTorn(bytes, at) ? 'torn' : 'damaged' };
+}
+
+/** The record at the start of the bytes; null if it is damaged. */
+export function intactRecord(bytes: Buffer): LogRecord | null {
+  return isIntact(bytes, 0) ? recordAt(bytes, 0) : null;
 }
 
 /** Encodes a list of numbers as the data of a record. */
@@ -85,6 +89,15 @@ export function unpackNumbers(data: Uint8Array): number[] {
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.length);
   const length = Math.floor(data.length / NUMBER_BYTES);
   return Array.from({ length }, (_, index) => bytes.readUIntBE(index * NUMBER_BYTES, NUMBER_BYTES));
+}
+
+function recordAt(bytes: Buffer, at: number): LogRecord {
+  return {
+    kind: bytes[at + 20] as number,
+    position: bytes.readUIntBE(at + 8, NUMBER_BYTES),
+    epoch: bytes.readUIntBE(at + 14, NUMBER_BYTES),
+    data: bytes.subarray(at + HEADER_BYTES, claimedEnd(bytes, at)),
+  };
 }
 
 function claimedEnd(bytes: Buffer, at: number): number {

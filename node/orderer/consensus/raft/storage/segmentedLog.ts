@@ -1,10 +1,10 @@
-import { writeSync, writevSync } from 'node:fs';
+import { closeSync, openSync, readSync, writeSync, writevSync } from 'node:fs';
 import { type FileHandle, open, readdir, readFile, rm, truncate } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { makeFolder } from '#base/makeFolder.ts';
 import { syncFolder } from '#node/ledger/blocks/blockFiles.ts';
 import { OrdererError } from '../../../ordererError.ts';
-import { decodeRecords, encodeRecords, type LogRecord } from './logRecords.ts';
+import { decodeRecords, encodeRecords, intactRecord, type LogRecord, recordBytes } from './logRecords.ts';
 
 export interface SegmentedLogOptions {
   readonly folder: string;
@@ -24,11 +24,22 @@ export interface SegmentedLogOptions {
   readonly remedy: string;
 }
 
+/** Where a record is. */
+export interface RecordPlace {
+  readonly file: number;
+  readonly offset: number;
+  readonly length: number;
+}
+
+type Visit = (record: LogRecord, place: RecordPlace) => void;
+
 interface Segment {
   readonly number: number;
   /** The highest position of its retained records. */
   last: number;
   bytes: number;
+  /** The file descriptor for `read`. */
+  reader?: number | undefined;
 }
 
 const SEGMENT_BYTES = 16 * 1024 * 1024;
@@ -55,7 +66,7 @@ export class SegmentedLog {
    * @param visit called for each record, in order. Its data is a view into the whole file, so copy what is kept
    * @throws OrdererError `corrupt`; errors of the file system
    */
-  static async open(options: SegmentedLogOptions, visit: (record: LogRecord) => void): Promise<SegmentedLog> {
+  static async open(options: SegmentedLogOptions, visit: Visit): Promise<SegmentedLog> {
     const { folder, suffix, durable } = options;
     makeFolder(folder);
     const numbers = (await readdir(folder))
@@ -86,6 +97,39 @@ export class SegmentedLog {
       throw error;
     }
     return log;
+  }
+
+  /** The size of all files. */
+  get bytes(): number {
+    return this.#segments.reduce((sum, { bytes }) => sum + bytes, 0);
+  }
+
+  /** The number of the oldest file. */
+  get firstFile(): number {
+    return (this.#segments[0] as Segment).number;
+  }
+
+  /** Where the last append ended. */
+  get end(): Omit<RecordPlace, 'length'> {
+    return { file: this.#current.number, offset: this.#current.bytes };
+  }
+
+  /**
+   * Reads on this thread, as `append` writes, and also during another call.
+   * @returns null if the record is deleted, damaged or unreadable
+   */
+  read({ file, offset, length }: RecordPlace): LogRecord | null {
+    const segment = this.#segments.findLast(({ number }) => number === file);
+    if (segment === undefined || this.#file === null) {
+      return null;
+    }
+    const bytes = Buffer.allocUnsafe(length);
+    try {
+      segment.reader ??= openSync(this.#pathOf(file), 'r');
+      return readSync(segment.reader, bytes, 0, length, offset) === length ? intactRecord(bytes) : null;
+    } catch {
+      return null;
+    }
   }
 
   /**
@@ -125,13 +169,14 @@ export class SegmentedLog {
     const kept = this.#current.bytes === 0 ? 2 : 1;
     while (this.#segments.length > kept && (this.#segments[0] as Segment).last <= position) {
       await rm(this.#pathOf((this.#segments[0] as Segment).number), { force: true });
-      this.#segments.shift();
+      closeReader(this.#segments.shift() as Segment);
     }
   }
 
   async close(): Promise<void> {
     const file = this.#file;
     this.#file = null;
+    this.#segments.forEach(closeReader);
     await file?.close();
   }
 
@@ -150,7 +195,7 @@ export class SegmentedLog {
     return join(this.#options.folder, numberedName(number, this.#options.suffix));
   }
 
-  async #read(number: number, isLast: boolean, visit: (record: LogRecord) => void): Promise<void> {
+  async #read(number: number, isLast: boolean, visit: Visit): Promise<void> {
     const { durable, maxKind, remedy } = this.#options;
     const path = this.#pathOf(number);
     const { records, end, rest } = decodeRecords(await readFile(path));
@@ -166,8 +211,11 @@ export class SegmentedLog {
     const segment = { number, last: 0, bytes: end };
     this.#segments.push(segment);
     this.#retain(segment, records);
+    let offset = 0;
     for (const record of records) {
-      visit(record);
+      const length = recordBytes(record);
+      visit(record, { file: number, offset, length });
+      offset += length;
     }
   }
 
@@ -211,6 +259,13 @@ export class SegmentedLog {
   async #repair(): Promise<void> {
     await this.#openFile.truncate(this.#current.bytes);
     this.#needsRepair = false;
+  }
+}
+
+function closeReader(segment: Segment): void {
+  if (segment.reader !== undefined) {
+    closeSync(segment.reader);
+    segment.reader = undefined;
   }
 }
 

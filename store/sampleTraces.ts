@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
-import { allTraces } from '#store/allTraces.ts';
 import type { TimeSlice } from '#trace/differences/latencyMap.ts';
 import type { TraceSearch } from '#trace/reader.ts';
 import type { TraceConditions } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
+import { allTraces } from './allTraces.ts';
 
 type Store = Pick<TraceSearch, 'traces' | 'countTraces'>;
 

@@ -1,0 +1,15 @@
+/** A closed block file or a snapshot on the peer's disk. */
+export interface Holding {
+  readonly path: string;
+  readonly size: number;
+  /** Whether its copy was verified at some time. */
+  readonly isStored: boolean;
+  /** False while the peer needs it on the disk. */
+  readonly mayDrop: boolean;
+  /** Uploads it unless the store has it, and reads it back. */
+  store(): Promise<void>;
+  drop(): Promise<void>;
+}
+
+/** What a channel has of one kind, the oldest first. */
+export type Holdings = () => Promise<readonly Holding[]>;

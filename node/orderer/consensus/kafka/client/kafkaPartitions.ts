@@ -1,0 +1,10 @@
+import type { KafkaSettings } from '#config/fabric/kafkaSettings.ts';
+import type { OpenPartition } from '../partition.ts';
+
+/** Opens partitions on real brokers. The client library is loaded with the first one, so that other orderers do not pay for it. */
+export function kafkaPartitions(settings: KafkaSettings): OpenPartition {
+  return async (address) => {
+    const { KafkaPartition } = await import('./kafkaPartition.ts');
+    return new KafkaPartition({ ...address, brokers: [...address.brokers, ...settings.extraBrokers] }, settings);
+  };
+}

@@ -1,0 +1,169 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { type Clock, CONSENTER_CLOCK } from '#node/util/clock.ts';
+import { cuttable } from '#test/kit/kafka/kafkaChannel.ts';
+import { MemoryKafka } from '#test/kit/kafka/memoryKafka.ts';
+import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
+import { consensusTraffic } from '#test/kit/orderer/consensusTraffic.ts';
+import { allBlocks, broadcast, txIdsOf } from '#test/kit/orderer/openOrderer.ts';
+import { OrdererCluster } from '#test/kit/orderer/ordererCluster.ts';
+import type { TestChannelOptions } from '#test/kit/orderer/ordererNetwork.ts';
+import { until } from '#test/kit/until.ts';
+import { ANSWER_MS } from '../payloads/payloadMessage.ts';
+import { Payloads } from '../payloads/payloads.ts';
+import type { Reference } from '../payloads/reference.ts';
+
+type Three = readonly [ClusterNode, ClusterNode, ClusterNode];
+
+/** On a slow machine, an envelope whose answers come late would go in full. */
+const PATIENT_CLOCK: Clock = {
+  now: () => Date.now(),
+  after: (ms, run) => CONSENTER_CLOCK.after(ms === ANSWER_MS ? 25_000 : ms, run),
+};
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+async function three(channel: TestChannelOptions = {}) {
+  const kafka = new MemoryKafka();
+  /** Orderers that reach Kafka, but get no records. */
+  const stalled = new Map<ClusterNode, PromiseWithResolvers<void>>();
+  const cluster = await OrdererCluster.start({
+    size: 3,
+    channel: { kafkaBrokers: ['kafka.invalid:9092'], orderById: true, ...channel },
+    options: { retryMs: 4000 },
+    modules: (node) => {
+      const before = (call: string) => (call === 'fetch' ? stalled.get(node)?.promise : undefined);
+      return { timers: PATIENT_CLOCK, openPartition: cuttable(node, kafka.partitions({ before })) };
+    },
+  });
+  await cluster.joinAll();
+  await Promise.all(cluster.nodes.map(({ chain }) => chain.consenter.waitReady()));
+  return Object.assign(cluster, { kafka, stalled, trio: cluster.nodes as unknown as Three });
+}
+
+/** Waits until each orderer has exactly these transactions, in equal blocks. */
+async function expectOrdered(nodes: readonly ClusterNode[], ids: readonly string[]): Promise<void> {
+  const chains = new Set<string>();
+  for (const { orderer } of nodes) {
+    await until(async () => txIdsOf(await allBlocks(orderer)).length >= ids.length);
+    const blocks = await allBlocks(orderer);
+    expect(txIdsOf(blocks)).toEqual(ids);
+    chains.add(blocks.map(({ hash }) => Buffer.from(hash).toString('hex')).join(' '));
+  }
+  expect(chains.size).toBe(1);
+}
+
+/** Changes the references that the next messages get. */
+function changeReferences(...changes: Partial<Reference>[]): void {
+  const spy = vi.spyOn(Payloads.prototype, 'replicate');
+  for (const change of changes) {
+    spy.mockImplementationOnce(async function (this: Payloads, envelope) {
+      const reference = await REPLICATE.call(this, envelope);
+      return reference && { ...reference, ...change };
+    });
+  }
+}
+
+const REPLICATE = Reflect.get(Payloads.prototype, 'replicate');
+const txIdOf = (envelope: Uint8Array): string => EnvelopeView.fromBytes(envelope).channelHeader.txId;
+
+describe('three orderers that order by ID on Kafka', () => {
+  it('post less than 100 bytes for a transaction of any size, and keep the order of a stream', async () => {
+    await using cluster = await three({ maxMessageCount: 3, batchTimeout: '1h' });
+    const [a, , c] = cluster.trio;
+    const envelopes = [400_000, 10, 3000].map((bytes) => cluster.network.transaction({ bytes }));
+    await broadcast(a.orderer, envelopes);
+    await expectOrdered(cluster.nodes, envelopes.map(txIdOf));
+    expect(Math.max(...(cluster.kafka.topic?.values ?? []).map(({ length }) => length))).toBeLessThan(100);
+    await until(async () => (await consensusTraffic(c)).byId === 3);
+  });
+
+  it('order a transaction whose orderer is killed, with the payload of the one that has it', async () => {
+    await using cluster = await three({ maxMessageCount: 2, batchTimeout: '1h' });
+    const [a, b, c] = cluster.trio;
+    await c.kill();
+    const ids = await cluster.send(b, 1);
+    await b.kill();
+    await c.start();
+    ids.push(...(await cluster.send(c, 1)));
+    await expectOrdered([a, c], ids);
+    expect((await consensusTraffic(c)).fetched).toBeGreaterThan(0);
+  });
+
+  it('wait while all that have a payload are down, and order in full while no majority runs', async () => {
+    await using cluster = await three({ maxMessageCount: 2, batchTimeout: '1h' });
+    const [a, b, c] = cluster.trio;
+    await c.kill();
+    const ids = await cluster.send(a, 1);
+    await Promise.all([a.kill(), b.kill()]);
+    const resolving = vi.spyOn(Payloads.prototype, 'resolve');
+    await c.start();
+    await until(() => resolving.mock.settledResults.some(({ type }) => type === 'rejected'));
+    await b.start();
+    ids.push(...(await cluster.send(c, 1)));
+    await expectOrdered([b, c], ids);
+    await b.kill();
+    ids.push(...(await cluster.send(c, 2)));
+    await expectOrdered([c], ids);
+    await expect.poll(async () => (await consensusTraffic(c)).inFull, { timeout: 30_000 }).toBeGreaterThanOrEqual(2);
+  });
+
+  it('all skip a reference whose lease ends with the batch before it, also after a restart, and order its envelope once', async () => {
+    await using cluster = await three({ preferredMaxBytes: 30_000, batchTimeout: '1h' });
+    const [a, b] = cluster.trio;
+    const envelopes = [1, 2, 3].map(() => cluster.network.transaction({ bytes: 20_000 }));
+    // Each starts a block. The second is read at height 1 for block 2, and the third at height 2 for block 3.
+    changeReferences({}, { until: 2 }, { until: 4 });
+    for (const envelope of envelopes) {
+      expect(await broadcast(a.orderer, [envelope])).toMatchObject([{ status: 'SUCCESS' }]);
+    }
+    await until(() => b.chain.height === 3);
+    await b.stop();
+    await b.start();
+    const last = cluster.network.transaction({ bytes: 40_000 });
+    await broadcast(a.orderer, [last]);
+    await expectOrdered(cluster.nodes, [...envelopes, last].map(txIdOf));
+    await until(async () => (await consensusTraffic(a)).byId === 3);
+    expect((await consensusTraffic(a)).inFull).toBe(1);
+  });
+
+  it('order a transaction once whose reference comes after a configuration that its orderer had not read', async () => {
+    await using cluster = await three();
+    const [a, b] = cluster.trio;
+    const stall = Promise.withResolvers<void>();
+    cluster.stalled.set(b, stall);
+    // A fetch that had begun may still bring this one.
+    const ids = await cluster.send(a, 1);
+    await expectOrdered([a], ids);
+    await cluster.reconfigure(cluster.nodes, { maxMessageCount: 5 }, a);
+    const before = cluster.kafka.topic?.values.length ?? 0;
+    const sending = cluster.send(b, 1);
+    await until(() => (cluster.kafka.topic?.values.length ?? 0) > before);
+    stall.resolve();
+    await expectOrdered(cluster.nodes, [...ids, ...(await sending)]);
+    await expect.poll(() => consensusTraffic(a), { timeout: 30_000 }).toMatchObject({ inFull: 1 });
+  });
+
+  it('go on by ID after a migration to Raft', async () => {
+    await using cluster = await three();
+    const [a, , c] = cluster.trio;
+    const ids = await cluster.send(c, 2);
+    await expectOrdered(cluster.nodes, ids);
+    for (const step of [
+      { maintenance: true },
+      { maintenance: true, consensusType: 'etcdraft' },
+      { consensusType: 'etcdraft' },
+    ]) {
+      await cluster.reconfigure(cluster.nodes, step, a);
+      await until(() => cluster.nodes.every(({ chain }) => chain.height === a.chain.height));
+    }
+    // An election can repeat a transaction, or send it in full.
+    await until(async () => {
+      await cluster.send(c, 1);
+      return (await consensusTraffic(a)).byId > 2;
+    });
+    expect(txIdsOf(await allBlocks(a.orderer)).slice(0, 2)).toEqual(ids);
+  });
+});

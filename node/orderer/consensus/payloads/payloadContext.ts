@@ -1,0 +1,34 @@
+import type { Clock } from '#node/util/clock.ts';
+import type { ChannelCluster } from '../../cluster/cluster.ts';
+import type { ConsenterSupport } from '../consenter.ts';
+import type { ChainLog } from '../raft/chainContext.ts';
+import type { ChannelOptions } from '../raft/channelOptions.ts';
+import type { PayloadMetrics } from './payloadMetrics.ts';
+import type { PayloadStore } from './payloadStore.ts';
+
+/** The consenters of a configuration that lists this orderer. */
+export interface Holders {
+  readonly sequence: number;
+  /** This orderer's ID in the cluster, and those of the others. */
+  readonly self: number;
+  readonly others: readonly number[];
+  readonly options: ChannelOptions;
+}
+
+/** What the parts of one channel's ordering by ID share. */
+export interface PayloadContext {
+  readonly store: PayloadStore;
+  readonly link: Pick<ChannelCluster, 'sendPayloads'>;
+  readonly support: Pick<ConsenterSupport, 'height' | 'block'>;
+  readonly clock: Clock;
+  readonly log: ChainLog;
+  readonly metrics: PayloadMetrics;
+}
+
+/** What ordering by ID asks the consensus. */
+export interface Ordering {
+  /** The messages that this orderer has accepted and that are not ordered yet. */
+  readonly waiting: { readonly size: number; readonly bytes: number };
+  /** A consenter that must be among the majority that stores a payload. */
+  readonly required: () => number | null;
+}

@@ -1,0 +1,83 @@
+import { BlockView } from '#node/protos/blockView.ts';
+import { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { pause } from '#node/util/clock.ts';
+import { OrdererError } from '../../ordererError.ts';
+import type { Payloads } from '../payloads/payloads.ts';
+import { type BlockEntry, isId } from './blockEntry.ts';
+import type { ChainContext } from './chainContext.ts';
+
+export interface EntryAssemblerModules {
+  readonly payloads: Pick<Payloads, 'resolve'>;
+  /** Appends the blocks up to this one from other orderers, and retries until the signal aborts. */
+  readonly pull: (last: number, signal: AbortSignal) => Promise<void>;
+}
+
+const FIRST_PULL_MS = 1000;
+const MAX_PULL_MS = 16_000;
+
+/** Builds the block of a committed entry of IDs. It waits for as long as a payload is missing, because skipping one would fork the chain. */
+export class EntryAssembler {
+  readonly #context: ChainContext;
+  readonly #modules: EntryAssemblerModules;
+  #missing: string | null = null;
+
+  constructor(context: ChainContext, modules: EntryAssemblerModules) {
+    this.#context = context;
+    this.#modules = modules;
+  }
+
+  /** What the next block lacks, once no consenter has given it. */
+  get missing(): string | null {
+    return this.#missing;
+  }
+
+  /**
+   * @returns the entry's block on top of the ledger's last one; null if the ledger has a block of this number
+   * @throws the reason of the context's signal
+   */
+  async assemble({ number, parts }: BlockEntry): Promise<BlockView | null> {
+    const { support, signal, log, events } = this.#context;
+    try {
+      for (let pullMs = FIRST_PULL_MS; number >= support.height; pullMs = Math.min(2 * pullMs, MAX_PULL_MS)) {
+        try {
+          const resolved = (await this.#modules.payloads.resolve(parts.filter(isId), signal)).values();
+          const envelopes = parts.map((part) =>
+            isId(part) ? (resolved.next().value as EnvelopeView) : EnvelopeView.fromBytes(part),
+          );
+          return BlockView.create({ number, previousHash: support.lastBlock.hash }, envelopes);
+        } catch (error) {
+          if (!(error instanceof OrdererError)) {
+            throw error;
+          }
+          if (this.#missing === null) {
+            this.#missing = `block ${number} waits: ${error.message}`;
+            log.warn(this.#missing);
+            events.stopped(this.#missing);
+          }
+        }
+        await this.#pullFor(number, pullMs);
+      }
+      return null;
+    } finally {
+      if (this.#missing !== null && !signal.aborted) {
+        events.resumed();
+      }
+      this.#missing = null;
+    }
+  }
+
+  /** The consenters ignore an orderer that was removed meanwhile, but they deliver blocks to it. */
+  async #pullFor(number: number, ms: number): Promise<void> {
+    const { clock, signal } = this.#context;
+    const done = new AbortController();
+    const limit = AbortSignal.any([signal, done.signal]);
+    const pulling = this.#modules.pull(number, limit).then(
+      () => done.abort(),
+      () => {},
+    );
+    await pause(clock, ms, limit);
+    done.abort();
+    await pulling;
+    signal.throwIfAborted();
+  }
+}

@@ -1,0 +1,67 @@
+import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { serializedIdentity } from '#node/channel/ordererSection.ts';
+import { MspError } from '#node/msp/mspError.ts';
+import type { MspIdentity } from '#node/msp/mspIdentity.ts';
+import type { X509Msp } from '#node/msp/x509Msp.ts';
+import { RoleError } from './roleError.ts';
+
+interface Configured {
+  /** A serialised `msp.SerializedIdentity`. */
+  readonly bytes: Uint8Array;
+  readonly identity: MspIdentity;
+}
+
+/** The identities that an endorser accepts as its committer: more than one while a certificate is renewed. */
+export class CommitterIdentity {
+  readonly #configured: readonly Configured[];
+
+  /** @param certificates PEM @throws RoleError `bad_committer` for one that is not a member of the peer's organisation */
+  constructor(certificates: readonly Uint8Array[], localMsp: Pick<X509Msp, 'mspId' | 'deserializeIdentity'>) {
+    const { mspId } = localMsp;
+    this.#configured = certificates.map((pem, index) => {
+      const bytes = serializedIdentity({ mspId, identity: pem });
+      try {
+        const identity = localMsp.deserializeIdentity(bytes);
+        identity.validate();
+        return { bytes, identity };
+      } catch (cause) {
+        if (!(cause instanceof MspError)) {
+          throw cause;
+        }
+        const what = `ftl.committer.certificates: file ${index + 1} is not a signing certificate of ${mspId}`;
+        throw new RoleError('bad_committer', `${what}: ${cause.message}`, { cause });
+      }
+    });
+  }
+
+  /**
+   * @param bundle of the channel, whose revocation lists apply
+   * @returns the serialised identity that signed the message
+   * @throws RoleError `not_signed`
+   */
+  async signerOf(message: Uint8Array, signature: Uint8Array, bundle: ChannelBundle, now: Date): Promise<Uint8Array> {
+    for (const { bytes, identity } of this.#configured) {
+      if (await identity.verify(message, signature)) {
+        const problem = now > identity.expiresAt ? 'has expired' : isRevoked(bytes, bundle) ? 'is revoked' : null;
+        if (problem !== null) {
+          throw new RoleError('not_signed', `the certificate of the committer ${identity.label} ${problem}`);
+        }
+        return bytes;
+      }
+    }
+    throw new RoleError('not_signed', 'the signature matches no certificate in ftl.committer.certificates');
+  }
+}
+
+/** Other errors do not count, because the configuration of an endorser that catches up may be older than the committer's CA. */
+function isRevoked(identity: Uint8Array, { mspManager }: ChannelBundle): boolean {
+  try {
+    mspManager.deserializeIdentity(identity).validate();
+    return false;
+  } catch (error) {
+    if (error instanceof MspError) {
+      return error.code === 'revoked';
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,160 @@
+/**
+ * The rate of three orderers as real processes by the size of a message, with and without ordering by ID (O-I) and the pipeline of
+ * Broadcast (O-II). One stream to each orderer sends envelopes that were signed before. The time ends when all ledgers have all of them.
+ * Each size runs twice, and the first run only warms up. No peer runs. With Kafka, the broker's CPU is not counted.
+ *
+ *     node test/perf/ordererRate.ts [--consensus etcdraft|kafka] [--size 0 --size 1024 …] [--mode none|O-I|O-II|both …] [--count 6000] [--json]
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { parseDocument } from 'yaml';
+import { NetworkConnections } from '#localnet/connections.ts';
+import { allOrderers } from '#localnet/orderers.ts';
+import { HOST } from '#localnet/ports.ts';
+import { runningProcess } from '#localnet/processes.ts';
+import { createProposal } from '#node/client/proposal.ts';
+import { assembleTransaction } from '#node/client/transaction.ts';
+import { connect } from '#node/grpc/grpcClient.ts';
+import { KafkaBroker } from '../kit/kafka/kafkaBroker.ts';
+import { OrderersUnderLoad } from '../kit/processes/orderersUnderLoad.ts';
+import { temporaryFolder } from '../kit/temporaryFolder.ts';
+import { treeCpuMs } from './processUse.ts';
+
+const MODES = {
+  none: { orderById: false, pipeline: 1 },
+  'O-I': { orderById: true, pipeline: 1 },
+  'O-II': { orderById: false, pipeline: 32 },
+  both: { orderById: true, pipeline: 32 },
+} as const;
+const { values } = parseArgs({
+  options: {
+    consensus: { type: 'string', default: 'etcdraft' },
+    size: { type: 'string', multiple: true, default: ['0', '1024', '4096', '16384'] },
+    mode: { type: 'string', multiple: true, default: Object.keys(MODES) },
+    count: { type: 'string', default: '6000' },
+    json: { type: 'boolean', default: false },
+  },
+});
+const CHANNEL_BATCH = { timeout: '50ms', maxMessageCount: 100 };
+const IN_FLIGHT = 100;
+/** Limits the count for large messages. */
+const MAX_RUN_BYTES = 200 * 1024 * 1024;
+
+interface Row {
+  readonly mode: string;
+  readonly envelopeBytes: number;
+  readonly perSecond: number;
+  /** For one transaction, of all three orderers. */
+  readonly cpuMs: number;
+  /** For one transaction. */
+  readonly consensusBytes: number;
+  readonly percentById: number;
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
+
+/** What an orderer's metrics say that consensus has ordered. */
+async function orderedBy(port: number): Promise<{ bytes: number; byId: number; count: number }> {
+  const lines = (await (await fetch(`http://${HOST}:${port}/metrics`)).text()).split('\n');
+  const total = (name: string, label = ''): number =>
+    sum(lines.filter((one) => one.startsWith(name) && one.includes(label)).map((one) => Number(one.split(' ')[1])));
+  const transactions = 'ftl_consensus_transactions_total';
+  return { bytes: total('ftl_consensus_bytes_total'), byId: total(transactions, '"id"'), count: total(transactions) };
+}
+
+async function measure(
+  orderers: OrderersUnderLoad,
+  connections: NetworkConnections,
+  size: number,
+  count: number,
+): Promise<Omit<Row, 'mode'>> {
+  const { folder, layout } = orderers.network;
+  const all = allOrderers(layout);
+  const user = connections.signer(connections.organization('Org1'), 'User1');
+  const result = { payload: new Uint8Array(size), endorsements: [] };
+  const channelId = layout.channels[0]!.name;
+  const envelopes = await Promise.all(
+    Array.from({ length: count }, () =>
+      assembleTransaction(createProposal({ channelId, chaincode: 'none', args: [] }, user), result, user),
+    ),
+  );
+  const pids = await Promise.all(all.map(({ orderer }) => runningProcess(folder.node(orderer.host).pid)));
+  const cpu = (): number => sum(pids.map((pid) => treeCpuMs(pid!)));
+  const ordered = () => Promise.all(all.map(({ orderer }) => orderedBy(orderer.operationsPort)));
+  const before = await ordered();
+  const [started, cpuBefore, waiting] = [performance.now(), cpu(), envelopes.values()];
+  await Promise.all(
+    all.flatMap(({ organization, orderer }) =>
+      Array.from({ length: IN_FLIGHT }, async () => {
+        for (const envelope of waiting) {
+          await connections.broadcasterOf(organization, orderer).send(envelope);
+        }
+      }),
+    ),
+  );
+  let after = await ordered();
+  while (after.some((one, index) => one.count < before[index]!.count + count)) {
+    await delay(20);
+    after = await ordered();
+  }
+  const grown = (key: 'bytes' | 'byId'): number => (after[0]![key] - before[0]![key]) / count;
+  return {
+    envelopeBytes: envelopes[0]!.length,
+    perSecond: Math.round(count / ((performance.now() - started) / 1000)),
+    cpuMs: Number(((cpu() - cpuBefore) / count).toFixed(2)),
+    consensusBytes: Math.round(grown('bytes')),
+    percentById: Number((100 * grown('byId')).toFixed(1)),
+  };
+}
+
+async function run(mode: keyof typeof MODES, brokers: string[] | null): Promise<Row[]> {
+  const { orderById, pipeline } = MODES[mode];
+  const temporary = temporaryFolder();
+  const orderers = await OrderersUnderLoad.create(join(temporary.path, 'network'), 3, {
+    name: `rate-${mode.toLowerCase()}`,
+    batch: CHANNEL_BATCH,
+    raft: { tickInterval: '500ms' },
+    orderById,
+    ...(brokers !== null && { consensus: 'kafka', brokers }),
+  });
+  const connections = new NetworkConnections(orderers.network, { connect });
+  try {
+    for (const host of orderers.hosts) {
+      const path = join(orderers.network.folder.node(host).folder, 'orderer.yaml');
+      const settings = parseDocument(readFileSync(path, 'utf8'));
+      settings.setIn(['ftl', 'broadcast', 'pipeline'], pipeline);
+      writeFileSync(path, settings.toString());
+    }
+    await orderers.start();
+    const rows: Row[] = [];
+    for (const size of values.size.map(Number)) {
+      const count = Math.ceil(Math.min(Number(values.count), MAX_RUN_BYTES / size));
+      await measure(orderers, connections, size, Math.ceil(count / 3));
+      rows.push({ mode, ...(await measure(orderers, connections, size, count)) });
+    }
+    return rows;
+  } finally {
+    await connections.close();
+    await orderers.close();
+    temporary.remove();
+  }
+}
+
+const unknown = values.mode.find((mode) => !Object.hasOwn(MODES, mode));
+if (unknown !== undefined || !['etcdraft', 'kafka'].includes(values.consensus)) {
+  throw new Error(`unknown mode or consensus: ${unknown ?? values.consensus}`);
+}
+const broker = values.consensus === 'kafka' ? await KafkaBroker.start() : null;
+try {
+  const rows: Row[] = [];
+  for (const mode of values.mode as (keyof typeof MODES)[]) {
+    rows.push(...(await run(mode, broker === null ? null : [broker.address])));
+  }
+  const table = [Object.keys(rows[0] ?? {}), ...rows.map((row) => Object.values(row).map(String))];
+  const text = table.map((cells) => cells.map((cell) => cell.padStart(15)).join('')).join('\n');
+  process.stdout.write(`${values.json ? JSON.stringify(rows) : text}\n`);
+} finally {
+  await broker?.stop();
+}
