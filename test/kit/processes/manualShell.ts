@@ -120,6 +120,8 @@ export class ManualShell {
     return (
       text
         .replaceAll('http://127.0.0.1:3850', this.#url)
+        // A broker is dialled, not bound, so no free port stands for it.
+        .replaceAll('127.0.0.1:9092', 'kafka.invalid:9092')
         .replaceAll(/(?:0\.0\.0\.0|127\.0\.0\.1):\d{4}\b(?!\/)/g, '127.0.0.1:0')
         .replaceAll(/\b([a-zA-Z]*[pP]ort): \d+/g, '$1: 0')
         // The recorded transactions get older every day.

@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
+import { SeededRandom } from '#test/kit/gossip/seededRandom.ts';
 import { KafkaChannel, restart } from '#test/kit/kafka/kafkaChannel.ts';
 import { MemoryKafka, unreachable } from '#test/kit/kafka/memoryKafka.ts';
 import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
 import { allBlocks, blockOf, broadcast } from '#test/kit/orderer/openOrderer.ts';
 import type { OrdererCluster } from '#test/kit/orderer/ordererCluster.ts';
 import type { TestChannelOptions } from '#test/kit/orderer/ordererNetwork.ts';
+import { simulationSeeds } from '#test/kit/raft/raftSimulation.ts';
 import { until } from '#test/kit/until.ts';
 import { consenterMetadataOf } from '../../blockWriter.ts';
 import { decodeOffsets } from './blockOffsets.ts';
@@ -106,50 +108,56 @@ it('records the drop of a message that a new configuration forbids on every orde
   );
 });
 
-it('cuts equal chains and orders each accepted message once while calls fail, answers are lost and configurations change', async () => {
-  const kafka = new MemoryKafka();
-  let [calls, isFaulty] = [0, false];
-  const failEach = (period: number): void => {
-    if (isFaulty && ++calls % period === 0) {
-      throw unreachable();
+it.each(simulationSeeds(1))(
+  'cuts equal chains and orders each accepted message once while calls fail, answers are lost and configurations change (seed %i)',
+  async (seed) => {
+    const kafka = new MemoryKafka();
+    const random = new SeededRandom(seed);
+    // Limited, because a session reads from the last block again, and endless faults would keep it from ever reaching the next one.
+    let faultsLeft = 0;
+    const failOneOf = (calls: number): void => {
+      if (faultsLeft > 0 && random.number() < 1 / calls) {
+        faultsLeft--;
+        throw unreachable();
+      }
+    };
+    await using channel = await KafkaChannel.joined({
+      size: 3,
+      retryMs: 10,
+      channel: { ...ALONE, preferredMaxBytes: 12_000 },
+      partitions: () =>
+        kafka.partitions({
+          before: () => failOneOf(23),
+          afterProduce: () => failOneOf(5),
+          fetchLimit: () => 1 + Math.floor(7 * random.number()),
+        }),
+    });
+    const { cluster } = channel;
+    const accepted: string[] = [];
+    for (let round = 0; round < 4; round++) {
+      faultsLeft = 12;
+      const { sequence } = cluster.node(0).chain.bundle;
+      kafka.append(await configOf(cluster, { maxMessageCount: 3 + round, preferredMaxBytes: 12_000 }));
+      await Promise.all(
+        cluster.nodes.map(async (node) => {
+          for (const bytes of [10, 4000, 10, 13_000, 10, 6000]) {
+            const envelope = EnvelopeView.fromBytes(cluster.network.transaction({ bytes }));
+            const { txId } = envelope.channelHeader;
+            await node.chain.consenter.order(envelope, Math.min(sequence, node.chain.bundle.sequence)).then(
+              () => accepted.push(txId),
+              () => until(() => node.chain.unavailable === null),
+            );
+          }
+        }),
+      );
+      await until(() => cluster.node(0).chain.bundle.sequence > sequence);
     }
-  };
-  await using channel = await KafkaChannel.joined({
-    size: 3,
-    retryMs: 10,
-    channel: { ...ALONE, preferredMaxBytes: 12_000 },
-    partitions: () =>
-      kafka.partitions({
-        before: () => failEach(23),
-        afterProduce: () => failEach(5),
-        fetchLimit: () => 1 + (calls % 7),
-      }),
-  });
-  const { cluster } = channel;
-  const accepted: string[] = [];
-  isFaulty = true;
-  for (let round = 0; round < 4; round++) {
-    const { sequence } = cluster.node(0).chain.bundle;
-    kafka.append(await configOf(cluster, { maxMessageCount: 3 + round, preferredMaxBytes: 12_000 }));
-    await Promise.all(
-      cluster.nodes.map(async (node) => {
-        for (const bytes of [10, 4000, 10, 13_000, 10, 6000]) {
-          const envelope = EnvelopeView.fromBytes(cluster.network.transaction({ bytes }));
-          const { txId } = envelope.channelHeader;
-          await node.chain.consenter.order(envelope, Math.min(sequence, node.chain.bundle.sequence)).then(
-            () => accepted.push(txId),
-            () => until(() => node.chain.unavailable === null),
-          );
-        }
-      }),
-    );
-    await until(() => cluster.node(0).chain.bundle.sequence > sequence);
-  }
-  isFaulty = false;
-  // A stale message comes after those that were posted before its copy.
-  await channel.agreed();
-  const ordered = await channel.agreed();
-  expect(accepted.length).toBeGreaterThan(0);
-  expect(accepted.filter((txId) => !ordered.includes(txId))).toEqual([]);
-  expect(new Set(ordered).size).toBe(ordered.length);
-});
+    faultsLeft = 0;
+    // A stale message comes after those that were posted before its copy.
+    await channel.agreed();
+    const ordered = await channel.agreed();
+    expect(accepted.length).toBeGreaterThan(0);
+    expect(accepted.filter((txId) => !ordered.includes(txId))).toEqual([]);
+    expect(new Set(ordered).size).toBe(ordered.length);
+  },
+);

@@ -6,6 +6,7 @@ import { allBlocks, broadcast } from '#test/kit/orderer/openOrderer.ts';
 import type { TestChannelOptions } from '#test/kit/orderer/ordererNetwork.ts';
 import { TickedCluster } from '#test/kit/orderer/tickedCluster.ts';
 import { until } from '#test/kit/until.ts';
+import { MemberChannel } from '../../cluster/memberChannel.ts';
 import { ORDERER_DEFAULTS, type OrdererOptions } from '../../orderer.ts';
 import { Payloads } from '../payloads/payloads.ts';
 import { PayloadStore } from '../payloads/payloadStore.ts';
@@ -77,6 +78,7 @@ describe('a Raft cluster that orders by ID', () => {
     const [ordered, orphan] = [payloadOf(cluster.network.transaction()), payloadOf(cluster.network.transaction())];
     await Promise.all(stores.map((store) => store.put([orphan], 5)));
     await ticked.kill(c);
+    const sending = vi.spyOn(MemberChannel.prototype, 'sendPayloads');
     await broadcast(a.orderer, [ordered.bytes]);
     const ids = [txIdOf(ordered.bytes)];
     while (stores.some((store) => store.get(ordered.hash) !== null)) {
@@ -85,6 +87,8 @@ describe('a Raft cluster that orders by ID', () => {
     }
     expect(ids.length).toBeGreaterThan(32);
     expect(stores.map((store) => store.get(orphan.hash))).toEqual([null, null]);
+    // Payloads that wait for the next attempt to connect would otherwise reach it unasked.
+    await Promise.allSettled(sending.mock.results.map(({ value }) => value));
     await c.start();
     expect(await ticked.ordered(a, [c], ids)).toEqual([ids]);
     expect((await consensusTraffic(c)).fetched).toBeGreaterThan(32);

@@ -74,7 +74,7 @@ const CHINESE: Readonly<Record<NetworkFinding['code'], Words>> = {
   no_quorum_margin: {
     title: '排序服务不能容忍任何故障',
     explanation:
-      '要容忍一个节点故障，Raft 需要 3 个共识节点，BFT 需要 4 个。只有 2 个时，任何一个故障都会使通道停止，这比单个共识节点更糟。开发环境中通常只有一个共识节点，此时为 info；BFT 只有 3 个时也是如此。',
+      '要容忍一个节点故障，Kafka 需要 2 个共识节点，Raft 需要 3 个，BFT 需要 4 个。Raft 或 BFT 只有 2 个时，任何一个故障都会使通道停止，这比单个共识节点更糟。开发环境中通常只有一个共识节点，此时为 info；BFT 只有 3 个时也是如此。',
   },
   definition_pending: {
     title: '链码定义已批准但尚未提交',
