@@ -1,5 +1,8 @@
 import { hash } from 'node:crypto';
 
+/** For joining parts, because a new buffer costs as much as the hashing of a few kilobytes. */
+const scratch = new Uint8Array(16 * 1024);
+
 /** The digest of the parts one after the other. Text is hashed as UTF-8. */
 export function sha256(...parts: readonly Uint8Array[] | [text: string]): Uint8Array {
   const digest = hash('sha256', joined(parts), 'buffer');
@@ -11,5 +14,16 @@ export function sha256Hex(...parts: readonly Uint8Array[] | [text: string]): str
 }
 
 function joined(parts: readonly Uint8Array[] | [text: string]): Uint8Array | string {
-  return parts.length === 1 ? parts[0] : Buffer.concat(parts as readonly Uint8Array[]);
+  if (parts.length === 1) {
+    return parts[0];
+  }
+  let length = 0;
+  for (const part of parts as readonly Uint8Array[]) {
+    if (length + part.length > scratch.length) {
+      return Buffer.concat(parts as readonly Uint8Array[]);
+    }
+    scratch.set(part, length);
+    length += part.length;
+  }
+  return scratch.subarray(0, length);
 }

@@ -1,4 +1,3 @@
-import pLimit, { type LimitFunction } from 'p-limit';
 import { ChannelBundle } from '#node/channel/bundle.ts';
 import { ChaincodeDefinitions } from '#node/definitions/chaincodeDefinitions.ts';
 import type { CommitLedger } from './commitLedger.ts';
@@ -6,7 +5,12 @@ import { BlockView } from '#node/protos/blockView.ts';
 import { type CommittedBlock, type Durations, type ReceivedBlock, timed, type ValidatedBlock } from './blockStages.ts';
 import type { VerifiedBlock } from './blockStages.ts';
 import { checkBlock } from './checkBlock.ts';
-import { type CheckedTransaction, checkTransactions, uncheckedTransactions } from './checkSignatures.ts';
+import {
+  type CheckedTransaction,
+  type TransactionChecker,
+  transactionChecker,
+  uncheckedTransactions,
+} from './checkSignatures.ts';
 import { commitBlock } from './commitBlock.ts';
 import { CommitError } from './commitError.ts';
 import { withCommittersCodes } from './committersResult.ts';
@@ -82,7 +86,8 @@ export class BlockPipeline {
   readonly #ledger: CommitLedger;
   readonly #onCommit: CommitHook;
   readonly #lookAhead: number;
-  readonly #limit: LimitFunction;
+  readonly #inFlight: number;
+  readonly #checkTransactions: TransactionChecker;
   readonly #decodeOnce: boolean;
   readonly #definitions: ChaincodeDefinitions;
   readonly #plugins: ValidationPlugins;
@@ -94,7 +99,8 @@ export class BlockPipeline {
     this.#ledger = modules.ledger;
     this.#onCommit = modules.onCommit ?? (() => {});
     this.#lookAhead = options.overlap === false ? 0 : (options.lookAhead ?? 4);
-    this.#limit = pLimit(options.parallel === false ? 1 : Math.max(1, options.inFlight ?? IN_FLIGHT));
+    this.#inFlight = options.parallel === false ? 1 : Math.max(1, options.inFlight ?? IN_FLIGHT);
+    this.#checkTransactions = transactionChecker(this.#inFlight);
     this.#decodeOnce = options.decodeOnce ?? true;
     this.#definitions = new ChaincodeDefinitions(modules.ledger.state);
     this.#plugins = modules.validationPlugins ?? {};
@@ -176,7 +182,7 @@ export class BlockPipeline {
         : timed(durations, 'signatures', () =>
             view.number === 0
               ? Promise.resolve(uncheckedTransactions(view.envelopes))
-              : checkTransactions(view.envelopes, bundle, this.#limit),
+              : this.#checkTransactions(view.envelopes, bundle),
           ),
       // A genesis block has no signatures, so its source must be trusted.
       view.number === 0 ? null : timed(durations, 'verify', () => verifyBlockSignatures(view, bundle)),
@@ -222,7 +228,7 @@ export class BlockPipeline {
           state,
           blocks,
           plugins: this.#plugins,
-          inFlight: this.#limit.concurrency,
+          inFlight: this.#inFlight,
         });
         const applied = await applyConfigurations(number, transactions, bundle);
         newBundle = applied === null ? null : usable(applied);

@@ -1,5 +1,5 @@
 import { common } from '@hyperledger/fabric-protos';
-import type { LimitFunction } from 'p-limit';
+import pLimit from 'p-limit';
 import type { MspIdentity } from '#node/msp/mspIdentity.ts';
 import { MspError } from '#node/msp/mspError.ts';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
@@ -27,13 +27,26 @@ export interface CheckedTransaction {
   readonly endorsers: CheckedEndorsers | null;
 }
 
-/** Checks the transactions of a block, as many at a time as the limit allows. */
-export function checkTransactions(
+/** Transactions wait for their turn in groups of this size, because each turn costs several promises. */
+const GROUP = 16;
+
+export type TransactionChecker = (
   envelopes: readonly EnvelopeView[],
   bundle: ChannelBundle,
-  limit: LimitFunction,
-): Promise<readonly CheckedTransaction[]> {
-  return Promise.all(envelopes.map((envelope) => limit(() => checkTransaction(envelope, bundle))));
+) => Promise<readonly CheckedTransaction[]>;
+
+/** Checks the transactions of blocks in the order of the calls, at most `inFlight` at a time. */
+export function transactionChecker(inFlight: number): TransactionChecker {
+  const size = Math.min(GROUP, inFlight);
+  const limit = pLimit(Math.floor(inFlight / size));
+  return async (envelopes, bundle) => {
+    const groups: Promise<CheckedTransaction[]>[] = [];
+    for (let from = 0; from < envelopes.length; from += size) {
+      const group = envelopes.slice(from, from + size);
+      groups.push(limit(() => Promise.all(group.map((envelope) => checkTransaction(envelope, bundle)))));
+    }
+    return (await Promise.all(groups)).flat();
+  };
 }
 
 /** Transactions of a genesis block, which has no signatures, so its source must be trusted. */

@@ -35,34 +35,31 @@ export function* writtenKeys(view: NamespaceView): Generator<WrittenKey> {
 }
 
 /** Like `writtenKeys`, but with one public key and one key of each collection. That is enough if no key has its own policy. */
-export function* someWrittenKeys(view: NamespaceView): Generator<WrittenKey> {
-  const [write] = view.writes;
-  const [key] = write === undefined ? view.metadataWrites : [write.key];
-  if (key !== undefined) {
-    yield publicKey(view.namespace, key);
-  }
+export function someWrittenKeys(view: NamespaceView): readonly WrittenKey[] {
+  const key = view.writes[0]?.key ?? view.metadataWrites[0];
+  const keys = key === undefined ? [] : [publicKey(view.namespace, key)];
   for (const { name, writes } of view.collections) {
     if (writes[0] !== undefined) {
-      yield privateKey(view.namespace, name, writes[0].keyHash);
+      keys.push(privateKey(view.namespace, name, writes[0].keyHash));
     }
   }
   for (const { name, metadataWrites } of view.collections) {
     if (metadataWrites[0] !== undefined) {
-      yield privateKey(view.namespace, name, metadataWrites[0].keyHash);
+      keys.push(privateKey(view.namespace, name, metadataWrites[0].keyHash));
     }
   }
+  return keys;
 }
 
 /** Keys whose own policy a transaction sets. */
-export function* keysWithNewMetadata(view: NamespaceView): Generator<WrittenKey> {
-  for (const key of view.metadataWrites) {
-    yield publicKey(view.namespace, key);
-  }
+export function keysWithNewMetadata(view: NamespaceView): readonly WrittenKey[] {
+  const keys = view.metadataUpdates.map(({ key }) => publicKey(view.namespace, key));
   for (const { name, metadataWrites } of view.collections) {
     for (const { keyHash } of metadataWrites) {
-      yield privateKey(view.namespace, name, keyHash);
+      keys.push(privateKey(view.namespace, name, keyHash));
     }
   }
+  return keys;
 }
 
 function publicKey(namespace: string, key: string): WrittenKey {
@@ -113,7 +110,7 @@ export class KeyLevelPolicies {
    * @throws CommitError `state_unreadable` for a policy that cannot be read, because validation cannot continue then, as in Fabric
    */
   policyOf(key: WrittenKey): Uint8Array | null {
-    const policy = this.#policies.get(nameOf(key.stateKey)) ?? null;
+    const policy = this.isEmpty ? null : (this.#policies.get(nameOf(key.stateKey)) ?? null);
     if (policy instanceof CommitError) {
       throw policy;
     }
@@ -127,7 +124,7 @@ export class KeyLevelPolicies {
 
   /** Whether an earlier transaction of the block gave the key a new policy. */
   wasUpdated(key: WrittenKey): boolean {
-    return this.#updated.has(nameOf(key.stateKey));
+    return !this.isEmpty && this.#updated.has(nameOf(key.stateKey));
   }
 
   /** Call this when a transaction has satisfied the policies of this namespace. */

@@ -1,5 +1,6 @@
-import { createHash } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
+import { hex } from '#base/bytes.ts';
+import { sha256Hex } from '#base/sha256.ts';
 import type { ChannelHeaderView, EnvelopeView } from '#node/protos/envelopeView.ts';
 import { isOwnLimit, ProtoError } from '#node/protos/protoError.ts';
 import { NO_BYTES, readSignatureHeader } from '#node/protos/transactionMessages.ts';
@@ -93,8 +94,7 @@ function checkEndorserTransaction(envelope: EnvelopeView): Verdict {
     return invalid(Code.INVALID_ENDORSER_TRANSACTION, 'no chaincode proposal payload');
   }
   const { proposalHash } = action;
-  const hash = createHash('sha256').update(channelHeader).update(actionHeader).update(proposal).digest();
-  return Buffer.compare(hash, proposalHash) === 0
+  return proposalHash.length === 32 && hex(proposalHash) === sha256Hex(channelHeader, actionHeader, proposal)
     ? VALID
     : invalid(Code.INVALID_ENDORSER_TRANSACTION, 'the proposal hash does not match the one in the endorsed response');
 }

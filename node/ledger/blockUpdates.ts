@@ -1,3 +1,4 @@
+import { common, peer } from '@hyperledger/fabric-protos';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { NOT_VALIDATED } from '#node/protos/enumNames.ts';
 import { definedCollections } from './blockCollections.ts';
@@ -34,6 +35,14 @@ export function storedCodes(block: BlockView): Uint8Array {
     throw new LedgerError('not_validated', `block ${block.number} has no validation codes in its metadata`);
   }
   return codes;
+}
+
+/** Validation refuses an endorser transaction whose ID is in the ledger. It does not look at the IDs of other types. */
+export function hasNewTxId({ envelopes }: BlockView, codes: Uint8Array, tx: number): boolean {
+  return (
+    codes[tx] === peer.TxValidationCode.VALID &&
+    envelopes[tx]?.channelHeader.type === common.HeaderType.ENDORSER_TRANSACTION
+  );
 }
 
 /** Purges in the format of the private data store. */

@@ -22,10 +22,7 @@ export const LEDGER_FOLDERS = {
   history: 'ftlHistory',
 } as const;
 
-/**
- * Size of the cache of decoded blocks. It holds the latest blocks, which peers and clients request. Decoded objects take several times as
- * much memory, and the garbage collector has to move those that live long.
- */
+/** Size of the block cache. It holds the latest blocks, which peers and clients request. */
 const BLOCK_CACHE_BYTES = 2 * 1024 * 1024;
 
 export interface StoreOptions {

@@ -4,7 +4,7 @@ import type { BlockView } from '#node/protos/blockView.ts';
 import { makeFolder } from '#base/makeFolder.ts';
 import { BlocksToLive, expirySource } from './blockExpiry.ts';
 import { blockToLiveBy } from './blockCollections.ts';
-import { applyState, purgedKeys, purgeMarkers } from './blockUpdates.ts';
+import { applyState, hasNewTxId, purgedKeys, purgeMarkers } from './blockUpdates.ts';
 import { completeReplay } from './checkpointRecovery.ts';
 import { LedgerError } from './ledgerError.ts';
 import { recoverDatabases, lastCommitHash, type RecoveryProgress } from './ledgerRecovery.ts';
@@ -212,7 +212,7 @@ export class PeerLedger implements AsyncDisposable {
           this.privateData.commit(block.number, data, missingPrivateData, purgeMarkers(result.purges)),
         );
       }
-      await runStep('blockStore', () => blocks.append(block));
+      await runStep('blockStore', () => blocks.append(block, (tx) => hasNewTxId(block, result.codes, tx)));
       await runStep('state', async () => lives.define(await applyState(block, result, this.#stores)));
       this.#stores.checkpoints?.changed();
       if (history !== null) {

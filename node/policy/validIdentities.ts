@@ -11,42 +11,40 @@ export interface ValidIdentities {
 /**
  * The identities with valid signatures (Fabric, `SignatureSetToValidIdentities`). An identity counts once, however often it signed and
  * however its certificate is encoded. Principals check whether it is a valid member. Signatures of different identities are verified in
- * parallel, and those of one identity one after the other until one is valid. An attacker therefore cannot repeat one signature to make a
- * node verify thousands of valid ones.
+ * parallel. A further signature of an identity is verified only if those before it are invalid. An attacker therefore cannot repeat one
+ * signature to make a node verify thousands of valid ones.
  */
 export async function validIdentities(
   signed: readonly SignedData[],
   msps: IdentityDeserializer,
 ): Promise<ValidIdentities> {
-  const rejected: RejectedSignature[] = [];
   const signers = new Signers();
+  const signerOf = signed.map((one, index) => signers.add(one, index, msps));
+  const identities: MspIdentity[] = [];
+  const rejected: RejectedSignature[] = [];
   for (let index = 0; index < signed.length; index++) {
-    try {
-      signers.add(msps.deserializeIdentity((signed[index] as SignedData).identity), index);
-    } catch (error) {
-      if (!(error instanceof MspError)) {
-        throw error;
-      }
-      rejected.push({ index, reason: error.message });
+    const signer = signerOf[index] as Signer | MspError;
+    const { data, signature } = signed[index] as SignedData;
+    if (signer instanceof MspError) {
+      rejected.push({ index, reason: signer.message });
+    } else if (signer.counts) {
+      rejected.push({ index, reason: `${signer.identity.label} signed more than once` });
+    } else if (await (index === signer.first ? signer.isFirstValid : signer.identity.verify(data, signature))) {
+      signer.counts = true;
+      identities.push(signer.identity);
+    } else {
+      rejected.push({ index, reason: `the signature of ${signer.identity.label} is not valid` });
     }
   }
-  const valid = await Promise.all(signers.all.map((signer) => firstValid(signer, signed, rejected)));
-  const holders: { readonly identity: MspIdentity; readonly first: number }[] = [];
-  for (let at = 0; at < signers.all.length; at++) {
-    const first = valid[at] as number;
-    if (first >= 0) {
-      holders.push({ identity: (signers.all[at] as Signer).identity, first });
-    }
-  }
-  return {
-    identities: holders.toSorted((one, other) => one.first - other.first).map(({ identity }) => identity),
-    rejected: rejected.toSorted((one, other) => one.index - other.index),
-  };
+  return { identities, rejected };
 }
 
 interface Signer {
   readonly identity: MspIdentity;
-  readonly indexes: number[];
+  /** Index of its first signature. */
+  readonly first: number;
+  readonly isFirstValid: Promise<boolean>;
+  counts: boolean;
 }
 
 /** Signers in order of appearance, without duplicates. */
@@ -56,18 +54,28 @@ class Signers {
   readonly all: Signer[] = [];
   #names: Map<string, Signer> | null = null;
 
-  add(identity: MspIdentity, index: number): void {
+  /** Starts to verify the signature if it is the first one of its identity. */
+  add({ identity: bytes, data, signature }: SignedData, index: number, msps: IdentityDeserializer): Signer | MspError {
+    let identity: MspIdentity;
+    try {
+      identity = msps.deserializeIdentity(bytes);
+    } catch (error) {
+      if (error instanceof MspError) {
+        return error;
+      }
+      throw error;
+    }
     const known = this.#find(identity);
     if (known !== undefined) {
-      known.indexes.push(index);
-      return;
+      return known;
     }
-    const added = { identity, indexes: [index] };
+    const added = { identity, first: index, isFirstValid: identity.verify(data, signature), counts: false };
     this.all.push(added);
     if (this.all.length > Signers.few) {
       this.#names ??= new Map();
       this.#names.set(nameOf(identity), added);
     }
+    return added;
   }
 
   #find(identity: MspIdentity): Signer | undefined {
@@ -84,24 +92,4 @@ class Signers {
 
 function nameOf({ mspId, id }: MspIdentity): string {
   return `${mspId}\u0000${id}`;
-}
-
-/** Index of the identity's first valid signature, or -1. */
-async function firstValid(
-  { identity, indexes }: Signer,
-  signed: readonly SignedData[],
-  rejected: RejectedSignature[],
-): Promise<number> {
-  let first = -1;
-  for (const index of indexes) {
-    const { data, signature } = signed[index] as SignedData;
-    if (first >= 0) {
-      rejected.push({ index, reason: `${identity.label} signed more than once` });
-    } else if (await identity.verify(data, signature)) {
-      first = index;
-    } else {
-      rejected.push({ index, reason: `the signature of ${identity.label} is not valid` });
-    }
-  }
-  return first;
 }

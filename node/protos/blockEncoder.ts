@@ -48,12 +48,21 @@ export function encodeBlock(block: EncodableBlock): Uint8Array {
   return bytes;
 }
 
-/** Encodes the block as the only field of another message. @param field its number, below 16 */
-export function encodeBlockField(field: number, block: EncodableBlock): Uint8Array {
+/**
+ * Encodes the block as the first field of another message.
+ * @param field its number, below 16
+ * @param rest the encoded fields after it
+ */
+export function encodeBlockField(
+  field: number,
+  block: EncodableBlock,
+  rest: Uint8Array = new Uint8Array(0),
+): Uint8Array {
   const sizes = sizesOf(block);
-  const bytes = new Uint8Array(1 + varintSize(sizes.all) + sizes.all);
+  const bytes = new Uint8Array(1 + varintSize(sizes.all) + sizes.all + rest.length);
   bytes[0] = (field << 3) | 2;
   writeBlock(bytes, writeVarint(bytes, 1, sizes.all), block, sizes);
+  bytes.set(rest, bytes.length - rest.length);
   return bytes;
 }
 

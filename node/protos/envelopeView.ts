@@ -1,5 +1,5 @@
-import { hash } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
+import { sha256Hex } from '#base/sha256.ts';
 import { ConfigView } from './configView.ts';
 import { headerTypeName } from './enumNames.ts';
 import { ProtoError } from './protoError.ts';
@@ -106,7 +106,7 @@ export class EnvelopeView {
   get computedTxId(): string {
     if (this.#computedTxId === undefined) {
       const { creator, nonce } = this.signatureHeader;
-      this.#computedTxId = hash('sha256', Buffer.concat([nonce, creator]), 'hex');
+      this.#computedTxId = sha256Hex(nonce, creator);
     }
     return this.#computedTxId;
   }

@@ -66,7 +66,8 @@ function namespaceWithin(reader: WireScanner): NamespaceMessage {
 
 function collectionWithin(reader: WireScanner): CollectionMessage {
   let name = '';
-  let [hashedRwset, pvtRwsetHash] = [NO_BYTES, NO_BYTES];
+  let hashedRwset = NO_BYTES;
+  let pvtRwsetHash = NO_BYTES;
   const outer = reader.enter();
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === BYTES_1) {
@@ -123,17 +124,13 @@ export function readReadWriteSet(bytes: Uint8Array): ReadWriteSetMessage {
   let metadataWrites: Uint8Array[] | null = null;
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === BYTES_1) {
-      reads ??= [];
-      reads.push(readWithin(reader));
+      reads = appended(reads, readWithin(reader));
     } else if (tag === BYTES_2) {
-      rangeQueries ??= [];
-      rangeQueries.push(reader.bytes());
+      rangeQueries = appended(rangeQueries, reader.bytes());
     } else if (tag === BYTES_3) {
-      writes ??= [];
-      writes.push(writeWithin(reader));
+      writes = appended(writes, writeWithin(reader));
     } else if (tag === BYTES_4) {
-      metadataWrites ??= [];
-      metadataWrites.push(reader.bytes());
+      metadataWrites = appended(metadataWrites, reader.bytes());
     } else {
       reader.skip();
     }
@@ -144,6 +141,12 @@ export function readReadWriteSet(bytes: Uint8Array): ReadWriteSetMessage {
     rangeQueries: rangeQueries ?? NONE,
     metadataWrites: metadataWrites ?? NONE,
   };
+}
+
+/** Most lists have one entry, and a `push` to an empty array would reserve room for 17. */
+function appended<T>(list: T[] | null, entry: T): T[] {
+  list?.push(entry);
+  return list ?? [entry];
 }
 
 function readWithin(reader: WireScanner): ReadMessage {

@@ -22,7 +22,7 @@ export interface EnvelopeMessage {
 }
 
 export function readEnvelope(bytes: Uint8Array): EnvelopeMessage {
-  const [payload, signature] = twoFields(bytes, 'common.Envelope');
+  const { first: payload, second: signature } = twoFields(bytes, 'common.Envelope');
   return { payload, signature };
 }
 
@@ -82,10 +82,14 @@ const [EXTENSION, TLS_CERT_HASH] = [lengthTag(7), lengthTag(8)];
 
 export function readChannelHeader(bytes: Uint8Array): ChannelHeaderMessage {
   const reader = scanner.start(bytes, 'common.ChannelHeader');
-  let [type, version, epoch] = [0, 0, 0];
+  let type = 0;
+  let version = 0;
+  let epoch = 0;
   let timestamp: { seconds: number; nanos: number } | null = null;
-  let [channelId, txId] = ['', ''];
-  let [extension, tlsCertHash] = [NO_BYTES, NO_BYTES];
+  let channelId = '';
+  let txId = '';
+  let extension = NO_BYTES;
+  let tlsCertHash = NO_BYTES;
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     switch (tag) {
       case TYPE:
@@ -138,7 +142,7 @@ export interface SignatureHeaderMessage {
 }
 
 export function readSignatureHeader(bytes: Uint8Array): SignatureHeaderMessage {
-  const [creator, nonce] = twoFields(bytes, 'common.SignatureHeader');
+  const { first: creator, second: nonce } = twoFields(bytes, 'common.SignatureHeader');
   return { creator, nonce };
 }
 
@@ -147,13 +151,13 @@ export function readHeader(bytes: Uint8Array): {
   readonly channelHeader: Uint8Array;
   readonly signatureHeader: Uint8Array;
 } {
-  const [channelHeader, signatureHeader] = twoFields(bytes, 'common.Header');
+  const { first: channelHeader, second: signatureHeader } = twoFields(bytes, 'common.Header');
   return { channelHeader, signatureHeader };
 }
 
 /** `protos.Proposal` */
 export function readProposal(bytes: Uint8Array): { readonly header: Uint8Array; readonly payload: Uint8Array } {
-  const [header, payload] = twoFields(bytes, 'protos.Proposal');
+  const { first: header, second: payload } = twoFields(bytes, 'protos.Proposal');
   return { header, payload };
 }
 
@@ -169,7 +173,7 @@ export function readTransaction(bytes: Uint8Array): readonly ActionMessage[] {
   const actions: ActionMessage[] = [];
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === BYTES_1) {
-      const [header, payload] = twoWithin(reader);
+      const { first: header, second: payload } = twoWithin(reader);
       actions.push({ header, payload });
     } else {
       reader.skip();
@@ -211,7 +215,7 @@ export function readActionPayload(bytes: Uint8Array): ActionPayloadMessage {
         if (inner === BYTES_1) {
           proposalResponsePayload = reader.bytes();
         } else if (inner === BYTES_2) {
-          const [endorser, signature] = twoWithin(reader);
+          const { first: endorser, second: signature } = twoWithin(reader);
           endorsements.push({ endorser, signature });
         } else {
           reader.skip();
@@ -232,7 +236,7 @@ export interface ResponsePayloadMessage {
 }
 
 export function readResponsePayload(bytes: Uint8Array): ResponsePayloadMessage {
-  const [proposalHash, extension] = twoFields(bytes, 'protos.ProposalResponsePayload');
+  const { first: proposalHash, second: extension } = twoFields(bytes, 'protos.ProposalResponsePayload');
   return { proposalHash, extension };
 }
 
@@ -262,7 +266,8 @@ export interface ChaincodeActionMessage {
 
 export function readChaincodeAction(bytes: Uint8Array): ChaincodeActionMessage {
   const reader = scanner.start(bytes, 'protos.ChaincodeAction');
-  let [results, events] = [NO_BYTES, NO_BYTES];
+  let results = NO_BYTES;
+  let events = NO_BYTES;
   let response: { status: number; message: string; payload: Uint8Array } | null = null;
   let chaincodeId: { path: string; name: string; version: string } | null = null;
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
@@ -326,20 +331,26 @@ function chaincodeIdWithin(reader: WireScanner, id: { path: string; name: string
   reader.leave(outer);
 }
 
+interface TwoFields {
+  readonly first: Uint8Array;
+  readonly second: Uint8Array;
+}
+
 /** Reads fields 1 and 2, which are both bytes in several of these messages. */
-function twoFields(bytes: Uint8Array, what: string): readonly [Uint8Array, Uint8Array] {
+function twoFields(bytes: Uint8Array, what: string): TwoFields {
   return twoOf(scanner.start(bytes, what));
 }
 
-function twoWithin(reader: WireScanner): readonly [Uint8Array, Uint8Array] {
+function twoWithin(reader: WireScanner): TwoFields {
   const outer = reader.enter();
   const both = twoOf(reader);
   reader.leave(outer);
   return both;
 }
 
-function twoOf(reader: WireScanner): readonly [Uint8Array, Uint8Array] {
-  let [first, second] = [NO_BYTES, NO_BYTES];
+function twoOf(reader: WireScanner): TwoFields {
+  let first = NO_BYTES;
+  let second = NO_BYTES;
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     if (tag === BYTES_1) {
       first = reader.bytes();
@@ -349,5 +360,5 @@ function twoOf(reader: WireScanner): readonly [Uint8Array, Uint8Array] {
       reader.skip();
     }
   }
-  return [first, second];
+  return { first, second };
 }

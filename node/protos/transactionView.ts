@@ -48,7 +48,7 @@ export class TransactionView {
 
   /** The action of the transaction. Fabric allows only one. */
   get action(): TransactionActionView {
-    const [first] = this.actions;
+    const first = this.actions[0];
     if (first === undefined) {
       throw new ProtoError('missing', 'protos.Transaction', 'no action');
     }

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { encodeBlock } from '#node/protos/blockEncoder.ts';
+import { encodeBlockField } from '#node/protos/blockEncoder.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { FieldSet } from '#node/protos/fieldSet.ts';
 import { WIRE } from '#node/protos/rawFields.ts';
@@ -62,12 +62,11 @@ export function greetingBytes(request: Uint8Array): Uint8Array {
 }
 
 export function encodeSignedBlock({ block, signature, privateData }: SignedBlock): Uint8Array {
-  const bytes = encodeBlock(block);
-  const writer = new WireWriter(bytes.length + 256).element(2, bytes).bytes(16, signature);
+  const writer = new WireWriter().bytes(16, signature);
   for (const payload of privateData) {
     writer.element(17, payload);
   }
-  return writer.finish();
+  return encodeBlockField(2, block, writer.finish());
 }
 
 /** @returns a block, or the `common.Status` that ends the call @throws ProtoError */

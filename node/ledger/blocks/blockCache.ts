@@ -1,58 +1,73 @@
 import { BlockView } from '#node/protos/blockView.ts';
 import { decodeRecord } from './blockRecord.ts';
 
-/** An LRU cache of block views. Its limit counts the bytes of the blocks, not of the objects decoded from them. */
+/**
+ * An LRU cache of block records, with a limit in bytes. It keeps only two views: of the block that was stored last, and of the one that
+ * was read last. A view retains all that its readers decode. That is several times the block's size, and the garbage collector would have
+ * to move it to the old generation.
+ */
 export class BlockCache {
   readonly #maxBytes: number;
-  readonly #views = new Map<number, { view: BlockView | Uint8Array; readonly bytes: number }>();
+  /** Records are dropped from their entries, because V8 keeps the deleted entries of a Map until its next full collection. */
+  readonly #entries = new Map<number, { record: Uint8Array | null }>();
   #bytes = 0;
+  #stored: BlockView | null = null;
+  #read: BlockView | null = null;
 
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }
 
   get(number: number): BlockView | null {
-    const found = this.#views.get(number);
-    if (found === undefined) {
+    if (this.#stored?.number === number) {
+      return this.#stored;
+    }
+    const entry = this.#entries.get(number);
+    if (entry?.record == null) {
       return null;
     }
-    this.#views.delete(number);
-    this.#views.set(number, found);
-    if (!(found.view instanceof BlockView)) {
-      found.view = BlockView.fromParts(decodeRecord(found.view).parts);
+    this.#entries.delete(number);
+    this.#entries.set(number, entry);
+    if (this.#read?.number !== number) {
+      this.#read = BlockView.fromParts(decodeRecord(entry.record).parts);
     }
-    return found.view;
+    return this.#read;
   }
 
-  /**
-   * Adds a block that was just stored, as its record. The block may never be read, and its view would retain everything decoded for the
-   * commit. That is several times the block's size, and the garbage collector would have to move it.
-   */
-  putRecord(number: number, record: Uint8Array): void {
-    this.#put(number, record, record.length);
+  /** Adds a block that was just stored. Readers at the end of the chain share what was decoded for its commit. */
+  putStored(view: BlockView, record: Uint8Array): void {
+    // A new view, so that its `bytes` are the same as after a read from the file.
+    this.#stored = this.#put(view.number, record) ? BlockView.fromParts(view, view.envelopes) : null;
   }
 
-  put(view: BlockView, bytes: number): void {
-    this.#put(view.number, view, bytes);
-  }
-
-  #put(added: number, view: BlockView | Uint8Array, bytes: number): void {
-    if (bytes > this.#maxBytes || this.#views.has(added)) {
-      return;
+  putRead(view: BlockView, record: Uint8Array): void {
+    if (this.#put(view.number, record)) {
+      this.#read = view;
     }
-    this.#views.set(added, { view, bytes });
-    this.#bytes += bytes;
-    for (const [number, oldest] of this.#views) {
+  }
+
+  /** @returns whether the record was added */
+  #put(added: number, record: Uint8Array): boolean {
+    if (record.length > this.#maxBytes || this.#entries.has(added)) {
+      return false;
+    }
+    this.#entries.set(added, { record });
+    this.#bytes += record.length;
+    for (const [number, oldest] of this.#entries) {
       if (this.#bytes <= this.#maxBytes) {
         break;
       }
-      this.#views.delete(number);
-      this.#bytes -= oldest.bytes;
+      this.#entries.delete(number);
+      this.#bytes -= oldest.record?.length ?? 0;
+      oldest.record = null;
     }
+    return true;
   }
 
   clear(): void {
-    this.#views.clear();
+    this.#entries.clear();
     this.#bytes = 0;
+    this.#stored = null;
+    this.#read = null;
   }
 }

@@ -37,7 +37,8 @@ export function encodeRecord(block: BlockParts): { readonly record: Uint8Array; 
       `block ${block.number} has ${size} bytes, more than the maximum of ${MAX_RECORD_BYTES}`,
     );
   }
-  const record = new Uint8Array(varintSize(size) + size);
+  // Every byte is written below, so the memory need not be cleared.
+  const record = new Uint8Array(Buffer.allocUnsafeSlow(varintSize(size) + size).buffer);
   const envelopes: EnvelopePlace[] = [];
   let at = writeVarint(record, 0, size);
   at = writeVarint(record, at, block.number);

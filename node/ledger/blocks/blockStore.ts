@@ -32,7 +32,7 @@ export interface BlockStoreOptions {
   readonly durability: BlockDurability;
   /** With `group`: number of blocks between two syncs. Default 64. */
   readonly groupBlocks: number;
-  /** Size of the block view cache, in bytes of blocks. The decoded objects take several times more. Default 16 MiB. */
+  /** Size of the block cache in bytes. Default 16 MiB. */
   readonly cacheBytes: number;
   /** Whether appended transactions can be found by their ID. Default true. An orderer never looks for one. */
   readonly indexesTxIds: boolean;
@@ -151,10 +151,11 @@ export class BlockStore extends StoredBlocks {
   /**
    * Appends the next block. Use `BlockView.withMetadata` to store the validation codes. Resolves when the block is written, indexed and
    * as durable as the options require. If it throws, nothing was appended.
+   * @param isNew whether the ID of the transaction at this position is known to be in no earlier block, which saves its lookup
    * @throws BlockStoreError `wrong_number`, `wrong_previous_hash`, `wrong_data_hash`, `too_large`, `malformed`, `closed`, `failed`
    */
-  append(block: BlockView | Uint8Array): Promise<void> {
-    const done = this.#queue.then(() => this.#append(block));
+  append(block: BlockView | Uint8Array, isNew?: (index: number) => boolean): Promise<void> {
+    const done = this.#queue.then(() => this.#append(block, isNew));
     this.#queue = done.catch(() => undefined);
     return done;
   }
@@ -202,7 +203,7 @@ export class BlockStore extends StoredBlocks {
     await super.close();
   }
 
-  async #append(block: BlockView | Uint8Array): Promise<void> {
+  async #append(block: BlockView | Uint8Array, isNew?: (index: number) => boolean): Promise<void> {
     this.#usable();
     const view = viewOf(block);
     this.#expectNext(view);
@@ -212,14 +213,15 @@ export class BlockStore extends StoredBlocks {
     try {
       await this.files.write(record, this.#end);
       await this.#syncAsPromised(view.number);
-      await this.#index.add(indexedBlock(view, place, envelopes, this.#options.indexesTxIds), this.#durableHeight);
+      const indexed = indexedBlock(view, place, envelopes, this.#options.indexesTxIds);
+      await this.#index.add(indexed, this.#durableHeight, isNew);
     } catch (error) {
       await this.#undo(error);
       throw error;
     }
     this.#end = endOf(place);
     this.tip = { height: view.number + 1, lastHash: view.hash, previousHash: view.previousHash };
-    this.cache.putRecord(view.number, record.subarray(place.prefix));
+    this.cache.putStored(view, record.subarray(place.prefix));
     this.grew();
   }
 

@@ -1,9 +1,9 @@
 import { varintSize, writeVarint } from '#node/protos/blockEncoder.ts';
 import { BlockStoreError } from './blockStoreError.ts';
 
-/** Encodes a list of numbers as varints. */
+/** Encodes a list of numbers as varints. The result may share its memory with other buffers. */
 export function encodeNumbers(numbers: readonly number[]): Uint8Array {
-  const bytes = new Uint8Array(numbers.reduce((sum, value) => sum + varintSize(value), 0));
+  const bytes = Buffer.allocUnsafe(numbers.reduce((sum, value) => sum + varintSize(value), 0));
   let at = 0;
   for (const value of numbers) {
     at = writeVarint(bytes, at, value);

@@ -1,5 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { ClassicLevel } from 'classic-level';
+import { type LevelOperation, writeBatch } from '../levelBatch.ts';
 import type { BlockIndex, IndexedBlock, KnownTx } from './blockIndex.ts';
 import type { EnvelopePlace } from './blockRecord.ts';
 import type { RecordPlace } from './blockScan.ts';
@@ -7,7 +8,7 @@ import { BlockStoreError } from './blockStoreError.ts';
 import { decodeNumbers, encodeNumbers, keyOf, orderedNumber } from './indexEncoding.ts';
 
 type Database = ClassicLevel<Uint8Array, Uint8Array>;
-type Put = { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array };
+type Put = LevelOperation<Uint8Array>;
 
 const SAVEPOINT = keyOf('s');
 const FORMAT = keyOf('f');
@@ -97,26 +98,32 @@ export class LevelBlockIndex implements BlockIndex {
     await this.#db.put(DURABLE, encodeNumbers([height]), options);
   }
 
-  /** Adds the next block. An ID that is already indexed keeps its first occurrence. */
-  async add(block: IndexedBlock, durableHeight: number): Promise<void> {
-    const keys = block.txIds.map(txKey);
-    const known = keys.length === 0 ? [] : await this.#db.hasMany(keys);
-    const seen = new Set<string>();
+  /**
+   * Adds the next block. An ID that is already indexed keeps its first occurrence.
+   * @param isNew whether the ID of the transaction at this position is known to be in no earlier block, which saves its lookup
+   */
+  async add(
+    block: IndexedBlock,
+    durableHeight: number,
+    isNew: (index: number) => boolean = () => false,
+  ): Promise<void> {
+    const doubtful = block.txIds.filter((_, index) => !isNew(index));
+    const known = doubtful.length === 0 ? [] : await this.#db.hasMany(doubtful.map(txKey));
+    const seen = new Set(doubtful.filter((_, index) => known[index]));
     const puts: Put[] = [
       { type: 'put', key: numberKey(block.number), value: encodeEntry(block) },
       { type: 'put', key: keyOf('h', block.hash), value: encodeNumbers([block.number]) },
       { type: 'put', key: SAVEPOINT, value: encodeNumbers([block.number]) },
       { type: 'put', key: DURABLE, value: encodeNumbers([durableHeight]) },
     ];
-    for (const [index, key] of keys.entries()) {
-      const txId = block.txIds[index] as string;
-      if (!known[index] && !seen.has(txId)) {
+    for (const [index, txId] of block.txIds.entries()) {
+      if (!seen.has(txId)) {
         seen.add(txId);
         const value = encodeNumbers([block.number, index, block.codes[index] as number]);
-        puts.push({ type: 'put', key, value });
+        puts.push({ type: 'put', key: txKey(txId), value });
       }
     }
-    await this.#db.batch(puts);
+    await writeBatch(this.#db, puts);
   }
 
   /** Removes all blocks from `height` on. Keeps the IDs of a snapshot. */
@@ -158,7 +165,10 @@ export class LevelBlockIndex implements BlockIndex {
 
   /** Adds IDs of transactions before a snapshot. Call `snapshotDone` after the last call. */
   async addFromSnapshot(txIds: readonly string[]): Promise<void> {
-    await this.#db.batch(txIds.map((txId): Put => ({ type: 'put', key: txKey(txId), value: NOTHING })));
+    await writeBatch(
+      this.#db,
+      txIds.map((txId): Put => ({ type: 'put', key: txKey(txId), value: NOTHING })),
+    );
   }
 
   /** Records durably that all IDs of a snapshot were imported. */

@@ -157,9 +157,10 @@ export abstract class StoredBlocks implements BlockReader {
     if (place === null) {
       return null;
     }
-    const view = await readBlock(this.files, place, number);
+    const record = await readRecord(this.files, place);
+    const view = blockIn(record, place, number);
     if (keep) {
-      this.cache.put(view, place.length);
+      this.cache.putRead(view, record);
     }
     return view;
   }
@@ -186,7 +187,14 @@ export abstract class StoredBlocks implements BlockReader {
 
 /** @throws BlockStoreError `corrupt` if the bytes at `place` are not block `number` */
 export async function readBlock(files: BlockFiles, place: RecordPlace, number: number): Promise<BlockView> {
-  const body = await files.read(place.file, place.offset + place.prefix, place.length);
+  return blockIn(await readRecord(files, place), place, number);
+}
+
+function readRecord(files: BlockFiles, place: RecordPlace): Promise<Uint8Array> {
+  return files.read(place.file, place.offset + place.prefix, place.length);
+}
+
+function blockIn(body: Uint8Array, place: RecordPlace, number: number): BlockView {
   try {
     const view = BlockView.fromParts(decodeRecord(body).parts);
     if (view.number === number) {

@@ -1,7 +1,17 @@
 import { common, peer } from '@hyperledger/fabric-protos';
 import { ClassicLevel } from 'classic-level';
 import type { BlockView } from '#node/protos/blockView.ts';
-import { appendOrderedNumber, decodeHeight, encodeHeight, type Height, readOrderedNumber } from '../state/height.ts';
+import { type LevelOperation, writeBatch } from '../levelBatch.ts';
+import {
+  decodeHeight,
+  encodeHeight,
+  type Height,
+  heightSize,
+  orderedNumberSize,
+  readOrderedNumber,
+  writeHeight,
+  writeOrderedNumber,
+} from '../state/height.ts';
 import { levelCall, levelError } from '../state/levelError.ts';
 import { StateError } from '../state/stateError.ts';
 
@@ -71,21 +81,21 @@ export class HistoryDatabase implements AsyncDisposable {
     if (block.number < this.nextBlock) {
       throw new StateError('order', `the history database already has block ${block.number}`);
     }
-    const batch: { type: 'put'; key: Uint8Array; value: Uint8Array }[] = [];
+    const batch: LevelOperation<Uint8Array>[] = [];
     for (const [index, envelope] of block.envelopes.entries()) {
       if (codes[index] !== VALID || envelope.channelHeader.type !== common.HeaderType.ENDORSER_TRANSACTION) {
         continue;
       }
       for (const { namespace, writes } of envelope.transaction.action.readWriteSet.namespaces) {
         for (const { key } of writes) {
-          batch.push({ type: 'put', key: placeKey(namespace, key, block.number, index), value: EMPTY });
+          batch.push({ type: 'put', key: placeKey(namespace, key, { block: block.number, tx: index }), value: EMPTY });
         }
       }
     }
     const savepoint = { block: block.number, tx: block.envelopes.length };
     batch.push({ type: 'put', key: SAVEPOINT, value: encodeHeight(savepoint) });
     try {
-      await this.#db.batch(batch, { sync: this.#sync });
+      await writeBatch(this.#db, batch, { sync: this.#sync });
     } catch (error) {
       throw levelError(error);
     }
@@ -110,7 +120,7 @@ export class HistoryDatabase implements AsyncDisposable {
 
   /** Block and transaction of each write of a key, newest first. */
   async *places(namespace: string, key: string): AsyncGenerator<Height, void> {
-    const prefix = placePrefix(namespace, key);
+    const prefix = placeKey(namespace, key, null);
     const end = Buffer.concat([prefix, Buffer.of(0xff)]);
     const iterator = levelCall(() => this.#db.keys({ gte: prefix, lt: end, reverse: true }));
     try {
@@ -140,13 +150,17 @@ export class HistoryDatabase implements AsyncDisposable {
   }
 }
 
-function placePrefix(namespace: string, key: string): Buffer {
-  const length: number[] = [];
-  const text = Buffer.from(key);
-  appendOrderedNumber(length, text.length);
-  return Buffer.concat([Buffer.from(namespace), Buffer.of(0), Buffer.from(length), text, Buffer.of(0)]);
-}
-
-function placeKey(namespace: string, key: string, block: number, tx: number): Uint8Array {
-  return Buffer.concat([placePrefix(namespace, key), encodeHeight({ block, tx })]);
+/** @param place null for the prefix that all writes of the key share */
+function placeKey(namespace: string, key: string, place: Height | null): Buffer {
+  const length = Buffer.byteLength(key);
+  const prefix = Buffer.byteLength(namespace) + 1 + orderedNumberSize(length) + length + 1;
+  const bytes = Buffer.allocUnsafe(prefix + (place === null ? 0 : heightSize(place)));
+  const separator = bytes.write(namespace);
+  bytes[separator] = 0;
+  bytes.write(key, writeOrderedNumber(bytes, separator + 1, length));
+  bytes[prefix - 1] = 0;
+  if (place !== null) {
+    writeHeight(bytes, prefix, place);
+  }
+  return bytes;
 }

@@ -3,7 +3,7 @@ import { getOrMake } from '../state/getOrMake.ts';
 import type { Height } from '../state/height.ts';
 import { hashedKey, hashedNamespace } from '../state/namespaces.ts';
 import type { StateKey, StateReader, VersionedValue } from '../state/stateDatabase.ts';
-import type { CommittedValues } from './keyOperations.ts';
+import { type CommittedValues, hasRepeated } from './keyOperations.ts';
 
 /** Reads all the keys that MVCC of one block needs from the committed state at once. Does not include ranges. */
 export class CommittedReads implements CommittedValues {
@@ -22,37 +22,10 @@ export class CommittedReads implements CommittedValues {
     const versions = new Wanted(reads.#versions);
     const values = new Wanted(reads.#values);
     for (const set of readWriteSets) {
-      const repeated =
-        hasRepeated(set.map(({ namespace }) => namespace)) ||
-        set.some(({ collections }) => hasRepeated(collections.map(({ name }) => name)));
-      for (const one of set) {
-        if (readVersions) {
-          for (const { key } of one.reads) {
-            versions.add(one.namespace, key);
-          }
-        }
-        const metadata = state.mayHaveMetadata(one.namespace);
-        // A key that is written twice needs more than its metadata, see `keyOperations.ts`.
-        for (const { key } of metadata || repeated || !ascending(one.writes) ? one.writes : []) {
-          values.add(one.namespace, key);
-        }
-        for (const { key } of one.metadataUpdates) {
-          values.add(one.namespace, key);
-        }
-        for (const collection of one.collections) {
-          const name = hashedNamespace(one.namespace, collection.name);
-          for (const { keyHash } of readVersions ? collection.reads : []) {
-            versions.add(name, hashedKey(keyHash));
-          }
-          const written = metadata || repeated || collection.writes.length > 1 ? collection.writes : [];
-          for (const { keyHash } of written) {
-            values.add(name, hashedKey(keyHash));
-          }
-          for (const { keyHash } of collection.metadataWrites) {
-            values.add(name, hashedKey(keyHash));
-          }
-        }
+      if (readVersions) {
+        wantVersions(set, versions);
       }
+      wantValues(set, state, values);
     }
     if (values.keys.length > 0) {
       values.take(await state.getMany(values.keys));
@@ -73,8 +46,42 @@ export class CommittedReads implements CommittedValues {
   }
 }
 
-function hasRepeated(names: readonly string[]): boolean {
-  return names.length > 1 && new Set(names).size < names.length;
+function wantVersions(set: readonly NamespaceView[], versions: Wanted<Height>): void {
+  for (const { namespace, reads, collections } of set) {
+    for (const { key } of reads) {
+      versions.add(namespace, key);
+    }
+    for (const collection of collections) {
+      const name = hashedNamespace(namespace, collection.name);
+      for (const { keyHash } of collection.reads) {
+        versions.add(name, hashedKey(keyHash));
+      }
+    }
+  }
+}
+
+function wantValues(set: readonly NamespaceView[], state: StateReader, values: Wanted<VersionedValue>): void {
+  const repeated =
+    hasRepeated(set, (one) => one.namespace) || set.some((one) => hasRepeated(one.collections, ({ name }) => name));
+  for (const { namespace, writes, metadataUpdates, collections } of set) {
+    const metadata = state.mayHaveMetadata(namespace);
+    // A key that is written twice needs more than its metadata, see `keyOperations.ts`.
+    if (metadata || repeated || !ascending(writes)) {
+      for (const { key } of writes) {
+        values.add(namespace, key);
+      }
+    }
+    for (const { key } of metadataUpdates) {
+      values.add(namespace, key);
+    }
+    for (const collection of collections) {
+      const name = hashedNamespace(namespace, collection.name);
+      const written = metadata || repeated || collection.writes.length > 1 ? collection.writes : [];
+      for (const { keyHash } of [...written, ...collection.metadataWrites]) {
+        values.add(name, hashedKey(keyHash));
+      }
+    }
+  }
 }
 
 /** Whether keys are in ascending order, as endorsers write them. Then no key occurs twice. */

@@ -50,10 +50,13 @@ export function applyWrites(
   updates: StateUpdates,
   committed: CommittedValues,
 ): void {
-  for (const [namespace, sets] of grouped(namespaces)) {
-    if (putSingleValue(namespace, sets, version, updates, committed)) {
-      continue;
+  if (namespaces.every(writesAtMostOneValue) && !hasRepeated(namespaces, (one) => one.namespace)) {
+    for (const set of namespaces) {
+      putSingleValue(set, version, updates, committed);
     }
+    return;
+  }
+  for (const [namespace, sets] of grouped(namespaces)) {
     const own = new Map<string, KeyOperation>();
     const collections = new Map<string, Map<string, KeyOperation>>();
     for (const set of sets) {
@@ -96,22 +99,26 @@ export function applyWrites(
   }
 }
 
-/** Fast path for the usual case, a single write of a public value. @returns true if that was the case, or if there was nothing to write */
+export function hasRepeated<T>(list: readonly T[], nameOf: (one: T) => string): boolean {
+  // Most transactions have two namespaces, their chaincode's and `_lifecycle`.
+  if (list.length <= 2) {
+    return list.length === 2 && nameOf(list[0] as T) === nameOf(list[1] as T);
+  }
+  return new Set(list.map(nameOf)).size < list.length;
+}
+
+function writesAtMostOneValue({ writes, metadataUpdates, collections }: NamespaceView): boolean {
+  return writes.length <= 1 && metadataUpdates.length === 0 && collections.length === 0;
+}
+
+/** Fast path for the usual case, a single write of a public value. */
 function putSingleValue(
-  namespace: string,
-  [set, ...others]: readonly NamespaceView[],
+  { namespace, writes }: NamespaceView,
   version: Height,
   updates: StateUpdates,
   committed: CommittedValues,
-): boolean {
-  if (set === undefined || others.length > 0 || set.collections.length > 0) {
-    return false;
-  }
-  const { writes, metadataUpdates } = set;
-  if (writes.length > 1 || metadataUpdates.length > 0) {
-    return false;
-  }
-  const [write] = writes;
+): void {
+  const write = writes[0];
   if (write !== undefined) {
     const isDelete = deletes(write);
     const before = isDelete
@@ -123,7 +130,6 @@ function putSingleValue(
       version,
     });
   }
-  return true;
 }
 
 /** Null if the operation has no effect. */
@@ -176,10 +182,6 @@ function addMetadata(
 /** Merges namespaces that occur twice in a read-write set. */
 function grouped(namespaces: readonly NamespaceView[]): Map<string, NamespaceView[]> {
   const groups = new Map<string, NamespaceView[]>();
-  if (namespaces.length === 1) {
-    const [only] = namespaces as readonly [NamespaceView];
-    return groups.set(only.namespace, [only]);
-  }
   for (const one of namespaces) {
     getOrMake(groups, one.namespace, () => []).push(one);
   }

@@ -73,7 +73,13 @@ export async function validateAndPrepare(
   const purges = new Map<string, PurgeUpdate>();
   for (const { index, namespaces, config } of candidates) {
     const version: Height = { block: block.number, tx: index };
-    const conflict = checkReads ? await readConflict(namespaces, committed, state, updates) : null;
+    let conflict: Refusal | null = null;
+    for (const one of checkReads ? namespaces : []) {
+      conflict ??=
+        publicConflict(one, committed, updates) ??
+        (one.rangeQueries.length === 0 ? null : await phantomConflict(one, state, updates)) ??
+        hashedConflict(one, committed, updates);
+    }
     if (conflict !== null) {
       refuse(index, conflict);
       continue;
@@ -120,37 +126,42 @@ function candidateOf(envelope: EnvelopeView, index: number): Candidate | Refusal
   }
 }
 
-/** The validation code and reason of the first read that is no longer current, or null if all are. */
-async function readConflict(
-  namespaces: readonly NamespaceView[],
+/** The validation code and reason of the first read of a public key that is no longer current, or null if all are. */
+function publicConflict(
+  { namespace, reads }: NamespaceView,
   committed: CommittedReads,
-  state: StateReader,
   updates: StateUpdates,
-): Promise<Refusal | null> {
-  for (const one of namespaces) {
-    const changed = updates.public.get(one.namespace);
-    for (const { key, version } of one.reads) {
-      const found = changed?.get(key)?.version;
-      if (found !== undefined || !sameHeight(committed.version(one.namespace, key), version)) {
-        const now = found ?? committed.version(one.namespace, key);
-        return { code: MVCC_READ_CONFLICT, reason: readReason(one.namespace, key, version, now, found !== undefined) };
-      }
+): Refusal | null {
+  const changed = updates.public.get(namespace);
+  for (const { key, version } of reads) {
+    const found = changed?.get(key)?.version;
+    if (found !== undefined || !sameHeight(committed.version(namespace, key), version)) {
+      const now = found ?? committed.version(namespace, key);
+      return { code: MVCC_READ_CONFLICT, reason: readReason(namespace, key, version, now, found !== undefined) };
     }
-    for (const query of one.rangeQueries) {
-      const reason = await rangeQueryConflict(one.namespace, query, state, updates);
-      if (reason !== null) {
-        return { code: PHANTOM_READ_CONFLICT, reason };
-      }
+  }
+  return null;
+}
+
+async function phantomConflict(one: NamespaceView, state: StateReader, updates: StateUpdates): Promise<Refusal | null> {
+  for (const query of one.rangeQueries) {
+    const reason = await rangeQueryConflict(one.namespace, query, state, updates);
+    if (reason !== null) {
+      return { code: PHANTOM_READ_CONFLICT, reason };
     }
-    for (const collection of one.collections) {
-      const name = hashedNamespace(one.namespace, collection.name);
-      for (const { keyHash, version } of collection.reads) {
-        const key = hashedKey(keyHash);
-        const found = updates.getHashed(one.namespace, collection.name, key)?.version;
-        if (found !== undefined || !sameHeight(committed.version(name, key), version)) {
-          const now = found ?? committed.version(name, key);
-          return { code: MVCC_READ_CONFLICT, reason: readReason(name, key, version, now, found !== undefined) };
-        }
+  }
+  return null;
+}
+
+function hashedConflict(one: NamespaceView, committed: CommittedReads, updates: StateUpdates): Refusal | null {
+  for (const collection of one.collections) {
+    const name = hashedNamespace(one.namespace, collection.name);
+    for (const { keyHash, version } of collection.reads) {
+      const key = hashedKey(keyHash);
+      const found = updates.getHashed(one.namespace, collection.name, key)?.version;
+      if (found !== undefined || !sameHeight(committed.version(name, key), version)) {
+        const now = found ?? committed.version(name, key);
+        return { code: MVCC_READ_CONFLICT, reason: readReason(name, key, version, now, found !== undefined) };
       }
     }
   }

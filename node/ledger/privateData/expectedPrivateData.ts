@@ -24,21 +24,25 @@ export function expectedPrivateData({ envelopes }: BlockView, codes: Uint8Array)
   for (let tx = 0; tx < envelopes.length; tx++) {
     // Checks the code first, because even the headers of other transactions may be unreadable.
     if (ENDORSED.has(codes[tx])) {
-      expected.push(...expectedOf(envelopes[tx] as EnvelopeView, tx, codes[tx] === VALID));
+      addExpected(expected, envelopes[tx] as EnvelopeView, tx, codes[tx] === VALID);
     }
   }
   return expected;
 }
 
-function expectedOf(envelope: EnvelopeView, tx: number, isValid: boolean): readonly ExpectedPrivateData[] {
+function addExpected(expected: ExpectedPrivateData[], envelope: EnvelopeView, tx: number, isValid: boolean): void {
   const { typeName, txId } = envelope.channelHeader;
-  const namespaces = typeName === 'ENDORSER_TRANSACTION' ? envelope.transaction.action.readWriteSet.namespaces : [];
-  return namespaces.flatMap(({ namespace, collections }) =>
-    collections
+  if (typeName !== 'ENDORSER_TRANSACTION') {
+    return;
+  }
+  for (const { namespace, collections } of envelope.transaction.action.readWriteSet.namespaces) {
+    for (const { name: collection, privateHash: hash } of collections) {
       // A collection that was only read has no hash of its writes.
-      .filter(({ privateHash }) => privateHash.length > 0)
-      .map(({ name: collection, privateHash: hash }) => ({ tx, txId, namespace, collection, hash, isValid })),
-  );
+      if (hash.length > 0) {
+        expected.push({ tx, txId, namespace, collection, hash, isValid });
+      }
+    }
+  }
 }
 
 /**

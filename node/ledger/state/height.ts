@@ -22,24 +22,39 @@ export function sameHeight(first: Height | null, second: Height | null): boolean
 /**
  * Fabric's order-preserving number: the count of its bytes in one byte, then the bytes in big-endian order without leading zeros
  * (common/ledger/util, `EncodeOrderPreservingVarUint64`).
+ * @returns the offset after it
  */
-export function appendOrderedNumber(to: number[], value: number): void {
-  let size = 0;
+export function writeOrderedNumber(to: Uint8Array, at: number, value: number): number {
+  const next = at + orderedNumberSize(value);
+  to[at] = next - at - 1;
+  for (let index = next - 1, rest = value; index > at; index--, rest = Math.floor(rest / 256)) {
+    to[index] = rest % 256;
+  }
+  return next;
+}
+
+export function orderedNumberSize(value: number): number {
+  let size = 1;
   for (let rest = value; rest >= 1; rest = Math.floor(rest / 256)) {
     size++;
   }
-  to.push(size);
-  for (let at = size - 1; at >= 0; at--) {
-    to.push(Math.floor(value / 256 ** at) % 256);
-  }
+  return size;
+}
+
+export function heightSize({ block, tx }: Height): number {
+  return orderedNumberSize(block) + orderedNumberSize(tx);
+}
+
+/** Writes what {@link encodeHeight} returns. @returns the offset after it */
+export function writeHeight(to: Uint8Array, at: number, { block, tx }: Height): number {
+  return writeOrderedNumber(to, writeOrderedNumber(to, at, block), tx);
 }
 
 /** Encodes a height as two order-preserving numbers, as Fabric stores it and includes it in the commit hash. */
 export function encodeHeight(height: Height): Uint8Array {
-  const bytes: number[] = [];
-  appendOrderedNumber(bytes, height.block);
-  appendOrderedNumber(bytes, height.tx);
-  return Uint8Array.from(bytes);
+  const bytes = new Uint8Array(heightSize(height));
+  writeHeight(bytes, 0, height);
+  return bytes;
 }
 
 /**

@@ -1,4 +1,5 @@
 import { ClassicLevel } from 'classic-level';
+import { type LevelOperation, writeBatch } from '../levelBatch.ts';
 import { decodeHeight, encodeHeight, type Height } from './height.ts';
 import { levelCall, levelError } from './levelError.ts';
 import {
@@ -25,7 +26,7 @@ import { StateError } from './stateError.ts';
 import type { StateUpdates } from './stateUpdates.ts';
 import { encodeStoredValue } from './storedValue.ts';
 
-type Operation = { type: 'put'; key: string; value: Uint8Array } | { type: 'del'; key: string };
+type Operation = LevelOperation<string>;
 
 /** First character that sorts after the keys of data. */
 const AFTER_DATA = 'e';
@@ -233,7 +234,7 @@ export class LevelStateDatabase implements StateDatabase {
   async #writeAfter(before: Promise<void>, operations: Operation[]): Promise<void> {
     await before;
     try {
-      await this.#db.batch(operations, { sync: this.#sync });
+      await writeBatch(this.#db, operations, { sync: this.#sync });
     } catch (error) {
       throw levelError(error);
     } finally {

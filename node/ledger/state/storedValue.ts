@@ -1,17 +1,23 @@
-import { appendOrderedNumber, decodeHeight, type Height, readOrderedNumber } from './height.ts';
+import {
+  decodeHeight,
+  type Height,
+  heightSize,
+  orderedNumberSize,
+  readOrderedNumber,
+  writeHeight,
+  writeOrderedNumber,
+} from './height.ts';
 import type { VersionedValue } from './stateDatabase.ts';
 import { StateError } from './stateError.ts';
 
-/** Encodes a value for LevelDB: version, length of the metadata plus one (0: none), metadata, value. */
+/** Encodes a value for LevelDB: version, length of the metadata plus one (0: none), metadata, value. The result may share its memory with other buffers. */
 export function encodeStoredValue(value: Uint8Array, metadata: Uint8Array | null, version: Height): Uint8Array {
-  const head: number[] = [];
-  appendOrderedNumber(head, version.block);
-  appendOrderedNumber(head, version.tx);
-  appendOrderedNumber(head, metadata === null ? 0 : metadata.length + 1);
-  const bytes = new Uint8Array(head.length + (metadata?.length ?? 0) + value.length);
-  bytes.set(head);
+  const marker = metadata === null ? 0 : metadata.length + 1;
+  const head = heightSize(version) + orderedNumberSize(marker);
+  const bytes = Buffer.allocUnsafe(head + (metadata?.length ?? 0) + value.length);
+  writeOrderedNumber(bytes, writeHeight(bytes, 0, version), marker);
   if (metadata !== null) {
-    bytes.set(metadata, head.length);
+    bytes.set(metadata, head);
   }
   bytes.set(value, bytes.length - value.length);
   return bytes;
