@@ -1,7 +1,7 @@
 import { common } from '@hyperledger/fabric-protos';
 import { hex } from '#base/bytes.ts';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
-import { verifySignatureSync } from '#node/crypto/verify.ts';
+import { verifySignatureSync } from '#node/crypto/verifySync.ts';
 import { MspError } from '#node/msp/mspError.ts';
 import type { X509Identity } from '#node/msp/x509Identity.ts';
 import type { PolicyVerdict, SignedData } from '#node/policy/policy.ts';

@@ -28,18 +28,22 @@ describe('signatures made here', () => {
     expect(isOwnSignature(publicKey, message, own.signSync(message))).toBe(false);
   });
 
-  it('are forgotten, the oldest first, when there are many', () => {
-    const signature = own.signSync(message);
-    rememberSignature(own, message, signature);
-    const fill = (from: number): void => {
-      for (let index = from; index < from + 5000; index++) {
-        rememberSignature(own, message, Buffer.from(`signature ${index}`));
-      }
-    };
-    fill(0);
-    expect(isOwnSignature(publicKey, message, signature)).toBe(true);
-    fill(5000);
-    expect(isOwnSignature(publicKey, message, signature)).toBe(false);
-    expect(isOwnSignature(publicKey, message, Buffer.from('signature 9999'))).toBe(true);
+  it('are forgotten when another takes their slot, and the message of one never passes for the other', () => {
+    const [first, second] = [Buffer.from('one signature'), Buffer.from('two signature')];
+    const later = Buffer.from('endorsed later');
+    rememberSignature(own, message, first);
+    rememberSignature(own, later, second);
+    expect(isOwnSignature(publicKey, later, second)).toBe(true);
+    expect(isOwnSignature(publicKey, message, first)).toBe(false);
+    expect(isOwnSignature(publicKey, later, first)).toBe(false);
+    expect(isOwnSignature(publicKey, message, second)).toBe(false);
+  });
+
+  it('do not include an empty signature, a part of one, or one that is too long to keep', () => {
+    const [kept, long] = [Buffer.alloc(72), Buffer.alloc(73, 1)];
+    rememberSignature(own, message, kept);
+    rememberSignature(own, message, long);
+    const known = [kept, kept.subarray(1), Buffer.alloc(0), long].map((one) => isOwnSignature(publicKey, message, one));
+    expect(known).toEqual([true, false, false, false]);
   });
 });

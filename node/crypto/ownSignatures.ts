@@ -2,34 +2,40 @@ import { hash, type KeyObject } from 'node:crypto';
 import type { SignatureDigest } from './hash.ts';
 import type { Signer } from './sign.ts';
 
-/** At most twice as many signatures are kept, which is enough for about a hundred blocks. */
-const GENERATION = 5000;
+/** A signature replaces the one in its slot. Of those that wait for ten blocks of 100, that happens to 3 %. */
+const SLOTS = 16_384;
+/** Room for ECDSA with P-256 and for Ed25519. */
+const SIGNATURE_BYTES = 72;
+const DIGEST_BYTES = 32;
+/** A slot holds the signature's length, the signature, and SHA-256 of the message. */
+const SLOT_BYTES = 1 + SIGNATURE_BYTES + DIGEST_BYTES;
 
+/** The signatures of one signer. They lie outside V8's heap, where each would live just long enough to be promoted. */
 interface Made {
   readonly signer: Signer;
-  /** SHA-256 of the signed message. */
-  readonly message: string;
+  readonly slots: Buffer;
 }
 
-let young = new Map<string, Made>();
-let old = new Map<string, Made>();
-/** Caches whether a key belongs to a signer. */
-const owners = new WeakMap<KeyObject, WeakMap<Signer, boolean>>();
+const made: Made[] = [];
+/** Null for the keys of others. */
+let byKey = new WeakMap<KeyObject, Made | null>();
 
 /**
  * Remembers a signature that this process created. When a block arrives, the peer does not have to verify its own endorsements again. For
  * a transaction with two endorsements, this saves a third of the cost of signatures.
  */
 export function rememberSignature(signer: Signer, message: Uint8Array, signature: Uint8Array): void {
-  if (young.size >= GENERATION) {
-    old = young;
-    young = new Map();
+  if (signature.length <= SIGNATURE_BYTES) {
+    const { slots } = made.find((one) => one.signer === signer) ?? add(signer);
+    const at = slotOf(signature);
+    slots[at] = signature.length;
+    slots.set(signature, at + 1);
+    slots.write(digestOf(message), at + 1 + SIGNATURE_BYTES, 'latin1');
   }
-  young.set(nameOf(signature), { signer, message: digestOf(message) });
 }
 
 /**
- * Whether this process created this signature over this message with this key. False is not conclusive, because old signatures are
+ * Whether this process created this signature over this message with this key. False is not conclusive, because signatures are
  * forgotten.
  * @param digest the digest for the verification
  */
@@ -39,31 +45,40 @@ export function isOwnSignature(
   signature: Uint8Array,
   digest: SignatureDigest = 'sha256',
 ): boolean {
-  const name = nameOf(signature);
-  const made = young.get(name) ?? old.get(name);
+  const own = madeWith(key);
+  if (own === null || own.signer.digest !== digest || signature.length === 0) {
+    return false;
+  }
+  const { slots } = own;
+  const at = slotOf(signature);
   return (
-    made !== undefined && made.signer.digest === digest && owns(made.signer, key) && made.message === digestOf(message)
+    slots[at] === signature.length &&
+    signature.every((octet, index) => octet === slots[at + 1 + index]) &&
+    slots.toString('latin1', at + 1 + SIGNATURE_BYTES, at + SLOT_BYTES) === digestOf(message)
   );
 }
 
-function owns(signer: Signer, key: KeyObject): boolean {
-  let known = owners.get(key);
-  if (known === undefined) {
-    known = new WeakMap();
-    owners.set(key, known);
-  }
-  let own = known.get(signer);
+function add(signer: Signer): Made {
+  const added = { signer, slots: Buffer.alloc(SLOTS * SLOT_BYTES) };
+  made.push(added);
+  byKey = new WeakMap();
+  return added;
+}
+
+function madeWith(key: KeyObject): Made | null {
+  let own = byKey.get(key);
   if (own === undefined) {
-    own = key.equals(signer.certificate.publicKey);
-    known.set(signer, own);
+    own = made.findLast(({ signer }) => key.equals(signer.certificate.publicKey)) ?? null;
+    byKey.set(key, own);
   }
   return own;
 }
 
-function nameOf(signature: Uint8Array): string {
-  return Buffer.from(signature.buffer, signature.byteOffset, signature.byteLength).toString('latin1');
+/** By the last bytes, which are random. */
+function slotOf(signature: Uint8Array): number {
+  return ((((signature.at(-3) ?? 0) << 8) | (signature.at(-2) ?? 0)) % SLOTS) * SLOT_BYTES;
 }
 
 function digestOf(message: Uint8Array): string {
-  return hash('sha256', message, 'base64');
+  return hash('sha256', message, 'binary');
 }

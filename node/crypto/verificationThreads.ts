@@ -1,5 +1,6 @@
 import type { KeyObject } from 'node:crypto';
-import { Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
+import { type KeyMessage, startVerificationWorker } from './verificationWorker.ts';
 import type { VerifyRequest } from './verifyRequest.ts';
 import { ARENA_BYTES, JOBS, VerificationArena } from './verificationArena.ts';
 import { VerificationInbox } from './verificationInbox.ts';
@@ -10,15 +11,6 @@ const FEWEST = 6;
 const AHEAD = 3;
 /** Maximum number of keys that threads cache. When it is reached, all keys are dropped and sent again. */
 const KEYS = 4096;
-
-/** Messages to the threads apart from arenas: a key with its ID, or the request to drop all keys. */
-export type KeyMessage = { readonly id: number; readonly key: KeyObject } | 'forget';
-
-/** The `workerData` of a thread. */
-export interface VerificationWorkerData {
-  readonly arenas: readonly SharedArrayBuffer[];
-  readonly inbox: SharedArrayBuffer;
-}
 
 interface Pending extends VerifyRequest {
   readonly resolve: (valid: boolean) => void;
@@ -75,11 +67,7 @@ export class VerificationThreads {
     this.#free = buffers.map((_, index) => index);
     this.#threads = Array.from({ length: options.threads }, () => {
       const inbox = VerificationInbox.make(buffers.length);
-      const worker = new Worker(new URL('./verificationWorker.ts', import.meta.url), {
-        workerData: { arenas: buffers, inbox: inbox.buffer } satisfies VerificationWorkerData,
-        // The thread creates hardly any garbage.
-        resourceLimits: { maxYoungGenerationSizeMb: 8, maxOldGenerationSizeMb: 64 },
-      });
+      const worker = startVerificationWorker({ arenas: buffers, inbox: inbox.buffer });
       const thread: Thread = { worker, inbox, working: 0 };
       worker.on('message', (arena: number) => this.#done(thread, arena));
       worker.on('error', () => this.#fail());

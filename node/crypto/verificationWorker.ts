@@ -1,35 +1,56 @@
 import type { KeyObject } from 'node:crypto';
-import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
+import { flushCompileCache, getCompileCacheDir } from 'node:module';
+import { dirname } from 'node:path';
+import { type MessagePort, parentPort, receiveMessageOnPort, Worker, workerData } from 'node:worker_threads';
 import { VerificationArena } from './verificationArena.ts';
 import { VerificationInbox } from './verificationInbox.ts';
-import type { KeyMessage, VerificationWorkerData } from './verificationThreads.ts';
-import { verifySignatureSync } from './verify.ts';
+import { verifySignatureSync } from './verifySync.ts';
 
-/** A worker of {@link VerificationThreads}. It processes the arenas in its inbox and never returns to its event loop. */
-const port = parentPort as MessagePort;
-const data = workerData as VerificationWorkerData;
-const inbox = new VerificationInbox(data.inbox);
-const arenas = data.arenas.map((buffer) => new VerificationArena(buffer));
-const keys = new Map<number, KeyObject>();
+/** Messages to the threads apart from arenas: a key with its ID, or the request to drop all keys. */
+export type KeyMessage = { readonly id: number; readonly key: KeyObject } | 'forget';
 
-for (;;) {
-  const index = inbox.take();
-  for (let unheard = inbox.unheard(); unheard > 0; unheard--) {
-    hear((receiveMessageOnPort(port) as { readonly message: KeyMessage }).message);
-  }
-  work(arenas[index] as VerificationArena);
-  port.postMessage(index);
+/** The memory that a thread shares with its starter. */
+interface VerificationWorkerData {
+  readonly arenas: readonly SharedArrayBuffer[];
+  readonly inbox: SharedArrayBuffer;
 }
 
-function hear(message: KeyMessage): void {
-  if (message === 'forget') {
-    keys.clear();
-  } else {
-    keys.set(message.id, message.key);
+/**
+ * Starts a thread of `VerificationThreads`. It runs this very module, so it finds all its code in the starter's compile cache. In a
+ * checkout, one file that is not there would make it load the TypeScript compiler, which takes as much memory as the rest of the thread.
+ */
+export function startVerificationWorker(verification: VerificationWorkerData): Worker {
+  const cache = getCompileCacheDir();
+  flushCompileCache();
+  return new Worker(new URL(import.meta.url), {
+    workerData: { verification },
+    ...(cache === undefined ? {} : { env: { ...process.env, NODE_COMPILE_CACHE: dirname(cache) } }),
+    // The thread creates hardly any garbage.
+    resourceLimits: { maxYoungGenerationSizeMb: 2, maxOldGenerationSizeMb: 64 },
+  });
+}
+
+/** Processes the arenas in the inbox, and never returns to the event loop. */
+function serve(port: MessagePort, data: VerificationWorkerData): never {
+  const inbox = new VerificationInbox(data.inbox);
+  const arenas = data.arenas.map((buffer) => new VerificationArena(buffer));
+  const keys = new Map<number, KeyObject>();
+  for (;;) {
+    const index = inbox.take();
+    for (let unheard = inbox.unheard(); unheard > 0; unheard--) {
+      const { message } = receiveMessageOnPort(port) as { readonly message: KeyMessage };
+      if (message === 'forget') {
+        keys.clear();
+      } else {
+        keys.set(message.id, message.key);
+      }
+    }
+    work(arenas[index] as VerificationArena, keys);
+    port.postMessage(index);
   }
 }
 
-function work(arena: VerificationArena): void {
+function work(arena: VerificationArena, keys: ReadonlyMap<number, KeyObject>): void {
   for (let index = 0; index < arena.count; index++) {
     const { keyId, message, signature, digest } = arena.job(index);
     const key = keys.get(keyId);
@@ -37,4 +58,10 @@ function work(arena: VerificationArena): void {
       arena.setResult(index, verifySignatureSync(key, message, signature, digest));
     }
   }
+}
+
+// Other threads load this module too.
+const given = (workerData as { readonly verification?: VerificationWorkerData } | null | undefined)?.verification;
+if (parentPort !== null && given !== undefined) {
+  serve(parentPort, given);
 }

@@ -7,7 +7,8 @@ import { DER, DerReader } from './der.ts';
 import { derEncode } from '#node/protos/derEncode.ts';
 import { type CurveName, encodeEcdsaSignature, isLowS, readEcdsaSignature, toLowS } from './ecdsaSignature.ts';
 import { Signer } from './sign.ts';
-import { verifyBatch, verifySignature, verifySignatureSync } from './verify.ts';
+import { verifyBatch, verifySignature } from './verify.ts';
+import { verifySignatureSync } from './verifySync.ts';
 
 const ORDERS: Readonly<Record<CurveName, bigint>> = {
   'P-224': 0xffffffffffffffffffffffffffff16a2e0b8f03e13dd29455c5c2a3dn,

@@ -1,10 +1,10 @@
 import { type KeyObject, verify } from 'node:crypto';
-import { type CurveName, encodeEcdsaSignature, isLowS, readEcdsaSignature } from './ecdsaSignature.ts';
 import type { SignatureDigest } from './hash.ts';
-import { isEcdsa, keyKind } from './keys.ts';
+import { keyKind } from './keys.ts';
 import { ThreadsOnDemand } from './threadsOnDemand.ts';
 import { VerificationThreads } from './verificationThreads.ts';
 import type { VerifyRequest } from './verifyRequest.ts';
+import { prepare, verifySignatureSync } from './verifySync.ts';
 
 export type { VerifyRequest } from './verifyRequest.ts';
 
@@ -106,21 +106,6 @@ function verifyHere({ key, message, signature, digest }: VerifyRequest): boolean
     : null;
 }
 
-/** Like `verifySignature`, but on the calling thread. */
-export function verifySignatureSync(
-  key: KeyObject,
-  message: Uint8Array,
-  signature: Uint8Array,
-  digest: SignatureDigest = 'sha256',
-): boolean {
-  const checked = prepare(key, signature);
-  try {
-    return checked !== null && verify(checked.ecdsa ? digest : null, message, key, checked.signature);
-  } catch {
-    return false;
-  }
-}
-
 /**
  * Verifies many signatures, at most `inFlight` at once. Results are in the order of the requests. Requests may come from a generator,
  * which is only advanced when a slot is free.
@@ -141,25 +126,4 @@ export async function verifyBatch(
   };
   await Promise.all(Array.from({ length: Math.max(1, options.inFlight ?? IN_FLIGHT) }, worker));
   return results;
-}
-
-/** Converts a signature to the format that OpenSSL accepts. Returns null if Fabric refuses it regardless of the message. */
-function prepare(
-  key: KeyObject,
-  signature: Uint8Array,
-): { readonly ecdsa: boolean; readonly signature: Uint8Array } | null {
-  const kind = keyKind(key);
-  if (isEcdsa(kind)) {
-    const der = lowSignature(kind, signature);
-    return der === null ? null : { ecdsa: true, signature: der };
-  }
-  return kind === 'Ed25519' && signature.length === 64 ? { ecdsa: false, signature } : null;
-}
-
-function lowSignature(curve: CurveName, bytes: Uint8Array): Uint8Array | null {
-  const signature = readEcdsaSignature(bytes);
-  if (signature === null || !isLowS(curve, signature)) {
-    return null;
-  }
-  return signature.canonical ? bytes : encodeEcdsaSignature(signature);
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { peer } from '@hyperledger/fabric-protos';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { verifySignatureSync } from '#node/crypto/verify.ts';
+import { verifySignatureSync } from '#node/crypto/verifySync.ts';
 import { ReadWriteSetView } from '#node/protos/readWriteSetView.ts';
 import { responseOf, type TestChaincode } from '../../kit/peer/inProcessChaincodes.ts';
 import { endorsedTransaction } from '../../kit/blocks/signedProposal.ts';
