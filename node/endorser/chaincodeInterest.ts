@@ -1,8 +1,7 @@
 import type { SimulationResults } from '#node/ledger/simulator/txSimulator.ts';
 import { VALIDATION_PARAMETER } from '#node/ledger/state/stateMetadata.ts';
 import { WireWriter } from '#node/protos/wireWriter.ts';
-import { textOf } from '#node/protos/text.ts';
-import { wireFields } from '#node/protos/wireFields.ts';
+import { sortedKeys } from '../ledger/state/keyOrder.ts';
 
 /** The parts of a transaction's effect on one namespace that its endorsement depends on. */
 interface Touched {
@@ -42,8 +41,8 @@ export function chaincodeInterest(results: SimulationResults, isSystem: (name: s
       one.keyPolicies.push(policy);
     }
   }
-  for (const namespace of namespacesOf(results.publicBytes)) {
-    if (!touched.has(namespace)) {
+  for (const namespace of results.namespaces) {
+    if (!touched.has(namespace) && !isSystem(namespace)) {
       of(namespace).policyCounts.set('', true);
     }
   }
@@ -53,9 +52,9 @@ export function chaincodeInterest(results: SimulationResults, isSystem: (name: s
     }
   }
   const writer = new WireWriter(256);
-  for (const namespace of [...touched.keys()].toSorted()) {
+  for (const namespace of sortedKeys(touched.keys())) {
     if (!isSystem(namespace)) {
-      const reads = results.privateReads.get(namespace) ?? new Set();
+      const reads = results.privateReads.get(namespace);
       writeCalls(writer, namespace, touched.get(namespace) as Touched, reads);
     }
   }
@@ -66,12 +65,15 @@ function writeCalls(
   writer: WireWriter,
   namespace: string,
   { policyCounts, keyPolicies }: Touched,
-  privateReads: ReadonlySet<string>,
+  privateReads: ReadonlySet<string> | undefined,
 ): void {
-  for (const collection of [...policyCounts.keys()].toSorted()) {
+  for (const collection of sortedKeys(policyCounts.keys())) {
     if (collection !== '') {
       writer.message(1, (call) => {
-        call.string(1, namespace).string(2, collection).bool(3, !privateReads.has(collection));
+        call
+          .string(1, namespace)
+          .string(2, collection)
+          .bool(3, privateReads?.has(collection) !== true);
       });
       continue;
     }
@@ -86,13 +88,4 @@ function writeCalls(
       });
     }
   }
-}
-
-/** Namespaces of a `rwset.TxReadWriteSet` that this peer wrote. */
-function namespacesOf(readWriteSet: Uint8Array): readonly string[] {
-  const what = 'rwset.TxReadWriteSet';
-  return wireFields(readWriteSet, what)
-    .filter(({ field }) => field === 2)
-    .map(({ bytes }) => wireFields(bytes, what).find(({ field }) => field === 1)?.bytes ?? new Uint8Array(0))
-    .map((name) => textOf(name, what));
 }

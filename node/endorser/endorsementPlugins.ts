@@ -73,7 +73,7 @@ export class EndorsementPlugins {
     }
   }
 
-  async #plugin(name: string, channel: PeerChannel): Promise<EndorsementPlugin> {
+  #plugin(name: string, channel: PeerChannel): Promise<EndorsementPlugin> {
     let ofChannel = this.#made.get(channel);
     if (ofChannel === undefined) {
       ofChannel = new Map();
@@ -81,16 +81,14 @@ export class EndorsementPlugins {
     }
     let made = ofChannel.get(name);
     if (made === undefined) {
-      made = this.#make(name, channel);
+      made = this.#make(name, channel).catch((error: unknown) => {
+        throw prefixed(`plugin with name ${name} could not be used`, error, 'plugin');
+      });
       ofChannel.set(name, made);
       // A failed initialisation is retried by the next call. Calls that already wait for it get the error.
       made.catch(() => ofChannel.delete(name));
     }
-    try {
-      return await made;
-    } catch (error) {
-      throw prefixed(`plugin with name ${name} could not be used`, error, 'plugin');
-    }
+    return made;
   }
 
   async #make(name: string, channel: PeerChannel): Promise<EndorsementPlugin> {

@@ -1,6 +1,7 @@
 import type { ChaincodeInputMessage } from '#node/protos/proposalMessages.ts';
+import { textIn } from '../protos/text.ts';
 
-const PRINTABLE = /^[\x20-\x7e]+$/;
+const isPrintable = (octet: number): boolean => octet >= 0x20 && octet <= 0x7e;
 const MAX_FUNCTION = 256;
 
 /** The function's name for traces: the first argument if it looks like a name (printable ASCII, at most 256 characters). */
@@ -8,6 +9,5 @@ export function namedFunction({ args: [first] }: ChaincodeInputMessage): { reado
   if (first === undefined || first.length === 0 || first.length > MAX_FUNCTION) {
     return {};
   }
-  const text = Buffer.from(first.buffer, first.byteOffset, first.byteLength).toString('latin1');
-  return PRINTABLE.test(text) ? { function: text } : {};
+  return first.every(isPrintable) ? { function: textIn(first, 0, first.length, 'function') } : {};
 }

@@ -13,7 +13,12 @@ import { EndorsementPlugins, type EndorsementPluginFactory } from './endorsement
 import { EndorserError, messageOf, prefixed } from './endorserError.ts';
 import type { ExecutionModules } from './executeChaincode.ts';
 import type { EndorserMetrics } from './metrics.ts';
-import { type ImplicitCollectionOptions, NO_DISTRIBUTION, type PrivateDataDistributor } from './privateData.ts';
+import {
+  type EndorsedPrivateData,
+  type ImplicitCollectionOptions,
+  NO_DISTRIBUTION,
+  type PrivateDataDistributor,
+} from './privateData.ts';
 import { encodeProposalResponse, encodeResponsePayload, errorResponse } from './proposalResponse.ts';
 import { type Answer, ProposalTrace } from './proposalTrace.ts';
 import { ERROR_THRESHOLD, type SimulatedProposal, simulateProposal, WITHOUT_SIMULATOR } from './simulateProposal.ts';
@@ -224,9 +229,10 @@ export class Endorser {
   }
 
   async #respond(simulated: SimulatedProposal, channel: PeerChannel | null): Promise<Answer> {
-    const { proposal, response, interest } = simulated;
+    const { proposal, response, interest, results, event, version } = simulated;
+    const { proposalHash, chaincode } = proposal;
     const { status } = response;
-    const payload = encodeResponsePayload({ ...simulated, ...proposal });
+    const payload = encodeResponsePayload({ proposalHash, response, results, event, chaincode, version });
     if (status >= ERROR) {
       return answerOf(response, encodeProposalResponse({ response, payload, interest }), false);
     }
@@ -237,7 +243,9 @@ export class Endorser {
       }
       return answerOf(response, encodeProposalResponse({ response }), false);
     }
-    await this.#keepPrivateData(simulated, channel);
+    if (simulated.privateData !== null) {
+      await this.#keepPrivateData(simulated.privateData, channel);
+    }
     const { endorsementPlugin } = simulated;
     const endorsement = await this.#plugins.endorse(endorsementPlugin, channel, payload, proposal.signedProposal);
     return {
@@ -247,14 +255,12 @@ export class Endorser {
   }
 
   /** Runs before anything is signed, because a client with an endorsement may rely on the data being available when the block arrives. */
-  async #keepPrivateData({ privateData: data }: SimulatedProposal, channel: PeerChannel): Promise<void> {
-    if (data !== null) {
-      try {
-        await (this.#modules.distributor ?? NO_DISTRIBUTION).distribute(data, channel);
-        await channel.transientStore.persist(data.txId, data.endorsedAt, data.bytes);
-      } catch (error) {
-        throw prefixed('error in simulation', error, 'private_data');
-      }
+  async #keepPrivateData(data: EndorsedPrivateData, channel: PeerChannel): Promise<void> {
+    try {
+      await (this.#modules.distributor ?? NO_DISTRIBUTION).distribute(data, channel);
+      await channel.transientStore.persist(data.txId, data.endorsedAt, data.bytes);
+    } catch (error) {
+      throw prefixed('error in simulation', error, 'private_data');
     }
   }
 }

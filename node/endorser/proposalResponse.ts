@@ -42,11 +42,12 @@ export function encodeProposalResponse({
   endorsement,
   interest,
 }: ProposalResponseParts): Uint8Array {
-  const writer = new WireWriter((payload?.length ?? 0) + 1024);
+  const body = endorsement?.payload ?? payload ?? NO_BYTES;
+  const writer = new WireWriter(body.length + response.payload.length + (endorsement?.endorser.length ?? 0) + 256);
   if (endorsement !== undefined) {
     writer.number(1, 1);
   }
-  writer.element(4, encodeResponse(response)).bytes(5, endorsement?.payload ?? payload ?? NO_BYTES);
+  writer.element(4, encodeResponse(response)).bytes(5, body);
   if (endorsement !== undefined) {
     writer.message(6, (message) => message.bytes(1, endorsement.endorser).bytes(2, endorsement.signature));
   }

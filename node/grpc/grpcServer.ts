@@ -1,6 +1,7 @@
 import type { Http2Server, IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import type { SecureContextOptions } from 'node:tls';
 import * as grpc from '@grpc/grpc-js';
+import { InFlight } from '../util/inFlight.ts';
 import type { GrpcMetrics, MethodMetrics } from './grpcMetrics.ts';
 import { STREAM_WINDOW_BYTES, widenConnectionWindow } from './flowControl.ts';
 import { GrpcServerError } from './grpcServerError.ts';
@@ -46,7 +47,8 @@ const UNCOUNTED: MethodMetrics = { received() {}, messageReceived() {}, messageS
 export class GrpcServer {
   readonly #server: grpc.Server;
   readonly #credentials: Credentials | null;
-  readonly #calls = new Set<ServerCall>();
+  readonly #calls = new InFlight<number, ServerCall>();
+  #lastCall = 0;
   readonly #limits: CallLimits;
   /** Methods by path. */
   readonly #methods = new Map<string, Served>();
@@ -114,7 +116,7 @@ export class GrpcServer {
 
   /** Aborts all calls, waits for them, and closes the remaining connections after a timeout. */
   async stop(graceMs = 2000): Promise<void> {
-    for (const call of this.#calls) {
+    for (const call of this.#calls.values()) {
       call.abort(new RpcError('UNAVAILABLE', 'the server is stopping'));
     }
     await new Promise<void>((resolve) => {
@@ -257,10 +259,11 @@ export class GrpcServer {
       return null;
     }
     running.count++;
-    this.#calls.add(call);
+    const number = ++this.#lastCall;
+    this.#calls.set(number, call);
     return (status) => {
       // Only the first call counts, because sending a response may fail after the handler succeeded.
-      if (this.#calls.delete(call)) {
+      if (this.#calls.delete(number)) {
         running.count--;
         metrics.completed(status, secondsSince(startedAt));
       }

@@ -27,6 +27,8 @@ const HEADERS = {
 const OK_TRAILERS = { 'grpc-status': '0' };
 const FOLLOWED_BY_TRAILERS = { waitForTrailers: true };
 const ALONE = { endStream: true };
+const OWN_EVENTS = ['data', 'end', 'wantTrailers', 'close'];
+const ignore = (): void => {};
 
 /**
  * One call, on its HTTP/2 stream. In the gRPC library, a call passes through a dozen objects and as many turns of the event loop. This
@@ -59,8 +61,8 @@ export class ServerCall implements CallContext {
     this.userAgent = headers['user-agent'];
     this.#encoding = typeof encoding === 'string' ? encoding : 'identity';
     // `close` follows, and is handled below.
-    stream.on('error', () => {});
-    stream.once('close', () => this.#closed());
+    stream.on('error', ignore);
+    stream.on('close', () => this.#closed());
     if (timeout !== undefined) {
       this.#endAfter(String(timeout));
     }
@@ -221,6 +223,10 @@ export class ServerCall implements CallContext {
     if (!this.#ended) {
       this.abort(new RpcError('CANCELLED', 'the client cancelled the call'));
     }
+    // Node's table of streams keeps this one long enough to be promoted (see `InFlight`), and its listeners would take the request along.
+    for (const event of OWN_EVENTS) {
+      this.#stream.removeAllListeners(event);
+    }
   }
 
   get #isGone(): boolean {
@@ -231,7 +237,7 @@ export class ServerCall implements CallContext {
     if (!this.#begun) {
       this.#begun = true;
       this.#stream.respond(HEADERS, FOLLOWED_BY_TRAILERS);
-      this.#stream.once('wantTrailers', () => this.#stream.sendTrailers(this.#trailers));
+      this.#stream.on('wantTrailers', () => this.#stream.sendTrailers(this.#trailers));
     }
   }
 

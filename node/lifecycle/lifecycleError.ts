@@ -33,9 +33,12 @@ export async function during<T>(what: string, work: () => Promise<T> | T): Promi
   try {
     return await work();
   } catch (cause) {
-    if (cause instanceof LifecycleError) {
-      throw new LifecycleError(cause.code, `${what}: ${cause.message}`, { cause });
-    }
-    throw new LifecycleError('state', `${what}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+    throw failedTo(what, cause);
   }
+}
+
+/** The error of a step, with its purpose as a prefix. */
+export function failedTo(what: string, cause: unknown): LifecycleError {
+  const code = cause instanceof LifecycleError ? cause.code : 'state';
+  return new LifecycleError(code, `${what}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
 }

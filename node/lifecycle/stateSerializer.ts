@@ -3,7 +3,7 @@ import { peer } from '@hyperledger/fabric-protos';
 import { fieldKey, metadataKey } from '#node/definitions/definitionState.ts';
 import { readStateData, type StateDataMessage } from '#node/protos/stateDataMessage.ts';
 import { decodeMessage } from '#node/protos/decodeMessage.ts';
-import { during, LifecycleError } from './lifecycleError.ts';
+import { during, failedTo, LifecycleError } from './lifecycleError.ts';
 import type { OpaqueState, RangeableState, ReadableState, WritableState } from './lifecycleState.ts';
 
 const { StateData, StateMetadata } = peer.lifecycle;
@@ -203,8 +203,15 @@ async function readField(
   state: ReadableState,
 ): Promise<StateDataMessage | null> {
   const key = fieldKey(namespace, name, field);
-  const bytes = (await during(`could not get state for key ${key}`, () => state.get(key))) ?? NOTHING;
-  return during(`could not unmarshal state for key ${key}`, () => readStateData(bytes));
+  // Without `during`, because each proposal reads its chaincode's sequence.
+  let step = 'get';
+  try {
+    const bytes = (await state.get(key)) ?? NOTHING;
+    step = 'unmarshal';
+    return readStateData(bytes);
+  } catch (cause) {
+    throw failedTo(`could not ${step} state for key ${key}`, cause);
+  }
 }
 
 function wrongType(key: string, type: string, data: StateDataMessage): never {

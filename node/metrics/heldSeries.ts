@@ -139,7 +139,8 @@ const { getForPromString: allOf } = Histogram.prototype as unknown as {
 
 /** What is held for values of some labels, made when they first come. */
 export class ByLabels<V> {
-  readonly #made = new Map<string, V>();
+  /** One level for each label, because joining the values to a key costs more than the look-ups. */
+  readonly #root: Level<V> = {};
   readonly #make: (...values: readonly string[]) => V;
 
   constructor(make: (...values: readonly string[]) => V) {
@@ -148,12 +149,21 @@ export class ByLabels<V> {
 
   /** @param values in one order, always as many */
   of(...values: readonly string[]): V {
-    const key = values.join('\0');
-    let found = this.#made.get(key);
-    if (found === undefined) {
-      found = this.#make(...values);
-      this.#made.set(key, found);
+    let level = this.#root;
+    for (const value of values) {
+      level.below ??= new Map();
+      let below = level.below.get(value);
+      if (below === undefined) {
+        below = {};
+        level.below.set(value, below);
+      }
+      level = below;
     }
-    return found;
+    return (level.made ??= this.#make(...values));
   }
+}
+
+interface Level<V> {
+  made?: V;
+  below?: Map<string, Level<V>>;
 }

@@ -1,6 +1,8 @@
 import { varintSize } from './blockEncoder.ts';
 
 const LENGTH = 2;
+/** Up to this length, copying characters here is faster than two calls into Node. The length also fits into one byte. */
+const SHORT_TEXT = 64;
 
 /**
  * Writes protobuf messages as Go's marshaller does: without default values, and with fields in the order of their numbers, which the
@@ -24,12 +26,7 @@ export class WireWriter {
 
   varint(value: number): this {
     this.#reserve(10);
-    let rest = value;
-    while (rest >= 0x80) {
-      this.#buffer[this.#length++] = (rest % 0x80) | 0x80;
-      rest = Math.floor(rest / 0x80);
-    }
-    this.#buffer[this.#length++] = rest;
+    this.#length = this.#put(value, this.#length);
     return this;
   }
 
@@ -74,8 +71,12 @@ export class WireWriter {
     if (value === '') {
       return this;
     }
+    this.varint((field << 3) | LENGTH);
+    if (value.length <= SHORT_TEXT && this.#ascii(value)) {
+      return this;
+    }
     const length = Buffer.byteLength(value);
-    this.varint((field << 3) | LENGTH).varint(length);
+    this.varint(length);
     this.#reserve(length);
     this.#length += this.#buffer.write(value, this.#length, 'utf8');
     return this;
@@ -83,16 +84,18 @@ export class WireWriter {
 
   /** Writes a nested message, even if it is empty. */
   message(field: number, write: (writer: this) => unknown): this {
-    this.varint((field << 3) | LENGTH);
+    // Leaves one byte for the length, which is enough for most.
+    this.varint((field << 3) | LENGTH).varint(0);
     const start = this.#length;
     write(this);
     const length = this.#length - start;
-    const size = varintSize(length);
-    this.#reserve(size);
-    this.#buffer.copyWithin(start + size, start, this.#length);
-    this.#length = start;
-    this.varint(length);
-    this.#length = start + size + length;
+    const more = varintSize(length) - 1;
+    if (more > 0) {
+      this.#reserve(more);
+      this.#buffer.copyWithin(start + more, start, this.#length);
+    }
+    this.#put(length, start - 1);
+    this.#length += more;
     return this;
   }
 
@@ -105,6 +108,35 @@ export class WireWriter {
       );
     }
     return this;
+  }
+
+  /** Writes a varint where there is room for it. @returns its end */
+  #put(value: number, start: number): number {
+    let at = start;
+    let rest = value;
+    while (rest >= 0x80) {
+      this.#buffer[at++] = (rest % 0x80) | 0x80;
+      rest = Math.floor(rest / 0x80);
+    }
+    this.#buffer[at] = rest;
+    return at + 1;
+  }
+
+  /** Writes a short text with its length. @returns false, having written nothing, if it is not ASCII */
+  #ascii(text: string): boolean {
+    this.#reserve(1 + text.length);
+    const buffer = this.#buffer;
+    const start = this.#length + 1;
+    for (let at = 0; at < text.length; at++) {
+      const code = text.charCodeAt(at);
+      if (code >= 0x80) {
+        return false;
+      }
+      buffer[start + at] = code;
+    }
+    buffer[start - 1] = text.length;
+    this.#length = start + text.length;
+    return true;
   }
 
   /** Writes up to 64 bits. As always in protobuf, a negative number takes ten bytes. */

@@ -22,8 +22,6 @@ import type {
   TransactionStep,
 } from './tracer.ts';
 
-/** Number of cached trace IDs. A transaction has a few records, close together. */
-const MAX_TRACE_IDS = 4096;
 /** Limit of the record schema. */
 const MAX_TX_ID = 256;
 const MAX_ERROR = 4096;
@@ -42,7 +40,6 @@ export class NodeTracer implements Tracer {
   readonly #self: PartialIdentity;
   readonly #parties = new PartyRecords();
   readonly #leaders = new Map<string, ChannelLeader>();
-  readonly #traceIds = new Map<string, string>();
   #role: { readonly role?: PeerRole } = {};
 
   constructor(modules: { readonly writer: Pick<RecordWriter, 'record' | 'self'> }) {
@@ -69,21 +66,27 @@ export class NodeTracer implements Tracer {
   }
 
   endorseRequest(step: TransactionStep): void {
-    this.#transaction(step, () => ({ ...this.#step('endorse.request', step), receiver: this.#self }));
+    this.#transaction(step, () => this.#received(this.#step('endorse.request', step)));
   }
 
   endorseResponse(step: StepResult): void {
-    const readOnly = step.readOnly === true ? { read_only: true } : {};
-    this.#transaction(step, () => ({ ...this.#result('endorse.response', step), ...readOnly, receiver: this.#self }));
+    this.#transaction(step, () => {
+      const fields = this.#result('endorse.response', step);
+      if (step.readOnly === true) {
+        fields.read_only = true;
+      }
+      return this.#received(fields);
+    });
   }
 
   chaincodeInvoke(step: StepResult & { readonly packageId: string }): void {
-    this.#transaction(step, () => ({
-      ...this.#result('chaincode.invoke', step),
-      sender: this.#self,
-      receiver: this.#parties.chaincode(step.chaincode ?? ''),
-      package_id: step.packageId,
-    }));
+    this.#transaction(step, () => {
+      const fields = this.#result('chaincode.invoke', step);
+      fields.sender = this.#self;
+      fields.receiver = this.#parties.chaincode(step.chaincode ?? '');
+      fields.package_id = step.packageId;
+      return fields;
+    });
   }
 
   gatewayEndorse(step: TransactionStep, error?: string): void {
@@ -139,14 +142,13 @@ export class NodeTracer implements Tracer {
   }
 
   broadcastRequest(step: TransactionStep): void {
-    this.#transaction(step, () => ({ ...this.#step('broadcast.request', step), receiver: this.#self }));
+    this.#transaction(step, () => this.#received(this.#step('broadcast.request', step)));
   }
 
   broadcastResponse(step: StepResult): void {
     const consensus = this.#leaders.get(step.channelId)?.consensus;
     this.#transaction(step, () => {
-      const fields = this.#result('broadcast.response', step);
-      fields.receiver = this.#self;
+      const fields = this.#received(this.#result('broadcast.response', step));
       if (consensus !== undefined) {
         fields.consensus = consensus;
       }
@@ -351,7 +353,7 @@ export class NodeTracer implements Tracer {
   #transaction({ channelId, txId }: Pick<TransactionStep, 'channelId' | 'txId'>, make: () => RecordFields): void {
     this.#writer.record(() => ({
       fields: make(),
-      traceId: channelId === '' || txId === '' ? null : this.#traceId(channelId, txId),
+      traceId: channelId === '' || txId === '' ? null : traceIdOf(channelId, txId),
     }));
   }
 
@@ -378,6 +380,11 @@ export class NodeTracer implements Tracer {
     if (step.traceparent != null) {
       fields.traceparent = step.traceparent;
     }
+    return fields;
+  }
+
+  #received(fields: Writable<RecordFields>): Writable<RecordFields> {
+    fields.receiver = this.#self;
     return fields;
   }
 
@@ -416,18 +423,5 @@ export class NodeTracer implements Tracer {
     }
     fields.duration_us = step.durationUs;
     return fields;
-  }
-
-  #traceId(channelId: string, txId: string): string {
-    const key = `${channelId}\0${txId}`;
-    let traceId = this.#traceIds.get(key);
-    if (traceId === undefined) {
-      traceId = traceIdOf(channelId, txId);
-      if (this.#traceIds.size >= MAX_TRACE_IDS) {
-        this.#traceIds.clear();
-      }
-      this.#traceIds.set(key, traceId);
-    }
-    return traceId;
   }
 }

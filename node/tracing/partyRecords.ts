@@ -3,17 +3,25 @@ import { identityId, type PartialIdentity } from '#trace/identity.ts';
 import type { Party } from './party.ts';
 
 const MAX_CHAINCODES = 256;
+/** For each identity. */
+const MAX_ADDRESSES = 32;
+
+interface KnownParty {
+  readonly like: Party;
+  readonly party: PartialIdentity;
+}
 
 /** Parties as records name them. The same party gives the same object, whose JSON `RecordLines` caches. */
 export class PartyRecords {
   readonly #identities = new WeakMap<IdentityView, PartialIdentity>();
-  /** The last party of each identity, because most callers keep their address. */
-  readonly #parties = new WeakMap<IdentityView, { readonly like: Party; readonly party: PartialIdentity }>();
+  /** The last party of each identity at each address, because callers keep their connections. */
+  readonly #parties = new WeakMap<IdentityView, Map<string | undefined, KnownParty>>();
   readonly #chaincodes = new Map<string, PartialIdentity>();
 
   of(like: Party): PartialIdentity {
     const { identity, kind, address, name, seat } = like;
-    const known = identity === undefined ? undefined : this.#parties.get(identity);
+    const byAddress = identity === undefined ? undefined : this.#parties.get(identity);
+    const known = byAddress?.get(address);
     if (known !== undefined && sameParty(known.like, like)) {
       return known.party;
     }
@@ -25,7 +33,11 @@ export class PartyRecords {
       ...(seat === undefined ? {} : { seat }),
     };
     if (identity !== undefined) {
-      this.#parties.set(identity, { like, party });
+      const kept =
+        byAddress === undefined || byAddress.size >= MAX_ADDRESSES
+          ? new Map<string | undefined, KnownParty>()
+          : byAddress;
+      this.#parties.set(identity, kept.set(address, { like, party }));
     }
     return party;
   }
@@ -61,5 +73,5 @@ export class PartyRecords {
 }
 
 function sameParty(one: Party, other: Party): boolean {
-  return one.address === other.address && one.kind === other.kind && one.name === other.name;
+  return one.kind === other.kind && one.name === other.name && one.seat === other.seat;
 }

@@ -1,6 +1,7 @@
 import { peer } from '@hyperledger/fabric-protos';
 import { type ChaincodeMessage, readChaincodeMessage, readResponse } from '#node/protos/shimMessages.ts';
 import { decodeMessage } from '#node/protos/decodeMessage.ts';
+import { InFlight } from '../../util/inFlight.ts';
 import { ChaincodeError, messageOf } from '../chaincodeError.ts';
 import type { ChaincodeMetrics } from '../chaincodeMetrics.ts';
 import type { ChaincodeInvocation, ChaincodeResult } from '../chaincodeSupport.ts';
@@ -59,7 +60,7 @@ export class ShimStream {
   readonly #options: ShimStreamOptions;
   readonly #modules: ShimStreamModules;
   readonly #transport: ShimTransport;
-  readonly #running = new Map<string, RunningTransaction>();
+  readonly #running = new InFlight<string, RunningTransaction>();
   #state: 'created' | 'established' | 'ready' | 'ended' = 'created';
   #packageId = '';
   #lastReceived = 0;
@@ -97,7 +98,10 @@ export class ShimStream {
     try {
       for await (const bytes of this.#transport.messages) {
         this.#lastReceived = performance.now();
-        await this.#receive(readChaincodeMessage(bytes));
+        const busy = this.#receive(readChaincodeMessage(bytes));
+        if (busy !== null) {
+          await busy;
+        }
       }
     } catch (error) {
       throw this.#endedBy ?? error;
@@ -203,24 +207,23 @@ export class ShimStream {
     });
   }
 
-  async #receive(message: ChaincodeMessage): Promise<void> {
+  /** @returns null if the next message can follow at once */
+  #receive(message: ChaincodeMessage): Promise<void> | null {
     const { type } = message;
     if (type === Type.KEEPALIVE) {
-      return;
+      return null;
     }
     if (this.#state === 'created' && type === Type.REGISTER) {
-      await this.#register(message);
-      return;
+      return this.#register(message);
     }
     if (this.#state === 'ready') {
       if (type === Type.COMPLETED || type === Type.ERROR) {
         this.#complete(message);
-        return;
+        return null;
       }
       const request = REQUESTS.get(type);
       if (request !== undefined) {
-        await this.#answer(message, request);
-        return;
+        return this.#answer(message, request);
       }
     }
     throw new ChaincodeError(
@@ -259,17 +262,17 @@ export class ShimStream {
     }
   }
 
-  async #answer(message: ChaincodeMessage, request: Request): Promise<void> {
+  #answer(message: ChaincodeMessage, request: Request): Promise<void> | null {
     const context = this.#running.get(contextId(message.channelId, message.txId))?.context;
     if (context === undefined) {
       // The transaction has ended or never existed. Awaiting the response slows down a chaincode that sends many such requests.
       const what = message.type === Type.INVOKE_CHAINCODE ? 'could not get valid transaction' : 'no ledger context';
       this.#countRequest(message)(false);
-      await this.#send(errorFor(message, what));
-    } else if (context.request === null) {
-      context.request = this.#answerOne(message, context, request);
+      return this.#send(errorFor(message, what));
     }
     // Ignores a second request before the first is answered, as Fabric does. The shims never send one.
+    context.request ??= this.#answerOne(message, context, request);
+    return null;
   }
 
   async #answerOne(message: ChaincodeMessage, context: TransactionContext, request: Request): Promise<void> {

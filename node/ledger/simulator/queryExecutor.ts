@@ -152,7 +152,9 @@ export class QueryExecutor implements AsyncDisposable {
   async done(): Promise<void> {
     if (!this.#done) {
       this.#done = true;
-      await Promise.all(this.iterators.map((iterator) => iterator.close()));
+      if (this.iterators.length > 0) {
+        await Promise.all(this.iterators.map((iterator) => iterator.close()));
+      }
       await this.state.close();
     }
   }

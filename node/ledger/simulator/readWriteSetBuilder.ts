@@ -33,16 +33,19 @@ interface Collection {
   readonly privateMetadataWrites: Set<string>;
 }
 
+/** Each map is null until it has an entry, because most stay empty. */
 interface Namespace {
-  readonly reads: Map<string, ReadView>;
-  readonly writes: Map<string, WriteView>;
-  readonly metadataUpdates: Map<string, MetadataUpdateView>;
+  reads: Map<string, ReadView> | null;
+  writes: Map<string, WriteView> | null;
+  metadataUpdates: Map<string, MetadataUpdateView> | null;
   /** Of several queries with the same start, end and exhaustion, only the first is kept. */
-  readonly rangeQueries: Map<string, RangeQueryView>;
-  readonly collections: Map<string, Collection>;
+  rangeQueries: Map<string, RangeQueryView> | null;
+  collections: Map<string, Collection> | null;
 }
 
 export interface BuiltReadWriteSet {
+  /** Those that were read or written, sorted. */
+  readonly namespaces: readonly string[];
   /** `rwset.TxReadWriteSet`: public data, and hashes of private data. */
   readonly publicBytes: Uint8Array;
   /** `rwset.TxPvtReadWriteSet`, or null if no private data was written. */
@@ -58,21 +61,21 @@ export class ReadWriteSetBuilder {
   readonly #namespaces = new Map<string, Namespace>();
 
   addRead(namespace: string, key: string, version: Height | null): void {
-    this.#namespace(namespace).reads.set(key, { key, version });
+    (this.#namespace(namespace).reads ??= new Map()).set(key, { key, version });
   }
 
   /** @param value empty or null deletes. */
   addWrite(namespace: string, key: string, value: Uint8Array | null): void {
-    this.#namespace(namespace).writes.set(key, write(key, value));
+    (this.#namespace(namespace).writes ??= new Map()).set(key, write(key, value));
   }
 
   /** @param metadata empty removes the metadata. */
   addMetadataWrite(namespace: string, key: string, metadata: ReadonlyMap<string, Uint8Array>): void {
-    this.#namespace(namespace).metadataUpdates.set(key, { key, entries: entries(metadata) });
+    (this.#namespace(namespace).metadataUpdates ??= new Map()).set(key, { key, entries: entries(metadata) });
   }
 
   addRangeQuery(namespace: string, query: RangeQueryView): void {
-    const { rangeQueries } = this.#namespace(namespace);
+    const rangeQueries = (this.#namespace(namespace).rangeQueries ??= new Map());
     const id = JSON.stringify([query.startKey, query.endKey, query.exhausted]);
     if (!rangeQueries.has(id)) {
       rangeQueries.set(id, query);
@@ -108,12 +111,13 @@ export class ReadWriteSetBuilder {
   build(): BuiltReadWriteSet {
     const publicSets: NamespaceReadWriteSet[] = [];
     const privateSets: PrivateReadWriteSet[] = [];
-    for (const namespace of sortedKeys(this.#namespaces.keys())) {
+    const namespaces = sortedKeys(this.#namespaces.keys());
+    for (const namespace of namespaces) {
       const own = this.#namespaces.get(namespace) as Namespace;
       const hashed: HashedCollectionView[] = [];
       const hidden: { name: string; bytes: Uint8Array }[] = [];
-      for (const name of sortedKeys(own.collections.keys())) {
-        const collection = own.collections.get(name) as Collection;
+      for (const name of sortedKeys(own.collections?.keys() ?? [])) {
+        const collection = own.collections?.get(name) as Collection;
         const bytes = privateBytes(collection);
         if (bytes !== null) {
           hidden.push({ name, bytes });
@@ -129,7 +133,7 @@ export class ReadWriteSetBuilder {
       publicSets.push({
         namespace,
         reads: byKey(own.reads),
-        rangeQueries: [...own.rangeQueries.values()],
+        rangeQueries: [...(own.rangeQueries?.values() ?? [])],
         writes: byKey(own.writes),
         metadataUpdates: byKey(own.metadataUpdates),
         collections: hashed,
@@ -139,6 +143,7 @@ export class ReadWriteSetBuilder {
       }
     }
     return {
+      namespaces,
       publicBytes: encodeReadWriteSet(publicSets),
       privateBytes: privateSets.length === 0 ? null : encodePrivateReadWriteSet(privateSets),
     };
@@ -158,16 +163,16 @@ export class ReadWriteSetBuilder {
 
   #namespace(namespace: string): Namespace {
     return getOrMake(this.#namespaces, namespace, () => ({
-      reads: new Map(),
-      writes: new Map(),
-      metadataUpdates: new Map(),
-      rangeQueries: new Map(),
-      collections: new Map(),
+      reads: null,
+      writes: null,
+      metadataUpdates: null,
+      rangeQueries: null,
+      collections: null,
     }));
   }
 
   #collection(namespace: string, collection: string): Collection {
-    return getOrMake(this.#namespace(namespace).collections, collection, () => ({
+    return getOrMake((this.#namespace(namespace).collections ??= new Map<string, Collection>()), collection, () => ({
       reads: new Map(),
       writes: new Map(),
       metadataWrites: new Map(),
@@ -199,6 +204,6 @@ function entries(metadata: ReadonlyMap<string, Uint8Array>): MetadataEntryView[]
   return sortedKeys(metadata.keys()).map((name) => ({ name, value: metadata.get(name) ?? EMPTY }));
 }
 
-function byKey<T>(map: ReadonlyMap<string, T>): T[] {
-  return sortedKeys(map.keys()).map((key) => map.get(key) as T);
+function byKey<T>(map: ReadonlyMap<string, T> | null): T[] {
+  return map === null ? [] : sortedKeys(map.keys()).map((key) => map.get(key) as T);
 }

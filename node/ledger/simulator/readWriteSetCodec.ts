@@ -35,7 +35,10 @@ export function encodeReadWriteSet(namespaces: readonly NamespaceReadWriteSet[])
   const writer = new WireWriter(1024);
   for (const one of namespaces) {
     writer.message(2, (message) => {
-      message.string(1, one.namespace).bytes(2, encodeKeyReadWriteSet(one));
+      message.string(1, one.namespace);
+      if (one.reads.length + one.rangeQueries.length + one.writes.length + one.metadataUpdates.length > 0) {
+        message.message(2, (keys) => writeKeyReadWriteSet(keys, one));
+      }
       for (const collection of one.collections) {
         message.message(3, (inner) =>
           inner
@@ -65,7 +68,10 @@ export function encodePrivateReadWriteSet(namespaces: readonly PrivateReadWriteS
 
 /** `kvrwset.KVRWSet`. */
 export function encodeKeyReadWriteSet(set: KeyReadWriteSet): Uint8Array {
-  const writer = new WireWriter(512);
+  return writeKeyReadWriteSet(new WireWriter(512), set).finish();
+}
+
+function writeKeyReadWriteSet(writer: WireWriter, set: KeyReadWriteSet): WireWriter {
   for (const { key, version } of set.reads) {
     writer.message(1, (read) => writeRead(read, key, version));
   }
@@ -78,7 +84,7 @@ export function encodeKeyReadWriteSet(set: KeyReadWriteSet): Uint8Array {
   for (const { key, entries } of set.metadataUpdates) {
     writer.message(4, (write) => writeEntries(write.string(1, key), entries));
   }
-  return writer.finish();
+  return writer;
 }
 
 /** `kvrwset.HashedRWSet`. */

@@ -134,7 +134,8 @@ export class TxSimulator extends QueryExecutor {
       this.#builder.addRangeQuery(iterator.namespace, iterator.query());
     }
     const privateReads = new Map([...this.privateReads].map(([name, collections]) => [name, new Set(collections)]));
-    return { ...this.#builder.build(), privateReads, writtenKeys: [...this.#writtenKeys.values()] };
+    const { namespaces, publicBytes, privateBytes } = this.#builder.build();
+    return { namespaces, publicBytes, privateBytes, privateReads, writtenKeys: [...this.#writtenKeys.values()] };
   }
 
   #beforeWrite(key: string): void {

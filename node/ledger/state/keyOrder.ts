@@ -24,5 +24,7 @@ function weight(unit: number): number {
 
 /** A sorted copy. */
 export function sortedKeys(keys: Iterable<string>): string[] {
-  return [...keys].toSorted(compareKeys);
+  const all = [...keys];
+  // V8 prepares every sort at length, and most transactions have one key of a kind, or none.
+  return all.length < 2 ? all : all.toSorted(compareKeys);
 }
