@@ -5,6 +5,7 @@ import { configurationSchema } from '#config/configurationSchema.ts';
 import { nodeConfigurationPage } from '#config/fabric/nodeConfigurationPage.ts';
 import { metricsPage } from '#node/operations/metricsPage.ts';
 import { openApiText } from '#server/writeOpenApi.ts';
+import { experimentFiles } from '#test/perf/papers/page.ts';
 import { findingsPage } from '#trace/findings/cataloguePage.ts';
 import { architecturePage } from './architecturePage.ts';
 import { recordSchemaPage, tracePointsPage } from './recordPages.ts';
@@ -19,6 +20,7 @@ import { securityPage } from './securityPage.ts';
 /** Pages that the code writes, or has a part in, by path. `evidence-levels.md` is measured apart: it takes longer. */
 export const GENERATED_PAGES: Readonly<Record<string, () => string>> = {
   'CONTRIBUTING.md': architecturePage,
+  ...experimentFiles(),
   'docs/operate/incidents.md': incidentsPage,
   'docs/operate/security.md': securityPage,
   'docs/reference/alerts.md': alertsPage,

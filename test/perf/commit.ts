@@ -5,6 +5,9 @@
  * Each configuration is measured in a process of its own, on one and the same chain: the bound first (nothing but the three
  * signatures of each transaction, on the same thread pool), then the whole way from bytes to the ledger, then with each of
  * FastFabric's ideas switched off in turn. On a machine that others use too the share by CPU time is the one to trust.
+ *
+ * With `--json` it runs exactly the phases in `--only`, `--rounds` times. Their names may combine switches, as in
+ * `leveldb-no-overlap-decode-again`.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -28,6 +31,8 @@ const { values } = parseArgs({
     block: { type: 'string', default: '100' },
     value: { type: 'string', default: '512' },
     only: { type: 'string' },
+    json: { type: 'boolean', default: false },
+    rounds: { type: 'string', default: '1' },
     phase: { type: 'string' },
     folder: { type: 'string' },
     'in-flight': { type: 'string' },
@@ -40,7 +45,7 @@ const { values } = parseArgs({
 const CHANNEL = 'perf';
 const CHAINCODE = 'basic';
 
-interface Figures {
+export interface Figures {
   readonly phase: string;
   readonly transactions: number;
   readonly seconds: number;
@@ -76,6 +81,15 @@ function main(): void {
   const folder = mkdtempSync(join(tmpdir(), 'ftl-perf-commit-'));
   try {
     const bytes = generate(count, Number(values.block), folder);
+    if (values.json) {
+      const rounds = Array.from({ length: Number(values.rounds) }, () => (values.only ?? 'leveldb').split(','));
+      const runs = rounds.flat().map((phase) => {
+        console.error(phase);
+        return Object.assign(inProcess(phase, folder), { phase, bytes });
+      });
+      console.log(JSON.stringify(runs));
+      return;
+    }
     console.log(
       `Node ${process.version}, ${availableParallelism()} cores; ${count} transactions of ${bytes} bytes in blocks of ${values.block}\n`,
     );
@@ -233,7 +247,7 @@ async function runPipeline(phase: string, folder: string): Promise<Figures> {
   const ledger = await PeerLedger.open({
     folder: ledgerFolder,
     channelId: CHANNEL,
-    state: phase === 'leveldb' ? 'leveldb' : 'memory',
+    state: phase.startsWith('leveldb') ? 'leveldb' : 'memory',
     history: !phase.includes('no-history'),
   });
   const pipeline = await BlockPipeline.open(

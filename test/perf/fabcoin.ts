@@ -2,11 +2,12 @@
  * The experiments of the Fabric paper with Fabcoin (Androulaki et al., EuroSys 2018, section 5.2): the rate by block size, and the latency
  * table. One orderer, two organisations with a peer each, the chaincode and the load all run on this machine, with TLS and tracing.
  *
- *     node test/perf/fabcoin.ts [--sizes 0.5,1,2,4] [--count 6000] [--warm-up 1500] [--table 2] [--json]
+ *     node test/perf/fabcoin.ts [--sizes 0.5,1,2,4] [--count 3400] [--warm-up 2000] [--latency]
  *
- * Each block size in MB has its own channel. It gets `count` mints, then as many spends with one input and one output. Twice as many
- * transactions are in flight as a block holds, so that blocks are cut by size. The latency table is that of `ftl traces --latency` for the
- * size in `--table`.
+ * Each block size in MB has its own channel. It gets `count` mints, then as many spends with one input and one output, but at least five
+ * blocks of each. Twice as many transactions are in flight as a block holds, so that blocks are cut by size. With `--latency`, another
+ * channel of the first size then gets twice as many at 80 % of the lower rate, and the result is that of `ftl traces --latency`. It prints
+ * JSON, which papers.ts turns into tables.
  */
 import { execFileSync } from 'node:child_process';
 import { globSync, mkdtempSync, rmSync } from 'node:fs';
@@ -19,6 +20,7 @@ import { NetworkConnections } from '#localnet/connections.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
 import { downNetwork } from '#localnet/downNetwork.ts';
 import type { PeerLayout } from '#localnet/layout.ts';
+import type { LoadReport } from '#localnet/load/loadStatistics.ts';
 import { networkLoad } from '#localnet/load/networkLoad.ts';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { runningProcess } from '#localnet/processes.ts';
@@ -26,42 +28,67 @@ import { upNetwork } from '#localnet/upNetwork.ts';
 import { deliverBlocks } from '#node/deliver/deliverClient.ts';
 import { connect } from '#node/grpc/grpcClient.ts';
 import type { LatencyTable } from '#server/statistics/schemas.ts';
-import { textTable } from '../../cli/textTable.ts';
+import { median } from '#trace/topology/peerSpeeds.ts';
 import { processUse, totalOf } from './processUse.ts';
 
 const { values } = parseArgs({
   options: {
     sizes: { type: 'string', default: '0.5,1,2,4' },
-    count: { type: 'string', default: '6000' },
-    'warm-up': { type: 'string', default: '1500' },
-    table: { type: 'string', default: '2' },
-    json: { type: 'boolean', default: false },
+    count: { type: 'string', default: '3400' },
+    'warm-up': { type: 'string', default: '2000' },
+    latency: { type: 'boolean', default: false },
   },
 });
 const SIZES = values.sizes.split(',').map(Number);
-if (!SIZES.every((mb) => mb > 0 && mb <= 64) || !SIZES.includes(Number(values.table)) || !(Number(values.count) >= 1)) {
-  throw new Error('--sizes takes numbers up to 64, --table one of them, and --count a positive number');
+if (!SIZES.every((mb) => mb > 0 && mb <= 64) || !(Number(values.count) >= 1)) {
+  throw new Error('--sizes takes numbers up to 64, and --count a positive number');
 }
 
 const BIN = fileURLToPath(new URL('../../bin/ftl.js', import.meta.url));
 const MB = 2 ** 20;
 /** Of a spend, roughly. */
-const TX_BYTES = 3200;
+const TX_BYTES = 3140;
+/** Just above a whole number of blocks, also of mints, so that little work goes into the last block, which is not counted. */
+const MIN_BLOCKS = 5.05;
 const SETTLE_MS = 1000;
 const KINDS = ['mint', 'spend'] as const;
 const WARM_UP = 'warmup';
+const PACED = 'paced';
+/** Of the saturated rate. The paper also measures just below saturation. */
+const PACE = 0.8;
+const SAMPLE_MS = 20;
 const NEVER = new AbortController().signal;
 
-/** The paper's table 1 in ms: mean and 99 % of mint, then of spend. */
-const PAPER: Readonly<Record<string, readonly number[] | undefined>> = {
-  endorse: [5.6, 15, 7.5, 21],
-  order: [248, 484, 365, 624],
-  validation: [31, 72.7, 35.3, 57],
-  readWriteCheck: [34.8, 47, 61.5, 88.5],
-  ledger: [50.6, 70.1, 72.2, 97.5],
-  total: [371, 612, 542, 805],
-};
+type Kind = (typeof KINDS)[number];
 
+export interface RateRow {
+  readonly mb: number;
+  readonly kind: Kind;
+  readonly perSecond: number;
+  /** Mean, from the proposal to the commit. */
+  readonly latencyMs: number;
+  /** Of one peer for one transaction. */
+  readonly peerCpuMs: number;
+  readonly txBytes: number;
+  /** Median. */
+  readonly txPerBlock: number;
+}
+
+export interface LatencyRow {
+  readonly kind: Kind;
+  readonly perSecond: number;
+  readonly count: number;
+  readonly latency: LatencyTable['functions'][number]['latency'];
+}
+
+const txPerBlockOf = (mb: number): number => Math.ceil((mb * MB) / TX_BYTES);
+const countOf = (mb: number): number => Math.max(Number(values.count), Math.ceil(MIN_BLOCKS * txPerBlockOf(mb)));
+const batchOf = (mb: number) => ({
+  timeout: `${Math.round(1000 + 1500 * mb)}ms`,
+  maxMessageCount: 100_000,
+  preferredMaxBytes: Math.round(mb * MB),
+  absoluteMaxBytes: 99 * MB,
+});
 const channelOf = (mb: number): string => `kb${Math.round(mb * 1024)}`;
 const PEER = { port: 0, chaincodePort: 0, operationsPort: 0 };
 const LAYOUT = JSON.stringify({
@@ -71,38 +98,51 @@ const LAYOUT = JSON.stringify({
     { name: 'Org2', peers: [PEER] },
   ],
   channels: [
-    { name: WARM_UP },
-    ...SIZES.map((mb) => ({
-      name: channelOf(mb),
-      batch: {
-        timeout: '2s',
-        maxMessageCount: 100_000,
-        preferredMaxBytes: Math.round(mb * MB),
-        absoluteMaxBytes: 99 * MB,
-      },
-    })),
+    { name: WARM_UP, batch: batchOf(0.25) },
+    ...SIZES.map((mb) => ({ name: channelOf(mb), batch: batchOf(mb) })),
+    ...(values.latency ? [{ name: PACED, batch: batchOf(SIZES[0]!) }] : []),
   ],
   chaincodes: [{ name: 'fabcoin', sample: 'fabcoin', port: 0 }],
 });
 
-/** Mints, then spends. `others` counts what was not a valid transaction of the phase's kind. */
-async function runPhases(connections: NetworkConnections, channelId: string, count: number, inFlight: number) {
-  const limits = { rate: 0, inFlight, count, durationMs: null, timeoutMs: 120_000, settleMs: SETTLE_MS };
-  const load = await networkLoad({ channelId, chaincode: 'fabcoin', mix: {}, ...limits }, connections, NEVER);
+const totalMs = ({ latencies: { commit } }: LoadReport): number => commit.mean * commit.count;
+
+/**
+ * From the start of a phase until `count` transactions are committed.
+ * @param samples the first is from before the start
+ */
+function upTo(count: number, samples: readonly LoadReport[]) {
+  const first = samples[0]!;
+  const last = samples.find(({ done }) => done >= first.done + count)!;
+  const done = last.done - first.done;
+  return {
+    perSecond: (done * 1000) / (last.elapsedMs - first.elapsedMs),
+    latencyMs: (totalMs(last) - totalMs(first)) / done,
+  };
+}
+
+/** Mints, then spends. @throws Error unless all are valid transactions of the phase's kind */
+async function runPhases(
+  connections: NetworkConnections,
+  channelId: string,
+  limits: { readonly count: number; readonly inFlight: number; readonly rate: number },
+) {
+  const { count } = limits;
+  const options = { ...limits, durationMs: null, timeoutMs: 120_000, settleMs: SETTLE_MS };
+  const load = await networkLoad({ channelId, chaincode: 'fabcoin', mix: {}, ...options }, connections, NEVER);
   const pid = (await runningProcess(folder.node(firstPeer(connections).host).pid)) as number;
   const phases = [];
-  for (const kind of KINDS) {
-    const [before, cpuBefore] = [load.report(), totalOf(processUse(pid))];
-    const after = await load.run(NEVER, { [kind]: 1 });
-    const valid = (after.outcomes['VALID'] ?? 0) - (before.outcomes['VALID'] ?? 0);
-    const ofKind = (after.operations[kind] ?? 0) - (before.operations[kind] ?? 0);
-    phases.push({
-      kind,
-      perSecond: (valid * 1000) / (after.elapsedMs - before.elapsedMs),
-      peerCpuMs: (totalOf(processUse(pid)) - cpuBefore) / count,
-      others: count - Math.min(valid, ofKind),
-    });
-    await delay(SETTLE_MS);
+  for (const [index, kind] of KINDS.entries()) {
+    await delay(index * SETTLE_MS);
+    const [samples, startedAt, cpuBefore] = [[load.report()], Date.now(), totalOf(processUse(pid))];
+    const sampling = setInterval(() => samples.push(load.report()), SAMPLE_MS);
+    const after = await load.run(NEVER, { [kind]: 1 }).finally(() => clearInterval(sampling));
+    if (after.outcomes['VALID'] !== after.sent || after.operations[kind] !== count) {
+      throw new Error(`not every ${kind} on ${channelId} is valid: ${JSON.stringify(after)}`);
+    }
+    console.error(`${channelId}: ${count} of ${kind} in ${((Date.now() - startedAt) / 1000).toFixed(1)} s`);
+    const peerCpuMs = (totalOf(processUse(pid)) - cpuBefore) / count;
+    phases.push({ kind, startedAt, samples: [...samples, after], peerCpuMs });
   }
   return phases;
 }
@@ -129,58 +169,62 @@ async function blocksOf(connections: NetworkConnections, channelId: string): Pro
   return found;
 }
 
-async function measure(connections: NetworkConnections) {
-  await runPhases(connections, WARM_UP, Number(values['warm-up']), 200);
-  const rates = [];
+async function measureRates(connections: NetworkConnections): Promise<RateRow[]> {
+  await runPhases(connections, WARM_UP, { count: Number(values['warm-up']), inFlight: 200, rate: 0 });
+  const rates: RateRow[] = [];
   for (const mb of SIZES) {
-    const inFlight = 2 * Math.ceil((mb * MB) / TX_BYTES);
-    const phases = await runPhases(connections, channelOf(mb), Number(values.count), inFlight);
+    const limits = { count: countOf(mb), inFlight: 2 * txPerBlockOf(mb), rate: 0 };
+    const phases = await runPhases(connections, channelOf(mb), limits);
     const blocks = await blocksOf(connections, channelOf(mb));
-    for (const phase of phases) {
-      const own = blocks.get(phase.kind) ?? [];
+    for (const { kind, samples, peerCpuMs } of phases) {
+      const own = blocks.get(kind) ?? [];
       const sizes = own.flat();
       const txBytes = sizes.reduce((sum, bytes) => sum + bytes, 0) / sizes.length;
-      rates.push({ mb, inFlight, ...phase, txBytes, txPerBlock: sizes.length / own.length });
+      const txPerBlock = median(own.map(({ length }) => length)) ?? 0;
+      // Like the paper, this leaves out the tail: the last block waits for the batch timeout.
+      rates.push({ mb, kind, ...upTo(own.slice(0, -1).flat().length, samples), peerCpuMs, txBytes, txPerBlock });
     }
   }
   return rates;
 }
 
-const ftl = (...args: string[]): string =>
-  execFileSync(process.execPath, [BIN, ...args, '--store', `sqlite:${join(base, 'ftl.db')}`], { encoding: 'utf8' });
-
-function latencyTable(): LatencyTable {
-  ftl('import', '--nodes', folder.nodes, ...globSync(folder.records));
-  const search = [`channel:${channelOf(Number(values.table))}`, 'chaincode:fabcoin'];
-  return JSON.parse(ftl('traces', '--latency', '--json', ...search)) as LatencyTable;
-}
-
-function print(rates: Awaited<ReturnType<typeof measure>>, { functions }: LatencyTable): void {
-  const byRate = rates.map((one) => [
-    String(one.mb),
-    one.kind,
-    one.perSecond.toFixed(0),
-    one.txPerBlock.toFixed(0),
-    (one.txBytes / 1000).toFixed(2),
-    one.peerCpuMs.toFixed(2),
-    String(one.others),
-  ]);
-  const heading = ['block MB', 'function', 'valid/s', 'a block', 'kB', "a peer's CPU ms", 'others'];
-  const columns = KINDS.map(
-    (kind) => new Map(Object.entries(functions.find((one) => one.function === kind)?.latency ?? {})),
-  );
-  const byStage = [...(columns[0]?.keys() ?? [])].map((stage) => {
-    const own = columns.flatMap((column) => [column.get(stage)?.mean ?? null, column.get(stage)?.p99 ?? null]);
-    return [stage].concat(
-      own.map((us, n) => `${us === null ? '-' : (us / 1000).toFixed(1)} (${PAPER[stage]?.[n] ?? '-'})`),
-    );
+/** `until` is the start of the last transaction that is certainly in a full block. */
+async function runPaced(connections: NetworkConnections) {
+  const rate = Math.round(PACE * Math.min(...(await measureRates(connections)).map(({ perSecond }) => perSecond)));
+  const [count, block] = [2 * countOf(SIZES[0]!), txPerBlockOf(SIZES[0]!)];
+  const phases = await runPhases(connections, PACED, { count, inFlight: 4 * block, rate });
+  const steadyMs = ((count - 1.5 * block) / rate) * 1000;
+  return phases.map(({ kind, samples, startedAt }) => {
+    const first = samples[0]!;
+    const allSent = samples.find(({ sent }) => sent === first.sent + count)!;
+    const perSecond = (count * 1000) / (allSent.elapsedMs - first.elapsedMs);
+    return { kind, perSecond, until: new Date(startedAt + steadyMs) };
   });
-  process.stdout.write(`${textTable([heading, ...byRate])}
-Latency in ms with blocks of ${values.table} MB. In brackets the paper's, with 2 MB and 32 vCPU for each peer.
-${textTable([['stage', 'mint mean', 'mint 99 %', 'spend mean', 'spend 99 %'], ...byStage])}`);
 }
 
-async function onNetwork(connections: NetworkConnections): ReturnType<typeof measure> {
+const ftl = (...args: string[]): string =>
+  execFileSync(process.execPath, [BIN, ...args, '--store', `sqlite:${join(base, 'ftl.db')}`], {
+    encoding: 'utf8',
+    stdio: 'pipe',
+  });
+
+function latencyRows(phases: Awaited<ReturnType<typeof runPaced>>): LatencyRow[] {
+  console.error('importing the records');
+  ftl('import', '--nodes', folder.nodes, ...globSync(folder.records));
+  return phases.map(({ kind, perSecond, until }) => {
+    const search = [`channel:${PACED}`, `function:${kind}`, `until:${until.toISOString()}`];
+    const [column] = (JSON.parse(ftl('traces', '--latency', '--json', ...search)) as LatencyTable).functions;
+    if (column === undefined) {
+      throw new Error(`no transaction matches ${search.join(' ')}`);
+    }
+    return { kind, perSecond, count: column.count, latency: column.latency };
+  });
+}
+
+async function onNetwork<T>(
+  connections: NetworkConnections,
+  measure: (connections: NetworkConnections) => Promise<T>,
+): Promise<T> {
   const commands = { program: process.execPath, args: [BIN] };
   try {
     await upNetwork({ folder, commands, exitsWithParent: true }, { connect, onProgress() {} }, NEVER);
@@ -195,13 +239,11 @@ const base = mkdtempSync(join(tmpdir(), 'ftl-fabcoin-'));
 const folder = new NetworkFolder(join(base, 'network'));
 try {
   const layout = await createNetwork(folder.path, LAYOUT);
-  const rates = await onNetwork(new NetworkConnections({ folder, layout }, { connect }));
-  const latency = latencyTable();
-  if (values.json) {
-    process.stdout.write(`${JSON.stringify({ rates, latency }, null, 2)}\n`);
-  } else {
-    print(rates, latency);
-  }
+  const connections = new NetworkConnections({ folder, layout }, { connect });
+  const rows = values.latency
+    ? latencyRows(await onNetwork(connections, runPaced))
+    : await onNetwork(connections, measureRates);
+  console.log(JSON.stringify(rows, null, 2));
 } finally {
   rmSync(base, { recursive: true, force: true });
 }

@@ -1,9 +1,10 @@
 /**
  * The rate of three orderers as real processes by the size of a message, with and without ordering by ID (O-I) and the pipeline of
  * Broadcast (O-II). One stream to each orderer sends envelopes that were signed before. The time ends when all ledgers have all of them.
- * Each size runs twice, and the first run only warms up. No peer runs. With Kafka, the broker's CPU is not counted.
+ * Each run gets as many messages as the last one would order in `seconds`. The first runs only warm up. No peer runs. With Kafka, the
+ * broker's CPU is not counted.
  *
- *     node test/perf/ordererRate.ts [--consensus etcdraft|kafka] [--size 0 --size 1024 …] [--mode none|O-I|O-II|both …] [--count 6000] [--json]
+ *     node test/perf/ordererRate.ts [--consensus etcdraft|kafka] [--size 0 --size 1024 …] [--mode none|O-I|O-II|both …] [--seconds 1.5] [--rounds 3] [--json]
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -31,19 +32,23 @@ const MODES = {
 const { values } = parseArgs({
   options: {
     consensus: { type: 'string', default: 'etcdraft' },
-    size: { type: 'string', multiple: true, default: ['0', '1024', '4096', '16384'] },
+    size: { type: 'string', multiple: true, default: ['0', '2048', '4096', '16384'] },
     mode: { type: 'string', multiple: true, default: Object.keys(MODES) },
-    count: { type: 'string', default: '6000' },
+    seconds: { type: 'string', default: '1.5' },
+    rounds: { type: 'string', default: '3' },
     json: { type: 'boolean', default: false },
   },
 });
 const CHANNEL_BATCH = { timeout: '50ms', maxMessageCount: 100 };
 const IN_FLIGHT = 100;
-/** Limits the count for large messages. */
-const MAX_RUN_BYTES = 200 * 1024 * 1024;
+/** Assumed for the first run, in messages a second. */
+const FIRST_RATE = 500;
+const WARM_UPS = 3;
 
-interface Row {
-  readonly mode: string;
+export interface OrdererRow {
+  readonly mode: keyof typeof MODES;
+  /** Of the payload. */
+  readonly size: number;
   readonly envelopeBytes: number;
   readonly perSecond: number;
   /** For one transaction, of all three orderers. */
@@ -69,7 +74,7 @@ async function measure(
   connections: NetworkConnections,
   size: number,
   count: number,
-): Promise<Omit<Row, 'mode'>> {
+): Promise<Omit<OrdererRow, 'mode'>> {
   const { folder, layout } = orderers.network;
   const all = allOrderers(layout);
   const user = connections.signer(connections.organization('Org1'), 'User1');
@@ -101,6 +106,7 @@ async function measure(
   }
   const grown = (key: 'bytes' | 'byId'): number => (after[0]![key] - before[0]![key]) / count;
   return {
+    size,
     envelopeBytes: envelopes[0]!.length,
     perSecond: Math.round(count / ((performance.now() - started) / 1000)),
     cpuMs: Number(((cpu() - cpuBefore) / count).toFixed(2)),
@@ -109,11 +115,11 @@ async function measure(
   };
 }
 
-async function run(mode: keyof typeof MODES, brokers: string[] | null): Promise<Row[]> {
+async function run(mode: keyof typeof MODES, brokers: string[] | null, rounds: number): Promise<OrdererRow[]> {
   const { orderById, pipeline } = MODES[mode];
   const temporary = temporaryFolder();
   const orderers = await OrderersUnderLoad.create(join(temporary.path, 'network'), 3, {
-    name: `rate-${mode.toLowerCase()}`,
+    name: `rate-${mode.toLowerCase()}-${rounds}`,
     batch: CHANNEL_BATCH,
     raft: { tickInterval: '500ms' },
     orderById,
@@ -128,11 +134,26 @@ async function run(mode: keyof typeof MODES, brokers: string[] | null): Promise<
       writeFileSync(path, settings.toString());
     }
     await orderers.start();
-    const rows: Row[] = [];
-    for (const size of values.size.map(Number)) {
-      const count = Math.ceil(Math.min(Number(values.count), MAX_RUN_BYTES / size));
-      await measure(orderers, connections, size, Math.ceil(count / 3));
-      rows.push({ mode, ...(await measure(orderers, connections, size, count)) });
+    const sizes = values.size.map(Number);
+    const rates = new Map<number, number>();
+    let last = FIRST_RATE;
+    const next = async (size: number) => {
+      const count = Math.ceil((rates.get(size) ?? last) * Number(values.seconds));
+      const row = await measure(orderers, connections, size, count);
+      last = row.perSecond;
+      rates.set(size, last);
+      return { mode, ...row };
+    };
+    for (let warmUp = 0; warmUp < WARM_UPS; warmUp++) {
+      await next(sizes[0]!);
+    }
+    const rows: OrdererRow[] = [];
+    for (let round = 1; round <= rounds; round++) {
+      for (const size of sizes) {
+        rows.push(await next(size));
+      }
+      const figures = rows.slice(-sizes.length).map(({ perSecond }) => perSecond);
+      console.error(`${mode}, round ${round}: ${figures.join(', ')} a second`);
     }
     return rows;
   } finally {
@@ -146,15 +167,22 @@ const unknown = values.mode.find((mode) => !Object.hasOwn(MODES, mode));
 if (unknown !== undefined || !['etcdraft', 'kafka'].includes(values.consensus)) {
   throw new Error(`unknown mode or consensus: ${unknown ?? values.consensus}`);
 }
-const broker = values.consensus === 'kafka' ? await KafkaBroker.start() : null;
+const broker = values.consensus === 'kafka' ? await KafkaBroker.start({ optimising: true }) : null;
 try {
-  const rows: Row[] = [];
-  for (const mode of values.mode as (keyof typeof MODES)[]) {
-    rows.push(...(await run(mode, broker === null ? null : [broker.address])));
+  const brokers = broker === null ? null : [broker.address];
+  if (brokers !== null) {
+    // Otherwise the first mode would pay for Java's compilers.
+    await run('O-II', brokers, 0);
   }
-  const table = [Object.keys(rows[0] ?? {}), ...rows.map((row) => Object.values(row).map(String))];
-  const text = table.map((cells) => cells.map((cell) => cell.padStart(15)).join('')).join('\n');
-  process.stdout.write(`${values.json ? JSON.stringify(rows) : text}\n`);
+  const rows: OrdererRow[] = [];
+  for (const mode of values.mode as (keyof typeof MODES)[]) {
+    rows.push(...(await run(mode, brokers, Number(values.rounds))));
+  }
+  if (values.json) {
+    console.log(JSON.stringify(rows));
+  } else {
+    console.table(rows);
+  }
 } finally {
   await broker?.stop();
 }

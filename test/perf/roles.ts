@@ -1,5 +1,5 @@
 /**
- * An endorser's CPU for a block beside a committer's and a full peer's: `node test/perf/roles.ts [--blocks 60] [--warm-up 40] [--value 512]`.
+ * An endorser's CPU for a block beside a committer's and a full peer's: `node test/perf/roles.ts [--blocks 60] [--warm-up 40] [--value 512] [--json]`.
  *
  * The peers are real processes with TLS and tracing, by default with LevelDB and history. They commit the same blocks of 100 transactions, each with two
  * endorsements, one read and one write. The transactions are signed here, so no peer endorses meanwhile.
@@ -23,12 +23,20 @@ const { values } = parseArgs({
     blocks: { type: 'string', default: '60' },
     'warm-up': { type: 'string', default: '40' },
     value: { type: 'string', default: '512' },
+    json: { type: 'boolean', default: false },
   },
 });
 const BLOCK = 100;
 const IDLE_MS = 4000;
 const LEAN = { state: { stateDatabase: 'memory' }, history: { enableHistoryDatabase: false } };
 const NAMES = ['committer', 'endorser', 'endorser, state in memory and no history', 'full peer'];
+
+/** CPU for one block, also without what the peer uses when idle. */
+export interface RoleRow {
+  readonly peer: string;
+  readonly cpuMs: number;
+  readonly netCpuMs: number;
+}
 
 using folder = temporaryFolder();
 const network = await RolesUnderLoad.create(join(folder.path, 'network'), {
@@ -87,15 +95,23 @@ try {
   const idle = await measured(pids, () => delay(IDLE_MS));
   const all = busy.cpu.map((ms) => ms / blocks.length);
   const net = busy.cpu.map((ms, index) => (ms - (idle.cpu[index]! * busy.ms) / idle.ms) / blocks.length);
-  console.log(
-    `${blocks.length} blocks of ${BLOCK} transactions of ${blocks[0]?.[0]?.length} bytes in ${Math.round(busy.ms)} ms\n`,
-  );
-  console.log('| peer | CPU ms a block | without what it uses when idle |\n| --- | --: | --: |');
-  for (const [index, name] of NAMES.entries()) {
-    console.log(`| ${name} | ${cell(all, index)} | ${cell(net, index)} |`);
-  }
   await network.close();
-  console.log(`\n${await validCount()} of ${made} transactions valid`);
+  const valid = await validCount();
+  if (valid !== made) {
+    throw new Error(`only ${valid} of ${made} transactions are valid`);
+  }
+  if (values.json) {
+    const rows = NAMES.map((peer, index): RoleRow => ({ peer, cpuMs: all[index]!, netCpuMs: net[index]! }));
+    console.log(JSON.stringify(rows));
+  } else {
+    console.log(
+      `${blocks.length} blocks of ${BLOCK} transactions of ${blocks[0]?.[0]?.length} bytes in ${Math.round(busy.ms)} ms\n`,
+    );
+    console.log('| peer | CPU ms a block | without what it uses when idle |\n| --- | --: | --: |');
+    for (const [index, name] of NAMES.entries()) {
+      console.log(`| ${name} | ${cell(all, index)} | ${cell(net, index)} |`);
+    }
+  }
 } finally {
   await network.close();
 }

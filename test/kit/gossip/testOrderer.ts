@@ -39,6 +39,8 @@ export class TestOrdererSource implements BlockSource {
   readonly starts: number[] = [];
   /** Blocks that arrive in place of the right ones. */
   readonly wrong = new Map<number, BlockView>();
+  /** Resolves when a block has crossed the network. Null: at once. */
+  transfer: ((block: BlockView) => Promise<void>) | null = null;
   readonly #orderer: TestOrderer;
   readonly #chain: FedChain;
   readonly #changed: Waiters;
@@ -57,6 +59,9 @@ export class TestOrdererSource implements BlockSource {
         await this.#changed.wait(signal);
       } else {
         next++;
+        if (this.transfer !== null) {
+          await this.transfer(view);
+        }
         yield { view };
       }
     }

@@ -1,0 +1,33 @@
+import type { BlockView } from '#node/protos/blockView.ts';
+import type { Clock } from '#node/util/clock.ts';
+
+/** The bandwidth between orderers and the peers that take blocks from them. Latency is left out, because it does not limit a stream. */
+export class DeliverLinks {
+  readonly #clock: Clock;
+  readonly #bytesPerMs: number;
+  /** When each orderer's line is free again. */
+  readonly #busyUntil: number[];
+  #streams = 0;
+
+  /** @param bytesPerMs what each orderer can send to all its peers together */
+  constructor(clock: Clock, orderers: number, bytesPerMs: number) {
+    this.#clock = clock;
+    this.#bytesPerMs = bytesPerMs;
+    this.#busyUntil = Array.from({ length: orderers }, () => 0);
+  }
+
+  /**
+   * The `transfer` of one peer's source. With their first block, streams are given to the orderers in turn.
+   * @param bytesPerMs what one connection to the peer's site carries
+   */
+  stream(bytesPerMs: number): (block: BlockView) => Promise<void> {
+    let orderer: number | undefined;
+    return ({ bytes: { length } }) => {
+      orderer ??= this.#streams++ % this.#busyUntil.length;
+      const now = this.#clock.now();
+      const sentAt = Math.max(now, this.#busyUntil[orderer]!) + length / this.#bytesPerMs;
+      this.#busyUntil[orderer] = sentAt;
+      return new Promise((resolve) => this.#clock.after(Math.max(sentAt - now, length / bytesPerMs), resolve));
+    };
+  }
+}

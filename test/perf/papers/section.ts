@@ -1,0 +1,14 @@
+import type { BarChart } from './barChart.ts';
+
+/** What the page shows of one experiment. */
+export interface Section {
+  /** By the name of their file. */
+  readonly charts: Readonly<Record<string, BarChart>>;
+  readonly tables: readonly Table[];
+}
+
+/** The first row holds the headings. */
+export type Table = readonly (readonly string[])[];
+
+export const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)];
+export const percent = (share: number): string => `${Math.round(100 * share)} %`;
