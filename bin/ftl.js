@@ -4,20 +4,15 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { keepCompiledCode } from './compileCache.js';
 import { installedNode, isFitting, NODE_NEEDED } from './fittingNode.js';
-import { limitYoungGeneration } from './youngGeneration.js';
+import { heapFlags, restartWithFlags } from './startFlags.js';
 
 process.exitCode = isFitting() ? await run() : await runUnderInstalledNode();
 
 async function run() {
-  limitYoungGeneration();
-  // On a large machine V8 lets garbage pile up to several times what lives before it looks. A collector runs beside the nodes it
-  // watches, so it keeps its heap within twice what lives; measured, that costs it no time. It would cost a peer a tenth of its own.
-  // An orderer is the other way round: hardly anything but messages, outside V8's heap, which V8 lets grow by a tenth before it marks all
-  // that lives, twice a second. With a good deal more room, that takes less than half of the time. Twice what lives would exceed Go's memory.
-  const [, , command] = process.argv;
-  if (command !== 'peer') {
-    const { setFlagsFromString } = await import('node:v8');
-    setFlagsFromString(`--heap-growing-percent=${command === 'orderer' ? 130 : 50}`);
+  restartWithFlags();
+  const { setFlagsFromString } = await import('node:v8');
+  for (const flag of heapFlags()) {
+    setFlagsFromString(flag);
   }
   // In a checkout the sources run as they are; Node refuses that below `node_modules`, so a package holds JavaScript in `dist`, where a
   // copy of this file lies beside it.

@@ -1,7 +1,7 @@
 // Plain JavaScript, like ftl.js.
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
-import { youngGenerationFlags } from './youngGeneration.js';
+import { startFlags } from './startFlags.js';
 
 /** npm tells nobody of its end but the shell between them. */
 const LOOK_MS = 500;
@@ -13,7 +13,7 @@ const LOOK_MS = 500;
  */
 export function runUnder(node) {
   return new Promise((resolve, reject) => {
-    const child = spawn(node, [...youngGenerationFlags(), ...process.argv.slice(1)], {
+    const child = spawn(node, [...startFlags(), ...process.argv.slice(1)], {
       stdio: ['inherit', 'inherit', 'inherit', 'pipe'],
       // As localnet/parentProcess.ts reads it: the pipe between the two closes at the latest when this process is gone.
       env: { ...process.env, FTL_ENDS_WITH_STARTER: '3' },

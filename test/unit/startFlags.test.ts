@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { closeSync, openSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
@@ -11,15 +12,19 @@ const script = join(folder.path, 'ftl.mjs');
 writeFileSync(
   script,
   `import { readFileSync } from 'node:fs';
-import { limitYoungGeneration } from '${new URL('../../bin/youngGeneration.js', import.meta.url).href}';
-limitYoungGeneration();
+import { restartWithFlags } from '${new URL('../../bin/startFlags.js', import.meta.url).href}';
+restartWithFlags();
 console.log(JSON.stringify([process.execArgv, process.argv.slice(2), readFileSync(0, 'utf8')]));`,
 );
 
+const cores = availableParallelism();
+const HELPERS = cores > 4 ? [] : [`--v8-pool-size=${Math.max(1, cores - 1)}`];
+
 test.for<[string, string[], string, string[]]>([
   ['limits the young generation of a service', ['start', '--logs', '-'], '', ['--max-semi-space-size=8']],
-  ['limits the young generation of an orderer', ['orderer', 'start'], '', ['--max-semi-space-size=4']],
-  ['leaves the young generation of a peer alone', ['peer'], '', []],
+  ['limits the young generation of an orderer', ['orderer', 'start'], '', ['--max-semi-space-size=4', ...HELPERS]],
+  ['gives a peer no more helper threads than free cores', ['peer'], '', HELPERS],
+  ['keeps the helper threads that the user has chosen', ['peer'], '--v8-pool-size=8', []],
   ['keeps the young generation that the user has chosen', ['serve'], '--max-semi-space-size=32', []],
   ['does not replace a process with a preloaded module', ['serve'], '--import node:os', []],
   ['does not replace a process that needs a further file descriptor', ['start', '--config', '/dev/fd/3'], '', []],
