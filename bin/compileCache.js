@@ -7,7 +7,9 @@ import { join } from 'node:path';
 /**
  * Keeps compiled code for the next command, which then needs half of the CPU time to start. Node would keep it in the folder for temporary
  * files, where other users of the machine could replace it. Without a home folder, or if that is read-only, nothing is kept.
- * `NODE_COMPILE_CACHE` names another folder, and `NODE_DISABLE_COMPILE_CACHE=1` switches this off.
+ * Node makes a subfolder for the flags that V8 has at this moment, so call it after they are set. `NODE_COMPILE_CACHE` names another
+ * folder, which Node opens before that, so commands with different flags replace each other's code there.
+ * `NODE_DISABLE_COMPILE_CACHE=1` switches this off.
  */
 export function keepCompiledCode() {
   try {

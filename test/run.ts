@@ -1,3 +1,4 @@
+import { runStages } from './runner/runStages.ts';
 import { CHECKS, type Stage, suiteStage } from './runner/stages.ts';
 import { OTHER_SUITES, QUICK_SUITES } from './runner/suites.ts';
 import { summary } from './runner/summary.ts';
@@ -17,10 +18,7 @@ if (named.length === 0 && rest.length > 0) {
   process.exit(2);
 }
 
-const finished = (named.length > 0 ? named : group === 'all' ? others : quick).map((stage) => {
-  process.stdout.write(`\n── ${stage.name}\n`);
-  const start = performance.now();
-  return Object.assign({ name: stage.name }, stage.run(rest), { ms: performance.now() - start });
-});
-process.stdout.write(summary(finished));
+const print = (text: string): void => void process.stdout.write(text);
+const finished = await runStages(named.length > 0 ? named : group === 'all' ? others : quick, rest, print);
+print(summary(finished, performance.now()));
 process.exitCode = finished.some(({ failures }) => failures.length > 0) ? 1 : 0;

@@ -10,6 +10,7 @@ import { startCollector } from '../collector.ts';
 import { BeatsRig, events, PLAIN } from '#test/kit/collector/beatsRig.ts';
 import { range } from '#test/kit/collector/collectorRig.ts';
 import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 
 let rig: BeatsRig;
 beforeEach(() => {
@@ -76,7 +77,7 @@ describe('what is not the protocol', () => {
           await client.gone;
         },
       ),
-      { numRuns: 60 },
+      { numRuns: runs(60) },
     );
     await good.send(events(0, 10));
     expect(rig.store.sequence.filter((seq) => seq >= 0).toSorted((a, b) => a - b)).toEqual(range(0, 10));

@@ -4,6 +4,7 @@ import { TraceRecord } from '#trace/record.ts';
 import { BlockError } from './blockError.ts';
 import { BlockSource } from './blockSource.ts';
 import { changedBlock, realBlock } from '#test/kit/blocks/changedBlock.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 
 const blocks = [0, 3, 37, 48, 67].map((number) => realBlock(number));
 const anyBlock = fc.constantFrom(...blocks);
@@ -39,7 +40,7 @@ describe('a source fed by an enemy', () => {
       fc.property(anyBlock, flips, (bytes, places) => {
         met.add(outcome(flipped(bytes, places)));
       }),
-      { numRuns: 600 },
+      { numRuns: runs(600) },
     );
     expect([...met]).toEqual(expect.arrayContaining(['data_hash_mismatch', 'undecodable']));
   });
@@ -52,7 +53,7 @@ describe('a source fed by an enemy', () => {
         expect(result).toMatch(/^block\.header block\.tx/);
         met.add(result);
       }),
-      { numRuns: 600 },
+      { numRuns: runs(600) },
     );
     expect(met.size).toBeGreaterThan(3);
   });
@@ -66,7 +67,7 @@ describe('a source fed by an enemy', () => {
         // Only Fabric-X gives a configuration the code 1.
         expect(outcome(damaged)).toMatch(/^block\.header block\.tx|^fabric_x$/);
       }),
-      { numRuns: 400 },
+      { numRuns: runs(400) },
     );
   });
 });

@@ -17,6 +17,7 @@ import { POINT_NAMES } from '#trace/points.ts';
 import { TraceRecord } from '#trace/record.ts';
 import { decodeRecord, ftlRecord, isPlainRecord } from './ftlRecord.ts';
 import { decodeFabric, recordedLogs } from '#test/kit/logs/recordedLogs.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 
 const full: TraceRecord = {
   '@timestamp': '2026-11-21T00:20:18.588668Z',
@@ -237,14 +238,14 @@ describe('the fast check', () => {
         const line = JSON.stringify({ ...full, ftl: { ...full.ftl, [key]: value } });
         expect(byDecoder(line)).toEqual(bySchema(line));
       }),
-      { numRuns: 3000 },
+      { numRuns: runs(3000) },
     );
     assert(
       property(constantFrom(...Object.keys(full), 'unknown', 'log', '__proto__'), odd, (key, value) => {
         const line = JSON.stringify({ ...full, [key === 'log' ? 'logs' : key]: value });
         expect(byDecoder(line)).toEqual(bySchema(line));
       }),
-      { numRuns: 1000 },
+      { numRuns: runs(1000) },
     );
   });
 
@@ -281,7 +282,7 @@ describe('the fast check', () => {
         const line = JSON.stringify({ ...full, ftl: { ...full.ftl, [key]: changed } });
         expect(byDecoder(line)).toEqual(bySchema(line));
       }),
-      { numRuns: 3000 },
+      { numRuns: runs(3000) },
     );
   });
 
@@ -314,7 +315,7 @@ describe('the fast check', () => {
         }
         expect(byDecoder(line)).toEqual(bySchema(line));
       }),
-      { numRuns: 1000 },
+      { numRuns: runs(1000) },
     );
   });
 });

@@ -20,6 +20,7 @@ import { printJson } from '#node/channel/json/jsonText.ts';
 import { decodeToJson } from '#node/channel/json/protolator.ts';
 import { recordedBlock } from '#test/kit/channel/ownChannel.ts';
 import { WireWriter } from '#node/protos/wireWriter.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 
 const NOTHING = new Uint8Array(0);
 const names = fc.constantFrom('A', 'B', 'C', 'd-1', 'e.2');
@@ -124,7 +125,7 @@ describe('computeUpdate', () => {
         const result = await applied(configOf(a), configOf(b));
         expect(encodeConfigGroup(withoutVersions(result))).toEqual(after);
       }),
-      { numRuns: 300 },
+      { numRuns: runs(300) },
     );
   });
 

@@ -9,6 +9,7 @@ import { mspConfigOf } from './mspDefinition.ts';
 import { MspError } from './mspError.ts';
 import { authority, definition, issue, revocationList, serialized } from '#test/kit/organization/authority.ts';
 import { vendoredChannel } from '#test/kit/channel/recordedChannel.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { X509Msp } from './x509Msp.ts';
 
 const root = authority('root');
@@ -49,7 +50,7 @@ describe('hostile identities', () => {
       fc.property(changes, (edits) => {
         met.add(codeOf(() => owner.deserializeIdentity(changed(valid, edits)).validate()));
       }),
-      { numRuns: 3000 },
+      { numRuns: runs(3000) },
     );
     expect([...met]).toEqual(expect.arrayContaining(['bad_pem', 'bad_certificate', 'unknown_msp']));
   });
@@ -65,7 +66,7 @@ describe('hostile identities', () => {
         );
         expect(code === null).toBe(same);
       }),
-      { numRuns: 3000 },
+      { numRuns: runs(3000) },
     );
   });
 
@@ -79,7 +80,7 @@ describe('hostile identities', () => {
         const pem = Buffer.from(encodePem('CERTIFICATE', bytes));
         expect(codeOf(() => owner.deserializeIdentity(serialized({ pem })))).toBe('bad_certificate');
       }),
-      { numRuns: 500 },
+      { numRuns: runs(500) },
     );
   });
 
@@ -121,7 +122,7 @@ describe('hostile configurations', () => {
         damaged.setConfig(changed(bytes, edits));
         met.add(codeOf(() => MspManager.fromConfigs([damaged])));
       }),
-      { numRuns: 1000 },
+      { numRuns: runs(1000) },
     );
     expect([...met]).toEqual(expect.arrayContaining(['bad_config', 'bad_crl']));
   });
@@ -137,7 +138,7 @@ describe('hostile configurations', () => {
         codeOf(() => RevocationList.parse(changed(list, edits)));
         expect(codeOf(() => RevocationList.parse(list.subarray(0, end % list.length)))).toBe('malformed_crl');
       }),
-      { numRuns: 2000 },
+      { numRuns: runs(2000) },
     );
   });
 });

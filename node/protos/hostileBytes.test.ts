@@ -6,6 +6,7 @@ import { definitionsOf } from './lifecycleView.ts';
 import { ProtoError } from './protoError.ts';
 import { IdentityView } from './serializedIdentity.ts';
 import { vendoredBlocks } from '#test/kit/blocks/recordedBlocks.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 
 /** Asks a block for everything it can tell; returns the errors met. Anything but a ProtoError fails the test. */
 function askEverything(bytes: Uint8Array): ProtoError[] {
@@ -88,7 +89,7 @@ describe('hostile bytes', () => {
         }
         meet(damaged);
       }),
-      { numRuns: 1500 },
+      { numRuns: runs(1500) },
     );
     expect([...met]).toEqual(expect.arrayContaining(['truncated', 'malformed', 'invalid_utf8']));
   });
@@ -100,7 +101,7 @@ describe('hostile bytes', () => {
         meet(bytes.subarray(0, start));
         meet(Buffer.concat([bytes.subarray(0, start), put, bytes.subarray(start + drop)]));
       }),
-      { numRuns: 700 },
+      { numRuns: runs(700) },
     );
     expect([...met]).toEqual(expect.arrayContaining(['truncated', 'missing']));
   });

@@ -5,6 +5,7 @@ import { ProtoError } from './protoError.ts';
 import { decodeMessage } from './decodeMessage.ts';
 import type { MessageType } from './messageType.ts';
 import { vendoredBlocks, VERSIONS } from '#test/kit/blocks/recordedBlocks.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { wireFields } from './wireFields.ts';
 
 const codeOf = (run: () => unknown): string => {
@@ -152,7 +153,7 @@ describe('decodeMessage', () => {
         }
         expect(codeOf(() => wireFields(bytes, 'test'))).not.toMatch(/^not a/);
       }),
-      { numRuns: 500 },
+      { numRuns: runs(500) },
     );
   });
 

@@ -3,7 +3,6 @@ import { TraceSpanReader } from '#opentelemetry/traceSpanReader.ts';
 import {
   type Answered,
   differing,
-  IS_LONG,
   leaksOf,
   PLANTED,
   PLANTED_BLOCK,
@@ -12,6 +11,7 @@ import {
   sweptServers,
   WITHOUT_RIGHT,
 } from '#test/kit/server/contentsSweep.ts';
+import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import type { Call } from '#test/kit/server/everyCall.ts';
 import { CHANNEL, txIdAt } from '#test/kit/server/ledgerWithContents.ts';
 import { AccountsFile } from '../access/accountsFile.ts';

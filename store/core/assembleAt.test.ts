@@ -9,6 +9,7 @@ import { recordsOf } from '#test/unit/assembleRecorded.ts';
 import { type Outline, outlineOf } from '#trace/assemble/outline.ts';
 import { parseMicros } from '#trace/assemble/time.ts';
 import type { StoredRecord } from '#trace/record.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { type NeedingBlocks, outlinesAt, traceAt } from './assembleAt.ts';
 import { allRecords, type Evidence } from './evidence.ts';
 
@@ -70,7 +71,7 @@ test('gives the outlines of the whole traces for random records', () => {
       fc.pre(all.length > 0);
       expect(differences(all)).toEqual([]);
     }),
-    { numRuns: 40 },
+    { numRuns: runs(40) },
   );
 });
 

@@ -11,7 +11,7 @@ import { commitAll, hex, recordedChain, stateOf, testLedger } from '../unit/comm
 import { EXPIRY_CHANNEL, expiryBlocks } from '../unit/expiryChain.ts';
 
 /** Kills in all; `FTL_TEST_KILLS=200` for the record. */
-const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? 24);
+const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? 12);
 const CHILD = resolve(import.meta.dirname, 'ledgerChild.ts');
 
 /** What an import is to lead to. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { differing, IS_LONG, leaksOf, sweptServers } from '#test/kit/server/contentsSweep.ts';
+import { differing, leaksOf, sweptServers } from '#test/kit/server/contentsSweep.ts';
+import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import type { Call } from '#test/kit/server/everyCall.ts';
 import { newPlace } from './freshStore.ts';
 

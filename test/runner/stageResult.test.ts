@@ -51,10 +51,13 @@ it('fails a suite without tests', () => {
 
 it('prints the time of each stage, the ten slowest files, and the counts last', () => {
   const files = Array.from({ length: 12 }, (_, index) => ({ name: `file${index}`, ms: index * 1000 }));
-  const text = summary([
-    { ...NOTHING, name: 'lint', ms: 2000, failures: ['see its output'] },
-    { ...NOTHING, name: 'unit', ms: 60_000, passed: 7, files, skips: ['one: why'] },
-  ]);
+  const text = summary(
+    [
+      { ...NOTHING, name: 'lint', ms: 2000, failures: ['see its output'] },
+      { ...NOTHING, name: 'unit', ms: 60_000, passed: 7, files, skips: ['one: why'] },
+    ],
+    62_000,
+  );
   expect(text).toMatch(/^ +2 s {2}lint\n +60 s {2}unit\n +62 s {2}total$/m);
   expect(text.match(/file\d+/g)).toEqual([11, 10, 9, 8, 7, 6, 5, 4, 3, 2].map((index) => `file${index}`));
   expect(text).toMatch(/skipped: unit: one: why\nfailed: lint: see its output\n\n7 passed, 1 failed, 1 skipped\n$/);

@@ -1,23 +1,17 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { skipReason } from '../kit/setup/needs.ts';
+import { type Launch, ROOT } from './launch.ts';
 import { scratchFolder } from './scratchFolder.ts';
 import { type FileOutcome, NOTHING, type StageResult, suiteResult } from './stageResult.ts';
 import type { Suite } from './suites.ts';
 
 export interface Stage {
   readonly name: string;
+  /** It runs beside the stages that follow it. */
+  readonly isBackground: boolean;
   /** @param vitestArguments such as the files to run */
-  run(vitestArguments: readonly string[]): StageResult;
-}
-
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-
-function node(args: readonly string[], environment: NodeJS.ProcessEnv = {}): boolean {
-  const env = { ...process.env, ...environment };
-  return spawnSync(process.execPath, args, { cwd: ROOT, env, stdio: 'inherit' }).status === 0;
+  run(vitestArguments: readonly string[], node: Launch): Promise<StageResult>;
 }
 
 const failed = (why: string): StageResult => ({ ...NOTHING, failures: [why] });
@@ -25,7 +19,15 @@ const failed = (why: string): StageResult => ({ ...NOTHING, failures: [why] });
 /** Counts as one test. */
 const check = (name: string, ...commands: readonly (readonly string[])[]): Stage => ({
   name,
-  run: () => (commands.every((command) => node(command)) ? { ...NOTHING, passed: 1 } : failed('see its output')),
+  isBackground: true,
+  async run(_, node) {
+    for (const command of commands) {
+      if (!(await node(command))) {
+        return failed('see its output');
+      }
+    }
+    return { ...NOTHING, passed: 1 };
+  },
 });
 
 const TSC = ['node_modules/typescript/bin/tsc', '--noEmit'];
@@ -36,22 +38,30 @@ export const CHECKS: readonly Stage[] = [
   check('format', ['node_modules/@biomejs/biome/bin/biome', 'format']),
 ];
 
-export const suiteStage = (suite: Suite): Stage => ({ name: suite.name, run: (args) => runSuite(suite, args) });
+export const suiteStage = (suite: Suite): Stage => ({
+  name: suite.name,
+  isBackground: suite.isBackground === true,
+  run: (args, node) => runSuite(suite, args, node),
+});
 
-function runSuite({ name, include, need, servesPage }: Suite, args: readonly string[]): StageResult {
+async function runSuite(
+  { name, include, need, servesPage }: Suite,
+  args: readonly string[],
+  node: Launch,
+): Promise<StageResult> {
   const reason = need === undefined ? null : skipReason(need);
   if (reason !== null) {
     const files = globSync([...include], { cwd: ROOT }).toSorted();
     return { ...NOTHING, skips: files.map((file) => `${file}: ${reason}`) };
   }
-  if (servesPage && !node(['build/web.ts', '--if-stale'])) {
+  if (servesPage && !(await node(['build/web.ts', '--if-stale']))) {
     return failed('the page does not build');
   }
   using folder = scratchFolder();
   const report = join(folder.path, 'outcomes.json');
   const reporters = ['--reporter=default', '--reporter=./test/runner/outcomeReporter.ts'];
   const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--project', name, '--allowOnly=false', ...reporters];
-  const hasPassed = node([...vitest, ...args], {
+  const hasPassed = await node([...vitest, ...args], {
     TEST_OUTCOMES: report,
     TEST_SCRATCH: folder.path,
     TMPDIR: folder.path,

@@ -12,6 +12,8 @@ export interface Suite {
   readonly servesPage?: true;
   /** All files share one server, which `globalSetup.ts` in the suite's folder starts. */
   readonly sharesServer?: true;
+  /** It runs beside the suites that follow it, on the CPU time that they leave. It must not need their ports, nor any speed. */
+  readonly isBackground?: true;
   /** Files at once; by default one for each core of a small machine. More pay where tests wait for timers or a server. */
   readonly workers?: number;
 }
@@ -48,10 +50,10 @@ export const OTHER_SUITES: readonly Suite[] = [
   { ...inFolder('e2e'), exclude: SMOKE, workers: 3, servesPage: true },
   { ...inFolder('browser'), exclude: SMOKE, servesPage: true },
   { ...inFolder('elasticsearch'), timeoutMs: 300_000, workers: 3, sharesServer: true },
+  { ...inFolder('container'), timeoutMs: 600_000, need: 'containers', isBackground: true },
   { ...inFolder('kafka'), timeoutMs: 180_000, workers: 3, sharesServer: true },
   inFolder('s3'),
   { ...inFolder('recordings'), need: 'shared' },
-  { ...inFolder('container'), timeoutMs: 600_000, need: 'containers' },
   { ...inFolder('logstash'), timeoutMs: 600_000, workers: 1, need: 'LOGSTASH_HOME' },
   { ...inFolder('interop'), timeoutMs: 180_000, workers: 1, need: 'FABRIC_BIN' },
 ];

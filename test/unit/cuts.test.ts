@@ -5,6 +5,7 @@ import { contradictionsOf } from '#test/truth/cuts/contradictions.ts';
 import { truthOf } from '#test/truth/cuts/truthOf.ts';
 import { searchCuts, type Tracing } from '#test/truth/cuts/checkCuts.ts';
 import { CUT_RECORDINGS } from '#test/truth/cuts/recording.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { expect, test } from 'vitest';
 import { traceAll } from './assembleRecorded.ts';
 
@@ -36,7 +37,7 @@ const stored: Tracing = async (records) => {
 const recordings = process.env['CUTS_RUNS'] === undefined ? CUT_RECORDINGS.slice(0, -1) : CUT_RECORDINGS;
 /** A cut of the incidents has five times as many transactions as one of the others. */
 const runsOf = (recording: string) =>
-  recording === 'fabric-incidents' ? { pure: 20, stored: 2 } : { pure: 50, stored: 4 };
+  recording === 'fabric-incidents' ? { pure: runs(20), stored: runs(2) } : { pure: runs(50), stored: runs(4) };
 
 test.for(recordings)('finds no contradiction in %s, and detects those of an altered trace', (recording) => {
   const truth = truthOf(recording);

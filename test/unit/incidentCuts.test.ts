@@ -3,12 +3,13 @@ import { expect, test } from 'vitest';
 import { type Cut, END, type Range, recordsOfCut, wholeCut } from '#test/truth/cuts/cut.ts';
 import { INCIDENT_RECORDINGS, readRecording, type Recording } from '#test/truth/cuts/recording.ts';
 import { incidentContradictions } from '#test/truth/incidents/contradictions.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 
 /** `CUTS_SEED` tries other cuts, `CUTS_RUNS` that many times as many. */
 const seed = Number(process.env['CUTS_SEED'] ?? 1);
 const times = Number(process.env['CUTS_RUNS'] ?? 1);
-const RUNS = 6;
+const RUNS = runs(6);
 
 const anyRange = fc
   .tuple(fc.integer({ min: -END / 2, max: END - 500 }), fc.integer({ min: 500, max: 1.5 * END }))

@@ -4,6 +4,7 @@ import { buildNetwork } from '../topology/buildNetwork.ts';
 import { Trace, TraceSummary } from '../trace.ts';
 import { assemble } from './assemble.ts';
 import { identity, record } from '#test/kit/trace/senselessRecords.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { summarise } from './summarise.ts';
 
 test('returns a schema-valid trace for random records, whatever their order', () => {
@@ -20,7 +21,7 @@ test('returns a schema-valid trace for random records, whatever their order', ()
         expect(trace.edges.filter(({ from, to }) => from === to)).toEqual([]);
       },
     ),
-    { numRuns: 150 },
+    { numRuns: runs(150) },
   );
 });
 
@@ -38,6 +39,6 @@ test('builds the same network with unique node IDs from random facts in reverse 
       expect(again.subscriptions('c')).toEqual(network.subscriptions('c'));
       expect(again.resolve(partial)).toEqual(who);
     }),
-    { numRuns: 150 },
+    { numRuns: runs(150) },
   );
 });

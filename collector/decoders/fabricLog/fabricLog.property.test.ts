@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { TraceRecord } from '#trace/record.ts';
 import { asConsole, type ConsoleOrder } from '#test/kit/logs/consoleFormat.ts';
 import { decodeAll, decodeFabric, recordedLogs } from '#test/kit/logs/recordedLogs.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { fabricLog } from './fabricLog.ts';
 
 const logs = [...recordedLogs('fabric-v3.1.5'), ...recordedLogs('fabric-v2.5.9')];
@@ -29,7 +30,7 @@ describe('a stream cut into two decoders', () => {
         const second = decodeAll(part.slice(cut - from), fabricLog.create(OPTIONS, stored));
         expect([...records, ...second.records]).toEqual(whole.records);
       }),
-      { numRuns: 60 },
+      { numRuns: runs(60) },
     );
   });
 
@@ -134,7 +135,7 @@ describe('hostile and broken input', () => {
           check([line.slice(0, to % (line.length + 1)), line.slice(from % (line.length + 1)), line]);
         },
       ),
-      { numRuns: 1500 },
+      { numRuns: runs(1500) },
     );
   });
 
@@ -165,7 +166,7 @@ describe('hostile and broken input', () => {
           check([line.slice(0, from) + text + line.slice(from + length), line]);
         },
       ),
-      { numRuns: 3000 },
+      { numRuns: runs(3000) },
     );
   });
 
@@ -186,7 +187,7 @@ describe('hostile and broken input', () => {
           check([JSON.stringify({ ...entry, [key]: value })]);
         },
       ),
-      { numRuns: 1500 },
+      { numRuns: runs(1500) },
     );
   });
 
@@ -196,7 +197,7 @@ describe('hostile and broken input', () => {
         const text = Buffer.from(bytes).toString('latin1');
         check([text, `{"level":"${text}`, `2026-11-21 01:24:48.082 UTC 0001 INFO [${text}`, `\u001b[34m${text}`]);
       }),
-      { numRuns: 500 },
+      { numRuns: runs(500) },
     );
   });
 });

@@ -6,6 +6,7 @@ import { chooseDecoder, createStreamDecoder } from '../registry.ts';
 import { asConsole } from '#test/kit/logs/consoleFormat.ts';
 import { recordedLogs } from '#test/kit/logs/recordedLogs.ts';
 import { wrap } from '#test/kit/logs/wrapping.ts';
+import { IS_LONG, runs } from '#test/kit/setup/testRuns.ts';
 import { FLUENT_BIT } from './objects.ts';
 import { WRAPPERS } from './table.ts';
 import { TERMINAL } from './terminal.ts';
@@ -60,7 +61,9 @@ function nameBy({ wrapper, example }: (typeof cases)[number], otherwise: string)
 
 describe('a log in a wrapper tells what it tells by itself', () => {
   it.each(cases.map((one) => [one.wrapper.name, one.example, one] as const))('%s: %s', (_name, example, one) => {
-    for (const [kind, lines] of Object.entries(logs)) {
+    for (const [kind, all] of Object.entries(logs)) {
+      // Each example of a wrapper gets the beginning of each log, and its first one the whole.
+      const lines = IS_LONG || example === one.wrapper.examples[0] ? all : all.slice(0, 100);
       const wrapped = lines.map((line) => wrap(one.wrapper, example, line));
       expect({ kind, told: told(wrapped, 'file') }).toEqual({ kind, told: told(lines, nameBy(one, 'file')) });
     }
@@ -106,7 +109,7 @@ describe('a log in two wrappers', () => {
           expect(nameless(told(wrapped, 'file'))).toEqual(nameless(told(some, 'file')));
         },
       ),
-      { numRuns: 1000 },
+      { numRuns: runs(1000) },
     );
   });
 });

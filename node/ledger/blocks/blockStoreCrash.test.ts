@@ -8,6 +8,7 @@ import { vendoredBlocks } from '#test/kit/blocks/recordedBlocks.ts';
 import { BlockStore } from './blockStore.ts';
 import { ReadOnlyBlockStore } from './goLedger.ts';
 import { generatedChain, generatedTxId } from '#test/kit/blocks/generatedChain.ts';
+import { IS_LONG, runs } from '#test/kit/setup/testRuns.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -63,10 +64,10 @@ describe('a file that ends anywhere within its last two blocks', () => {
     }
   }, 120_000);
 
-  it('is read up to the last whole block by who only reads (real blocks, every 11th byte)', async () => {
+  it('is read up to the last whole block by who only reads (real blocks, at intervals)', async () => {
     const { blocks } = vendoredBlocks('v2.5.9');
     const ends = await write(blocks.map(({ bytes }) => bytes));
-    for (let size = statSync(file()).size; size >= (ends.at(-3) as number); size -= 11) {
+    for (let size = statSync(file()).size; size >= (ends.at(-3) as number); size -= IS_LONG ? 11 : 97) {
       truncateSync(file(), size);
       const store = await ReadOnlyBlockStore.open(folder, CHANNEL);
       expect(store.height).toBe(ends.filter((end) => end <= size).length);
@@ -78,8 +79,8 @@ describe('a file that ends anywhere within its last two blocks', () => {
 
 describe('a process that is killed while it appends', () => {
   for (const durability of ['each', 'group']) {
-    it(`has stored every block that it said it had, 15 times over (durability: ${durability})`, async () => {
-      for (let round = 0; round < 15; round++) {
+    it(`has stored every block that it said it had, again and again (durability: ${durability})`, async () => {
+      for (let round = 0; round < runs(15); round++) {
         const child = spawn(
           process.execPath,
           [join(import.meta.dirname, '../../../test/kit/blocks/appendingChild.ts'), folder, '200000', durability],

@@ -12,6 +12,7 @@ import { hashedNamespace } from '../state/namespaces.ts';
 import type { Height, StateDatabase, StateSnapshot } from '../state/stateDatabase.ts';
 import { encodeMetadata } from '../state/stateMetadata.ts';
 import { testBlock } from '#test/kit/blocks/unsignedBlock.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { validateAndPrepare } from './validateAndPrepare.ts';
 
 const { VALID, MVCC_READ_CONFLICT, PHANTOM_READ_CONFLICT } = peer.TxValidationCode;
@@ -256,7 +257,7 @@ describe.each(Object.entries(databases))('MVCC over %s', (_kind, open) => {
           expect(await stateOf(state)).toEqual(expected(table));
         }
       }),
-      { numRuns: 150 },
+      { numRuns: runs(150) },
     );
     expect([...met].toSorted((first, second) => first - second)).toEqual([
       VALID,

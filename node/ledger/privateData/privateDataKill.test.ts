@@ -4,12 +4,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { BlockStore } from '../blocks/blockStore.ts';
 import { PrivateDataStore } from './privateDataStore.ts';
 
 it('after a kill at any moment every stored block has its private data', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'private-kill-'));
-  for (let round = 0; round < 12; round++) {
+  for (let round = 0; round < runs(12); round++) {
     const child = spawn(
       process.execPath,
       [join(import.meta.dirname, '../../../test/kit/blocks/committingChild.ts'), folder],

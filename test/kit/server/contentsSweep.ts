@@ -18,6 +18,7 @@ import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { readIncidents } from '#trace/incidents/readIncidents.ts';
 import { findingsOf, matchOf } from '#trace/rules/ruleFindings.ts';
+import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { operationsService } from '../monitoring/operationsService.ts';
 import { temporaryFolder } from '../temporaryFolder.ts';
 import { type Call, callsOf } from './everyCall.ts';
@@ -155,9 +156,6 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
 }
 
 const under = (prefix: string, call: Call): Call => ({ ...call, path: prefix + call.path });
-
-/** `TEST_RUNS` asks for the long sweep, in which every user makes every call. */
-export const IS_LONG = process.env['TEST_RUNS'] !== undefined;
 
 export interface Answered {
   readonly call: Call;

@@ -1,8 +1,8 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** Short files that take minutes. */
+/** Short files that take long. */
 const LONG =
-  /\/(?:collectors|conformance\w*|disturbedCluster|everyPage|installPackage|manual|severalWriters|traceMetrics|traceOfChanges)\.test\.ts$/;
+  /\/(?:collectors|conformance\w*|disturbedCluster|everyPage|installPackage|manual|severalWriters|sqliteStore|traceMetrics|traceOfChanges)\.test\.ts$/;
 const isLong = ({ moduleId }: TestSpecification): boolean => LONG.test(moduleId);
 
 /** Starts the longest files first. Otherwise the last one runs alone while the other core idles. */

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
 const FTL = fileURLToPath(new URL('../../bin/ftl.js', import.meta.url));
 
@@ -18,6 +19,14 @@ test('a command keeps its compiled code in the user’s cache folder', () => {
   } finally {
     rmSync(home, { recursive: true, force: true });
   }
+});
+
+test('commands that set different flags of V8 keep separate code, because V8 rejects that of other flags', () => {
+  using home = temporaryFolder();
+  for (const command of ['peer', 'orderer']) {
+    spawnSync(process.execPath, [FTL, command, '--help'], { env: { XDG_CACHE_HOME: home.path } });
+  }
+  expect(readdirSync(join(home.path, 'fabric-ftl/compiled'))).toHaveLength(2);
 });
 
 test.each(['/proc', '/proc/none', '/dev/null'])('a command runs where the home folder is %s', (home) => {

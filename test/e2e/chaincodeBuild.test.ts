@@ -2,11 +2,11 @@ import { cp, mkdir, readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { ChaincodeBed } from '../../chaincode/chaincodeBed.ts';
-import { npmEnvironment, npmWith } from '../../kit/processes/npm.ts';
-import { type PackageRegistry, startPackageRegistry } from '../../kit/processes/packageRegistry.ts';
+import { ChaincodeBed } from '../chaincode/chaincodeBed.ts';
+import { npmEnvironment, npmWith } from '../kit/processes/npm.ts';
+import { type PackageRegistry, startPackageRegistry } from '../kit/processes/packageRegistry.ts';
 
-const LOCKED = fileURLToPath(new URL('../../chaincode/locked', import.meta.url));
+const LOCKED = fileURLToPath(new URL('../chaincode/locked', import.meta.url));
 
 let registry: PackageRegistry;
 let bed: ChaincodeBed;

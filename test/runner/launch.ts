@@ -1,0 +1,28 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { constants, setPriority } from 'node:os';
+import { fileURLToPath } from 'node:url';
+
+export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+
+/** Runs Node in the checkout. @returns whether it exited with 0 */
+export type Launch = (args: readonly string[], environment?: NodeJS.ProcessEnv) => Promise<boolean>;
+
+export const inForeground: Launch = async (args, environment = {}) => {
+  const child = spawn(process.execPath, args, { cwd: ROOT, env: { ...process.env, ...environment }, stdio: 'inherit' });
+  return (await once(child, 'close'))[0] === 0;
+};
+
+/** At the lowest priority, so that it takes only the CPU time that the tests in the foreground leave while they wait. */
+export function inBackground(onOutput: (text: string) => void): Launch {
+  return async (args, environment = {}) => {
+    const env = { ...process.env, ...environment };
+    const child = spawn(process.execPath, args, { cwd: ROOT, env, stdio: ['ignore', 'pipe', 'pipe'] });
+    if (child.pid !== undefined) {
+      setPriority(child.pid, constants.priority.PRIORITY_LOW);
+    }
+    child.stdout.setEncoding('utf8').on('data', onOutput);
+    child.stderr.setEncoding('utf8').on('data', onOutput);
+    return (await once(child, 'close'))[0] === 0;
+  };
+}

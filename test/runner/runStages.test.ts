@@ -1,0 +1,35 @@
+import { constants } from 'node:os';
+import { expect, it } from 'vitest';
+import { runStages } from './runStages.ts';
+import { NOTHING } from './stageResult.ts';
+import type { Stage } from './stages.ts';
+
+it('runs a stage in the background beside the next, at the lowest priority, and reports its output and failure last', async () => {
+  const [started, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const script = `const { getPriority } = require('node:os');
+    setInterval(() => getPriority() === ${constants.priority.PRIORITY_LOW} && process.stderr.write('low', () => process.exit(1)), 10)`;
+  const lint: Stage = {
+    name: 'lint',
+    isBackground: true,
+    async run(_, launch) {
+      await started.promise;
+      const hasPassed = await launch(['--eval', script]);
+      mayEnd.resolve();
+      return { ...NOTHING, failures: hasPassed ? [] : ['see its output'] };
+    },
+  };
+  const unit: Stage = {
+    name: 'unit',
+    isBackground: false,
+    async run() {
+      started.resolve();
+      await mayEnd.promise;
+      return { ...NOTHING, passed: 1 };
+    },
+  };
+  let printed = '';
+  const finished = await runStages([lint, unit], [], (text) => (printed += text));
+  expect(printed).toBe('\n── unit\n\n── lint\nlow');
+  expect(finished).toHaveLength(2);
+  expect(finished.find(({ name }) => name === 'lint')).toMatchObject({ failures: ['see its output'] });
+});

@@ -1,0 +1,35 @@
+import { inBackground, inForeground, type Launch } from './launch.ts';
+import type { Stage } from './stages.ts';
+import type { FinishedStage } from './summary.ts';
+
+/**
+ * Runs stages in their order. One for the background waits for those before it, but the foreground does not wait for it, and its output
+ * follows at the end.
+ */
+export async function runStages(
+  stages: readonly Stage[],
+  vitestArguments: readonly string[],
+  print: (text: string) => void,
+): Promise<FinishedStage[]> {
+  const finished: FinishedStage[] = [];
+  const run = async (stage: Stage, launch: Launch, output: (text: string) => void, isBackground: boolean) => {
+    output(`\n── ${stage.name}\n`);
+    const start = performance.now();
+    const result = await stage.run(vitestArguments, launch);
+    finished.push({ ...result, name: stage.name, isBackground, ms: performance.now() - start });
+  };
+  const held: string[] = [];
+  const hold = (text: string): void => void held.push(text);
+  const hasForeground = stages.some(({ isBackground }) => !isBackground);
+  let background = Promise.resolve();
+  for (const stage of stages) {
+    if (stage.isBackground && hasForeground) {
+      background = background.then(() => run(stage, inBackground(hold), hold, true));
+    } else {
+      await run(stage, inForeground, print, false);
+    }
+  }
+  await background;
+  print(held.join(''));
+  return finished;
+}
