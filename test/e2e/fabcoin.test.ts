@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { WalletFolder } from '#fabcoin/wallet/walletFolder.ts';
 import type { LoadReport } from '#localnet/load/loadStatistics.ts';
 import { Statistics } from '#server/statistics/schemas.ts';
 import { TraceList } from '#server/traces/schemas.ts';
@@ -71,6 +72,13 @@ it('mints and spends as the manual says, and the provenance follows the coin in 
   expect((await output(documented('fabcoin balance'))).trim()).toBe(shown?.trim());
   await expect.poll(() => linked(spend, 'sources')).toEqual([[`${mint}.0`, mint]]);
   await expect.poll(() => linked(mint, 'readers')).toEqual([[`${mint}.0`, spend]]);
+});
+
+it('creates no wallet for the receiver of a payment that the payer cannot afford', async () => {
+  const args = ['fabcoin', 'spend', '300', 'USD', '--from', 'alice', '--to', 'bbo'];
+  const { status, stderr } = await runFtl(args, { cwd });
+  expect([status, stderr]).toEqual([1, expect.stringContaining('cannot pay')]);
+  expect(new WalletFolder(join(cwd, 'ftl-data/network/wallets')).names().toSorted()).toEqual(['alice', 'bob']);
 });
 
 it('exits with 1 for a mint of an organisation that is not a bank, whose trace has the reason', async () => {

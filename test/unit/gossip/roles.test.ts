@@ -37,6 +37,11 @@ describe('a committer and two endorsers', { timeout: 120_000 }, () => {
   const channelOf = (name: string) => network.peer(name).channels.channel(CHANNEL)!;
   const definitionsAt = (name: string) =>
     committedChaincodes(network.client(name).client, CHANNEL, network.client(name).admin);
+  const approvalAt = (name: string, chaincode: string) =>
+    channelOf(name).ledger.state.get(
+      privateNamespace('_lifecycle', '_implicit_org_Org1MSP'),
+      `namespaces/fields/${chaincode}#1/EndorsementInfo`,
+    );
 
   /** Orders blocks, and waits until these peers have the commit hash of the full peer. */
   async function orderFor(blocks: number, ...names: readonly string[]): Promise<void> {
@@ -50,11 +55,7 @@ describe('a committer and two endorsers', { timeout: 120_000 }, () => {
   it('share codes, commit hash and private data, and record the way of the block', async () => {
     await network.approve(FIRST, 'bonds');
     await orderFor(1, FIRST, SECOND);
-    const approval = await channelOf(SECOND).ledger.state.get(
-      privateNamespace('_lifecycle', '_implicit_org_Org1MSP'),
-      'namespaces/fields/bonds#1/EndorsementInfo',
-    );
-    expect(approval).not.toBeNull();
+    expect(await approvalAt(SECOND, 'bonds')).not.toBeNull();
     const about = (name: string) =>
       network.records(name).filter(({ block }) => (block as { number: number } | undefined)?.number === 2);
     const committer = { id: `Org1MSP/${COMMITTER}` };
@@ -116,6 +117,22 @@ describe('a committer and two endorsers', { timeout: 120_000 }, () => {
     await network.startPeer(SECOND, {}, snapshot);
     await orderFor(1, FIRST, SECOND);
     expect(channelOf(SECOND).firstBlock).toBe(channelOf(SECOND).height - 3);
+  });
+
+  it('reconcile private data that the committer lacks with the endorser that has it', async () => {
+    await network.stopPeer(COMMITTER);
+    await network.startPeer(COMMITTER, { CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD: '0s' });
+    await network.approve(FIRST, 'shares');
+    await orderFor(1, FIRST, SECOND);
+    expect([await approvalAt(COMMITTER, 'shares'), await approvalAt(SECOND, 'shares')]).toEqual([null, null]);
+    await network.stopPeer(SECOND);
+    await network.startPeer(SECOND, {
+      CORE_PEER_GOSSIP_PVTDATA_RECONCILIATIONENABLED: 'true',
+      CORE_PEER_GOSSIP_PVTDATA_RECONCILESLEEPINTERVAL: '100ms',
+      CORE_LEDGER_PVTDATASTORE_DEPRIORITIZEDDATARECONCILERINTERVAL: '100ms',
+    });
+    await expect.poll(() => approvalAt(SECOND, 'shares'), PATIENCE).not.toBeNull();
+    expect(await approvalAt(SECOND, 'shares')).toEqual(await approvalAt(FIRST, 'shares'));
   });
 
   it('refuse proposals but tell their height while the committer is down, and resume with it', async () => {

@@ -32,7 +32,7 @@ export const networkTexts = defineTexts('network', {
     point_endorse: 'endorse',
     point_broadcast: 'broadcast',
     point_deliver: 'deliver',
-    point_gossip: 'gossip',
+    point_gossip: 'from a peer',
     point_commit: 'commit',
     belowShare: 'below {{share}}',
 
@@ -82,7 +82,7 @@ export const networkTexts = defineTexts('network', {
     noErrors: 'no errors',
     fewErrors: 'below 5 %',
     manyErrors: '5 % or more',
-    gossip: 'gossip',
+    gossip: 'blocks from a peer (gossip or committer)',
     noCallsLegend: 'no calls',
     leaderLegend: '★ leader',
 
@@ -160,7 +160,7 @@ export const networkTexts = defineTexts('network', {
     point_endorse: '背书',
     point_broadcast: '提交排序',
     point_deliver: '分发',
-    point_gossip: 'gossip',
+    point_gossip: '来自节点',
     point_commit: '提交',
     belowShare: '低于 {{share}}',
 
@@ -206,7 +206,7 @@ export const networkTexts = defineTexts('network', {
     noErrors: '无错误',
     fewErrors: '低于 5 %',
     manyErrors: '5 % 及以上',
-    gossip: 'gossip',
+    gossip: '来自节点的区块（gossip 或提交节点）',
     noCallsLegend: '无调用',
     leaderLegend: '★ 领导者',
 
