@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { joinOrderer, ordererChannel, ordererChannels, ordererConfigBlock } from '#node/client/participation.ts';
+import { joinOrderer, ordererChannel, ordererChannels } from '#node/client/participation.ts';
 import { awaitGateways } from './awaitGateways.ts';
 import { undoChaos } from './chaos/undoChaos.ts';
 import { completeProfiles } from './connectionProfile.ts';
@@ -7,12 +7,16 @@ import { type Connect, NetworkConnections } from './connections.ts';
 import { deployChaincode } from './deployChaincode.ts';
 import { completeOrdererChange } from './growth/changeOrderers.ts';
 import { joinOrganization } from './growth/joinOrganization.ts';
+import { lastConfigBlock } from './growth/updateOrdering.ts';
 import { joinPeers } from './joinPeers.ts';
 import { awaitKafka } from './kafkaChannels.ts';
 import type { Layout } from './layout.ts';
+import { NetworkError } from './networkError.ts';
 import type { NetworkFolder } from './networkFolder.ts';
+import { channelMetric } from './nodeMetric.ts';
 import type { NodeCommands } from './nodeProcesses.ts';
 import { servingOrderers } from './orderers.ts';
+import { HOST } from './ports.ts';
 import { stopProcess } from './processes.ts';
 import { ASK_MS, GRACE_MS, nodePlans, packageAll, type StartContext, startNodes } from './startNodes.ts';
 
@@ -32,7 +36,7 @@ export interface UpModules {
 /**
  * Starts a network and sets up its channels and chaincodes. Completed steps are skipped. Returns when clients can use the network. If it
  * fails, the started processes are stopped.
- * @throws NetworkError `not_found`, `port_taken`, `not_ready`; ClientError; the signal's reason
+ * @throws NetworkError `not_found`, `port_taken`, `not_ready`, `refused`; ClientError; the signal's reason
  */
 export async function upNetwork(options: UpOptions, modules: UpModules, signal: AbortSignal): Promise<Layout> {
   const layout = options.folder.read();
@@ -100,29 +104,40 @@ export async function withStartContext<T>(
   }
 }
 
-/** Joins the orderers that do not have the channel, all at once, because its first election needs a majority. @throws ClientError */
-export async function joinOrderers(
-  channelId: string,
-  genesis: Uint8Array,
-  { layout, connections }: Pick<StartContext, 'layout' | 'connections'>,
-): Promise<void> {
+/** Joins the orderers that do not have the channel, all at once, because its first election needs a majority. @throws ClientError, NetworkError */
+export async function joinOrderers(channelId: string, genesis: Uint8Array, context: StartContext): Promise<void> {
+  const { layout, connections } = context;
   const addresses = servingOrderers(layout).map((one) => connections.participation(one.organization, one.orderer));
   const hasChannel = await Promise.all(addresses.map(async (one) => (await ordererChannels(one)).includes(channelId)));
   const lacking = addresses.filter((_, index) => !hasChannel[index]);
-  const source = addresses[hasChannel.indexOf(true)];
+  if (!hasChannel.includes(true)) {
+    await refuseSecondChain(channelId, layout);
+  }
   const beganOnKafka = layout.channels.some(({ name, consensus }) => name === channelId && consensus === 'kafka');
   // From the genesis block, an orderer that has lost its ledger would not learn of a migration, and begin a second chain on a new topic.
-  const block =
-    beganOnKafka && source !== undefined && lacking.length > 0
-      ? await ordererConfigBlock(source, channelId, ASK_MS)
-      : genesis;
+  const isRejoin = beganOnKafka && hasChannel.includes(true) && lacking.length > 0;
+  const block = isRejoin ? (await lastConfigBlock(channelId, context)).bytes : genesis;
   await Promise.all(lacking.map((address) => joinOrderer(address, block)));
 }
 
-async function joinAll({ folder, layout, connections }: StartContext): Promise<void> {
+/** Orderers that all start from the genesis block would contradict the blocks that peers have. @throws NetworkError `refused` */
+async function refuseSecondChain(channelId: string, { organizations }: Layout): Promise<void> {
+  for (const { host, operationsPort } of organizations.flatMap(({ peers }) => peers)) {
+    const height = await channelMetric(`${HOST}:${operationsPort}`, 'ledger_blockchain_height', channelId, ASK_MS);
+    if (height !== null && height > 1) {
+      throw new NetworkError(
+        'refused',
+        `no orderer has channel ${channelId}, but ${host} has ${height} of its blocks, so joining them would begin a second chain. Restore an orderer's data from a backup, or create a new network`,
+      );
+    }
+  }
+}
+
+async function joinAll(context: StartContext): Promise<void> {
+  const { folder, layout, connections } = context;
   for (const { name, organizations } of layout.channels) {
     const genesis = readFileSync(folder.genesisBlock(name));
-    await joinOrderers(name, genesis, { layout, connections });
+    await joinOrderers(name, genesis, context);
     const members = organizations.map((one) => connections.organization(one));
     await Promise.all(members.map((organization) => joinPeers(organization, name, genesis, connections)));
   }

@@ -39,6 +39,7 @@ it("reads the section Kafka of Fabric 2.5's sample file", () => {
   expect(settings(sample)).toEqual({
     dialTimeoutMs: 3000,
     requestTimeoutMs: 10_000,
+    createsTopics: true,
     replicationFactor: 3,
     adoptedTopicIds: [],
     extraBrokers: [],

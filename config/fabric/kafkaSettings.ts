@@ -9,6 +9,8 @@ const MAX_REPLICAS = 32_767;
 export interface KafkaSettings {
   readonly dialTimeoutMs: number;
   readonly requestTimeoutMs: number;
+  /** Whether the orderer may create the topic of a channel of which it has only the genesis block. */
+  readonly createsTopics: boolean;
   /** Of the topics that the orderer creates. */
   readonly replicationFactor: number;
   /** IDs of topics that the operator accepts in the place of lost ones. */
@@ -37,6 +39,7 @@ export function kafkaSettings(config: FabricConfig): KafkaSettings {
   return {
     dialTimeoutMs: duration('NetworkTimeouts.DialTimeout'),
     requestTimeoutMs: duration('NetworkTimeouts.ReadTimeout'),
+    createsTopics: config.value('Kafka.Topic.Create', 'switch'),
     replicationFactor,
     adoptedTopicIds: config.value('Kafka.AdoptTopicIDs', 'texts'),
     extraBrokers: config.value('Kafka.ExtraBrokers', 'texts'),

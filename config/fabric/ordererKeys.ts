@@ -123,6 +123,11 @@ export const ORDERER_KEYS: KeyTable = {
   'Kafka.Retry.NetworkTimeouts.DialTimeout': used('duration', '10s'),
   'Kafka.Retry.NetworkTimeouts.ReadTimeout': used('duration', '10s', "time for a broker's response"),
   'Kafka.Topic.ReplicationFactor': used('count', 3, 'of the topics that the orderer creates'),
+  'Kafka.Topic.Create': used(
+    'switch',
+    true,
+    'whether the orderer creates the topic of a new channel. Exists only here',
+  ),
   'Kafka.AdoptTopicIDs': used('texts', [], 'IDs of topics that replace lost ones. Exists only here'),
   'Kafka.ExtraBrokers': used('texts', [], 'addresses to try beside those of a channel. Exists only here'),
   'Kafka.TLS.Enabled': used('switch', false),

@@ -1,4 +1,5 @@
 import { ChannelBundle } from '#node/channel/bundle.ts';
+import { ordererTlsRoots } from '#node/deliver/ordererEndpoints.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { BlockWriter, consenterMetadataOf } from './blockWriter.ts';
@@ -112,8 +113,9 @@ export class ChainSupport implements ConsenterSupport {
     return this.#append(this.#puller.upTo(last, signal), onBlock);
   }
 
-  pullAvailable(signal: AbortSignal, onBlock: OnBlock): Promise<void> {
-    return this.#append(this.#puller.available(signal), onBlock);
+  pullAvailable(signal: AbortSignal, onBlock: OnBlock, addresses: readonly string[]): Promise<void> {
+    const more = addresses.map((address) => ({ address, tlsRoots: ordererTlsRoots(this.bundle) }));
+    return this.#append(this.#puller.available(signal, more), onBlock);
   }
 
   pullLastConfig(signal: AbortSignal): Promise<BlockView | null> {

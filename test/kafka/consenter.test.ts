@@ -25,6 +25,7 @@ async function describeTopic(topic: string): Promise<PartitionState> {
 }
 
 kafkaCompliance('a real broker', [broker], () => onTopic(uniqueTopic()));
+kafkaCompliance('a real broker, by ID', [broker], () => onTopic(uniqueTopic()), true);
 
 describe('orderers on a real broker', () => {
   it('catch up beyond deleted records, stop when their topic is replaced, and continue on the one that they adopt', async () => {

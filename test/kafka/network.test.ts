@@ -1,6 +1,7 @@
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, inject, it } from 'vitest';
+import { NetworkFolder } from '#localnet/networkFolder.ts';
 import type { NodeStatus } from '#localnet/networkStatus.ts';
 import { freePorts } from '#localnet/ports.ts';
 import { uniqueTopic } from '../kit/kafka/kafkaClient.ts';
@@ -28,15 +29,26 @@ function up(name: string, keys: object, chaincodes: readonly object[] = []): Pro
   return network(name, 'up', '--layout', file);
 }
 
+/** Stops the first network, empties the disks of these orderers, and starts it again. */
+async function upWithoutDataOf(...orderers: readonly string[]): Promise<string> {
+  await network('first', 'down');
+  for (const name of orderers) {
+    rmSync(new NetworkFolder(join(folder.path, 'first')).node(`${name}.example.com`).data, { recursive: true });
+  }
+  return network('first', 'up');
+}
+
 afterAll(async () => {
   await network('first', 'down');
   folder.remove();
 });
 
-it('a local network on Kafka deploys a chaincode, has no leader to kill, and replaces its orderer', async () => {
+it('a local network on Kafka deploys a chaincode, has no leader to kill, joins an orderer again that lost its disk, and replaces it', async () => {
   expect(await up('first', { brokers }, [{ name: 'assets', port: 0 }])).toMatch(/^0: /);
   expect(await network('first', 'chaos', 'kill', 'leader', channel)).toMatch(/^[1-9].*on Kafka has no leader/s);
   expect(await network('first', 'add-orderer')).toMatch(/^0: /);
+  // The genesis block does not name the other orderer.
+  expect(await upWithoutDataOf('orderer0')).toMatch(/^0: /);
   expect(await network('first', 'remove-orderer', 'orderer0')).toMatch(/^0: /);
   await expect
     .poll(async () => {
@@ -52,6 +64,10 @@ it('`network migrate` moves the channel to Raft, also when it is repeated', asyn
   expect(await network('first', 'migrate', channel)).toMatch(/^0: .*is ordered with Raft/s);
   expect(await network('first', 'migrate', channel, '--json')).toContain(`"migrated": "${channel}"`);
   expect(await network('first', 'status')).toMatch(/^0: (?!.*Kafka)/s);
+});
+
+it('`network up` begins no second chain when all orderers have lost the blocks that a peer has', async () => {
+  expect(await upWithoutDataOf('orderer1')).toMatch(/^[1-9].*no orderer has channel .* would begin a second chain/s);
 });
 
 it('`network up` says that the topic belongs to another network with the same channel name', async () => {

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { inspect } from 'node:util';
 import { describe, expect, inject, it, onTestFinished } from 'vitest';
-import { AclOperations, AclPermissionTypes, ResourcePatternTypes, ResourceTypes } from '@platformatic/kafka';
+import { AclOperations, AclPermissionTypes, loggers, ResourcePatternTypes, ResourceTypes } from '@platformatic/kafka';
 import type { KafkaSettings } from '#config/fabric/kafkaSettings.ts';
 import { freePorts } from '#localnet/ports.ts';
 import { BrokerConnection } from '#node/orderer/consensus/kafka/client/brokerConnection.ts';
@@ -63,6 +63,14 @@ describe('a partition on a real broker', () => {
     const [first, ...others] = await Promise.all(partitions.map((one) => one.describe(true)));
     expect(first).toMatchObject({ topicId: expect.stringMatching(/^[\w-]{22}$/), firstOffset: 0, endOffset: 0 });
     expect(others).toEqual([first, first]);
+  });
+
+  it('creates no topic if Kafka.Topic.Create is false, and uses one that exists', async () => {
+    const topic = uniqueTopic();
+    const partition = await open(topic, { createsTopics: false });
+    expect(await outcome(partition.describe(true))).toMatch(/^refused: .*Kafka.Topic.Create is false/);
+    await (await open(topic)).describe(true);
+    expect(await partition.describe(true)).toMatchObject({ endOffset: 0 });
   });
 
   it('uses Kafka.ExtraBrokers when no broker of the channel answers', async () => {
@@ -236,6 +244,15 @@ describe('a partition on a secured listener', () => {
       expect(inspect(await wrong.catch((error: unknown) => error), { depth: null })).not.toContain('wrong-secret');
     },
   );
+
+  it('prints no request, and so no password, when DEBUG turns the log of the library on', async () => {
+    const { sasl: address, user, password, material } = secured();
+    const printed: unknown[] = [];
+    Object.assign(loggers['protocol'] as object, { enabled: true, log: (...line: unknown[]) => printed.push(line) });
+    const tls = { rootCas: [material.ca], client: null };
+    await roundTrip(address, { tls, sasl: { mechanism: 'PLAIN', user, password } });
+    expect(printed).toEqual([]);
+  });
 
   it('names the ACLs that it lacks, and needs no others', async () => {
     const { sasl: address, user, password, material } = secured();

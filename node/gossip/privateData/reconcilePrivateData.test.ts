@@ -1,6 +1,7 @@
 import { Registry } from 'prom-client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { hex } from '#base/bytes.ts';
+import { ArchiveError } from '#node/ledger/archive/objectStore.ts';
 import type { MissingOfBlock, TxPrivateData } from '#node/ledger/privateData/privateData.ts';
 import { sha256 } from '#base/sha256.ts';
 import { CHANNEL } from '#test/unit/commitNetwork.ts';
@@ -14,7 +15,7 @@ const MINUTE = 60_000;
 
 type Found = readonly { readonly block: number; readonly data: readonly TxPrivateData[] }[];
 
-/** A channel whose blocks up to 100 came with a snapshot. Each block lacks the private key `BLOCK`. */
+/** A channel whose blocks up to 100 came with a snapshot. Later ones are in an object store that is down. Each block lacks the private key `BLOCK`. */
 class Reconciling {
   readonly missing: Record<'prioritized' | 'deprioritized', number[]> = { prioritized: [], deprioritized: [] };
   readonly purged = new Set<number>();
@@ -31,7 +32,10 @@ class Reconciling {
       bundle,
       ledger: {
         ...ledger,
-        blocks: { firstBlock: 100 },
+        blocks: {
+          firstBlock: 100,
+          envelope: () => Promise.reject(new ArchiveError('unavailable', 'the store is down')),
+        },
         collections: { collectionBefore: async () => null },
         privateData: {
           missing: async (count: number, { list, below }: { list: 'prioritized' | 'deprioritized'; below: number }) =>
@@ -114,6 +118,16 @@ describe('private data of older blocks', () => {
     expect(peer.asked).toEqual(['1']);
     await vi.advanceTimersByTimeAsync(2 * MINUTE);
     expect(peer.asked).toEqual(['1', '1']);
+    await peer.stop();
+  });
+
+  it('continues with other blocks when one cannot be read from object storage, and keeps that one for the next run', async () => {
+    const peer = new Reconciling();
+    peer.missing.prioritized = [1, 2, 101];
+    peer.answers = { 1: { rwset: rwsetOf('1') }, 2: { rwset: rwsetOf('2') } };
+    await vi.advanceTimersByTimeAsync(MINUTE);
+    expect(peer.stored.map(([block]) => block)).toEqual([2, 1]);
+    expect(peer.missing).toEqual({ prioritized: [101], deprioritized: [] });
     await peer.stop();
   });
 

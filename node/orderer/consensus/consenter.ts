@@ -98,8 +98,11 @@ export interface ConsenterSupport {
    * @throws the signal's reason; what `onBlock` throws; as `writeBlock`
    */
   pullBlocks(last: number, signal: AbortSignal, onBlock?: (block: BlockView) => void | Promise<void>): Promise<void>;
-  /** The same for the blocks that an orderer has now, without retries. The whole ledger survives a power failure when it resolves. */
-  pullAvailable(signal: AbortSignal, onBlock: (block: BlockView) => void): Promise<void>;
+  /**
+   * The same for the blocks that an orderer has now, without retries. The whole ledger survives a power failure when it resolves.
+   * @param addresses are asked too, if their TLS certificates are from an ordering organisation of the configuration in force
+   */
+  pullAvailable(signal: AbortSignal, onBlock: (block: BlockView) => void, addresses: readonly string[]): Promise<void>;
   /**
    * Asks the other orderers once for the configuration block of the longest chain, and verifies its signatures under the configuration in
    * force. Appends nothing.

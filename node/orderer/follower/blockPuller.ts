@@ -71,9 +71,13 @@ export class BlockPuller {
     }
   }
 
-  /** Yields the blocks that one of the orderers has beyond the chain now, without retries. @throws the signal's reason */
-  async *available(signal: AbortSignal): AsyncGenerator<BlockView, void> {
-    yield* this.#fromOneAhead(Number.POSITIVE_INFINITY, new Map(), signal);
+  /**
+   * Yields the blocks that one of the orderers has beyond the chain now, without retries.
+   * @param more are asked beside those of the configuration
+   * @throws the signal's reason
+   */
+  async *available(signal: AbortSignal, more: readonly OrdererEndpoint[] = []): AsyncGenerator<BlockView, void> {
+    yield* this.#fromOneAhead(Number.POSITIVE_INFINITY, new Map(), signal, more);
   }
 
   /**
@@ -131,9 +135,14 @@ export class BlockPuller {
   }
 
   /** @returns whether an orderer gave all that it has, up to `last` */
-  async *#fromOneAhead(last: number, problems: Problems, signal: AbortSignal): AsyncGenerator<BlockView, boolean> {
+  async *#fromOneAhead(
+    last: number,
+    problems: Problems,
+    signal: AbortSignal,
+    more: readonly OrdererEndpoint[] = [],
+  ): AsyncGenerator<BlockView, boolean> {
     for (;;) {
-      const source = await this.#firstAhead(problems, signal);
+      const source = await this.#firstAhead([...this.#endpoints(), ...more], problems, signal);
       if (source === null) {
         return false;
       }
@@ -153,7 +162,11 @@ export class BlockPuller {
   }
 
   /** Of the orderers without a problem, the first to answer that it has the next block. A frozen one therefore delays nothing. */
-  async #firstAhead(problems: Problems, signal: AbortSignal): Promise<Source | null> {
+  async #firstAhead(
+    endpoints: readonly OrdererEndpoint[],
+    problems: Problems,
+    signal: AbortSignal,
+  ): Promise<Source | null> {
     signal.throwIfAborted();
     const asking = new AbortController();
     const stop = (): void => asking.abort();
@@ -167,7 +180,7 @@ export class BlockPuller {
         problems.set(endpoint.address, `its last block is ${source.newest.number}`);
       }
     };
-    const candidates = this.#endpoints().filter(({ address }) => !problems.has(address));
+    const candidates = endpoints.filter(({ address }) => !problems.has(address));
     const all = Promise.all(candidates.map(ask)).then(() => found.resolve(null));
     const first = await found.promise;
     stop();

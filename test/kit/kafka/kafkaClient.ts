@@ -5,7 +5,8 @@ import type { KafkaSettings } from '#config/fabric/kafkaSettings.ts';
 /** For a broker of the tests, on a machine that may be busy. */
 export function brokerSettings(more: Partial<KafkaSettings> = {}): KafkaSettings {
   const timeouts = { dialTimeoutMs: 30_000, requestTimeoutMs: 30_000 };
-  return { ...timeouts, replicationFactor: 1, adoptedTopicIds: [], extraBrokers: [], tls: null, sasl: null, ...more };
+  const topics = { createsTopics: true, replicationFactor: 1, adoptedTopicIds: [] };
+  return { ...timeouts, ...topics, extraBrokers: [], tls: null, sasl: null, ...more };
 }
 
 /** A name for a channel, and so for its topic, that no other test has. */

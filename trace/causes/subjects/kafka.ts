@@ -74,6 +74,19 @@ export const KAFKA: Subject = {
       ],
       remedy: thenAdopt('Bring the cluster with the topic back.', '请恢复包含该主题的集群。'),
     },
+    kafka_topic_not_created: {
+      patterns: [/Kafka topic \S+ does not exist, and Kafka\.Topic\.Create is false/],
+      example: 'Kafka topic trade does not exist, and Kafka.Topic.Create is false',
+      title: ['The channel has no Kafka topic', '通道没有 Kafka 主题'],
+      cause: [
+        'The orderer has only the genesis block, so it cannot tell a new channel from one whose topic was deleted.',
+        '该排序节点只有创世区块，因此无法区分新通道和主题已被删除的通道。',
+      ],
+      remedy: [
+        'If the channel is new, create the topic. Otherwise remove the channel from the orderer, and join it with the latest configuration block.',
+        '若是新通道，请创建该主题。否则请从该排序节点移除通道，再用最新的配置区块加入。',
+      ],
+    },
     kafka_topic_of_other_chain: {
       patterns: [/Kafka topic \S+ belongs to a channel with another genesis block/],
       example: 'Kafka topic trade belongs to a channel with another genesis block',

@@ -94,6 +94,23 @@ describe('a topic that does not continue the ledger', () => {
     expect(node.chain.height).toBe(1);
   });
 
+  it('cuts no second block 1 when its only founder is joined again with the genesis block after a migration emptied the topic', async () => {
+    const kafka = new MemoryKafka();
+    await using channel = await KafkaChannel.start({ size: 1, partitions: () => kafka.partitions() });
+    const node = channel.cluster.node(0);
+    const genesis = await channel.cluster.joinAll();
+    await channel.cluster.reconfigure([node], { maintenance: true });
+    await channel.cluster.reconfigure([node], { maintenance: true, consensusType: 'etcdraft' });
+    const topic = kafka.topic as MemoryTopic;
+    topic.firstOffset = topic.values.length;
+    await node.stop();
+    rmSync(node.folder, { recursive: true });
+    await node.start();
+    await node.orderer.registrar.join('mychannel', genesis);
+    await failsWith(node, 'join it with the latest configuration block');
+    expect(node.chain.height).toBe(1);
+  });
+
   it('refuses the topic of a channel with the same name and another genesis block, and leaves that channel alone', async () => {
     await using channel = await onKafka(1);
     await using other = await KafkaChannel.start({ size: 1, partitions: () => channel.kafka.partitions() });

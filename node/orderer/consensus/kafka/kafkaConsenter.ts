@@ -6,6 +6,7 @@ import { OrdererError, textOfError } from '../../ordererError.ts';
 import type { Consenter, ConsenterStatus } from '../consenter.ts';
 import { KAFKA, type KafkaContext } from './kafkaContext.ts';
 import { encodeMessage, type RegularMessage, REPOST_BYTES } from './kafkaMessage.ts';
+import { LaterOrderers } from './laterOrderers.ts';
 import { PartitionError } from './partition.ts';
 import type { Producer } from './producer.ts';
 import { Session, type SessionMemory } from './session.ts';
@@ -28,7 +29,7 @@ export class KafkaConsenter implements Consenter {
   readonly validateTransition: (next: ChannelBundle) => void;
   readonly #context: KafkaContext;
   readonly #stop = new AbortController();
-  readonly #memory: SessionMemory = { topicId: null, hasWriteFailed: false };
+  readonly #memory: SessionMemory = { topicId: null, hasWriteFailed: false, laterOrderers: new LaterOrderers() };
   #events: ConsenterEvents | null = null;
   #session: Session | null = null;
   /** Of the session, while it is ready. */

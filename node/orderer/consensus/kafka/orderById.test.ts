@@ -1,7 +1,8 @@
+import { rmSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { type Clock, CONSENTER_CLOCK } from '#node/util/clock.ts';
-import { cuttable } from '#test/kit/kafka/kafkaChannel.ts';
+import { cuttable, KafkaChannel } from '#test/kit/kafka/kafkaChannel.ts';
 import { MemoryKafka } from '#test/kit/kafka/memoryKafka.ts';
 import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
 import { consensusTraffic } from '#test/kit/orderer/consensusTraffic.ts';
@@ -12,6 +13,7 @@ import { until } from '#test/kit/until.ts';
 import { ANSWER_MS } from '../payloads/payloadMessage.ts';
 import { Payloads } from '../payloads/payloads.ts';
 import type { Reference } from '../payloads/reference.ts';
+import { decodeMessage } from './kafkaMessage.ts';
 
 type Three = readonly [ClusterNode, ClusterNode, ClusterNode];
 
@@ -140,7 +142,9 @@ describe('three orderers that order by ID on Kafka', () => {
     await cluster.reconfigure(cluster.nodes, { maxMessageCount: 5 }, a);
     const before = cluster.kafka.topic?.values.length ?? 0;
     const sending = cluster.send(b, 1);
-    await until(() => (cluster.kafka.topic?.values.length ?? 0) > before);
+    // Not any record, because the third orderer's time-to-cut can come late.
+    const posted = () => (cluster.kafka.topic?.values ?? []).slice(before).map(decodeMessage);
+    await until(() => posted().some((one) => one !== 'unknown' && one?.kind !== 'timeToCut'));
     stall.resolve();
     await expectOrdered(cluster.nodes, [...ids, ...(await sending)]);
     await expect.poll(() => consensusTraffic(a), { timeout: 30_000 }).toMatchObject({ inFull: 1 });
@@ -166,4 +170,26 @@ describe('three orderers that order by ID on Kafka', () => {
     });
     expect(txIdsOf(await allBlocks(a.orderer)).slice(0, 2)).toEqual(ids);
   });
+});
+
+it('gets the blocks of lost payloads from a consenter that was added later, when the only founder is joined again with the genesis block', async () => {
+  const kafka = new MemoryKafka();
+  const setup = { size: 1, partitions: () => kafka.partitions(), channel: { orderById: true } };
+  await using channel = await KafkaChannel.start(setup);
+  const { cluster } = channel;
+  const founder = cluster.node(0);
+  const genesis = await cluster.joinAll();
+  await until(async () => {
+    await channel.agreed();
+    return (await consensusTraffic(founder)).byId > 0;
+  });
+  const added = await cluster.add();
+  await added.orderer.registrar.join('mychannel', await cluster.reconfigure([founder, added]));
+  await until(() => added.role === 'consenter active');
+  const before = await channel.agreed();
+  await founder.stop();
+  rmSync(founder.folder, { recursive: true });
+  await founder.start();
+  await founder.orderer.registrar.join('mychannel', genesis);
+  expect(await channel.agreed()).toEqual(expect.arrayContaining(before));
 });

@@ -1,8 +1,11 @@
 import type { OrdererSection } from '#node/channel/ordererSection.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
+import { OrdererError } from '../../ordererError.ts';
 import { microsecondsSince } from '../raft/chainContext.ts';
 import { type BlockOffsets, decodeOffsets } from './blockOffsets.ts';
 import type { KafkaContext } from './kafkaContext.ts';
 import { encodeMessage } from './kafkaMessage.ts';
+import type { LaterOrderers } from './laterOrderers.ts';
 import { type Partition, PartitionError, type PartitionState } from './partition.ts';
 import { Producer } from './producer.ts';
 import { RecordCutter } from './recordCutter.ts';
@@ -15,6 +18,7 @@ export interface SessionMemory {
   topicId: string | null;
   /** Reading may work while writing does not, as with too few replicas in sync. */
   hasWriteFailed: boolean;
+  readonly laterOrderers: LaterOrderers;
 }
 
 export interface SessionModules {
@@ -82,12 +86,14 @@ export class Session {
   async #pull(): Promise<void> {
     const { support, tracer, carrier } = this.#context;
     let started = performance.now();
-    await support.pullAvailable(this.#end.signal, (block) => {
+    const onBlock = (block: BlockView): void => {
       tracer.orderBlock(support.channelId, block, 'written', microsecondsSince(started));
       carrier.appended(block, 'pulled', false);
       this.#modules.onCatchingUp();
       started = performance.now();
-    });
+    };
+    const later = this.#modules.memory.laterOrderers.addressesBeyond(support.bundle);
+    await support.pullAvailable(this.#end.signal, onBlock, later);
   }
 
   async #order(partition: Partition): Promise<'left' | 'again'> {
@@ -99,6 +105,13 @@ export class Session {
     const cutter = new RecordCutter(this.#context, { producer, signal: this.#end.signal }, topic, start);
     try {
       return await this.#read(partition, producer, cutter, topic);
+    } catch (error) {
+      // No consenter gave a payload. A failed write would have ended the session.
+      if (error instanceof OrdererError && error.code === 'unavailable' && !this.#end.signal.aborted) {
+        cutter.close();
+        await this.#modules.memory.laterOrderers.search(this.#context.support, partition, topic, cutter.nextOffset);
+      }
+      throw error;
     } finally {
       cutter.close();
     }

@@ -29,7 +29,7 @@ export const blocksMissing = (topic: string, block: number): OrdererError =>
 
 export const offsetsExpired = (topic: string, offset: number): OrdererError =>
   failure(
-    `offset ${offset} of Kafka topic ${topic} has expired, and no orderer that answers has the blocks after it. This orderer resumes when one does. If none will, ${REPLACE}`,
+    `offset ${offset} of Kafka topic ${topic} has expired, and no orderer that answers has the blocks after it. This orderer resumes when one does. If it was joined with an old block, remove the channel from it and join it with the latest configuration block. If no orderer has the blocks, ${REPLACE}`,
   );
 
 export const recordsLost = (topic: string, offset: number, block: number): OrdererError =>

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { apiVersionsV3, Connection, fetchV15, parseBroker, produceV11 } from '@platformatic/kafka';
+import { apiVersionsV3, Connection, fetchV15, loggers, parseBroker, produceV11 } from '@platformatic/kafka';
 import type { KafkaSettings } from '#config/fabric/kafkaSettings.ts';
 import { PartitionError } from '../partition.ts';
 import { brokerFailure } from './brokerFailure.ts';
@@ -19,6 +19,8 @@ export class BrokerConnection {
 
   /** @param topic for messages */
   constructor(address: string, topic: string, { dialTimeoutMs, requestTimeoutMs, tls, sasl }: KafkaSettings) {
+    // With DEBUG=*, the library would print the first bytes of each request, and so the password of SASL PLAIN.
+    Object.assign(loggers['protocol'] ?? {}, { enabled: false });
     this.address = address;
     this.#topic = topic;
     this.#connection = new Connection(CLIENT_ID, {

@@ -72,7 +72,13 @@ export class TopicLocator {
   /** It is no error if another orderer was first. */
   async createTopic(): Promise<void> {
     const { topic: name, absoluteMaxBytes } = this.#address;
-    const { replicationFactor, requestTimeoutMs } = this.#settings;
+    const { createsTopics, replicationFactor, requestTimeoutMs } = this.#settings;
+    if (!createsTopics) {
+      throw new PartitionError(
+        'refused',
+        `Kafka topic ${name} does not exist, and Kafka.Topic.Create is false. Create it only if the channel is new. Otherwise remove the channel from this orderer, and join it with the latest configuration block`,
+      );
+    }
     const configs = Object.entries(newTopicConfigs(replicationFactor, absoluteMaxBytes)).map(([key, value]) => ({
       name: key,
       value,
