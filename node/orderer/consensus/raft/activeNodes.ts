@@ -13,6 +13,8 @@ export class ActiveNodes {
   readonly #id: number;
   readonly #electionTick: number;
   readonly #heardAt = new Map<number, number>();
+  /** Consenters to which a stream has failed, the latest last. */
+  #failed: readonly number[] = [];
   /** Followers that have the current metadata. */
   readonly #informed = new Set<number>();
   #ticks = 0;
@@ -52,7 +54,11 @@ export class ActiveNodes {
 
   unreachable(id: number): void {
     this.#heardAt.delete(id);
+    this.#failed = [...this.#failed.filter((other) => other !== id), id];
   }
+
+  /** Compares consenters so that the one comes first that has been reachable for longer. */
+  readonly steadiestFirst = (a: number, b: number): number => this.#failed.indexOf(a) - this.#failed.indexOf(b);
 
   update(leader: number, voters: readonly number[]): void {
     if (leader !== this.#leader) {

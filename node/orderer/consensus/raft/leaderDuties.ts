@@ -66,10 +66,14 @@ export class LeaderDuties {
     }
   }
 
-  /** Hands the leadership to the active follower with the longest log. @returns whether another consenter leads now */
+  /**
+   * Hands the leadership to an active follower whose log is up to date. One that has just restarted comes last: its ledger can be far
+   * behind its log, above all by ID, and it would cut no block until it has caught up.
+   * @returns whether another consenter leads now
+   */
   async transfer(): Promise<boolean> {
     const { id, until, log } = this.#context;
-    const { node, replica } = this.#modules;
+    const { node, replica, applier } = this.#modules;
     const hasSuccessor = (): boolean => node.leader !== id && node.leader !== NO_NODE;
     this.#isTransferring = true;
     await until(() => {
@@ -79,7 +83,10 @@ export class LeaderDuties {
       const { transferee, progress } = node.status;
       const matchOf = (other: number): number => progress.get(other)?.match ?? 0;
       const candidates = replica.active.ids.filter((other) => other !== id && this.#isConsenter(other));
-      const [best] = candidates.toSorted((a, b) => matchOf(b) - matchOf(a));
+      const upToDate = Math.max(...candidates.map(matchOf)) - applier.options.maxInflightBlocks;
+      const [best] = candidates
+        .filter((other) => matchOf(other) >= upToDate)
+        .toSorted((a, b) => replica.active.steadiestFirst(a, b) || matchOf(b) - matchOf(a));
       if (best !== undefined && !candidates.includes(transferee)) {
         log.info(`Transferring leadership to ${best}`);
         node.transferLeadership(best);

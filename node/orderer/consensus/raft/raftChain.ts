@@ -152,7 +152,9 @@ export class RaftChain {
     if (!this.#isolation.isCutOff) {
       return null;
     }
-    if (this.#applier.isCatchingUp) {
+    const isApplying =
+      this.hasLeader && !this.#hasReadyLeader && this.#applier.index < this.#modules.node.status.commit;
+    if (this.#applier.isCatchingUp || isApplying) {
       return 'this orderer is catching up with the cluster';
     }
     const hasRemoteLeader = this.hasLeader && this.#leader !== this.#context.id;

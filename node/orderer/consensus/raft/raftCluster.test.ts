@@ -70,6 +70,17 @@ describe('a Raft cluster of three', () => {
     expect(await hashesOf(b)).toEqual(await hashesOf(c));
   });
 
+  it('hands over at a stop to the follower that has not just restarted, although their logs are equal', async () => {
+    await using ticked = await three();
+    const [a, b, c] = ticked.nodes;
+    await ticked.kill(b);
+    await ticked.elect(a, [a, c]);
+    await b.start();
+    await ticked.elect(a);
+    await a.stop();
+    expect((await elected([b, c])).name).toBe(c.name);
+  });
+
   it('passes on an envelope that a Go orderer submits to a follower, and drops one that its sender has kept', async () => {
     const open = vi.spyOn(GrpcCluster.prototype, 'open');
     await using ticked = await three();
