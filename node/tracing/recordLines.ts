@@ -19,6 +19,8 @@ export class RecordLines {
   readonly #base: string;
   /** Cached JSON of parties, because the same few objects occur again and again. */
   readonly #written = new WeakMap<object, string>();
+  /** The last text of each member, because most have the same value as in the record before. */
+  readonly #members = new Map<string, { readonly start: string; value: unknown; text: string }>();
   #micros = 0;
   #line = '';
 
@@ -61,10 +63,23 @@ export class RecordLines {
     for (const name in fields) {
       const value: unknown = fields[name];
       if (value !== undefined) {
-        line += `,"${name}":${this.#json(value)}`;
+        line += this.#member(name, value);
       }
     }
     return `${line}}}\n`;
+  }
+
+  #member(name: string, value: unknown): string {
+    let last = this.#members.get(name);
+    if (last === undefined) {
+      last = { start: `,"${name}":`, value: undefined, text: '' };
+      this.#members.set(name, last);
+    }
+    if (last.value !== value) {
+      last.text = last.start + this.#json(value);
+      last.value = value;
+    }
+    return last.text;
   }
 
   #json(value: unknown): string {
