@@ -24,7 +24,6 @@ import { identityOf, viewOf } from './blockIdentity.ts';
 import { type CertificatePlace, certificateFields } from './certificateFields.ts';
 import { configUpdateOf } from './configUpdate.ts';
 import { ChannelBundles, signaturesOf } from './blockSignatures.ts';
-import { collectionPoliciesOf } from './collectionPolicies.ts';
 import {
   chaincodeApprovalOf,
   chaincodeDefinitionOf,
@@ -236,8 +235,7 @@ class Writer {
     }
     if (action !== null && fields.code === 'VALID') {
       for (const view of this.#part(() => definitionsOf(action)) ?? []) {
-        const policies = view.collections && this.#part(() => collectionPoliciesOf(action.invocation));
-        const definition = chaincodeDefinitionOf(view, policies ?? undefined);
+        const definition = chaincodeDefinitionOf(view);
         this.#fact('chaincode.definition', { definition }, JSON.stringify(definition));
       }
       // A peer writes an approval to the implicit collection of its own organisation.

@@ -11,7 +11,6 @@ import type { ChaincodeApproval, ChaincodeDefinition, ChannelConfig } from '#tra
 import type { PartialIdentity } from '#trace/identity.ts';
 import { consenterIdentity, identityOf } from './blockIdentity.ts';
 import { type CertificatePlace, distinguishedName, timestampOf } from './certificateFields.ts';
-import type { CollectionPolicies } from './collectionPolicies.ts';
 import { printable } from './printable.ts';
 
 const ENDORSEMENT = '/Channel/Application/Endorsement';
@@ -161,10 +160,7 @@ function placed(certificates: readonly (CertificateView | null | undefined)[], p
  * `expression` and `reference`, because the policy can change with the channel configuration. If the policy is unknown, because only
  * the version changed and the call's arguments are missing, the expression is `unchanged`.
  */
-export function chaincodeDefinitionOf(
-  definition: ChaincodeDefinitionView,
-  policies?: ReadonlyMap<string, CollectionPolicies>,
-): ChaincodeDefinition {
+export function chaincodeDefinitionOf(definition: ChaincodeDefinitionView): ChaincodeDefinition {
   const { name, sequence, version, policy, validationPlugin, collections } = definition;
   return {
     name: printable(name),
@@ -172,9 +168,7 @@ export function chaincodeDefinitionOf(
     ...(version === null ? {} : { version: printable(version) }),
     ...(policy === null ? { expression: 'unchanged' } : policyFields(policy)),
     ...(validationPlugin && validationPlugin !== 'vscc' ? { validation_plugin: printable(validationPlugin) } : {}),
-    ...(collections === undefined
-      ? {}
-      : { collections: collections.slice(0, MAX_LISTED).map((one) => collectionOf(one, policies?.get(one.name))) }),
+    ...(collections === undefined ? {} : { collections: collections.slice(0, MAX_LISTED).map(collectionOf) }),
   };
 }
 
@@ -184,20 +178,25 @@ const policyFields = ({ expression, rule, reference }: ApplicationPolicyView) =>
   ...(reference ? { reference: printable(reference) } : {}),
 });
 
-function collectionOf({ name, members, requiredPeerCount }: CollectionView, policies: CollectionPolicies | undefined) {
+function collectionOf({
+  name,
+  members,
+  requiredPeerCount,
+  endorsement,
+  memberOnlyRead,
+  memberOnlyWrite,
+}: CollectionView) {
   const roles = members === null ? [] : principalsOf(members).map(roleOf);
   return {
     name: printable(name),
     members: roles.every((one) => one !== null) ? [...new Set(roles.map(({ msp }) => printable(msp)))] : [],
     required_peer_count: requiredPeerCount,
-    ...(policies && {
-      policies: {
-        ...(members && { members }),
-        ...(policies.endorsement && { endorsement: policyFields(policies.endorsement) }),
-        member_only_read: policies.memberOnlyRead,
-        member_only_write: policies.memberOnlyWrite,
-      },
-    }),
+    policies: {
+      ...(members && { members }),
+      ...(endorsement && { endorsement: policyFields(endorsement) }),
+      member_only_read: memberOnlyRead,
+      member_only_write: memberOnlyWrite,
+    },
   };
 }
 

@@ -20,6 +20,10 @@ export interface CollectionView {
   /** The organisations that may store its data; null if it has no such policy. */
   readonly members: PolicyRule | null;
   readonly requiredPeerCount: number;
+  /** Null if the chaincode's policy applies. */
+  readonly endorsement: ApplicationPolicyView | null;
+  readonly memberOnlyRead: boolean;
+  readonly memberOnlyWrite: boolean;
 }
 
 /** The definition that a call of `_lifecycle` names, with the defaults that peers fill in. */
@@ -77,11 +81,15 @@ function collectionOf(entry: peer.CollectionConfig): CollectionView[] {
     return [];
   }
   const members = config.getMemberOrgsPolicy()?.getSignaturePolicy();
+  const endorsement = config.getEndorsementPolicy()?.serializeBinary();
   return [
     {
       name: config.getName(),
       members: members === undefined ? null : signaturePolicyRule(members),
       requiredPeerCount: config.getRequiredPeerCount(),
+      endorsement: endorsement === undefined || endorsement.length === 0 ? null : applicationPolicyView(endorsement),
+      memberOnlyRead: config.getMemberOnlyRead(),
+      memberOnlyWrite: config.getMemberOnlyWrite(),
     },
   ];
 }
