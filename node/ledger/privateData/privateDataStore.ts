@@ -3,6 +3,7 @@ import { checkedChannelId } from '../blocks/channelId.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { BlockStore } from '../blocks/blockStore.ts';
 import { decodeNumbers, encodeNumbers } from '../blocks/indexEncoding.ts';
+import { writeBatch } from '../levelBatch.ts';
 import { expireUpTo, applyPurges } from './expiry.ts';
 import { listMissing, makeEligible } from './missingData.ts';
 import type { BlockToLive, MissingOfBlock, MissingPrivateData, PurgeMarker, TxPrivateData } from './privateData.ts';
@@ -44,6 +45,7 @@ export class PrivateDataStore {
   readonly #blockToLive: BlockToLive;
   readonly #options: PrivateDataOptions;
   #height: number;
+  #isHeightStored = true;
   readonly lastSnapshotBlock: number | null;
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -100,7 +102,7 @@ export class PrivateDataStore {
         `the private data store has block ${this.#height - 1}, but the block store ends before block ${blockHeight}`,
       );
     }
-    // A write with private data is synced before its block is appended, so only writes without private data can be lost.
+    // A write with private data is synced before its block is appended, and blocks without any are not recorded.
     this.#height = Math.max(this.#height, blockHeight);
   }
 
@@ -145,8 +147,11 @@ export class PrivateDataStore {
         ...(await this.#missingOperations(block, missing)),
         ...purgeOperations(block, purges),
       ];
-      const sync = operations.length > 0;
-      await this.#db.batch([...operations, { type: 'put', key: LAST_BLOCK, value: encodeNumbers([block]) }], { sync });
+      // Most blocks have no private data and need no write, because `alignWith` restores the height.
+      if (operations.length > 0) {
+        await writeBatch(this.#db, [...operations, lastBlock(block)], { sync: true });
+      }
+      this.#isHeightStored = operations.length > 0;
       this.#height = block + 1;
       if (block % this.#options.purgeInterval === 0) {
         // Keeps the data that expires with this block, because recovery of its state after a crash needs it.
@@ -262,8 +267,16 @@ export class PrivateDataStore {
   }
 
   async close(): Promise<void> {
-    await this.#queue;
-    await this.#db.close();
+    await this.#next(async () => {
+      try {
+        if (!this.#isHeightStored) {
+          this.#isHeightStored = true;
+          await writeBatch(this.#db, [lastBlock(this.#height - 1)]);
+        }
+      } finally {
+        await this.#db.close();
+      }
+    });
   }
 
   /** Operations that store private data. @param late skips data that has expired in the meantime */
@@ -366,6 +379,10 @@ export class PrivateDataStore {
     this.#queue = done.catch(() => undefined);
     return done;
   }
+}
+
+function lastBlock(block: number): Operation {
+  return { type: 'put', key: LAST_BLOCK, value: encodeNumbers([block]) };
 }
 
 /** Markers are kept, so that data that arrives late cannot restore a purged key. The latest marker of a collection avoids most lookups. */

@@ -1,12 +1,11 @@
 import { mkdir } from 'node:fs/promises';
 import { ClassicLevel } from 'classic-level';
 import { keyOf, orderedNumber } from '../blocks/indexEncoding.ts';
+import type { LevelOperation } from '../levelBatch.ts';
 import { PrivateDataError } from './privateDataError.ts';
 
 export type Database = ClassicLevel<Uint8Array, Uint8Array>;
-export type Operation =
-  | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
-  | { readonly type: 'del'; readonly key: Uint8Array };
+export type Operation = LevelOperation<Uint8Array>;
 
 export const NOTHING = new Uint8Array(0);
 

@@ -42,7 +42,7 @@ export interface LevelStateOptions {
    * nothing.)
    */
   readonly sync?: boolean;
-  /** Size of LevelDB's block cache in bytes. Default 64 MiB. */
+  /** Size of LevelDB's block cache in bytes. Default 8 MiB, as in Fabric. The operating system caches the files too. */
   readonly cacheBytes?: number;
 }
 
@@ -77,8 +77,9 @@ export class LevelStateDatabase implements StateDatabase {
     const db: Level = new ClassicLevel(folder, {
       keyEncoding: 'utf8',
       valueEncoding: 'view',
-      cacheSize: options.cacheBytes ?? 64 * 1024 * 1024,
-      writeBufferSize: 16 * 1024 * 1024,
+      cacheSize: options.cacheBytes ?? 8 * 1024 * 1024,
+      // With random keys, half of this costs a sixth more CPU in compactions, and twice as much saves none.
+      writeBufferSize: 8 * 1024 * 1024,
     });
     try {
       await db.open();
