@@ -1,5 +1,5 @@
 /**
- * How fast a peer validates and commits: `node test/perf/commit.ts [--count 5000] [--block 100] [--value 1024] [--in-flight N] [--ahead N] [--semi-space 64] [--only leveldb]`.
+ * How fast a peer validates and commits: `node test/perf/commit.ts [--count 5000] [--block 100] [--value 1024] [--in-flight N] [--ahead N] [--semi-space MB] [--only leveldb]`.
  *
  * A chain is generated with keys made on the spot: transactions of two endorsements each, 3 to 4 kB, that read and write one key.
  * Each configuration is measured in a process of its own, on one and the same chain: the bound first (nothing but the three
@@ -25,6 +25,12 @@ import { BlockView } from '#node/protos/blockView.ts';
 import { BlockMaker, definitionWrites, readWriteSet, signedTransaction } from '../kit/blocks/signedBlocks.ts';
 import { channelConfig, genesisEnvelope, makeOrganization } from '../kit/channel/signedChannel.ts';
 
+// The phases run with V8's flags of a peer. That module is JavaScript without types.
+const { startFlags, heapFlags } = (await import(new URL('../../bin/startFlags.js', import.meta.url).href)) as Record<
+  'startFlags' | 'heapFlags',
+  (command: string) => string[]
+>;
+
 const { values } = parseArgs({
   options: {
     count: { type: 'string', default: '5000' },
@@ -38,7 +44,7 @@ const { values } = parseArgs({
     'in-flight': { type: 'string' },
     ahead: { type: 'string' },
     threads: { type: 'string' },
-    'semi-space': { type: 'string', default: '64' },
+    'semi-space': { type: 'string' },
   },
 });
 
@@ -136,9 +142,11 @@ function inProcess(phase: string, folder: string): Figures {
       args.push(`--${name}`, values[name]);
     }
   }
-  // Decoded blocks live a little longer than the 16 MB that V8 gives young objects: with room for them far less is moved about.
-  const heap = `--max-semi-space-size=${values['semi-space']}`;
-  const child = spawnSync(process.execPath, [heap, fileURLToPath(import.meta.url), ...args], {
+  const flags = [...startFlags('peer'), ...heapFlags('peer')];
+  if (values['semi-space'] !== undefined) {
+    flags.push(`--max-semi-space-size=${values['semi-space']}`);
+  }
+  const child = spawnSync(process.execPath, [...flags, fileURLToPath(import.meta.url), ...args], {
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
   });

@@ -158,6 +158,20 @@ describe('an append', () => {
     await store.close();
   });
 
+  it('keeps the first occurrence of an ID when only some IDs of a block are known to be new', async () => {
+    const store = await BlockStore.open(folder, 'generated');
+    const [old, twice, fresh] = [first.envelopes[0]!, second.envelopes[0]!, second.envelopes[1]!];
+    await store.append(first);
+    const next = BlockView.create({ number: 1, previousHash: first.hash }, [old, twice, twice, fresh]);
+    await store.append(next, (index) => index >= 2);
+    expect(await Promise.all([old, twice, fresh].map((one) => store.byTxId(txIdOf(one))))).toMatchObject([
+      { block: 0, index: 0 },
+      { block: 1, index: 1 },
+      { block: 1, index: 3 },
+    ]);
+    await store.close();
+  });
+
   it('serves an appended block from the cache as a new view of the same bytes', async () => {
     const store = await BlockStore.open(folder, 'generated');
     await store.append(first);
