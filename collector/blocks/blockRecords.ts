@@ -10,14 +10,8 @@ import { ProtoError } from '#node/protos/protoError.ts';
 import { type CertificateView, IdentityView } from '#node/protos/serializedIdentity.ts';
 import { CONTENTS_POINT, contentsRecord } from '#trace/contents/contentsRecord.ts';
 import type { PartialIdentity } from '#trace/identity.ts';
-import {
-  type ConfigUpdate,
-  ECS_VERSION,
-  type FtlFields,
-  RECORD_VERSION,
-  type StoredRecord,
-  traceIdOf,
-} from '#trace/record.ts';
+import { ECS_VERSION, type FtlFields, RECORD_VERSION, type StoredRecord, traceIdOf } from '#trace/record.ts';
+import type { ConfigUpdate } from '#trace/recordedNetwork.ts';
 import type { ContentsSettings } from '../contents/contentsSettings.ts';
 import { transactionContents } from '../contents/transactionContents.ts';
 import { identityOf, viewOf } from './blockIdentity.ts';

@@ -2,7 +2,7 @@ import { type ConfigGroupNode, readConfigUpdate } from '#node/protos/configTree.
 import type { ConfigView } from '#node/protos/configView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { IdentityView } from '#node/protos/serializedIdentity.ts';
-import type { ConfigChange, ConfigUpdate } from '#trace/record.ts';
+import type { ConfigChange, ConfigUpdate } from '#trace/recordedNetwork.ts';
 import { creatorKind, identityOf } from './blockIdentity.ts';
 import { configPolicyText, configValueText } from './configValueText.ts';
 import { printable } from './printable.ts';

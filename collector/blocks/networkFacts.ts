@@ -7,7 +7,7 @@ import type { ApplicationPolicyView } from '#node/protos/policyText.ts';
 import { revokedSerials } from '#node/protos/revokedSerials.ts';
 import type { CertificateView } from '#node/protos/serializedIdentity.ts';
 import { principalsOf, roleOf } from '#trace/topology/principals.ts';
-import type { ChaincodeApproval, ChaincodeDefinition, ChannelConfig } from '#trace/record.ts';
+import type { ChaincodeApproval, ChaincodeDefinition, ChannelConfig } from '#trace/recordedNetwork.ts';
 import type { PartialIdentity } from '#trace/identity.ts';
 import { consenterIdentity, identityOf } from './blockIdentity.ts';
 import { type CertificatePlace, distinguishedName, timestampOf } from './certificateFields.ts';

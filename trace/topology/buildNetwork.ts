@@ -1,5 +1,6 @@
 import type { Identity, PartialIdentity } from '../identity.ts';
-import type { ChaincodeDefinition, ChannelConfig, StoredRecord } from '../record.ts';
+import type { StoredRecord } from '../record.ts';
+import type { ChaincodeDefinition, ChannelConfig } from '../recordedNetwork.ts';
 import type { LeaderTerm } from './summaries.ts';
 import { gossipTerms } from './gossipLeaders.ts';
 import { consensusTerms } from './consensusLeaders.ts';

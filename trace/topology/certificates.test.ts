@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { SeenCertificate, StoredRecord } from '../record.ts';
+import type { StoredRecord } from '../record.ts';
+import type { SeenCertificate } from '../recordedNetwork.ts';
 import { certificatesOf } from './certificates.ts';
 
 const seen = (at: string, fingerprint: string, more: Partial<SeenCertificate> = {}): StoredRecord => ({

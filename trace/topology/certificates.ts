@@ -1,5 +1,6 @@
 import { identityId } from '../identity.ts';
-import type { SeenCertificate, StoredRecord } from '../record.ts';
+import type { StoredRecord } from '../record.ts';
+import type { SeenCertificate } from '../recordedNetwork.ts';
 import { isRevokedBy, type Revocation } from './revocations.ts';
 
 /** A certificate that blocks contain. */

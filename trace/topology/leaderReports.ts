@@ -1,5 +1,6 @@
 import type { Identity, PartialIdentity } from '../identity.ts';
-import type { ChannelConfig, StoredRecord } from '../record.ts';
+import type { StoredRecord } from '../record.ts';
+import type { ChannelConfig } from '../recordedNetwork.ts';
 
 /** Whom an orderer took for the consensus leader of a channel from some time on. */
 export interface LeaderReport {

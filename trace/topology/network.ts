@@ -1,12 +1,7 @@
 import type { Identity, PartialIdentity } from '../identity.ts';
 import type { NodeEvent } from '../nodeEvents.ts';
-import type {
-  ChaincodeApproval,
-  ChaincodeDefinition,
-  ChannelConfig,
-  RefusedCertificate,
-  StoredRecord,
-} from '../record.ts';
+import type { StoredRecord } from '../record.ts';
+import type { ChaincodeApproval, ChaincodeDefinition, ChannelConfig, RefusedCertificate } from '../recordedNetwork.ts';
 import type { AddressTime, FromBlock, LeaderTerm } from './summaries.ts';
 import type { LeaderReport } from './leaderReports.ts';
 import type { Revocation } from './revocations.ts';
