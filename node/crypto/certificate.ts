@@ -5,7 +5,7 @@ import { CryptoError } from './cryptoError.ts';
 import { bitString, DER, DerReader, derTime } from './der.ts';
 import { derEncode } from '#node/protos/derEncode.ts';
 import { toLowS } from './ecdsaSignature.ts';
-import { isEcdsa, type KeyKind, keyKind } from './keys.ts';
+import { isEcdsa, isSameKey, type KeyKind, keyKind } from './keys.ts';
 import { decodePem, encodePem } from './pem.ts';
 import { algorithmOid, authoritySigned, isEcdsaAlgorithm } from './signatureAlgorithm.ts';
 
@@ -148,7 +148,7 @@ export class Certificate {
 
   /** Whether a private key belongs to this certificate. */
   matchesKey(privateKey: KeyObject): boolean {
-    return createPublicKey(privateKey).equals(this.publicKey);
+    return isSameKey(createPublicKey(privateKey), this.publicKey);
   }
 
   /** Whether `parent` may sign certificates and signed this one (Go, `CheckSignatureFrom`). Does not compare names. */

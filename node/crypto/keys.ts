@@ -42,3 +42,11 @@ function kindOf(key: KeyObject): KeyKind {
 export function isEcdsa(kind: KeyKind): kind is CurveName {
   return kind !== null && kind.startsWith('P-');
 }
+
+/**
+ * Use it instead of `equals`, which leaves an error in OpenSSL's queue if the types differ. The next user of OpenSSL would fail with it,
+ * such as a TLS connection.
+ */
+export function isSameKey(one: KeyObject, other: KeyObject): boolean {
+  return one.asymmetricKeyType === other.asymmetricKeyType && keyKind(one) === keyKind(other) && one.equals(other);
+}

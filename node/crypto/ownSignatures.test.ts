@@ -1,3 +1,4 @@
+import { createPrivateKey, generateKeyPairSync } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { authority, issue } from '#test/kit/organization/authority.ts';
 import { isOwnSignature, rememberSignature } from './ownSignatures.ts';
@@ -37,6 +38,15 @@ describe('signatures made here', () => {
     expect(isOwnSignature(publicKey, message, first)).toBe(false);
     expect(isOwnSignature(publicKey, later, first)).toBe(false);
     expect(isOwnSignature(publicKey, message, second)).toBe(false);
+  });
+
+  it('leave no error behind in OpenSSL when asked about a key of another type', () => {
+    const pem = generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey.export({ format: 'pem', type: 'pkcs8' });
+    const foreign = generateKeyPairSync('ed25519').publicKey;
+    const signature = own.signSync(message);
+    rememberSignature(own, message, signature);
+    expect(isOwnSignature(foreign, message, signature)).toBe(false);
+    expect(createPrivateKey(pem).type).toBe('private');
   });
 
   it('do not include an empty signature, a part of one, or one that is too long to keep', () => {

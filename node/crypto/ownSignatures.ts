@@ -1,5 +1,6 @@
 import { hash, type KeyObject } from 'node:crypto';
 import type { SignatureDigest } from './hash.ts';
+import { isSameKey } from './keys.ts';
 import type { Signer } from './sign.ts';
 
 /** A signature replaces the one in its slot. Of those that wait for ten blocks of 100, that happens to 3 %. */
@@ -68,7 +69,7 @@ function add(signer: Signer): Made {
 function madeWith(key: KeyObject): Made | null {
   let own = byKey.get(key);
   if (own === undefined) {
-    own = made.findLast(({ signer }) => key.equals(signer.certificate.publicKey)) ?? null;
+    own = made.findLast(({ signer }) => isSameKey(key, signer.certificate.publicKey)) ?? null;
     byKey.set(key, own);
   }
   return own;
