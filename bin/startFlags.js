@@ -10,6 +10,12 @@ const SEMI_SPACE_MB = new Map([
   ['orderer', 4],
 ]);
 
+/** Less would cost CPU time, and more would exceed the memory of Go's nodes. An orderer's messages lie outside V8's heap. */
+const HEAP_GROWTH_PERCENT = new Map([
+  ['peer', 70],
+  ['orderer', 130],
+]);
+
 /** Node's default. */
 const MAX_HELPERS = 4;
 
@@ -41,9 +47,8 @@ export function startFlags(command = process.argv[2]) {
  */
 export function heapFlags(command = process.argv[2]) {
   return [
-    // On a large machine V8 lets garbage pile up to several times what lives before it looks. An orderer holds hardly anything but
-    // messages, outside V8's heap, and would mark all that lives twice a second without more room.
-    `--heap-growing-percent=${command === 'orderer' ? 100 : 50}`,
+    // On a large machine V8 lets garbage pile up to several times what lives before it looks.
+    `--heap-growing-percent=${HEAP_GROWTH_PERCENT.get(command) ?? 50}`,
     // A block outlives a collection, from which V8 concludes that all decoded transactions will. It then allocates them in the old
     // generation, where they and their bytes stay until a major collection.
     ...(isNode(command) ? ['--no-allocation-site-pretenuring'] : []),
