@@ -5,6 +5,12 @@ export type LevelOperation<Key> =
   | { readonly type: 'del'; readonly key: Key };
 
 /**
+ * The binding frees its copy of a chained batch only when V8 collects the handle, and V8 does not know the size. Values above this mean
+ * size are therefore written as an array, whose copy is freed at once, and whose cost per operation hardly counts then.
+ */
+const LARGE_VALUE_BYTES = 4096;
+
+/**
  * Writes all operations or none, like `db.batch(operations)`. That takes several times as long, because the binding looks up each property
  * of each operation by its name.
  *
@@ -15,6 +21,11 @@ export async function writeBatch<Key>(
   operations: readonly LevelOperation<Key>[],
   options: { readonly sync?: boolean } = {},
 ): Promise<void> {
+  const bytes = operations.reduce((sum, one) => sum + (one.type === 'put' ? one.value.length : 0), 0);
+  if (bytes > operations.length * LARGE_VALUE_BYTES) {
+    await db.batch([...operations], options);
+    return;
+  }
   const batch = db.batch();
   for (const operation of operations) {
     if (operation.type === 'put') {
