@@ -30,12 +30,26 @@ const { signal: NEVER } = new AbortController();
 
 export interface RolesOptions {
   readonly endorsers: number;
-  /** Whether a second organisation has a full peer. */
-  readonly fullPeer: boolean;
+  /** Whether a second organisation has a full peer, or how many. */
+  readonly fullPeer: boolean | number;
   readonly batchTimeout?: string;
   /** Further keys of a peer of the first organisation in the layout. */
   readonly peer?: (index: number) => object;
 }
+
+interface SnapshotHashes {
+  readonly last_block_commit_hash: string;
+  readonly snapshot_hash: string;
+}
+
+/** A peer of the layout that another program runs. */
+export interface ForeignPeer {
+  readonly host: string;
+  snapshot(height: number): Promise<SnapshotHashes>;
+}
+
+const summaryOf = (height: number, hashes: SnapshotHashes): string =>
+  `height ${height}, commit hash ${hashes.last_block_commit_hash}, state ${hashes.snapshot_hash}`;
 
 /** An orderer, a committer, its endorsers and the sample chaincode as real processes, and clients that read what they have written. */
 export class RolesUnderLoad {
@@ -67,7 +81,7 @@ export class RolesUnderLoad {
       organizations: [
         { name: 'Orderer', domain: 'example.com', orderers: [{ port: 0, adminPort: 0, operationsPort: 0 }] },
         { name: 'Org1', peers: roles.map((role, index) => Object.assign({ role }, ports, peer(index))) },
-        ...(fullPeer ? [{ name: 'Org2', peers: [ports] }] : []),
+        ...(fullPeer ? [{ name: 'Org2', peers: Array.from({ length: Number(fullPeer) }, () => ports) }] : []),
       ],
       channels: [{ name: CHANNEL, batch: { timeout: batchTimeout } }],
       chaincodes: [{ name: 'assets', port: 0 }],
@@ -138,20 +152,17 @@ export class RolesUnderLoad {
   }
 
   /** Stops the network. @returns for each peer its height, its commit hash and the hash of its snapshot, which covers the state */
-  async audit(): Promise<readonly string[]> {
+  async audit(foreign?: ForeignPeer): Promise<readonly string[]> {
     const orderer = this.connections.organization('Orderer').orderers[0]?.host as string;
     // A transaction whose client gave up may still be ordered.
     await killNode({ name: orderer, pid: this.folder.node(orderer).pid });
-    await this.level();
+    const height = await this.level();
+    const found = foreign === undefined ? [] : [summaryOf(height, await foreign.snapshot(height))];
     await this.close();
-    const found: string[] = [];
-    for (const [, { host }] of this.#peers()) {
+    for (const [, { host }] of this.#peers().filter(([, one]) => one.host !== foreign?.host)) {
       const { data, folder } = this.folder.node(host);
       await using ledger = await PeerLedger.open({ folder: new LedgerFolders(data).ledgers, channelId: CHANNEL });
-      const snapshot = await ledger.snapshot(join(folder, 'audit'));
-      found.push(
-        `height ${ledger.height}, commit hash ${snapshot.last_block_commit_hash}, state ${snapshot.snapshot_hash}`,
-      );
+      found.push(summaryOf(ledger.height, await ledger.snapshot(join(folder, 'audit'))));
     }
     return found;
   }

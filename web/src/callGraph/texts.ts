@@ -82,7 +82,7 @@ export const networkTexts = defineTexts('network', {
     noErrors: 'no errors',
     fewErrors: 'below 5 %',
     manyErrors: '5 % or more',
-    gossip: 'blocks from a peer (gossip or committer)',
+    gossip: 'blocks from a peer',
     noCallsLegend: 'no calls',
     leaderLegend: '★ leader',
 
@@ -206,7 +206,7 @@ export const networkTexts = defineTexts('network', {
     noErrors: '无错误',
     fewErrors: '低于 5 %',
     manyErrors: '5 % 及以上',
-    gossip: '来自节点的区块（gossip 或提交节点）',
+    gossip: '来自节点的区块',
     noCallsLegend: '无调用',
     leaderLegend: '★ 领导者',
 

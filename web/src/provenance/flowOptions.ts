@@ -107,6 +107,11 @@ function nodeData(node: FlowNode, [x, y]: Point, names: ReadonlyMap<string, stri
   };
 }
 
+/** Keeps the end too, because keys often differ only there, like the coins of one transaction. */
+function shortKey(key: string, most: number): string {
+  return shortened(key, most) === key ? key : shortened(key, most - 3) + Array.from(key).slice(-2).join('');
+}
+
 /** The label is near the end at which the lines of a transaction are apart. */
 function edgeData(
   { writer, reader, links }: FlowEdge,
@@ -133,7 +138,7 @@ function edgeData(
       stroke: palette.muted,
       lineWidth: 1.5,
       endArrow: true,
-      labelText: shortened(userText(keyLabel(links[0]?.key ?? '')), more === '' ? 14 : 9) + more,
+      labelText: shortKey(userText(keyLabel(links[0]?.key ?? '')), more === '' ? 13 : 9) + more,
       labelFill: palette.text,
       labelFontSize: 12,
       labelFontFamily: FONT,

@@ -103,7 +103,8 @@ function allNodes(trace: Trace): ModelNode[] {
       return text(({ missing: 'blockMissing', awaited: 'noCommitYet', unobserved: 'logNotSeen' } as const)[node.state]);
     }
     if (node.column === 'leader') {
-      return text('peerFromOrderer');
+      const isCommitter = trace.commits.some(({ peer, role }) => peer === node.id && role === 'committer');
+      return text(isCommitter ? 'role_committer' : 'peerFromOrderer');
     }
     if (node.id === leader) {
       return text('raftLeader');
