@@ -118,6 +118,20 @@ describe('a peer that runs but does not commit', () => {
     expect((await found(scenario)).map(([kind, nodes]) => [kind, nodes])).toEqual([['node_unreachable', [P01.id]]]);
   });
 
+  test('does not say that a peer froze which ignores an expired one', async () => {
+    const event = { point: 'node.event', source: 'record', event: 'peer_unreachable', stage: 'began' } as const;
+    const refusal = `no connection to ${P01.address}: unacceptable identity: the certificate expired`;
+    const scenario = new Scenario()
+      .blocks(0, 20)
+      .blocks(20, 70, { without: [P01, P11] })
+      .add(19, P11, { ...event, sender: P11.full, receiver: P01.full, error: refusal })
+      .add(30, P01, { ...event, sender: P01.full, receiver: P11.full, error: `a request to ${P11.address} timed out` })
+      .add(69, P11, { ...event, sender: P11.full, event: 'stopped' });
+    const kinds = (await found(scenario)).map(([kind]) => kind);
+    expect(kinds).toContain('peer_behind');
+    expect(kinds).not.toContain('node_frozen');
+  });
+
   test('groups peers that fall behind at the same time into one incident', async () => {
     expect(await found(new Scenario().blocks(0, 20).blocks(20, 80, { timeOf: twoPeersLate }))).toEqual([
       ['peer_behind', [P01.id, P02.id], 20, 60],

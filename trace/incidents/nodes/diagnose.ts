@@ -287,7 +287,9 @@ function stuck(known: Case): Diagnosis | null {
   if (own.length === 0 && (lag === undefined || (!isAlive && complaints.length + probes.length > 0))) {
     return null;
   }
-  const reason = own.find(({ message }) => specific(causeOf(message)) !== null) ?? own[0];
+  // A later stop does not explain it.
+  const reason =
+    own.find(({ message }) => specific(causeOf(message)) !== null) ?? own.find(({ kind }) => kind !== 'stopped');
   const calls = between(timeline.reports, outage.from - 5 * SECOND, endOf(outage)).filter(
     (one) => one.node === outage.node && !one.isEnd && CONNECTION_PROBLEMS.has(one.kind),
   );

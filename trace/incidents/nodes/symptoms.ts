@@ -93,7 +93,8 @@ export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransa
       node !== complaint.by &&
       !isRemoved &&
       !hasThawed(timeline, complaint, lags.get(complaint.by) ?? []) &&
-      !isRefuted(timeline, node, complaint)
+      !isRefuted(timeline, node, complaint) &&
+      !isIgnoredBy(timeline, node, complaint)
     ) {
       add(node, { ...complaint, type: 'complaint', isEarly: complaint.isEarly || isEarly(timeline, node, complaint) });
     }
@@ -171,7 +172,7 @@ function* reported(timeline: Timeline): Generator<Raw> {
       }
     } else if (other !== null && isCensorship(report)) {
       yield [other, { ...common, failure: 'silent' }];
-    } else if (other !== null && ABOUT_OTHERS.has(kind)) {
+    } else if (other !== null && ABOUT_OTHERS.has(kind) && !refusesIdentity(report)) {
       const failure = failureOf(message) ?? (source === 'node' ? 'silent' : null);
       if (failure !== null && (kind !== 'handshake_failed' || failure === 'silent')) {
         const view = timeline.views.findLast((one) => one.at <= at && one.orderer === by && one.channel === channel);
@@ -312,6 +313,19 @@ function isRefuted(timeline: Timeline, node: string, { at, failure }: Pick<Compl
     return false;
   }
   return isOfLostProcess(failure) || next.at - at < BRIEF_MS;
+}
+
+/** The other peer has responded, with a certificate that is not valid. */
+const refusesIdentity = ({ message }: Report): boolean => message.includes('unacceptable identity');
+
+/** A peer does not answer one whose certificate it refuses, and repeats that every minute. */
+function isIgnoredBy({ reports }: Timeline, node: string, { at, by, failure }: Raw[1]): boolean {
+  return (
+    failure === 'silent' &&
+    between(reports, at - 2 * MINUTE, at).some(
+      (one) => one.node === node && one.other === by && !one.isEnd && refusesIdentity(one),
+    )
+  );
 }
 
 function isEarly(
