@@ -1,3 +1,4 @@
+import { setFlagsFromString } from 'node:v8';
 import { Command } from 'commander';
 import { CORE_KEYS } from '#config/fabric/coreKeys.ts';
 import { FabricConfig } from '#config/fabric/fabricConfig.ts';
@@ -20,6 +21,9 @@ Unknown keys cause a warning. FTL's own keys are under \`ftl\`. For example, \`f
 
 The log is written to standard error. SIGINT or SIGTERM stops the node gracefully.`;
 
+/** With the growth that `bin/startFlags.js` gives to peers, an endorser spends a third of a block's CPU on collections that free little. */
+const ENDORSER_HEAP_FLAG = '--heap-growing-percent=150';
+
 /** The counterpart of Fabric's `peer node start`. */
 export function peerCommand(): Command {
   const start = new Command('start')
@@ -30,6 +34,9 @@ export function peerCommand(): Command {
       const interrupted = waitForInterrupt();
       const { config, log, modules } = load('core', CORE_KEYS);
       const settings = peerSettings(config, process.env);
+      if (settings.role.name === 'endorser') {
+        setFlagsFromString(ENDORSER_HEAP_FLAG);
+      }
       const { Peer } = await import('#node/start/peerNode.ts');
       await run(await Peer.start(settings, modules), interrupted, log);
     });
