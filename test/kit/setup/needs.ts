@@ -14,6 +14,7 @@ const variable = (name: string, value: string) => ({
 /** All that a test may be skipped for: what no registry serves. `npm test` and `npm run test:all` fail any other skip. */
 const NEEDS = {
   FABRIC_BIN: variable('FABRIC_BIN', "the folder with Go Fabric's programs, or several as in PATH"),
+  FABRIC_SAMPLES: variable('FABRIC_SAMPLES', 'a checkout of fabric-samples'),
   LOGSTASH_HOME: variable('LOGSTASH_HOME', 'the folder of Logstash 9'),
   JAEGER_BIN: variable('JAEGER_BIN', 'the path of Jaeger 2'),
   containers: { isMet: canRunContainers, reason: 'this machine cannot run containers' },
