@@ -1,4 +1,5 @@
 import type { Height } from './height.ts';
+import type { QueryIndexes, RichQueries } from './richQueries.ts';
 import type { StateUpdates } from './stateUpdates.ts';
 
 export type { Height } from './height.ts';
@@ -55,6 +56,8 @@ export interface StateReader {
 export interface StateSnapshot extends StateReader, AsyncDisposable {
   /** Savepoint of the snapshot, or null if the state is empty. */
   readonly height: Height | null;
+  /** Absent if the database does not answer rich queries. */
+  readonly queries?: RichQueries;
   close(): Promise<void>;
 }
 
@@ -71,6 +74,8 @@ export interface StateDatabase extends StateReader, AsyncDisposable {
   /** The height up to which the state is complete, or null if it has no block yet. */
   savepoint(): Promise<Height | null>;
   snapshot(): StateSnapshot;
+  /** Absent if the database does not answer rich queries. */
+  readonly indexes?: QueryIndexes;
   /**
    * All entries, sorted by namespace and then key (by their UTF-8 bytes), for exports.
    *
