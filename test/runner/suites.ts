@@ -53,6 +53,7 @@ export const OTHER_SUITES: readonly Suite[] = [
   { ...inFolder('container'), timeoutMs: 600_000, need: 'containers', isBackground: true },
   { ...inFolder('kafka'), timeoutMs: 180_000, workers: 3, sharesServer: true },
   inFolder('s3'),
+  { ...inFolder('couchdb'), workers: 3, sharesServer: true },
   { ...inFolder('recordings'), need: 'shared' },
   { ...inFolder('logstash'), timeoutMs: 600_000, workers: 1, need: 'LOGSTASH_HOME' },
   { ...inFolder('interop'), timeoutMs: 180_000, workers: 1, need: 'FABRIC_BIN' },

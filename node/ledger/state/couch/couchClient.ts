@@ -1,0 +1,146 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { Pool } from 'undici';
+import { connectionErrorText } from '#node/util/errorText.ts';
+import { StateError } from '../stateError.ts';
+import { CouchError } from './couchError.ts';
+import type { CouchSettings } from './couchSettings.ts';
+import { parseKeepingNumbers } from './goJson.ts';
+
+const FIRST_PAUSE_MS = 125;
+const MAX_PAUSE_MS = 64_000;
+const CONNECT_TIMEOUT_MS = 5000;
+
+export interface CouchRequest {
+  /** Go's name of the call, such as `QueryDocuments`: the label `function_name` of the metric. */
+  readonly operation: string;
+  readonly method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
+  /** Empty for the server itself. */
+  readonly database: string;
+  /** What follows the database, already encoded, such as `_find` or `_all_docs?limit=1`. */
+  readonly path?: string;
+  /** JSON */
+  readonly body?: string;
+  /** Default `maxRetries`. */
+  readonly retries?: number;
+  /** Default `requestTimeout`. */
+  readonly timeoutMs?: number;
+}
+
+export interface CouchObserver {
+  /** After the last attempt. The status is 0 without an answer. */
+  readonly onRequest?: (request: CouchRequest, status: number, seconds: number) => void;
+  /** After each attempt, with its error or null. */
+  readonly onAttempt?: (request: CouchRequest, error: CouchError | null) => void;
+}
+
+/**
+ * Requests to one CouchDB, over undici's pool. CouchDB's own client, nano, would parse and write the JSON itself, which changes numbers
+ * and the order of names, and it sends through `fetch`, which takes more CPU.
+ */
+export class CouchClient {
+  readonly settings: CouchSettings;
+  readonly #pool: Pool;
+  readonly #headers: Record<string, string> = { accept: 'application/json', 'content-type': 'application/json' };
+  readonly #observer: CouchObserver;
+  readonly #closed = new AbortController();
+
+  constructor(settings: CouchSettings, observer: CouchObserver = {}) {
+    const { address, username, password } = settings;
+    this.settings = settings;
+    this.#observer = observer;
+    this.#pool = new Pool(`http://${address}`, {
+      connectTimeout: CONNECT_TIMEOUT_MS,
+      headersTimeout: 0,
+      bodyTimeout: 0,
+    });
+    if (username !== '' && password !== '') {
+      this.#headers['authorization'] = `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
+    }
+  }
+
+  /**
+   * Repeats a request that gets no answer or a status of 500 and above, after pauses that double.
+   * @returns the answer as `parseKeepingNumbers` reads it
+   * @throws CouchError for a status of 400 and above, or no answer; StateError `closed`
+   */
+  async request<Answer>(request: CouchRequest): Promise<Answer> {
+    const began = performance.now();
+    let status = 0;
+    try {
+      for (let attempt = 0; ; attempt++) {
+        const outcome = await this.#attempt(request);
+        status = outcome.status;
+        if (this.#closed.signal.aborted) {
+          throw new StateError('closed', 'the connection to CouchDB is closed');
+        }
+        this.#observer.onAttempt?.(request, outcome instanceof CouchError ? outcome : null);
+        if (!(outcome instanceof CouchError)) {
+          return outcome.answer as Answer;
+        }
+        if ((status > 0 && status < 500) || attempt >= (request.retries ?? this.settings.maxRetries)) {
+          throw outcome;
+        }
+        const pause = Math.min(FIRST_PAUSE_MS * 2 ** attempt, MAX_PAUSE_MS);
+        await delay(pause, null, { signal: this.#closed.signal }).catch(() => {});
+      }
+    } finally {
+      this.#observer.onRequest?.(request, status, (performance.now() - began) / 1000);
+    }
+  }
+
+  /** The same, but null if the database or document does not exist. */
+  async find<Answer>(request: CouchRequest): Promise<Answer | null> {
+    try {
+      return await this.request<Answer>(request);
+    } catch (error) {
+      if (error instanceof CouchError && error.status === 404) {
+        return null;
+      }
+      throw error;
+    }
+  }
+
+  /** Requests in progress fail. */
+  async close(): Promise<void> {
+    this.#closed.abort();
+    await this.#pool.destroy();
+  }
+
+  async #attempt(request: CouchRequest): Promise<{ status: number; answer: unknown } | CouchError> {
+    const { method, database, path = '', body = null, timeoutMs = this.settings.requestTimeoutMs } = request;
+    const timeout = new AbortController();
+    const timer = timeoutMs > 0 ? setTimeout(() => timeout.abort(), timeoutMs) : undefined;
+    let status: number;
+    let text: string;
+    try {
+      const response = await this.#pool.request({
+        method,
+        path: `/${[encodeURIComponent(database), path].filter((part) => part !== '').join('/')}`,
+        headers: this.#headers,
+        body,
+        signal: timeout.signal,
+      });
+      status = response.statusCode;
+      text = await response.body.text();
+    } catch (error) {
+      const reason = timeout.signal.aborted ? `no answer within ${timeoutMs / 1000} s` : connectionErrorText(error);
+      return CouchError.unanswered(this.settings.address, reason);
+    } finally {
+      clearTimeout(timer);
+    }
+    let answer: unknown;
+    try {
+      answer = method === 'HEAD' ? {} : parseKeepingNumbers(text);
+    } catch {
+      // CouchDB may also fail in the middle of an answer that it began with status 200.
+      return CouchError.unanswered(this.settings.address, `the answer with status ${status} is not JSON`);
+    }
+    const { error = '', reason = '' } = (answer ?? {}) as { error?: unknown; reason?: unknown };
+    if (status >= 400 || error !== '') {
+      return CouchError.answered(status >= 400 ? status : 500, textOf(error), textOf(reason));
+    }
+    return { status, answer };
+  }
+}
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));

@@ -1,0 +1,29 @@
+import { StateError } from '../stateError.ts';
+
+/** A request to CouchDB failed. The messages begin as Go's do, because chaincodes and clients receive them. */
+export class CouchError extends StateError {
+  /** 0 if CouchDB did not answer. */
+  readonly status: number;
+  /** CouchDB's name for the error, such as `not_found`. */
+  readonly error: string;
+
+  private constructor(message: string, status: number, error: string) {
+    super('io', message);
+    this.status = status;
+    this.error = error;
+  }
+
+  static answered(status: number, error: string, reason: string): CouchError {
+    const message = `error handling CouchDB request. Error:${error},  Status Code:${status},  Reason:${reason}`;
+    return new CouchError(message, status, error);
+  }
+
+  static unanswered(address: string, reason: string): CouchError {
+    return new CouchError(`http error calling couchdb at ${address}: ${reason}`, 0, '');
+  }
+
+  /** Whether the same request may succeed once the server is back or its accounts are corrected. */
+  get isOutage(): boolean {
+    return this.status === 0 || this.status === 401 || this.status === 403 || this.status >= 500;
+  }
+}

@@ -1,0 +1,123 @@
+import protobuf from 'protobufjs/minimal.js';
+import { decodeHeight, encodeHeight, type Height } from '../height.ts';
+import { isHashedNamespace } from '../namespaces.ts';
+import type { VersionedEntry } from '../stateDatabase.ts';
+import { StateError } from '../stateError.ts';
+import type { StateUpdate } from '../stateUpdates.ts';
+import { type JsonObject, readGoObject, writeGoJson } from './goJson.ts';
+
+/** Keys and values as documents, in the format of a Go peer. A JSON object is the document itself; any other value is its attachment. */
+
+export const VERSION_FIELD = '~version';
+const ATTACHMENT = 'valueBytes';
+
+/** As `parseKeepingNumbers` returns it. */
+export interface CouchDocument extends JsonObject {
+  readonly _id: string;
+  readonly _rev?: string;
+  /** Has `data` only if the request asked for attachments, which `_find` cannot. */
+  readonly _attachments?: Readonly<Record<string, { readonly data?: string }>>;
+}
+
+export const isReservedField = (name: string): boolean => name.startsWith('_') || name === VERSION_FIELD;
+
+/** Hashes are in hex in FTL, and in Base64 in CouchDB. */
+export function documentId(namespace: string, key: string): string {
+  return isHashedNamespace(namespace) ? Buffer.from(key, 'hex').toString('base64') : key;
+}
+
+/** Why CouchDB cannot store this key, or null. The texts are Go's, because the chaincode receives them. */
+export function keyRefusal(key: string): string | null {
+  if (!key.isWellFormed()) {
+    return `invalid key [${Buffer.from(key).toString('hex')}], must be a UTF-8 string`;
+  }
+  if (key.startsWith('_')) {
+    return `invalid key [${key}], cannot begin with "_"`;
+  }
+  return key === '' ? 'invalid key. Empty string is not supported as a key by couchdb' : null;
+}
+
+/** The same for a key and its value. */
+export function writeRefusal(key: string, value: Uint8Array | null): string | null {
+  const refusal = keyRefusal(key);
+  // A reserved name needs one of these characters, if only as an escape.
+  if (refusal !== null || value === null || !(value.includes(0x5f) || value.includes(0x7e) || value.includes(0x5c))) {
+    return refusal;
+  }
+  const object = readGoObject(value);
+  const field = object === null || object.overflows ? undefined : Object.keys(object.fields).find(isReservedField);
+  return field === undefined ? null : `field [${field}] is not valid for the CouchDB state database`;
+}
+
+export interface EncodedDocument {
+  /** The members of the document apart from `_id` and `_rev`, without braces. */
+  readonly members: string;
+  /** The value as Go rewrites it, or null for an attachment and a delete. */
+  readonly json: string | null;
+}
+
+export function encodeDocument({ value, metadata, version }: StateUpdate): EncodedDocument {
+  const head = `"${VERSION_FIELD}":"${encodeVersion(version, metadata)}"`;
+  if (value === null) {
+    return { members: `${head},"_deleted":true`, json: null };
+  }
+  const object = readGoObject(value);
+  const json = object === null ? '{}' : writeGoJson(object.fields, isReservedField);
+  const members = json === '{}' ? head : `${json.slice(1, -1)},${head}`;
+  if (object !== null && !object.overflows) {
+    return { members, json };
+  }
+  const data = Buffer.from(value.buffer, value.byteOffset, value.length).toString('base64');
+  const attachment = `{"content_type":"application/octet-stream","data":"${data}"}`;
+  return { members: `${members},"_attachments":{"${ATTACHMENT}":${attachment}}`, json: null };
+}
+
+/** Whether the value is an attachment that the answer left out. Read such a document again by its key. */
+export function lacksAttachment({ _attachments }: CouchDocument): boolean {
+  return _attachments !== undefined && _attachments[ATTACHMENT]?.data === undefined;
+}
+
+/** @throws StateError `corrupt` */
+export function entryOfDocument(namespace: string, document: CouchDocument): VersionedEntry {
+  const { _id: id, _attachments: attachments } = document;
+  const bytes =
+    attachments === undefined
+      ? Buffer.from(writeGoJson(document, isReservedField))
+      : Buffer.from(attachments[ATTACHMENT]?.data ?? '', 'base64');
+  return {
+    namespace,
+    key: isHashedNamespace(namespace) ? Buffer.from(id, 'base64').toString('hex') : id,
+    // A copy, because a small Buffer in the cache would keep Node's whole pool alive.
+    value: new Uint8Array(bytes),
+    ...versionOfDocument(document),
+  };
+}
+
+/** @throws StateError `corrupt` */
+export function versionOfDocument(document: CouchDocument): { version: Height; metadata: Uint8Array | null } {
+  const field = document[VERSION_FIELD];
+  try {
+    const reader = protobuf.Reader.create(Buffer.from(field as string, 'base64'));
+    const parts: Uint8Array[] = [];
+    while (reader.pos < reader.len) {
+      parts[reader.uint32() >>> 3] = reader.bytes();
+    }
+    const [, version = new Uint8Array(0), metadata] = parts;
+    return {
+      version: decodeHeight(version).height,
+      metadata: metadata === undefined ? null : new Uint8Array(metadata),
+    };
+  } catch (cause) {
+    throw new StateError(
+      'corrupt',
+      `version field ${VERSION_FIELD} was not found or is damaged. Something other than the peer wrote to its CouchDB`,
+      { cause },
+    );
+  }
+}
+
+/** A message with the height as field 1 and the metadata as field 2, in Base64. */
+function encodeVersion(version: Height, metadata: Uint8Array | null): string {
+  const writer = protobuf.Writer.create().uint32(0x0a).bytes(encodeHeight(version));
+  return Buffer.from((metadata === null ? writer : writer.uint32(0x12).bytes(metadata)).finish()).toString('base64');
+}
