@@ -25,7 +25,7 @@ it.each([
   ['replaces half a surrogate pair', '{"a":"\\ud800\\\\ud800"}', '{"a":"\xef\xbf\xbd\\\\ud800"}'],
   ['keeps noncharacters', '{"a":"\\uffff\\udbff\\udfff"}', '{"a":"\xef\xbf\xbf\xf4\x8f\xbf\xbf"}'],
   ['keeps a nested __proto__', '{"a": {"__proto__":1}}', '{"a":{"__proto__":1}}'],
-  ['is rewritten at 100 levels', deep(100), deep(100).replace(' ', '')],
+  ['is rewritten at 10,000 levels', deep(10_000), deep(10_000).replace(' ', '')],
   ['is unchanged above 10,000 levels', deep(10_001), null],
   ['is unchanged with a number beyond float64', '{"b": 1e999, "b":1, "_a":2}', null],
   ['is unchanged if it is an array', '[1.0, 2]', null],

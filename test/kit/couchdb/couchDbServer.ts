@@ -26,7 +26,8 @@ export class CouchDbServer implements AsyncDisposable {
     this.address = `127.0.0.1:${port}`;
     writeFileSync(this.#path('vm.args'), VM_ARGS);
     const sections = [
-      `[couchdb]\nsingle_node = true\ndatabase_dir = ${data}\nview_index_dir = ${data}`,
+      // The Snappy of conda-forge's build damages documents with short repetitions, such as nested arrays.
+      `[couchdb]\nfile_compression = none\nsingle_node = true\ndatabase_dir = ${data}\nview_index_dir = ${data}`,
       '[cluster]\nn = 1\nq = 1',
       `[chttpd]\nbind_address = 127.0.0.1\nport = ${port}`,
       `[smoosh]\nstate_dir = ${data}`,
