@@ -38,7 +38,7 @@ export function peerCommand(): Command {
         setFlagsFromString(ENDORSER_HEAP_FLAG);
       }
       const { Peer } = await import('#node/start/peerNode.ts');
-      await run(await Peer.start(settings, modules), interrupted, log);
+      await run(await Peer.start(settings, { ...modules, interrupted }), interrupted, log);
     });
   return new Command('peer')
     .description('Run a Fabric peer')

@@ -1,7 +1,6 @@
 import { type KeyTable, noEffect, refused, secret, used } from './keySpec.ts';
 
 const DOCKER = 'chaincode runs as a process or a service, not in a container';
-const COUCH = 'the state database is LevelDB or memory';
 
 /**
  * Keys of `core.yaml`, with the defaults of Fabric 3.1's sample file. An environment variable is `CORE_` and the name in upper case, with
@@ -162,9 +161,30 @@ export const CORE_KEYS: KeyTable = {
   'chaincode.runtimeParams.useGetMultipleKeys': used('switch', true),
   'chaincode.runtimeParams.maxSizeGetMultipleKeys': used('count', 1000),
   'ledger.blockchain': noEffect('structure', null, 'Fabric has no keys below it either'),
-  'ledger.state.stateDatabase': used('text', 'goleveldb', '`goleveldb` (LevelDB) or `memory`; CouchDB is refused'),
+  'ledger.state.stateDatabase': used(
+    'text',
+    'goleveldb',
+    '`goleveldb` (LevelDB), [`CouchDB`](../operate/couchdb.md) or `memory`',
+  ),
   'ledger.state.totalQueryLimit': used('count', 100_000),
-  'ledger.state.couchDBConfig.*': noEffect('structure', null, COUCH),
+  'ledger.state.couchDBConfig.couchDBAddress': used('text', '127.0.0.1:5984'),
+  'ledger.state.couchDBConfig.username': used('text', null, 'an administrator of CouchDB'),
+  'ledger.state.couchDBConfig.password': secret(),
+  'ledger.state.couchDBConfig.maxRetries': used('count', 3, 'then a simulation fails. A commit keeps waiting'),
+  'ledger.state.couchDBConfig.maxRetriesOnStartup': used(
+    'count',
+    10,
+    'then the peer starts, and opens its channels later',
+  ),
+  'ledger.state.couchDBConfig.requestTimeout': used('duration', '35s'),
+  'ledger.state.couchDBConfig.internalQueryLimit': used('count', 1000),
+  'ledger.state.couchDBConfig.maxBatchUpdateSize': used('count', 1000),
+  'ledger.state.couchDBConfig.createGlobalChangesDB': used('switch', false),
+  'ledger.state.couchDBConfig.cacheSize': used(
+    'count',
+    64,
+    'in MB, rounded up to a multiple of 32. 0 turns the cache off',
+  ),
   'ledger.history.enableHistoryDatabase': used('switch', true),
   'ledger.pvtdataStore.deprioritizedDataReconcilerInterval': used('duration', '60m'),
   'ledger.pvtdataStore.*': noEffect('structure', null, 'private data is purged with the block at which it expires'),
@@ -207,6 +227,8 @@ export const CORE_KEYS: KeyTable = {
   'ftl.archive.fileSize': used('size', '64 MB', 'at which a block file is closed. From 1 KB to 256 MB'),
   'ftl.archive.timeout': used('duration', '15s', 'of a request in which no bytes move'),
   'ftl.archive.catchUp': used('switch', true, 'whether the peer takes blocks that it lacks from the bucket'),
+  'ftl.couchDB.databasePrefix': used('text', null, 'lets peers share one CouchDB'),
+  'ftl.couchDB.passwordFile': used('path', null, 'instead of `ledger.state.couchDBConfig.password`'),
   'ftl.state.checkpointInterval': used('duration', '1m', 'of a state in `memory`. A crash replays the blocks since'),
   'ftl.tracing.enabled': used('switch', true, 'whether the node writes trace records'),
   'ftl.tracing.file': used('path', null, 'file for trace records. Default: standard output'),

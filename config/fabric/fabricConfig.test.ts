@@ -153,8 +153,8 @@ vm: { endpoint: unix:///var/run/docker.sock }
     expect(refusal(() => core('peer: [1, 2'))).toMatch(/^unreadable: /);
     expect(refusal(() => core('just text'))).toMatch(/^unreadable: .*contains no keys/);
     expect(refusal(() => core(null, { FABRIC_CFG_PATH: join(folder, 'none') }))).toMatch(/^no_folder: /);
-    const couch = core('ledger:\n  state:\n    stateDatabase: CouchDB\n');
-    expect(refusal(() => peerSettings(couch, {}))).toMatch(/^refused: ledger.state.stateDatabase is CouchDB/);
+    const other = core('ledger:\n  state:\n    stateDatabase: MongoDB\n');
+    expect(refusal(() => peerSettings(other, {}))).toMatch(/^bad_value: ledger.state.stateDatabase is "MongoDB"/);
     const noCertificate = core('peer:\n  tls:\n    enabled: true\n');
     expect(refusal(() => peerSettings(noCertificate, {}))).toMatch(
       /^missing_file: peer.tls.cert.file: cannot read .*tls\/server.crt/,

@@ -1,5 +1,6 @@
 import { networkInterfaces } from 'node:os';
 import { type ArchiveSettings, archiveSettings } from './archiveSettings.ts';
+import { type CouchSettings, couchSettings } from './couchSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
 import { type GossipSettings, gossipSettings, withoutBlocks } from './gossipSettings.ts';
@@ -98,7 +99,7 @@ export interface PeerSettings {
     /** Whether members of the own organisation, and not only administrators, may list peers outside any channel. */
     readonly orgMembersAllowedAccess: boolean;
   };
-  readonly state: 'leveldb' | 'memory';
+  readonly state: 'leveldb' | 'memory' | CouchSettings;
   /** Of a state in memory. */
   readonly checkpointIntervalMs: number;
   readonly history: boolean;
@@ -324,15 +325,9 @@ function oneOf<T extends string>(config: FabricConfig, key: string, allowed: rea
   return found;
 }
 
-function stateDatabase(config: FabricConfig): 'leveldb' | 'memory' {
+function stateDatabase(config: FabricConfig): PeerSettings['state'] {
   const kind = oneOf(config, 'ledger.state.stateDatabase', ['goleveldb', 'memory', 'CouchDB']);
-  if (kind === 'CouchDB') {
-    throw new FabricConfigError(
-      'refused',
-      'ledger.state.stateDatabase is CouchDB, which FTL does not support: set it to goleveldb (LevelDB) or memory (environment: CORE_LEDGER_STATE_STATEDATABASE)',
-    );
-  }
-  return kind === 'memory' ? 'memory' : 'leveldb';
+  return kind === 'CouchDB' ? couchSettings(config) : kind === 'memory' ? 'memory' : 'leveldb';
 }
 
 function addressOverrides(config: FabricConfig): readonly AddressOverride[] {

@@ -34,7 +34,11 @@ export async function commitBlock(
   const result = await timed(durations, mvcc ? 'mvcc' : 'writes', () =>
     ledger.validateReads(validated.view, validated.codes, { mvcc }),
   );
-  const hash = nextCommitHash(validated.view.number, result, ledger.commitHash);
+  const own = nextCommitHash(validated.view.number, result, ledger.commitHash);
+  // With CouchDB, an endorser cannot compute the hash that its committer got from another cache.
+  const isCommitters =
+    !mvcc && own !== null && result.hashesStoredValues === true && ledger.state.writeRefusal !== undefined;
+  const hash = isCommitters ? (validated.view.commitHash ?? own) : own;
   if (!mvcc) {
     requireCommittersResult(validated.view, result.codes, hash);
   }

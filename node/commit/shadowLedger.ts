@@ -1,3 +1,4 @@
+import { peer } from '@hyperledger/fabric-protos';
 import type { BlockReader } from '#node/ledger/blocks/blockReader.ts';
 import type { MvccOptions, MvccResult } from '#node/ledger/mvcc/mvcc.ts';
 import { validateAndPrepare } from '#node/ledger/mvcc/validateAndPrepare.ts';
@@ -11,6 +12,8 @@ import type { StateDatabase } from '#node/ledger/state/stateDatabase.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { CommitLedger } from './commitLedger.ts';
 import type { ChainTip } from './verifyBlock.ts';
+
+const { INVALID_WRITESET } = peer.TxValidationCode;
 
 /**
  * Replays stored blocks from the first one. The pipeline validates them as if they had just arrived, and writes only to a separate state.
@@ -55,8 +58,12 @@ export class ShadowLedger implements CommitLedger {
     return (await this.state.get(CONFIG_NAMESPACE, CONFIG_KEY))?.value ?? null;
   }
 
-  validateReads(block: BlockView, codes: Uint8Array, options?: MvccOptions): Promise<MvccResult> {
-    return validateAndPrepare(block, codes, this.state, options);
+  /** Only a peer with CouchDB gives INVALID_WRITESET, so its limits apply to a transaction that is stored with that code. */
+  async validateReads(block: BlockView, codes: Uint8Array, options?: MvccOptions): Promise<MvccResult> {
+    const stored = block.transactionsFilter;
+    const couchDb = stored.includes(INVALID_WRITESET) ? await import('#node/ledger/state/couch/documents.ts') : null;
+    const storeOf = (index: number) => (stored[index] === INVALID_WRITESET ? couchDb : null);
+    return validateAndPrepare(block, codes, this.state, { ...options, storeOf });
   }
 
   async commit({ block, result, commitHash }: PreparedBlock): Promise<void> {

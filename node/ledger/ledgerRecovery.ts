@@ -17,6 +17,12 @@ export async function recoverDatabases(stores: LedgerStores, tell: RecoveryProgr
   const { blocks, state, history, privateData } = stores;
   const { height } = blocks;
   const stateFrom = nextBlock(await state.savepoint(), 'state', height);
+  if (stateFrom < blocks.firstBlock) {
+    throw new LedgerError(
+      'block_missing',
+      `the state database lacks blocks before ${blocks.firstBlock}, which this peer does not have, because it joined from a snapshot. Go back to the ledger.state.stateDatabase that it used before, or join a new peer from a snapshot`,
+    );
+  }
   if (history !== null && history.savepoint === null && blocks.firstBlock > 0) {
     await history.startAt({ block: blocks.firstBlock - 1, tx: 0 });
   }

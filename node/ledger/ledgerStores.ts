@@ -1,4 +1,4 @@
-import { mkdir } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { closeAll } from '#node/util/closeAll.ts';
 import { makeFolder } from '#base/makeFolder.ts';
@@ -11,6 +11,7 @@ import { type CheckpointOptions, CheckpointSchedule } from './state/checkpointSc
 import { LevelStateDatabase } from './state/levelStateDatabase.ts';
 import { MemoryStateDatabase } from './state/memoryStateDatabase.ts';
 import { readStateCheckpoint } from './state/stateCheckpoint.ts';
+import type { RemoteState } from './state/remoteState.ts';
 import type { StateDatabase } from './state/stateDatabase.ts';
 import { StateError } from './state/stateError.ts';
 
@@ -19,6 +20,7 @@ export const LEDGER_FOLDERS = {
   blocks: 'chains',
   state: 'ftlState',
   checkpoint: 'ftlStateCheckpoint',
+  remoteState: 'ftlCouchDb',
   history: 'ftlHistory',
 } as const;
 
@@ -33,7 +35,7 @@ export interface StoreOptions {
    * Where the world state is stored. With `memory`, checkpoints are written from time to time and when the ledger is closed. After a
    * crash, the state is rebuilt from the last checkpoint and the blocks after it. Default `leveldb`.
    */
-  readonly state?: 'leveldb' | 'memory';
+  readonly state?: 'leveldb' | 'memory' | RemoteState;
   readonly checkpoints?: CheckpointOptions | undefined;
   /** For a peer with object storage. */
   readonly blockFiles?: Partial<Pick<BlockStoreOptions, 'archive' | 'maxFileBytes'>> | undefined;
@@ -74,7 +76,7 @@ export async function openStores(options: StoreOptions): Promise<LedgerStores> {
     );
     const collections = keep(await CollectionHistory.open(folder, channelId));
     const privateData = keep(await PrivateDataStore.open(folder, channelId, blockToLiveBy(collections)));
-    const state = keep(await openState(options));
+    const state = keep(await openState(options, blocks));
     const history =
       options.history === false
         ? null
@@ -87,7 +89,28 @@ export async function openStores(options: StoreOptions): Promise<LedgerStores> {
   }
 }
 
-async function openState({ folder, channelId, state }: StoreOptions): Promise<StateDatabase> {
+/**
+ * Forgets the state that the channel had before it moved to CouchDB, or from it. That state misses the private data that arrives late or
+ * is purged from now on, so a move back has to rebuild it.
+ */
+export async function forgetOtherState({ folder, channelId, state }: StoreOptions): Promise<void> {
+  const { state: level, checkpoint, remoteState } = LEDGER_FOLDERS;
+  const paths =
+    typeof state === 'object'
+      ? [join(level, channelId), join(checkpoint, channelId), join(checkpoint, `${channelId}_late`)]
+      : [join(remoteState, channelId)];
+  for (const path of paths) {
+    await rm(join(folder, path), { recursive: true, force: true });
+  }
+}
+
+async function openState(
+  { folder, channelId, state }: StoreOptions,
+  { firstBlock, height }: BlockStore,
+): Promise<StateDatabase> {
+  if (typeof state === 'object') {
+    return state.open({ folder: join(folder, LEDGER_FOLDERS.remoteState), channelId, firstBlock, height });
+  }
   if (state !== 'memory') {
     return LevelStateDatabase.open(await channelPath(folder, LEDGER_FOLDERS.state, channelId));
   }

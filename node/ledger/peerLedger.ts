@@ -8,7 +8,7 @@ import { applyState, hasNewTxId, purgedKeys, purgeMarkers } from './blockUpdates
 import { completeReplay } from './checkpointRecovery.ts';
 import { LedgerError } from './ledgerError.ts';
 import { recoverDatabases, lastCommitHash, type RecoveryProgress } from './ledgerRecovery.ts';
-import { LEDGER_FOLDERS, type LedgerStores, openStores, type StoreOptions } from './ledgerStores.ts';
+import { forgetOtherState, LEDGER_FOLDERS, type LedgerStores, openStores, type StoreOptions } from './ledgerStores.ts';
 import type { MvccOptions, MvccResult } from './mvcc/mvcc.ts';
 import { addPrivateUpdates, addPurges } from './mvcc/privateUpdates.ts';
 import { validateAndPrepare } from './mvcc/validateAndPrepare.ts';
@@ -85,6 +85,7 @@ export class PeerLedger implements AsyncDisposable {
       stores.privateData.alignWith(stores.blocks.height);
       await recoverDatabases(stores, options.onRecovery ?? (() => {}));
       await completeReplay(stores);
+      await forgetOtherState(options);
       return new PeerLedger(options, stores, await lastCommitHash(stores, options));
     } catch (error) {
       await stores.close().catch(() => {});
@@ -197,6 +198,8 @@ export class PeerLedger implements AsyncDisposable {
   async #commit(prepared: PreparedBlock, runStep: RunStep): Promise<void> {
     const { block, result, privateData, missingPrivateData } = prepared;
     const { blocks, history } = this;
+    // Throws if a read has failed, which may have changed a validation code.
+    await this.state.savepoint();
     // The process was killed after it stored the private data and before it stored the block. The stored private data is used.
     const ahead = this.privateData.height === block.number + 1;
     const data = ahead ? await this.privateData.ofBlock(block.number) : privateData;

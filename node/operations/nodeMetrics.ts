@@ -9,6 +9,7 @@ import { StateMetrics } from '#node/gossip/stateMetrics.ts';
 import { GrpcMetrics } from '#node/grpc/grpcMetrics.ts';
 import { type ArchiveMetrics, archiveMetrics } from '#node/ledger/archive/archiveMetrics.ts';
 import { BlockStoreMetrics } from '#node/ledger/blocks/blockStoreMetrics.ts';
+import { type CouchMetrics, couchMetrics } from '#node/ledger/state/couchMetrics.ts';
 import { ClusterMetrics } from '#node/orderer/cluster/clusterMetrics.ts';
 import { declareTraceMetrics, type TraceStatistics } from '#node/tracing/traceMetrics.ts';
 import { CertificateMetrics } from './certificateMetrics.ts';
@@ -24,6 +25,7 @@ export interface PeerMetrics {
   readonly chaincode: ChaincodeMetrics;
   readonly blocks: BlockStoreMetrics;
   readonly archive: ArchiveMetrics;
+  readonly couchDb: CouchMetrics;
   readonly commit: CommitMetrics;
   readonly gossip: GossipMetrics;
   readonly state: StateMetrics;
@@ -39,6 +41,7 @@ export function peerMetrics(registry: Registry): PeerMetrics {
     chaincode: chaincodeMetrics(registry),
     blocks,
     archive: archiveMetrics(registry),
+    couchDb: couchMetrics(registry),
     commit: new CommitMetrics(registry, { blocks }),
     gossip: new GossipMetrics(registry),
     state: new StateMetrics(registry),

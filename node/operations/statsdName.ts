@@ -14,6 +14,7 @@ const NAMESPACES: readonly (readonly [string, string])[] = [
   ['blockcutter_', 'blockcutter.'],
   ['broadcast_', 'broadcast.'],
   ['chaincode_', 'chaincode.'],
+  ['couchdb_', 'couchdb.'],
   ['deliver_', 'deliver.'],
   ['endorser_', 'endorser.'],
   ['ledger_', 'ledger.'],

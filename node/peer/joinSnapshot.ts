@@ -2,7 +2,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isEligible } from '#node/definitions/collectionMembers.ts';
 import { blockToLiveBy } from '#node/ledger/blockCollections.ts';
-import { LEDGER_FOLDERS } from '#node/ledger/ledgerStores.ts';
+import { LEDGER_FOLDERS, type StoreOptions } from '#node/ledger/ledgerStores.ts';
 import type { CollectionHistory } from '#node/ledger/privateData/collectionHistory.ts';
 import { joinFromSnapshot } from '#node/ledger/snapshots/joinFromSnapshot.ts';
 import { LevelStateDatabase } from '#node/ledger/state/levelStateDatabase.ts';
@@ -19,12 +19,19 @@ export async function createLedgerFromSnapshot(
   snapshot: string,
   ledgers: string,
   channelId: string,
-  options: { readonly mspId: string; readonly state: 'leveldb' | 'memory' },
+  options: { readonly mspId: string; readonly state: NonNullable<StoreOptions['state']> },
 ): Promise<void> {
-  const folder = join(ledgers, options.state === 'memory' ? LEDGER_FOLDERS.checkpoint : LEDGER_FOLDERS.state);
+  const kind = options.state;
+  const { checkpoint, state: level, remoteState } = LEDGER_FOLDERS;
+  const folder = join(ledgers, typeof kind === 'object' ? remoteState : kind === 'memory' ? checkpoint : level);
   await mkdir(folder, { recursive: true });
   const path = join(folder, channelId);
-  const state = options.state === 'memory' ? new MemoryStateDatabase() : await LevelStateDatabase.open(path);
+  const state =
+    typeof kind === 'object'
+      ? await kind.open({ folder, channelId, firstBlock: 0, height: 0 })
+      : kind === 'memory'
+        ? new MemoryStateDatabase()
+        : await LevelStateDatabase.open(path);
   try {
     await joinFromSnapshot(
       snapshot,

@@ -9,6 +9,7 @@ import { ArchiveError } from '#node/ledger/archive/objectStore.ts';
 import { CHANNEL_ID } from '#node/ledger/blocks/channelId.ts';
 import { SnapshotError } from '#node/ledger/snapshots/snapshotError.ts';
 import { verifySnapshot } from '#node/ledger/snapshots/snapshotMetadata.ts';
+import { StateError } from '#node/ledger/state/stateError.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import { JoinedChannel, type JoinedChannelModules, type JoinedChannelOptions } from './joinedChannel.ts';
@@ -151,6 +152,13 @@ export class JoinedChannels implements PeerChannels, Chains {
     await this.#snapshot?.done;
   }
 
+  /** Closes a channel whose state database has lost its data, and opens it again, which rebuilds the state. */
+  reopen(channelId: string, error: unknown): void {
+    if (this.#channels.has(channelId) && !this.#recovering.has(channelId) && !this.#closed) {
+      this.#failed(channelId, error);
+    }
+  }
+
   /** Drains every channel and closes it. */
   async close(): Promise<void> {
     this.#closed = true;
@@ -162,7 +170,7 @@ export class JoinedChannels implements PeerChannels, Chains {
 
   #failed(channelId: string, error: unknown): void {
     this.#tellFailure(channelId, error);
-    if (mayPass(error) && !this.#recovering.has(channelId)) {
+    if (this.#mayPass(error) && !this.#recovering.has(channelId)) {
       const recovered = this.#recover(channelId).finally(() => this.#recovering.delete(channelId));
       this.#recovering.set(channelId, recovered);
     }
@@ -187,11 +195,17 @@ export class JoinedChannels implements PeerChannels, Chains {
         return;
       } catch (error) {
         this.#tellFailure(channelId, error);
-        if (!mayPass(error)) {
+        if (!this.#mayPass(error)) {
           return;
         }
       }
     }
+  }
+
+  /** The disk, the object storage with the blocks that a recovery needs, or CouchDB may work again later. */
+  #mayPass(error: unknown): boolean {
+    const isOfCouchDb = typeof this.#options.state === 'object' && isStateError(error);
+    return isOfCouchDb || isDiskError(error) || (error instanceof ArchiveError && error.code === 'unavailable');
   }
 
   #refuseWhileBusy(): void {
@@ -236,9 +250,8 @@ export class JoinedChannels implements PeerChannels, Chains {
   }
 }
 
-/** The disk, or the object storage with the blocks that a recovery needs, may work again later. */
-function mayPass(error: unknown): boolean {
-  return isDiskError(error) || (error instanceof ArchiveError && error.code === 'unavailable');
+function isStateError(error: unknown): boolean {
+  return error instanceof StateError || (error instanceof Error && isStateError(error.cause));
 }
 
 /** @throws PeerChannelError `bad_genesis` */

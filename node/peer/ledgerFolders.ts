@@ -92,7 +92,7 @@ export class LedgerFolders {
 
   async #remove(channelId: string): Promise<void> {
     const blocks = join(this.ledgers, LEDGER_FOLDERS.blocks);
-    const parts = [LEDGER_FOLDERS.state, LEDGER_FOLDERS.checkpoint, LEDGER_FOLDERS.history];
+    const parts = [LEDGER_FOLDERS.state, LEDGER_FOLDERS.checkpoint, LEDGER_FOLDERS.remoteState, LEDGER_FOLDERS.history];
     const folders = [
       channelFolder(blocks, channelId),
       join(blocks, 'index', channelId),

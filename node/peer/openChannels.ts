@@ -1,6 +1,7 @@
 import type { PeerSettings } from '#config/fabric/peerSettings.ts';
 import type { ValidationPlugins } from '#node/commit/validationPlugins.ts';
 import type { BlockSources } from '#node/deliver/blockSource.ts';
+import type { StoreOptions } from '#node/ledger/ledgerStores.ts';
 import type { CheckpointOptions } from '#node/ledger/state/checkpointSchedule.ts';
 import type { PeerMetrics } from '#node/operations/nodeMetrics.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
@@ -11,6 +12,7 @@ import { LedgerFolders } from './ledgerFolders.ts';
 
 export interface OpenChannelsModules {
   readonly metrics: PeerMetrics;
+  readonly state: NonNullable<StoreOptions['state']>;
   readonly validationPlugins: ValidationPlugins;
   readonly sources: BlockSources;
   readonly privateDataSource?: JoinedChannelModules['privateDataSource'];
@@ -22,10 +24,10 @@ export interface OpenChannelsModules {
 export async function openChannels(
   settings: PeerSettings,
   context: NodeContext,
-  { metrics, validationPlugins, sources, privateDataSource, onConfig }: OpenChannelsModules,
+  { metrics, state, validationPlugins, sources, privateDataSource, onConfig }: OpenChannelsModules,
 ): Promise<JoinedChannels> {
   const { tracer, operations, shutdown } = context;
-  const { localMspId: mspId, state, history, transientRetention, privateData: privateDataPull } = settings;
+  const { localMspId: mspId, history, transientRetention, privateData: privateDataPull } = settings;
   const log = operations.logs.named('kvledger');
   const folders = new LedgerFolders(settings.fileSystemPath, settings.snapshotsPath);
   folders.make();

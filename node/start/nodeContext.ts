@@ -24,6 +24,8 @@ export interface NodeModules {
   readonly levels?: LoggerLevels;
   /** Lines that the log could not write, since the start. */
   readonly lostLogLines?: () => number;
+  /** Resolves when the node shall stop. It ends the waiting of a start. */
+  readonly interrupted?: Promise<void>;
 }
 
 /** Settings that peers and orderers share. */

@@ -78,13 +78,24 @@ async function startParts(settings: PeerSettings, modules: NodeModules, shutdown
     channel: (channelId) => channels.channel(channelId),
     gossip: () => gossip,
   });
+  let reopen: JoinedChannels['reopen'] | null = null;
+  const state =
+    typeof settings.state === 'string'
+      ? settings.state
+      : await (await import('#node/peer/openCouchDb.ts')).openCouchDb(settings.state, context, {
+          metrics: metrics.couchDb,
+          interrupted: modules.interrupted,
+          onLost: (channelId, error) => reopen?.(channelId, error),
+        });
   const channels = await openChannels(settings, context, {
     metrics,
+    state,
     validationPlugins: await loadValidationPlugins(settings.validationPlugins, process.cwd()),
     sources: (chain) => role.sources(chain),
     privateDataSource: (channelId) => privateData.source(channelId),
     onConfig: () => clientRoots.refresh(),
   });
+  reopen = (channelId, error) => channels.reopen(channelId, error);
 
   const chaincode = await openChaincode(settings, context, { channels, access, metrics: metrics.chaincode });
   const { gossip, service, sources } = openGossip(settings, context, {
@@ -129,6 +140,7 @@ async function startParts(settings: PeerSettings, modules: NodeModules, shutdown
   privateData.start();
   shutdown.add(() => privateData.close());
   channels.start();
+  shutdown.add(() => typeof state === 'object' && state.stopWaiting());
   shutdown.add(() => context.problems.stopping());
   log.info(
     {

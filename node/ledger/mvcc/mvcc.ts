@@ -1,9 +1,12 @@
 import type { Height } from '../state/height.ts';
+import type { StateReader } from '../state/stateDatabase.ts';
 import type { StateUpdates } from '../state/stateUpdates.ts';
 
 export interface MvccOptions {
   /** False if the codes are already final, as for a block that is committed again after a crash. Default true. */
   readonly mvcc?: boolean;
+  /** For a ledger that is validated again: the database whose limits applied to a transaction, if not the given state. */
+  readonly storeOf?: (index: number) => Pick<StateReader, 'writeRefusal'> | null;
 }
 
 /** A private key that a transaction purges, by the hash of the key. */
@@ -26,4 +29,9 @@ export interface MvccResult {
   readonly purges: readonly PurgeUpdate[];
   /** The encoded writes that enter the commit hash. */
   readonly updateBytes: Uint8Array;
+  /**
+   * Whether a valid transaction sets the metadata of a public key. The key's stored value may then enter the commit hash, and with
+   * CouchDB its bytes depend on what the peer has cached.
+   */
+  readonly hashesStoredValues?: boolean;
 }

@@ -6,6 +6,7 @@ import type { NamespaceView } from '#node/protos/readWriteSetView.ts';
 import { type Height, sameHeight } from '../state/height.ts';
 import { CONFIG_KEY, CONFIG_NAMESPACE, hashedKey, hashedNamespace } from '../state/namespaces.ts';
 import type { StateReader } from '../state/stateDatabase.ts';
+import { StateError } from '../state/stateError.ts';
 import { StateUpdates } from '../state/stateUpdates.ts';
 import { updateBytes } from '../state/updateBytes.ts';
 import { CommittedReads } from './committedReads.ts';
@@ -14,6 +15,7 @@ import type { MvccOptions, MvccResult, PurgeUpdate } from './mvcc.ts';
 import { rangeQueryConflict } from './rangeQueryCheck.ts';
 
 const { CONFIG, ENDORSER_TRANSACTION } = common.HeaderType;
+const { INVALID_WRITESET } = peer.TxValidationCode;
 const { VALID, MVCC_READ_CONFLICT, PHANTOM_READ_CONFLICT, INVALID_OTHER_REASON, NIL_TXACTION } = peer.TxValidationCode;
 
 /** The effects of a transaction that is valid so far. */
@@ -57,10 +59,18 @@ export async function validateAndPrepare(
   for (const [index, envelope] of block.envelopes.entries()) {
     if (codes[index] === VALID) {
       const candidate = candidateOf(envelope, index);
+      const unstorable = 'code' in candidate ? null : unstorableWrite(candidate, options.storeOf?.(index) ?? state);
       if ('code' in candidate) {
         refuse(index, candidate);
-      } else {
+      } else if (unstorable === null) {
         candidates.push(candidate);
+      } else if (checkReads) {
+        refuse(index, { code: INVALID_WRITESET, reason: unstorable });
+      } else {
+        throw new StateError(
+          'refused',
+          `transaction ${index} of block ${block.number} is valid, but CouchDB cannot store it: ${unstorable}. This channel needs LevelDB or memory as its state database`,
+        );
       }
     }
   }
@@ -71,6 +81,7 @@ export async function validateAndPrepare(
   );
   const updates = new StateUpdates();
   const purges = new Map<string, PurgeUpdate>();
+  let hashesStoredValues = false;
   for (const { index, namespaces, config } of candidates) {
     const version: Height = { block: block.number, tx: index };
     let conflict: Refusal | null = null;
@@ -90,8 +101,16 @@ export async function validateAndPrepare(
     }
     applyWrites(namespaces, version, updates, committed);
     collectPurges(namespaces, version, purges);
+    hashesStoredValues ||= namespaces.some(({ metadataUpdates }) => metadataUpdates.length > 0);
   }
-  return { codes: final, reasons, updates, purges: [...purges.values()], updateBytes: updateBytes(updates) };
+  return {
+    codes: final,
+    reasons,
+    updates,
+    purges: [...purges.values()],
+    updateBytes: updateBytes(updates),
+    hashesStoredValues,
+  };
 }
 
 function candidateOf(envelope: EnvelopeView, index: number): Candidate | Refusal {
@@ -124,6 +143,19 @@ function candidateOf(envelope: EnvelopeView, index: number): Candidate | Refusal
     }
     throw error;
   }
+}
+
+/** Why the state database refuses a public write of the transaction, or null. */
+function unstorableWrite({ namespaces }: Candidate, store: Pick<StateReader, 'writeRefusal'>): string | null {
+  for (const { writes } of store.writeRefusal === undefined ? [] : namespaces) {
+    for (const { key, value } of writes) {
+      const refusal = store.writeRefusal?.(key, value) ?? null;
+      if (refusal !== null) {
+        return refusal;
+      }
+    }
+  }
+  return null;
 }
 
 /** The validation code and reason of the first read of a public key that is no longer current, or null if all are. */

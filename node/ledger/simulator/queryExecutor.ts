@@ -206,7 +206,8 @@ export class QueryExecutor implements AsyncDisposable {
     this.checkNotDone();
     const collect = this.#recorder !== null;
     const entries = this.state.range(namespace, start, end);
-    const iterator = new RangeIterator({ namespace, start, end, pageSize, collect }, entries);
+    const lastBookmark = this.state.bookmarksEndOfRange === true ? end : '';
+    const iterator = new RangeIterator({ namespace, start, end, pageSize, collect, lastBookmark }, entries);
     this.iterators.push(iterator);
     return iterator;
   }

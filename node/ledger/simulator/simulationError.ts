@@ -10,7 +10,7 @@ import { CodedError } from '#node/util/codedError.ts';
  * - `no_collections`, `no_such_collection`: the chaincode has no collections, or none with that name;
  * - `private_data_missing`: this peer does not have the private value that matches the hash;
  * - `metadata_by_hash`: a read set cannot record such a read; `rich_query`: needs another state database;
- * - `invalid_key`: the key is not valid UTF-8.
+ * - `invalid_key`: the key is not valid UTF-8; `not_storable`: CouchDB reserves the key or a field of the value.
  */
 export type SimulationErrorCode =
   | 'done'
@@ -24,6 +24,7 @@ export type SimulationErrorCode =
   | 'private_data_missing'
   | 'metadata_by_hash'
   | 'rich_query'
+  | 'not_storable'
   | 'invalid_key';
 
 /** The error that query executors and simulators throw. The chaincode receives its message. */

@@ -25,6 +25,8 @@ export interface RangeOptions {
   readonly pageSize: number;
   /** Whether to record the results for the read set. */
   readonly collect: boolean;
+  /** The bookmark of the last page. Default empty. */
+  readonly lastBookmark?: string;
 }
 
 /**
@@ -37,6 +39,7 @@ export class RangeIterator implements StateIterator {
   readonly #start: string;
   readonly #end: string;
   readonly #pageSize: number;
+  readonly #lastBookmark: string;
   readonly #results: RangeQueryResults | null;
   #lastKey = '';
   #exhausted = false;
@@ -48,6 +51,7 @@ export class RangeIterator implements StateIterator {
     this.#start = options.start;
     this.#end = options.end;
     this.#pageSize = options.pageSize;
+    this.#lastBookmark = options.lastBookmark ?? '';
     this.#results = options.collect ? new RangeQueryResults() : null;
     this.#entries = entries[Symbol.asyncIterator]();
   }
@@ -75,7 +79,7 @@ export class RangeIterator implements StateIterator {
     }
     const step = await this.#entries.next();
     await this.close();
-    return step.done === true ? '' : step.value.key;
+    return step.done === true ? this.#lastBookmark : step.value.key;
   }
 
   async close(): Promise<void> {

@@ -44,7 +44,7 @@ export class TxSimulator extends QueryExecutor {
 
   /** @param value empty or null deletes. */
   async setState(namespace: string, key: string, value: Uint8Array | null): Promise<void> {
-    this.#beforeWrite(key);
+    this.#beforeWrite(key, value);
     this.#builder.addWrite(namespace, key, value);
     await this.#noteKey(namespace, null, key);
   }
@@ -63,7 +63,7 @@ export class TxSimulator extends QueryExecutor {
   /** @param value empty or null deletes. */
   async setPrivateData(namespace: string, collection: string, key: string, value: Uint8Array | null): Promise<void> {
     await this.checkCollection(namespace, collection);
-    this.#beforeWrite(key);
+    this.#beforeWrite(key, value);
     this.#builder.addPrivateWrite(namespace, collection, key, value);
     await this.#noteKey(namespace, collection, key);
   }
@@ -138,7 +138,7 @@ export class TxSimulator extends QueryExecutor {
     return { namespaces, publicBytes, privateBytes, privateReads, writtenKeys: [...this.#writtenKeys.values()] };
   }
 
-  #beforeWrite(key: string): void {
+  #beforeWrite(key: string, value: Uint8Array | null = null): void {
     this.checkNotDone();
     if (this.#queriedPrivate) {
       throw new SimulationError(
@@ -156,6 +156,10 @@ export class TxSimulator extends QueryExecutor {
       throw new SimulationError('invalid_key', `${this.txId}: the key is not valid UTF-8`);
     }
     this.#wrote = true;
+    const refusal = this.state.writeRefusal?.(key, value) ?? null;
+    if (refusal !== null) {
+      throw new SimulationError('not_storable', refusal);
+    }
   }
 
   /** Reads the key without recording it in the read set, because the chaincode may not have read it. */

@@ -67,7 +67,7 @@ export async function exportSnapshot(
     last_block_hash: Buffer.from(blocks.lastHash).toString('hex'),
     previous_block_hash: Buffer.from(blocks.previousHash).toString('hex'),
     snapshot_files_raw_hashes: hashes,
-    state_db_type: STATE_DATABASE,
+    state_db_type: state.kind === 'couchdb' ? 'CouchDB' : STATE_DATABASE,
   });
   await writeText(join(partial, SIGNABLE_FILE), signable);
   await writeText(join(partial, ADDITIONAL_FILE), additionalJson(signable, commitHash));

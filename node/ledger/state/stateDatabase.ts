@@ -50,12 +50,16 @@ export interface StateReader {
    * lookup of the key's metadata.
    */
   mayHaveMetadata(namespace: string): boolean;
+  /** Why the database cannot store a key or its value, or null. Absent if it stores all. */
+  writeRefusal?(key: string, value: Uint8Array | null): string | null;
 }
 
-/** The state at the time of the snapshot, regardless of later commits. Close it always, and soon. */
+/** The state at the time of the snapshot, regardless of later commits. Close it always, and soon: with CouchDB, the next commit waits for that. */
 export interface StateSnapshot extends StateReader, AsyncDisposable {
   /** Savepoint of the snapshot, or null if the state is empty. */
   readonly height: Height | null;
+  /** Whether chaincode gets the end of a range as the bookmark of its last page, as from a Go peer with CouchDB. */
+  readonly bookmarksEndOfRange?: boolean;
   /** Absent if the database does not answer rich queries. */
   readonly queries?: RichQueries;
   close(): Promise<void>;
@@ -63,7 +67,7 @@ export interface StateSnapshot extends StateReader, AsyncDisposable {
 
 /** The world state of one channel. Implementations pass `stateDatabase.compliance.ts`. */
 export interface StateDatabase extends StateReader, AsyncDisposable {
-  readonly kind: 'leveldb' | 'memory';
+  readonly kind: 'leveldb' | 'memory' | 'couchdb';
   /**
    * Writes a batch and its savepoint atomically. Calls are applied in the order in which they were made.
    *
@@ -71,7 +75,7 @@ export interface StateDatabase extends StateReader, AsyncDisposable {
    * @throws StateError `order` if the savepoint is already at or above that block.
    */
   apply(updates: StateUpdates, height: Height | null): Promise<void>;
-  /** The height up to which the state is complete, or null if it has no block yet. */
+  /** The height up to which the state is complete, or null if it has no block yet. @throws StateError if CouchDB has failed for good */
   savepoint(): Promise<Height | null>;
   snapshot(): StateSnapshot;
   /** Absent if the database does not answer rich queries. */

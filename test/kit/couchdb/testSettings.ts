@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { CouchSettings } from '#node/ledger/state/couch/couchSettings.ts';
+import type { CouchSettings } from '#config/fabric/couchSettings.ts';
 
 export const COUCHDB_ADMIN = { username: 'admin', password: 'not-a-real-secret-51c9' } as const;
 
@@ -15,7 +15,7 @@ export function couchSettings(address: string, more: Partial<CouchSettings> = {}
     maxBatchUpdateSize: 1000,
     createGlobalChangesDB: false,
     cacheBytes: 64 * 1024 * 1024,
-    databasePrefix: `t${randomBytes(6).toString('hex')}_`,
+    databasePrefix: `t${randomBytes(6).toString('hex')}+`,
     ...more,
   };
 }

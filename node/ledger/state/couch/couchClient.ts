@@ -1,14 +1,17 @@
+import { setMaxListeners } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Pool } from 'undici';
 import { connectionErrorText } from '#node/util/errorText.ts';
 import { StateError } from '../stateError.ts';
 import { CouchError } from './couchError.ts';
-import type { CouchSettings } from './couchSettings.ts';
+import type { CouchSettings } from '#config/fabric/couchSettings.ts';
 import { parseKeepingNumbers } from './goJson.ts';
 
 const FIRST_PAUSE_MS = 125;
 const MAX_PAUSE_MS = 64_000;
 const CONNECT_TIMEOUT_MS = 5000;
+/** What a request may still take when the peer stops. */
+const STOP_TIMEOUT_MS = 5000;
 
 export interface CouchRequest {
   /** Go's name of the call, such as `QueryDocuments`: the label `function_name` of the metric. */
@@ -42,7 +45,11 @@ export class CouchClient {
   readonly #pool: Pool;
   readonly #headers: Record<string, string> = { accept: 'application/json', 'content-type': 'application/json' };
   readonly #observer: CouchObserver;
-  readonly #closed = new AbortController();
+  readonly #stop = new AbortController();
+  /** For each request in progress, what shortens its timeout. */
+  readonly #hurry = new Set<() => void>();
+  #isClosed = false;
+  #epoch = 0;
 
   constructor(settings: CouchSettings, observer: CouchObserver = {}) {
     const { address, username, password } = settings;
@@ -53,9 +60,21 @@ export class CouchClient {
       headersTimeout: 0,
       bodyTimeout: 0,
     });
+    this.#pool.on('connect', () => this.#epoch++);
+    setMaxListeners(0, this.#stop.signal);
     if (username !== '' && password !== '') {
       this.#headers['authorization'] = `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
     }
+  }
+
+  /** Rises with each new connection and each failed attempt. After either, another server may be answering. */
+  get epoch(): number {
+    return this.#epoch;
+  }
+
+  /** Aborted by `stopWaiting`. */
+  get stopping(): AbortSignal {
+    return this.#stop.signal;
   }
 
   /**
@@ -70,18 +89,20 @@ export class CouchClient {
       for (let attempt = 0; ; attempt++) {
         const outcome = await this.#attempt(request);
         status = outcome.status;
-        if (this.#closed.signal.aborted) {
+        if (this.#isClosed) {
           throw new StateError('closed', 'the connection to CouchDB is closed');
         }
         this.#observer.onAttempt?.(request, outcome instanceof CouchError ? outcome : null);
         if (!(outcome instanceof CouchError)) {
           return outcome.answer as Answer;
         }
-        if ((status > 0 && status < 500) || attempt >= (request.retries ?? this.settings.maxRetries)) {
+        const isRefusal = status > 0 && status < 500;
+        this.#epoch += isRefusal ? 0 : 1;
+        if (isRefusal || this.stopping.aborted || attempt >= (request.retries ?? this.settings.maxRetries)) {
           throw outcome;
         }
         const pause = Math.min(FIRST_PAUSE_MS * 2 ** attempt, MAX_PAUSE_MS);
-        await delay(pause, null, { signal: this.#closed.signal }).catch(() => {});
+        await delay(pause, null, { signal: this.stopping }).catch(() => {});
       }
     } finally {
       this.#observer.onRequest?.(request, status, (performance.now() - began) / 1000);
@@ -100,16 +121,35 @@ export class CouchClient {
     }
   }
 
+  /** Ends retries, and shortens timeouts. */
+  stopWaiting(): void {
+    if (!this.stopping.aborted) {
+      this.#stop.abort();
+      this.#hurry.forEach((hurry) => hurry());
+    }
+  }
+
   /** Requests in progress fail. */
   async close(): Promise<void> {
-    this.#closed.abort();
+    this.#isClosed = true;
+    this.#stop.abort();
     await this.#pool.destroy();
   }
 
   async #attempt(request: CouchRequest): Promise<{ status: number; answer: unknown } | CouchError> {
     const { method, database, path = '', body = null, timeoutMs = this.settings.requestTimeoutMs } = request;
     const timeout = new AbortController();
-    const timer = timeoutMs > 0 ? setTimeout(() => timeout.abort(), timeoutMs) : undefined;
+    const timers: NodeJS.Timeout[] = [];
+    const limit = (ms: number): unknown =>
+      timers.push(setTimeout(() => timeout.abort(`no answer within ${ms / 1000} s`), ms));
+    const hurry = (): unknown => limit(STOP_TIMEOUT_MS);
+    if (timeoutMs > 0) {
+      limit(timeoutMs);
+    }
+    if (this.stopping.aborted) {
+      hurry();
+    }
+    this.#hurry.add(hurry);
     let status: number;
     let text: string;
     try {
@@ -123,10 +163,11 @@ export class CouchClient {
       status = response.statusCode;
       text = await response.body.text();
     } catch (error) {
-      const reason = timeout.signal.aborted ? `no answer within ${timeoutMs / 1000} s` : connectionErrorText(error);
+      const reason = timeout.signal.aborted ? String(timeout.signal.reason) : connectionErrorText(error);
       return CouchError.unanswered(this.settings.address, reason);
     } finally {
-      clearTimeout(timer);
+      timers.forEach((timer) => clearTimeout(timer));
+      this.#hurry.delete(hurry);
     }
     let answer: unknown;
     try {

@@ -22,8 +22,8 @@ export class CouchError extends StateError {
     return new CouchError(`http error calling couchdb at ${address}: ${reason}`, 0, '');
   }
 
-  /** Whether the same request may succeed once the server is back or its accounts are corrected. */
+  /** Whether it concerns every request: the server is away, or refuses the peer's account. */
   get isOutage(): boolean {
-    return this.status === 0 || this.status === 401 || this.status === 403 || this.status >= 500;
+    return this.status === 0 || this.status === 401 || this.status === 403 || this.status > 500;
   }
 }

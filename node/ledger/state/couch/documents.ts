@@ -64,13 +64,20 @@ export function encodeDocument({ value, metadata, version }: StateUpdate): Encod
   const object = readGoObject(value);
   const json = object === null ? '{}' : writeGoJson(object.fields, isReservedField);
   const members = json === '{}' ? head : `${json.slice(1, -1)},${head}`;
-  if (object !== null && !object.overflows) {
+  // Validation does not see private values. One with a reserved field becomes an attachment, where Go panics.
+  if (object !== null && !object.overflows && !Object.keys(object.fields).some(isReservedField)) {
     return { members, json };
   }
   const data = Buffer.from(value.buffer, value.byteOffset, value.length).toString('base64');
   const attachment = `{"content_type":"application/octet-stream","data":"${data}"}`;
   return { members: `${members},"_attachments":{"${ATTACHMENT}":${attachment}}`, json: null };
 }
+
+/** Very small and very large numbers, and -0. How CouchDB writes them depends on its release. */
+const REWRITTEN_NUMBER = /[:,[](?:-?[\d.]+e[+-]|-?0\.000|-0[,}\]])/;
+
+/** Whether JSON that Go has written certainly comes back from CouchDB unchanged. */
+export const isKeptByCouchDb = (json: string): boolean => !REWRITTEN_NUMBER.test(json);
 
 /** Whether the value is an attachment that the answer left out. Read such a document again by its key. */
 export function lacksAttachment({ _attachments }: CouchDocument): boolean {

@@ -1,0 +1,83 @@
+import type { FabricConfig } from './fabricConfig.ts';
+import { FabricConfigError } from './fabricConfigError.ts';
+
+/** `ledger.state.couchDBConfig` and `ftl.couchDB` of `core.yaml`. */
+export interface CouchSettings {
+  /** `host:port` */
+  readonly address: string;
+  readonly username: string;
+  readonly password: string;
+  /** Of a request that gets no answer or a status of 500 and above. */
+  readonly maxRetries: number;
+  readonly maxRetriesOnStartup: number;
+  /** 0 for none. */
+  readonly requestTimeoutMs: number;
+  /** Documents that one request of a range or rich query asks for. */
+  readonly internalQueryLimit: number;
+  /** Documents in one bulk request. */
+  readonly maxBatchUpdateSize: number;
+  readonly createGlobalChangesDB: boolean;
+  /** Of the cache for the state of chaincodes; 0 for none. */
+  readonly cacheBytes: number;
+  /** Starts the name of every database, so that peers can share a server. Empty gives the names of a Go peer. */
+  readonly databasePrefix: string;
+}
+
+const SECTION = 'ledger.state.couchDBConfig';
+/** Go's cache has parts of this size. */
+const CACHE_STEP_MB = 32;
+/** Node runs a longer timeout at once. */
+const MAX_TIMEOUT_MS = 2 ** 31 - 1;
+
+/** @throws FabricConfigError, which never shows the password */
+export function couchSettings(config: FabricConfig): CouchSettings {
+  const atLeastZero = (name: string, kind: 'count' | 'duration'): number => {
+    const value = config.value(`${SECTION}.${name}`, kind);
+    if (value < 0) {
+      throw bad(`${SECTION}.${name} must not be negative`);
+    }
+    return value;
+  };
+  const address = config.value(`${SECTION}.couchDBAddress`, 'text');
+  if (!/^[^\s/@?#]+$/.test(address) || !URL.canParse(`http://${address}`)) {
+    throw bad(
+      `${SECTION}.couchDBAddress must be host:port, such as 127.0.0.1:5984, without http://, user and password`,
+    );
+  }
+  const prefix = config.get('ftl.couchDB.databasePrefix', 'text');
+  if (prefix !== null && !/^[a-z][a-z0-9-]{0,39}$/.test(prefix)) {
+    throw bad(
+      'ftl.couchDB.databasePrefix must be at most 40 lower-case letters, digits and hyphens, with a letter first',
+    );
+  }
+  return {
+    address,
+    username: config.get(`${SECTION}.username`, 'text') ?? '',
+    password: password(config),
+    maxRetries: atLeastZero('maxRetries', 'count'),
+    maxRetriesOnStartup: atLeastZero('maxRetriesOnStartup', 'count'),
+    requestTimeoutMs: Math.min(atLeastZero('requestTimeout', 'duration'), MAX_TIMEOUT_MS),
+    internalQueryLimit: config.positive(`${SECTION}.internalQueryLimit`, 'count') as number,
+    maxBatchUpdateSize: config.positive(`${SECTION}.maxBatchUpdateSize`, 'count') as number,
+    createGlobalChangesDB: config.value(`${SECTION}.createGlobalChangesDB`, 'switch'),
+    cacheBytes:
+      Math.max(0, Math.ceil(config.value(`${SECTION}.cacheSize`, 'count') / CACHE_STEP_MB)) * CACHE_STEP_MB * 2 ** 20,
+    // Names of channels have no plus, so the databases of two peers cannot have the same name.
+    databasePrefix: prefix === null ? '' : `${prefix}+`,
+  };
+}
+
+function password(config: FabricConfig): string {
+  const given = config.get(`${SECTION}.password`, 'text');
+  if (config.get('ftl.couchDB.passwordFile', 'path') === null) {
+    return given ?? '';
+  }
+  if (given !== null) {
+    throw bad(`set either ${SECTION}.password or ftl.couchDB.passwordFile`);
+  }
+  return Buffer.from(config.read('ftl.couchDB.passwordFile'))
+    .toString()
+    .replace(/\r?\n$/, '');
+}
+
+const bad = (message: string): FabricConfigError => new FabricConfigError('bad_value', message);

@@ -1,0 +1,153 @@
+import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { syncFolder } from '../../blocks/blockFiles.ts';
+import type { RemoteState, RemoteStateChannel } from '../remoteState.ts';
+import type { StateError } from '../stateError.ts';
+import type { ChannelDatabases } from './channelDatabases.ts';
+import { claimChannel } from './claimChannel.ts';
+import { CouchClient, type CouchObserver } from './couchClient.ts';
+import { CouchError } from './couchError.ts';
+import type { CouchSettings } from '#config/fabric/couchSettings.ts';
+import { CouchStateDatabase } from './couchStateDatabase.ts';
+import { RedoLog } from './redoLog.ts';
+import { prepareServer } from './serverDatabases.ts';
+import { StateCaches } from './stateCache.ts';
+
+const FIRST_PAUSE_MS = 250;
+const MAX_PAUSE_MS = 2000;
+/** Names of channels have no underscore. */
+const ID_FILE = 'peer_id';
+
+export interface CouchDbObserver extends CouchObserver {
+  /** Why a channel waits or cannot be opened, or null when it works again. */
+  readonly onChannel?: (channelId: string, error: unknown) => void;
+  /** The channel's database has failed, and has to be opened again. */
+  readonly onLost?: (channelId: string, error: StateError) => void;
+}
+
+/** A peer's CouchDB, with the state of all its channels. Import this file lazily, because it loads the client. */
+export class CouchDb implements RemoteState {
+  readonly #client: CouchClient;
+  readonly #caches: StateCaches;
+  readonly #observer: CouchDbObserver;
+  readonly #open = new Set<ChannelDatabases>();
+  #id: Promise<string> | null = null;
+
+  constructor(settings: CouchSettings, observer: CouchDbObserver = {}) {
+    this.#client = new CouchClient(settings, observer);
+    this.#caches = new StateCaches(settings.cacheBytes);
+    this.#observer = observer;
+  }
+
+  /** Waits for the server for `maxRetriesOnStartup`. @throws StateError */
+  start(): Promise<void> {
+    return prepareServer(this.#client, this.#client.settings.maxRetriesOnStartup);
+  }
+
+  /** Does not wait while CouchDB is away. @throws StateError, errors of the file system */
+  async open(channel: RemoteStateChannel): Promise<CouchStateDatabase> {
+    try {
+      const state = await this.#openState(channel);
+      this.#observer.onChannel?.(channel.channelId, null);
+      return state;
+    } catch (error) {
+      // A join that fails leaves nothing to wait for.
+      if (channel.height > 0) {
+        this.#observer.onChannel?.(channel.channelId, error);
+      }
+      throw error;
+    }
+  }
+
+  /** One request, without retries. @throws CouchError */
+  async ping(operation: string, timeoutMs: number): Promise<void> {
+    await this.#client.request({ operation, method: 'GET', database: '', retries: 0, timeoutMs });
+  }
+
+  /** Finds channels whose state is lost, also while they are idle. Never rejects. */
+  async confirm(): Promise<void> {
+    await Promise.allSettled(Array.from(this.#open, (databases) => databases.confirm()));
+  }
+
+  /** From now on a failure is final, and requests get only a few more seconds. */
+  stopWaiting(): void {
+    this.#client.stopWaiting();
+  }
+
+  close(): Promise<void> {
+    return this.#client.close();
+  }
+
+  async #openState({ folder, channelId, firstBlock, height }: RemoteStateChannel): Promise<CouchStateDatabase> {
+    await prepareServer(this.#client, 0);
+    await mkdir(folder, { recursive: true });
+    const owner = await (this.#id ??= peerId(folder)).catch((error: unknown) => {
+      this.#id = null;
+      throw error;
+    });
+    const path = join(folder, channelId);
+    const databases = await claimChannel(this.#client, {
+      channelId,
+      owner,
+      firstBlock,
+      height,
+      isCurrent: existsSync(path),
+    });
+    const redoLog = await RedoLog.open(path);
+    const state = new CouchStateDatabase({
+      databases,
+      redoLog,
+      cache: this.#caches.open(channelId),
+      persist: (call, signal) => this.#persist(channelId, call, signal),
+      onLost: (error) => {
+        this.#observer.onChannel?.(channelId, error);
+        this.#observer.onLost?.(channelId, error);
+      },
+      onClose: () => this.#open.delete(databases),
+    });
+    try {
+      // An empty state needs no record, and that of an earlier ledger must not be applied to it.
+      await (databases.savepoint === null && databases.namespaces.size === 0 ? redoLog.clear() : state.recover());
+    } catch (error) {
+      await state.close();
+      throw error;
+    }
+    this.#open.add(databases);
+    return state;
+  }
+
+  /** Also waits after a refusal such as `document_too_large`, because an administrator can lift the limit. */
+  async #persist<T>(channelId: string, call: () => Promise<T>, closed: AbortSignal): Promise<T> {
+    for (let attempt = 0; ; attempt++) {
+      try {
+        const result = await call();
+        if (attempt > 0) {
+          this.#observer.onChannel?.(channelId, null);
+        }
+        return result;
+      } catch (error) {
+        if (!(error instanceof CouchError) || this.#client.stopping.aborted || closed.aborted) {
+          throw error;
+        }
+        this.#observer.onChannel?.(channelId, error);
+      }
+      const signal = AbortSignal.any([this.#client.stopping, closed]);
+      await delay(Math.min(FIRST_PAUSE_MS * 2 ** attempt, MAX_PAUSE_MS), null, { signal }).catch(() => {});
+    }
+  }
+}
+
+/** A random ID that stays with the peer's ledgers, and marks its databases. */
+async function peerId(folder: string): Promise<string> {
+  const path = join(folder, ID_FILE);
+  if (!existsSync(path)) {
+    await writeFile(`${path}_new`, randomUUID(), { flush: true });
+    await rename(`${path}_new`, path);
+    await syncFolder(folder);
+    await syncFolder(join(folder, '..'));
+  }
+  return (await readFile(path, 'utf8')).trim();
+}

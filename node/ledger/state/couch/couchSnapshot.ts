@@ -1,0 +1,62 @@
+import type { Height } from '../height.ts';
+import type { StateKey, StateSnapshot, VersionedValue } from '../stateDatabase.ts';
+import { StateError } from '../stateError.ts';
+import { type ChannelParts, CouchReader } from './couchReader.ts';
+import { type CouchDocument, documentId, keyRefusal } from './documents.ts';
+
+/** The state of a simulation. It holds back the next commit until it is closed. While CouchDB is away, its reads fail. */
+export class CouchSnapshot extends CouchReader implements StateSnapshot {
+  readonly height: Height | null;
+  readonly bookmarksEndOfRange = true;
+  readonly #generation: number;
+  readonly #checkUsable: () => void;
+  #isClosed = false;
+
+  /** @param checkUsable throws if the database is not */
+  constructor(parts: ChannelParts, height: Height | null, checkUsable: () => void) {
+    super(parts);
+    this.height = height;
+    this.#generation = parts.pending.generation;
+    this.#checkUsable = checkUsable;
+    parts.pending.hold(this.#generation);
+  }
+
+  override async getMany(keys: readonly StateKey[]): Promise<(VersionedValue | null)[]> {
+    for (const { namespace, key } of keys) {
+      const refusal = keyRefusal(documentId(namespace, key));
+      if (refusal !== null) {
+        throw new StateError('refused', refusal);
+      }
+    }
+    return super.getMany(keys);
+  }
+
+  async close(): Promise<void> {
+    if (!this.#isClosed) {
+      this.#isClosed = true;
+      this.parts.pending.release(this.#generation);
+    }
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  /** A read may outlast the snapshot, and must not put an old value into the cache then. */
+  protected async read<T>(read: (generation: number) => Promise<T>): Promise<T> {
+    this.#checkUsable();
+    if (this.#isClosed) {
+      throw new StateError('closed', 'the snapshot is closed');
+    }
+    this.parts.pending.hold(this.#generation);
+    try {
+      return await read(this.#generation);
+    } finally {
+      this.parts.pending.release(this.#generation);
+    }
+  }
+
+  protected override fetch(namespace: string, ids: readonly string[]): Promise<(CouchDocument | null)[]> {
+    return Promise.all(ids.map((id) => this.parts.queues.read(namespace, id)));
+  }
+}

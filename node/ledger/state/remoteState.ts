@@ -1,0 +1,16 @@
+import type { StateDatabase } from './stateDatabase.ts';
+
+export interface RemoteStateChannel {
+  /** For the files that stay with the ledgers, one of them with the channel's name. */
+  readonly folder: string;
+  readonly channelId: string;
+  /** The range of blocks in the ledger. With a height of 0, the database starts empty. */
+  readonly firstBlock: number;
+  readonly height: number;
+}
+
+/** A server that keeps the state of a peer's channels: CouchDB. */
+export interface RemoteState {
+  /** @throws StateError */
+  open(channel: RemoteStateChannel): Promise<StateDatabase>;
+}
