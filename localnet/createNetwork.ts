@@ -8,6 +8,7 @@ import { BlockView } from '#node/protos/blockView.ts';
 import { textOfError } from '#node/util/errorText.ts';
 import { checkChaincodes } from './checkChaincodes.ts';
 import { clientFiles } from './clientFiles.ts';
+import { withOwnDatabases } from './couchDbLayout.ts';
 import type { ChannelProfile } from './genesis/channelProfile.ts';
 import { genesisBlock } from './genesis/genesisBlock.ts';
 import { type ChannelLayout, type Layout, type PeerLayout, readLayout } from './layout.ts';
@@ -43,7 +44,7 @@ export async function createNetwork(path: string, layoutText: string, options: C
     gossip: options.gossip ?? read.gossip,
     organizations: read.organizations.map((one) => ({
       ...one,
-      peers: one.peers.map((peer) => withArchivePaths(peer, base)),
+      peers: one.peers.map((peer) => withOwnDatabases(withArchivePaths(peer, base), base)),
     })),
     chaincodes: read.chaincodes.map((one) => withPath(one, base)),
   });

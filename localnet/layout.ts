@@ -1,4 +1,5 @@
 import { parse } from 'yaml';
+import { type StateLayout, stateLayout } from './couchDbLayout.ts';
 import {
   type ArchiveInput,
   type ChannelInput,
@@ -40,7 +41,7 @@ export interface OrganizationLayout<P = number> {
   readonly orderers: readonly OrdererLayout<P>[];
 }
 
-export interface PeerLayout<P = number> {
+export interface PeerLayout<P = number> extends StateLayout {
   /** Host name without the domain. */
   readonly name: string;
   /** Host name with the domain. */
@@ -160,10 +161,13 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
       peers: listed(one.peers).map((peer, index) => {
         const name = peer.name ?? `peer${index}`;
         const usual = defaultPeerPorts(peerNumber++);
+        const { stateDatabase, couchDB } = stateLayout(`${name}.${domain}`, input, peer);
         return {
           name,
           host: `${name}.${domain}`,
           archive: peer.archive,
+          stateDatabase,
+          couchDB,
           port: portRequest(peer.port, usual.port),
           chaincodePort: portRequest(peer.chaincodePort, usual.chaincodePort),
           operationsPort: portRequest(peer.operationsPort, usual.operationsPort),
@@ -271,6 +275,10 @@ function checked(layout: Layout<PortRequest>): Layout<PortRequest> {
     'chaincodes',
     chaincodes.map(({ name }) => name),
   );
+  once(
+    'couchDB (databasePrefix)',
+    organizations.flatMap(({ peers }) => peers.flatMap(({ couchDB }) => couchDB?.databasePrefix ?? [])),
+  );
   once('ports', fixedPorts(layout).map(String));
   if (!organizations.some(({ orderers }) => orderers.length > 0)) {
     refuse('organizations', 'at least one organisation must have orderers');
@@ -280,6 +288,9 @@ function checked(layout: Layout<PortRequest>): Layout<PortRequest> {
     refuse('organizations', 'at least one organisation must have peers');
   }
   for (const { name, peers } of organizations.filter((one) => one.peers.some(({ role }) => role !== undefined))) {
+    if (new Set(peers.map(({ stateDatabase }) => stateDatabase)).size > 1) {
+      refuse(`organizations (${name})`, 'a committer and its endorsers must have the same stateDatabase');
+    }
     const count = (wanted: PeerLayout['role']): number => peers.filter(({ role }) => role === wanted).length;
     if (count('committer') !== 1 || count('endorser') === 0 || count(undefined) > 0) {
       refuse(

@@ -28,6 +28,20 @@ const archive = z.strictObject({
   catchUp: z.boolean().optional(),
 });
 
+/** The password is in a file, because the layout is saved with the network. */
+const couchDB = z.strictObject({
+  address: z.string().regex(/^[^\s/@?#]+:\d+$/, 'HOST:PORT, such as 127.0.0.1:5984'),
+  username: z.string().min(1),
+  passwordFile: z.string().min(1),
+  /** Default: a random one for each peer. */
+  databasePrefix: z
+    .string()
+    .regex(/^[a-z][a-z0-9-]{0,39}$/, 'at most 40 lower-case letters, digits and hyphens')
+    .optional(),
+});
+/** Default `leveldb`. */
+const stateDatabase = z.enum(['leveldb', 'couchdb']).optional();
+
 const peer = z.strictObject({
   name: name.optional(),
   port,
@@ -36,6 +50,8 @@ const peer = z.strictObject({
   /** Default: a full peer. */
   role: z.enum(['committer', 'endorser']).optional(),
   archive: archive.optional(),
+  stateDatabase,
+  couchDB: couchDB.optional(),
 });
 const orderer = z.strictObject({
   name: name.optional(),
@@ -143,6 +159,9 @@ const chaincode = z.strictObject({
 export const layoutSchema = z.strictObject({
   /** Whether peers exchange blocks by gossip. */
   gossip: z.boolean().optional(),
+  /** Of all peers that do not have their own. */
+  stateDatabase,
+  couchDB: couchDB.omit({ databasePrefix: true }).optional(),
   /** The number of orderers of the default organisations. */
   orderers: count.optional(),
   organizations: z.array(organization).min(2).optional(),
@@ -165,5 +184,7 @@ export type LayoutInput = z.infer<typeof layoutSchema>;
 export type OrganizationInput = z.infer<typeof organization>;
 export type CollectionInput = z.infer<typeof collection>;
 export type ArchiveInput = z.infer<typeof archive>;
+export type CouchDbInput = z.infer<typeof couchDB>;
+export type StateInput = Pick<z.infer<typeof peer>, 'stateDatabase' | 'couchDB'>;
 export type ChannelInput = z.infer<typeof channel>;
 export type ChaincodeInput = z.infer<typeof chaincode>;

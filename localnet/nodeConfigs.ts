@@ -1,6 +1,7 @@
 import { join, relative } from 'node:path';
 import { stringify } from 'yaml';
 import { pluginIn } from '#fabcoin/files.ts';
+import { ledgerSection } from './couchDbLayout.ts';
 import type { Layout, OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { HOST } from './ports.ts';
@@ -39,6 +40,9 @@ export function coreYaml(
   const ftl = {
     ...(peer.role === undefined ? {} : roleKeys(folder, organization, peer)),
     ...(peer.archive === undefined ? {} : { archive: peer.archive }),
+    ...(peer.couchDB && {
+      couchDB: { databasePrefix: peer.couchDB.databasePrefix, passwordFile: peer.couchDB.passwordFile },
+    }),
   };
   return stringify({
     peer: {
@@ -72,6 +76,7 @@ export function coreYaml(
         rootcert: { file: from(material.tls.ca) },
       },
     },
+    ...(peer.couchDB && { ledger: ledgerSection(peer.couchDB) }),
     operations: { listenAddress: `${HOST}:${peer.operationsPort}` },
     metrics: { provider: 'prometheus' },
     ...(Object.keys(ftl).length === 0 ? {} : { ftl }),

@@ -1,3 +1,4 @@
+import { stateLike } from '../couchDbLayout.ts';
 import { stringify } from 'yaml';
 import {
   defaultOrdererPorts,
@@ -119,6 +120,7 @@ async function newPeers(layout: Layout, domain: string, names: readonly string[]
   const peers = names.map((name, index) => {
     const usual = defaultPeerPorts(existing.length + index);
     return {
+      ...stateLike(existing[0] ?? {}, `${name}.${domain}`),
       name,
       host: `${name}.${domain}`,
       port: request(usual.port),

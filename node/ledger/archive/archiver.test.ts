@@ -46,7 +46,7 @@ async function generated(store = new MemoryObjects(), { envelopeBytes = 1000, fi
 }
 
 /** Valid blocks, each in a file of its own. Private data of the collection `few` expires after three blocks. */
-async function validated(options: Pick<PeerLedgerOptions, 'state' | 'checkpoints'> = {}) {
+async function validated(options: Pick<PeerLedgerOptions, 'checkpoints'> & { state?: 'memory' } = {}) {
   const channel = await ownChannel({ state: options.state ?? 'leveldb' }, [
     { name: 'basic', policy: MAJORITY, collections: [{ name: 'few', blockToLive: 3 }] },
   ]);

@@ -164,14 +164,10 @@ export function stateDatabaseCompliance(open: () => Promise<StateDatabase>, isCo
     it('reads a namespace with 0x00 as Fabric does: what follows belongs to the key', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: { 'x\0a': '1', 'x\0b': '2', y: '3' } }), { block: 1, tx: 0 });
-      if (isCouchDb) {
-        expect(await db.get('ns\0x', 'a')).toBeNull();
-        return;
-      }
-      expect(text((await db.get('ns\0x', 'a'))?.value ?? value(''))).toBe('1');
-      expect(await keysOf(db, 'ns\0x')).toEqual(['x\0a', 'x\0b']);
-      expect(await keysOf(db, 'ns\0x', 'b', '')).toEqual(['x\0b']);
-      expect(await keysOf(db, 'ns\0x', '', 'b')).toEqual(['x\0a']);
+      expect(text((await db.get('ns\0x', 'a'))?.value ?? value(''))).toBe(isCouchDb ? '' : '1');
+      expect(await keysOf(db, 'ns\0x')).toEqual(isCouchDb ? [] : ['x\0a', 'x\0b']);
+      expect(await keysOf(db, 'ns\0x', 'b', '')).toEqual(isCouchDb ? [] : ['x\0b']);
+      expect(await keysOf(db, 'ns\0x', '', 'b')).toEqual(isCouchDb ? [] : ['x\0a']);
     });
   });
 
