@@ -5,7 +5,7 @@ import type { OrdererLayout } from '#localnet/layout.ts';
 import { joinPeers } from './channel.ts';
 import { batchSize, type ConfigJson, currentConfig, group, makeUpdate } from './configUpdate.ts';
 import { remakeGenesis } from './goMaterial.ts';
-import { GoTools } from './goTools.ts';
+import { type Environment, GoTools } from './goTools.ts';
 import { CHANNEL, ordererHosts } from './interopLayout.ts';
 import { InteropNetwork } from './interopNetwork.ts';
 import { until } from './until.ts';
@@ -84,6 +84,8 @@ describe.each(cases)("FTL's orderer in a channel that a Go orderer started (%s)"
       orderers: 3,
       nodes: { [LEADER]: 'go', [THEIRS]: 'go', [PEER]: 'go' },
       organizations: { Org1: 1 },
+      // Go's leader may close the link before it has told the removed one of two consenters that its vote is no longer needed.
+      ordererSettings: (host): Environment => (host === OURS ? { ORDERER_CONSENSUS_EVICTIONSUSPICION: '10s' } : {}),
     });
     const file = network.file('configtx.yaml');
     const configtx = parse(readFileSync(file, 'utf8')) as { Profiles: Record<string, RaftProfile> };
