@@ -8,6 +8,7 @@ import type { ForwardReason } from '#trace/record.ts';
 import type { TxState } from '#trace/states.ts';
 import type { Edge, Stages, Trace } from '#trace/trace.ts';
 import { STAGE_NAMES } from '#trace/trace.ts';
+import { queryLines } from './queryDrawing.ts';
 import { stateText } from './stateText.ts';
 import { shortened, terminalTexts } from '#base/terminalText.ts';
 
@@ -67,6 +68,7 @@ export function drawTrace(
     ...leaderLines(trace, names),
     ...commitLines(trace, names, paint),
     ...policyLines(trace, names, paint),
+    ...queryLines(trace.richQueries ?? [], names),
     ...configLines(trace, paint),
     ...findingLines(trace, paint),
     ...eventLines(trace, names, paint),

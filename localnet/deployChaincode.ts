@@ -46,10 +46,11 @@ export async function packageChaincode(
   const label = labelOf(chaincode);
   const file = folder.chaincode(chaincode.name).package(label);
   if (!existsSync(file)) {
+    const path = chaincode.path ?? samplePath;
     const bytes = await createPackage(
       chaincode.run === 'service'
-        ? { label, type: 'ccaas', connection: { address: `${HOST}:${chaincode.port}`, dial_timeout: '10s' } }
-        : { label, type: languageOf(chaincode.path), path: chaincode.path ?? samplePath },
+        ? { label, type: 'ccaas', path, connection: { address: `${HOST}:${chaincode.port}`, dial_timeout: '10s' } }
+        : { label, type: languageOf(chaincode.path), path },
     );
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(`${file}.partial`, bytes);

@@ -39,7 +39,8 @@ it("gives a peer's object storage to its core.yaml only, and refuses credentials
   const archive = { endpoint: 'http://127.0.0.1:1', bucket: 'b', accessKeyIdFile: '/id', secretAccessKeyFile: '/key' };
   const layout = layoutWith(readLayout(textWith(archive)), ({ number }) => number);
   const sections = nodeConfigs(new NetworkFolder('/network'), layout).map(([, config]) => parse(config).ftl);
-  expect(sections).toEqual([undefined, { archive }, undefined]);
+  const state = { richQueries: true };
+  expect(sections).toEqual([undefined, { archive, state }, { state }]);
   expect(() => readLayout(textWith({ ...archive, secretAccessKey: 'x' }))).toThrow('invalid layout');
 });
 
@@ -62,6 +63,7 @@ it('lets a committer pull blocks without an election, and gives its address and 
   });
   expect(endorser.ftl).toEqual({
     role: 'endorser',
+    state: { richQueries: true },
     committer: {
       address: '127.0.0.1:8051',
       certificates: [expect.stringMatching(/^\.\..*signcerts.peer1\.org1\.example\.com-cert\.pem$/)],

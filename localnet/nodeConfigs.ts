@@ -43,6 +43,7 @@ export function coreYaml(
     ...(peer.couchDB && {
       couchDB: { databasePrefix: peer.couchDB.databasePrefix, passwordFile: peer.couchDB.passwordFile },
     }),
+    ...(peer.couchDB === undefined && { state: { richQueries: true } }),
   };
   return stringify({
     peer: {
@@ -79,7 +80,7 @@ export function coreYaml(
     ...(peer.couchDB && { ledger: ledgerSection(peer.couchDB) }),
     operations: { listenAddress: `${HOST}:${peer.operationsPort}` },
     metrics: { provider: 'prometheus' },
-    ...(Object.keys(ftl).length === 0 ? {} : { ftl }),
+    ftl,
   });
 }
 

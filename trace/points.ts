@@ -101,7 +101,8 @@ export const POINTS = {
     scope: 'tx',
     writtenBy: 'endorser',
     hop: 'peer → chaincode',
-    meaning: 'The chaincode finished after `duration_us`. `error` is an error of the peer during the execution.',
+    meaning:
+      "The chaincode finished after `duration_us`. `error` is an error of the peer during the execution. FTL's own peers list its rich queries in `rich_queries`, without their values.",
   },
   'tx.seen': {
     scope: 'tx',

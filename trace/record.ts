@@ -4,6 +4,7 @@ import { RecordedContents } from './contents/contents.ts';
 import { PartialIdentity } from './identity.ts';
 import { NODE_EVENT_KINDS } from './nodeEvents.ts';
 import { POINT_NAMES } from './points.ts';
+import { RecordedQuery } from './queries/richQuery.ts';
 import {
   ChaincodeApproval,
   ChaincodeDefinition,
@@ -200,6 +201,8 @@ export const FtlFields = z.looseObject({
   function: z.string().optional(),
   /** For `endorse.response`: the transaction has no writes, like a query. */
   read_only: z.boolean().optional(),
+  /** Of a `chaincode.invoke` of FTL's own peers. */
+  rich_queries: z.array(RecordedQuery).optional(),
   duration_us: z.number().min(0).optional(),
   /** Of a `gossip.commit` of FTL's own peers: the duration of each step. `commitStages.ts` groups them. */
   durations_us: z.record(z.string(), z.number().min(0)).optional(),

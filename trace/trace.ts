@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { FINDING_CODES } from './findings/codes.ts';
 import { Identity } from './identity.ts';
 import { NodeEvent } from './nodeEvents.ts';
+import { RichQuery } from './queries/richQuery.ts';
 import { FORWARD_REASONS, GOSSIP_METHODS, PEER_ROLES, ReadWriteSummary } from './record.ts';
 import { ConfigChange } from './recordedNetwork.ts';
 import { SEVERITIES } from './severities.ts';
@@ -207,6 +208,8 @@ export const Trace = TraceHead.extend({
   policy: PolicyVerdict,
   /** Absent if no difference was recorded. */
   endorsementDifferences: z.array(EndorsementDifference).optional(),
+  /** Absent if none was recorded. Only FTL's own peers record them. */
+  richQueries: z.array(RichQuery).optional(),
   readWriteSets: z.array(ReadWriteSummary),
   /** For a read conflict: the transactions that had changed the keys, if their blocks were collected. */
   conflictingWrites: z

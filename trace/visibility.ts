@@ -24,6 +24,7 @@ export const HIDDEN_FIELDS = [
   'errors',
   'findings',
   'events',
+  'richQueries',
 ] as const;
 export type HiddenField = (typeof HIDDEN_FIELDS)[number];
 

@@ -230,6 +230,11 @@ export const CORE_KEYS: KeyTable = {
   'ftl.couchDB.databasePrefix': used('text', null, 'lets peers share one CouchDB'),
   'ftl.couchDB.passwordFile': used('path', null, 'instead of `ledger.state.couchDBConfig.password`'),
   'ftl.state.checkpointInterval': used('duration', '1m', 'of a state in `memory`. A crash replays the blocks since'),
+  'ftl.state.richQueries': used(
+    'switch',
+    false,
+    'for development: without CouchDB, the peer answers [rich queries](../develop/rich-queries.md) itself',
+  ),
   'ftl.tracing.enabled': used('switch', true, 'whether the node writes trace records'),
   'ftl.tracing.file': used('path', null, 'file for trace records. Default: standard output'),
   'ftl.tracing.maxFileSize': used('size', '100 MB'),

@@ -104,6 +104,8 @@ export interface PeerSettings {
   readonly checkpointIntervalMs: number;
   readonly history: boolean;
   readonly totalQueryLimit: number;
+  /** Whether the peer answers rich queries itself, without CouchDB. */
+  readonly richQueries: boolean;
   /** Module paths by plugin name, in addition to the built-in `escc` and `vscc`. */
   readonly endorsementPlugins: Readonly<Record<string, string>>;
   readonly validationPlugins: Readonly<Record<string, string>>;
@@ -286,6 +288,7 @@ export function peerSettings(
     checkpointIntervalMs: config.positive('ftl.state.checkpointInterval', 'duration') as number,
     history: config.value('ledger.history.enableHistoryDatabase', 'switch'),
     totalQueryLimit: count('ledger.state.totalQueryLimit'),
+    richQueries: config.value('ftl.state.richQueries', 'switch'),
     endorsementPlugins: libraries(config, 'peer.handlers.endorsers'),
     validationPlugins: libraries(config, 'peer.handlers.validators'),
     tracing: tracingSettings(config),

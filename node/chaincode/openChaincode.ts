@@ -6,6 +6,7 @@ import { Qscc } from '#node/endorser/system/qscc.ts';
 import { SystemChaincodes } from '#node/endorser/systemChaincodes.ts';
 import { connectForStreams } from '#node/grpc/streamConnection.ts';
 import { ChaincodeDefinitionCache } from '#node/lifecycle/chaincodeDefinitionCache.ts';
+import { ChaincodeIndexes } from '#node/lifecycle/chaincodeIndexes.ts';
 import { InstalledPackages } from '#node/lifecycle/installedPackages.ts';
 import { LifecycleChaincode } from '#node/lifecycle/lifecycleChaincode.ts';
 import type { AccessControl } from '#node/peer/accessControl.ts';
@@ -15,7 +16,9 @@ import { hostOf } from '#node/util/address.ts';
 import type { ChaincodeMetrics } from './chaincodeMetrics.ts';
 import { ChaincodeRuntime } from './chaincodeRuntime.ts';
 import { checkChaincodes } from './checkChaincodes.ts';
+import { buildFolderName } from './launch/buildFolder.ts';
 import { DiskPackageStore } from './packages/diskPackageStore.ts';
+import { readIndexFiles } from './packages/indexFiles.ts';
 
 /** Fabric's default port for chaincode connections. */
 const CHAINCODE_PORT = 7052;
@@ -32,6 +35,7 @@ export interface PeerChaincode {
   readonly systemChaincodes: SystemChaincodes;
   readonly definitions: ChaincodeDefinitionCache;
   readonly packages: InstalledPackages;
+  readonly indexes: ChaincodeIndexes;
   /** The address that chaincode connects to. */
   readonly address: string;
 }
@@ -44,6 +48,7 @@ export async function openChaincode(
 ): Promise<PeerChaincode> {
   const { localMspId: mspId, fileSystemPath } = settings;
   const store = await DiskPackageStore.open({ folder: join(fileSystemPath, 'lifecycle', 'chaincodes') });
+  const buildsFolder = join(fileSystemPath, 'externalbuilder', 'builds');
   // The runtime, the caller for chaincode-to-chaincode calls and the package builder depend on each other.
   const caller = new ProposalChaincodeCaller({
     channels,
@@ -61,7 +66,7 @@ export async function openChaincode(
     {
       ...settings.chaincode,
       totalQueryLimit: settings.totalQueryLimit,
-      buildsFolder: join(fileSystemPath, 'externalbuilder', 'builds'),
+      buildsFolder,
       mspId,
       environment: settings.environment,
       tls: settings.tls !== null,
@@ -80,6 +85,20 @@ export async function openChaincode(
   const packages = await InstalledPackages.open({ store, builder: chaincodes.builder });
   const userRunsChaincode = settings.chaincode.devMode;
   const definitions = new ChaincodeDefinitionCache({ mspId, userRunsChaincode }, { channels, packages });
+  const indexes = new ChaincodeIndexes({
+    channel: (channelId) => channels.channel(channelId),
+    definitions: (channelId) => definitions.definitions(channelId),
+    indexFiles: (packageId) =>
+      readIndexFiles(join(buildsFolder, buildFolderName(packageId)), () => store.load(packageId)),
+    log: operations.logs.named('statecouchdb'),
+  });
+  shutdown.add(() => indexes.stop());
+  definitions.onChange((channelId) => indexes.update(channelId));
+  packages.onInstall(() => channels.list().forEach((channelId) => indexes.update(channelId)));
+  channels.forEachOpen((channel) => {
+    definitions.watch(channel);
+    indexes.update(channel.channelId);
+  });
   const systemChaincodes = new SystemChaincodes([
     new Cscc({ channels, access }),
     new Qscc({ channels, access }),
@@ -90,5 +109,5 @@ export async function openChaincode(
   problems.watch(async () => {
     await Promise.all(channels.list().map((id) => checkChaincodes(id, { definitions, chaincodes, problems })));
   });
-  return { chaincodes, systemChaincodes, definitions, packages, address };
+  return { chaincodes, systemChaincodes, definitions, packages, indexes, address };
 }

@@ -116,6 +116,7 @@ export async function executeChaincode(
       chaincode: name,
       ...namedFunction(input),
       packageId,
+      richQueries: simulator?.takeRichQueries(name),
       traceparent: execution.traceparent ?? null,
       status: response?.status ?? 500,
       ...(response === undefined

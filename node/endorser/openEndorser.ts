@@ -8,7 +8,8 @@ import { loadEndorsementPlugins } from './pluginLibraries.ts';
 import type { PrivateDataDistributor } from './privateData.ts';
 import { Endorser, type Readiness } from './processProposal.ts';
 
-export interface OpenEndorserModules extends Pick<PeerChaincode, 'chaincodes' | 'systemChaincodes' | 'definitions'> {
+export interface OpenEndorserModules
+  extends Pick<PeerChaincode, 'chaincodes' | 'systemChaincodes' | 'definitions' | 'indexes'> {
   readonly channels: JoinedChannels;
   readonly access: AccessControl;
   readonly metrics: EndorserMetrics;

@@ -59,6 +59,8 @@ export interface EndorserModules extends ExecutionModules {
   readonly distributor?: PrivateDataDistributor;
   /** Default: always ready. */
   readonly readiness?: Readiness | undefined;
+  /** The creation of indexes in progress, which the first query after a definition or an installation waits for. */
+  readonly indexes?: { pending(channelId: string): Promise<void> | undefined };
   readonly metrics?: EndorserMetrics;
   /** Default: the system clock. */
   readonly now?: () => Date;
@@ -175,6 +177,10 @@ export class Endorser {
     await this.#checkChannel(proposal, channel, bundle);
     if (unready !== null && !WITHOUT_SIMULATOR.has(proposal.chaincode)) {
       throw new EndorserError('stopped', `channel '${channelId}': ${unready}`);
+    }
+    const indexing = this.#modules.indexes?.pending(channelId);
+    if (indexing !== undefined && !this.#modules.systemChaincodes.isSystem(proposal.chaincode)) {
+      await indexing;
     }
     return this.#endorse(proposal, channel, trace);
   }

@@ -9,6 +9,8 @@ import type { MissingPrivateData } from '#node/ledger/privateData/privateData.ts
 import { TransientStore } from '#node/ledger/privateData/transientStore.ts';
 import { QueryExecutor } from '#node/ledger/simulator/queryExecutor.ts';
 import { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
+import { PeerQueries } from '#node/ledger/state/mango/peerQueries.ts';
+import type { QueryIndexes } from '#node/ledger/state/richQueries.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import { closeAll } from '#node/util/closeAll.ts';
@@ -40,6 +42,8 @@ export interface JoinedChannelOptions extends Omit<PeerLedgerOptions, 'folder'> 
   /** The peer's own organisation. */
   readonly mspId: string;
   readonly pipeline?: BlockPipelineOptions;
+  /** Whether the peer answers rich queries itself if its state database does not. */
+  readonly richQueries?: boolean;
   /** Default 20,000, as in Fabric. */
   readonly transientRetention?: number;
   /** How private data of a block is fetched from other peers. Default: for up to 60 seconds, as in Fabric. */
@@ -64,6 +68,7 @@ interface Parts {
   readonly transientStore: TransientStore;
   readonly coordinator: PrivateDataCoordinator;
   readonly snapshots: SnapshotRequests;
+  readonly queries: PeerQueries | null;
 }
 
 /**
@@ -77,6 +82,7 @@ export class JoinedChannel implements PeerChannel {
   readonly transientStore: TransientStore;
   readonly snapshots: SnapshotRequests;
   readonly #coordinator: PrivateDataCoordinator;
+  readonly #queries: PeerQueries | null;
   readonly #modules: JoinedChannelModules;
   readonly #listeners = new Set<(block: CommittedBlock) => void>();
   readonly #waiting = new Waiters();
@@ -95,6 +101,7 @@ export class JoinedChannel implements PeerChannel {
     this.transientStore = parts.transientStore;
     this.snapshots = parts.snapshots;
     this.#coordinator = parts.coordinator;
+    this.#queries = parts.queries;
     this.#modules = modules;
     this.#height = parts.ledger.height;
   }
@@ -138,7 +145,8 @@ export class JoinedChannel implements PeerChannel {
           },
         },
       );
-      const channel = new JoinedChannel({ ledger, transientStore, coordinator, snapshots: requests }, modules);
+      const queries = options.richQueries === true && ledger.state.indexes === undefined ? new PeerQueries() : null;
+      const channel = new JoinedChannel({ ledger, transientStore, coordinator, snapshots: requests, queries }, modules);
       const onCommit = (block: CommittedBlock): void => channel.#committed(block);
       channel.#pipeline = await BlockPipeline.open(options.pipeline ?? {}, {
         ledger: coordinator,
@@ -178,6 +186,11 @@ export class JoinedChannel implements PeerChannel {
 
   get firstBlock(): number {
     return this.ledger.blocks.firstBlock;
+  }
+
+  /** Null if the channel answers no rich queries. */
+  get indexes(): QueryIndexes | null {
+    return this.ledger.state.indexes ?? this.#queries;
   }
 
   get failure(): string | null {
@@ -245,7 +258,8 @@ export class JoinedChannel implements PeerChannel {
   }
 
   #queryModules() {
-    return { state: this.ledger.state.snapshot(), collections: collectionNames(() => this.bundle) };
+    const state = this.ledger.state.snapshot();
+    return { state, collections: collectionNames(() => this.bundle), queries: this.#queries?.on(state) };
   }
 
   async #follow(source: BlockSource): Promise<void> {

@@ -46,6 +46,7 @@ export class JoinedChannels implements PeerChannels, Chains {
   #snapshot: { readonly folder: string; readonly done: Promise<void> } | null = null;
   readonly #ending = new AbortController();
   readonly #recovering = new Map<string, Promise<void>>();
+  readonly #listeners = new Set<(channel: JoinedChannel) => void>();
   #following = false;
   #closed = false;
 
@@ -90,6 +91,12 @@ export class JoinedChannels implements PeerChannels, Chains {
 
   list(): readonly string[] {
     return [...this.#channels.keys()].toSorted();
+  }
+
+  /** Calls the listener for each channel that is open, and whenever one is joined or opened again. */
+  forEachOpen(listener: (channel: JoinedChannel) => void): void {
+    this.#listeners.add(listener);
+    this.#channels.forEach((channel) => listener(channel));
   }
 
   get joiningFromSnapshot(): string | null {
@@ -244,6 +251,7 @@ export class JoinedChannels implements PeerChannels, Chains {
   #add(channel: JoinedChannel): void {
     this.#channels.set(channel.channelId, channel);
     this.#modules.onOpen?.(channel);
+    this.#listeners.forEach((listener) => listener(channel));
     if (this.#following) {
       channel.follow(this.#modules.sources(channel));
     }

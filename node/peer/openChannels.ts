@@ -77,6 +77,7 @@ export async function openChannels(
       mspId,
       state,
       checkpoints,
+      richQueries: settings.richQueries,
       blockFiles: archive?.blockFiles,
       history,
       transientRetention,

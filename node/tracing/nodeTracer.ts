@@ -12,6 +12,7 @@ import { OBJECT_STORAGE, type Party } from './party.ts';
 import { PartyRecords } from './partyRecords.ts';
 import { blockRef, differenceOf, txRefs } from './recordParts.ts';
 import type {
+  ChaincodeResultStep,
   EndorsementDifference,
   GatewayAnswer,
   LateForward,
@@ -79,12 +80,15 @@ export class NodeTracer implements Tracer {
     });
   }
 
-  chaincodeInvoke(step: StepResult & { readonly packageId: string }): void {
+  chaincodeInvoke(step: ChaincodeResultStep): void {
     this.#transaction(step, () => {
       const fields = this.#result('chaincode.invoke', step);
       fields.sender = this.#self;
       fields.receiver = this.#parties.chaincode(step.chaincode ?? '');
       fields.package_id = step.packageId;
+      if (step.richQueries !== undefined) {
+        fields.rich_queries = step.richQueries;
+      }
       return fields;
     });
   }

@@ -3,6 +3,7 @@ import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import type { MissingPrivateData } from '#node/ledger/privateData/privateData.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { NodeEventKind } from '#trace/nodeEvents.ts';
+import type { RecordedQuery } from '#trace/queries/richQuery.ts';
 import type { ForwardReason, GossipMethod, PeerRole } from '#trace/record.ts';
 import type { Party } from './party.ts';
 
@@ -27,6 +28,11 @@ export interface StepResult extends TransactionStep {
   readonly status: number;
   readonly error?: string;
   readonly durationUs: number;
+}
+
+export interface ChaincodeResultStep extends StepResult {
+  readonly packageId: string;
+  readonly richQueries?: RecordedQuery[] | undefined;
 }
 
 /** The answer to a call that this peer made as a gateway. */
@@ -84,7 +90,7 @@ export interface Tracer {
   nodeEvent(problem: NodeProblem, stage: 'began' | 'lasts' | 'ended', error?: string): void;
   endorseRequest(step: TransactionStep): void;
   endorseResponse(step: StepResult): void;
-  chaincodeInvoke(step: StepResult & { readonly packageId: string }): void;
+  chaincodeInvoke(step: ChaincodeResultStep): void;
   /** A client called this gateway peer to endorse. With an error, the gateway gave up. */
   gatewayEndorse(step: TransactionStep, error?: string): void;
   /** This gateway peer evaluates a query on a peer, which may be itself. @param answer absent before the call */

@@ -11,7 +11,7 @@ import {
 } from '#trace/advice/advice.ts';
 import { batchAdvice } from '#trace/advice/batchAdvice.ts';
 import { deltasAdvice, isUpdate, kindOfValue } from '#trace/advice/deltasAdvice.ts';
-import { indexAdvice } from '#trace/advice/indexAdvice.ts';
+import { indexAdvice, type QueryingTrace } from '#trace/advice/indexAdvice.ts';
 import {
   byPosition,
   keyId,
@@ -76,7 +76,7 @@ export async function readAdvice(
     }
   }
   note('slow_endorser', null, await slowEndorsersOf(store, scope));
-  note('index', null, indexAdvice(await eventsOf(store, scope)));
+  note('index', null, indexAdvice(await eventsOf(store, scope), await withoutIndex(store, scope)));
   return {
     analysed: newestFirst.length,
     isCut,
@@ -114,6 +114,22 @@ async function slowEndorsersOf(store: UserStore, scope: TraceConditions): Promis
     limit: MAX_ENDORSED,
   });
   return slowEndorsers(await mapTraces(store, items, ({ channel, txId, edges }) => ({ channel, txId, edges })));
+}
+
+async function withoutIndex(store: UserStore, scope: TraceConditions): Promise<QueryingTrace[]> {
+  const { items } = await store.traces({
+    ...scope,
+    finding: 'unindexed_query',
+    sort: 'startedAt',
+    order: 'desc',
+    limit: MAX_ENDORSED,
+  });
+  return mapTraces(store, items, ({ channel, txId, startedAt, richQueries }) => ({
+    channel,
+    txId,
+    startedAt,
+    richQueries,
+  }));
 }
 
 /** A peer's warning names no channel, so only the time range applies. */

@@ -90,7 +90,7 @@ function withoutDetails(finding: Finding): Finding {
 function withoutContents(view: View, trace: Trace): Trace {
   const clients = new Set(trace.participants.filter(({ kind }) => kind === 'client').map(({ id }) => id));
   const nameOf = (id: string): string => (clients.has(id) ? (shownClient(id)[0] ?? 'client') : id);
-  const { configUpdate, endorsementDifferences, conflictingWrites: _conflictingWrites, ...others } = trace;
+  const { configUpdate, endorsementDifferences, conflictingWrites: _conflictingWrites, richQueries, ...others } = trace;
   const isClient = trace.creator !== null && clients.has(trace.creator);
   const signers = configUpdate && [
     ...configUpdate.signers,
@@ -105,6 +105,7 @@ function withoutContents(view: View, trace: Trace): Trace {
     configUpdate: signers?.some((id) => !isOwn(view, mspIdOf(id))) === true,
     errors: trace.edges.some(({ error }) => error !== undefined),
     findings: trace.findings.length > 0,
+    richQueries: richQueries !== undefined,
   };
   const member = (id: string): string => (isOwn(view, mspIdOf(id)) ? id : (shownClient(id)[0] ?? 'client'));
   return {

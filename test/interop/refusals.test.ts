@@ -21,6 +21,7 @@ describe.each(cases)("FTL's peer refuses in Go's words (%s)", (_, tools) => {
       await InteropNetwork.start(tools, {
         material: 'ours',
         nodes: { [GO]: 'go' },
+        peers: () => ({ CORE_FTL_STATE_RICHQUERIES: 'false' }),
         organizations: { Org1: 2, Org2: 1 },
       }),
     );
@@ -41,7 +42,6 @@ describe.each(cases)("FTL's peer refuses in Go's words (%s)", (_, tools) => {
     'a chaincode of an impossible name': () => query('no-good-', ['get', 'a']),
     'a function that the chaincode does not have': () => query('every', ['stranger']),
     'what the chaincode itself refuses': () => query('every', ['fail', 'no more paint']),
-    'a rich query': () => query('every', ['query', '{"selector":{}}']),
     'a collection that is not there': () => query('every', ['getPrivate', 'stranger', 'key']),
     'no key': () => query('every', ['get', '']),
     'a chaincode that a chaincode calls, which is not there': () => query('every', ['call', 'stranger', '', 'get']),
@@ -80,6 +80,14 @@ describe.each(cases)("FTL's peer refuses in Go's words (%s)", (_, tools) => {
     const [ours, go] = await Promise.all([OURS, GO].map((host) => answer(host, args())));
     expect(ours).toEqual(go);
     expect(go?.said).not.toBe('');
+  });
+
+  it('a rich query, followed by the settings that allow it', async () => {
+    const args = query('every', ['query', '{"selector":{}}']);
+    const [ours, go] = await Promise.all([answer(OURS, args), answer(GO, args)]);
+    const remedy = /\. Set ledger\.state\.stateDatabase .*? ftl\.state\.richQueries to true/;
+    expect(ours.said).toMatch(remedy);
+    expect({ ...ours, said: ours.said.replace(remedy, '') }).toEqual(go);
   });
 
   it('members, not administrators, in administration', async () => {

@@ -8,7 +8,7 @@ export const UNCHECKED_REASONS = {
   too_few: 'too few transactions',
   no_blocks: 'the blocks with their read-write sets and the configuration were not collected',
   no_times: 'no record shows how long the endorsers took',
-  no_log: 'only a Go peer with CouchDB logs it, and no collected log has such a warning',
+  no_log: "no record of FTL's peers and no log of a Go peer shows a query without an index",
   consensus: 'BFT cuts blocks by other settings',
   model: 'a replay with the current settings does not give the recorded blocks',
   hidden: 'it needs transactions of other organisations',
@@ -98,10 +98,30 @@ export const SlowEndorserAdvice = z.object({
 
 export const IndexAdvice = z.object({
   kind: z.literal('index'),
-  query: z.string().describe('As the peer logged it, with `?` for the values'),
+  query: z.string().describe('Selector and sort fields, with `?` for the values'),
   fields: z.array(z.string()).describe('Fields for an index. Empty if they do not follow from the query'),
+  file: z
+    .object({ path: z.string(), content: z.string() })
+    .optional()
+    .describe('The file to add to the chaincode. Absent without fields'),
   nodes: z.array(z.string()),
   lastAt: z.string(),
+  recorded: z
+    .object({
+      chaincode: z.string(),
+      collection: z.string().nullable(),
+      transactions: z.int().describe('Those that ran it, among the newest 100 with a query that lacked an index'),
+      last: z.object({
+        database: z.enum(['couchdb', 'peer']),
+        returned: z.int(),
+        examined: z.int().nullable(),
+        durationUs: z.number(),
+        error: z.string().nullable(),
+      }),
+      example: Example,
+    })
+    .optional()
+    .describe("From the records of FTL's own peers. Absent for the warning of a Go peer"),
 });
 
 export const Advice = z.discriminatedUnion('kind', [

@@ -75,6 +75,7 @@ export function assembleBare(records: readonly StoredRecord[], context: Assemble
     events: citedEvents(findings),
     ...(leaderChanges.length > 0 && { leaderChanges }),
     ...(differences.length > 0 && { endorsementDifferences: differences }),
+    ...(trace.richQueries !== undefined && { richQueries: trace.richQueries }),
     ...(trace.writers.length > 0 && { conflictingWrites: [...trace.writers] }),
   };
 }

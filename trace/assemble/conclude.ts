@@ -6,6 +6,7 @@ import type { AssembleContext } from './context.ts';
 import { executionErrorsOf } from './endorseEdges.ts';
 import { dropsOf } from './forwards.ts';
 import { ordererIds } from './networkIndex.ts';
+import { richQueriesOf } from './richQueries.ts';
 import { revokedCreatorOf } from './revokedCreator.ts';
 import { codeOf } from './selectBlock.ts';
 import { standingOf } from './standing.ts';
@@ -75,6 +76,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     unobserved,
     endorsers: contents.endorsers.map(({ id }) => id),
     policy: NO_POLICY,
+    richQueries: richQueriesOf(evidence),
     readWriteSets: contents.readWriteSets,
     duplicates: occurrences
       .filter((one) => one !== occurrence)

@@ -29,6 +29,7 @@ import { rejectedByOrderer } from './rejectedByOrderer.ts';
 import type { FindingRule, Found, Severity } from './rule.ts';
 import { slowStage } from './slowStage.ts';
 import { timeZoneUnknown } from './timeZoneUnknown.ts';
+import { unindexedQuery } from './unindexedQuery.ts';
 
 /** All kinds of findings, by code. */
 export const RULES = {
@@ -57,6 +58,7 @@ export const RULES = {
   records_unchecked: recordsUnchecked,
   records_contradict_ledger: recordsContradictLedger,
   block_signature_invalid: blockSignatureInvalid,
+  unindexed_query: unindexedQuery,
 } as const satisfies Record<FindingCode, FindingRule>;
 
 export interface CatalogueEntry {

@@ -25,5 +25,6 @@ export const FINDING_CODES = [
   'records_unchecked',
   'records_contradict_ledger',
   'block_signature_invalid',
+  'unindexed_query',
 ] as const;
 export type FindingCode = (typeof FINDING_CODES)[number];

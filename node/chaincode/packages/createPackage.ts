@@ -23,7 +23,13 @@ export interface ServiceConnection {
 }
 
 export type PackageSource =
-  | { readonly label: string; readonly type: 'ccaas'; readonly connection: ServiceConnection }
+  | {
+      readonly label: string;
+      readonly type: 'ccaas';
+      readonly connection: ServiceConnection;
+      /** Folder of the chaincode, of which only `META-INF` is packed. */
+      readonly path?: string;
+    }
   | {
       readonly label: string;
       /** `node` or `golang`; any other type is for an external builder, which gets the folder unchanged. */
@@ -44,7 +50,7 @@ export async function createPackage(source: PackageSource): Promise<Uint8Array> 
   checkLabel(source.label);
   const { path, files } =
     'connection' in source
-      ? { path: '', files: [{ name: 'connection.json', bytes: jsonBytes(source.connection) }] }
+      ? { path: '', files: await serviceFiles(source.connection, source.path) }
       : await filesOf(source.type, source.path);
   return writeTar([
     { name: METADATA_FILE, bytes: jsonBytes({ path, type: source.type, label: source.label }) },
@@ -53,6 +59,18 @@ export async function createPackage(source: PackageSource): Promise<Uint8Array> 
 }
 
 type PackedFile = Omit<TarFile, 'mode'>;
+
+async function serviceFiles(connection: ServiceConnection, folder: string | undefined): Promise<PackedFile[]> {
+  const files = [{ name: 'connection.json', bytes: jsonBytes(connection) }];
+  if (folder !== undefined && (await stat(join(folder, 'META-INF')).catch(() => null))?.isDirectory() === true) {
+    for (const name of await namesIn(folder, 'META-INF')) {
+      const bytes = await readFile(join(folder, name));
+      checkMetaInf(name, bytes);
+      files.push({ name, bytes });
+    }
+  }
+  return files;
+}
 
 async function filesOf(type: string, folder: string): Promise<{ path: string; files: PackedFile[] }> {
   if (!(await stat(folder).catch(() => null))?.isDirectory()) {

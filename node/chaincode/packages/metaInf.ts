@@ -5,8 +5,8 @@ const INDEX = /^META-INF\/statedb\/couchdb\/(?:collections\/[A-Za-z0-9_-]+\/)?in
 const DATABASE = 'META-INF/statedb/';
 
 /**
- * Files under META-INF are CouchDB indexes. They have no effect here, since our state databases do not support rich queries. But a package
- * is the same on every peer, so FTL also rejects what a Go peer rejects (internal/ccmetadata/validators.go).
+ * Files under META-INF are CouchDB indexes. A package is the same on every peer, so FTL rejects what a Go peer rejects
+ * (internal/ccmetadata/validators.go).
  * @throws ChaincodeError `bad_package`
  */
 export function checkMetaInf(name: string, bytes: Uint8Array): void {

@@ -1,5 +1,6 @@
 import { peer } from '@hyperledger/fabric-protos';
 import { keyHistory } from '#node/ledger/history/keyHistory.ts';
+import type { PageRequest } from '#node/ledger/simulator/queryExecutor.ts';
 import { decodeMessage } from '#node/protos/decodeMessage.ts';
 import { ChaincodeError } from '../chaincodeError.ts';
 import { encodeResponse, historyResults, nextResponse, stateResults } from './queryResponse.ts';
@@ -29,11 +30,10 @@ export async function getStateByRange(
       : simulator.getStateRange(context.namespace, start, end);
   });
   const query = await context.openQuery(stateResults(iterator));
-  const total = page.size > 0 ? Math.min(page.size, modules.totalQueryLimit) : modules.totalQueryLimit;
+  const total = totalOf(page, modules);
   return withSimulator(context, collection, () => nextResponse(context, query, { total, paginated }));
 }
 
-/** Only CouchDB supports rich queries. */
 export async function getQueryResult(
   payload: Uint8Array,
   context: TransactionContext,
@@ -44,14 +44,19 @@ export async function getQueryResult(
   const page = pageOf(request.getMetadata_asU8());
   if (collection !== '') {
     await checkPrivateAccess(context, collection, 'read', modules);
-  } else if (page.size > 0 || page.bookmark !== '') {
-    throw new ChaincodeError('protocol', 'ExecuteQueryWithMetadata not supported for leveldb');
   }
-  const iterator = await withSimulator(context, collection, (simulator) =>
-    simulator.executeQuery(context.namespace, request.getQuery()),
-  );
+  const paginated = collection === '' && (page.size !== 0 || page.bookmark !== '');
+  const iterator = await withSimulator(context, collection, (simulator) => {
+    if (collection !== '') {
+      return simulator.executePrivateQuery(context.namespace, collection, request.getQuery());
+    }
+    return paginated
+      ? simulator.executeQueryPage(context.namespace, request.getQuery(), page)
+      : simulator.executeQuery(context.namespace, request.getQuery());
+  });
   const query = await context.openQuery(stateResults(iterator));
-  return nextResponse(context, query, { total: modules.totalQueryLimit, paginated: false });
+  const total = totalOf(page, modules);
+  return withSimulator(context, collection, () => nextResponse(context, query, { total, paginated }));
 }
 
 export async function getHistoryForKey(
@@ -94,7 +99,11 @@ export async function queryStateClose(payload: Uint8Array, context: TransactionC
   return encodeResponse(request.getId(), [], false, null);
 }
 
-function pageOf(bytes: Uint8Array): { readonly size: number; readonly bookmark: string } {
+function totalOf({ size }: PageRequest, { totalQueryLimit }: RequestModules): number {
+  return size > 0 ? Math.min(size, totalQueryLimit) : totalQueryLimit;
+}
+
+function pageOf(bytes: Uint8Array): PageRequest {
   const metadata = decodeMessage(peer.QueryMetadata, bytes, 'protos.QueryMetadata');
   return { size: metadata.getPagesize(), bookmark: metadata.getBookmark() };
 }

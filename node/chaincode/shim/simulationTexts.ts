@@ -8,8 +8,11 @@ export interface RequestSubject {
   readonly collection: string;
 }
 
+const REMEDY = 'Set ledger.state.stateDatabase to CouchDB or, for development, ftl.state.richQueries to true';
+
 const TEXTS: Partial<Record<SimulationErrorCode, (subject: RequestSubject) => string>> = {
-  rich_query: () => 'ExecuteQuery not supported for leveldb',
+  rich_query: () => `ExecuteQuery not supported for leveldb. ${REMEDY}`,
+  rich_query_page: () => `ExecuteQueryWithMetadata not supported for leveldb. ${REMEDY}`,
   done: () => 'this instance should not be used after calling Done()',
   private_query_after_write: ({ txId }) =>
     `txid [${txId}]: unsuppored transaction. Queries on pvt data is supported only in a read-only transaction`,

@@ -1,8 +1,12 @@
 import { hash } from 'node:crypto';
+import type { RecordedQuery } from '#trace/queries/richQuery.ts';
 import { type Height, sameHeight } from '../state/height.ts';
 import { hashedKey, hashedNamespace, privateNamespace } from '../state/namespaces.ts';
+import type { RichQueries } from '../state/richQueries.ts';
 import type { StateReader, StateSnapshot, VersionedValue } from '../state/stateDatabase.ts';
 import { decodeMetadata } from '../state/stateMetadata.ts';
+import { QueryLog } from './queryLog.ts';
+import { RichQueryIterator } from './richQueryIterator.ts';
 import { SimulationError } from './simulationError.ts';
 import { RangeIterator, type StateIterator } from './stateIterator.ts';
 
@@ -14,6 +18,14 @@ export interface QueryModules {
   readonly state: StateSnapshot;
   /** Null accepts every collection name (for callers within the peer). */
   readonly collections: CollectionNames | null;
+  /** For a state that does not answer rich queries itself. */
+  readonly queries?: RichQueries | undefined;
+}
+
+export interface PageRequest {
+  /** 0 or less for all results. */
+  readonly size: number;
+  readonly bookmark: string;
 }
 
 /** Records reads for the read set. A plain query has no recorder. */
@@ -35,12 +47,15 @@ export class QueryExecutor implements AsyncDisposable {
   readonly #collections: CollectionNames | null;
   readonly #recorder: ReadRecorder | null;
   readonly #knownCollections = new Map<string, ReadonlySet<string>>();
+  readonly #queries: RichQueries | undefined;
+  #queryLog: QueryLog | null = null;
   #done = false;
 
   constructor(options: { readonly txId: string }, modules: QueryModules, recorder: ReadRecorder | null = null) {
     this.txId = options.txId;
     this.state = modules.state;
     this.#collections = modules.collections;
+    this.#queries = modules.queries;
     this.#recorder = recorder;
   }
 
@@ -77,10 +92,25 @@ export class QueryExecutor implements AsyncDisposable {
     return this.#rangeOf(namespace, start, end, pageSize);
   }
 
-  /** Rich queries need CouchDB. FTL's state databases do not support them. */
-  async executeQuery(_namespace: string, _query: string): Promise<StateIterator> {
-    this.checkNotDone();
-    throw new SimulationError('rich_query', 'the state database does not support rich queries');
+  /** A rich query. Each result is recorded as a read, but the commit does not check whether the query would find further keys. */
+  async executeQuery(namespace: string, query: string): Promise<StateIterator> {
+    return this.#richQuery(namespace, null, query, null);
+  }
+
+  async executeQueryPage(namespace: string, query: string, page: PageRequest): Promise<StateIterator> {
+    return this.#richQuery(namespace, null, query, page);
+  }
+
+  /** Does not record reads in the read set, so a simulation that uses it must not write. */
+  async executePrivateQuery(namespace: string, collection: string, query: string): Promise<StateIterator> {
+    await this.checkCollection(namespace, collection);
+    return this.#richQuery(namespace, collection, query, null);
+  }
+
+  /** The rich queries of a chaincode since the last call. */
+  takeRichQueries(chaincode: string): RecordedQuery[] | undefined {
+    const queries = this.#queryLog?.take(chaincode);
+    return queries?.length === 0 ? undefined : queries;
   }
 
   /** The value, if this peer has the one that matches the committed hash. */
@@ -210,6 +240,35 @@ export class QueryExecutor implements AsyncDisposable {
     const iterator = new RangeIterator({ namespace, start, end, pageSize, collect, lastBookmark }, entries);
     this.iterators.push(iterator);
     return iterator;
+  }
+
+  #richQuery(
+    chaincode: string,
+    collection: string | null,
+    query: string,
+    page: PageRequest | null,
+  ): Promise<StateIterator> {
+    this.checkNotDone();
+    const queries = this.state.queries ?? this.#queries;
+    if (queries === undefined) {
+      const code = page === null ? 'rich_query' : 'rich_query_page';
+      throw new SimulationError(code, 'the state database does not support rich queries');
+    }
+    const { database, maxPageSize } = queries;
+    const namespace = collection === null ? chaincode : privateNamespace(chaincode, collection);
+    this.#queryLog ??= new QueryLog();
+    const measured = this.#queryLog.begin({ chaincode, query, database, ...(collection !== null && { collection }) });
+    const recorder = collection === null ? this.#recorder : null;
+    return RichQueryIterator.open(
+      { namespace: chaincode, pageSize: page?.size ?? 0, bookmark: page?.bookmark ?? '', maxPageSize },
+      {
+        find: (pageSize, bookmark) => {
+          this.checkNotDone();
+          return measured(() => queries.find({ namespace, query, pageSize, bookmark }));
+        },
+        onRead: ({ key, version }) => recorder?.addRead(chaincode, key, version),
+      },
+    );
   }
 
   #notePrivateRead(namespace: string, collection: string, key: string, version: Height | null): void {

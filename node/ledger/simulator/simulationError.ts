@@ -9,7 +9,7 @@ import { CodedError } from '#node/util/codedError.ts';
  *   such a query after a write;
  * - `no_collections`, `no_such_collection`: the chaincode has no collections, or none with that name;
  * - `private_data_missing`: this peer does not have the private value that matches the hash;
- * - `metadata_by_hash`: a read set cannot record such a read; `rich_query`: needs another state database;
+ * - `metadata_by_hash`: a read set cannot record such a read; `rich_query`, `rich_query_page`: needs another state database;
  * - `invalid_key`: the key is not valid UTF-8; `not_storable`: CouchDB reserves the key or a field of the value.
  */
 export type SimulationErrorCode =
@@ -25,6 +25,7 @@ export type SimulationErrorCode =
   | 'metadata_by_hash'
   | 'rich_query'
   | 'not_storable'
+  | 'rich_query_page'
   | 'invalid_key';
 
 /** The error that query executors and simulators throw. The chaincode receives its message. */

@@ -1,7 +1,7 @@
 import { getOrMake } from '../state/getOrMake.ts';
 import { hashedNamespace } from '../state/namespaces.ts';
 import { decodeMetadata } from '../state/stateMetadata.ts';
-import { keyHashOf, QueryExecutor, type QueryModules } from './queryExecutor.ts';
+import { keyHashOf, type PageRequest, QueryExecutor, type QueryModules } from './queryExecutor.ts';
 import { type BuiltReadWriteSet, ReadWriteSetBuilder } from './readWriteSetBuilder.ts';
 import { SimulationError } from './simulationError.ts';
 import type { StateIterator } from './stateIterator.ts';
@@ -98,13 +98,7 @@ export class TxSimulator extends QueryExecutor {
     end: string,
     pageSize: number,
   ): Promise<StateIterator> {
-    if (this.#wrote) {
-      throw new SimulationError(
-        'page_after_write',
-        `${this.txId}: only read-only transactions can run paginated queries`,
-      );
-    }
-    this.#queriedPage = true;
+    this.#beforePage();
     return super.getStateRangePage(namespace, start, end, pageSize);
   }
 
@@ -114,14 +108,18 @@ export class TxSimulator extends QueryExecutor {
     start: string,
     end: string,
   ): Promise<StateIterator> {
-    if (this.#wrote) {
-      throw new SimulationError(
-        'private_query_after_write',
-        `${this.txId}: only read-only transactions can query private data`,
-      );
-    }
-    this.#queriedPrivate = true;
+    this.#beforePrivateQuery();
     return super.getPrivateDataRange(namespace, collection, start, end);
+  }
+
+  override async executeQueryPage(namespace: string, query: string, page: PageRequest): Promise<StateIterator> {
+    this.#beforePage();
+    return super.executeQueryPage(namespace, query, page);
+  }
+
+  override async executePrivateQuery(namespace: string, collection: string, query: string): Promise<StateIterator> {
+    this.#beforePrivateQuery();
+    return super.executePrivateQuery(namespace, collection, query);
   }
 
   /** The reads and writes of the simulation. Call this once, and then still call `done()`. */
@@ -160,6 +158,26 @@ export class TxSimulator extends QueryExecutor {
     if (refusal !== null) {
       throw new SimulationError('not_storable', refusal);
     }
+  }
+
+  #beforePage(): void {
+    if (this.#wrote) {
+      throw new SimulationError(
+        'page_after_write',
+        `${this.txId}: only read-only transactions can run paginated queries`,
+      );
+    }
+    this.#queriedPage = true;
+  }
+
+  #beforePrivateQuery(): void {
+    if (this.#wrote) {
+      throw new SimulationError(
+        'private_query_after_write',
+        `${this.txId}: only read-only transactions can query private data`,
+      );
+    }
+    this.#queriedPrivate = true;
   }
 
   /** Reads the key without recording it in the read set, because the chaincode may not have read it. */

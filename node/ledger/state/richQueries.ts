@@ -1,3 +1,4 @@
+import { CodedError } from '#node/util/codedError.ts';
 import type { Height } from './height.ts';
 
 /** One page of a Mango query, which is one request to CouchDB. */
@@ -19,7 +20,7 @@ export interface QueryMatch {
 
 export interface QueryPage {
   readonly matches: readonly QueryMatch[];
-  /** Opaque. It is not empty after the last page either. */
+  /** Opaque. The last page has one too. */
   readonly bookmark: string;
   /** Documents that the database read for this page, or null if it does not tell. */
   readonly examined: number | null;
@@ -27,14 +28,12 @@ export interface QueryPage {
   readonly index: string | null;
 }
 
-/** The index of a query that reads a whole namespace. */
-export const ALL_DOCUMENTS = '_all_docs';
-
 /** Rich queries on one state. */
 export interface RichQueries {
+  readonly database: 'couchdb' | 'peer';
   /** The largest page to ask for (`internalQueryLimit`). */
   readonly maxPageSize: number;
-  /** @throws an error whose message is for the chaincode */
+  /** @throws QueryError, CouchError, StateError. The chaincode receives the message */
   find(request: QueryRequest): Promise<QueryPage>;
 }
 
@@ -45,4 +44,11 @@ export interface QueryIndexes {
    * @param definition a JSON file from a chaincode's `META-INF`
    */
   create(namespace: string, definition: string): Promise<void>;
+  /** Removes the indexes of a chaincode and its collections before those of a new package are created. CouchDB keeps them instead. */
+  forget?(chaincode: string): void;
+}
+
+/** `invalid`: not a JSON object; `unsupported`: only CouchDB answers it. */
+export class QueryError extends CodedError<'invalid' | 'unsupported'> {
+  override readonly name = 'QueryError';
 }

@@ -113,7 +113,7 @@ describe.each(['service', 'program'] as const)('a contract that runs as a %s', (
 
   test('refuses rich queries as a Go peer with LevelDB does', async () => {
     expect((await bed.invoke('query', ['{"selector":{}}'])).message).toMatch(
-      /GET_QUERY_RESULT failed: transaction ID: [0-9a-f]{64}: ExecuteQuery not supported for leveldb/,
+      /GET_QUERY_RESULT failed: transaction ID: [0-9a-f]{64}: ExecuteQuery not supported for leveldb\. .*ftl\.state\.richQueries/,
     );
     expect((await bed.invoke('queryPage', ['{"selector":{}}'])).message).toContain(
       'ExecuteQueryWithMetadata not supported for leveldb',

@@ -202,8 +202,8 @@ export const COUCHDB: Subject = {
         '链码在状态数据库为 LevelDB 的节点上执行了富查询。',
       ],
       remedy: [
-        'Use peers with `ledger.state.stateDatabase: CouchDB` (test network: `-s couchdb`), or query by key ranges and composite keys.',
-        '请使用设置了 `ledger.state.stateDatabase: CouchDB` 的节点（测试网络：`-s couchdb`），或改用键范围和组合键查询。',
+        'Use peers with `ledger.state.stateDatabase: CouchDB` (test network: `-s couchdb`), or query by key ranges and composite keys. For development, FTL’s peer answers rich queries itself with `ftl.state.richQueries: true`.',
+        '请使用设置了 `ledger.state.stateDatabase: CouchDB` 的节点（测试网络：`-s couchdb`），或改用键范围和组合键查询。开发时，设置 `ftl.state.richQueries: true` 后 FTL 的节点可自行回答富查询。',
       ],
     },
   },

@@ -10,7 +10,7 @@ import { userText } from '../shared/model/userText.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { NothingYet } from '../shared/parts/states.tsx';
 import { adviceTexts } from './adviceTexts.ts';
-import { type Advice, adviceWords, type BatchAdvice, timeoutWords } from './adviceWords.ts';
+import { type Advice, adviceWords, type BatchAdvice, type IndexAdvice, timeoutWords } from './adviceWords.ts';
 import { AnalysisPage } from './analysisPage.tsx';
 import { Example, HotKey } from './names.tsx';
 import { useAnalysis } from './useAnalysis.ts';
@@ -57,7 +57,7 @@ function AdviceCard({ advice }: { readonly advice: Advice }) {
         <dd className="advice-effect">{effect}</dd>
         <dt>{text('seen')}</dt>
         <dd>{seen}</dd>
-        {advice.kind === 'index' && <IndexFacts query={advice.query} fields={advice.fields} />}
+        {advice.kind === 'index' && <IndexFacts {...advice} />}
         <dt>{text('limits')}</dt>
         <dd>{limits}</dd>
         <dt>{text('evidence')}</dt>
@@ -80,35 +80,32 @@ function linksOf(advice: Advice): ReactNode {
       <Link to={blocksPath(advice.channel)}>{adviceTexts.text('blocksOf', { channel: userText(advice.channel) })}</Link>
     );
   }
-  if (advice.kind === 'index') {
-    return advice.nodes.map(nodeLink);
-  }
+  const example = advice.kind === 'index' ? advice.recorded?.example : advice.example;
   return (
     <>
       {advice.kind === 'deltas' && <HotKey name={advice} />}
       {advice.kind === 'slow_endorser' && nodeLink(advice.node)}
-      <span>
-        {adviceTexts.rich(
-          'example',
-          { id: <Example {...advice.example} /> },
-          { channel: userText(advice.example.channel) },
-        )}
-      </span>
+      {advice.kind === 'index' && advice.nodes.map(nodeLink)}
+      {example !== undefined && (
+        <span>
+          {adviceTexts.rich('example', { id: <Example {...example} /> }, { channel: userText(example.channel) })}
+        </span>
+      )}
     </>
   );
 }
 
-function IndexFacts({ query, fields }: { readonly query: string; readonly fields: readonly string[] }) {
+function IndexFacts({ query, file }: IndexAdvice) {
   const text = adviceTexts.useText();
   return (
     <>
       <dt>{text('query')}</dt>
       <dd>{query === '?' ? text('unknown') : <code>{userText(query)}</code>}</dd>
-      {fields.length > 0 && (
+      {file !== undefined && (
         <>
           <dt>{text('indexFile')}</dt>
           <dd>
-            <code>{userText(JSON.stringify({ index: { fields }, type: 'json' }))}</code> {text('indexPlace')}
+            <code>{userText(file.content)}</code> {text('indexPlace', { path: userText(file.path) })}
           </dd>
         </>
       )}

@@ -82,9 +82,18 @@ export const adviceTexts = defineTexts('advice', {
       'CouchDB reads only the matching documents. The gain grows with the number of documents, which no record shows, so FTL gives no figure.',
     indexLimits:
       'The warning names neither channel nor chaincode. FTL keeps one such warning of a peer each minute, so there may be other queries. Each index slows commits down.',
+    indexRecorded:
+      '{{nodes}} had no index for this query of {{chaincode}}, last at {{time}}. Transactions that ran it: {{transactions}}.',
+    indexExamined: 'The last one took {{duration}} for it. Documents examined: {{examined}}, returned: {{returned}}.',
+    indexReturned: 'The last one took {{duration}} for it. Documents returned: {{returned}}.',
+    indexFewer: 'With an index, CouchDB reads only the documents in its range, instead of all.',
+    indexSorts: 'The query fails now, because CouchDB sorts only by an index.',
+    indexRecordedLimits:
+      'This covers the newest 100 transactions with such a query, also if the index has been added since. An index changes the order of the results, leaves out documents that lack one of its fields, and slows commits down.',
+    indexInPeer: 'The peer answered it without CouchDB, and judged it by the index files of the chaincode.',
     query: 'Query',
     indexFile: 'Index',
-    indexPlace: 'Put it into META-INF/statedb/couchdb/indexes/ of the chaincode, and upgrade the chaincode.',
+    indexPlace: 'Save it as {{path}} in the chaincode, and upgrade the chaincode.',
 
     others: 'Other checks',
     clear: 'nothing to advise',
@@ -98,7 +107,8 @@ export const adviceTexts = defineTexts('advice', {
     too_few: 'There are too few transactions in this time range.',
     no_blocks: 'It needs the blocks of a peer, with the configuration of the channel.',
     no_times: 'It needs transactions with several endorsers, and the logs of these peers.',
-    no_log: 'No collected log has such a warning. Only a Go peer with CouchDB writes one, and blocks do not show it.',
+    no_log:
+      'No record of FTL’s peers and no log of a Go peer shows one in this time range. Blocks do not show queries.',
     consensus: 'BFT cuts blocks by other settings.',
     model:
       'A replay with the current settings does not give the recorded blocks. Blocks may be cut by their bytes, or clocks may differ.',
@@ -177,9 +187,18 @@ export const adviceTexts = defineTexts('advice', {
     indexEffect: 'CouchDB 将只读取匹配的文档。收益随文档数量增长，而记录中没有文档数量，因此 FTL 不给出数字。',
     indexLimits:
       '该警告不含通道和链码。FTL 对每个节点每分钟只保留一条此类警告，因此可能还有其他查询。每个索引都会减慢提交。',
+    indexRecorded:
+      '{{nodes}} 没有适合 {{chaincode}} 的此查询的索引，最近一次在 {{time}}。执行过它的交易：{{transactions}} 笔。',
+    indexExamined: '最近一笔为此用时 {{duration}}。检查的文档：{{examined}} 个，返回：{{returned}} 个。',
+    indexReturned: '最近一笔为此用时 {{duration}}。返回的文档：{{returned}} 个。',
+    indexFewer: '有了索引，CouchDB 只读取索引范围内的文档，而不是全部文档。',
+    indexSorts: '该查询目前会失败，因为 CouchDB 只能按索引排序。',
+    indexRecordedLimits:
+      '这涵盖含有此类查询的最新 100 笔交易，即使此后已添加索引。索引会改变结果的顺序，略去缺少其任一字段的文档，并减慢提交。',
+    indexInPeer: '节点未使用 CouchDB 而自行回答了该查询，并依据链码的索引文件作出判断。',
     query: '查询',
     indexFile: '索引',
-    indexPlace: '请将其放入链码的 META-INF/statedb/couchdb/indexes/ 目录，然后升级链码。',
+    indexPlace: '请将其保存为链码中的 {{path}}，然后升级链码。',
 
     others: '其他检查',
     clear: '没有建议',
@@ -193,7 +212,7 @@ export const adviceTexts = defineTexts('advice', {
     too_few: '此时间范围内的交易太少。',
     no_blocks: '需要节点的区块，包括通道配置。',
     no_times: '需要有多个背书节点的交易，以及这些节点的日志。',
-    no_log: '已收集的日志中没有此类警告。只有使用 CouchDB 的 Go 节点会写出该警告，区块中看不到。',
+    no_log: '在此时间范围内，FTL 节点的记录和 Go 节点的日志中都没有此类查询。区块中看不到查询。',
     consensus: 'BFT 按其他设置切分区块。',
     model: '按当前设置重放得不到记录中的区块。区块可能按字节数切分，或各时钟不一致。',
     hidden: '需要其他组织的交易。',

@@ -9,6 +9,7 @@ import { calledWords } from './names.tsx';
 
 export type Advice = AdviceList['items'][number];
 export type BatchAdvice = Extract<Advice, { kind: 'batch' }>;
+export type IndexAdvice = Extract<Advice, { kind: 'index' }>;
 
 export interface AdviceWords {
   /** What to do. */
@@ -88,22 +89,40 @@ export function adviceWords(advice: Advice): AdviceWords {
         limits: text('endorserLimits'),
       };
     }
-    case 'index': {
-      const values = {
-        fields: userText(advice.fields.join(', ')),
-        nodes: userText(advice.nodes.map(commonName).join(', ')),
-        time: formatMinute(advice.lastAt),
-      };
-      return {
-        title: text(advice.fields.length === 0 ? 'indexUnknownTitle' : 'indexTitle', values),
-        seen: text('indexSeen', values),
-        effect: text('indexEffect'),
-        limits: text('indexLimits'),
-      };
-    }
+    case 'index':
+      return indexWords(advice);
     default:
       return batchWords(advice);
   }
+}
+
+function indexWords({ fields, nodes, lastAt, recorded }: IndexAdvice): AdviceWords {
+  const values = {
+    fields: userText(fields.join(', ')),
+    nodes: userText(nodes.map(commonName).join(', ')),
+    time: formatMinute(lastAt),
+  };
+  const title = text(fields.length === 0 ? 'indexUnknownTitle' : 'indexTitle', values);
+  if (recorded === undefined) {
+    return { title, seen: text('indexSeen', values), effect: text('indexEffect'), limits: text('indexLimits') };
+  }
+  const { chaincode, collection, transactions, last } = recorded;
+  const figures = {
+    chaincode: userText(collection === null ? chaincode : `${chaincode}/${collection}`),
+    transactions: formatCount(transactions),
+    returned: formatCount(last.returned),
+    examined: formatCount(last.examined ?? 0),
+    duration: formatDuration(last.durationUs),
+  };
+  return {
+    title,
+    seen: sentences(
+      text('indexRecorded', { ...values, ...figures }),
+      last.error === null && text(last.examined === null ? 'indexReturned' : 'indexExamined', figures),
+    ),
+    effect: text(last.error === null ? 'indexFewer' : 'indexSorts'),
+    limits: sentences(text('indexRecordedLimits'), last.database === 'peer' && text('indexInPeer')),
+  };
 }
 
 function batchWords(advice: BatchAdvice): AdviceWords {

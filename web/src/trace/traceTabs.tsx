@@ -14,10 +14,11 @@ import { OpenedFile } from './file/openedFile.ts';
 import { type Arrival, arrivalsOf, methodWords } from './model/blockPath.ts';
 import { namesOf } from './model/sentences.ts';
 import { Records } from './records.tsx';
+import { queryTexts, RichQueries } from './richQueries.tsx';
 import { traceTexts } from './texts.ts';
 import { TraceMetrics } from './traceMetrics.tsx';
 
-export const TABS = ['commits', 'rwset', 'records', 'metrics'] as const;
+export const TABS = ['commits', 'rwset', 'queries', 'records', 'metrics'] as const;
 export type TabName = (typeof TABS)[number];
 
 interface Props {
@@ -28,16 +29,19 @@ interface Props {
   readonly onTab: (tab: TabName) => void;
 }
 
-/** The tabs below the graph: commits, read-write set, records, and node metrics. */
+/** The tabs below the graph: commits, read-write set, rich queries, records, and node metrics. */
 export function TraceTabs({ trace, selected, onSelect, tab, onTab }: Props) {
   const text = traceTexts.useText();
   const file = useContext(OpenedFile);
+  const queryText = queryTexts.useText();
+  const { richQueries = [] } = trace;
+  const isAbsent = tab === 'metrics' ? file !== null : tab === 'queries' && richQueries.length === 0;
   const keys = trace.readWriteSets.reduce((sum, set) => sum + set.reads.length + set.writes.length, 0);
   return (
     <section className="panel tabs" aria-label={text('details')}>
       <Tabs
         destroyOnHidden
-        activeKey={file !== null && tab === 'metrics' ? 'commits' : tab}
+        activeKey={isAbsent ? 'commits' : tab}
         onChange={(key) => onTab(key as TabName)}
         items={[
           {
@@ -50,6 +54,15 @@ export function TraceTabs({ trace, selected, onSelect, tab, onTab }: Props) {
             label: isHidden(trace, 'readWriteSets') ? text('tabRwsetHidden') : text('tabRwset', { count: keys }),
             children: <ReadWriteSets trace={trace} />,
           },
+          ...(richQueries.length > 0
+            ? [
+                {
+                  key: 'queries',
+                  label: queryText('tab', { count: richQueries.length }),
+                  children: <RichQueries queries={richQueries} />,
+                },
+              ]
+            : []),
           {
             key: 'records',
             label: text('tabRecords', { count: trace.recordCount }),

@@ -1,6 +1,8 @@
 import type { Height } from '../height.ts';
+import type { RichQueries } from '../richQueries.ts';
 import type { StateKey, StateSnapshot, VersionedValue } from '../stateDatabase.ts';
 import { StateError } from '../stateError.ts';
+import { findInCouch } from './couchQueries.ts';
 import { type ChannelParts, CouchReader } from './couchReader.ts';
 import { type CouchDocument, documentId, keyRefusal } from './documents.ts';
 
@@ -19,6 +21,14 @@ export class CouchSnapshot extends CouchReader implements StateSnapshot {
     this.#generation = parts.pending.generation;
     this.#checkUsable = checkUsable;
     parts.pending.hold(this.#generation);
+  }
+
+  get queries(): RichQueries {
+    return {
+      database: 'couchdb',
+      maxPageSize: this.parts.databases.settings.internalQueryLimit,
+      find: async (request) => findInCouch(await this.settled(request.namespace), request),
+    };
   }
 
   override async getMany(keys: readonly StateKey[]): Promise<(VersionedValue | null)[]> {

@@ -1,11 +1,13 @@
 import { type Height, sameHeight } from '../height.ts';
 import { sortedKeys } from '../keyOrder.ts';
 import { collectionOf } from '../namespaces.ts';
+import type { QueryIndexes } from '../richQueries.ts';
 import type { StateDatabase, VersionedEntry } from '../stateDatabase.ts';
 import { StateError } from '../stateError.ts';
 import type { StateUpdates } from '../stateUpdates.ts';
 import { settleAll } from './bulk.ts';
 import type { ChannelDatabases } from './channelDatabases.ts';
+import { createCouchIndex } from './couchQueries.ts';
 import { CouchReader } from './couchReader.ts';
 import { CouchSnapshot } from './couchSnapshot.ts';
 import { ReadQueues } from './documentReads.ts';
@@ -31,6 +33,9 @@ export interface CouchStateModules {
 /** World state in CouchDB, with the databases and documents of a Go peer. Its own reads and writes wait while CouchDB is away. */
 export class CouchStateDatabase extends CouchReader implements StateDatabase {
   readonly kind = 'couchdb';
+  readonly indexes: QueryIndexes = {
+    create: async (namespace, definition) => createCouchIndex(await this.namespace(namespace), definition),
+  };
   readonly #modules: CouchStateModules;
   readonly #closed = new AbortController();
   /** Of the last batch that was passed to `apply`, whether it is written yet or not. */

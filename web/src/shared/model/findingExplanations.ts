@@ -38,6 +38,8 @@ export const CHINESE_EXPLANATIONS: Readonly<Record<Finding['code'], string>> = {
   slow_stage: '背书超过 1 s，排序超过 5 s，分发超过 1 s，或者提交超过 2 s。正在追赶的节点不计入。',
   ambiguous_tx_id:
     '一些日志行只有交易 ID 的前几个字符，而通道中有多笔交易与之匹配。FTL 不将这些行归入任何一笔交易，因此可能缺少步骤。',
+  unindexed_query:
+    '没有适合链码某个富查询的索引。此时 CouchDB 会读取其全部文档，状态数据越多越慢，并且拒绝排序。请添加此发现所给出的索引文件，然后升级链码。只有 FTL 自己的节点会记录富查询。',
   records_missing:
     '某个节点在这笔交易前后写入的记录缺失，因此追踪可能不完整。可能是该节点报告自己丢弃了记录（警告），可能是有人删除了记录，也可能是轮转的文件在 FTL 读取之前已被删除。如果文件仍然存在，请导入它。',
   records_altered:

@@ -23,6 +23,7 @@ const CHINESE: Readonly<Record<Finding['code'], string>> = {
   time_zone_unknown: '日志的时区不明确',
   slow_stage: '某个阶段用时异常长',
   ambiguous_tx_id: '日志行与多笔交易匹配',
+  unindexed_query: '富查询没有索引',
   records_missing: '节点的记录缺失',
   records_altered: '节点的记录被更改',
   records_unchecked: '节点的记录未经校验',

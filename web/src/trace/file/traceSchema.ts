@@ -119,6 +119,24 @@ const trace = z.looseObject({
     reason: z.nullable(text),
     translations,
   }),
+  richQueries: z.optional(
+    z.array(
+      z.looseObject({
+        peer: text,
+        chaincode: text,
+        query: text,
+        collection: z.optional(text),
+        database: z.enum(['couchdb', 'peer']),
+        index: z.optional(text),
+        runs: z.int(),
+        returned: z.int(),
+        examined: z.optional(z.int()),
+        error: z.optional(text),
+        durationUs: z.number(),
+        record: text,
+      }),
+    ),
+  ),
   readWriteSets: z.array(
     z.looseObject({
       namespace: text,

@@ -1,0 +1,74 @@
+import { queryShape } from '#trace/queries/queryShape.ts';
+import { MAX_RECORDED_QUERIES, type RecordedQuery } from '#trace/queries/richQuery.ts';
+import { CouchError } from '../state/couch/couchError.ts';
+import { leadingObject } from '../state/couch/findRequest.ts';
+import { getOrMake } from '../state/getOrMake.ts';
+import type { QueryPage } from '../state/richQueries.ts';
+
+const MAX_INDEX_NAME = 300;
+
+export interface AskedQuery extends Pick<RecordedQuery, 'database' | 'collection'> {
+  readonly chaincode: string;
+  /** With its values. */
+  readonly query: string;
+}
+
+/** The rich queries of a simulation, for its records. It keeps no values of queries or results. */
+export class QueryLog {
+  readonly #byChaincode = new Map<string, Map<string, RecordedQuery>>();
+
+  /** Returns a function that measures each request of one query. */
+  begin({ chaincode, query, ...place }: AskedQuery): (find: () => Promise<QueryPage>) => Promise<QueryPage> {
+    const shape = { query: queryShape(leadingObject(query) ?? ''), ...place };
+    let pages = 0;
+    return async (find) => {
+      const start = performance.now();
+      const note = (outcome: Pick<RecordedQuery, 'returned' | 'examined' | 'index' | 'error'>): void => {
+        const runs = pages++ === 0 || outcome.error !== undefined ? 1 : 0;
+        this.#add(chaincode, {
+          ...shape,
+          ...outcome,
+          runs,
+          duration_us: Math.round((performance.now() - start) * 1000),
+        });
+      };
+      try {
+        const page = await find();
+        const index = page.index?.slice(0, MAX_INDEX_NAME);
+        note({ index, returned: page.matches.length, examined: page.examined ?? undefined });
+        return page;
+      } catch (error) {
+        // Only the name, because CouchDB's reasons quote values.
+        note({
+          returned: 0,
+          error: error instanceof CouchError && /^\w{1,64}$/.test(error.error) ? error.error : 'failed',
+        });
+        throw error;
+      }
+    };
+  }
+
+  /** Returns and forgets those of a chaincode. */
+  take(chaincode: string): RecordedQuery[] {
+    const queries = [...(this.#byChaincode.get(chaincode)?.values() ?? [])];
+    this.#byChaincode.delete(chaincode);
+    return queries;
+  }
+
+  #add(chaincode: string, one: RecordedQuery): void {
+    const all = getOrMake(this.#byChaincode, chaincode, () => new Map<string, RecordedQuery>());
+    const own = `${one.collection} ${one.index} ${one.error} ${one.query}`;
+    // The last entry sums up all further shapes.
+    const key = all.has(own) || all.size < MAX_RECORDED_QUERIES - 1 ? own : '';
+    const sum = all.get(key);
+    if (sum === undefined) {
+      const { database, runs, returned, examined, duration_us } = one;
+      all.set(key, key === own ? one : { query: '?', database, runs, returned, examined, duration_us });
+      return;
+    }
+    sum.runs += one.runs;
+    sum.returned += one.returned;
+    sum.duration_us += one.duration_us;
+    sum.examined = sum.examined === undefined || one.examined === undefined ? undefined : sum.examined + one.examined;
+  }
+}

@@ -1,0 +1,95 @@
+import { LRUCache } from 'lru-cache';
+import { queryShape } from '#trace/queries/queryShape.ts';
+import { ALL_DOCUMENTS } from '#trace/queries/richQuery.ts';
+import type { QueryMatch, QueryPage, QueryRequest } from '../richQueries.ts';
+import type { CouchClient } from './couchClient.ts';
+import type { CouchNamespace } from './couchNamespace.ts';
+import { type CouchDocument, entryOfDocument, lacksAttachment } from './documents.ts';
+import { findRequest } from './findRequest.ts';
+import { type JsonObject, writeGoJson } from './goJson.ts';
+
+interface FindAnswer {
+  readonly docs: readonly CouchDocument[];
+  /** Absent if the selector contradicts itself. */
+  readonly bookmark?: string;
+  readonly warning?: string;
+  readonly execution_stats?: { readonly total_docs_examined: number; readonly total_quorum_docs_examined: number };
+}
+
+/** Only `_explain` names the index, so its answer is kept for queries of the same shape. Operators may add indexes at any time. */
+const EXPLAINED = new WeakMap<CouchClient, LRUCache<string, string>>();
+const EXPLAINED_MS = 60_000;
+
+/** @throws QueryError, CouchError, StateError */
+export async function findInCouch(place: CouchNamespace, query: QueryRequest): Promise<QueryPage> {
+  const { client, database } = place;
+  const request = findRequest(query);
+  const body = writeGoJson({ execution_stats: true, ...request });
+  const answer = await client.request<FindAnswer>({
+    operation: 'QueryDocuments',
+    method: 'POST',
+    database,
+    path: '_find',
+    body,
+  });
+  const { docs, bookmark = '', warning = '', execution_stats: stats } = answer;
+  const matches: QueryMatch[] = [];
+  for (const document of docs) {
+    matches.push(entryOfDocument(place.namespace, lacksAttachment(document) ? await whole(place, document) : document));
+  }
+  const examined = stats === undefined ? null : stats.total_docs_examined + stats.total_quorum_docs_examined;
+  return {
+    matches,
+    bookmark,
+    // CouchDB 3.3 leaves out what it has read if the page is full before the end.
+    examined: examined === null || examined < docs.length ? null : examined,
+    index: /no matching index found/i.test(warning) ? ALL_DOCUMENTS : await indexOf(place, request, body),
+  };
+}
+
+/** @throws CouchError */
+export async function createCouchIndex({ client, database }: CouchNamespace, definition: string): Promise<void> {
+  await client.request({ operation: 'CreateIndex', method: 'POST', database, path: '_index', body: definition });
+  EXPLAINED.delete(client);
+}
+
+function whole({ client, database }: CouchNamespace, { _id: id }: CouchDocument): Promise<CouchDocument> {
+  const path = `${encodeURIComponent(id)}?attachments=true`;
+  return client.request({ operation: 'ReadDoc', method: 'GET', database, path });
+}
+
+/** Never rejects, because only the record needs it. */
+async function indexOf(
+  { client, database }: CouchNamespace,
+  request: JsonObject,
+  body: string,
+): Promise<string | null> {
+  const known = EXPLAINED.get(client) ?? new LRUCache<string, string>({ max: 500, ttl: EXPLAINED_MS });
+  EXPLAINED.set(client, known);
+  const shape = queryShape(body);
+  const key = `${database} ${shape} ${writeGoJson(request['use_index'] ?? null).slice(0, 500)}`;
+  // The values of `$exists` and of unreadable shapes also decide on the index.
+  const isReusable = shape !== '?' && !shape.includes('"$exists"');
+  const before = isReusable ? known.get(key) : undefined;
+  if (before !== undefined) {
+    return before;
+  }
+  try {
+    const { index } = await client.request<{ index: { ddoc: string | null; name: string } }>({
+      operation: 'ExplainQuery',
+      method: 'POST',
+      database,
+      path: '_explain',
+      body,
+      retries: 0,
+    });
+    if (index.ddoc === null) {
+      return ALL_DOCUMENTS;
+    }
+    const name = `${index.ddoc.replace(/^_design\//, '')}/${index.name}`;
+    known.set(key, name);
+    return name;
+  } catch {
+    return null;
+  }
+}
