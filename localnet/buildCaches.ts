@@ -4,11 +4,14 @@ import { CHAINCODE_DEFAULTS } from '#node/chaincode/chaincodeOptions.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 
 const CACHES = { npm_config_cache: 'npm', GOCACHE: 'go-build', GOMODCACHE: 'go-mod' };
+/** These folders also hold mirrors and proxies, so the user's own take precedence. */
+const JAVA_HOMES = { MAVEN_USER_HOME: 'maven', GRADLE_USER_HOME: 'gradle' };
 
-/** Environment variables for a shared npm and Go cache, so that the peers download and compile the same chaincode only once. */
+/** Environment variables for shared caches of the build tools, so that the peers download and compile the same chaincode only once. */
 export function cacheVariables(folder: NetworkFolder): Readonly<Record<string, string>> {
+  const homes = Object.entries(JAVA_HOMES).filter(([name]) => (process.env[name] ?? '') === '');
   return Object.fromEntries(
-    Object.entries(CACHES).map(([name, cache]) => [name, join(resolve(folder.buildCaches), cache)]),
+    [...Object.entries(CACHES), ...homes].map(([name, cache]) => [name, join(resolve(folder.buildCaches), cache)]),
   );
 }
 

@@ -60,15 +60,19 @@ function checkFolder({ path, run }: ChaincodeLayout): void {
   if (!existsSync(path)) {
     throw new Error(`${path} does not exist`);
   }
-  if (languageOf(path) === 'golang') {
+  const language = languageOf(path);
+  if (language !== 'node') {
     if (run === 'service') {
-      throw new Error(`${path} is a Go module, which only peers can build and start. Add \`run: peer\``);
+      const what = language === 'java' ? 'Java chaincode' : 'a Go module';
+      throw new Error(`${path} is ${what}, which only peers can build and start. Add \`run: peer\``);
     }
     return;
   }
   const file = join(path, 'package.json');
   if (!existsSync(file)) {
-    throw new Error(`${path} has neither package.json nor go.mod, so it is neither a Node nor a Go chaincode`);
+    throw new Error(
+      `${path} has neither package.json, go.mod, pom.xml, build.gradle nor a jar, so it is not a chaincode`,
+    );
   }
   const { main, scripts } = JSON.parse(readFileSync(file, 'utf8')) as {
     readonly main?: string;

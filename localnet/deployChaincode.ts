@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { peer } from '@hyperledger/fabric-protos';
+import { isJavaProject } from '#node/chaincode/launch/javaProject.ts';
 import { createPackage } from '#node/chaincode/packages/createPackage.ts';
 import { packageIdOf } from '#node/chaincode/packages/chaincodePackage.ts';
 import { submit } from '#node/client/submit.ts';
@@ -61,8 +62,18 @@ export async function packageChaincode(
 }
 
 /** Returns the chaincode type for the package metadata. */
-export function languageOf(path: string | null): 'node' | 'golang' {
-  return path !== null && existsSync(join(path, 'go.mod')) ? 'golang' : 'node';
+export function languageOf(path: string | null): 'node' | 'golang' | 'java' {
+  if (path === null) {
+    return 'node';
+  }
+  const namesIn = (folder: string): string[] =>
+    statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true ? readdirSync(folder) : [];
+  const names = namesIn(path);
+  if (names.includes('go.mod')) {
+    return 'golang';
+  }
+  // `gradle installDist` puts the jars into lib.
+  return !names.includes('package.json') && isJavaProject([...names, ...namesIn(join(path, 'lib'))]) ? 'java' : 'node';
 }
 
 /** Returns the package label. Each version has its own package. */

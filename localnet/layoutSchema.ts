@@ -140,7 +140,7 @@ const chaincode = z.strictObject({
   sequence: z.int().min(1).optional(),
   /** Default: all channels. */
   channels: z.array(z.string()).min(1).optional(),
-  /** Folder of a Node chaincode or a Go module. Default: the sample chaincode. */
+  /** Folder of a Node or Java chaincode, or a Go module. Default: the sample chaincode. */
   path: z.string().optional(),
   /** Another sample than `assets`, instead of a `path`. */
   sample: z.literal('fabcoin').optional(),

@@ -130,9 +130,9 @@ describe('a configuration', () => {
   networkId: test
   keepalive: { minInterval: 1s, client: { interval: 61s } }
   gossip: { pvtData: { transientstoreMaxBlockRetention: 5 } }
-vm: { endpoint: unix:///var/run/docker.sock }
+vm: { docker: { hostConfig: { Privileged: true } } }
 `;
-    expect(core(yaml).withoutEffect).toEqual(['peer.networkId', 'vm']);
+    expect(core(yaml).withoutEffect).toEqual(['vm']);
     expect(core('peer: { client: { connTimeout: 4s } }').withoutEffect).toEqual(['peer.client.connTimeout']);
   });
 

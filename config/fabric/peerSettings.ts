@@ -1,5 +1,6 @@
 import { networkInterfaces } from 'node:os';
 import { type ArchiveSettings, archiveSettings } from './archiveSettings.ts';
+import { type ContainerSettings, containerSettings } from './containerSettings.ts';
 import { type CouchSettings, couchSettings } from './couchSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
@@ -93,6 +94,8 @@ export interface PeerSettings {
     readonly useGetMultipleKeys: boolean;
     readonly maxSizeGetMultipleKeys: number;
   };
+  /** Null if chaincode runs as processes. */
+  readonly containers: ContainerSettings | null;
   readonly discovery: {
     readonly enabled: boolean;
     readonly authCache: { readonly enabled: boolean; readonly maxSize: number; readonly purgeRetentionRatio: number };
@@ -275,6 +278,7 @@ export function peerSettings(
       useGetMultipleKeys: config.value('chaincode.runtimeParams.useGetMultipleKeys', 'switch'),
       maxSizeGetMultipleKeys: count('chaincode.runtimeParams.maxSizeGetMultipleKeys'),
     },
+    containers: containerSettings(config),
     discovery: {
       enabled: config.value('peer.discovery.enabled', 'switch'),
       authCache: {

@@ -28,6 +28,27 @@ export class ChaincodeError extends CodedError<ChaincodeErrorCode> {
   override readonly name = 'ChaincodeError';
 }
 
+/** Fits into a record, together with the message. */
+const MAX_OUTPUT = 3000;
+
+/** The chaincode exited during a transaction. Its output is not in the message, because it may show what other clients have sent. */
+export class ChaincodeExitError extends ChaincodeError {
+  readonly output: string;
+
+  constructor(cause: ChaincodeError, status: number | string, output: string) {
+    super('stream_ended', `${cause.message}: container exited with ${status}`, { cause });
+    this.output = output.slice(-MAX_OUTPUT);
+  }
+}
+
+/** The last output of the chaincode whose exit caused an error; empty for all other errors. */
+export function lastOutputIn(error: unknown): string {
+  if (error instanceof ChaincodeExitError) {
+    return error.output;
+  }
+  return error instanceof Error ? lastOutputIn(error.cause) : '';
+}
+
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

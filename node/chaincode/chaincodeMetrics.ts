@@ -4,6 +4,7 @@ import { ByLabels, HeldCounter, HeldHistogram } from '#node/metrics/heldSeries.t
 /** Metrics of the chaincode runtime. */
 export interface ChaincodeMetrics {
   launched(chaincode: string, success: boolean, seconds: number): void;
+  imageBuilt(chaincode: string, success: boolean, seconds: number): void;
   launchTimedOut(chaincode: string): void;
   executeTimedOut(chaincode: string): void;
   shimRequestReceived(type: string, channel: string, chaincode: string): void;
@@ -17,6 +18,7 @@ const nothing = (): void => {};
 
 export const NO_CHAINCODE_METRICS: ChaincodeMetrics = {
   launched: nothing,
+  imageBuilt: nothing,
   launchTimedOut: nothing,
   executeTimedOut: nothing,
   shimRequestReceived: nothing,
@@ -29,6 +31,12 @@ export function chaincodeMetrics(registry: Registry): ChaincodeMetrics {
   const launch = new Histogram({
     name: 'chaincode_launch_duration',
     help: 'The time to launch a chaincode.',
+    labelNames: ['chaincode', 'success'],
+    registers,
+  });
+  const imageBuild = new Histogram({
+    name: 'dockercontroller_chaincode_container_build_duration',
+    help: 'The time to build a chaincode image in seconds.',
     labelNames: ['chaincode', 'success'],
     registers,
   });
@@ -81,6 +89,7 @@ export function chaincodeMetrics(registry: Registry): ChaincodeMetrics {
         launchFailures.inc({ chaincode });
       }
     },
+    imageBuilt: (chaincode, success, seconds) => imageBuild.observe({ chaincode, success: String(success) }, seconds),
     launchTimedOut: (chaincode) => launchTimeouts.inc({ chaincode }),
     executeTimedOut: (chaincode) => executeTimeouts.inc({ chaincode }),
     shimRequestReceived: (type, channel, chaincode) => receivedBy.of(type, channel, chaincode).inc(),

@@ -29,6 +29,8 @@ export interface ResolvedOptions extends BatchOptions {
   /** Whether chaincode that the peer starts connects over TLS, with its own certificate. */
   readonly tls: boolean;
   readonly restart: RestartOptions;
+  /** How long the exit may follow the end of a stream. An engine reports it late, and `npm start` outlives the chaincode. */
+  readonly exitWaitMs: number;
   /** Folder for builds. */
   readonly buildsFolder: string;
   readonly mspId: string;
@@ -53,6 +55,7 @@ export const CHAINCODE_DEFAULTS: Omit<ResolvedOptions, Required> = {
   user: process.getuid?.() === 0 ? NOBODY : null,
   tls: true,
   restart: RESTART,
+  exitWaitMs: 5000,
   useWriteBatch: true,
   maxSizeWriteBatch: 1000,
   useGetMultipleKeys: true,

@@ -4,7 +4,7 @@ import { GrpcServer } from '#node/grpc/grpcServer.ts';
 import type { StreamClient } from '#node/grpc/streamConnection.ts';
 import type { ServerTls } from '#node/grpc/tlsMaterial.ts';
 import { hostOf, reachable } from '#node/util/address.ts';
-import { ChaincodeError, messageOf } from './chaincodeError.ts';
+import { ChaincodeError, ChaincodeExitError, messageOf } from './chaincodeError.ts';
 import { type ChaincodeLog, NO_LOG } from './chaincodeLog.ts';
 import { type ChaincodeMetrics, NO_CHAINCODE_METRICS } from './chaincodeMetrics.ts';
 import { CHAINCODE_DEFAULTS, type ChaincodeRuntimeOptions, type ResolvedOptions } from './chaincodeOptions.ts';
@@ -18,7 +18,8 @@ import type {
 } from './chaincodeSupport.ts';
 import { ChaincodeBuilds } from './launch/chaincodeBuilds.ts';
 import { ChaincodeCertificates } from './launch/chaincodeCertificates.ts';
-import { type ChaincodeLaunch, ChaincodeStarter } from './launch/chaincodeStarter.ts';
+import { type ChaincodeExit, type ChaincodeLaunch, ChaincodeStarter } from './launch/chaincodeStarter.ts';
+import type { ChaincodeContainers } from './launch/container/chaincodeContainers.ts';
 import { RestartDelay } from './launch/restartDelay.ts';
 import { chaincodeListener } from './listener.ts';
 import { OverdueCalls, type OverdueChaincode } from './overdueCalls.ts';
@@ -34,6 +35,8 @@ export interface ChaincodeRuntimeModules {
   readonly channels: ChaincodeChannels;
   /** Connects to a chaincode that runs as a service. */
   readonly connect: (options: ConnectOptions) => StreamClient;
+  /** Without it, chaincode runs as processes. */
+  readonly containers?: ChaincodeContainers | null;
   readonly log?: ChaincodeLog;
   readonly metrics?: ChaincodeMetrics;
   /** Notified when chaincode does not respond, long before a call times out. */
@@ -81,7 +84,10 @@ export class ChaincodeRuntime implements ChaincodeSupport {
   readonly #failures = new Map<string, string>();
   /** Started chaincode, until it has ended. */
   readonly #begun = new Set<ChaincodeLaunch>();
+  /** Of the last launch of a package. Resolves after its stream has ended, with its exit if it has ended by itself. */
+  readonly #exits = new Map<string, Promise<ChaincodeExit | null>>();
   readonly #stopped = new AbortController();
+  #isStopping = false;
   #listener: GrpcServer | null = null;
   /** Where chaincode connects to the listener. */
   #address = '';
@@ -95,7 +101,8 @@ export class ChaincodeRuntime implements ChaincodeSupport {
     const { buildsFolder: folder, devMode, installTimeoutMs, tls } = this.#options;
     // Chaincode that a developer starts manually has no certificate.
     this.#certificates = tls && !devMode ? new ChaincodeCertificates() : null;
-    const builds = new ChaincodeBuilds({ ...this.#options, folder }, { packages: modules.packages });
+    const { packages, containers = null } = modules;
+    const builds = new ChaincodeBuilds({ ...this.#options, folder }, { packages, containers, log: this.#log });
     this.#starter = new ChaincodeStarter(
       { ...this.#options, peerAddress: () => this.#address },
       {
@@ -145,12 +152,18 @@ export class ChaincodeRuntime implements ChaincodeSupport {
 
   async execute(invocation: ChaincodeInvocation): Promise<ChaincodeResult> {
     const over = this.#overdue.begin(invocation);
+    let exited: Promise<ChaincodeExit | null> | undefined;
     try {
       const stream = await this.#streamOf(invocation.packageId, invocation.signal);
+      exited = this.#exits.get(invocation.packageId);
       return await stream.execute(invocation, this.#options.executeTimeoutMs);
     } catch (error) {
       if (error instanceof ChaincodeError && error.code === 'timeout') {
         this.#metrics.executeTimedOut(invocation.packageId);
+      }
+      if (error instanceof ChaincodeError && error.code === 'stream_ended') {
+        const exit = (await exited) ?? null;
+        throw exit === null ? error : new ChaincodeExitError(error, exit.status, exit.output);
       }
       throw error;
     } finally {
@@ -180,6 +193,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
 
   /** Ends all streams and stops all chaincode that the peer started. Resolves when all have ended. */
   async stop(): Promise<void> {
+    this.#isStopping = true;
     await this.#listener?.stop(GRACE_MS);
     const reason = new ChaincodeError('stopped', 'the peer is shutting down');
     this.#stopped.abort(reason);
@@ -188,6 +202,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
     }
     await Promise.allSettled(Array.from(this.#launches.values(), ({ stream }) => stream));
     await Promise.allSettled(Array.from(this.#begun, (begun) => begun.end()));
+    await this.#modules.containers?.close();
   }
 
   #streamOf(packageId: string, signal: AbortSignal): Promise<ShimStream> {
@@ -245,12 +260,15 @@ export class ChaincodeRuntime implements ChaincodeSupport {
     }
     let begun: ChaincodeLaunch | null = null;
     try {
+      // A new launch would kill the last container before it has told its own status.
+      await this.#exits.get(packageId);
+      this.#exits.delete(packageId);
       const { delayMs } = this.#delayOf(packageId);
       if (delayMs > 0) {
         await sleep(delayMs, undefined, { signal });
       }
       begun = await this.#starter.begin(packageId, signal);
-      this.#keep(begun, registered);
+      this.#keep(packageId, begun, registered);
       return await unlessAborted(registered.promise, signal);
     } catch (error) {
       await begun?.end();
@@ -266,7 +284,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
     }
   }
 
-  #keep(begun: ChaincodeLaunch, registered: PromiseWithResolvers<ShimStream>): void {
+  #keep(packageId: string, begun: ChaincodeLaunch, registered: PromiseWithResolvers<ShimStream>): void {
     this.#begun.add(begun);
     const forget = async (): Promise<void> => {
       const why = await begun.over;
@@ -274,13 +292,21 @@ export class ChaincodeRuntime implements ChaincodeSupport {
       registered.reject(new ChaincodeError('launch_failed', `chaincode registration failed: ${why}`));
     };
     // A chaincode without a stream is useless, so the runtime stops its process or connection when the stream ends.
-    const endWithStream = async (): Promise<void> => {
-      const stream = await registered.promise;
+    const endWithStream = async (stream: ShimStream): Promise<ChaincodeExit | null> => {
       await stream.ended;
-      await begun.end();
+      const exit = stream.wasClosed || this.#isStopping ? null : await begun.lastExit(this.#options.exitWaitMs);
+      begun.end().catch(() => {});
+      if (exit === null || this.#isStopping) {
+        return null;
+      }
+      this.#log.warn({ chaincode: packageId, ...exit }, 'chaincode exited unexpectedly');
+      return exit;
     };
     void forget();
-    endWithStream().catch(() => {});
+    registered.promise.then(
+      (stream) => void this.#exits.set(packageId, endWithStream(stream)),
+      () => {},
+    );
   }
 
   /** @param expected the only ID under which the chaincode may register; null if unknown */

@@ -12,11 +12,12 @@ import { LifecycleChaincode } from '#node/lifecycle/lifecycleChaincode.ts';
 import type { AccessControl } from '#node/peer/accessControl.ts';
 import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
-import { hostOf } from '#node/util/address.ts';
+import { hostOf, withHost } from '#node/util/address.ts';
 import type { ChaincodeMetrics } from './chaincodeMetrics.ts';
 import { ChaincodeRuntime } from './chaincodeRuntime.ts';
 import { checkChaincodes } from './checkChaincodes.ts';
 import { buildFolderName } from './launch/buildFolder.ts';
+import { openContainers } from './launch/container/openContainers.ts';
 import { DiskPackageStore } from './packages/diskPackageStore.ts';
 import { readIndexFiles } from './packages/indexFiles.ts';
 
@@ -48,7 +49,16 @@ export async function openChaincode(
 ): Promise<PeerChaincode> {
   const { localMspId: mspId, fileSystemPath } = settings;
   const store = await DiskPackageStore.open({ folder: join(fileSystemPath, 'lifecycle', 'chaincodes') });
+  const { environment } = settings;
   const buildsFolder = join(fileSystemPath, 'externalbuilder', 'builds');
+  const log = operations.logs.named('chaincode');
+  const containers =
+    settings.containers === null
+      ? null
+      : await openContainers(settings.containers, { buildsFolder, mspId, environment }, { log, metrics });
+  if (containers !== null) {
+    operations.health.register('docker', () => containers.ping().then(() => []));
+  }
   // The runtime, the caller for chaincode-to-chaincode calls and the package builder depend on each other.
   const caller = new ProposalChaincodeCaller({
     channels,
@@ -68,7 +78,7 @@ export async function openChaincode(
       totalQueryLimit: settings.totalQueryLimit,
       buildsFolder,
       mspId,
-      environment: settings.environment,
+      environment,
       tls: settings.tls !== null,
     },
     {
@@ -76,7 +86,8 @@ export async function openChaincode(
       caller,
       channels,
       connect: connectForStreams,
-      log: operations.logs.named('chaincode'),
+      containers,
+      log,
       metrics,
       onOverdue: (overdue) => tracer.chaincodeOverdue(overdue),
     },
@@ -105,7 +116,9 @@ export async function openChaincode(
     new LifecycleChaincode({ mspId }, { channels, access, packages, definitions }),
   ]);
   const listenAddress = settings.chaincodeListenAddress ?? `${hostOf(settings.listenAddress)}:${CHAINCODE_PORT}`;
-  const address = await chaincodes.listen(listenAddress, settings.chaincodeAddress ?? undefined);
+  // A container may have a loopback address of its own.
+  const from = containers === null ? listenAddress : withHost(listenAddress, hostOf(settings.address));
+  const address = await chaincodes.listen(listenAddress, settings.chaincodeAddress ?? from);
   problems.watch(async () => {
     await Promise.all(channels.list().map((id) => checkChaincodes(id, { definitions, chaincodes, problems })));
   });

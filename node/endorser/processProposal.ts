@@ -1,3 +1,4 @@
+import { lastOutputIn } from '#node/chaincode/chaincodeError.ts';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
 import type { Signer } from '#node/crypto/sign.ts';
 import type { CallContext, GrpcService } from '#node/grpc/service.ts';
@@ -224,7 +225,7 @@ export class Endorser {
       } else if (code !== 'not_defined') {
         metrics?.simulationFailures.inc(metrics.labels(proposal));
       }
-      answer = failure(messageOf(error));
+      answer = { ...failure(messageOf(error)), lastOutput: lastOutputIn(error) };
     }
     const success = answer.endorsed || (channel === null && answer.status < ERROR_THRESHOLD);
     if (success) {

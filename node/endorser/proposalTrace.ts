@@ -15,6 +15,8 @@ export interface Answer {
   readonly endorsed: boolean;
   /** Whether the endorsed transaction writes nothing. */
   readonly readOnly?: boolean;
+  /** Of a chaincode that exited. For the record, not for the client. */
+  readonly lastOutput?: string;
 }
 
 /** Clients choose the length of channel and transaction IDs, but no valid ID is longer than this. */
@@ -55,8 +57,9 @@ export class ProposalTrace {
     return Math.round((performance.now() - this.#start) * 1000);
   }
 
-  answered({ status, message, endorsed, readOnly }: Answer): void {
-    this.#respond(status, endorsed || message === '' ? null : message, readOnly);
+  answered({ status, message, endorsed, readOnly, lastOutput = '' }: Answer): void {
+    const error = lastOutput === '' ? message : `${message}:\n${lastOutput}`;
+    this.#respond(status, endorsed || message === '' ? null : error, readOnly);
   }
 
   /** The call ended with an error. */

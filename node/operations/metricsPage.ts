@@ -17,7 +17,6 @@ export interface FabricMetric {
 export const ABSENT: readonly (readonly [string, string])[] = [
   ['consensus_BFT_', 'BFT consensus is not supported'],
   ['consensus_smartbft_', 'BFT consensus is not supported'],
-  ['dockercontroller_', 'chaincode does not run in containers'],
   ['endorser_chaincode_instantiation_failures', 'the lifecycle before 2.0 is not supported'],
 ];
 

@@ -16,6 +16,7 @@ const NAMESPACES: readonly (readonly [string, string])[] = [
   ['chaincode_', 'chaincode.'],
   ['couchdb_', 'couchdb.'],
   ['deliver_', 'deliver.'],
+  ['dockercontroller_', 'dockercontroller.'],
   ['endorser_', 'endorser.'],
   ['ledger_', 'ledger.'],
   ['logging_', 'logging.'],

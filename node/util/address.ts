@@ -7,9 +7,13 @@ export function joinHostPort(host: string, port: number): string {
   return host.includes(':') && !host.startsWith('[') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
+/** Replaces the host of a listen address if it stands for all hosts. */
+export function withHost(address: string, host: string): string {
+  const own = hostOf(address);
+  return own === '' || own === '0.0.0.0' || own === '[::]' ? `${host}${address.slice(own.length)}` : address;
+}
+
 /** The address at which programs on this machine reach a server, since they cannot connect to 0.0.0.0 or port 0. */
 export function reachable(address: string, port: number): string {
-  const host = hostOf(address);
-  const named = address.slice(host.length + 1);
-  return `${host === '' || host === '0.0.0.0' || host === '[::]' ? '127.0.0.1' : host}:${named === '0' ? port : named}`;
+  return withHost(address, '127.0.0.1').replace(/:0$/, `:${port}`);
 }

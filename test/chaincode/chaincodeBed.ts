@@ -3,10 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { common, peer } from '@hyperledger/fabric-protos';
+import type { ContainerSettings } from '#config/fabric/containerSettings.ts';
 import type { ConfigValue } from '#node/channel/configGroup.ts';
 import type { ChaincodeRuntimeOptions } from '#node/chaincode/chaincodeOptions.ts';
 import { ChaincodeRuntime } from '#node/chaincode/chaincodeRuntime.ts';
-import type { ChaincodeMetrics } from '#node/chaincode/chaincodeMetrics.ts';
+import { type ChaincodeMetrics, NO_CHAINCODE_METRICS } from '#node/chaincode/chaincodeMetrics.ts';
+import { openContainers } from '#node/chaincode/launch/container/openContainers.ts';
 import { createPackage, type PackageSource } from '#node/chaincode/packages/createPackage.ts';
 import { DiskPackageStore } from '#node/chaincode/packages/diskPackageStore.ts';
 import { signaturePolicyAsApplicationPolicy } from '#node/policy/applicationPolicy.ts';
@@ -21,7 +23,7 @@ import type { PeerChannels } from '#node/peer/peerChannel.ts';
 import { parsePolicy } from '#node/policy/policyDsl.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { wireFields } from '#node/protos/wireFields.ts';
-import { NO_TRACER } from '#node/tracing/tracer.ts';
+import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { BlockMaker, definitionWrites, readWriteSet, signedTransaction } from '../kit/blocks/signedBlocks.ts';
 import {
   channelConfig,
@@ -59,6 +61,8 @@ export interface BedOptions {
   readonly runtime?: Partial<ChaincodeRuntimeOptions>;
   readonly initRequired?: boolean;
   readonly metrics?: ChaincodeMetrics;
+  readonly tracer?: Tracer;
+  readonly containers?: { readonly settings: ContainerSettings; readonly removeMs: number };
 }
 
 /** A peer of Org1 whose chaincode really runs, with two channels and blocks made by hand. */
@@ -102,19 +106,22 @@ export class ChaincodeBed implements AsyncDisposable {
     // The runtime needs the peer's channels, and the peer the runtime.
     const channels: Pick<PeerChannels, 'channel'> = { channel: (id) => owner.peer?.channel(id) ?? null };
     const owner: { peer: TestPeer | null } = { peer: null };
+    const { metrics = NO_CHAINCODE_METRICS, tracer = NO_TRACER, containers: wanted } = options;
+    const log = { debug: told, info: told, warn: told, error: told };
+    const own = { buildsFolder: join(folder, 'builds'), mspId: 'Org1MSP', environment: process.env };
+    const containers =
+      wanted === undefined
+        ? null
+        : await openContainers(wanted.settings, { ...own, removeMs: wanted.removeMs }, { log, metrics });
     const runtime: ChaincodeRuntime = new ChaincodeRuntime(
-      {
-        buildsFolder: join(folder, 'builds'),
-        mspId: 'Org1MSP',
-        environment: process.env,
-        ...options.runtime,
-      },
+      { ...own, ...options.runtime },
       {
         packages,
         channels,
         connect: connectForStreams,
-        ...(options.metrics === undefined ? {} : { metrics: options.metrics }),
-        log: { debug: told, info: told, warn: told, error: told },
+        metrics,
+        log,
+        containers,
         caller: new ProposalChaincodeCaller({
           channels: channels as PeerChannels,
           access,
@@ -127,7 +134,7 @@ export class ChaincodeBed implements AsyncDisposable {
     );
     const address = await runtime.listen('127.0.0.1:0');
     const modules = { chaincodes: runtime, definitions };
-    owner.peer = await TestPeer.open({ signer: org1.node, localMsp: org1.msp, modules });
+    owner.peer = await TestPeer.open({ signer: org1.node, localMsp: org1.msp, tracer, modules });
     const bed = new ChaincodeBed({ peer: owner.peer, runtime, packages, folder, definitions, address, lines });
     for (const channelId of [CHANNEL, 'other']) {
       await bed.#addChannel(channelId, options.initRequired ?? false);

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, it } from 'vitest';
-import { connectArguments, isLoopback } from '../kit/setup/loopback.ts';
+import { connectArguments, isLoopback, isMachineEngine } from '../kit/setup/loopback.ts';
 import {
   guardChildren,
   guardConnections,
@@ -33,6 +33,14 @@ it.each([
   ['localhost.example', false],
 ])('knows whether %s is this machine', (host, is) => {
   expect(isLoopback(host)).toBe(is);
+});
+
+it.each([
+  ['/var/run/docker.sock', true],
+  ['/run/user/1000/podman/podman.sock', true],
+  ['/tmp/test/var/run/docker.sock', false],
+])("knows whether %s is the path of the machine's container engine", (path, is) => {
+  expect(isMachineEngine(path)).toBe(is);
 });
 
 it.each([

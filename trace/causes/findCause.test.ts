@@ -100,3 +100,9 @@ it("knows each message in the manual's table of failures of FTL's orderer", () =
   expect(messages.length).toBeGreaterThan(10);
   expect(messages.filter((message) => findCause(message) === null)).toEqual([]);
 });
+
+it('does not take the last output of a crashed chaincode for the cause', () => {
+  const message =
+    'error sending: chaincode stream terminated: container exited with 137 (out of memory):\nno such image';
+  expect(findCause(message)).toMatchObject({ id: 'chaincode_stream_ended', values: { status: '137' } });
+});

@@ -65,6 +65,9 @@ const CHAINCODE_ERROR = ENTRIES.find(({ id }) => id === 'chaincode_error') as Co
 /** An error that the peer returned to a chaincode, and that the chaincode passed on. */
 export const PEER_ERROR = /[A-Z] failed: transaction ID: /;
 
+/** What a chaincode printed while it ran, which may be any words too. FTL's peer appends it to the record of the exit. */
+const LAST_OUTPUT = /(stream terminated: container exited with \w{1,12}(?: \(out of memory\))?: ).+/;
+
 /** What many kinds of messages name in the same words. An entry's own groups take precedence. */
 const COMMON_VALUES = [
   /(?:dial tcp|ECONNREFUSED|remote_?addr(?:ess)?=) ?(?<address>[\w.[\]:-]+:\d+)/,
@@ -74,7 +77,7 @@ const COMMON_VALUES = [
 
 /** The most specific entry of the catalogue that fits an error message of a node or a client. Null if none does. Pure. */
 export function findCause(message: string): Cause | null {
-  const text = plainMessage(message);
+  const text = plainMessage(message).replace(LAST_OUTPUT, '$1…');
   let best: { readonly entry: Compiled; readonly match: RegExpExecArray } | undefined;
   // A chaincode may return any words, and they say nothing about the network, unless it passes on an error of the peer.
   const isOwn = matchOf(CHAINCODE_ERROR, text) !== null && !PEER_ERROR.test(text);

@@ -25,6 +25,11 @@ export function buildFolderName(packageId: string): string {
   return packageId.replaceAll(/[<>:"/\\|?*&]/g, '-');
 }
 
+/** Whether the peer made a build itself, to run it as a process. */
+export function isOwnBuilder(name: string): boolean {
+  return name.startsWith('ftl ');
+}
+
 /** Which builder made a build; null without a build. */
 export async function builtBy(folder: string): Promise<string | null> {
   try {

@@ -1,19 +1,24 @@
 import { join } from 'node:path';
 import { ChaincodeError, messageOf } from '../chaincodeError.ts';
+import type { ChaincodeLog } from '../chaincodeLog.ts';
 import type { PackageStore } from '../chaincodeSupport.ts';
 import { type ChaincodePackage, parsePackage } from '../packages/chaincodePackage.ts';
 import { readTar } from '../packages/tarArchive.ts';
-import { buildFolderName, buildInto, builtBy, checkReachable } from './buildFolder.ts';
+import { buildFolderName, buildInto, builtBy, checkReachable, isOwnBuilder } from './buildFolder.ts';
 import type { ProcessUser } from './childSession.ts';
+import type { ChaincodeContainers } from './container/chaincodeContainers.ts';
+import { unknownType } from './container/platforms.ts';
 import type { Environment } from './environment.ts';
 import { ExternalBuilder, type ExternalBuilderOptions } from './externalBuilder.ts';
 import { buildGoProject, goProgram } from './goProject.ts';
+import { buildJavaProject, javaProgram } from './javaProject.ts';
 import type { Launchable } from './launchable.ts';
 import { buildNodeProject, isNodeProjectComplete, nodeProgram, nodeProjectNeeds } from './nodeProject.ts';
 import { parseConnection } from './serviceConnection.ts';
 
 const NODE = 'ftl node';
 const GOLANG = 'ftl golang';
+const JAVA = 'ftl java';
 
 export interface BuildOptions {
   /** Folder for builds; a Go peer uses `externalbuilder/builds` below `peer.fileSystemPath`. */
@@ -26,16 +31,23 @@ export interface BuildOptions {
   readonly serviceNames: Readonly<Record<string, string>>;
 }
 
+export interface BuildModules {
+  readonly packages: PackageStore;
+  /** Null if chaincode runs as processes. */
+  readonly containers: ChaincodeContainers | null;
+  readonly log: ChaincodeLog;
+}
+
 /** Builds each installed package once. Builds survive a restart of the peer. */
 export class ChaincodeBuilds {
   readonly #options: BuildOptions;
-  readonly #packages: PackageStore;
+  readonly #modules: BuildModules;
   readonly #builders: readonly ExternalBuilder[];
   readonly #building = new Map<string, Promise<Launchable>>();
 
-  constructor(options: BuildOptions, modules: { readonly packages: PackageStore }) {
+  constructor(options: BuildOptions, modules: BuildModules) {
     this.#options = options;
-    this.#packages = modules.packages;
+    this.#modules = modules;
     this.#builders = options.externalBuilders.map((one) => new ExternalBuilder(one, options.environment));
   }
 
@@ -65,9 +77,10 @@ export class ChaincodeBuilds {
 
   async #buildOrFind(packageId: string, signal: AbortSignal): Promise<Launchable> {
     const folder = join(this.#options.folder, buildFolderName(packageId));
-    const one = await parsePackage(await this.#packages.load(packageId));
+    const { packages, containers, log } = this.#modules;
+    const one = await parsePackage(await packages.load(packageId));
     const made = await builtBy(folder);
-    if (made !== null && !made.startsWith('ftl ')) {
+    if (made !== null && !isOwnBuilder(made)) {
       const builder = this.#builders.find(({ name }) => name === made);
       if (builder === undefined) {
         throw new ChaincodeError(
@@ -85,13 +98,20 @@ export class ChaincodeBuilds {
         }
       }
     }
+    if (containers !== null && type !== 'ccaas') {
+      return containers.launchable(one, signal);
+    }
+    const build = async (builder: string, make: (scratch: string) => Promise<true>): Promise<void> => {
+      log.info({ chaincode: packageId, type }, 'building chaincode');
+      await buildInto(folder, builder, make);
+    };
     const programs = { environment: this.#options.environment, user: this.#options.user, signal };
     switch (type) {
       case 'ccaas':
         return { kind: 'service', service: parseConnection(await connectionOf(one), this.#options.serviceNames) };
       case 'node':
         if (made !== NODE || !(await isNodeProjectComplete(folder))) {
-          await buildInto(folder, NODE, (scratch) => buildNodeProject(one.code, scratch, programs));
+          await build(NODE, (scratch) => buildNodeProject(one.code, scratch, programs));
         }
         for (const path of [folder, ...(await nodeProjectNeeds(folder))]) {
           await checkReachable(path, this.#options.user);
@@ -99,15 +119,18 @@ export class ChaincodeBuilds {
         return nodeProgram(folder, packageId, programs);
       case 'golang':
         if (made !== GOLANG) {
-          await buildInto(folder, GOLANG, (scratch) => buildGoProject(one.code, one.metadata.path, scratch, programs));
+          await build(GOLANG, (scratch) => buildGoProject(one.code, one.metadata.path, scratch, programs));
         }
         await checkReachable(folder, this.#options.user);
         return goProgram(folder, packageId, programs);
+      case 'java':
+        if (made !== JAVA) {
+          await build(JAVA, (scratch) => buildJavaProject(one.code, scratch, programs));
+        }
+        await checkReachable(folder, this.#options.user);
+        return javaProgram(folder, packageId, programs);
       default:
-        throw new ChaincodeError(
-          'build_failed',
-          `no external builder detected the package, and this peer cannot build chaincode of type '${one.metadata.type}'. Run it as a service (ccaas), or configure an external builder`,
-        );
+        throw unknownType(one.metadata.type);
     }
   }
 }

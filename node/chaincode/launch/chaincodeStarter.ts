@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientStream, ConnectOptions } from '#node/grpc/client.ts';
 import type { StreamClient } from '#node/grpc/streamConnection.ts';
 import { connectionErrorText } from '#node/util/errorText.ts';
@@ -8,7 +9,7 @@ import type { ShimTransport } from '../shim/shimTransport.ts';
 import { unlessAborted } from '../unlessAborted.ts';
 import type { ChaincodeBuilds } from './chaincodeBuilds.ts';
 import type { ChaincodeCertificates } from './chaincodeCertificates.ts';
-import type { Launchable } from './launchable.ts';
+import type { Launchable, RunningChaincode } from './launchable.ts';
 import type { ServiceAddress } from './serviceConnection.ts';
 
 export interface StarterOptions {
@@ -26,12 +27,19 @@ export interface StarterModules {
   readonly log: ChaincodeLog;
 }
 
-/** A chaincode that was started: its connection, or its process. */
+/** A chaincode that was started: its connection, its process or its container. */
 export interface ChaincodeLaunch {
   /** Resolves with the reason when it ends, which matters only until it has registered. */
   readonly over: Promise<string>;
   /** Stops it, and resolves when it has ended. */
   end(): Promise<void>;
+  /** After its stream has broken: waits a moment for the exit that is the reason. Null if there is none. */
+  lastExit(waitMs: number): Promise<ChaincodeExit | null>;
+}
+
+export interface ChaincodeExit {
+  readonly status: number | string;
+  readonly output: string;
 }
 
 const REACH_MS = 3000;
@@ -53,7 +61,7 @@ export class ChaincodeStarter {
     const launchable = await this.#build(packageId, signal);
     return launchable.kind === 'service'
       ? this.#connect(packageId, launchable.service, signal)
-      : this.#start(packageId, launchable);
+      : this.#start(packageId, launchable, signal);
   }
 
   /** Whether the service of a package accepts a connection, or why not. Null if the package is not a service. */
@@ -129,26 +137,37 @@ export class ChaincodeStarter {
         stream.close(new ChaincodeError('stream_ended', 'chaincode stream terminated'));
         await over;
       },
+      lastExit: async () => null,
     };
   }
 
-  async #start(packageId: string, launchable: Launchable & { kind: 'program' }): Promise<ChaincodeLaunch> {
+  async #start(
+    packageId: string,
+    launchable: Launchable & { kind: 'program' },
+    signal: AbortSignal,
+  ): Promise<ChaincodeLaunch> {
     const { certificates, log } = this.#modules;
     const { mspId, peerAddress } = this.#options;
     const issued = certificates?.client(packageId) ?? null;
     const tls = certificates === null || issued === null ? null : { client: issued.pair, root: certificates.root };
     const session = await launchable
-      .start({ address: peerAddress(), tls, mspId }, (line) => log.info({ chaincode: packageId }, line))
+      .start({ address: peerAddress(), tls, mspId }, (line) => log.info({ chaincode: packageId }, line), signal)
       .catch((cause: unknown) => {
         issued?.revoke();
         throw new ChaincodeError('launch_failed', `error starting container: ${messageOf(cause)}`, { cause });
       });
-    log.info({ chaincode: packageId, pid: session.pid }, 'chaincode started');
-    const over = session.exited.then((code) => {
+    log.info({ chaincode: packageId, ...session.identity }, 'chaincode started');
+    const over = session.exited.then(async (code) => {
       issued?.revoke();
       log.info({ chaincode: packageId, code }, 'chaincode exited');
+      await session.gone;
       return `container exited with ${code}${session.tail === '' ? '' : `:\n${session.tail}`}`;
     });
-    return { over, end: () => session.stop() };
+    return { over, end: () => session.stop(), lastExit: (waitMs) => exitOf(session, waitMs) };
   }
+}
+
+async function exitOf(session: RunningChaincode, waitMs: number): Promise<ChaincodeExit | null> {
+  const status = await Promise.race([session.exited, sleep(waitMs, null, { ref: false })]);
+  return status === null ? null : { status, output: session.tail };
 }

@@ -1,6 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { ChaincodeError, messageOf } from '../chaincodeError.ts';
+import type { RunningChaincode } from './launchable.ts';
+import { OutputTail } from './outputTail.ts';
 
 /** The user that a program runs as. */
 export interface ProcessUser {
@@ -23,8 +25,6 @@ export interface ChildOptions {
   readonly cleanUp?: () => Promise<void>;
 }
 
-const TAIL_LINES = 20;
-const MAX_LINE = 2000;
 /** Time between SIGTERM and SIGKILL. Fabric's external launcher waits as long. */
 const TERM_MS = 5000;
 
@@ -35,14 +35,15 @@ const TERM_MS = 5000;
 const GUARD = 'exec 3<&0; (read -r _ <&3; kill -KILL 0) >/dev/null 2>&1 & exec 3<&-; exec "$0" "$@" </dev/null';
 
 /** A program that the peer started, with its child processes. They end together. */
-export class ChildSession {
+export class ChildSession implements RunningChaincode {
   /** Resolves when it has ended, with the exit code or the signal's name. */
   readonly exited: Promise<number | string>;
   readonly #child: ChildProcess;
-  readonly #tail: string[] = [];
+  readonly #output: OutputTail;
   #hasExited = false;
 
-  private constructor(child: ChildProcess, { onLine = () => {}, cleanUp }: ChildOptions) {
+  private constructor(child: ChildProcess, { onLine, cleanUp }: ChildOptions) {
+    this.#output = new OutputTail(onLine);
     this.#child = child;
     const exited = new Promise<number | string>((resolve) => {
       child.once('exit', (code, signal) => {
@@ -58,7 +59,7 @@ export class ChildSession {
     });
     child.stdin?.on('error', () => {});
     for (const stream of [child.stdout, child.stderr]) {
-      this.#follow(stream as Readable, onLine);
+      this.#output.follow(stream as Readable);
     }
   }
 
@@ -95,9 +96,17 @@ export class ChildSession {
     return this.#child.pid as number;
   }
 
+  get identity(): object {
+    return { pid: this.pid };
+  }
+
+  get gone(): Promise<unknown> {
+    return this.exited;
+  }
+
   /** The last lines of its output. */
   get tail(): string {
-    return this.#tail.join('\n');
+    return this.#output.text;
   }
 
   /** Terminates the program, kills it if it does not end in time, and resolves when it has ended. */
@@ -117,31 +126,5 @@ export class ChildSession {
     } catch {
       // It has ended in the meantime.
     }
-  }
-
-  #follow(stream: Readable, onLine: (line: string) => void): void {
-    let rest = '';
-    const take = (line: string): void => {
-      this.#tail.push(line);
-      if (this.#tail.length > TAIL_LINES) {
-        this.#tail.shift();
-      }
-      onLine(line);
-    };
-    stream.setEncoding('utf8');
-    stream.on('error', () => {});
-    stream.on('data', (text: string) => {
-      const lines = (rest + text).split(/\r?\n/);
-      // Limits the memory that a line without an end takes.
-      rest = (lines.pop() as string).slice(0, MAX_LINE);
-      for (const line of lines) {
-        take(line.slice(0, MAX_LINE));
-      }
-    });
-    stream.on('end', () => {
-      if (rest !== '') {
-        take(rest);
-      }
-    });
   }
 }

@@ -3,7 +3,7 @@ import type { ProcessUser } from './childSession.ts';
 
 /** Variables that every program needs to run (`DefaultPropagateEnvironment` in core/container/externalbuilder). */
 const ALWAYS = ['LD_LIBRARY_PATH', 'LIBPATH', 'PATH', 'TMPDIR'];
-/** Variables that npm and go need to fetch a chaincode's dependencies. */
+/** Variables that build tools need to fetch a chaincode's dependencies. */
 const BUILDING = [
   'HTTP_PROXY',
   'HTTPS_PROXY',
@@ -19,14 +19,23 @@ const BUILDING = [
   'GOPRIVATE',
   'GOSUMDB',
   'GOTOOLCHAIN',
+  'JAVA_HOME',
+  'JAVA_TOOL_OPTIONS',
+  'MAVEN_OPTS',
+  'GRADLE_OPTS',
 ];
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The variables that chaincode inherits from the peer. Chaincode is not the peer's own code, so it must not learn the peer's secrets. */
 export function runEnvironment(peer: Environment, names: readonly string[] = []): Record<string, string> {
+  return pick(peer, [...ALWAYS, ...names]);
+}
+
+/** Those of the variables that are set. */
+export function pick(peer: Environment, names: readonly string[]): Record<string, string> {
   const kept: Record<string, string> = {};
-  for (const name of [...ALWAYS, ...names]) {
+  for (const name of names) {
     const value = peer[name];
     if (value !== undefined) {
       kept[name] = value;
@@ -40,16 +49,18 @@ const OF_PARENT =
   /^npm_config_(?:call|dry_run|global|(?:global_|local_)?prefix|include_workspace_root|init_module|location|node_gyp|npm_version|package|package_lock(?:_only)?|user_agent|workspaces?)$/i;
 const SECRET = /^npm_config_.*(?:auth|token|password)/i;
 
-/** Files of npm and Go, with the access that their user needs. */
+/** Files of build tools, with the access that their user needs. */
 const FILES: ReadonlyMap<string, Access> = new Map([
   ['gocache', Access.All],
   ['gomodcache', Access.All],
+  ['gradle_user_home', Access.All],
+  ['maven_user_home', Access.All],
   ['npm_config_cache', Access.All],
   ['npm_config_userconfig', Access.Read],
   ['npm_config_globalconfig', Access.Read],
 ]);
 
-/** The variables that a build also inherits: how npm and go reach packages, and their files if the build's user can access them. */
+/** The variables that a build also inherits: how its tools reach packages, and their files if the build's user can access them. */
 export async function buildEnvironment(peer: Environment, user: ProcessUser | null): Promise<Record<string, string>> {
   const names = [...BUILDING];
   for (const [name, value] of Object.entries(peer)) {

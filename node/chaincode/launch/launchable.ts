@@ -1,5 +1,4 @@
 import type { KeyPair } from './chaincodeCertificates.ts';
-import type { ChildSession } from './childSession.ts';
 import type { ServiceAddress } from './serviceConnection.ts';
 
 /** How chaincode that the peer starts connects to the peer. */
@@ -11,11 +10,29 @@ export interface PeerConnection {
   readonly mspId: string;
 }
 
+/** The process or the container of a chaincode. */
+export interface RunningChaincode {
+  /** Fields that name it in the log. */
+  readonly identity: object;
+  /** Resolves with its exit status. */
+  readonly exited: Promise<number | string>;
+  /** Resolves when nothing is left of it. */
+  readonly gone: Promise<unknown>;
+  /** The last lines of its output. */
+  readonly tail: string;
+  /** Resolves when it is gone. */
+  stop(): Promise<void>;
+}
+
 /** A chaincode that is ready to run. */
 export type Launchable =
   | { readonly kind: 'service'; readonly service: ServiceAddress }
   | {
       readonly kind: 'program';
-      /** @throws ChaincodeError `launch_failed` */
-      readonly start: (connection: PeerConnection, onLine: (line: string) => void) => Promise<ChildSession>;
+      /** @param signal limits the start @throws ChaincodeError `launch_failed` */
+      readonly start: (
+        connection: PeerConnection,
+        onLine: (line: string) => void,
+        signal: AbortSignal,
+      ) => Promise<RunningChaincode>;
     };

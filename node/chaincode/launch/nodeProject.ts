@@ -68,7 +68,7 @@ export function nodeProgram(folder: string, packageId: string, options: Omit<Pro
  * Newer Node releases reject an IP address as a TLS server name, but gRPC for Node passes one. This option gives it a name that is also in
  * the certificate.
  */
-function nameOverride({ address, tls }: PeerConnection): readonly string[] {
+export function nameOverride({ address, tls }: PeerConnection): readonly string[] {
   const host = hostOf(address).replace(/^\[|\]$/g, '');
   return tls !== null && isIP(host) !== 0 ? ['--ssl-target-name-override', LISTENER_NAME] : [];
 }

@@ -32,6 +32,7 @@ export function missingTool(cause: unknown, tool: string, { user }: ProgramOptio
 /**
  * Runs one build command to its end, with a temporary home folder that also holds its temporary files and caches.
  * @param scratch folder of the build
+ * @param variablesOf returns further variables
  * @throws ChaincodeError `build_failed` with the last lines of its output
  */
 export async function runBuild(
@@ -40,38 +41,43 @@ export async function runBuild(
   cwd: string,
   scratch: string,
   options: ProgramOptions,
+  variablesOf: (inherited: Environment, home: string) => Readonly<Record<string, string>> = () => ({}),
 ): Promise<void> {
   const home = await mkdtemp(join(scratch, 'home-'));
   try {
     await own(home, options.user);
-    await runIn(home, command, args, cwd, options);
+    const inherited = await buildEnvironment(options.environment, options.user);
+    await runIn(
+      { ...inherited, HOME: home, TMPDIR: home, ...variablesOf(inherited, home) },
+      command,
+      args,
+      cwd,
+      options,
+    );
   } finally {
     await rm(home, { recursive: true, force: true });
   }
 }
 
 async function runIn(
-  home: string,
+  environment: Readonly<Record<string, string>>,
   command: string,
   args: readonly string[],
   cwd: string,
-  { environment, user, signal }: ProgramOptions,
+  { user, signal }: ProgramOptions,
 ): Promise<void> {
   const what = [command, ...args].join(' ');
   let session: ChildSession;
   try {
-    session = await ChildSession.start({
-      command,
-      args,
-      cwd,
-      environment: { ...(await buildEnvironment(environment, user)), HOME: home, TMPDIR: home },
-      user,
-    });
+    session = await ChildSession.start({ command, args, cwd, environment, user });
   } catch (cause) {
     throw new ChaincodeError('build_failed', messageOf(cause), { cause });
   }
   const onAbort = (): void => void session.stop();
   signal.addEventListener('abort', onAbort, { once: true });
+  if (signal.aborted) {
+    onAbort();
+  }
   const code = await session.exited;
   signal.removeEventListener('abort', onAbort);
   if (signal.aborted) {

@@ -32,7 +32,7 @@ export type PackageSource =
     }
   | {
       readonly label: string;
-      /** `node` or `golang`; any other type is for an external builder, which gets the folder unchanged. */
+      /** `node`, `golang` or `java`; any other type is for an external builder, which gets the folder unchanged. */
       readonly type: string;
       /** Folder of the chaincode. */
       readonly path: string;
@@ -40,6 +40,8 @@ export type PackageSource =
 
 /** Rebuilt or fetched again where the package is installed. */
 const LEFT_OUT = new Set(['node_modules', '.git']);
+/** What Maven and Gradle write. Below `src`, such folders are Java packages. */
+const JAVA_OUTPUT = /^(?:(?!src\/)[^/]+\/)*(?:target|build|out|\.gradle)\/|\.class$/;
 
 /**
  * Creates a package as `peer lifecycle chaincode package` does. The same files and label give the same bytes, so that every organisation
@@ -77,9 +79,12 @@ async function filesOf(type: string, folder: string): Promise<{ path: string; fi
     throw new ChaincodeError('bad_package', `path to chaincode does not exist: ${folder}`);
   }
   const language = type.toLowerCase();
-  const underSource = language === 'node' || language === 'golang';
+  const underSource = ['node', 'golang', 'java'].includes(language);
   const files: PackedFile[] = [];
   for (const name of await namesIn(folder, '')) {
+    if (language === 'java' && JAVA_OUTPUT.test(name)) {
+      continue;
+    }
     const bytes = await readFile(join(folder, name));
     checkMetaInf(name, bytes);
     files.push({ name: underSource && !name.startsWith('META-INF/') ? `src/${name}` : name, bytes });

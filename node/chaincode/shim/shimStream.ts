@@ -82,6 +82,11 @@ export class ShimStream {
     return this.#state === 'ready';
   }
 
+  /** Whether the peer has ended the stream, and not the chaincode. */
+  get wasClosed(): boolean {
+    return this.#endedBy !== null;
+  }
+
   /** Resolves when the stream has ended, for any reason. */
   get ended(): Promise<void> {
     return this.#ended.promise;

@@ -7,13 +7,26 @@ import type { Podman } from './podman.ts';
 const NODE = '/usr/local/bin/node';
 const NPM = '/usr/local/lib/node_modules/npm';
 
+export interface ImageAdditions {
+  /** Paths of this machine's programs. */
+  readonly programs?: readonly string[];
+  /** Executable files, by path. */
+  readonly scripts?: Readonly<Record<string, string>>;
+  readonly workingFolder?: string;
+}
+
 /**
  * Creates a replacement for the official Node image, which needs a registry. It has this machine's Node, npm and shell at the same paths,
  * and the user `node`. It has far fewer programs, so what builds and runs on it does not depend on others.
  *
  * @param folder for temporary files
  */
-export async function importNodeBaseImage(podman: Podman, name: string, folder: string): Promise<void> {
+export async function importNodeBaseImage(
+  podman: Podman,
+  name: string,
+  folder: string,
+  { programs: further = [], scripts = {}, workingFolder = '/' }: ImageAdditions = {},
+): Promise<void> {
   const root = join(folder, 'base');
   const place = (path: string): string => {
     mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -24,6 +37,7 @@ export async function importNodeBaseImage(podman: Podman, name: string, folder: 
     '/bin/sh': '/bin/sh',
     '/bin/mkdir': '/bin/mkdir',
     '/usr/bin/env': '/usr/bin/env',
+    ...Object.fromEntries(further.map((path) => [path, path])),
   };
   for (const [path, program] of Object.entries(programs)) {
     cpSync(realpathSync(program), place(path));
@@ -46,6 +60,9 @@ export async function importNodeBaseImage(podman: Podman, name: string, folder: 
   }
   writeFileSync(place('/etc/passwd'), 'root:x:0:0::/root:/bin/sh\nnode:x:1000:1000::/home/node:/bin/sh\n');
   writeFileSync(place('/etc/group'), 'root:x:0:\nnode:x:1000:\n');
+  for (const [path, text] of Object.entries(scripts)) {
+    writeFileSync(place(path), text, { mode: 0o755 });
+  }
   mkdirSync(place('/tmp'), { recursive: true });
   chmodSync(place('/tmp'), 0o1777);
   const archive = join(folder, 'base.tar');
@@ -60,7 +77,8 @@ export async function importNodeBaseImage(podman: Podman, name: string, folder: 
     root,
     '.',
   ]);
-  await podman.run('import', '--change', 'ENV PATH=/usr/local/bin:/usr/bin:/bin', archive, name);
+  const changes = ['ENV PATH=/usr/local/bin:/usr/bin:/bin', `WORKDIR ${workingFolder}`];
+  await podman.run('import', ...changes.map((change) => `--change=${change}`), archive, name);
   rmSync(root, { recursive: true });
   rmSync(archive);
 }

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Finished, finished } from '../processes/ftlProcess.ts';
 import { requireProgram } from '../setup/needs.ts';
 
@@ -24,12 +25,20 @@ export class Podman {
   readonly #options: readonly string[];
   readonly #environment: NodeJS.ProcessEnv;
 
-  constructor(folder: string) {
+  /** @param registry `host:port` of a test's own registry, which has no TLS */
+  constructor(folder: string, registry?: string) {
     requireProgram('runc');
     const path = (name: string) => join(folder, name);
     mkdirSync(path('tmp'), { recursive: true });
     writeFileSync(path('containers.conf'), SETTINGS);
-    this.#environment = { ...process.env, CONTAINERS_CONF: path('containers.conf'), TMPDIR: path('tmp') };
+    const own = registry === undefined ? '' : `[[registry]]\nlocation = "${registry}"\ninsecure = true\n`;
+    writeFileSync(path('registries.conf'), `[[registry]]\nlocation = "docker.io"\nblocked = true\n${own}`);
+    this.#environment = {
+      ...process.env,
+      CONTAINERS_REGISTRIES_CONF: path('registries.conf'),
+      CONTAINERS_CONF: path('containers.conf'),
+      TMPDIR: path('tmp'),
+    };
     // Podman chooses the storage driver: overlay where it works, otherwise vfs, which is slower.
     this.#options = ['--root', path('root'), '--runroot', path('run'), '--tmpdir', path('state')];
   }
@@ -39,6 +48,25 @@ export class Podman {
     return finished(
       spawn(this.#program, [...this.#options, ...args], { env: this.#environment, stdio: ['ignore', 'pipe', 'pipe'] }),
     );
+  }
+
+  /** Serves Docker's API on a Unix socket. */
+  async serve(socket: string): Promise<AsyncDisposable> {
+    const args = [...this.#options, 'system', 'service', '--time=0', `unix://${socket}`];
+    const child = spawn(this.#program, args, { env: this.#environment, stdio: ['ignore', 'pipe', 'pipe'] });
+    const ended = finished(child);
+    while (!existsSync(socket)) {
+      const early = await Promise.race([ended, sleep(50, null)]);
+      if (early !== null) {
+        throw new Error(`podman system service ended with ${early.status}:\n${early.stderr}`);
+      }
+    }
+    return {
+      async [Symbol.asyncDispose]() {
+        child.kill();
+        await ended;
+      },
+    };
   }
 
   /** Returns the standard output of a command. @throws Error with all its output if it fails */

@@ -16,6 +16,11 @@ export function isLoopback(host: string): boolean {
   return LOOPBACK.check(host.replace(/%.*/s, ''), family === 4 ? 'ipv4' : 'ipv6');
 }
 
+/** Whether a socket is where the machine's own Docker or Podman listens. Fabric's sample files name it. */
+export function isMachineEngine(path: string): boolean {
+  return /^(?:\/host)?(?:\/var)?\/run\/(?:user\/\d+\/)?(?:docker|podman\/podman)\.sock$|\/\.docker\/run\//.test(path);
+}
+
 export interface ConnectOptions {
   readonly host?: string;
   readonly port?: unknown;

@@ -3,7 +3,7 @@ import dgram from 'node:dgram';
 import dns from 'node:dns';
 import { syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
-import { type ConnectOptions, connectArguments, isLoopback } from './loopback.ts';
+import { type ConnectOptions, connectArguments, isLoopback, isMachineEngine } from './loopback.ts';
 
 type Any = (...args: unknown[]) => unknown;
 type Methods = Record<string, Any>;
@@ -40,16 +40,20 @@ export function guardConnections(socket: Methods, report: Report): void {
   socket['connect'] = function guarded(this: unknown, ...args: unknown[]) {
     const [options, done]: readonly [ConnectOptions & { readonly lookup?: LookUp }, unknown] = connectArguments(args);
     const { host = 'localhost', port, path, lookup } = options;
-    if (path || (net.isIP(host) !== 0 && isLoopback(host))) {
+    if (path ? !isMachineEngine(path) : net.isIP(host) !== 0 && isLoopback(host)) {
       return connect.apply(this, args);
     }
-    if (net.isIP(host) === 0) {
+    if (!path && net.isIP(host) === 0) {
       return connect.call(this, { ...options, lookup: judged(lookup, report) }, done);
     }
-    const error = refuse(report, 'connect', `${host}:${String(port)}`);
+    const error = refuse(report, 'connect', path || `${host}:${String(port)}`);
     // Fails where a look-up fails: as late, and with the same events.
     const failing: LookUp = (_host, _options, found) => process.nextTick(found, error);
-    return connect.call(this, { ...options, host: 'refused', lookup: failing }, done);
+    return connect.call(
+      this,
+      { ...options, ...(path && { path: null, port: 1 }), host: 'refused', lookup: failing },
+      done,
+    );
   };
 }
 

@@ -163,10 +163,10 @@ describe('a chaincode that does not come up', () => {
 
   test('is of a kind that nothing here builds', async () => {
     await start();
-    const packageId = await bed.install({ label: 'java', type: 'java', path: CONTRACT });
+    const packageId = await bed.install({ label: 'rust', type: 'rust', path: CONTRACT });
     await expect(bed.runtime.builder.build(packageId)).rejects.toMatchObject({
       code: 'build_failed',
-      message: expect.stringContaining("this peer cannot build chaincode of type 'java'"),
+      message: expect.stringContaining("this peer cannot build chaincode of type 'rust'"),
     });
   });
 

@@ -1,5 +1,16 @@
 import type { Subject } from '../entry.ts';
 
+const OUT_OF_MEMORY = [
+  /container exited with \d+ \(out of memory\)/,
+  'The engine reports that its container ran out of memory. The limit is `vm.docker.hostConfig.Memory`.',
+  '容器引擎报告其容器内存耗尽。内存上限为 `vm.docker.hostConfig.Memory`。',
+] as const;
+const LAST_OUTPUT = [
+  /container exited with \w+(?: \(out of memory\))?: \S/,
+  'The message ends with its last output.',
+  '消息末尾是它最后的输出。',
+] as const;
+
 export const CHAINCODE: Subject = {
   heading: 'Building and running chaincode',
   entries: {
@@ -21,6 +32,7 @@ export const CHAINCODE: Subject = {
     },
     chaincode_container_exited: {
       patterns: [/container exited with (?<status>-?\d+)/],
+      unless: /stream terminated: container exited/,
       incident: 'chaincode_unavailable',
       example: 'could not launch chaincode lots_1:e0ce1a7f: chaincode registration failed: container exited with 0',
       title: ['The chaincode ended before it registered', '链码在注册之前已退出'],
@@ -28,6 +40,7 @@ export const CHAINCODE: Subject = {
         'The chaincode’s process ended with status {status} before it registered with the peer. Only its own output tells why.',
         '链码进程在向节点注册之前以状态 {status} 退出。只有它自己的输出能说明原因。',
       ],
+      details: [OUT_OF_MEMORY, LAST_OUTPUT],
       remedy: [
         'Set `vm.docker.attachStdout` (`CORE_VM_DOCKER_ATTACHSTDOUT=true`) and call it again, so that the peer logs the output. Check that the program starts the chaincode, and that it can reach `peer.chaincodeAddress` in the network `vm.docker.hostConfig.NetworkMode`.',
         '请设置 `vm.docker.attachStdout`（`CORE_VM_DOCKER_ATTACHSTDOUT=true`）并再次调用，使节点记录其输出。检查程序是否启动了链码，以及它能否在 `vm.docker.hostConfig.NetworkMode` 网络中访问 `peer.chaincodeAddress`。',
@@ -56,6 +69,15 @@ export const CHAINCODE: Subject = {
       cause: [
         'The connection to the chaincode ended while it executed the transaction. It crashed, ran out of memory or was stopped.',
         '链码执行交易期间与节点的连接中断。它已崩溃、内存耗尽或被停止。',
+      ],
+      details: [
+        [
+          /container exited with (?<status>-?\d+|SIG\w+)/,
+          'It exited with status {status}.',
+          '它以状态 {status} 退出。',
+        ],
+        OUT_OF_MEMORY,
+        LAST_OUTPUT,
       ],
       remedy: [
         'Read the chaincode’s output for a panic or an exception. For containers that the peer starts, set `CORE_VM_DOCKER_ATTACHSTDOUT=true`.',
@@ -163,6 +185,22 @@ export const CHAINCODE: Subject = {
       remedy: [
         'Pull it manually with a release’s tag. The peer’s images are `chaincode.builder` and the `runtime` of each language in `core.yaml`. Images for ARM exist from 2.5 on.',
         '请使用具体版本的标签手动拉取。节点使用的镜像由 `core.yaml` 中的 `chaincode.builder` 和各语言的 `runtime` 指定。ARM 镜像从 2.5 起提供。',
+      ],
+    },
+    build_tool_missing: {
+      patterns: [
+        /(?<tool>npm|Go toolchain|Java|Maven|Gradle)(?: \(\w+\))? not found(?: for user \d+)?, but this chaincode/,
+      ],
+      incident: 'chaincode_unavailable',
+      example: 'could not build chaincode: Maven (mvn) not found for user 65534, but this chaincode needs it',
+      title: ['The peer lacks a tool that the chaincode needs', '节点缺少链码所需的工具'],
+      cause: [
+        'FTL’s peer builds and runs this chaincode as a process, and did not find {tool} or may not run it.',
+        'FTL 节点以进程方式构建并运行该链码，但未找到 {tool} 或无权运行它。',
+      ],
+      remedy: [
+        'Install it for all users and put it on the peer’s `PATH`, or run the chaincode in a container (`vm.endpoint`) or as a service.',
+        '请为所有用户安装该工具并将其加入节点的 `PATH`，或在容器中（`vm.endpoint`）或以服务方式运行链码。',
       ],
     },
     build_go_version: {

@@ -1,0 +1,108 @@
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { createServer, type RequestListener, type Server } from 'node:http';
+import { createServer as createTlsServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { ContainerSettings } from '#config/fabric/containerSettings.ts';
+import { containerSettingsOf } from '#test/chaincode/containerSettings.ts';
+import { tlsMaterial } from '#test/kit/organization/tlsMaterial.ts';
+import { needs } from '#test/kit/setup/needs.ts';
+import { type TemporaryFolder, temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { findCause } from '#trace/causes/findCause.ts';
+import { messageOf } from '../../chaincodeError.ts';
+import { NO_LOG } from '../../chaincodeLog.ts';
+import { NO_CHAINCODE_METRICS } from '../../chaincodeMetrics.ts';
+import { buildInto } from '../buildFolder.ts';
+import { openContainers } from './openContainers.ts';
+import { namesOf } from './platforms.ts';
+
+let folder: TemporaryFolder;
+let warnings: string[];
+
+beforeEach(() => {
+  folder = temporaryFolder();
+  warnings = [];
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  folder.remove();
+});
+
+/** An engine without containers. */
+const answer: RequestListener = (_, response) => void response.setHeader('Connection', 'close').end('[]');
+/** Ends like the socket of Fabric's sample files. */
+const sampleSocket = (): string => join(folder.path, 'var/run/docker.sock');
+
+async function listen(socket: string): Promise<Server> {
+  mkdirSync(dirname(socket), { recursive: true });
+  const server = createServer(answer).listen(socket);
+  await once(server, 'listening');
+  return server;
+}
+
+function open(keys: Readonly<Record<string, string>> = {}): ReturnType<typeof openContainers> {
+  return openContainers(
+    containerSettingsOf({ 'vm.endpoint': `unix://${sampleSocket()}`, ...keys }) as ContainerSettings,
+    { buildsFolder: join(folder.path, 'builds'), mspId: 'Org1MSP', environment: {} },
+    { log: { ...NO_LOG, warn: (_, message) => void warnings.push(message) }, metrics: NO_CHAINCODE_METRICS },
+  );
+}
+
+describe("with the endpoint of Fabric's sample files", needs('posix'), () => {
+  it('runs processes and warns if there is no engine, unless containers are required', async () => {
+    expect(await open()).toBeNull();
+    expect(warnings).toEqual([expect.stringContaining('Set ftl.chaincode.runAs')]);
+    expect(await open({ 'ftl.chaincode.runAs': 'container' })).not.toBeNull();
+  });
+
+  it('keeps running processes after an upgrade, although there is an engine', async () => {
+    await using _ = await listen(sampleSocket());
+    await buildInto(join(folder.path, 'builds/basic'), 'ftl node', async () => true);
+    expect(await open()).toBeNull();
+  });
+
+  it('never falls back to processes once it has found an engine', async () => {
+    {
+      await using _ = await listen(sampleSocket());
+      await expect((await open())?.ping()).resolves.toBeUndefined();
+    }
+    await expect((await open())?.ping()).rejects.toThrow('failed to ping to Docker daemon');
+  });
+});
+
+it('says what to do if another endpoint is unreachable, and ignores DOCKER_HOST', needs('posix'), async () => {
+  await using other = createServer(answer).listen(0, '127.0.0.1');
+  await once(other, 'listening');
+  vi.stubEnv('DOCKER_HOST', `tcp://127.0.0.1:${(other.address() as AddressInfo).port}`);
+  const containers = await open({ 'vm.endpoint': `unix://${folder.path}/absent.sock` });
+  const empty = new Uint8Array(0);
+  const one = { packageId: 'a:1', metadata: { type: 'node', path: '', label: 'a' }, metadataBytes: empty, code: empty };
+  const message = await containers?.launchable(one, new AbortController().signal).then(String, messageOf);
+  expect(message).toMatch(/cannot connect to Docker endpoint \S+absent.sock: connect ENOENT.*Start the engine/);
+  expect(findCause(message ?? '')?.id).toBe('docker_unreachable');
+});
+
+it('reaches an engine with the certificates of vm.docker.tls, and refuses one of another authority', async () => {
+  const { ca, server, client } = tlsMaterial();
+  await using engine = createTlsServer({ ...server, ca, requestCert: true }, answer).listen(0, '127.0.0.1');
+  await once(engine, 'listening');
+  const ping = async (root: string): Promise<void> => {
+    const files = Object.entries({ ca: root, ...client }).map(([name, pem]) => {
+      writeFileSync(join(folder.path, name), pem);
+      return [`vm.docker.tls.${name}.file`, join(folder.path, name)] as const;
+    });
+    const endpoint = `tcp://127.0.0.1:${(engine.address() as AddressInfo).port}`;
+    return (
+      await open({ 'vm.endpoint': endpoint, 'vm.docker.tls.enabled': 'true', ...Object.fromEntries(files) })
+    )?.ping();
+  };
+  await expect(ping(ca)).resolves.toBeUndefined();
+  await expect(ping(tlsMaterial().ca)).rejects.toThrow(/certificate.*vm\.docker\.tls/);
+});
+
+it('refuses a label that Docker does not allow in the name of an image', () => {
+  expect(namesOf('dev-peer0', 'a+b:1').container).toBe('dev-peer0-a-b-1');
+  expect(() => namesOf('dev-peer0', 'a_:1')).toThrow("breaks Docker's repository naming rules");
+});

@@ -1,0 +1,73 @@
+import { hash } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import type { ContainerSettings } from '#config/fabric/containerSettings.ts';
+import { messageOf } from '../../chaincodeError.ts';
+import { builtBy, exists, isOwnBuilder } from '../buildFolder.ts';
+import type { Environment } from '../environment.ts';
+import type { ChaincodeContainers, ContainersModules } from './chaincodeContainers.ts';
+
+export interface OpenContainersOptions {
+  readonly buildsFolder: string;
+  readonly mspId: string;
+  readonly environment: Environment;
+  /** Limits the removal of a container. */
+  readonly removeMs?: number;
+}
+
+/** Exists in the folder of builds once the peer has chosen containers. */
+const MARKER = 'uses-containers';
+
+/**
+ * Decides whether chaincode runs in containers, and only then loads Docker's client. An engine that is down does not keep the peer from
+ * starting.
+ * @returns null if chaincode runs as processes
+ */
+export async function openContainers(
+  settings: ContainerSettings,
+  { buildsFolder, mspId, environment, removeMs = 15_000 }: OpenContainersOptions,
+  modules: ContainersModules,
+): Promise<ChaincodeContainers | null> {
+  const { endpoint, sampleSocket, namePrefix } = settings;
+  const { log } = modules;
+  await mkdir(buildsFolder, { recursive: true });
+  const reason = sampleSocket === null ? null : await reasonForProcesses(sampleSocket, buildsFolder);
+  if (reason !== null) {
+    log.warn(
+      { endpoint, reason },
+      'chaincode runs as processes, although vm.endpoint is set. Set ftl.chaincode.runAs to container or process',
+    );
+    return null;
+  }
+  await writeFile(join(buildsFolder, MARKER), '');
+  const { ChaincodeContainers } = await import('./chaincodeContainers.ts');
+  const owner = hash('sha256', JSON.stringify([namePrefix, mspId, buildsFolder]), 'hex');
+  const containers = new ChaincodeContainers({ ...settings, owner, environment, removeMs }, modules);
+  log.info({ endpoint }, 'chaincode runs in containers');
+  containers.removeLeftovers().catch((error: unknown) => {
+    log.warn({ error: messageOf(error) }, 'container engine is unavailable');
+  });
+  return containers;
+}
+
+/** A peer keeps its first choice. Otherwise an engine that starts late would make it run chaincode without isolation. */
+async function reasonForProcesses(socketPath: string, buildsFolder: string): Promise<string | null> {
+  if (await exists(join(buildsFolder, MARKER))) {
+    return null;
+  }
+  const builders = await Promise.all((await readdir(buildsFolder)).map((name) => builtBy(join(buildsFolder, name))));
+  if (builders.some((name) => name !== null && isOwnBuilder(name))) {
+    return 'this peer has run chaincode as processes before';
+  }
+  const socket = connect(socketPath);
+  try {
+    await once(socket, 'connect');
+    return null;
+  } catch (error) {
+    return messageOf(error);
+  } finally {
+    socket.destroy();
+  }
+}
