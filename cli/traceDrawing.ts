@@ -59,6 +59,7 @@ export function drawTrace(
   const names = shortNames(trace.participants);
   return [
     header(trace, paint),
+    ...anonymousLines(trace),
     ...(trace.incidents ?? []).flatMap((incident) => incidentLines(incident, paint)),
     '',
     ...edgeLines(trace, names, options, paint),
@@ -93,6 +94,14 @@ function header(trace: Trace, paint: Paint): string {
     missing.length === 0 || trace.settlesAt !== null ? '' : paint('red', `missing on ${peers(missing.length)}`),
   ];
   return parts.filter((part) => part !== '').join('   ');
+}
+
+function anonymousLines({ anonymousCreator: creator }: Trace): string[] {
+  if (creator === undefined) {
+    return [];
+  }
+  const unit = creator.unit === '' ? '' : `, unit ${shortened(creator.unit, LONGEST_NAME)}`;
+  return [`created by an anonymous member of ${creator.msp} (Idemix), who discloses role ${creator.role}${unit}`];
 }
 
 const EFFECT_WORDS: Readonly<Record<IncidentOfTraceJson['effect'], string>> = {

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ConfigError, fileValue, type LoadedOptions, parseOption } from './loadOptions.ts';
 import { OPTIONS, type OptionKey, type Options } from './options.ts';
+import { EVIDENCE_OPTIONS } from './options/evidenceOptions.ts';
 import { OTLP_EXPORT_OPTIONS } from './options/otlpExportOptions.ts';
 import { PROCESS_OPTIONS } from './options/processOptions.ts';
 import { SERVER_OPTIONS } from './options/serverOptions.ts';
@@ -22,7 +23,9 @@ export interface ConfiguredNetworks {
 }
 
 /** Options of the process. All others are about one network. */
-export const SHARED_KEYS: ReadonlySet<string> = new Set(Object.keys({ ...PROCESS_OPTIONS, ...SERVER_OPTIONS }));
+export const SHARED_KEYS: ReadonlySet<string> = new Set(
+  Object.keys({ ...PROCESS_OPTIONS, ...SERVER_OPTIONS, ...EVIDENCE_OPTIONS }),
+);
 /** How to collect and store. A network that does not set them has those at the top. */
 const INHERITED: ReadonlySet<OptionKey> = new Set([
   'elasticsearchRolloverAge',

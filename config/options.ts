@@ -1,4 +1,5 @@
 import { COLLECTOR_OPTIONS } from './options/collectorOptions.ts';
+import { EVIDENCE_OPTIONS } from './options/evidenceOptions.ts';
 import { MONITORING_OPTIONS } from './options/monitoringOptions.ts';
 import { OTLP_EXPORT_OPTIONS } from './options/otlpExportOptions.ts';
 import { PROCESS_OPTIONS } from './options/processOptions.ts';
@@ -16,6 +17,7 @@ export const OPTIONS = {
   ...STORE_OPTIONS,
   ...COLLECTOR_OPTIONS,
   ...OTLP_EXPORT_OPTIONS,
+  ...EVIDENCE_OPTIONS,
   ...SERVER_OPTIONS,
   ...MONITORING_OPTIONS,
   ...PROCESS_OPTIONS,
@@ -27,6 +29,7 @@ export type OptionKey = keyof typeof OPTIONS;
 export type StoreSettings = ValuesOf<typeof STORE_OPTIONS> & StorePlace;
 export type CollectorSettings = ValuesOf<typeof COLLECTOR_OPTIONS>;
 export type OtlpExportSettings = ValuesOf<typeof OTLP_EXPORT_OPTIONS>;
+export type EvidenceSettings = ValuesOf<typeof EVIDENCE_OPTIONS>;
 export type ServerSettings = ValuesOf<typeof SERVER_OPTIONS>;
 export type MonitoringSettings = ValuesOf<typeof MONITORING_OPTIONS>;
 

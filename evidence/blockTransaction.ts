@@ -2,11 +2,14 @@ import { hash } from 'node:crypto';
 import { decodeTransaction } from '#collector/blocks/transactionRecord.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { approximateTime } from '#base/timestamps.ts';
+import { type AnonymousMember, anonymousMember } from '#trace/identity.ts';
 
 /** The fields that a trace takes from its block, in a form that can be compared. Null where a field is unknown or empty. */
 export interface Contents {
   readonly type: string | null;
   readonly creator: string | null;
+  /** MSP, role and unit, as JSON. */
+  readonly anonymousCreator: string | null;
   readonly chaincode: string | null;
   readonly function: string | null;
   /** Sorted IDs, as JSON. */
@@ -38,6 +41,7 @@ export function blockTransaction(block: BlockView, index: number): BlockTransact
     contents: {
       type: fields.tx_type ?? null,
       creator: sender?.id ?? null,
+      anonymousCreator: anonymousText(anonymousMember(sender)),
       chaincode: fields.chaincode ?? null,
       function: fields.function ?? null,
       endorsers: endorsersText(endorsers.flatMap(({ id }) => id ?? [])),
@@ -52,6 +56,10 @@ export function transactionsOf(block: BlockView): readonly BlockTransaction[] {
   return block.number === 0
     ? []
     : block.data.flatMap(({ length }, index) => (length === 0 ? [] : [blockTransaction(block, index)]));
+}
+
+export function anonymousText(member: AnonymousMember | undefined): string | null {
+  return member === undefined ? null : JSON.stringify([member.msp, member.role, member.unit]);
 }
 
 export function endorsersText(ids: readonly string[]): string | null {

@@ -10,6 +10,8 @@ import {
 } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { HsmError } from '#node/hsm/hsmError.ts';
+import type { HsmKey, HsmKeyOptions } from '#node/hsm/hsmKey.ts';
 import { EvidenceError } from './evidenceError.ts';
 import { fileProblem } from './fileProblem.ts';
 
@@ -18,6 +20,11 @@ export interface Exporter {
   readonly publicKey: KeyObject;
   /** PEM; null if nobody has certified the key. */
   readonly certificate: string | null;
+  sign(content: Uint8Array): Buffer | Promise<Buffer>;
+}
+
+/** An exporter whose key is in a file. */
+export interface FileExporter extends Exporter {
   sign(content: Uint8Array): Buffer;
 }
 
@@ -30,7 +37,7 @@ export function keyFingerprint(key: KeyObject): string {
  * Reads an exporter's key, and its certificate if there is one.
  * @throws EvidenceError `bad_key`
  */
-export function readExporter(keyFile: string, certificateFile: string | null): Exporter {
+export function readExporter(keyFile: string, certificateFile: string | null): FileExporter {
   const key = reading(keyFile, (pem) => createPrivateKey(pem));
   if (certificateFile === null) {
     return exporterOf(key, null);
@@ -46,7 +53,7 @@ export function readExporter(keyFile: string, certificateFile: string | null): E
 }
 
 /** Reads the key of this installation, or creates it at the first export. Only its owner can read the file. */
-export function ownExporter(keyFile: string): Exporter {
+export function ownExporter(keyFile: string): FileExporter {
   if (existsSync(keyFile)) {
     return readExporter(keyFile, null);
   }
@@ -62,6 +69,35 @@ export function ownExporter(keyFile: string): Exporter {
     }
     throw new EvidenceError('bad_key', `Cannot create the key ${keyFile}: ${(cause as Error).message}`, { cause });
   }
+}
+
+/**
+ * An exporter whose key is in an HSM. It logs in once now, so that a wrong setting does not show only at the end of a long export, and once
+ * for each signature.
+ * @throws EvidenceError `bad_key`
+ */
+export async function hsmExporter(token: Omit<HsmKeyOptions, 'publicKey'>, certificateFile: string): Promise<Exporter> {
+  const { publicKey, certificate } = reading(certificateFile, (pem) => {
+    const parsed = new X509Certificate(pem);
+    return { publicKey: parsed.publicKey, certificate: parsed.toString() };
+  });
+  const hsm = await import('#node/hsm/hsmKey.ts');
+  const withKey = async <T>(use: (key: HsmKey) => T | Promise<T>): Promise<T> => {
+    try {
+      await using key = await hsm.HsmKey.open({ ...token, publicKey });
+      return await use(key);
+    } catch (cause) {
+      throw cause instanceof HsmError
+        ? new EvidenceError('bad_key', `Cannot sign with the HSM: ${cause.message}.`, { cause })
+        : cause;
+    }
+  };
+  await withKey(() => {});
+  return {
+    publicKey,
+    certificate,
+    sign: async (content) => Buffer.from(await withKey((key) => key.sign('sha256', content))),
+  };
 }
 
 /** Whether a signature of `Exporter.sign` is valid. */
@@ -82,7 +118,7 @@ export function publicKeyOf(certificate: X509Certificate | undefined): KeyObject
   }
 }
 
-function exporterOf(key: KeyObject, certificate: string | null): Exporter {
+function exporterOf(key: KeyObject, certificate: string | null): FileExporter {
   return { publicKey: createPublicKey(key), certificate, sign: (content) => sign(digestOf(key), content, key) };
 }
 

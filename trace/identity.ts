@@ -4,6 +4,16 @@ import { z } from 'zod';
 export const PARTICIPANT_KINDS = ['client', 'peer', 'orderer', 'chaincode'] as const;
 export type ParticipantKind = (typeof PARTICIPANT_KINDS)[number];
 
+/** A client with an anonymous credential (Idemix), by what it discloses. Many clients may disclose the same. */
+export const AnonymousMember = z.object({
+  msp: z.string(),
+  /** `member`, `admin`, `client` or `peer`. */
+  role: z.string(),
+  /** Organisational unit; may be empty. */
+  unit: z.string(),
+});
+export type AnonymousMember = z.infer<typeof AnonymousMember>;
+
 /**
  * A participant as described by one record. FTL's own nodes write the whole identity. A line in a Go node's log often contains only an
  * address, a gossip PKI-ID or a TLS common name. `Network.resolve` completes it from other records.
@@ -23,6 +33,9 @@ export const PartialIdentity = z.looseObject({
   pki_id: z.string().optional(),
   /** Channel and consenter ID, e.g. `mychannel/3`. Orderers often name each other only by this ID. */
   seat: z.string().optional(),
+  /** What an Idemix identity discloses. It has no `id` or `name`. */
+  idemix_role: z.string().optional(),
+  idemix_unit: z.string().optional(),
 });
 export type PartialIdentity = z.infer<typeof PartialIdentity>;
 
@@ -39,4 +52,11 @@ export type Identity = z.infer<typeof Identity>;
 /** The canonical participant ID. */
 export function identityId(msp: string, commonName: string): string {
   return `${msp}/${commonName}`;
+}
+
+/** Undefined unless the participant has an anonymous credential. */
+export function anonymousMember(identity: PartialIdentity | undefined): AnonymousMember | undefined {
+  return identity?.msp === undefined || identity.idemix_role === undefined
+    ? undefined
+    : { msp: identity.msp, role: identity.idemix_role, unit: identity.idemix_unit ?? '' };
 }

@@ -77,6 +77,8 @@ export const ChannelConfig = z.looseObject({
       endorsement: PolicyRule.optional(),
       /** Present if the MSP does not tell roles by organisational units. */
       node_ous: z.literal(false).optional(),
+      /** Present if its members have anonymous credentials. It then has only clients. */
+      idemix: z.literal(true).optional(),
       /** Entries of the MSP's revocation lists, at most 2,000. Both fields are written as in a `SeenCertificate`. */
       revoked: z.array(z.looseObject({ serial: z.string(), issuer: z.string().optional() })).optional(),
     }),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { FINDING_CODES } from './findings/codes.ts';
-import { Identity } from './identity.ts';
+import { AnonymousMember, Identity } from './identity.ts';
 import { NodeEvent } from './nodeEvents.ts';
 import { RichQuery } from './queries/richQuery.ts';
 import { FORWARD_REASONS, GOSSIP_METHODS, PEER_ROLES, ReadWriteSummary } from './record.ts';
@@ -178,7 +178,7 @@ const TraceHead = z.object({
   type: z.string().nullable(),
   chaincode: z.string().nullable(),
   function: z.string().nullable(),
-  /** Identity ID of the transaction's creator; null if unknown. */
+  /** Identity ID of the transaction's creator; null if unknown or anonymous. */
   creator: z.string().nullable(),
   /** Name of the TxValidationCode; null if the transaction was not committed. */
   code: z.string().nullable(),
@@ -196,6 +196,8 @@ const TraceHead = z.object({
 
 /** The trace of a transaction, as returned by the API and `ftl trace --json`. Times in ISO 8601 and UTC, durations in microseconds. */
 export const Trace = TraceHead.extend({
+  /** Present if the creator used an anonymous credential (Idemix). `creator` is then null. FTL does not verify the credential. */
+  anonymousCreator: AnonymousMember.optional(),
   stages: Stages,
   participants: z.array(Identity),
   edges: z.array(Edge),

@@ -1,30 +1,25 @@
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Logger } from 'pino';
 import { isPattern } from '#collector/sources/listFiles.ts';
-import type { CollectorSettings, StorePlace } from '#config/options.ts';
+import type { CollectorSettings, EvidenceSettings, StorePlace } from '#config/options.ts';
+import { readEvidenceHsm } from '#config/readEvidenceHsm.ts';
 import type { BlockProvider } from '#evidence/export/blockProvider.ts';
 import type { EvidenceExport } from '#server/evidence/evidenceExport.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { isLimited } from '#trace/reader.ts';
 import { deliverTargets } from '../collecting/collectorOptions.ts';
-import { storeFolder } from '../store/configuredStore.ts';
 import { FTL_VERSION } from '../version.ts';
 
 /** All records must be read to find those that prove others. In a larger store, this takes too long for a request. */
 const MOST_RECORDS = 3_000_000;
 const MOST_HEADERS = 10_000;
 
-/** The key that signs evidence files, beside the store. */
-export function evidenceKeyFile(options: StorePlace): string {
-  return join(storeFolder(options), 'evidence-key.pem');
-}
-
-/** Exports evidence for the server, with the blocks that the collector also reads. */
+/** Exports evidence for the server, with the blocks that the collector also reads. @throws ConfigError */
 export function evidenceExport(
-  options: Pick<CollectorSettings, 'blocks' | 'deliver'> & StorePlace,
+  options: Pick<CollectorSettings, 'blocks' | 'deliver'> & EvidenceSettings & StorePlace,
   logger: Logger,
 ): EvidenceExport {
+  const hsm = readEvidenceHsm(options);
   // Modules are loaded on demand, because most servers never export anything.
   const openBlocks = async (): Promise<BlockProvider & AsyncDisposable> =>
     (await import('./blockSources.ts')).openBlockSources({
@@ -34,13 +29,13 @@ export function evidenceExport(
     });
   return {
     async write({ store, ...request }, output) {
-      const [{ exportEvidence }, { ownExporter }] = await Promise.all([
+      const [{ exportEvidence }, { openExporter }] = await Promise.all([
         import('#evidence/export/exportEvidence.ts'),
-        import('#evidence/exporter.ts'),
+        import('./openExporter.ts'),
       ]);
       await using blocks = await openBlocks();
       const records = await recordsToSearch(store);
-      const exporter = ownExporter(evidenceKeyFile(options));
+      const exporter = await openExporter(hsm, options);
       const modules = { store, blocks, records, exporter };
       await exportEvidence({ ...request, ftl: FTL_VERSION, mostHeaders: MOST_HEADERS }, modules, output);
     },

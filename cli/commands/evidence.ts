@@ -1,5 +1,6 @@
 import { Command } from 'commander';
-import type { OptionKey } from '#config/options.ts';
+import { flagsOf, type OptionKey } from '#config/options.ts';
+import { EVIDENCE_OPTIONS } from '#config/options/evidenceOptions.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import type { ExportFlags } from '../evidence/exportToFile.ts';
 import { requireLongPrefix } from '../lookUpTrace.ts';
@@ -7,7 +8,7 @@ import { moment } from '../moment.ts';
 import { progressBar } from '../progressBar.ts';
 import { terminalJson } from '#base/terminalText.ts';
 
-const EXPORT: readonly OptionKey[] = [...STORE_OPTIONS, 'blocks', 'deliver'];
+const EXPORT: readonly OptionKey[] = [...STORE_OPTIONS, 'blocks', 'deliver', ...flagsOf(EVIDENCE_OPTIONS)];
 
 export function evidenceCommand(): Command {
   return new Command('evidence')
@@ -30,7 +31,10 @@ function exportCommand(): Command {
     .option('--channel <name>', 'channel')
     .option('--out <file>', 'file to write, which must not exist yet (default: evidence-….zip)')
     .option('--records <glob...>', "record files of FTL's own nodes, if the store no longer has all records")
-    .option('--key <file>', 'private key (PEM) to sign the file with; default: a key beside the store')
+    .option(
+      '--key <file>',
+      'private key (PEM) to sign the file with; default: the key in the HSM, or one beside the store',
+    )
     .option('--certificate <file>', 'certificate (PEM) of that key, for example of an identity of your organisation')
     .option('--no-others', 'leave transactions of others out of the blocks; their hashes then prove nothing')
     .option('--json', 'print the result as JSON: {file, transactions, parts, missing, key}')

@@ -8,6 +8,7 @@ import { ConfigError, type LoadedOptions } from '#config/loadOptions.ts';
 import { type ConfiguredNetworks, networksOf } from '#config/networks.ts';
 import { flagsOf, type OptionKey, type Options } from '#config/options.ts';
 import { COLLECTOR_OPTIONS } from '#config/options/collectorOptions.ts';
+import { EVIDENCE_OPTIONS } from '#config/options/evidenceOptions.ts';
 import { MONITORING_OPTIONS } from '#config/options/monitoringOptions.ts';
 import { OTLP_EXPORT_OPTIONS } from '#config/options/otlpExportOptions.ts';
 import { SERVER_OPTIONS } from '#config/options/serverOptions.ts';
@@ -31,7 +32,7 @@ const COLLECT: readonly OptionKey[] = [
   'logLevel',
 ];
 const SERVE: readonly OptionKey[] = [
-  ...flagsOf({ ...STORE_OPTIONS, ...SERVER_OPTIONS }),
+  ...flagsOf({ ...STORE_OPTIONS, ...SERVER_OPTIONS, ...EVIDENCE_OPTIONS }),
   'blocks',
   'deliver',
   ...flagsOf(MONITORING_OPTIONS),

@@ -4,8 +4,9 @@ import { dirname } from 'node:path';
 import { listFiles } from '#collector/sources/listFiles.ts';
 import type { Options } from '#config/options.ts';
 import { ConfigError } from '#config/loadOptions.ts';
+import { readEvidenceHsm } from '#config/readEvidenceHsm.ts';
 import { exportEvidence } from '#evidence/export/exportEvidence.ts';
-import { ownExporter, readExporter } from '#evidence/exporter.ts';
+import { readExporter } from '#evidence/exporter.ts';
 import type { Subject } from '#evidence/format.ts';
 import { resolveKeyName } from '#server/keys/keyPages.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -16,7 +17,7 @@ import { withStore } from '../refreshedStore.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
 import { FTL_VERSION } from '#app/version.ts';
 import { openBlockSources } from '#app/evidence/blockSources.ts';
-import { evidenceKeyFile } from '#app/evidence/evidenceExport.ts';
+import { openExporter } from '#app/evidence/openExporter.ts';
 import { recordsIn, recordsOf } from '#app/evidence/recordSources.ts';
 
 export interface ExportFlags {
@@ -51,7 +52,7 @@ export async function exportToFile(txId: string | undefined, flags: ExportFlags,
     }
     const exporter =
       flags.key === undefined
-        ? ownExporter(evidenceKeyFile(options))
+        ? await openExporter(readEvidenceHsm(options), options)
         : readExporter(flags.key, flags.certificate ?? null);
     const records = flags.records === undefined ? null : await listFiles(flags.records);
     const bar = await progressBar<{ phase: string }>(flags.quiet === true, '{phase} {value} of {total}');

@@ -43,12 +43,16 @@ export function describeTransaction(block: BlockView, index: number, inFull: boo
 function headerOf(envelope: EnvelopeView): object {
   const { txId, typeName, timestamp, channel } = envelope.channelHeader;
   const { creator } = envelope;
+  const anonymous = creator?.anonymous;
   return {
     txId,
     type: typeName,
     channel,
     time: timestamp === null ? null : timestampIso(timestamp),
-    creator: creator === null ? null : { mspId: creator.mspId, commonName: creator.commonName },
+    creator:
+      creator === null
+        ? null
+        : { mspId: creator.mspId, commonName: creator.commonName, ...(anonymous && { anonymous }) },
   };
 }
 

@@ -2,12 +2,14 @@ import type { CertificateView, IdentityView } from '#node/protos/serializedIdent
 import { identityId, type ParticipantKind, type PartialIdentity } from '#trace/identity.ts';
 import { printable } from './printable.ts';
 
+const MAX_UNIT = 256;
+
 const known = new WeakMap<IdentityView, Map<ParticipantKind, PartialIdentity>>();
 const views = new WeakMap<PartialIdentity, IdentityView>();
 
 /**
- * Converts an identity in a block to a participant without an address. An identity without a certificate (Idemix) only has an MSP. The same
- * view returns the same object.
+ * Converts an identity in a block to a participant without an address. An Idemix identity has only its MSP and what it discloses, so
+ * that its pseudonym never counts as a client. The same view returns the same object.
  */
 export function identityOf(view: IdentityView, kind: ParticipantKind): PartialIdentity {
   let byKind = known.get(view);
@@ -19,6 +21,7 @@ export function identityOf(view: IdentityView, kind: ParticipantKind): PartialId
   if (identity === undefined) {
     const msp = printable(view.mspId);
     const name = view.commonName === null ? null : printable(view.commonName);
+    const { anonymous } = view;
     identity = {
       ...(msp !== '' && name ? { id: identityId(msp, name) } : {}),
       kind,
@@ -26,6 +29,7 @@ export function identityOf(view: IdentityView, kind: ParticipantKind): PartialId
       ...(name ? { name } : {}),
       ...(view.fingerprint === null ? {} : { fingerprint: view.fingerprint }),
       ...(kind === 'peer' ? { pki_id: view.pkiId } : {}),
+      ...(anonymous && { idemix_role: anonymous.role, idemix_unit: printable(anonymous.unit.slice(0, MAX_UNIT)) }),
     };
     byKind.set(kind, identity);
     views.set(identity, view);

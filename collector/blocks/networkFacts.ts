@@ -75,6 +75,7 @@ function organizationOf(organization: OrganizationView): Organization {
     ...(ordererEndpoints.length === 0 ? {} : { orderer_endpoints: ordererEndpoints.map(printable) }),
     ...(endorsement === null ? {} : { endorsement }),
     ...(organization.hasNodeOus === false ? { node_ous: false as const } : {}),
+    ...(organization.isIdemix ? { idemix: true as const } : {}),
     ...(revoked.length === 0 ? {} : { revoked }),
   };
 }

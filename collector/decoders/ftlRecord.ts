@@ -338,6 +338,8 @@ function isIdentity(value: unknown): boolean {
       case 'address':
       case 'fingerprint':
       case 'pki_id':
+      case 'idemix_role':
+      case 'idemix_unit':
         if (typeof part !== 'string') {
           return false;
         }

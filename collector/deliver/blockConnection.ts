@@ -1,10 +1,9 @@
-import { createHash, X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { DeliverError, deliverBlocks } from '#node/deliver/deliverClient.ts';
 import type { GrpcClient } from '#node/grpc/client.ts';
 import { connect } from '#node/grpc/grpcClient.ts';
 import { readSigner } from '#node/msp/mspFolder.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
+import { ClientKeyPair, readMaterial } from './clientKeyPair.ts';
 import { type DeliverTarget } from './targets.ts';
 import { DeliverFault, explain } from './explain.ts';
 
@@ -16,25 +15,17 @@ export class BlockConnection implements Disposable {
   readonly #target: DeliverTarget;
   readonly #client: GrpcClient;
   readonly #signer: ReturnType<typeof readSigner>;
-  readonly #tlsCertHash: Uint8Array | undefined;
 
   /** @throws DeliverFault */
-  constructor(target: DeliverTarget) {
+  constructor(target: DeliverTarget, keyPair = new ClientKeyPair(target)) {
     this.#target = target;
-    const { tlsRoots, clientCertificate: shown, serverName, address } = target;
+    const { tlsRoots, serverName, address } = target;
     try {
       this.#signer = readSigner(target.msp, target.mspId);
-      const clientCertificate =
-        shown === undefined
-          ? undefined
-          : { certificate: read(shown.certificate, 'clientCertificate'), key: read(shown.key, 'clientCertificate') };
-      this.#tlsCertHash =
-        clientCertificate === undefined
-          ? undefined
-          : createHash('sha256').update(new X509Certificate(clientCertificate.certificate).raw).digest();
+      const clientCertificate = keyPair.read();
       this.#client = connect({
         address,
-        tlsRoots: tlsRoots === undefined ? null : read(tlsRoots, 'tlsRoots'),
+        tlsRoots: tlsRoots === undefined ? null : readMaterial(tlsRoots, 'tlsRoots'),
         ...(serverName === undefined ? {} : { serverName }),
         ...(clientCertificate === undefined ? {} : { clientCertificate }),
         // Detects a lost connection within about a minute.
@@ -126,15 +117,7 @@ export class BlockConnection implements Disposable {
       signer: this.#signer,
       channelId,
       signal,
-      ...(this.#tlsCertHash === undefined ? {} : { tlsCertHash: this.#tlsCertHash }),
+      tlsCertHash: this.#client.certificateHash,
     };
-  }
-}
-
-function read(path: string, key: string): Buffer {
-  try {
-    return readFileSync(path);
-  } catch (cause) {
-    throw new DeliverFault('bad_material', `${key}: cannot read ${path}: ${(cause as Error).message}`, { cause });
   }
 }

@@ -9,6 +9,7 @@ import type { DeadLetters } from '../pipeline/deadLetters.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import { sleep } from '../pipeline/storeWriter.ts';
 import { BlockConnection } from './blockConnection.ts';
+import { ClientKeyPair } from './clientKeyPair.ts';
 import { DeliverFault } from './explain.ts';
 import { alternativesOf, type DeliverTarget } from './targets.ts';
 
@@ -95,6 +96,7 @@ class ChannelFollower {
   readonly #options: Pick<DeliverSourceOptions, 'retryMs' | 'maxRetryMs'>;
   readonly #modules: DeliverSourceModules;
   readonly #key: string;
+  readonly #keyPair: ClientKeyPair;
   #last: Checkpoint | null = null;
   #newest: number | null = null;
   #faultSince = 0;
@@ -114,6 +116,7 @@ class ChannelFollower {
     this.#options = options;
     this.#modules = modules;
     this.#key = deliverKey(target, channel);
+    this.#keyPair = new ClientKeyPair(target, modules.logger);
     this.#last = parseCheckpoint(modules.checkpoints.get(this.#key));
   }
 
@@ -167,7 +170,7 @@ class ChannelFollower {
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
-    using connection = new BlockConnection(this.#target);
+    using connection = new BlockConnection(this.#target, this.#keyPair);
     this.#newest = await connection.newest(this.#channel, signal);
     const resumed = this.#last;
     const { address } = this.#target;

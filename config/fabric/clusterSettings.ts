@@ -1,6 +1,6 @@
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
-import type { TlsSettings } from './tlsSettings.ts';
+import { type KeyPairSettings, keyPairSettings, type TlsSettings } from './tlsSettings.ts';
 
 const SECTION = 'General.Cluster';
 const LISTENER_KEYS = ['ListenAddress', 'ListenPort', 'ServerCertificate', 'ServerPrivateKey'] as const;
@@ -12,7 +12,7 @@ export interface ClusterSettings {
   /** Whether the listener that other consenters call has TLS. */
   readonly tls: boolean;
   /** PEM; null if the orderer has none. */
-  readonly clientCertificate: { readonly certificate: Uint8Array; readonly key: Uint8Array } | null;
+  readonly clientCertificate: KeyPairSettings | null;
   /** PEM. */
   readonly rootCas: readonly Uint8Array[];
   readonly dialTimeoutMs: number;
@@ -41,7 +41,10 @@ export function clusterSettings(config: FabricConfig, general: TlsSettings | nul
   const hasOwn = ['ClientCertificate', 'ClientPrivateKey'].some(
     (key) => config.get(`${SECTION}.${key}`, 'path') !== null,
   );
-  const shared = listener === null && general !== null ? { certificate: general.certificate, key: general.key } : null;
+  const shared =
+    listener === null && general !== null
+      ? { certificate: general.certificate, key: general.key, files: general.files }
+      : null;
   return {
     listener,
     tls,
@@ -80,9 +83,6 @@ function listenAddress(config: FabricConfig): string | null {
   return `${host.includes(':') && !host.startsWith('[') ? `[${host}]` : host}:${values.ListenPort}`;
 }
 
-function keyPair(config: FabricConfig, role: 'Client' | 'Server'): NonNullable<ClusterSettings['clientCertificate']> {
-  return {
-    certificate: config.read(`${SECTION}.${role}Certificate`),
-    key: config.read(`${SECTION}.${role}PrivateKey`),
-  };
+function keyPair(config: FabricConfig, role: 'Client' | 'Server'): KeyPairSettings {
+  return keyPairSettings(config, `${SECTION}.${role}Certificate`, `${SECTION}.${role}PrivateKey`);
 }

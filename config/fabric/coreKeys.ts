@@ -1,3 +1,4 @@
+import { bccspKeys } from './bccspSettings.ts';
 import { type KeyTable, noEffect, refused, secret, used } from './keySpec.ts';
 
 /**
@@ -91,8 +92,7 @@ export const CORE_KEYS: KeyTable = {
   'peer.tls.clientCert.file': used('path', null),
   'peer.authentication.timewindow': used('duration', '15m'),
   'peer.fileSystemPath': used('path', '/var/hyperledger/production'),
-  'peer.BCCSP.Default': refused('text', 'SW', 'keys are read from files'),
-  'peer.BCCSP.*': noEffect('structure', null, "keys are read from the MSP folder's keystore"),
+  ...bccspKeys('peer.BCCSP'),
   'peer.mspConfigPath': used('path', 'msp'),
   'peer.localMspId': used('text', 'SampleOrg'),
   'peer.localMspType': refused('text', 'bccsp', 'identities are X.509 certificates'),

@@ -149,7 +149,7 @@ vm: { docker: { hostConfig: { Privileged: true } } }
     expect(refusal(() => core('peer:\n  keepalive:\n    interval: soon\n'))).toMatch(
       /^bad_value: peer.keepalive.interval is "soon", which is not a valid duration \(environment: CORE_PEER_KEEPALIVE_INTERVAL\)/,
     );
-    expect(refusal(() => core('peer:\n  BCCSP:\n    Default: PKCS11\n'))).toMatch(/^refused: peer.BCCSP.Default/);
+    expect(refusal(() => core('peer:\n  localMspType: idemix\n'))).toMatch(/^refused: peer.localMspType/);
     expect(refusal(() => core('peer: [1, 2'))).toMatch(/^unreadable: /);
     expect(refusal(() => core('just text'))).toMatch(/^unreadable: .*contains no keys/);
     expect(refusal(() => core(null, { FABRIC_CFG_PATH: join(folder, 'none') }))).toMatch(/^no_folder: /);
@@ -318,7 +318,11 @@ metrics:
   });
 });
 
-const pair = (name: string) => ({ certificate: Buffer.from(name), key: Buffer.from(name) });
+const pair = (name: string) => ({
+  certificate: Buffer.from(name),
+  key: Buffer.from(name),
+  files: { certificate: join(folder, name), key: join(folder, name) },
+});
 const snapshots = (keys: string) => ordererSettings(orderer(`Consensus: { ${keys} }`)).snapshotPath;
 
 describe('cluster settings', () => {

@@ -1,6 +1,6 @@
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
-import type { TlsSettings } from './tlsSettings.ts';
+import { keyPairSettings, type TlsSettings } from './tlsSettings.ts';
 
 /** Settings of the operations service and the metrics, for peers and orderers. */
 export interface OperationsSettings {
@@ -52,8 +52,7 @@ export function operationsSettings(config: FabricConfig, keys: OperationsKeys): 
     ...hostAndPort(config, keys.listenAddress),
     tls: config.value(tls.enabled, 'switch')
       ? {
-          certificate: config.read(tls.certificate),
-          key: config.read(tls.key),
+          ...keyPairSettings(config, tls.certificate, tls.key),
           clientRoots: config.readAll(tls.clientRoots),
           clientAuthRequired: config.value(tls.clientAuthRequired, 'switch'),
         }

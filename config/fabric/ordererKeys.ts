@@ -1,3 +1,4 @@
+import { bccspKeys } from './bccspSettings.ts';
 import { type KeyTable, noEffect, refused, secret, used } from './keySpec.ts';
 
 /** Default of `Consensus.WALDir`. */
@@ -114,8 +115,7 @@ export const ORDERER_KEYS: KeyTable = {
   'General.LocalMSPID': used('text', 'SampleOrg'),
   'General.Profile.Enabled': refused('switch', false, 'start the node with --cpu-prof in NODE_OPTIONS instead'),
   'General.Profile.Address': noEffect('text', '0.0.0.0:6060', 'there is no profiling service'),
-  'General.BCCSP.Default': refused('text', 'SW', 'keys are read from files'),
-  'General.BCCSP.*': noEffect('structure', null, "keys are read from the MSP folder's keystore"),
+  ...bccspKeys('General.BCCSP'),
   'General.Authentication.TimeWindow': used('duration', '15m'),
   'General.Authentication.NoExpirationChecks': used('switch', false),
   'FileLedger.Location': used('path', '/var/hyperledger/production/orderer'),

@@ -1,10 +1,11 @@
+import { type Pkcs11Settings, pkcs11Settings } from './bccspSettings.ts';
 import { type ClusterSettings, clusterSettings } from './clusterSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
 import { type KafkaSettings, kafkaSettings } from './kafkaSettings.ts';
 import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
 import { SNAP_DIR, WAL_DIR } from './ordererKeys.ts';
-import type { TlsSettings } from './tlsSettings.ts';
+import { keyPairSettings, type TlsSettings } from './tlsSettings.ts';
 import { type TracingSettings, tracingSettings } from './tracingSettings.ts';
 
 const MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
@@ -19,6 +20,8 @@ export interface OrdererSettings {
   readonly listenAddress: string;
   readonly localMspId: string;
   readonly mspConfigPath: string;
+  /** Null if the private key is in the MSP folder. */
+  readonly pkcs11: Pkcs11Settings | null;
   readonly tls: TlsSettings | null;
   readonly keepalive: { readonly intervalMs: number; readonly timeoutMs: number; readonly minIntervalMs: number };
   readonly maxReceiveBytes: number;
@@ -74,8 +77,7 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
   const duration = (key: string): number => config.value(key, 'duration');
   const tls = flag('General.TLS.Enabled')
     ? {
-        certificate: config.read('General.TLS.Certificate'),
-        key: config.read('General.TLS.PrivateKey'),
+        ...keyPairSettings(config, 'General.TLS.Certificate', 'General.TLS.PrivateKey'),
         clientRoots: flag('General.TLS.ClientAuthRequired') ? config.readAll('General.TLS.ClientRootCAs') : [],
         clientAuthRequired: flag('General.TLS.ClientAuthRequired'),
       }
@@ -85,6 +87,7 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
     listenAddress: `${config.value('General.ListenAddress', 'text')}:${config.value('General.ListenPort', 'count')}`,
     localMspId: config.value('General.LocalMSPID', 'text'),
     mspConfigPath: config.value('General.LocalMSPDir', 'path'),
+    pkcs11: pkcs11Settings(config, 'General.BCCSP'),
     tls,
     keepalive: {
       intervalMs: duration('General.Keepalive.ServerInterval'),
@@ -157,8 +160,7 @@ function admin(config: FabricConfig): NonNullable<OrdererSettings['admin']> {
     port: Number(port),
     tls: tls
       ? {
-          certificate: config.read('Admin.TLS.Certificate'),
-          key: config.read('Admin.TLS.PrivateKey'),
+          ...keyPairSettings(config, 'Admin.TLS.Certificate', 'Admin.TLS.PrivateKey'),
           clientRoots: config.readAll('Admin.TLS.ClientRootCAs'),
           clientAuthRequired: true,
         }

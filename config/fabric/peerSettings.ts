@@ -1,5 +1,6 @@
 import { networkInterfaces } from 'node:os';
 import { type ArchiveSettings, archiveSettings } from './archiveSettings.ts';
+import { type Pkcs11Settings, pkcs11Settings } from './bccspSettings.ts';
 import { type ContainerSettings, containerSettings } from './containerSettings.ts';
 import { type CouchSettings, couchSettings } from './couchSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
@@ -7,7 +8,7 @@ import { FabricConfigError } from './fabricConfigError.ts';
 import { type GossipSettings, gossipSettings, withoutBlocks } from './gossipSettings.ts';
 import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
 import { type RoleSettings, roleSettings } from './roleSettings.ts';
-import type { TlsSettings } from './tlsSettings.ts';
+import { type KeyPairSettings, keyPairSettings, type TlsSettings } from './tlsSettings.ts';
 import { type TracingSettings, tracingSettings } from './tracingSettings.ts';
 
 export interface AddressOverride {
@@ -28,13 +29,15 @@ export interface PeerSettings {
   readonly chaincodeAddress: string | null;
   readonly localMspId: string;
   readonly mspConfigPath: string;
+  /** Null if the private key is in the MSP folder. */
+  readonly pkcs11: Pkcs11Settings | null;
   readonly fileSystemPath: string;
   readonly snapshotsPath: string | null;
   /** Null without object storage. */
   readonly archive: ArchiveSettings | null;
   readonly tls: TlsSettings | null;
   /** The client certificate of the peer; null without TLS. */
-  readonly clientTls: { readonly certificate: Uint8Array; readonly key: Uint8Array } | null;
+  readonly clientTls: KeyPairSettings | null;
   readonly keepalive: { readonly intervalMs: number; readonly timeoutMs: number; readonly minIntervalMs: number };
   readonly maxReceiveBytes: number;
   readonly maxSendBytes: number;
@@ -165,8 +168,7 @@ export function peerSettings(
   const clientAuthRequired = hasTls && config.value('peer.tls.clientAuthRequired', 'switch');
   const tls: TlsSettings | null = hasTls
     ? {
-        certificate: config.read('peer.tls.cert.file'),
-        key: config.read('peer.tls.key.file'),
+        ...keyPairSettings(config, 'peer.tls.cert.file', 'peer.tls.key.file'),
         // As in Fabric, a peer always trusts its own root CA. Those of other organisations come from the channel configuration.
         clientRoots: [
           ...(clientAuthRequired ? config.readAll('peer.tls.clientRootCAs.files') : []),
@@ -195,6 +197,7 @@ export function peerSettings(
     chaincodeAddress: address(config, 'peer.chaincodeAddress'),
     localMspId: config.value('peer.localMspId', 'text'),
     mspConfigPath: config.value('peer.mspConfigPath', 'path'),
+    pkcs11: pkcs11Settings(config, 'peer.BCCSP'),
     fileSystemPath: config.value('peer.fileSystemPath', 'path'),
     snapshotsPath: config.get('ledger.snapshots.rootDir', 'path'),
     archive: archiveSettings(config),
@@ -203,8 +206,8 @@ export function peerSettings(
       tls === null
         ? null
         : ownClientCertificate
-          ? { certificate: config.read('peer.tls.clientCert.file'), key: config.read('peer.tls.clientKey.file') }
-          : { certificate: tls.certificate, key: tls.key },
+          ? keyPairSettings(config, 'peer.tls.clientCert.file', 'peer.tls.clientKey.file')
+          : { certificate: tls.certificate, key: tls.key, files: tls.files },
     keepalive: {
       intervalMs: duration('peer.keepalive.interval'),
       timeoutMs: duration('peer.keepalive.timeout'),

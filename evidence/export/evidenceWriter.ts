@@ -75,7 +75,7 @@ export class EvidenceWriter {
       );
     }
     await this.#archive.add(MANIFEST, [text]);
-    await this.#archive.add(SIGNATURE, [exporter.sign(text)]);
+    await this.#archive.add(SIGNATURE, [await exporter.sign(text)]);
     await this.#archive.add(PUBLIC_KEY, [exporter.publicKey.export({ type: 'spki', format: 'pem' })]);
     await this.#archive.end();
     return manifest;

@@ -205,7 +205,17 @@ export class ChannelBlocks {
       if (!(error instanceof ChannelError)) {
         throw error;
       }
-      if (error.code !== 'unsupported_capability') {
+      // The last check, which concerns only nodes.
+      if (error.code === 'unsupported_msp') {
+        return true;
+      }
+      if (error.code === 'policy_not_satisfied' && before.bundle.mspManager.idemixMspIds.length > 0) {
+        this.#report.add(
+          'missing',
+          'unreadable_configuration',
+          `FTL cannot confirm that the organisations approved configuration block ${block.number} of ${this.channel}. The signatures that it can check are not enough, and it cannot check anonymous credentials (Idemix).`,
+        );
+      } else if (error.code !== 'unsupported_capability') {
         this.#report.fail(
           'configuration_update',
           `Configuration block ${block.number} of ${this.channel} does not follow from configuration block ${before.block}: ${error.message}`,

@@ -1,11 +1,15 @@
+import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { type CheckedEndorsers, checkEndorsers } from '#node/commit/checkEndorsers.ts';
 import { checkTransaction } from '#node/commit/checkSignatures.ts';
 import { CommitError } from '#node/commit/commitError.ts';
+import { checkBody, checkHeaders } from '#node/commit/transactionForm.ts';
 import { Code } from '#node/commit/verdict.ts';
 import { MspError } from '#node/msp/mspError.ts';
 import type { MspIdentity } from '#node/msp/mspIdentity.ts';
 import { validationCodeName } from '#node/protos/enumNames.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
+import type { AnonymousMember } from '#trace/identity.ts';
 import { LIMITS } from '../format.ts';
 import { type Configuration, type Signer, signerOf } from './authorities.ts';
 import type { Trust } from './trust.ts';
@@ -14,6 +18,13 @@ import type { Trust } from './trust.ts';
 export type TransactionSignatures = { readonly configuration: number } & (
   | { readonly kind: 'unreadable'; readonly reason: string }
   | { readonly kind: 'invalid'; readonly code: string; readonly reason: string }
+  | {
+      /** The creator's signature is not checked. */
+      readonly kind: 'anonymous';
+      readonly claimed: AnonymousMember;
+      readonly endorsers: readonly Signer[];
+      readonly rejected: readonly string[];
+    }
   | {
       readonly kind: 'signed';
       readonly creator: Signer;
@@ -35,6 +46,9 @@ export async function checkSignatures(
   }
   let checked: Awaited<ReturnType<typeof checkTransaction>>;
   try {
+    if (hasAnonymousCreator(envelope, bundle)) {
+      return { configuration, ...(await checkAnonymous(envelope, bundle, trust)) };
+    }
     checked = await checkTransaction(envelope, bundle);
   } catch (error) {
     if (!(error instanceof CommitError)) {
@@ -52,13 +66,7 @@ export async function checkSignatures(
   if (creator === null) {
     return { configuration, kind: 'unreadable', reason: `no root CA of its organisation issued ${identity.label}` };
   }
-  const rejected = [...(endorsers?.rejected ?? [])];
-  // Fabric checks the certificates of endorsers only later, with the endorsement policy.
-  const members = (endorsers?.identities ?? []).filter((one) => {
-    const reason = invalidReason(one);
-    rejected.push(...(reason === null ? [] : [`the endorsement of ${one.label}: ${reason}`]));
-    return reason === null;
-  });
+  const { members, rejected } = validEndorsers(endorsers);
   const { timestamp } = envelope.channelHeader;
   return {
     configuration,
@@ -70,6 +78,45 @@ export async function checkSignatures(
       .filter((one) => timestamp !== null && !isValidAt(one as typeof identity, timestamp.seconds * 1000))
       .map(({ label }) => label),
   };
+}
+
+/** Fabric checks the certificates of endorsers only later, with the endorsement policy. */
+function validEndorsers(endorsers: CheckedEndorsers | null) {
+  const rejected = [...(endorsers?.rejected ?? [])];
+  const members = (endorsers?.identities ?? []).filter((one) => {
+    const reason = invalidReason(one);
+    rejected.push(...(reason === null ? [] : [`the endorsement of ${one.label}: ${reason}`]));
+    return reason === null;
+  });
+  return { members, rejected };
+}
+
+/** Whether the verdict depends on a signature under an Idemix MSP. */
+function hasAnonymousCreator(envelope: EnvelopeView, { channelId, mspManager }: ChannelBundle): boolean {
+  try {
+    return (
+      mspManager.idemixMspIds.includes(envelope.creator?.mspId ?? '') &&
+      checkHeaders(envelope).code === Code.VALID &&
+      envelope.channelHeader.channel === channelId
+    );
+  } catch (error) {
+    if (error instanceof ProtoError) {
+      return false;
+    }
+    throw error;
+  }
+}
+
+async function checkAnonymous(envelope: EnvelopeView, bundle: ChannelBundle, trust: Trust) {
+  const { creator, channelHeader: header } = envelope;
+  const disclosed = creator?.anonymous ?? null;
+  const isEndorsed = header.typeName === 'ENDORSER_TRANSACTION' && checkBody(envelope, header).code === Code.VALID;
+  if (creator === null || disclosed === null || !isEndorsed) {
+    return { kind: 'unreadable', reason: 'its creator belongs to an Idemix MSP' } as const;
+  }
+  const { members, rejected } = validEndorsers(await checkEndorsers(envelope.transaction.action, bundle.mspManager));
+  const endorsers = members.flatMap((one) => signerOf(one, bundle, trust) ?? []);
+  return { kind: 'anonymous', claimed: { msp: creator.mspId, ...disclosed }, endorsers, rejected } as const;
 }
 
 /** Each endorsement covers the whole response. */

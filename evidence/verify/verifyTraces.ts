@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { usesKey } from '#store/core/keyUses.ts';
 import type { KeyInChannel } from '#trace/keys/keySet.ts';
+import { AnonymousMember } from '#trace/identity.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
-import { type Contents, endorsersText, readWriteHash } from '../blockTransaction.ts';
+import { anonymousText, type Contents, endorsersText, readWriteHash } from '../blockTransaction.ts';
 import { EvidenceError } from '../evidenceError.ts';
 import { type ExportedTransaction, keyOf, type Manifest, TRACES } from '../format.ts';
 import { isPeriodSubject, Selection, timeOf } from '../selection.ts';
@@ -24,6 +25,7 @@ const TraceLine = z.object({
   block: z.object({ number: z.int(), hash: Text, index: z.int().nullable() }).nullable(),
   type: Text,
   creator: Text,
+  anonymousCreator: AnonymousMember.optional(),
   chaincode: Text,
   function: Text,
   endorsers: Ids,
@@ -38,6 +40,7 @@ type TraceLine = z.infer<typeof TraceLine>;
 const FIELD_NAMES: Readonly<Record<keyof Contents, string>> = {
   type: 'type',
   creator: 'creator',
+  anonymousCreator: 'anonymous creator',
   chaincode: 'chaincode',
   function: 'function',
   endorsers: 'endorsers',
@@ -113,6 +116,7 @@ function contentsOf(trace: TraceLine): Contents {
   return {
     type: trace.type,
     creator: trace.creator,
+    anonymousCreator: anonymousText(trace.anonymousCreator),
     chaincode: trace.chaincode,
     function: trace.function,
     endorsers: endorsersText(trace.endorsers),

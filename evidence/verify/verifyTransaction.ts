@@ -129,7 +129,19 @@ function reportSignatures(
     );
     return;
   }
-  const { configuration, creator, endorsers, rejected, expired } = signatures;
+  if (signatures.kind === 'anonymous') {
+    const { msp, role, unit } = signatures.claimed;
+    const creator = `an anonymous member of ${msp} with role ${role} and unit ${JSON.stringify(unit)}`;
+    const limit = 'FTL cannot check anonymous credentials (Idemix), and nothing shows which member it is.';
+    report.addTo(
+      'missing',
+      'anonymous_creator',
+      `${name} names as its creator ${creator}. ${limit}`,
+      (count) => `${count} ${plural} each name as their creator ${creator}. ${limit}`,
+    );
+  }
+  const { configuration, endorsers, rejected } = signatures;
+  const { creator = null, expired = [] } = signatures.kind === 'signed' ? signatures : {};
   if (!proof.identifiesSigners(configuration)) {
     report.addTo(
       'missing',
@@ -140,13 +152,15 @@ function reportSignatures(
     );
     return;
   }
-  proof.basisOf(configuration)([creator, ...endorsers]);
-  report.addTo(
-    'proved',
-    found.ownsId ? 'creator' : 'envelope_signed',
-    `${name} was signed by ${creator.label}.`,
-    (count) => `${count} ${plural} were signed by ${creator.label}.`,
-  );
+  proof.basisOf(configuration)([...(creator === null ? [] : [creator]), ...endorsers]);
+  if (creator !== null) {
+    report.addTo(
+      'proved',
+      found.ownsId ? 'creator' : 'envelope_signed',
+      `${name} was signed by ${creator.label}.`,
+      (count) => `${count} ${plural} were signed by ${creator.label}.`,
+    );
+  }
   if (endorsers.length > 0) {
     const signers = endorsers
       .map(({ label }) => label)

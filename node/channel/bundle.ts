@@ -126,9 +126,23 @@ export class ChannelBundle {
   /**
    * A node must stop at a capability that it does not support. A peer must support the capabilities of the channel and of the application,
    * and an orderer those of the channel and of the orderer section.
-   * @throws ChannelError `unsupported_capability`; `missing` if a peer's channel has no application section
+   *
+   * It must also stop at an Idemix MSP. It would find that MSP's valid signatures invalid, and its ledger would diverge from Go's nodes.
+   * @throws ChannelError `unsupported_capability`; `missing` if a peer's channel has no application section; last `unsupported_msp`
    */
   requireSupported(node: 'peer' | 'orderer'): void {
+    this.#requireCapabilities(node);
+    const [mspId] = this.mspManager.idemixMspIds;
+    if (mspId !== undefined) {
+      throw new ChannelError(
+        'unsupported_msp',
+        null,
+        `channel ${this.channelId} has the Idemix MSP ${mspId}, and FTL's ${node} cannot verify anonymous credentials. Use Go Fabric's ${node} for this channel`,
+      );
+    }
+  }
+
+  #requireCapabilities(node: 'peer' | 'orderer'): void {
     if (node === 'orderer') {
       this.orderer?.capabilities.requireSupported();
     }

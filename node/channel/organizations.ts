@@ -1,6 +1,6 @@
 import type { msp } from '@hyperledger/fabric-protos';
 import { MspError } from '#node/msp/mspError.ts';
-import { readMspConfig } from '#node/msp/mspDefinition.ts';
+import { idemixMspId, readMspConfig } from '#node/msp/mspDefinition.ts';
 import { MspManager } from '#node/msp/mspManager.ts';
 import type { MspVersion } from '#node/msp/mspVersion.ts';
 import { X509Msp } from '#node/msp/x509Msp.ts';
@@ -32,7 +32,8 @@ export interface OrdererOrganization extends Organization {
 /** Collects the MSPs of a configuration while its organisations are read. */
 export class MspCollector {
   readonly #version: MspVersion;
-  readonly #msps = new Map<string, { readonly config: Uint8Array; readonly msp: X509Msp }>();
+  /** `msp` is null for Idemix. */
+  readonly #msps = new Map<string, { readonly config: Uint8Array; readonly msp: X509Msp | null }>();
 
   constructor(version: MspVersion) {
     this.#version = version;
@@ -49,31 +50,37 @@ export class MspCollector {
       throw new ChannelError('bad_msp', element, 'the organisation has no MSP');
     }
     const bytes = config.getConfig_asU8();
-    let one: X509Msp;
+    let one: X509Msp | null;
+    let mspId: string;
     try {
-      const definition = readMspConfig(config);
-      const before = this.#msps.get(definition.mspId);
-      if (before !== undefined && sameBytes(before.config, bytes)) {
-        return definition.mspId;
+      const found = idemixMspId(config) ?? readMspConfig(config);
+      mspId = typeof found === 'string' ? found : found.mspId;
+      const before = this.#msps.get(mspId);
+      if (before !== undefined && sameBytes(before.config, bytes) && (before.msp === null) === (found === mspId)) {
+        return mspId;
       }
-      one = new X509Msp(definition, this.#version);
+      one = typeof found === 'string' ? null : new X509Msp(found, this.#version);
     } catch (cause) {
       throw cause instanceof MspError || cause instanceof ProtoError
         ? new ChannelError('bad_msp', element, cause.message, { cause })
         : cause;
     }
-    if (one.mspId === '') {
+    if (mspId === '') {
       throw new ChannelError('bad_msp', element, 'the MSP has no ID');
     }
-    if (this.#msps.has(one.mspId)) {
-      throw new ChannelError('bad_msp', element, `MSP ${one.mspId} has two different definitions`);
+    if (this.#msps.has(mspId)) {
+      throw new ChannelError('bad_msp', element, `MSP ${mspId} has two different definitions`);
     }
-    this.#msps.set(one.mspId, { config: bytes, msp: one });
-    return one.mspId;
+    this.#msps.set(mspId, { config: bytes, msp: one });
+    return mspId;
   }
 
   manager(): MspManager {
-    return new MspManager(Array.from(this.#msps.values(), ({ msp: one }) => one));
+    const all = [...this.#msps];
+    return new MspManager(
+      all.flatMap(([, { msp: one }]) => one ?? []),
+      all.flatMap(([mspId, { msp: one }]) => (one === null ? mspId : [])),
+    );
   }
 }
 

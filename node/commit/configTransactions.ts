@@ -1,5 +1,6 @@
 import { common } from '@hyperledger/fabric-protos';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { ChannelError } from '#node/channel/channelError.ts';
 import { reasonOf } from './verdict.ts';
 import { CommitError } from './commitError.ts';
 import type { CheckedTransaction } from './checkSignatures.ts';
@@ -9,7 +10,7 @@ import { Code } from './verdict.ts';
  * The configuration that results from a block's configuration transactions; null if it has none. Orderers put each one into a block of its
  * own, after they checked that it is allowed. A peer that rejects it must stop committing (Fabric halts the channel too).
  *
- * @throws CommitError `config_rejected`
+ * @throws CommitError `config_rejected`; `unsupported_capability` for an Idemix MSP
  */
 export async function applyConfigurations(
   block: number,
@@ -24,6 +25,9 @@ export async function applyConfigurations(
     try {
       current = await (current ?? bundle).apply(envelope.payload.data);
     } catch (cause) {
+      if (cause instanceof ChannelError && cause.code === 'unsupported_msp') {
+        throw new CommitError('unsupported_capability', block, cause.message, { cause });
+      }
       throw new CommitError('config_rejected', block, `invalid configuration update: ${reasonOf(cause)}`, { cause });
     }
   }

@@ -116,6 +116,15 @@ export function toLowS(curveName: CurveName, bytes: Uint8Array): Uint8Array | nu
   return s === null ? null : encodeEcdsaSignature({ r: signature.r, s });
 }
 
+/** Converts R and S of equal length, as PKCS#11 returns them, to DER with a low S. Returns null if they are not a signature. */
+export function fromRawSignature(curveName: CurveName, bytes: Uint8Array): Uint8Array | null {
+  const half = bytes.length / 2;
+  const [r, s] = [stripZeros(bytes.subarray(0, half)), stripZeros(bytes.subarray(half))];
+  return !Number.isInteger(half) || r.length === 0 || s.length === 0
+    ? null
+    : toLowS(curveName, encodeEcdsaSignature({ r, s }));
+}
+
 /**
  * The order minus this number, or null if the result is not greater than zero. Calculates bytewise for speed, because every second
  * signature that a node creates needs it.

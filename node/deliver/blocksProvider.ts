@@ -29,8 +29,6 @@ export interface BlocksProviderOptions {
   readonly policy?: 'cluster' | 'simple';
   /** `addressOverrides`, keyed by the address in the configuration. */
   readonly overrides?: ReadonlyMap<string, OrdererEndpoint>;
-  /** SHA-256 of this peer's TLS client certificate; required if orderers demand mutual TLS. */
-  readonly tlsCertHash?: Uint8Array;
 }
 
 export type ProviderEvent =
@@ -65,7 +63,7 @@ const REFRESHED = new Error('the orderers in the channel configuration have chan
  * blocks is tried less and less often.
  */
 export class BlocksProvider implements BlockSource {
-  readonly #options: Required<Omit<BlocksProviderOptions, 'tlsCertHash'>> & Pick<BlocksProviderOptions, 'tlsCertHash'>;
+  readonly #options: Required<BlocksProviderOptions>;
   readonly #modules: BlocksProviderModules;
   readonly #now: () => number;
   readonly #random: () => number;
@@ -189,11 +187,10 @@ export class BlocksProvider implements BlockSource {
   }
 
   #request(client: GrpcClient, from: number, signal: AbortSignal, headersOnly = false): AsyncIterable<BlockView> {
-    const { tlsCertHash } = this.#options;
     const { signer, chain } = this.#modules;
     const { channelId } = chain;
-    const bound = tlsCertHash === undefined ? {} : { tlsCertHash };
-    return deliverBlocks({ client, service: 'orderer', signer, channelId, from, headersOnly, signal, ...bound });
+    const tlsCertHash = client.certificateHash;
+    return deliverBlocks({ client, service: 'orderer', signer, channelId, from, headersOnly, signal, tlsCertHash });
   }
 
   /** With a BFT ordering service, watches whether this orderer withholds blocks. Never rejects. */

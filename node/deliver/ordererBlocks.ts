@@ -1,5 +1,4 @@
 import type { PeerSettings } from '#config/fabric/peerSettings.ts';
-import { certificateHash } from '#node/grpc/tlsMaterial.ts';
 import { connectToNode } from '#node/peer/connectToNode.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
 import type { BlockSources } from './blockSource.ts';
@@ -34,10 +33,6 @@ export function ordererBlocks(
     });
 }
 
-function providerOptions({ delivery, clientTls }: PeerSettings): BlocksProviderOptions {
-  return {
-    ...delivery,
-    overrides: endpointOverrides(delivery.overrides),
-    ...(clientTls === null ? {} : { tlsCertHash: certificateHash(clientTls.certificate) }),
-  };
+function providerOptions({ delivery }: PeerSettings): BlocksProviderOptions {
+  return { ...delivery, overrides: endpointOverrides(delivery.overrides) };
 }

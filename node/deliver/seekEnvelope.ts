@@ -19,7 +19,7 @@ export interface SeekRequest {
   /** Also delivers the blocks of a failed chain. */
   readonly bestEffort?: boolean;
   /** SHA-256 of the client's TLS certificate: binds the request to the connection. */
-  readonly tlsCertHash?: Uint8Array;
+  readonly tlsCertHash?: Uint8Array | undefined;
   /** Default: now. */
   readonly at?: Date;
 }

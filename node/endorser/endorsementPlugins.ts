@@ -37,7 +37,7 @@ export const defaultEndorsement: EndorsementPluginFactory = ({ signer }) => ({
   async endorse(payload) {
     // Signs on this thread, because a signature takes 25 µs, and another thread would add half as much again.
     const signed = Buffer.concat([payload, signer.identity]);
-    const signature = signer.signSync(signed);
+    const signature = await signer.signInline(signed);
     rememberSignature(signer, signed, signature);
     return { endorser: signer.identity, signature, payload };
   },

@@ -30,10 +30,15 @@ export class NodeConnections {
       return known;
     }
     const client = this.#connect(endpoint);
-    this.#retireUnlisted();
+    this.#retire((one) => !this.#isListed(one));
     const byRoots = this.#clients.get(address) ?? new Map<string, GrpcClient>();
     this.#clients.set(address, byRoots.set(tlsRoots, client));
     return client;
+  }
+
+  /** Makes later calls use new connections, as after the renewal of this peer's client certificate. */
+  retireAll(): void {
+    this.#retire(() => true);
   }
 
   close(): void {
@@ -46,10 +51,10 @@ export class NodeConnections {
     }
   }
 
-  #retireUnlisted(): void {
+  #retire(isOutdated: (endpoint: NodeEndpoint) => boolean): void {
     for (const [address, byRoots] of this.#clients) {
       for (const [tlsRoots, client] of byRoots) {
-        if (!this.#isListed({ address, tlsRoots })) {
+        if (isOutdated({ address, tlsRoots })) {
           byRoots.delete(tlsRoots);
           this.#retired.set(client, setTimeout(() => this.#closeRetired(client), DRAIN_MS).unref());
         }

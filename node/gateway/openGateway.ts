@@ -46,6 +46,7 @@ export function openGateway(
     });
   const connections = new NodeConnections((endpoint) => connectToNode(endpoint, settings), isListed);
   shutdown.add(() => connections.close());
+  settings.clientTls?.onRenewal?.(() => connections.retireAll());
   problems.watch(async () => {
     const checks = channels.list().map((channelId) => {
       const bundle = channels.channel(channelId)?.bundle;

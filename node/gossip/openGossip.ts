@@ -3,7 +3,6 @@ import type { PeerChaincode } from '#node/chaincode/openChaincode.ts';
 import type { BlockSources } from '#node/deliver/blockSource.ts';
 import { ordererBlocks } from '#node/deliver/ordererBlocks.ts';
 import type { GrpcService } from '#node/grpc/service.ts';
-import { certificateHash } from '#node/grpc/tlsMaterial.ts';
 import type { PeerMetrics } from '#node/operations/nodeMetrics.ts';
 import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
 import { LIFECYCLE_NAMESPACE } from '#node/protos/lifecycleView.ts';
@@ -50,7 +49,6 @@ export function openGossip(settings: PeerSettings, context: NodeContext, modules
         tlsRoots: tls === null ? null : tlsRoots(),
         ...(clientTls === null ? {} : { clientCertificate: clientTls }),
       }),
-      clientCertHash: clientTls === null ? null : certificateHash(clientTls.certificate),
     }),
     clock: SYSTEM_CLOCK,
     random: SYSTEM_RANDOM,
@@ -93,7 +91,7 @@ export function openGossip(settings: PeerSettings, context: NodeContext, modules
   const fromOrderers = ordererBlocks(settings, context, (channelId) => gossip.yield(channelId));
   return {
     gossip,
-    service: gossipService(tls === null ? null : certificateHash(tls.certificate), (link) => gossip.accept(link)),
+    service: gossipService(tls !== null, (link) => gossip.accept(link)),
     sources: (chain) => {
       const channel = channels.channel(chain.channelId);
       if (channel === null) {

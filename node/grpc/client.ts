@@ -34,6 +34,8 @@ export interface ClientStream extends AsyncIterable<Uint8Array> {
 /** A connection to a server, shared by its calls. It connects for the first call, and reconnects after a failure. */
 export interface GrpcClient {
   readonly address: string;
+  /** SHA-256 of the TLS certificate that this client shows, which binds an envelope to its connection. Absent without one. */
+  readonly certificateHash?: Uint8Array | undefined;
   /** @param path such as `/protos.Endorser/ProcessProposal` @throws RpcError */
   unary(path: string, request: Uint8Array, options?: CallOptions): Promise<Uint8Array>;
   stream(path: string, options?: CallOptions): ClientStream;

@@ -9,6 +9,7 @@ import { Incoming } from './incoming.ts';
 import { STREAM_WINDOW_BYTES } from './flowControl.ts';
 import { closeSocketsOnDestroy } from './closeSocketsOnDestroy.ts';
 import { RPC_STATUS, RpcError, type RpcStatus } from './rpcError.ts';
+import { certificateHash } from './tlsMaterial.ts';
 
 /** Maximum size of one message, as Fabric's. */
 export const MAX_MESSAGE_BYTES = 100 * 1024 * 1024;
@@ -27,11 +28,13 @@ export function connect(options: ConnectOptions): GrpcClient {
 
 class Connection implements GrpcClient {
   readonly address: string;
+  readonly certificateHash: Uint8Array | undefined;
   readonly #client: grpc.Client;
 
   constructor(options: ConnectOptions) {
-    const { serverName, keepalive } = options;
+    const { serverName, keepalive, clientCertificate } = options;
     this.address = options.address;
+    this.certificateHash = clientCertificate && certificateHash(clientCertificate.certificate);
     this.#client = new grpc.Client(options.address, closeSocketsOnDestroy(credentialsOf(options)), {
       'grpc.max_receive_message_length': options.maxMessageBytes ?? MAX_MESSAGE_BYTES,
       'grpc.max_send_message_length': options.maxMessageBytes ?? MAX_MESSAGE_BYTES,

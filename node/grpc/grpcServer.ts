@@ -342,20 +342,28 @@ function secondsSince(startedAt: number): number {
 }
 
 class Credentials extends grpc.ServerCredentials {
-  readonly #own: SecureContextOptions;
+  #context: SecureContextOptions;
 
   constructor(tls: ServerTls, handshakeTimeout = 120_000) {
-    const own = { cert: Buffer.from(tls.certificate as string), key: Buffer.from(tls.key as string) };
+    const context = {
+      cert: Buffer.from(tls.certificate as string),
+      key: Buffer.from(tls.key as string),
+      ca: (tls.clientRoots ?? []).map((root) => Buffer.from(root as string)),
+    };
     const rejectUnauthorized = tls.requireClientCertificate ?? false;
-    super(
-      { requestCert: true, rejectUnauthorized, minVersion: 'TLSv1.2', handshakeTimeout },
-      { ...own, ca: (tls.clientRoots ?? []).map((root) => Buffer.from(root as string)) },
-    );
-    this.#own = own;
+    super({ requestCert: true, rejectUnauthorized, minVersion: 'TLSv1.2', handshakeTimeout }, context);
+    this.#context = context;
+    tls.onRenewal?.(({ certificate, key }) => this.#update({ cert: Buffer.from(certificate), key: Buffer.from(key) }));
   }
 
   updateClientRoots(roots: readonly (string | Uint8Array)[]): void {
-    this.updateSecureContextOptions({ ...this.#own, ca: roots.map((root) => Buffer.from(root as string)) });
+    this.#update({ ca: roots.map((root) => Buffer.from(root as string)) });
+  }
+
+  /** For new connections. Open ones go on. */
+  #update(change: SecureContextOptions): void {
+    this.#context = { ...this.#context, ...change };
+    this.updateSecureContextOptions(this.#context);
   }
 
   override _equals(other: grpc.ServerCredentials): boolean {

@@ -80,6 +80,10 @@ export class ServerCall implements CallContext {
     return this.#connection.shownCertificate;
   }
 
+  get serverCertificateHash(): Uint8Array | null {
+    return this.#connection.serverCertificateHash;
+  }
+
   get signal(): AbortSignal {
     if (this.#abort === null) {
       this.#abort = new AbortController();

@@ -41,6 +41,13 @@ export class ServerConnection {
     this.#shown ??= certificateOf(this.#socket);
     return this.#shown;
   }
+
+  /** SHA-256 of the certificate that the server has shown on this connection. It may have a renewed one by now. */
+  get serverCertificateHash(): Uint8Array | null {
+    const socket = this.#socket;
+    const shown = socket instanceof TLSSocket && !socket.destroyed ? socket.getX509Certificate() : undefined;
+    return shown === undefined ? null : sha256(shown.raw);
+  }
 }
 
 const connections = new WeakMap<object, ServerConnection>();

@@ -10,6 +10,8 @@ export interface CallContext {
   readonly certificate: ClientCertificate | null;
   /** The certificate that the client has shown, whoever issued it. It proves nothing but the possession of its key. */
   readonly shownCertificate?: ClientCertificate | null;
+  /** SHA-256 of the certificate that the server has shown on this connection; null without TLS. */
+  readonly serverCertificateHash?: Uint8Array | null;
   /** The client's W3C trace context from the call's metadata; null if it is missing or malformed. */
   readonly traceparent: string | null;
   /** Names the client's gRPC library, such as `grpc-go/1.67.1`. */

@@ -2,8 +2,20 @@ import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { sha256 } from '#base/sha256.ts';
 import { GrpcServerError } from './grpcServerError.ts';
 
+/** A certificate, which intermediate ones may follow, and its key. Both in PEM. */
+export interface KeyPair {
+  readonly certificate: Uint8Array;
+  readonly key: Uint8Array;
+}
+
+/** Settings whose certificate and key may be replaced while they are in use. */
+export interface Renewable {
+  /** Absent if they never are. */
+  readonly onRenewal?: ((listener: (pair: KeyPair) => void) => void) | undefined;
+}
+
 /** TLS settings of a server: its certificate, and the clients that it accepts. */
-export interface ServerTls {
+export interface ServerTls extends Renewable {
   /** PEM; intermediate certificates may follow. */
   readonly certificate: string | Uint8Array;
   /** PEM. */
@@ -72,7 +84,8 @@ function named({ subject, subjectAltName }: X509Certificate, what: string): stri
 }
 
 /** SHA-256 of the first certificate of a chain, which binds messages to a TLS connection. @param pem as configured */
-export function certificateHash(pem: Uint8Array): Uint8Array {
-  const [, base64 = ''] = /-----BEGIN CERTIFICATE-----([^-]*)-----END/.exec(Buffer.from(pem).toString()) ?? [];
+export function certificateHash(pem: string | Uint8Array): Uint8Array {
+  const [, base64 = ''] =
+    /-----BEGIN CERTIFICATE-----([^-]*)-----END/.exec(Buffer.from(pem as string).toString()) ?? [];
   return sha256(Buffer.from(base64, 'base64'));
 }

@@ -36,15 +36,19 @@ export interface MspDefinition {
   readonly identifierHash: string;
 }
 
-/** Type of an MSP's configuration: X.509 certificates. Idemix would be 1. */
+/** Type of an MSP's configuration: X.509 certificates, or anonymous credentials. */
 const FABRIC = 0;
 const IDEMIX = 1;
 
+/** The ID of an Idemix MSP (anonymous credentials); null for another type. @throws ProtoError */
+export function idemixMspId(config: msp.MSPConfig): string | null {
+  return config.getType() === IDEMIX
+    ? decodeMessage(msp.IdemixMSPConfig, config.getConfig_asU8(), 'msp.IdemixMSPConfig').getName()
+    : null;
+}
+
 /**
- * Reads an `msp.MSPConfig`.
- *
- * Idemix (anonymous credentials) is not supported. A channel with such an MSP is rejected as a whole, because the node would otherwise find
- * valid transactions invalid, and its ledger would diverge from that of other peers.
+ * Reads the `msp.MSPConfig` of an X.509 MSP.
  * @throws MspError `unsupported_type`, `bad_config`
  */
 export function readMspConfig(config: msp.MSPConfig): MspDefinition {

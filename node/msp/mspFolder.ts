@@ -62,15 +62,21 @@ export function readMspFolder(folder: string, mspId: string): MspDefinition {
   };
 }
 
+/** PEM of the certificate of a folder's owner, from `signcerts`. @throws MspError `bad_folder` */
+export function readSignCertificate(folder: string, mspId: string): Uint8Array {
+  const [certificatePem] = pemFiles(folder, 'signcerts') ?? [];
+  if (certificatePem === undefined) {
+    throw new MspError('bad_folder', mspId, `no certificate found in ${join(folder, 'signcerts')}`);
+  }
+  return certificatePem;
+}
+
 /**
  * Reads the signing identity of a folder's owner: the certificate in `signcerts`, and its private key from `keystore`.
  * @throws MspError `bad_folder`
  */
 export function readSigner(folder: string, mspId: string): Signer {
-  const [certificatePem] = pemFiles(folder, 'signcerts') ?? [];
-  if (certificatePem === undefined) {
-    throw new MspError('bad_folder', mspId, `no certificate found in ${join(folder, 'signcerts')}`);
-  }
+  const certificatePem = readSignCertificate(folder, mspId);
   let cause: unknown;
   for (const keyPem of pemFiles(folder, 'keystore') ?? []) {
     try {

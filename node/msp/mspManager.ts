@@ -11,8 +11,11 @@ import { X509Msp } from './x509Msp.ts';
 /** The MSPs of one channel, by ID. Immutable: a new configuration gets a new manager. */
 export class MspManager implements IdentityDeserializer {
   readonly #msps: ReadonlyMap<string, X509Msp>;
+  /** IDs of the channel's Idemix MSPs, whose identities FTL cannot check. No node runs such a channel, but its other signatures can be checked. */
+  readonly idemixMspIds: readonly string[];
 
-  constructor(msps: Iterable<X509Msp>) {
+  constructor(msps: Iterable<X509Msp>, idemixMspIds: readonly string[] = []) {
+    this.idemixMspIds = idemixMspIds;
     this.#msps = new Map(Array.from(msps, (one) => [one.mspId, one]));
   }
 
@@ -57,7 +60,9 @@ export class MspManager implements IdentityDeserializer {
   identityOf(view: IdentityView): X509Identity {
     const owner = this.#msps.get(view.mspId);
     if (owner === undefined) {
-      throw new MspError('unknown_msp', view.mspId, 'not defined on the channel');
+      throw this.idemixMspIds.includes(view.mspId)
+        ? new MspError('unsupported_type', view.mspId, 'FTL cannot check anonymous credentials (Idemix)')
+        : new MspError('unknown_msp', view.mspId, 'not defined on the channel');
     }
     return owner.identityOf(view);
   }

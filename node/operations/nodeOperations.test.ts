@@ -12,7 +12,7 @@ import { issueAuthority, issueTls } from '#localnet/material/issue.ts';
 import { nodeHealth } from '#localnet/nodeHealth.ts';
 import { LoggerLevels } from './loggerLevels.ts';
 import { NodeOperations, type NodeOperationsModules, type NodeOperationsOptions } from './nodeOperations.ts';
-import type { OperationsTls } from './operationsServer.ts';
+import type { HttpsTls } from '#node/http/tlsServer.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ftl-operations-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -30,7 +30,7 @@ const pem = ({ certificatePem, keyPem }: ReturnType<typeof issueTls>) => ({ cert
 const server = issueTls(authority, 'peer0', ['127.0.0.1'], now);
 const client = pem(issueTls(authority, 'prometheus', ['client'], now));
 const stranger = pem(issueTls(issueAuthority('other', 'org2', now), 'stranger', ['client'], now));
-const TLS: OperationsTls = {
+const TLS: HttpsTls = {
   certificate: server.certificatePem,
   key: server.keyPem,
   clientAuthRequired: false,

@@ -1,26 +1,16 @@
 import { randomUUID } from 'node:crypto';
 import { createServer as createHttpServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { createServer as createHttpsServer } from 'node:https';
 import { TLSSocket } from 'node:tls';
 import { checkServerTls } from '#node/grpc/tlsMaterial.ts';
 import { HttpListener, listenOn } from '#node/http/httpListener.ts';
-
-export interface OperationsTls {
-  /** PEM. */
-  readonly certificate: string | Uint8Array;
-  readonly key: string | Uint8Array;
-  /** Clients need a certificate from one of the root CAs. */
-  readonly clientAuthRequired: boolean;
-  /** PEM. */
-  readonly clientRoots: readonly (string | Uint8Array)[];
-}
+import { createTlsServer, type HttpsTls } from '#node/http/tlsServer.ts';
 
 export interface OperationsServerOptions {
   readonly host: string;
   /** 0 for any free port. */
   readonly port: number;
   /** Null for plain HTTP. */
-  readonly tls: OperationsTls | null;
+  readonly tls: HttpsTls | null;
 }
 
 export interface Route {
@@ -109,24 +99,12 @@ function isAuthorized({ socket }: IncomingMessage): boolean {
 }
 
 function httpsServer(
-  tls: OperationsTls,
+  tls: HttpsTls,
   limits: object,
   listener: (request: IncomingMessage, response: ServerResponse) => void,
 ): Server {
   checkServerTls({ certificate: tls.certificate, key: tls.key, clientRoots: tls.clientRoots }, 'operations TLS');
-  const server = createHttpsServer(
-    {
-      ...limits,
-      cert: Buffer.from(tls.certificate as string),
-      key: Buffer.from(tls.key as string),
-      minVersion: 'TLSv1.2',
-      // Without roots, reject all clients. An absent list would mean the system's roots.
-      ca: tls.clientRoots.map((root) => Buffer.from(root as string)),
-      requestCert: true,
-      rejectUnauthorized: tls.clientAuthRequired,
-    },
-    listener,
-  );
+  const server = createTlsServer(tls, listener, limits);
   server.on('secureConnection', (socket: TLSSocket) => {
     // Node accepts a connection with an untrusted certificate; Go does not.
     if (!socket.authorized && socket.getPeerX509Certificate() !== undefined) {

@@ -3,17 +3,14 @@ import type { NodeContext } from '#node/start/nodeContext.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { kafkaPartitions } from './consensus/kafka/client/kafkaPartitions.ts';
 import type { ChainLog } from './consensus/raft/chainContext.ts';
-import { Orderer } from './orderer.ts';
+import { Orderer, type OrdererModules } from './orderer.ts';
 
-/**
- * Opens the node's channels, with the channel participation API.
- * @param onConfig called when a channel is added or its configuration has changed
- */
+/** Opens the node's channels, with the channel participation API. */
 export async function openOrderer(
   settings: OrdererSettings,
   { signer, tracer, operations, shutdown }: NodeContext,
   cluster: Cluster,
-  onConfig: () => void,
+  listeners: Pick<OrdererModules, 'onConfig' | 'beforeConfig'>,
 ): Promise<Orderer> {
   const { tls, admin } = settings;
   const log = operations.logs.named('orderer.common.multichannel');
@@ -28,7 +25,7 @@ export async function openOrderer(
       snapshotFolder: settings.snapshotPath,
       evictionSuspicionMs: settings.evictionSuspicionMs,
       tickIntervalOverrideMs: settings.tickIntervalOverrideMs,
-      serverCertificate: (settings.cluster.listener?.tls ?? tls)?.certificate ?? null,
+      serverCertificate: () => (settings.cluster.listener?.tls ?? tls)?.certificate ?? null,
       adoptedTopicIds: settings.kafka.adoptedTopicIds,
       broadcast: { pipeline: settings.broadcastPipeline, throttling: settings.throttling },
       payloads: { maxBytes: settings.maxPayloadBytes },
@@ -46,7 +43,7 @@ export async function openOrderer(
       raftLog: chainLog('etcdraft'),
       kafkaLog: chainLog('kafka'),
       openPartition: kafkaPartitions(settings.kafka),
-      onConfig,
+      ...listeners,
     },
   );
   shutdown.add(() => orderer.close());

@@ -13,9 +13,11 @@ import type { OpenPartition } from './consensus/kafka/partition.ts';
 import type { PayloadLimits } from './consensus/payloads/payloadStore.ts';
 import type { PendingDurability } from './consensus/raft/accepted/pendingLog.ts';
 import type { ChainLog } from './consensus/raft/chainContext.ts';
+import type { ServerCertificate } from './consensus/raft/ownCertificates.ts';
 import { RaftConsensus } from './consensus/raft/raftConsensus.ts';
 import { OrdererMetrics } from './ordererMetrics.ts';
 import { type ParticipationOptions, ParticipationServer } from './participation/participationServer.ts';
+import type { OrderingChainModules } from './orderingChain.ts';
 import { Registrar } from './registrar.ts';
 
 export interface OrdererOptions {
@@ -30,7 +32,7 @@ export interface OrdererOptions {
   /** Null: each channel's own interval. */
   readonly tickIntervalOverrideMs: number | null;
   /** PEM of the TLS server's certificate, by which this orderer finds itself among a channel's consenters; null without TLS. */
-  readonly serverCertificate: string | Uint8Array | null;
+  readonly serverCertificate: ServerCertificate;
   readonly pending: PendingDurability;
   /** Of each channel that orders by ID. */
   readonly payloads: PayloadLimits;
@@ -74,6 +76,7 @@ export interface OrdererModules {
   readonly info?: (message: string) => void;
   /** Called when a channel is added, removed or reconfigured. */
   readonly onConfig?: () => void;
+  readonly beforeConfig?: OrderingChainModules['beforeConfig'];
   /** Clock, which tests replace. */
   readonly now?: () => Date;
   /** Log messages about elections, snapshots and membership. */
@@ -142,6 +145,7 @@ export class Orderer {
         info: modules.info ?? (() => {}),
         warn: modules.warn ?? (() => {}),
         onConfig: modules.onConfig ?? (() => {}),
+        beforeConfig: modules.beforeConfig,
       },
     );
     const broadcast = new Broadcast(all.broadcast, { chains: registrar, tracer, metrics });

@@ -32,6 +32,8 @@ export interface OrderingChainModules extends PullerModules {
   readonly followed: PendingOperations;
   /** Called when the channel starts, stops or changes its configuration. */
   readonly onConfig: () => void;
+  /** Called with a configuration that is about to take effect, before the orderer looks for itself in it. */
+  readonly beforeConfig?: ((next: ChannelBundle) => void) | undefined;
 }
 
 const WRONG_CERTIFICATE =
@@ -67,6 +69,7 @@ export class OrderingChain implements Chain, Participant {
     );
     ledger.listen({
       before: async (next) => {
+        modules.beforeConfig?.(next);
         // Before the block, so that no crash can make a removal look like a wrong certificate.
         if (!(this.#consenter instanceof Follower) && !this.#isMember(next)) {
           await modules.followed.save(this.channelId, new Uint8Array(0));

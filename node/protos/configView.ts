@@ -20,6 +20,7 @@ export interface OrganizationView {
   readonly revocationLists: readonly Uint8Array[];
   /** Whether an X.509 MSP tells roles by organisational units; null for other kinds of MSP. */
   readonly hasNodeOus: boolean | null;
+  readonly isIdemix: boolean;
   readonly anchorPeers: readonly { readonly host: string; readonly port: number }[];
   /** `host:port`. */
   readonly ordererEndpoints: readonly string[];
@@ -262,6 +263,7 @@ function organizationsOf(
         ...certificates(fabric?.getTlsIntermediateCertsList_asU8()),
       ],
       revocationLists: isX509 ? (fabric?.getRevocationListList_asU8() ?? []) : [],
+      isIdemix: config?.getType() === 1,
       hasNodeOus: isX509 ? fabric?.getFabricNodeOus()?.getEnable() === true : null,
       anchorPeers: anchors.map((anchor) => ({ host: anchor.getHost(), port: anchor.getPort() })),
       ordererEndpoints: value(organization, 'Endpoints', common.OrdererAddresses)?.getAddressesList() ?? [],

@@ -2,6 +2,7 @@ import { hash, X509Certificate } from 'node:crypto';
 import { msp } from '@hyperledger/fabric-protos';
 import { LRUCache } from 'lru-cache';
 import { decodeMessage } from './decodeMessage.ts';
+import { type DisclosedAttributes, disclosedAttributes } from './idemixIdentity.ts';
 
 /** Maximum number of decoded identities in the cache. A network has tens to thousands. */
 const CACHE_ENTRIES = 2_000;
@@ -109,6 +110,11 @@ export class IdentityView {
       this.#certificate = CertificateView.parse(this.idBytes);
     }
     return this.#certificate;
+  }
+
+  /** Null unless the identity has the form of an anonymous credential (Idemix). */
+  get anonymous(): DisclosedAttributes | null {
+    return this.certificate === null ? disclosedAttributes(this.idBytes) : null;
   }
 
   get pem(): string | null {

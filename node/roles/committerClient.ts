@@ -25,8 +25,6 @@ const QUESTION = new Uint8Array(0);
 export interface CommitterClientOptions {
   /** `host:port`. */
   readonly address: string;
-  /** SHA-256 of this peer's TLS client certificate. */
-  readonly tlsCertHash?: Uint8Array;
 }
 
 export interface CommitterClientModules {
@@ -94,10 +92,12 @@ export class CommitterClient {
     signal: AbortSignal,
   ): AsyncGenerator<{ readonly request: Uint8Array; readonly response: Uint8Array; readonly stream: ClientStream }> {
     const { chain, signer, connect } = this.#modules;
-    const { tlsCertHash } = this.#options;
-    const binding = tlsCertHash === undefined ? {} : { tlsCertHash };
-    const request = await seekEnvelope({ channelId: chain.channelId, from, ...binding }, signer);
     const client = connect();
+    const seek = { channelId: chain.channelId, from, tlsCertHash: client.certificateHash };
+    const request = await seekEnvelope(seek, signer).catch((error: unknown) => {
+      client.close();
+      throw error;
+    });
     const stream = client.stream(path, { signal });
     try {
       await stream.send(request);

@@ -69,7 +69,7 @@ async function signedBlock(
   signer: Signer,
 ): Promise<Uint8Array> {
   // On this thread, because the pool may be busy with the disk.
-  const signature = signer.signSync(verdictBytes(channel.channelId, block));
+  const signature = await signer.signInline(verdictBytes(channel.channelId, block));
   const privateData = await privateDataForPeer(block.number, { identity, proof }, channel);
   return encodeSignedBlock({ block, signature, privateData });
 }
@@ -95,7 +95,7 @@ async function* heights(
       if (denied !== null) {
         throw new RpcError('PERMISSION_DENIED', denied);
       }
-      signature = signer.signSync(greetingBytes(request));
+      signature = await signer.signInline(greetingBytes(request));
     }
     // With a block that is still being committed, because `qscc` already shows it to clients.
     yield encodeHeightResponse({ height: runningChannel(channelId, modules).ledger.height, signature });

@@ -6,7 +6,6 @@ import { tlsRootsOf } from '#node/deliver/ordererEndpoints.ts';
 import type { Readiness } from '#node/endorser/processProposal.ts';
 import type { SystemChaincodes } from '#node/endorser/systemChaincodes.ts';
 import type { GrpcService } from '#node/grpc/service.ts';
-import { certificateHash } from '#node/grpc/tlsMaterial.ts';
 import { connectToNode } from '#node/peer/connectToNode.ts';
 import type { PeerChannel, PeerChannels } from '#node/peer/peerChannel.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
@@ -62,10 +61,9 @@ function endorserRole(
   { channels, sources }: OpenRoleModules,
 ): RoleParts {
   const { address, certificates } = committer;
-  const { tls, clientTls, localMspId } = settings;
+  const { tls, localMspId } = settings;
   const identity = new CommitterIdentity(certificates, localMsp);
   const log = operations.logs.named('ftl.committer');
-  const binding = clientTls === null ? {} : { tlsCertHash: certificateHash(clientTls.certificate) };
   // The channel's configuration may be older than the organisation or its TLS CA.
   const ownRoots = (tls?.clientRoots ?? []).map((pem) => Buffer.from(pem).toString());
   const watches = new WeakMap<PeerChannel, CommitterWatch>();
@@ -85,7 +83,7 @@ function endorserRole(
       const gossip = sources(chain);
       const connect = () =>
         connectToNode({ address, tlsRoots: [...ownRoots, tlsRootsOf(chain.bundle, localMspId)].join('\n') }, settings);
-      const client = new CommitterClient({ address, ...binding }, { chain, signer, identity, connect });
+      const client = new CommitterClient({ address }, { chain, signer, identity, connect });
       const onConfig = (): void => gossip.configChanged();
       const blocks = new CommitterBlocks(committer, {
         chain,

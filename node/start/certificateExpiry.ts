@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { DAY_MS } from '#base/timeUnits.ts';
+import type { Renewable } from '#node/grpc/tlsMaterial.ts';
 import type { LogSink } from '#node/operations/nodeLogs.ts';
 import type { NodeContext } from './nodeContext.ts';
 
@@ -50,17 +51,26 @@ export function trackExpiry(
 }
 
 /**
- * Tracks the expiry of the node's enrollment certificate and of its TLS certificates, which are named by their role.
+ * Tracks the expiry of the node's enrollment certificate and of its TLS certificates, which are named by their role. A renewed
+ * certificate takes the place of the previous one.
  */
 export function watchCertificates(
   { signer, operations, shutdown }: NodeContext,
-  shown: Readonly<Record<string, { readonly certificate: Uint8Array } | null | undefined>>,
+  shown: Readonly<Record<string, ({ readonly certificate: Uint8Array } & Renewable) | null | undefined>>,
   log: LogSink,
 ): void {
-  const certificates = Object.entries(shown).flatMap(([role, tls]) =>
-    tls === null || tls === undefined ? [] : [{ role, certificate: tls.certificate }],
-  );
-  const own = [{ role: 'enrollment', certificate: signer.certificate.pem }, ...certificates];
-  operations.certificates.track(own);
-  shutdown.add(trackExpiry(own, log));
+  const stops = new Map<string, () => void>();
+  const track = (role: string, certificate: string | Uint8Array): void => {
+    stops.get(role)?.();
+    operations.certificates.track([{ role, certificate }]);
+    stops.set(role, trackExpiry([{ role, certificate }], log));
+  };
+  track('enrollment', signer.certificate.pem);
+  for (const [role, tls] of Object.entries(shown)) {
+    if (tls !== null && tls !== undefined) {
+      track(role, tls.certificate);
+      tls.onRenewal?.(({ certificate }) => track(role, certificate));
+    }
+  }
+  shutdown.add(() => stops.forEach((stop) => stop()));
 }

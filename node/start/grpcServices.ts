@@ -42,12 +42,5 @@ export async function serve(
 }
 
 function serverTls(tls: TlsSettings | null): ServerTls | null {
-  return tls === null
-    ? null
-    : {
-        certificate: tls.certificate,
-        key: tls.key,
-        clientRoots: tls.clientRoots,
-        requireClientCertificate: tls.clientAuthRequired,
-      };
+  return tls === null ? null : { ...tls, requireClientCertificate: tls.clientAuthRequired };
 }

@@ -1,9 +1,10 @@
 import { join } from 'node:path';
+import type { Pkcs11Settings } from '#config/fabric/bccspSettings.ts';
 import type { OperationsSettings } from '#config/fabric/operationsSettings.ts';
 import type { TracingSettings } from '#config/fabric/tracingSettings.ts';
 import type { Signer } from '#node/crypto/sign.ts';
 import { startVerificationThreads } from '#node/crypto/verify.ts';
-import { readMspFolder, readSigner } from '#node/msp/mspFolder.ts';
+import { readMspFolder } from '#node/msp/mspFolder.ts';
 import { X509Msp } from '#node/msp/x509Msp.ts';
 import type { LoggerLevels } from '#node/operations/loggerLevels.ts';
 import type { LogSink } from '#node/operations/nodeLogs.ts';
@@ -12,6 +13,7 @@ import { NodeProblems } from '#node/tracing/nodeProblems.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import { openTracing, type TracingOptions } from '#node/tracing/tracing.ts';
 import { NODE_COMMIT, NODE_RELEASE } from './nodeRelease.ts';
+import { openSigner } from './openSigner.ts';
 import type { Shutdown } from './shutdown.ts';
 
 /** The node's log; a pino logger implements it. */
@@ -32,6 +34,7 @@ export interface NodeModules {
 export interface ContextSettings {
   readonly mspConfigPath: string;
   readonly localMspId: string;
+  readonly pkcs11: Pkcs11Settings | null;
   readonly operations: OperationsSettings;
   readonly tracing: TracingSettings;
 }
@@ -56,7 +59,7 @@ export interface NodeContext {
 /**
  * What peers and orderers have in common, started before anything else: a valid identity, the operations
  * service, its records, and the threads that check signatures.
- * @throws MspError, GrpcServerError where the operations service cannot listen, what the file system says of the records' place
+ * @throws MspError, HsmError, GrpcServerError where the operations service cannot listen, what the file system says of the records' place
  */
 export async function openNodeContext(
   settings: ContextSettings,
@@ -66,7 +69,7 @@ export async function openNodeContext(
 ): Promise<NodeContext> {
   const { mspConfigPath, localMspId } = settings;
   const localMsp = new X509Msp(readMspFolder(mspConfigPath, localMspId), '3.0');
-  const signer = readSigner(mspConfigPath, localMspId);
+  const { signer, hsm } = await openSigner(settings, options.folder, { log, shutdown });
   localMsp.deserializeIdentity(signer.identity).validate(new Date());
   const operations = await NodeOperations.start(
     { ...settings.operations, version: NODE_RELEASE, commit: NODE_COMMIT, folder: options.folder },
@@ -77,6 +80,9 @@ export async function openNodeContext(
     },
   );
   shutdown.add(() => operations.stop());
+  if (hsm !== null) {
+    operations.health.register('hsm', () => (hsm.problem === null ? [] : [{ component: 'hsm', reason: hsm.problem }]));
+  }
   const traceLog = operations.logs.named('ftl.trace');
   const tracing = openTracing(tracingOptions(settings.tracing, options), {
     signer,

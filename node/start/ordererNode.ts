@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import type { OrdererSettings } from '#config/fabric/ordererSettings.ts';
+import type { ChannelBundle } from '#node/channel/bundle.ts';
 import { openDeliver } from '#node/deliver/openDeliver.ts';
 import { ordererDeliver } from '#node/deliver/ordererDeliver.ts';
 import type { GrpcServer } from '#node/grpc/grpcServer.ts';
@@ -12,10 +13,12 @@ import { openOrderer } from '#node/orderer/openOrderer.ts';
 import type { Orderer } from '#node/orderer/orderer.ts';
 import { watchCertificates } from './certificateExpiry.ts';
 import { ClientRoots } from './clientRoots.ts';
+import { ConsenterKey, onNewKey } from './consenterKeys.ts';
 import { serve } from './grpcServices.ts';
 import { type NodeModules, openNodeContext } from './nodeContext.ts';
 import { RunningNode } from './runningNode.ts';
 import { Shutdown } from './shutdown.ts';
+import { TlsRenewal } from './tlsRenewal.ts';
 
 /** An orderer. It starts identity and operations first, then channels and services, and stops in reverse order, but channels before services. */
 export class OrdererNode extends RunningNode {
@@ -44,7 +47,16 @@ interface OrdererParts {
   readonly server: GrpcServer;
 }
 
-async function startParts(settings: OrdererSettings, modules: NodeModules, shutdown: Shutdown): Promise<OrdererParts> {
+async function startParts(
+  configured: OrdererSettings,
+  modules: NodeModules,
+  shutdown: Shutdown,
+): Promise<OrdererParts> {
+  const renewal = new TlsRenewal();
+  let upcoming: ChannelBundle | null = null;
+  const bundles = () => bundlesOf(orderer).map((one) => (one.channelId === upcoming?.channelId ? upcoming : one));
+  const keys = { server: new ConsenterKey('server', bundles), client: new ConsenterKey('client', bundles) };
+  const settings = withRenewal(configured, renewal, keys);
   const { tls, admin, expirationChecks, maxReceiveBytes, maxSendBytes } = settings;
   const { listener, clientCertificate } = settings.cluster;
   checkCertificates(settings);
@@ -64,10 +76,22 @@ async function startParts(settings: OrdererSettings, modules: NodeModules, shutd
     { metrics: metrics.cluster, log: operations.logs.named('orderer.common.cluster') },
   );
   shutdown.add(() => cluster.close());
-  const orderer = await openOrderer(settings, context, cluster, () => {
-    clientRoots.refresh();
-    consenterRoots.refresh();
+  const orderer = await openOrderer(settings, context, cluster, {
+    beforeConfig: (next) => {
+      upcoming = next;
+      renewal.reconsider();
+      upcoming = null;
+    },
+    onConfig: () => {
+      clientRoots.refresh();
+      consenterRoots.refresh();
+    },
   });
+  onNewKey(clientCertificate, () => cluster.retireConnections());
+  operations.health.register('consenter keys', () => [
+    ...keys.server.failures(listener?.tls ?? tls),
+    ...keys.client.failures(clientCertificate),
+  ]);
   const deliver = openDeliver(
     { tls, timeWindowMs: settings.timeWindowMs, expirationCheck: expirationChecks },
     context,
@@ -98,6 +122,7 @@ async function startParts(settings: OrdererSettings, modules: NodeModules, shutd
     'operations TLS': settings.operations.tls,
   };
   watchCertificates(context, shown, log);
+  shutdown.add(renewal.start(log));
   context.tracer.nodeStart(NODE_RELEASE, server.address);
   shutdown.add(() => context.problems.stopping());
   log.info(
@@ -112,6 +137,26 @@ async function startParts(settings: OrdererSettings, modules: NodeModules, shutd
     'orderer is ready',
   );
   return { orderer, operations, server };
+}
+
+function withRenewal(
+  settings: OrdererSettings,
+  renewal: TlsRenewal,
+  keys: Readonly<Record<'server' | 'client', ConsenterKey>>,
+): OrdererSettings {
+  const { tls, admin, operations, cluster } = settings;
+  const { listener } = cluster;
+  return {
+    ...settings,
+    tls: renewal.follow(tls, listener === null ? keys.server.hold : undefined),
+    admin: admin && { ...admin, tls: renewal.follow(admin.tls) },
+    operations: { ...operations, tls: renewal.follow(operations.tls) },
+    cluster: {
+      ...cluster,
+      listener: listener && { ...listener, tls: renewal.follow(listener.tls, keys.server.hold) },
+      clientCertificate: renewal.follow(cluster.clientCertificate, keys.client.hold),
+    },
+  };
 }
 
 /** @throws GrpcServerError */

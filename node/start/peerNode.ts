@@ -27,6 +27,7 @@ import { type NodeModules, openNodeContext } from './nodeContext.ts';
 import { NODE_RELEASE } from './nodeRelease.ts';
 import { RunningNode } from './runningNode.ts';
 import { Shutdown } from './shutdown.ts';
+import { TlsRenewal } from './tlsRenewal.ts';
 
 /**
  * A peer. It starts identity and operations first, then channels with their ledgers, chaincode and services, and last the delivery of
@@ -59,8 +60,10 @@ interface PeerParts {
   readonly server: GrpcServer;
 }
 
-async function startParts(settings: PeerSettings, modules: NodeModules, shutdown: Shutdown): Promise<PeerParts> {
-  checkTls(settings);
+async function startParts(configured: PeerSettings, modules: NodeModules, shutdown: Shutdown): Promise<PeerParts> {
+  checkTls(configured);
+  const renewal = new TlsRenewal();
+  const settings = withRenewal(configured, renewal);
   const verificationThreads = settings.validatorPoolSize ?? availableParallelism();
   const context = await openNodeContext(
     settings,
@@ -135,6 +138,7 @@ async function startParts(settings: PeerSettings, modules: NodeModules, shutdown
   const log = operations.logs.named('nodeCmd');
   const { name: roleName } = settings.role;
   watchCertificates(context, shownCertificates(settings), log);
+  shutdown.add(renewal.start(log));
   tracer.nodeStart(NODE_RELEASE, reachable(settings.address, server.port), roleName === 'full' ? undefined : roleName);
   await gossip.start();
   privateData.start();
@@ -163,6 +167,16 @@ function checkTls({ tls, clientTls }: PeerSettings): void {
   if (clientTls !== null) {
     checkKeyPair(clientTls.certificate, clientTls.key, 'TLS client');
   }
+}
+
+function withRenewal(settings: PeerSettings, renewal: TlsRenewal): PeerSettings {
+  const { tls, clientTls, operations } = settings;
+  return {
+    ...settings,
+    tls: renewal.follow(tls),
+    clientTls: renewal.follow(clientTls),
+    operations: { ...operations, tls: renewal.follow(operations.tls) },
+  };
 }
 
 function shownCertificates({ tls, clientTls, operations }: PeerSettings) {

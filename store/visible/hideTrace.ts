@@ -90,7 +90,14 @@ function withoutDetails(finding: Finding): Finding {
 function withoutContents(view: View, trace: Trace): Trace {
   const clients = new Set(trace.participants.filter(({ kind }) => kind === 'client').map(({ id }) => id));
   const nameOf = (id: string): string => (clients.has(id) ? (shownClient(id)[0] ?? 'client') : id);
-  const { configUpdate, endorsementDifferences, conflictingWrites: _conflictingWrites, richQueries, ...others } = trace;
+  const {
+    anonymousCreator,
+    configUpdate,
+    endorsementDifferences,
+    conflictingWrites: _conflictingWrites,
+    richQueries,
+    ...others
+  } = trace;
   const isClient = trace.creator !== null && clients.has(trace.creator);
   const signers = configUpdate && [
     ...configUpdate.signers,
@@ -98,7 +105,7 @@ function withoutContents(view: View, trace: Trace): Trace {
   ];
   const hidden: Partial<Record<HiddenField, boolean>> = {
     function: trace.function !== null,
-    creator: isClient,
+    creator: isClient || anonymousCreator !== undefined,
     readWriteSets: trace.readWriteSets.length > 0,
     endorsementDifferences: endorsementDifferences !== undefined,
     conflictingWrites: trace.conflictingWrites !== undefined,

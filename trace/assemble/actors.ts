@@ -1,4 +1,5 @@
-import type { Identity, PartialIdentity } from '../identity.ts';
+import { type AnonymousMember, anonymousMember, type Identity, type PartialIdentity } from '../identity.ts';
+import { unnamedClient } from '../organizationOf.ts';
 import type { Evidence, Item } from './evidence.ts';
 import { isKnownNode } from './networkIndex.ts';
 
@@ -7,6 +8,8 @@ export interface Actors {
   /** The creator of the transaction. If it is unknown, `client`, or `MSP/client` if the organisation is known. */
   readonly client: Identity;
   readonly clientKnown: boolean;
+  /** The creator, if the block shows an anonymous credential that no peer has found invalid. */
+  readonly anonymous?: AnonymousMember;
   /** The ID that the transaction names as its creator, if its signature or certificate is invalid. */
   readonly claimed: string | null;
   /** Peers that acted as gateway, in the order of their first record. */
@@ -16,10 +19,12 @@ export interface Actors {
 }
 
 const UNKNOWN_CLIENT: Identity = { id: 'client', kind: 'client', msp: null };
+const unnamed = (msp: string): Identity => ({ id: unnamedClient(msp), kind: 'client', msp });
 
 export function findActors(evidence: Evidence): Actors {
   let proved: Identity | null = null;
   let named: Identity | null = null;
+  let anonymous: AnonymousMember | null = null;
   let msp: string | null = null;
   let submitter: Identity | null = null;
   const gateways: Identity[] = [];
@@ -34,6 +39,8 @@ export function findActors(evidence: Evidence): Actors {
       case 'block.tx':
         if (sender?.id !== undefined) {
           proved ??= item.sender;
+        } else {
+          anonymous ??= anonymousMember(sender) ?? null;
         }
         break;
       case 'endorse.caller':
@@ -70,13 +77,16 @@ export function findActors(evidence: Evidence): Actors {
     }
   }
   const known = proved ?? named;
-  if (isCreatorInvalid(evidence, proved !== null)) {
+  if (isCreatorInvalid(evidence, proved !== null || anonymous !== null)) {
     return { client: UNKNOWN_CLIENT, clientKnown: false, claimed: known?.id ?? msp, gateways, submitter };
+  }
+  if (anonymous !== null && proved === null) {
+    return { client: unnamed(anonymous.msp), clientKnown: false, anonymous, claimed: null, gateways, submitter };
   }
   if (known) {
     return { client: known, clientKnown: true, claimed: null, gateways, submitter };
   }
-  const client: Identity = msp === null ? UNKNOWN_CLIENT : { id: `${msp}/client`, kind: 'client', msp };
+  const client = msp === null ? UNKNOWN_CLIENT : unnamed(msp);
   return { client, clientKnown: false, claimed: null, gateways, submitter };
 }
 

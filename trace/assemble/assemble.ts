@@ -51,6 +51,7 @@ export function assembleBare(records: readonly StoredRecord[], context: Assemble
     chaincode: trace.chaincode,
     function: trace.function,
     creator: trace.creator,
+    ...(trace.anonymousCreator !== undefined && { anonymousCreator: trace.anonymousCreator }),
     code: trace.code,
     state: trace.state,
     settlesAt: trace.settlesAt,

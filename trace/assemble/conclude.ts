@@ -60,6 +60,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     chaincode: contents.chaincode,
     function: contents.function,
     creator: actors.clientKnown ? actors.client.id : null,
+    anonymousCreator: actors.anonymous,
     code,
     state,
     settlesAt,

@@ -95,7 +95,7 @@ export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, 
     : NO_VERDICTS;
   const contents = contentsOf(evidence, occurrence, endorsements);
   const from = whole.from ?? contents.seenAt;
-  const others = [actors.clientKnown ? actors.client : null, ...contents.endorsers];
+  const others = [actors.clientKnown || actors.anonymous !== undefined ? actors.client : null, ...contents.endorsers];
   const isQuery =
     broadcasts.length === 0 &&
     (endsAtPeer(contents.chaincode, contents.function) === true ||

@@ -296,12 +296,18 @@ export class GossipChannel {
   async #tell(): Promise<void> {
     const { height } = this.#ledger;
     this.#published = height;
-    const info = await this.stateInfos.create({
-      ledgerHeight: height,
-      leftChannel: false,
-      chaincodes: this.#chaincodes,
-    });
-    this.#spreadStateInfo(info.pkiId, info.envelope, null);
+    try {
+      const info = await this.stateInfos.create({
+        ledgerHeight: height,
+        leftChannel: false,
+        chaincodes: this.#chaincodes,
+      });
+      this.#spreadStateInfo(info.pkiId, info.envelope, null);
+    } catch (error) {
+      // An HSM may sign again by the next round.
+      this.#published = -1;
+      throw error;
+    }
   }
 
   #requestStateInfo(): void {

@@ -2,6 +2,7 @@ import { sha256 } from '#base/sha256.ts';
 import type { ClientStream, ConnectOptions } from '#node/grpc/client.ts';
 import type { CallContext, GrpcService } from '#node/grpc/service.ts';
 import { connectForStreams, type StreamClient } from '#node/grpc/streamConnection.ts';
+import { certificateHash } from '#node/grpc/tlsMaterial.ts';
 import type { GossipLink, GossipNetwork } from './gossipLink.ts';
 import { SentMessages } from './sentMessages.ts';
 
@@ -18,8 +19,6 @@ export interface GrpcNetworkOptions {
 export interface GrpcNetworkModules {
   /** TLS and limits for a new connection, as the channels' configurations are now. */
   readonly options: (endpoint: string) => ConnectOptions;
-  /** SHA-256 of this peer's TLS client certificate; null without TLS. */
-  readonly clientCertHash: Uint8Array | null;
 }
 
 /** Connections to other peers over gRPC. */
@@ -33,18 +32,16 @@ export class GrpcNetwork implements GossipNetwork {
   }
 
   async connect(endpoint: string): Promise<GossipLink> {
-    const client = connectForStreams(this.#modules.options(endpoint));
+    const options = this.#modules.options(endpoint);
+    const client = connectForStreams(options);
+    // Now, because the certificate may be renewed while it connects.
+    const own = options.clientCertificate && certificateHash(options.clientCertificate.certificate);
     try {
       await client.ready(this.#options.dialTimeoutMs);
       await ping(client, this.#options.timeoutMs);
       const certificate = client.serverCertificate;
-      const { clientCertHash } = this.#modules;
-      return new ClientLink(
-        client,
-        clientCertHash === null
-          ? null
-          : { own: clientCertHash, remote: certificate === null ? null : sha256(certificate) },
-      );
+      const remote = certificate === null ? null : sha256(certificate);
+      return new ClientLink(client, own === undefined ? null : { own, remote });
     } catch (error) {
       client.close();
       throw error;
@@ -92,13 +89,9 @@ async function ping(client: StreamClient, timeoutMs: number): Promise<void> {
 
 /**
  * The service `gossip.Gossip`.
- * @param serverCertHash SHA-256 of this peer's TLS server certificate; null without TLS
  * @param accept serves a link, and resolves with its end
  */
-export function gossipService(
-  serverCertHash: Uint8Array | null,
-  accept: (link: GossipLink) => Promise<void>,
-): GrpcService {
+export function gossipService(hasTls: boolean, accept: (link: GossipLink) => Promise<void>): GrpcService {
   const converse = async function* (
     messages: AsyncIterable<Uint8Array>,
     context: CallContext,
@@ -108,7 +101,7 @@ export function gossipService(
     const remote = context.shownCertificate?.hash ?? null;
     const link: GossipLink = {
       address: context.address,
-      certificates: serverCertHash === null ? null : { own: serverCertHash, remote },
+      certificates: hasTls ? { own: context.serverCertificateHash ?? NOTHING, remote } : null,
       messages,
       send: (envelope) => sent.send(envelope),
       close: () => sent.close(),

@@ -90,8 +90,6 @@ export interface OrdererDialer {
    * @param tlsRoots PEM from the channel's configuration; `General.Cluster.RootCAs` are added
    */
   connectOptions(endpoint: { readonly address: string; readonly tlsRoots: string }): ConnectOptions;
-  /** For `tls_cert_hash` of a seek envelope; null without a client certificate. */
-  readonly certificateHash: Uint8Array | null;
   readonly replication: ReplicationOptions;
 }
 

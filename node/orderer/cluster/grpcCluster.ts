@@ -4,7 +4,6 @@ import type { Certificate } from '#node/crypto/certificate.ts';
 import type { ConnectOptions } from '#node/grpc/client.ts';
 import { MAX_MESSAGE_BYTES } from '#node/grpc/grpcClient.ts';
 import type { GrpcService } from '#node/grpc/service.ts';
-import { certificateHash } from '#node/grpc/tlsMaterial.ts';
 import type { LogSink } from '#node/operations/nodeLogs.ts';
 import type { ChannelCluster, Cluster, ClusterHandler, OrdererDialer, StreamKind } from './cluster.ts';
 import { ClusterLog } from './clusterLog.ts';
@@ -48,7 +47,6 @@ export interface ClusterModules {
 export class GrpcCluster implements Cluster {
   readonly services: readonly GrpcService[];
   readonly missingSetting: string | null;
-  readonly clientCertificate: Uint8Array | null;
   readonly dialer: OrdererDialer;
   readonly #options: ClusterOptions;
   readonly #metrics: ClusterMetrics | null;
@@ -66,13 +64,23 @@ export class GrpcCluster implements Cluster {
     this.#log = new ClusterLog(all.expiryWarningMs, log ?? null, now);
     this.services = [clusterService({ channels: this.#channels, metrics: this.#metrics, log: this.#log })];
     this.missingSetting = missingSetting(all);
-    this.clientCertificate =
-      all.clientCertificate === null ? null : Buffer.from(all.clientCertificate.certificate as string);
     this.dialer = {
       connectOptions: ({ address, tlsRoots }) => this.#connectOptions(address, [tlsRoots]),
-      certificateHash: this.clientCertificate === null ? null : certificateHash(this.clientCertificate),
       replication: { ...CLUSTER_DEFAULTS.replication, ...all.replication, dialTimeoutMs: all.dialTimeoutMs },
     };
+  }
+
+  get clientCertificate(): Uint8Array | null {
+    const { clientCertificate } = this.#options;
+    return clientCertificate === null ? null : Buffer.from(clientCertificate.certificate as string);
+  }
+
+  /**
+   * Call it when the client certificate has a new key. Other orderers know this one by the key that it showed on a connection, and end its
+   * streams once their configuration has the new one.
+   */
+  retireConnections(): void {
+    this.#connections.forEach(({ connection }) => connection.retire());
   }
 
   open(channelId: string, handler: ClusterHandler): ChannelCluster {

@@ -24,6 +24,7 @@ export class MemberConnection {
   #connecting: Promise<void> | null = null;
   #retryMs = 0;
   #endPause: (() => void) | null = null;
+  #isRetired = false;
   #closed = false;
 
   /** @param options read for each attempt, because the roots follow the channels' configurations */
@@ -39,7 +40,7 @@ export class MemberConnection {
 
   /** Opens a stream of `Step`. After a failed attempt to connect, it pauses first. @throws why it cannot connect */
   async open(): Promise<OpenedStream> {
-    if (!this.isOpen) {
+    if (!this.isOpen || this.#isRetired) {
       this.#connecting ??= this.#connect().finally(() => (this.#connecting = null));
       await this.#connecting;
     }
@@ -50,6 +51,11 @@ export class MemberConnection {
   heard(): void {
     this.#retryMs = 0;
     this.#endPause?.();
+  }
+
+  /** Open streams go on, but the next one gets a new connection. */
+  retire(): void {
+    this.#isRetired = true;
   }
 
   close(): void {
@@ -72,6 +78,7 @@ export class MemberConnection {
       throw new Error('the connection was closed');
     }
     this.#retryMs = Math.min(Math.max(FIRST_RETRY_MS, 2 * this.#retryMs), MAX_RETRY_MS);
+    this.#isRetired = false;
     const client = connectForStreams(this.#options());
     this.#client = client;
     await client.connect(this.#dialTimeoutMs);

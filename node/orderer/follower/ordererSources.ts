@@ -35,12 +35,11 @@ export async function* blocksFrom(
   const watch = (): NodeJS.Timeout =>
     setTimeout(() => call.abort(new SilenceError(`no block within ${silenceMs} ms`)), silenceMs);
   signal.addEventListener('abort', stop, { once: true });
-  const binding = dialer.certificateHash === null ? {} : { tlsCertHash: dialer.certificateHash };
   let timer = watch();
   try {
     for await (const block of deliverBlocks({
       ...seek,
-      ...binding,
+      tlsCertHash: client.certificateHash,
       service: 'orderer',
       client,
       signer,

@@ -1,19 +1,9 @@
 import { createServer as createHttpServer, type RequestListener } from 'node:http';
-import { createServer as createHttpsServer } from 'node:https';
 import { TLSSocket } from 'node:tls';
 import { HttpListener, listenOn } from '#node/http/httpListener.ts';
+import { createTlsServer, type HttpsTls } from '#node/http/tlsServer.ts';
 import type { Registrar } from '../registrar.ts';
 import { ParticipationApi, type ParticipationApiOptions } from './participationApi.ts';
-
-export interface ParticipationTls {
-  /** PEM. */
-  readonly certificate: string | Uint8Array;
-  readonly key: string | Uint8Array;
-  /** Reject connections without a client certificate (Fabric, `Admin.TLS.ClientAuthRequired`). */
-  readonly clientAuthRequired: boolean;
-  /** PEM. */
-  readonly clientRoots: readonly (string | Uint8Array)[];
-}
 
 export interface ParticipationOptions extends ParticipationApiOptions {
   /** Fabric's `Admin.ListenAddress`. */
@@ -21,7 +11,7 @@ export interface ParticipationOptions extends ParticipationApiOptions {
   /** 0 selects a free port. */
   readonly port: number;
   /** Null for plain HTTP. */
-  readonly tls: ParticipationTls | null;
+  readonly tls: HttpsTls | null;
 }
 
 /** Serves the participation API. With TLS, it accepts only clients whose certificate chains to one of the roots, as Fabric does. */
@@ -37,24 +27,8 @@ export class ParticipationServer extends HttpListener {
       }
       void api.handle(request, response);
     };
-    const server = tls === null ? createHttpServer(listener) : createHttpsServer(httpsOptions(tls), listener);
+    const server = tls === null ? createHttpServer(listener) : createTlsServer(tls, listener);
     await listenOn(server, options, 'admin server');
     return new ParticipationServer(server);
   }
-}
-
-function pem(one: string | Uint8Array): string | Buffer {
-  return typeof one === 'string' ? one : Buffer.from(one);
-}
-
-function httpsOptions(tls: ParticipationTls): Parameters<typeof createHttpsServer>[0] {
-  return {
-    cert: pem(tls.certificate),
-    key: pem(tls.key),
-    minVersion: 'TLSv1.2',
-    // Without roots, reject all clients. An empty list would mean the system's roots.
-    ca: tls.clientRoots.map(pem),
-    requestCert: true,
-    rejectUnauthorized: tls.clientAuthRequired,
-  };
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { common } from '@hyperledger/fabric-protos';
 import { ArchiveReader } from '#evidence/archive/archiveReader.ts';
 import { ArchiveWriter } from '#evidence/archive/archiveWriter.ts';
-import { type Exporter, keyFingerprint, ownExporter } from '#evidence/exporter.ts';
+import { type FileExporter, keyFingerprint, ownExporter } from '#evidence/exporter.ts';
 import { MANIFEST, type Manifest, type Part, PUBLIC_KEY, SIGNATURE, TRACES } from '#evidence/format.ts';
 import type { Verdict } from '#evidence/verify/report.ts';
 import { NO_TRUST, type Trust } from '#evidence/verify/trust.ts';
@@ -103,7 +103,7 @@ export class EvidenceFiles {
   }
 
   /** Lists the files as they are and signs the list, as an exporter does who forges evidence. */
-  sign(exporter: Exporter): void {
+  sign(exporter: FileExporter): void {
     const { publicKey } = exporter;
     this.manifest.exporter.key = keyFingerprint(publicKey);
     for (const part of this.manifest.parts) {

@@ -7,7 +7,7 @@ import { contentId } from '#collector/pipeline/recordId.ts';
 import { type BlockProvider, headersOf } from '#evidence/export/blockProvider.ts';
 import { exportEvidence, type ExportOptions } from '#evidence/export/exportEvidence.ts';
 import type { WrittenRecord } from '#evidence/export/streamSegments.ts';
-import { type Exporter, ownExporter } from '#evidence/exporter.ts';
+import { type FileExporter, ownExporter } from '#evidence/exporter.ts';
 import type { Manifest } from '#evidence/format.ts';
 import type { Signer } from '#node/crypto/sign.ts';
 import { BlockView } from '#node/protos/blockView.ts';
@@ -22,7 +22,7 @@ import { type VERSIONS, vendoredRecording } from '#test/kit/blocks/recordedBlock
 export interface RecordedEvidence extends AsyncDisposable {
   readonly store: TraceStore;
   readonly blocks: BlockProvider;
-  readonly exporter: Exporter;
+  readonly exporter: FileExporter;
   /** Writes an evidence file into the folder. */
   write(
     name: string,

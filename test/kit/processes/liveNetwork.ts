@@ -49,6 +49,8 @@ export interface LiveNetworkOptions {
   readonly steady?: boolean;
   /** Whether there is the sample chaincode `assets` too, which runs as a service. */
   readonly service?: boolean;
+  /** Called when the folder exists, and no node runs yet. */
+  readonly beforeStart?: (network: LiveNetwork) => void;
   /** As a layout has it. */
   readonly batch?: Readonly<Record<string, unknown>>;
 }
@@ -97,6 +99,7 @@ export class LiveNetwork implements AsyncDisposable {
       }
     }
     try {
+      options.beforeStart?.(network);
       await network.up();
     } catch (error) {
       await network[Symbol.asyncDispose]();

@@ -126,6 +126,20 @@ export const CHANNELS: Subject = {
         '请升级节点。对于新通道，也可以在 `configtx.yaml` 中降低该能力。`V2_5` 只存在于 `Application` 下。',
       ],
     },
+    idemix_unsupported: {
+      patterns: [/has the Idemix MSP (?<msp>[\w.-]+), and FTL's/],
+      example:
+        "block 5: channel mychannel has the Idemix MSP AnonMSP, and FTL's peer cannot verify anonymous credentials. Use Go Fabric's peer for this channel",
+      title: ['FTL’s nodes do not run channels with Idemix', 'FTL 的节点不支持使用 Idemix 的通道'],
+      cause: [
+        'The channel has the Idemix MSP {msp}. The node cannot verify its signatures, so it stops the channel before it could decide differently from Go’s nodes.',
+        '通道包含 Idemix MSP {msp}。节点无法验证其签名，因此停止该通道，以免得出与 Go 节点不同的结果。',
+      ],
+      remedy: [
+        'Use Go Fabric’s peers and orderers for this channel. The node’s other channels are not affected.',
+        '请对此通道使用 Go Fabric 的节点和排序节点。该节点的其他通道不受影响。',
+      ],
+    },
     orderer_endpoints_invalid: {
       patterns: [
         /global OrdererAddresses are not allowed with V3_0/,

@@ -28,7 +28,7 @@ export const NO_ANCHOR_PEERS: CatalogueEntry = {
 
 export function missingAnchorPeers({ channel, history }: ChannelEvidence): NetworkFinding[] {
   const config = history.configs.at(-1);
-  const members = config === undefined ? [] : membersOf(config.value);
+  const members = config === undefined ? [] : membersOf(config.value).filter(({ idemix }) => idemix !== true);
   const lacking = members.filter(({ anchor_peers: anchors = [] }) => anchors.length === 0).map(({ msp }) => msp);
   if (config === undefined || members.length < 2 || lacking.length === 0) {
     return [];

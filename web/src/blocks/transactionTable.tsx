@@ -4,7 +4,7 @@ import { Link } from 'react-router';
 import { tracePath } from '../shared/api/client.ts';
 import type { BlockDetails } from '../shared/api/types.ts';
 import { calledText, hiddenTexts, isHidden } from '../shared/model/hidden.ts';
-import { displayNames, shortTxId } from '../shared/model/names.ts';
+import { commonName, displayNames, mspOf, shortTxId } from '../shared/model/names.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { IdentityLink } from '../shared/parts/identityLink.tsx';
@@ -127,8 +127,9 @@ function Called({ row: { type, summary } }: { readonly row: TxRow }) {
   );
 }
 
-/** What stands for a creator without a name. */
+/** What stands for a creator without a name, such as an anonymous one. */
 function creatorWord({ summary }: TxRow): string {
   const isKnown = summary !== null && isHidden(summary, 'creator');
-  return isKnown ? hiddenTexts.text('hidden') : blockTexts.text('unknown');
+  const organization = mspOf(summary?.participants.find((id) => commonName(id) === 'client' && id !== 'client') ?? '');
+  return isKnown ? hiddenTexts.text('hidden') : organization ? userText(organization) : blockTexts.text('unknown');
 }

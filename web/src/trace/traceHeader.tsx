@@ -20,6 +20,7 @@ import { policyLook } from './model/policy.ts';
 import { verdictOf } from './model/sentences.ts';
 import { sentenceTexts } from './model/sentenceTexts.ts';
 import { calledOf } from './model/terms.ts';
+import { anonymousText } from './anonymousText.ts';
 import { SaveButtons } from './picture/saveButtons.tsx';
 import { traceTexts } from './texts.ts';
 import { useBlockSize } from './traceQueries.ts';
@@ -127,7 +128,8 @@ function creatorOf(trace: Trace): string {
     return text('creatorHidden');
   }
   if (trace.creator === null) {
-    return text('creatorUnknown');
+    const member = anonymousText(trace);
+    return member === null ? text('creatorUnknown') : text('createdByAnonymous', { member });
   }
   const [name, own] = [userText(commonName(trace.creator)), organisation(mspOf(trace.creator))];
   return own === null ? text('createdBy', { name }) : text('createdByOf', { name, organisation: userText(own) });

@@ -13,7 +13,7 @@ import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/pay
 import type { ChainLog } from '../raft/chainContext.ts';
 import { checkedConsenters, checkSettings, validateConsenters } from '../raft/consenterChecks.ts';
 import { consentersOf, type ListedConsenter, readBlockMetadata } from '../raft/membership.ts';
-import { OwnCertificates } from '../raft/ownCertificates.ts';
+import { OwnCertificates, type ServerCertificate } from '../raft/ownCertificates.ts';
 import { KafkaConsenter } from './kafkaConsenter.ts';
 import { KAFKA, type KafkaContext } from './kafkaContext.ts';
 import { type KafkaMetrics, kafkaMetrics } from './kafkaMetrics.ts';
@@ -22,7 +22,7 @@ import { PayloadCarrier } from './payloadCarrier.ts';
 
 export interface KafkaConsensusOptions extends Pick<KafkaContext, 'adoptedTopicIds' | 'retryMs'> {
   /** PEM of the certificate of this orderer's TLS server, by which it finds itself among the consenters. Null without TLS. */
-  readonly serverCertificate: string | Uint8Array | null;
+  readonly serverCertificate: ServerCertificate;
   /** `Consensus.WALDir`, for the payloads of channels that order by ID. */
   readonly pendingFolder: string;
   readonly payloads: PayloadLimits;
@@ -51,7 +51,7 @@ export class KafkaConsensus implements ConsensusType {
   constructor(options: KafkaConsensusOptions, modules: KafkaConsensusModules) {
     this.#options = options;
     this.#modules = modules;
-    this.#certificates = new OwnCertificates(options.serverCertificate, modules.cluster.clientCertificate);
+    this.#certificates = new OwnCertificates(options.serverCertificate, modules.cluster);
     const { registry = new Registry() } = modules;
     const [ofKafka, ofPayloads] = [kafkaMetrics(registry), payloadMetrics(registry)];
     this.#metricsOf = (channelId) => ({ ...ofKafka(channelId), ...ofPayloads(channelId) });

@@ -15,7 +15,7 @@ import { channelOptionsOf } from './channelOptions.ts';
 import { checkedConsenters, checkSettings } from './consenterChecks.ts';
 import { RaftNode } from './core/raftNode.ts';
 import { readBlockMetadata } from './membership.ts';
-import { OwnCertificates } from './ownCertificates.ts';
+import { OwnCertificates, type ServerCertificate } from './ownCertificates.ts';
 import { RaftConsenter } from './raftConsenter.ts';
 import { type ChannelMetrics, raftMetrics } from './raftMetrics.ts';
 import { openChannelStorage } from './storage/channelStorage.ts';
@@ -28,7 +28,7 @@ export interface RaftConsensusOptions {
   readonly pending: PendingDurability;
   readonly payloads: PayloadLimits;
   /** PEM of the certificate of this orderer's TLS server, by which it finds itself among the consenters. Null without TLS. */
-  readonly serverCertificate: string | Uint8Array | null;
+  readonly serverCertificate: ServerCertificate;
   /** Delay before a failed write is retried, in milliseconds. */
   readonly retryMs: number;
   readonly evictionSuspicionMs: number;
@@ -54,11 +54,10 @@ export class RaftConsensus implements ConsensusType {
   readonly #certificates: OwnCertificates;
   readonly #metricsOf: (channelId: string) => ChannelMetrics & PayloadMetrics;
 
-  /** @throws CryptoError for a certificate that cannot be read */
   constructor(options: RaftConsensusOptions, modules: RaftConsensusModules) {
     this.#options = options;
     this.#modules = modules;
-    this.#certificates = new OwnCertificates(options.serverCertificate, modules.cluster.clientCertificate);
+    this.#certificates = new OwnCertificates(options.serverCertificate, modules.cluster);
     const { registry = new Registry() } = modules;
     const [ofRaft, ofPayloads] = [raftMetrics(registry), payloadMetrics(registry)];
     this.#metricsOf = (channelId) => ({ ...ofRaft(channelId), ...ofPayloads(channelId) });

@@ -78,6 +78,7 @@ const trace = z.looseObject({
   chaincode: z.nullable(text),
   function: z.nullable(text),
   creator: z.nullable(text),
+  anonymousCreator: z.optional(z.object({ msp: text, role: text, unit: text })),
   hidden: z.optional(ids),
   code: z.nullable(text),
   state: z.optional(z.enum(['in_progress', 'valid', 'invalid', 'rejected', 'lost', 'query', 'unknown'])),

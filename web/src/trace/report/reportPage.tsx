@@ -13,6 +13,7 @@ import { userText } from '../../shared/model/userText.ts';
 import { ErrorNotice, NotFound } from '../../shared/parts/states.tsx';
 import { ReportHead, ReportPart } from '../../shared/report/reportHead.tsx';
 import { ReportLoading } from '../../shared/report/reportLoading.tsx';
+import { anonymousText } from '../anonymousText.ts';
 import { sentencesOf, verdictOf } from '../model/sentences.ts';
 import { policyLook } from '../model/policy.ts';
 import { useRecords, useTrace } from '../traceQueries.ts';
@@ -111,7 +112,7 @@ function Facts({ trace }: { readonly trace: Trace }) {
       isHidden(trace, 'creator')
         ? hiddenTexts.text('hidden')
         : trace.creator === null
-          ? text('unknown')
+          ? (anonymousText(trace) ?? text('unknown'))
           : userText(trace.creator),
     ],
     [text('began'), formatExact(trace.startedAt)],

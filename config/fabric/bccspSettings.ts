@@ -1,0 +1,74 @@
+import type { FabricConfig } from './fabricConfig.ts';
+import { FabricConfigError } from './fabricConfigError.ts';
+import { type KeyTable, noEffect, secret, used } from './keySpec.ts';
+
+/** `BCCSP.PKCS11`: the token that has a private key. */
+export interface Pkcs11Settings {
+  readonly library: string;
+  readonly label: string;
+  readonly pin: string;
+  /** `CKA_ID` as text, by the key's SKI in lower-case hex. */
+  readonly keyIds: ReadonlyMap<string, string>;
+  /** `CKA_ID` as text, for keys that `keyIds` lacks. Null: the SKI. */
+  readonly altId: string | null;
+}
+
+type Section = 'peer.BCCSP' | 'General.BCCSP';
+
+export function bccspKeys(section: Section): KeyTable {
+  return {
+    [`${section}.Default`]: used('text', 'SW', '`SW` for a key in the MSP folder, or `PKCS11` for one in an HSM'),
+    [`${section}.PKCS11.Library`]: used('text', null),
+    [`${section}.PKCS11.Label`]: used('text', null),
+    [`${section}.PKCS11.Pin`]: secret(),
+    [`${section}.PKCS11.AltID`]: used('text', null),
+    [`${section}.PKCS11.KeyIds`]: used('structure', null),
+    [`${section}.*`]: noEffect(
+      'structure',
+      null,
+      "a node creates no keys, verifies in software, and finds key files in the MSP folder's keystore",
+    ),
+  };
+}
+
+/** Null if the key is in the MSP folder. @throws FabricConfigError */
+export function pkcs11Settings(config: FabricConfig, section: Section): Pkcs11Settings | null {
+  const provider = config.value(`${section}.Default`, 'text');
+  if (provider === 'SW') {
+    return null;
+  }
+  if (provider !== 'PKCS11') {
+    throw new FabricConfigError(
+      'bad_value',
+      `${section}.Default is ${JSON.stringify(provider)}, but must be SW or PKCS11`,
+    );
+  }
+  return {
+    library: config.value(`${section}.PKCS11.Library`, 'text'),
+    label: config.value(`${section}.PKCS11.Label`, 'text'),
+    // Secrets from files often end in a line feed, which would cost one of the token's few attempts.
+    pin: config.value(`${section}.PKCS11.Pin`, 'text').replace(/[\r\n]+$/, ''),
+    keyIds: keyIds(config, `${section}.PKCS11.KeyIds`),
+    altId: config.get(`${section}.PKCS11.AltID`, 'text'),
+  };
+}
+
+function keyIds(config: FabricConfig, key: string): ReadonlyMap<string, string> {
+  const invalid = () => new FabricConfigError('bad_value', `${key} must be a list of maps with the texts SKI and ID`);
+  const list = config.get(key, 'structure') ?? [];
+  if (!Array.isArray(list)) {
+    throw invalid();
+  }
+  return new Map(
+    list.map((entry: object | null) => {
+      const fields = new Map(
+        Object.entries(entry ?? {}).map(([name, value]) => [name.toLowerCase(), value as unknown]),
+      );
+      const [ski, id] = [fields.get('ski'), fields.get('id')];
+      if (typeof ski !== 'string' || (typeof id !== 'string' && typeof id !== 'number')) {
+        throw invalid();
+      }
+      return [ski.toLowerCase(), String(id)];
+    }),
+  );
+}

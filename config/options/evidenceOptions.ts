@@ -1,0 +1,20 @@
+import { z } from 'zod';
+import { option } from './optionSpec.ts';
+
+const text = (placeholder: string, meaning: string) => option({ type: z.string(), fallback: '', placeholder, meaning });
+
+/** The key in an HSM that signs evidence files. */
+export const EVIDENCE_OPTIONS = {
+  evidenceHsmLibrary: text(
+    '<file>',
+    'PKCS#11 library of the HSM whose key signs evidence files. Empty: a key beside the store signs them.',
+  ),
+  evidenceHsmLabel: text('<label>', 'Label of the token.'),
+  evidenceHsmPin: option({ type: z.string(), fallback: '', secret: true, meaning: 'User PIN of the token.' }),
+  evidenceHsmPinFile: text('<file>', 'File with the PIN.'),
+  evidenceHsmCertificate: text('<file>', 'Certificate (PEM) of the key in the token.'),
+  evidenceHsmKeyId: text(
+    '<id>',
+    "ID of the key as text, like Fabric's `AltID`. Empty: the SKI of the certificate's key.",
+  ),
+} as const;

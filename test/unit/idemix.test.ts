@@ -1,0 +1,110 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ledgerBlocks } from '#collector/blocks/ledgerFile.ts';
+import { verifyEvidence } from '#evidence/verify/verifyEvidence.ts';
+import { ChannelBundle } from '#node/channel/bundle.ts';
+import { checkTransaction } from '#node/commit/checkSignatures.ts';
+import { Code } from '#node/commit/verdict.ts';
+import { checkJoinBlock } from '#node/orderer/joinCheck.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
+import type { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { traceSeenBy } from '#store/visible/hideTrace.ts';
+import { summarise } from '#trace/assemble/summarise.ts';
+import { isAct } from '#trace/behaviour/acts.ts';
+import { starterOf } from '#trace/organizationOf.ts';
+import type { Trace } from '#trace/trace.ts';
+import { drawTrace } from '../../cli/traceDrawing.ts';
+import { evidenceOfBlocks, type RecordedEvidence } from '../kit/evidence/recordedEvidence.ts';
+import { joinedPeer } from '../kit/peer/joinedPeer.ts';
+import { vectorPath } from '../kit/setup/vectorPath.ts';
+import { temporaryFolder } from '../kit/temporaryFolder.ts';
+import { until } from '../kit/until.ts';
+
+/** `test/vectors/README.md` says what each block contains. */
+
+const CHANNEL = 'mychannel';
+const MEMBER = { msp: 'AnonMSP', role: 'member', unit: 'org1.department1' };
+const folder = temporaryFolder();
+let blocks: readonly BlockView[];
+let recorded: RecordedEvidence;
+
+const block = (number: number) => blocks[number] as BlockView;
+const envelope = (number: number) => block(number).envelopes[0] as EnvelopeView;
+const txId = (number: number) => envelope(number).channelHeader.txId;
+const traceOf = async (number: number) =>
+  (await recorded.store.trace({ channel: CHANNEL, txId: txId(number) })) as Trace;
+
+beforeAll(async () => {
+  blocks = await Array.fromAsync(ledgerBlocks(vectorPath('idemix', 'blockfile_000000.gz')), (one) => one.block);
+  recorded = await evidenceOfBlocks({ channel: CHANNEL, blocks }, folder.path);
+});
+afterAll(async () => {
+  await recorded[Symbol.asyncDispose]();
+  folder.remove();
+});
+
+describe('transactions of Idemix clients', () => {
+  it('are traced as those of anonymous members, with the disclosed role and unit', async () => {
+    const traces = await Promise.all([6, 8, 9, 10].map(traceOf));
+    expect(traces.map(({ creator, anonymousCreator, code }) => [creator, anonymousCreator, code])).toEqual([
+      [null, MEMBER, 'VALID'],
+      [null, { msp: 'AnonMSP', role: 'admin', unit: 'org1.department2' }, 'VALID'],
+      [null, MEMBER, 'ENDORSEMENT_POLICY_FAILURE'],
+      ['Org1MSP/Admin@org1.example.com', undefined, 'VALID'],
+    ]);
+    expect(drawTrace(traces[0] as Trace, { color: false, width: 120 })).toContain(
+      'created by an anonymous member of AnonMSP (Idemix), who discloses role member, unit org1.department1',
+    );
+  });
+
+  it("count for their organisation, but not for any client's history", async () => {
+    expect(envelope(6).creator?.idBytes).not.toEqual(envelope(7).creator?.idBytes);
+    const summaries = (await Promise.all([6, 7, 8].map(traceOf))).map(summarise);
+    expect(summaries.map(starterOf)).toEqual(['AnonMSP', 'AnonMSP', 'AnonMSP']);
+    expect(summaries.filter(isAct)).toEqual([]);
+  });
+
+  it('do not show role and unit to users of another organisation', async () => {
+    const seen = traceSeenBy({ organizations: ['Org1MSP'], orderers: [], channels: [CHANNEL] }, await traceOf(6));
+    expect(seen?.hidden).toContain('creator');
+    expect(JSON.stringify(seen)).not.toContain(MEMBER.unit);
+  });
+
+  it('have evidence that proves block and endorsements, but not the creator', async () => {
+    const statementsOf = async (number: number) => {
+      const subject = { kind: 'transaction', channel: CHANNEL, txId: txId(number) } as const;
+      return (await verifyEvidence((await recorded.write(`${number}.zip`, { subject })).path)).statements;
+    };
+    const statements = await statementsOf(6);
+    expect(statements.filter(({ verdict }) => verdict === 'failed' || verdict === 'missing')).toMatchObject([
+      { code: 'anonymous_creator', text: expect.stringContaining('role member and unit "org1.department1"') as string },
+    ]);
+    const proved = statements.filter(({ verdict }) => verdict === 'proved').map(({ code }) => code);
+    expect(proved).toEqual(expect.arrayContaining(['envelope_in_block', 'endorsed']));
+    expect(proved).not.toContain('creator');
+    expect(await statementsOf(10)).toContainEqual(expect.objectContaining({ verdict: 'proved', code: 'creator' }));
+  });
+});
+
+describe('a channel with an Idemix MSP', () => {
+  it("is stopped by FTL's peer before the block that adds the MSP, also after a restart", async () => {
+    await using peer = await joinedPeer(blocks.map(({ bytes }) => bytes));
+    await peer.channels.join(block(0));
+    for (const channels of [() => peer.channels, () => peer.restart()]) {
+      const channel = (await channels()).channel(CHANNEL);
+      await until(() => channel?.failure !== null);
+      expect(channel?.failure).toBe(
+        "block 5: channel mychannel has the Idemix MSP AnonMSP, and FTL's peer cannot verify anonymous credentials. Use Go Fabric's peer for this channel",
+      );
+      expect(channel?.ledger.height).toBe(5);
+    }
+  });
+
+  it("is refused by FTL's orderer", () => {
+    expect(() => checkJoinBlock(block(5), new Map())).toThrow("has the Idemix MSP AnonMSP, and FTL's orderer cannot");
+  });
+
+  it('is the only kind that stops: elsewhere an Idemix creator is invalid, as in Go', async () => {
+    const { verdict } = await checkTransaction(envelope(6), ChannelBundle.fromBlock(block(0)));
+    expect(verdict.code).toBe(Code.BAD_CREATOR_SIGNATURE);
+  });
+});
