@@ -23,6 +23,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   evidence: async () => (await import('./cli/commands/evidence.ts')).evidenceCommand(),
   network: async () => (await import('./cli/commands/network.ts')).networkCommand(),
   fabcoin: async () => (await import('./cli/commands/fabcoin.ts')).fabcoinCommand(),
+  identity: async () => (await import('./cli/commands/identity.ts')).identityCommand(),
   peer: async () => (await import('./cli/commands/nodes.ts')).peerCommand(),
   orderer: async () => (await import('./cli/commands/nodes.ts')).ordererCommand(),
   doctor: async () => (await import('./cli/commands/doctor.ts')).doctorCommand(),

@@ -19,7 +19,7 @@ export class NetworkConnections {
   readonly layout: Layout;
   /** Sends transactions to all orderers in turn, also to those that are added later. */
   readonly broadcaster = new OrderingClient(() => this.#orderingService());
-  readonly #folder: NetworkFolder;
+  readonly folder: NetworkFolder;
   readonly #connect: Connect;
   readonly #clients = new Map<string, GrpcClient>();
   readonly #signers = new Map<string, Signer>();
@@ -32,7 +32,7 @@ export class NetworkConnections {
     options: { readonly folder: NetworkFolder; readonly layout: Layout },
     modules: { readonly connect: Connect },
   ) {
-    this.#folder = options.folder;
+    this.folder = options.folder;
     this.layout = options.layout;
     this.#connect = modules.connect;
     this.#savedAt = this.#layoutSavedAt();
@@ -58,7 +58,7 @@ export class NetworkConnections {
   /** @param user such as `Admin` or `User1` @throws MspError */
   signer(organization: OrganizationLayout, user: string): Signer {
     return getOrCreate(this.#signers, `${user}@${organization.domain}`, () =>
-      readSigner(this.#folder.organization(organization).user(user).msp, organization.mspId),
+      readSigner(this.folder.organization(organization).user(user).msp, organization.mspId),
     );
   }
 
@@ -81,7 +81,7 @@ export class NetworkConnections {
   }
 
   participation(organization: OrganizationLayout, orderer: OrdererLayout): ParticipationAddress {
-    const paths = this.#folder.organization(organization);
+    const paths = this.folder.organization(organization);
     const { tls } = paths.user('Admin');
     return {
       host: HOST,
@@ -116,12 +116,12 @@ export class NetworkConnections {
   }
 
   #layoutSavedAt(): number {
-    return statSync(this.#folder.layout, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+    return statSync(this.folder.layout, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   }
 
   #savedLayout(): Layout {
     try {
-      return this.#folder.read();
+      return this.folder.read();
     } catch {
       // The user may be editing the file.
       return this.layout;
@@ -136,7 +136,7 @@ export class NetworkConnections {
       this.#connect({
         address: `${HOST}:${port}`,
         serverName: host,
-        tlsRoots: readFileSync(this.#folder.organization(organization).tlsCaCertificate),
+        tlsRoots: readFileSync(this.folder.organization(organization).tlsCaCertificate),
       }),
     );
   }

@@ -19,6 +19,7 @@ import { servingOrderers } from './orderers.ts';
 import { HOST } from './ports.ts';
 import { stopProcess } from './processes.ts';
 import { ASK_MS, GRACE_MS, nodePlans, packageAll, type StartContext, startNodes } from './startNodes.ts';
+import { publishRevocations } from './users/publishRevocations.ts';
 
 export interface UpOptions {
   readonly folder: NetworkFolder;
@@ -58,6 +59,9 @@ export async function upNetwork(options: UpOptions, modules: UpModules, signal: 
     const unfinished = layout.organizations.find(({ joining }) => joining);
     const after =
       unfinished === undefined ? (changed ?? layout) : await joinOrganization(unfinished, packages, context);
+    for (const organization of layout.organizations) {
+      await publishRevocations(organization, context);
+    }
     onProgress('waiting until the gateways can endorse');
     for (const problem of await awaitGateways(after, connections, signal)) {
       onProgress(problem);

@@ -6,17 +6,26 @@ import { ConfigError } from '#config/loadOptions.ts';
 /** Reads a new password twice from the terminal, without echo, or once from standard input, of which it is the first line. */
 export async function readNewPassword(name: string): Promise<string> {
   if (!process.stdin.isTTY) {
-    const [line = ''] = (await text(process.stdin)).split(/\r?\n/, 1);
-    if (line === '') {
-      throw new ConfigError('The password is missing: pass it on standard input, or run the command in a terminal.');
-    }
-    return line;
+    return firstLine('password');
   }
   const password = await ask(`Password for ${name}: `);
   if ((await ask('The same again: ')) !== password) {
     throw new ConfigError('The passwords differ. Nothing was changed.');
   }
   return password;
+}
+
+/** Reads a secret once from the terminal, without echo, or from standard input, of which it is the first line. */
+export function readSecret(name: string): Promise<string> {
+  return process.stdin.isTTY ? ask(`Secret of ${name}: `) : firstLine('secret');
+}
+
+async function firstLine(what: string): Promise<string> {
+  const [line = ''] = (await text(process.stdin)).split(/\r?\n/, 1);
+  if (line === '') {
+    throw new ConfigError(`The ${what} is missing: pass it on standard input, or run the command in a terminal.`);
+  }
+  return line;
 }
 
 async function ask(question: string): Promise<string> {

@@ -5,6 +5,7 @@ import { wholeNumber } from '../commandOptions.ts';
 import { folderOption, jsonOption } from '../localnet/networkOptions.ts';
 import { numberFrom, secondsFrom } from '../numberArguments.ts';
 import { chaosCommand } from './chaos.ts';
+import { addUserCommand, revokeUserCommand } from './networkUsers.ts';
 
 /** Node's timers are limited to some weeks. */
 const MAX_TIMEOUT_S = 1_000_000;
@@ -28,6 +29,8 @@ export function networkCommand(): Command {
     .addCommand(addOrganizationCommand())
     .addCommand(addOrdererCommand())
     .addCommand(removeOrdererCommand())
+    .addCommand(addUserCommand())
+    .addCommand(revokeUserCommand())
     .addCommand(migrateCommand())
     .addCommand(chaosCommand())
     .addHelpText(
@@ -229,6 +232,7 @@ function loadCommand(): Command {
     .option('--mix <weights>', 'weights of the operations, such as create=80,read=20; `--mix help` lists them')
     .option('--timeout <seconds>', 'time limit for each transaction to be committed', secondsFrom(0, MAX_TIMEOUT_S), 30)
     .option('--gateway', "send through the peers' gateways, as applications do")
+    .option('--user <name>', "send as this user, such as one of add-user (default: the layout's users)")
     .addOption(jsonOption())
     .addHelpText(
       'after',

@@ -53,7 +53,7 @@ export async function migrateRun(name: string, { dir, json = false }: GrowFlags)
   process.stdout.write(json ? jsonText({ migrated: name }) : `Channel ${name} is ordered with Raft.\n`);
 }
 
-function modulesOf(json: boolean): UpModules {
+export function modulesOf(json: boolean): UpModules {
   const output = json ? process.stderr : process.stdout;
   return { connect, onProgress: printProgress((line) => void output.write(`${line}\n`)) };
 }
@@ -68,6 +68,6 @@ function table(nodes: ReturnType<typeof addresses>): string {
   return nodes.map(({ name, address }) => `  ${name}  ${address}\n`).join('');
 }
 
-function jsonText(value: object): string {
+export function jsonText(value: object): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }

@@ -24,6 +24,7 @@ export interface LoadFlags {
   readonly mix?: string;
   readonly timeout: number;
   readonly gateway?: boolean;
+  readonly user?: string;
   readonly json?: boolean;
 }
 
@@ -50,7 +51,7 @@ export async function loadCommandRun(flags: LoadFlags): Promise<void> {
   void waitForInterrupt().then(() => stop.abort());
   try {
     const generator = await networkLoad(
-      options,
+      { ...options, ...(flags.user !== undefined && { user: flags.user }) },
       connections,
       AbortSignal.any([stop.signal, connectTimeout(flags.dir)]),
     );

@@ -7,6 +7,7 @@ import { endorsingPeers, type OrganizationLayout, type PeerLayout } from '../lay
 import { SAMPLE_COLLECTION } from '../deployChaincode.ts';
 import { NetworkError } from '../networkError.ts';
 import { anyPeerOf, namedBy } from '../samples.ts';
+import { findUser, isRevoked } from '../users/networkUser.ts';
 import { LoadGenerator, type LoadModules, type LoadOptions } from './loadGenerator.ts';
 import { DirectRoute, GatewayRoute } from './transactionRoute.ts';
 
@@ -14,16 +15,16 @@ import { DirectRoute, GatewayRoute } from './transactionRoute.ts';
 const CONNECT_MS = 1000;
 
 /**
- * Creates a load for a channel of a local network. It submits as the users of all organisations. Without gateway, it gets endorsements
+ * Creates a load for a channel of a local network. It submits as `user`, or as the layout's users of all organisations. Without gateway, it gets endorsements
  * from a peer of each, and waits for commits on that of the first one.
  * @throws NetworkError `not_found`, `not_ready`, or the signal's reason
  */
 export async function networkLoad(
-  options: LoadOptions,
+  options: LoadOptions & { readonly user?: string },
   connections: NetworkConnections,
   signal: AbortSignal,
 ): Promise<LoadGenerator> {
-  const { layout } = connections;
+  const { layout, folder } = connections;
   const channel = layout.channels.find(({ name }) => name === options.channelId);
   if (channel === undefined) {
     throw new NetworkError('not_found', `this network has no channel ${options.channelId}`);
@@ -31,6 +32,13 @@ export async function networkLoad(
   const chaincode = layout.chaincodes.find(({ name }) => name === options.chaincode);
   if (chaincode?.channels.includes(channel.name) !== true) {
     throw new NetworkError('not_found', `channel ${channel.name} has no chaincode ${options.chaincode}`);
+  }
+  const user = options.user === undefined ? null : findUser(folder, layout, options.user, null);
+  if (user !== null && !channel.organizations.includes(user.organization.name)) {
+    throw new NetworkError(
+      'not_found',
+      `${options.user} belongs to ${user.organization.name}, which is not in channel ${channel.name}`,
+    );
   }
   const members = await Promise.all(
     channel.organizations.map(async (name) => {
@@ -51,9 +59,13 @@ export async function networkLoad(
   const collection = definition.collections.byName.get(SAMPLE_COLLECTION);
   const owners = members.filter(({ organization }) => collection?.isMemberOrg(organization.mspId) !== false);
   const usersOf = (some: typeof members): readonly Signer[] =>
-    some.flatMap(({ organization }) =>
-      Array.from({ length: organization.users }, (_, index) => connections.signer(organization, `User${index + 1}`)),
-    );
+    user === null
+      ? some.flatMap(({ organization }) =>
+          Array.from({ length: organization.users }, (_, index) => `User${index + 1}`)
+            .filter((name) => !isRevoked(folder, { organization, name }))
+            .map((name) => connections.signer(organization, name)),
+        )
+      : [connections.signer(user.organization, user.name)];
   const modules: LoadModules = {
     users: usersOf(members),
     privateDataUsers: usersOf(owners.length === 0 ? members : owners),

@@ -3,10 +3,13 @@ import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Certificate } from '#node/crypto/certificate.ts';
 import { makeFolder } from '#base/makeFolder.ts';
+import { textOfError } from '#node/util/errorText.ts';
+import { NetworkError } from '../networkError.ts';
 import { writeEntries, writeMaterial } from './createMaterial.ts';
 import type { Issued } from './issue.ts';
 import { type OrganizationPaths, organizationPaths } from './materialPaths.ts';
 import { nodeMaterial, type OrganizationSpec } from './organizationMaterial.ts';
+import { copyRevocations } from './revocations.ts';
 
 /**
  * Adds the material of an organisation to a `crypto-config` folder. What exists is kept, and the organisation's CAs issue the certificates
@@ -26,6 +29,7 @@ export function addMaterial(root: string, spec: OrganizationSpec, now: Date): vo
       rmSync(folder, { recursive: true, force: true });
       writeEntries(nodeMaterial(root, { kind, domain, node }, authorities, now));
     }
+    copyRevocations(paths, `${node.hostname}.${domain}`);
   }
 }
 
@@ -39,10 +43,22 @@ function writeAtomically(root: string, spec: OrganizationSpec, now: Date): void 
   rmSync(partial, { recursive: true });
 }
 
-function readIssued(paths: OrganizationPaths, which: 'ca' | 'tlsCa', domain: string): Issued {
+/** Reads a CA of an organisation with its key. @throws NetworkError `not_found` */
+export function readIssued(paths: OrganizationPaths, which: 'ca' | 'tlsCa', domain: string): Issued {
   const commonName = `${which.toLowerCase()}.${domain}`;
-  const pem = readFileSync(join(paths[which], `${commonName}-cert.pem`), 'utf8');
-  const keyPem = readFileSync(join(paths[which], 'priv_sk'), 'utf8');
+  const read = (name: string): string => {
+    try {
+      return readFileSync(join(paths[which], name), 'utf8');
+    } catch (cause) {
+      throw new NetworkError(
+        'not_found',
+        `the certificate and key of ${commonName} are needed to sign: ${textOfError(cause)}. Restore the file or create a new network. For identities of a Fabric CA, use \`ftl identity\``,
+        { cause },
+      );
+    }
+  };
+  const pem = read(`${commonName}-cert.pem`);
+  const keyPem = read('priv_sk');
   return {
     commonName,
     certificate: Certificate.fromPem(Buffer.from(pem)),

@@ -10,6 +10,7 @@ import {
   subjectAltNameExtension,
   subjectKeyIdentifierExtension,
 } from '#node/crypto/certificateBuilder.ts';
+import { type Attributes, attributesExtension } from '#node/crypto/certificateAttributes.ts';
 import type { Certificate } from '#node/crypto/certificate.ts';
 import { OID } from '#node/crypto/certificateExtensions.ts';
 import { DER } from '#node/crypto/der.ts';
@@ -56,11 +57,20 @@ export function issueAuthority(commonName: string, organization: string, now: Da
  * Issues an enrolment certificate.
  * @param unit the NodeOU role: `peer`, `client`, `admin` or `orderer`
  */
-export function issueIdentity(authority: Issued, commonName: string, unit: string, now: Date): Issued {
+export function issueIdentity(
+  authority: Issued,
+  commonName: string,
+  unit: string,
+  now: Date,
+  attributes?: Attributes,
+): Issued {
   return issue(authority, newKey(), now, {
     commonName,
     units: [unit],
-    extensions: memberExtensions(authority.certificate),
+    extensions: [
+      ...memberExtensions(authority.certificate),
+      ...(attributes === undefined ? [] : [attributesExtension(attributes)]),
+    ],
   });
 }
 

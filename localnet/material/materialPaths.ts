@@ -36,12 +36,12 @@ export function organizationPaths(root: string, kind: OrganizationKind, domain: 
     ca: join(folder, 'ca'),
     tlsCa: join(folder, 'tlsca'),
     tlsCaCertificate: join(folder, 'tlsca', `tlsca.${domain}-cert.pem`),
-    node: (host) => member(join(folder, `${kind}s`, host), 'server'),
-    user: (name) => member(join(folder, 'users', `${name}@${domain}`), 'client'),
+    node: (host) => memberPaths(join(folder, `${kind}s`, host), 'server'),
+    user: (name) => memberPaths(join(folder, 'users', `${name}@${domain}`), 'client'),
   };
 }
 
-function member(path: string, side: 'server' | 'client'): MemberPaths {
+export function memberPaths(path: string, side: 'server' | 'client'): MemberPaths {
   return {
     folder: path,
     msp: join(path, 'msp'),

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { stringify } from 'yaml';
+import { nodeUnitsYaml } from '#node/msp/nodeUnitsYaml.ts';
 import { type Issued, issueAuthority, issueIdentity, issueTls } from './issue.ts';
 import { type MemberPaths, type OrganizationKind, organizationPaths } from './materialPaths.ts';
 
@@ -22,9 +22,6 @@ export interface NodeSpec {
 export type MaterialEntry =
   | { readonly path: string; readonly text: string; readonly secret: boolean }
   | { readonly path: string; readonly folder: true };
-
-/** The NodeOU roles in the `config.yaml` of an MSP. */
-const ROLES = ['client', 'peer', 'admin', 'orderer'] as const;
 
 /**
  * Generates the complete crypto material of an organisation.
@@ -91,11 +88,11 @@ function verifyingMsp(folder: string, { ca, tlsCa }: Authorities): readonly Mate
     { path: join(folder, 'admincerts'), folder: true },
     open(join(folder, 'cacerts', certificateFile(ca)), ca.certificatePem),
     open(join(folder, 'tlscacerts', certificateFile(tlsCa)), tlsCa.certificatePem),
-    open(join(folder, 'config.yaml'), unitsYaml(`cacerts/${certificateFile(ca)}`)),
+    open(join(folder, 'config.yaml'), nodeUnitsYaml(`cacerts/${certificateFile(ca)}`)),
   ];
 }
 
-function memberFiles(
+export function memberFiles(
   paths: MemberPaths,
   authorities: Authorities,
   identity: Issued,
@@ -109,12 +106,4 @@ function memberFiles(
     open(paths.tls.certificate, tls.certificatePem),
     secret(paths.tls.key, tls.keyPem),
   ];
-}
-
-function unitsYaml(certificate: string): string {
-  const units = ROLES.map((role) => [
-    `${role[0]?.toUpperCase()}${role.slice(1)}OUIdentifier`,
-    { Certificate: certificate, OrganizationalUnitIdentifier: role },
-  ]);
-  return stringify({ NodeOUs: { Enable: true, ...Object.fromEntries(units) } });
 }

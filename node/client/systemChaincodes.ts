@@ -14,7 +14,7 @@ import { createProposal, type ProposalRequest, signProposal } from './proposal.t
 const { lifecycle } = peer;
 
 /** Evaluates a peer's chaincode and returns its result. @throws ClientError */
-async function evaluateRequest(
+export async function evaluateRequest(
   client: GrpcClient,
   request: ProposalRequest,
   signer: Signer,

@@ -62,6 +62,18 @@ export function issueCertificate(
   return Certificate.fromDer(signedDer(tbs, issuer.privateKey));
 }
 
+/** Creates a certificate signing request (PKCS #10, DER) for a private key. @param subject a common name, or a whole name in DER */
+export function signingRequest(subject: string | Uint8Array, key: KeyObject): Uint8Array {
+  const info = derEncode(
+    DER.sequence,
+    derEncode(DER.integer, Uint8Array.of(0)),
+    typeof subject === 'string' ? nameDer({ commonName: subject }) : subject,
+    createPublicKey(key).export({ format: 'der', type: 'spki' }),
+    derEncode(0xa0),
+  );
+  return signedDer(info, key);
+}
+
 /** The extensions that Fabric requires of a CA. `maxPathLength` is null for no limit. */
 export function authorityExtensions(
   key: KeyObject,
@@ -196,7 +208,11 @@ function extensionDer({ oid, critical, value }: CertificateExtension): Uint8Arra
 }
 
 /** Organisation and units come first, as in names from Fabric's tools. */
-function nameDer({ commonName, organization, organizationalUnits = [] }: CertificateRequest): Uint8Array {
+function nameDer({
+  commonName,
+  organization,
+  organizationalUnits = [],
+}: Pick<CertificateRequest, 'commonName' | 'organization' | 'organizationalUnits'>): Uint8Array {
   return derEncode(
     DER.sequence,
     ...(organization === undefined ? [] : [attributeDer('2.5.4.10', organization)]),

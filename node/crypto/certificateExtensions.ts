@@ -19,6 +19,8 @@ export const OID = {
   anyExtendedKeyUsage: '2.5.29.37.0',
   serverAuth: '1.3.6.1.5.5.7.3.1',
   clientAuth: '1.3.6.1.5.5.7.3.2',
+  /** Fabric CA's attributes. */
+  attributes: '1.2.3.4.5.6.7.8.1',
 } as const;
 
 /** Extensions that Go's parser handles. Any other critical extension makes a certificate invalid. */
@@ -58,6 +60,10 @@ export interface CertificateExtensions {
   readonly extendedKeyUsage: readonly string[] | null;
   /** Null without the extension. */
   readonly subjectKeyIdentifier: Uint8Array | null;
+  /** Null without the extension. */
+  readonly authorityKeyIdentifier: Uint8Array | null;
+  /** The value of Fabric CA's extension, unchecked; null without it. */
+  readonly rawAttributes: Uint8Array | null;
   readonly nameConstraints: NameConstraints | null;
   readonly subjectAltNames: readonly GeneralName[] | null;
   /** The raw value of the subject alternative name extension, or empty without it. */
@@ -89,7 +95,7 @@ export function readExtensions(reader: DerReader): CertificateExtensions {
     const content = found.get(oid);
     return content === undefined ? null : read(content);
   };
-  value(OID.authorityKeyIdentifier, readAuthorityKeyIdentifier);
+  const authorityKeyIdentifier = value(OID.authorityKeyIdentifier, readAuthorityKeyIdentifier);
   for (const oid of SEQUENCES) {
     value(oid, (content) => new DerReader(content).sequence());
   }
@@ -98,6 +104,8 @@ export function readExtensions(reader: DerReader): CertificateExtensions {
     keyUsage: value(OID.keyUsage, readKeyUsage),
     extendedKeyUsage: value(OID.extendedKeyUsage, readExtendedKeyUsage),
     subjectKeyIdentifier: value(OID.subjectKeyIdentifier, readKeyIdentifier),
+    authorityKeyIdentifier,
+    rawAttributes: found.get(OID.attributes) ?? null,
     nameConstraints: value(OID.nameConstraints, readNameConstraints),
     subjectAltNames: value(OID.subjectAltName, readSubjectAltName),
     rawSubjectAltName: found.get(OID.subjectAltName) ?? new Uint8Array(0),

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
-import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
+import { checkServerIdentity, type ConnectionOptions, createSecureContext, type SecureContext } from 'node:tls';
 import * as grpc from '@grpc/grpc-js';
 import { hostOf } from '#node/util/address.ts';
 import { formatMillis } from '#base/duration.ts';
@@ -197,20 +197,27 @@ export function sentName(options: ConnectOptions): string {
 }
 
 function credentialsOf(options: ConnectOptions): grpc.ChannelCredentials {
-  const { tlsRoots, clientCertificate } = options;
+  const context = secureContextOf(options);
+  return context === null
+    ? grpc.credentials.createInsecure()
+    : grpc.credentials.createFromSecureContext(context, { checkServerIdentity: serverCheck(options) });
+}
+
+/** Null without TLS. @throws RpcError INVALID_ARGUMENT */
+export function secureContextOf({ tlsRoots, clientCertificate }: ConnectOptions): SecureContext | null {
   if (tlsRoots === null) {
-    return grpc.credentials.createInsecure();
+    return null;
   }
-  const verify: grpc.VerifyOptions = { checkServerIdentity: serverCheck(options) };
   try {
-    return clientCertificate === undefined
-      ? grpc.credentials.createSsl(pem(tlsRoots), null, null, verify)
-      : grpc.credentials.createSsl(
-          pem(tlsRoots),
-          pem(clientCertificate.key),
-          pem(clientCertificate.certificate),
-          verify,
-        );
+    return createSecureContext({
+      ca: pem(tlsRoots),
+      // As in Go, an intermediate CA can be trusted without its root.
+      allowPartialTrustChain: true,
+      ...(clientCertificate !== undefined && {
+        key: pem(clientCertificate.key),
+        cert: pem(clientCertificate.certificate),
+      }),
+    });
   } catch (cause) {
     throw new RpcError('INVALID_ARGUMENT', 'cannot read the TLS certificates or the key', { cause });
   }

@@ -6,11 +6,11 @@ import {
   type IncomingHttpHeaders,
 } from 'node:http2';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type ConnectionOptions, createSecureContext, TLSSocket } from 'node:tls';
+import { type ConnectionOptions, TLSSocket } from 'node:tls';
 import { formatMillis } from '#base/duration.ts';
 import type { ClientStream, ConnectOptions, GrpcClient } from './client.ts';
 import { STREAM_WINDOW_BYTES, widenConnectionWindow } from './flowControl.ts';
-import { MAX_MESSAGE_BYTES, pem, sentName, serverCheck } from './grpcClient.ts';
+import { MAX_MESSAGE_BYTES, secureContextOf, sentName, serverCheck } from './grpcClient.ts';
 import { Incoming } from './incoming.ts';
 import { framed, MessageReader } from './messageReader.ts';
 import { RPC_STATUS, RpcError, type RpcStatus } from './rpcError.ts';
@@ -318,20 +318,6 @@ function decoded(details: string): string {
 
 /** @throws RpcError INVALID_ARGUMENT */
 function tlsOf(options: ConnectOptions): ConnectionOptions | null {
-  const { tlsRoots, clientCertificate } = options;
-  if (tlsRoots === null) {
-    return null;
-  }
-  const material = {
-    ca: pem(tlsRoots),
-    ...(clientCertificate === undefined
-      ? {}
-      : { key: pem(clientCertificate.key), cert: pem(clientCertificate.certificate) }),
-  };
-  try {
-    const secureContext = createSecureContext(material);
-    return { secureContext, servername: sentName(options), checkServerIdentity: serverCheck(options) };
-  } catch (cause) {
-    throw new RpcError('INVALID_ARGUMENT', 'cannot read the TLS certificates or the key', { cause });
-  }
+  const secureContext = secureContextOf(options);
+  return secureContext && { secureContext, servername: sentName(options), checkServerIdentity: serverCheck(options) };
 }

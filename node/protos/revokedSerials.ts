@@ -1,6 +1,7 @@
 import { Certificate } from '#node/crypto/certificate.ts';
 import { CryptoError } from '#node/crypto/cryptoError.ts';
 import { RevocationList } from '#node/crypto/revocationList.ts';
+import { serialText } from '#node/crypto/serialText.ts';
 import type { OrganizationView } from './configView.ts';
 import type { CertificateView } from './serializedIdentity.ts';
 
@@ -31,9 +32,7 @@ export function revokedSerials(organization: OrganizationView): readonly Revoked
       return [];
     }
     return list.serialNumbers.map((serial) => ({
-      serial: Buffer.from(serial)
-        .toString('hex')
-        .replace(/^(00)+(?=..)/, ''),
+      serial: serialText(serial),
       authority: signer?.view ?? null,
     }));
   });

@@ -305,6 +305,7 @@ test.each([
   [['status']],
   [['incidents']],
   [['fabcoin']],
+  [['identity']],
 ])('ftl %s --help has examples', async (command) => {
   const { status, stdout } = await runFtl([...command, '--help']);
   expect(status).toBe(0);

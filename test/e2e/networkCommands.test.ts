@@ -3,6 +3,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { NetworkConnections } from '#localnet/connections.ts';
+import type { PeerLayout } from '#localnet/layout.ts';
+import { readIssued } from '#localnet/material/addMaterial.ts';
+import { writeRevocation } from '#localnet/material/revocations.ts';
+import { NetworkFolder } from '#localnet/networkFolder.ts';
+import { networkStatus } from '#localnet/networkStatus.ts';
+import { addUser } from '#localnet/users/addUser.ts';
+import { certificateOf } from '#localnet/users/networkUser.ts';
+import { evaluateRequest } from '#node/client/systemChaincodes.ts';
+import { connect } from '#node/grpc/grpcClient.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ftl-network-cli-'));
@@ -148,5 +158,74 @@ chaincodes:
     expect(await chaincodesOf()).toEqual({ acme: second.slice(0, 1), b2: second, c3: second.slice(1) });
     const { stdout } = await runFtl([...load, '--chaincode', 'assets']);
     expect(JSON.parse(stdout)).toMatchObject({ outcomes: { VALID: 5 } });
+  });
+
+  const network = (...args: readonly string[]) => runFtl(['network', ...args, '--dir', bank]);
+
+  /** Proposals of a user that the peers of both channels refuse, and those without a channel that its own peer refuses. */
+  async function refusalsOf(name: string): Promise<readonly string[]> {
+    const own = new NetworkFolder(bank);
+    const connections = new NetworkConnections({ folder: own, layout: own.read() }, { connect });
+    const signer = connections.signer(connections.organization('Beta-2'), name);
+    const places = [
+      ['acme', 'one'],
+      ['C3', 'two.x'],
+      ['Beta-2', ''],
+    ] as const;
+    const refusals = await Promise.all(
+      places.map(([member, channelId]) => {
+        const organization = connections.organization(member);
+        const peer = connections.peer(organization, organization.peers[0] as PeerLayout);
+        const call =
+          channelId === ''
+            ? { chaincode: 'cscc', args: ['GetChannels'] }
+            : { chaincode: 'assets', args: ['ListAssets', ''] };
+        return evaluateRequest(peer, { channelId, ...call }, signer).then(
+          () => [],
+          ({ message }: Error) => [/access denied: channel \[.*?\]/.exec(message)?.[0] ?? message],
+        );
+      }),
+    );
+    await connections.close();
+    return refusals.flat();
+  }
+
+  it('accepts an added user at once, and refuses a revoked administrator in all channels and on its peer', async () => {
+    const added = await network(
+      'add-user',
+      'ann',
+      '--org',
+      'Beta-2',
+      '--admin',
+      '--attribute',
+      'role=auditor',
+      '--json',
+    );
+    expect(JSON.parse(added.stdout)).toMatchObject({ name: 'ann@b2.example.net', attributes: { role: 'auditor' } });
+    const load = await network('load', '--user', 'ann', '--count', '2', '--mix', 'create', '--json');
+    expect(JSON.parse(load.stdout)).toMatchObject({ outcomes: { VALID: 2 } });
+    expect(await refusalsOf('ann')).toEqual([]);
+    expect(await network('revoke-user', 'ann')).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(/Revoked ann@b2\.example\.net \(serial number \w+\) in one, two\.x\.\n$/),
+    });
+    expect(await refusalsOf('ann')).toEqual(['one', 'two.x', ''].map((name) => `access denied: channel [${name}]`));
+    expect(await refusalsOf('User1')).toEqual([]);
+  });
+
+  it('completes an interrupted revocation at the next up, and sends no update when it is repeated', async () => {
+    const own = new NetworkFolder(bank);
+    const { user } = await addUser(own, { name: 'bob', organization: 'Beta-2', role: 'client', attributes: {} });
+    const paths = own.organization(user.organization);
+    writeRevocation(paths, readIssued(paths, 'ca', user.organization.domain), certificateOf(own, user), new Date());
+    expect(await refusalsOf('bob')).toEqual([]);
+    expect(await network('up')).toMatchObject({ status: 0, stderr: '' });
+    expect(await refusalsOf('bob')).toEqual(['one', 'two.x'].map((name) => `access denied: channel [${name}]`));
+    const heights = async () =>
+      (await networkStatus(own, { connect })).flatMap(({ channels }) => channels.map(({ height }) => height));
+    const before = await heights();
+    const again = await network('revoke-user', 'bob', '--json');
+    expect(JSON.parse(again.stdout)).toMatchObject({ revoked: 'bob@b2.example.net', channels: ['one', 'two.x'] });
+    expect(await heights()).toEqual(before);
   });
 });

@@ -35,6 +35,11 @@ test('a network’s folder of format 1 is known with its nodes, channel and chai
   expect(status.stdout).toMatch(/^chaincode assets +stopped/m);
 });
 
+test('a network’s folder of format 1 gets a new user', async () => {
+  const { stdout } = await runFtl(['network', 'add-user', 'ann', '--dir', network]);
+  expect(stdout).toMatch(/^Added ann@org1\.example\.com to Org1MSP\./);
+});
+
 const headerOf = (text: string) => (JSON.parse(text) as { header: unknown }).header;
 
 test('an orderer’s ledger of format 1 holds the blocks of its peers', async () => {

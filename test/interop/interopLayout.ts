@@ -1,4 +1,6 @@
 import { stringify } from 'yaml';
+import type { Layout } from '#localnet/layout.ts';
+import type { NetworkFolder } from '#localnet/networkFolder.ts';
 import type { Environment } from './goTools.ts';
 
 /** By whom something is made, or run. */
@@ -7,6 +9,8 @@ export type Maker = 'ours' | 'go';
 export interface InteropOptions {
   /** Of identities and genesis blocks. */
   readonly material: Maker;
+  /** Replaces the identities before configtxgen makes the genesis blocks. Needs `material: 'ours'`. */
+  readonly identities?: (folder: NetworkFolder, layout: Layout) => Promise<void>;
   /** Of nodes, by full name; ours unless named. */
   readonly nodes?: Readonly<Record<string, Maker>>;
   /** Number or roles of the peers of each organisation. */

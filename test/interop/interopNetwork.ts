@@ -64,8 +64,9 @@ export class InteropNetwork implements AsyncDisposable {
       if (options.material === 'go') {
         await remakeWithGo(tools, folder, layout, options);
       } else {
+        await options.identities?.(folder, layout);
         writeConfigtx(folder, layout, options);
-        if (options.bft === true || options.raft !== undefined) {
+        if (options.bft === true || options.raft !== undefined || options.identities !== undefined) {
           await remakeGenesis(tools, folder, layout);
         }
       }

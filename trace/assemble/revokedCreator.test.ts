@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { CHANNEL, O1, P01, stored, T0, TX_ID } from '#test/kit/trace/exampleNetwork.ts';
+import { causeOf } from '../incidents/causeOf.ts';
 import type { PartialIdentity } from '../identity.ts';
 import type { StoredRecord } from '../record.ts';
 import { assemble } from './assemble.ts';
@@ -53,4 +54,10 @@ test("reports a revoked creator from the endorser's error, but not from the same
     'The certificate of the creator has been revoked.',
   );
   expect(refusedWith('asset 7: the certificate has been revoked')).not.toContain('of the creator');
+});
+
+test("finds the incident of a revoked certificate in the words of FTL's own peer", () => {
+  const error =
+    'access denied: channel [mychannel] creator org [Org1MSP] (MSP Org1MSP: the certificate has been revoked)';
+  expect(causeOf(error)?.incident).toBe('certificate_revoked');
 });

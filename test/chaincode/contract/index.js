@@ -192,6 +192,10 @@ class EveryCall extends Contract {
     });
   }
 
+  async attribute(ctx, name) {
+    return ctx.clientIdentity.getAttributeValue(name) ?? 'none';
+  }
+
   async transient(ctx, name) {
     return text(ctx.stub.getTransient().get(name) ?? '');
   }

@@ -34,9 +34,9 @@ for word; do
 done
 `;
 
-/** Commands that serve end once they do. A store in Elasticsearch is no matter of these tests. */
+/** Commands that serve end once they do. A store in Elasticsearch and a Fabric CA are no matter of these tests. */
 const FTL = `#!/bin/sh
-case " $* " in *" elasticsearch:"*) exit 0 ;; esac
+case " $* " in *" elasticsearch:"*|" identity "*) exit 0 ;; esac
 # The folders of test/kit/setup/compileCaches.ts.
 case "$1" in peer|orderer) own="ftl-$1" ;; *) own=ftl ;; esac
 export NODE_COMPILE_CACHE="$NODE_COMPILE_CACHE/$own"

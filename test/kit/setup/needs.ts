@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { canRunContainers } from '../container/canRunContainers.ts';
 import { findProgram } from '../processes/program.ts';
@@ -11,10 +12,19 @@ const variable = (name: string, value: string) => ({
   reason: `${name} is not set (${value})`,
 });
 
+/** The folder of FABRIC_BIN with `fabric-ca-server` and `fabric-ca-client`, which Fabric's releases do not all include. */
+export function fabricCaFolder(): string | null {
+  const folders = (process.env['FABRIC_BIN'] ?? '').split(delimiter).filter((folder) => folder !== '');
+  return (
+    folders.find((folder) => ['server', 'client'].every((one) => existsSync(join(folder, `fabric-ca-${one}`)))) ?? null
+  );
+}
+
 /** All that a test may be skipped for: what no registry serves. `npm test` and `npm run test:all` fail any other skip. */
 const NEEDS = {
   FABRIC_BIN: variable('FABRIC_BIN', "the folder with Go Fabric's programs, or several as in PATH"),
   FABRIC_SAMPLES: variable('FABRIC_SAMPLES', 'a checkout of fabric-samples'),
+  fabricCa: { isMet: () => fabricCaFolder() !== null, reason: 'no folder of FABRIC_BIN has the programs of Fabric CA' },
   LOGSTASH_HOME: variable('LOGSTASH_HOME', 'the folder of Logstash 9'),
   JAEGER_BIN: variable('JAEGER_BIN', 'the path of Jaeger 2'),
   containers: { isMet: canRunContainers, reason: 'this machine cannot run containers' },

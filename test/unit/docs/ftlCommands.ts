@@ -5,6 +5,7 @@ import { doctorCommand } from '../../../cli/commands/doctor.ts';
 import { evidenceCommand } from '../../../cli/commands/evidence.ts';
 import { explainCommand } from '../../../cli/commands/explain.ts';
 import { fabcoinCommand } from '../../../cli/commands/fabcoin.ts';
+import { identityCommand } from '../../../cli/commands/identity.ts';
 import { importCommand } from '../../../cli/commands/import.ts';
 import { incidentsCommand } from '../../../cli/commands/incidents.ts';
 import { keyCommand } from '../../../cli/commands/key.ts';
@@ -26,6 +27,7 @@ const COMMANDS = [
   evidenceCommand,
   explainCommand,
   fabcoinCommand,
+  identityCommand,
   importCommand,
   incidentsCommand,
   keyCommand,

@@ -4,7 +4,10 @@ export const IDENTITIES: Subject = {
   heading: 'Identities and access',
   entries: {
     certificate_revoked: {
-      patterns: [/certification chain: The certificate has been revoked/],
+      patterns: [
+        /certification chain: The certificate has been revoked/,
+        /\(MSP \S+: the certificate has been revoked\)/,
+      ],
       incident: 'certificate_revoked',
       example: 'could not validate identity against certification chain: The certificate has been revoked',
       title: ['A revoked certificate is in use', '正在使用已吊销的证书'],

@@ -259,7 +259,10 @@ function revocationOf(timeline: Timeline, causes: readonly ReportedCause[]) {
     ({ name }) => name !== null && causes.some(({ report }) => report.message.includes(name)),
   );
   const [certificate, ...others] = named.length > 0 ? named : before;
-  if (certificate?.name == null || others.length > 0) {
+  // A CA revokes all certificates of an identity together.
+  const isAlike = ({ msp, name, revoked }: (typeof others)[number]) =>
+    msp === certificate?.msp && name === certificate.name && revoked?.block === certificate.revoked?.block;
+  if (certificate?.name == null || !others.every(isAlike)) {
     return null;
   }
   const client = `${certificate.msp}/${certificate.name}`;
