@@ -37,8 +37,9 @@ it('names the key of BCCSP that is missing or invalid, without showing the PIN',
   expect(() => read(`Default: PKCS11, PKCS11: { ${TOKEN}, Pin: x, KeyIds: [{ SKI: ab }] }`)).toThrow('SKI and ID');
 });
 
+const hsm = (environment: Record<string, string>) => readEvidenceHsm(loadOptions({ flags: {}, environment }).options);
+
 it('refuses a part of the options for an HSM that signs evidence', () => {
-  const hsm = (environment: Record<string, string>) => readEvidenceHsm(loadOptions({ flags: {}, environment }).options);
   expect(hsm({})).toBeNull();
   expect(() => hsm({ FTL_EVIDENCE_HSM_LIBRARY: 'token.so', FTL_EVIDENCE_HSM_LABEL: 'ForFabric' })).toThrow(
     'also set --evidence-hsm-certificate, --evidence-hsm-pin-file or FTL_EVIDENCE_HSM_PIN.',

@@ -136,10 +136,7 @@ export class HsmKey implements ExternalKey, AsyncDisposable {
   async #connect(): Promise<void> {
     const client = new TokenClient(this.#clock);
     this.#clients.add(client);
-    void client.ended.then((reason) => {
-      this.#clients.delete(client);
-      this.#lost(client, reason);
-    });
+    void client.ended.then((reason) => this.#lost(client, reason)).finally(() => this.#clients.delete(client));
     try {
       const file = join(this.#options.folder, 'hsm-refused-pin');
       this.#limit.concurrency = await guardPin(this.#address, file, () => client.open(this.#address));

@@ -33,6 +33,11 @@ const txId = (number: number) => envelope(number).channelHeader.txId;
 const traceOf = async (number: number) =>
   (await recorded.store.trace({ channel: CHANNEL, txId: txId(number) })) as Trace;
 
+const statementsOf = async (number: number) => {
+  const subject = { kind: 'transaction', channel: CHANNEL, txId: txId(number) } as const;
+  return (await verifyEvidence((await recorded.write(`${number}.zip`, { subject })).path)).statements;
+};
+
 beforeAll(async () => {
   blocks = await Array.fromAsync(ledgerBlocks(vectorPath('idemix', 'blockfile_000000.gz')), (one) => one.block);
   recorded = await evidenceOfBlocks({ channel: CHANNEL, blocks }, folder.path);
@@ -70,10 +75,6 @@ describe('transactions of Idemix clients', () => {
   });
 
   it('have evidence that proves block and endorsements, but not the creator', async () => {
-    const statementsOf = async (number: number) => {
-      const subject = { kind: 'transaction', channel: CHANNEL, txId: txId(number) } as const;
-      return (await verifyEvidence((await recorded.write(`${number}.zip`, { subject })).path)).statements;
-    };
     const statements = await statementsOf(6);
     expect(statements.filter(({ verdict }) => verdict === 'failed' || verdict === 'missing')).toMatchObject([
       { code: 'anonymous_creator', text: expect.stringContaining('role member and unit "org1.department1"') as string },
