@@ -66,14 +66,16 @@ export function languageOf(path: string | null): 'node' | 'golang' | 'java' {
   if (path === null) {
     return 'node';
   }
-  const namesIn = (folder: string): string[] =>
-    statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true ? readdirSync(folder) : [];
   const names = namesIn(path);
   if (names.includes('go.mod')) {
     return 'golang';
   }
   // `gradle installDist` puts the jars into lib.
   return !names.includes('package.json') && isJavaProject([...names, ...namesIn(join(path, 'lib'))]) ? 'java' : 'node';
+}
+
+function namesIn(folder: string): string[] {
+  return statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true ? readdirSync(folder) : [];
 }
 
 /** Returns the package label. Each version has its own package. */

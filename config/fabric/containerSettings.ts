@@ -21,6 +21,8 @@ export interface ContainerSettings {
   /** What the names of images and containers begin with. */
   readonly namePrefix: string;
   readonly images: Readonly<Record<'builder' | 'golang' | 'java' | 'node', string>>;
+  /** Of Fabric, for the labels of images. */
+  readonly release: string;
   readonly pull: boolean;
   readonly dynamicLink: boolean;
   readonly attachStdout: boolean;
@@ -31,7 +33,7 @@ export interface ContainerSettings {
 }
 
 /** The release of Fabric that selects the images. */
-export const FABRIC_RELEASE = '3.1.5';
+const FABRIC_RELEASE = '3.1.5';
 
 const IMAGE_VARIABLES: Readonly<Record<string, string>> = {
   '$(ARCH)': process.arch === 'x64' ? 'amd64' : process.arch,
@@ -76,6 +78,7 @@ export function containerSettings(config: FabricConfig): ContainerSettings | nul
       java: image(config, 'chaincode.java.runtime'),
       node: image(config, 'chaincode.node.runtime'),
     },
+    release: FABRIC_RELEASE,
     pull: config.value('chaincode.pull', 'switch'),
     dynamicLink: config.value('chaincode.golang.dynamicLink', 'switch'),
     attachStdout: config.value('vm.docker.attachStdout', 'switch'),

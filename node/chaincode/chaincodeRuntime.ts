@@ -60,7 +60,7 @@ interface Launch {
  *     └ launch, one for all callers                                       ▲
  *         build what is not built              launch/chaincodeBuilds.ts  │
  *         a service: connect to it             launch/chaincodeStarter.ts │
- *         a program: start it, it connects     listener.ts                │
+ *         a program or container: it connects  listener.ts                │
  *         it registers ───────────────────────────────────────────────────┘
  * ```
  *

@@ -11,8 +11,8 @@ export function npmEnvironment(registry: string, cache: string): Readonly<NodeJS
   // Run by `npm test`, this has settings in its environment that are about the checkout.
   const environment = Object.entries(process.env).filter(([name]) => !name.toLowerCase().startsWith('npm_'));
   const settings = { npm_config_registry: registry, npm_config_cache: cache, npm_config_noproxy: '127.0.0.1' };
-  // Without headers there, optional addons are not compiled, and node-gyp does not download any.
-  const others = { npm_config_update_notifier: 'false', npm_config_nodedir: cache };
+  // Without headers there and a compiler, optional addons are not compiled, and node-gyp does not download any.
+  const others = { npm_config_update_notifier: 'false', npm_config_nodedir: cache, CC: 'false', CXX: 'false' };
   return { ...Object.fromEntries(environment), ...settings, ...others };
 }
 

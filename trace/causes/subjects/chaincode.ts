@@ -5,6 +5,11 @@ const OUT_OF_MEMORY = [
   'The engine reports that its container ran out of memory. The limit is `vm.docker.hostConfig.Memory`.',
   '容器引擎报告其容器内存耗尽。内存上限为 `vm.docker.hostConfig.Memory`。',
 ] as const;
+const KILLED = [
+  /container exited with 137(?!\d| \(out)/,
+  'Status 137 means that it was killed, for example at the limit `vm.docker.hostConfig.Memory`.',
+  '状态 137 表示它被强制终止，例如达到了 `vm.docker.hostConfig.Memory` 上限。',
+] as const;
 const LAST_OUTPUT = [
   /container exited with \w+(?: \(out of memory\))?: \S/,
   'The message ends with its last output.',
@@ -40,7 +45,7 @@ export const CHAINCODE: Subject = {
         'The chaincode’s process ended with status {status} before it registered with the peer. Only its own output tells why.',
         '链码进程在向节点注册之前以状态 {status} 退出。只有它自己的输出能说明原因。',
       ],
-      details: [OUT_OF_MEMORY, LAST_OUTPUT],
+      details: [OUT_OF_MEMORY, KILLED, LAST_OUTPUT],
       remedy: [
         'Set `vm.docker.attachStdout` (`CORE_VM_DOCKER_ATTACHSTDOUT=true`) and call it again, so that the peer logs the output. Check that the program starts the chaincode, and that it can reach `peer.chaincodeAddress` in the network `vm.docker.hostConfig.NetworkMode`.',
         '请设置 `vm.docker.attachStdout`（`CORE_VM_DOCKER_ATTACHSTDOUT=true`）并再次调用，使节点记录其输出。检查程序是否启动了链码，以及它能否在 `vm.docker.hostConfig.NetworkMode` 网络中访问 `peer.chaincodeAddress`。',
@@ -77,6 +82,7 @@ export const CHAINCODE: Subject = {
           '它以状态 {status} 退出。',
         ],
         OUT_OF_MEMORY,
+        KILLED,
         LAST_OUTPUT,
       ],
       remedy: [

@@ -1,6 +1,6 @@
 import { buffer } from 'node:stream/consumers';
 import { pack } from 'tar-stream';
-import { type ContainerSettings, FABRIC_RELEASE } from '#config/fabric/containerSettings.ts';
+import type { ContainerSettings } from '#config/fabric/containerSettings.ts';
 import { ChaincodeError, messageOf } from '../../chaincodeError.ts';
 import type { ChaincodeLog } from '../../chaincodeLog.ts';
 import type { ChaincodeMetrics } from '../../chaincodeMetrics.ts';
@@ -87,14 +87,14 @@ export class ChaincodeContainers {
 
   async #build(one: ChaincodePackage, platform: Platform, image: string, signal: AbortSignal): Promise<void> {
     const { log, metrics } = this.#modules;
-    const { pull, hostConfig } = this.#options;
+    const { release, pull, hostConfig } = this.#options;
     const startedAt = performance.now();
     const seconds = (): number => (performance.now() - startedAt) / 1000;
     log.info({ chaincode: one.packageId, builder: platform.builder.name }, 'building chaincode image');
     try {
       await this.#provide(platform.builder, signal);
       await this.#provide(platform.runtime, signal);
-      const context = await buildContext(one, platform, await this.#compile(one, platform, signal));
+      const context = await buildContext(one, platform, release, await this.#compile(one, platform, signal));
       await this.#engine.buildImage(context, { name: image, pull, networkMode: hostConfig.NetworkMode }, signal);
     } catch (error) {
       metrics.imageBuilt(one.packageId, false, seconds());
@@ -236,12 +236,17 @@ function statusText({ status, outOfMemory }: ContainerExit): string {
 }
 
 /** Not compressed, because the output may have hundreds of megabytes. */
-function buildContext({ metadata }: ChaincodePackage, platform: Platform, output: Uint8Array): Promise<Uint8Array> {
+function buildContext(
+  { metadata }: ChaincodePackage,
+  platform: Platform,
+  release: string,
+  output: Uint8Array,
+): Promise<Uint8Array> {
   const dockerfile = [
     `FROM ${platform.runtime.name}`,
     `ADD output.tar ${platform.target}`,
-    `LABEL org.hyperledger.fabric.chaincode.type=${metadata.type.toUpperCase()} org.hyperledger.fabric.version=${FABRIC_RELEASE}`,
-    `ENV CORE_CHAINCODE_BUILDLEVEL=${FABRIC_RELEASE}`,
+    `LABEL org.hyperledger.fabric.chaincode.type=${metadata.type.toUpperCase()} org.hyperledger.fabric.version=${release}`,
+    `ENV CORE_CHAINCODE_BUILDLEVEL=${release}`,
   ];
   const archive = pack();
   archive.entry({ name: 'Dockerfile' }, dockerfile.join('\n'));
