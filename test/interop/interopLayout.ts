@@ -21,6 +21,8 @@ export interface InteropOptions {
   readonly bft?: boolean;
   /** Only the first orderers are consenters at the start, with `EtcdRaft.Options` of `configtx.yaml`. The genesis block is configtxgen's. */
   readonly raft?: { readonly consenters: number; readonly options: object; readonly orderById?: boolean };
+  /** As in a layout. */
+  readonly batch?: { readonly timeout: string; readonly maxMessageCount: number };
   /** Orders the channel on Kafka. */
   readonly brokers?: readonly string[];
   /** Settings of an orderer beyond its `orderer.yaml`, as variables of its environment. */
@@ -42,7 +44,7 @@ export function ordererHosts(count: number): readonly string[] {
 }
 
 /** For `ftl network create`. */
-export function layoutText({ organizations, members, brokers, orderers = 1 }: InteropOptions): string {
+export function layoutText({ organizations, members, brokers, batch, orderers = 1 }: InteropOptions): string {
   const peer = { port: 0, chaincodePort: 0, operationsPort: 0 };
   return stringify(
     {
@@ -70,7 +72,7 @@ export function layoutText({ organizations, members, brokers, orderers = 1 }: In
       channels: [
         {
           name: CHANNEL,
-          batch: { timeout: '200ms', maxMessageCount: 10 },
+          batch: batch ?? { timeout: '200ms', maxMessageCount: 10 },
           ...(members === undefined ? {} : { organizations: members }),
           ...(brokers === undefined ? {} : { consensus: 'kafka', brokers }),
         },

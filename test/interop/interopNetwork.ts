@@ -156,6 +156,10 @@ export class InteropNetwork implements AsyncDisposable {
     this.#processes.get(host)?.kill('SIGCONT');
   }
 
+  pidOf(host: string): number | null {
+    return this.#processes.get(host)?.pid ?? null;
+  }
+
   /** What a node printed. */
   log(host: string): string {
     return readFileSync(this.folder.node(host).log, 'utf8');

@@ -25,6 +25,7 @@ export class CouchDbServer implements AsyncDisposable {
     const data = this.#path('data');
     this.address = `127.0.0.1:${port}`;
     writeFileSync(this.#path('vm.args'), VM_ARGS);
+    writeFileSync(this.#path('password'), `${COUCHDB_ADMIN.password}\n`);
     const sections = [
       // The Snappy of conda-forge's build damages documents with short repetitions, such as nested arrays.
       `[couchdb]\nfile_compression = none\nsingle_node = true\ndatabase_dir = ${data}\nview_index_dir = ${data}`,
@@ -50,6 +51,33 @@ export class CouchDbServer implements AsyncDisposable {
 
   get pid(): number | null {
     return this.#running?.child.pid ?? null;
+  }
+
+  /** The keys of a layout, or of one of its peers. */
+  layout(): object {
+    const couchDB = { address: this.address, username: COUCHDB_ADMIN.username, passwordFile: this.#path('password') };
+    return { stateDatabase: 'couchdb', couchDB };
+  }
+
+  /** The variables of a peer, with the values of Fabric's sample file where Go has no default. @param prefix only for FTL's peers */
+  environment(prefix: string | null): Record<string, string> {
+    const keys = {
+      COUCHDBADDRESS: this.address,
+      USERNAME: COUCHDB_ADMIN.username,
+      PASSWORD: COUCHDB_ADMIN.password,
+      MAXRETRIES: '3',
+      MAXRETRIESONSTARTUP: '10',
+      REQUESTTIMEOUT: '35s',
+      MAXBATCHUPDATESIZE: '1000',
+      CACHESIZE: '64',
+    };
+    return {
+      CORE_LEDGER_STATE_STATEDATABASE: 'CouchDB',
+      ...Object.fromEntries(
+        Object.entries(keys).map(([key, value]) => [`CORE_LEDGER_STATE_COUCHDBCONFIG_${key}`, value]),
+      ),
+      ...(prefix === null ? {} : { CORE_FTL_COUCHDB_DATABASEPREFIX: prefix }),
+    };
   }
 
   /** Starts it with the same port and data, after a kill if it runs. Resolves when it answers. */

@@ -35,6 +35,8 @@ export interface RolesOptions {
   readonly batchTimeout?: string;
   /** Further keys of a peer of the first organisation in the layout. */
   readonly peer?: (index: number) => object;
+  /** Further keys of the layout. */
+  readonly layout?: object;
 }
 
 interface SnapshotHashes {
@@ -78,6 +80,7 @@ export class RolesUnderLoad {
     const ports = { port: 0, chaincodePort: 0, operationsPort: 0 };
     const roles = ['committer', ...Array.from({ length: endorsers }, () => 'endorser')];
     const layout = {
+      ...options.layout,
       organizations: [
         { name: 'Orderer', domain: 'example.com', orderers: [{ port: 0, adminPort: 0, operationsPort: 0 }] },
         { name: 'Org1', peers: roles.map((role, index) => Object.assign({ role }, ports, peer(index))) },
@@ -108,9 +111,11 @@ export class RolesUnderLoad {
     const node = { name, pid: this.folder.node(name).pid };
     await (fault === 'kill' ? killNode : pauseNode)(node);
     await meanwhile();
-    await (fault === 'freeze'
-      ? resumeNode(node)
-      : restartNode({ ...UP, folder: this.folder, layout: this.layout, name }, QUIET, NEVER));
+    await (fault === 'freeze' ? resumeNode(node) : this.restart(name));
+  }
+
+  async restart(name: string): Promise<void> {
+    await restartNode({ ...UP, folder: this.folder, layout: this.layout, name }, QUIET, NEVER);
   }
 
   /** Waits until clients have seen this many further commits. */
@@ -151,12 +156,17 @@ export class RolesUnderLoad {
     });
   }
 
-  /** Stops the network. @returns for each peer its height, its commit hash and the hash of its snapshot, which covers the state */
-  async audit(foreign?: ForeignPeer): Promise<readonly string[]> {
+  /** @returns the final height, once all peers have it */
+  async stopOrdering(): Promise<number> {
     const orderer = this.connections.organization('Orderer').orderers[0]?.host as string;
     // A transaction whose client gave up may still be ordered.
     await killNode({ name: orderer, pid: this.folder.node(orderer).pid });
-    const height = await this.level();
+    return this.level();
+  }
+
+  /** Stops the network. @returns for each peer its height, its commit hash and the hash of its snapshot, which covers the state */
+  async audit(foreign?: ForeignPeer): Promise<readonly string[]> {
+    const height = await this.stopOrdering();
     const found = foreign === undefined ? [] : [summaryOf(height, await foreign.snapshot(height))];
     await this.close();
     for (const [, { host }] of this.#peers().filter(([, one]) => one.host !== foreign?.host)) {

@@ -1,0 +1,16 @@
+import { hash } from 'node:crypto';
+import { expect, it } from 'vitest';
+import { metadataDatabase, namespaceDatabase } from './databaseNames.ts';
+
+it('names of databases have no capitals and no dots', () => {
+  expect(namespaceDatabase('my.channel', 'myCC$$pOrg1')).toBe('my$channel_my$c$c$$p$org1');
+  expect([metadataDatabase('my.channel'), namespaceDatabase('my.channel', '')]).toEqual(['my$channel_', 'my$channel_']);
+});
+
+it('names of databases above 238 characters keep 50 of each part, and a hash of the whole', () => {
+  const [channel, namespace] = ['c'.repeat(100), `${'N'.repeat(40)}$$h${'o'.repeat(60)}`];
+  expect(namespaceDatabase(channel, namespace)).toBe(
+    `${'c'.repeat(50)}_${'$n'.repeat(25)}$$h${'o'.repeat(49)}(${hash('sha256', `${channel}_${namespace}`)})`,
+  );
+  expect(metadataDatabase('c'.repeat(249))).toBe(`${'c'.repeat(50)}(${hash('sha256', 'c'.repeat(249))})_`);
+});
