@@ -34,7 +34,7 @@ export interface RichQueries {
   /** The largest page to ask for (`internalQueryLimit`). */
   readonly maxPageSize: number;
   /** @throws QueryError, CouchError, StateError. The chaincode receives the message */
-  find(request: QueryRequest): Promise<QueryPage>;
+  readonly find: (request: QueryRequest) => Promise<QueryPage>;
 }
 
 /** The indexes of a database that answers rich queries. */

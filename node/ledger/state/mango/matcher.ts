@@ -5,7 +5,7 @@ import { asBytes, type FieldTest, type Selector } from './selector.ts';
 import { collate, isObject, isValue, MISSING, typeOf, unsupported, valueAt } from './values.ts';
 
 /** The peer does nothing else while it tests one document. A step is one instruction of a regular expression for one byte. */
-const MAX_STEPS = 10_000_000;
+const MAX_STEPS = 2_000_000;
 const STEPS_PER_VALUE = 10;
 
 type Compare = (value: unknown, argument: unknown) => number;
