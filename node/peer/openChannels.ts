@@ -9,6 +9,7 @@ import { ChannelHealth } from './channelHealth.ts';
 import type { JoinedChannel, JoinedChannelModules } from './joinedChannel.ts';
 import { JoinedChannels } from './joinedChannels.ts';
 import { LedgerFolders } from './ledgerFolders.ts';
+import { reportIdemixStop } from './reportIdemixStop.ts';
 
 export interface OpenChannelsModules {
   readonly metrics: PeerMetrics;
@@ -98,6 +99,7 @@ export async function openChannels(
       onRecovery: (channel, { block, height }) => log.info({ channel, block, height }, 'recovering databases'),
       onFailure: (channel, error) => {
         health.failed(channel, error);
+        reportIdemixStop(context.problems, channel, error);
         log.error({ channel, err: error }, 'channel failed');
       },
       onMissingPrivateData: (channel, block, missing) => {
