@@ -37,6 +37,23 @@ it('names the key of BCCSP that is missing or invalid, without showing the PIN',
   expect(() => read(`Default: PKCS11, PKCS11: { ${TOKEN}, Pin: x, KeyIds: [{ SKI: ab }] }`)).toThrow('SKI and ID');
 });
 
+it.each(['*s3cret', '|s3cret', '>s3cret', '!s3cret', '!s3!cret', 'säcret'])(
+  'does not show the unreadable PIN %s',
+  (pin) => {
+    using folder = temporaryFolder();
+    writeFileSync(join(folder.path, 'core.yaml'), `peer:\n  BCCSP:\n    PKCS11:\n      Pin: ${pin}\n`, 'latin1');
+    let said: string;
+    try {
+      const options = { name: 'core', keys: CORE_KEYS, environment: {}, workingFolder: folder.path } as const;
+      said = FabricConfig.load(options).warnings.join();
+    } catch (error) {
+      said = (error as Error).message;
+    }
+    expect(said).toContain('core.yaml: ');
+    expect(said).not.toContain('cret');
+  },
+);
+
 const hsm = (environment: Record<string, string>) => readEvidenceHsm(loadOptions({ flags: {}, environment }).options);
 
 it('refuses a part of the options for an HSM that signs evidence', () => {

@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { parse } from 'yaml';
+import { parseDocument } from 'yaml';
 import { readText } from '../readText.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
 import type { KeyKind, KeySpec, KeyTable } from './keySpec.ts';
@@ -166,10 +166,15 @@ export class FabricConfig {
   #readFile(file: string, names: KeyIndex, values: Map<string, unknown>, warnings: string[]): void {
     let content: unknown;
     try {
-      content = parse(readText(file)) ?? {};
+      const document = parseDocument(readText(file));
+      if (document.errors[0] !== undefined) {
+        throw document.errors[0];
+      }
+      warnings.push(...document.warnings.map((warning) => `${file}: ${withoutContent(warning)}`));
+      content = document.toJS() ?? {};
     } catch (cause) {
-      // The parser's further lines quote the file, which may have a password.
-      const [reason = ''] = (cause as Error).message.split(/:?\n/);
+      const { message, syscall } = cause as NodeJS.ErrnoException;
+      const reason = syscall === undefined ? withoutContent(cause as Error) : message;
       throw new FabricConfigError('unreadable', `cannot read ${file}: ${reason}`);
     }
     if (typeof content !== 'object' || content === null || Array.isArray(content)) {
@@ -228,6 +233,12 @@ export class FabricConfig {
   #variable(key: string): string {
     return `${this.#prefix}_${key.replaceAll('.', '_').toUpperCase()}`;
   }
+}
+
+/** The parser quotes the file after a colon and in further lines, and the file may have a password or a PIN. */
+function withoutContent({ message }: Error): string {
+  const [first = ''] = message.split(/:?\n/);
+  return first.replace(/: .*?(?= at line \d+, column \d+$|$)/, '');
 }
 
 interface Key {

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { attributesExtension } from '#node/crypto/certificateAttributes.ts';
@@ -60,6 +60,8 @@ const enroll = (name: string, more: Partial<Parameters<typeof enrollIdentity>[1]
   enrollIdentity(folder, { name, secret: () => Promise.resolve('secret'), replace: false, ...more }, modules);
 const TLS = { profile: 'tls', hosts: ['node.example.com', '127.0.0.1'] };
 const filesIn = (name: string): readonly string[] => readdirSync(join(folder.path, name));
+const previousTexts = (): readonly string[] =>
+  filesIn('previous').map((file) => readFileSync(join(folder.path, 'previous', file), 'utf8'));
 
 /** What a node does at its start. Returns the fingerprint of its certificate. */
 function startWith(path: string): string {
@@ -86,8 +88,7 @@ describe('enrolment into a folder', () => {
     const second = await enroll('admin', { replace: true });
     expect(startWith(folder.path)).toBe(second.certificate.fingerprint);
     expect(filesIn('keystore')).toHaveLength(1);
-    const previous = filesIn('previous').map((file) => readFileSync(join(folder.path, 'previous', file), 'utf8'));
-    expect(previous).toEqual([first.certificate.pem, keyPemOf(first.privateKey)]);
+    expect(previousTexts()).toEqual([first.certificate.pem, keyPemOf(first.privateKey)]);
   });
 
   it('leaves no folder when the CA fails, and does not ask the CA when the folder cannot be written', async () => {
@@ -128,6 +129,29 @@ describe('enrolment into a folder', () => {
       expect(statSync(join(folder.path, 'server.key')).mode & 0o777).toBe(0o600);
     },
   );
+
+  it('puts a new key into the file of the keystore that the operator has renamed', async () => {
+    const first = await enroll('peer0', TLS);
+    const named = join(folder.path, 'keystore', 'key.pem');
+    renameSync(folder.keyFile(first.privateKey), named);
+    const { privateKey } = await reenrollIdentity(folder, {}, modules);
+    expect([filesIn('keystore'), readFileSync(named, 'utf8')]).toEqual([['key.pem'], keyPemOf(privateKey)]);
+    expect(previousTexts()).toContain(keyPemOf(first.privateKey));
+  });
+
+  it('keeps a copy of an encrypted server.key that it replaces', async () => {
+    const encrypted = makeKey().export({ format: 'pem', type: 'pkcs8', cipher: 'aes-256-cbc', passphrase: 'phrase' });
+    makeFolder(folder.path);
+    writeFileSync(join(folder.path, 'server.key'), encrypted);
+    await enroll('peer0', { ...TLS, replace: true });
+    expect(previousTexts()).toEqual([encrypted]);
+  });
+
+  it('has no new key in the keystore while it waits for the CA, where it may be interrupted', async () => {
+    await enroll('client');
+    const before = filesIn('keystore');
+    expect(await folder.withKey(makeKey(), () => Promise.resolve(filesIn('keystore')))).toEqual(before);
+  });
 
   it('restores the TLS pair after a crash between its two files, even while the CA is down', async () => {
     const { certificate } = await enroll('peer0', TLS);

@@ -1,6 +1,6 @@
 import { createPrivateKey, hash, type KeyObject } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { makeFolder } from '#base/makeFolder.ts';
 import { Certificate } from '#node/crypto/certificate.ts';
 import type { KeyedCertificate } from '#node/crypto/certificateBuilder.ts';
@@ -10,6 +10,8 @@ import { nodeUnitsYaml } from '#node/msp/nodeUnitsYaml.ts';
 import type { Enrollment } from './caClient.ts';
 import { CaError } from './caError.ts';
 import { type FileContent, inheritOwner, writeDurably } from './writeDurably.ts';
+
+const GENERATED_KEY_NAME = /^[\da-f]{64}_sk$/;
 
 export const keyPemOf = (key: KeyObject): string => key.export({ format: 'pem', type: 'pkcs8' });
 
@@ -94,7 +96,8 @@ export class IdentityFolder {
   }
 
   /**
-   * Stores the key before the CA is asked, because a secret may be valid only once: a folder that cannot be written must not use it up.
+   * Asks the CA, and stores the key. It tries to store it first, because a secret may be valid only once: a folder that cannot be written
+   * must not use it up. The key is not there while the CA is asked, so that an interrupted command leaves none without a certificate.
    * @throws what `ask` throws, with the folder as it was
    */
   async withKey<T>(key: KeyObject, ask: () => Promise<T>): Promise<T> {
@@ -108,11 +111,14 @@ export class IdentityFolder {
     if (created.includes(keystore)) {
       inheritOwner(keystore, this.path);
     }
-    writeDurably(this.path, [{ path: file, text: keyPemOf(key), secret: true }]);
+    const store = (): void => writeDurably(this.path, [{ path: file, text: keyPemOf(key), secret: true }]);
+    store();
+    rmSync(file);
     try {
-      return await ask();
+      const answer = await ask();
+      store();
+      return answer;
     } catch (error) {
-      rmSync(file);
       for (const folder of created) {
         if (readdirSync(folder).length === 0) {
           rmdirSync(folder);
@@ -124,7 +130,7 @@ export class IdentityFolder {
 
   /**
    * Makes a certificate the folder's identity. The keystore has both keys while `signcerts` changes, so the MSP is valid at any moment.
-   * Replaced certificates and keys move to `previous`.
+   * Replaced certificates and keys move to `previous`. A key file that somebody has renamed keeps its name, because settings refer to it.
    * @param options.authorityName the name of the CA's files, without extension
    * @param options.nodeUnits whether to write `config.yaml` if the folder has no administrators of another kind
    */
@@ -139,17 +145,23 @@ export class IdentityFolder {
     const issuer = files[authorities.findIndex((one) => certificate.signedBy(one))] as string;
     const config = join(this.path, 'config.yaml');
     const needsConfig = nodeUnits && !forTls && !existsSync(config) && this.#certificates('admincerts').length === 0;
+    const outdated = this.#keys()
+      .filter(({ value }) => !isSameKey(value, privateKey) && replaced.some((one) => isSameKey(one.privateKey, value)))
+      .map(({ file }) => join(this.path, file));
+    const renamed = outdated.filter((file) => !GENERATED_KEY_NAME.test(basename(file)));
+    const generated = [...outdated, ...(renamed.length === 0 ? [] : [this.keyFile(privateKey)])].filter((file) =>
+      GENERATED_KEY_NAME.test(basename(file)),
+    );
     writeDurably(this.path, [
       ...this.#previousFiles(forTls, replaced, privateKey),
       ...(needsConfig ? [{ path: config, text: nodeUnitsYaml(issuer) }] : []),
       ...(forTls ? [this.#rootsFile(authorities), ...this.#pairFiles({ certificate, privateKey })] : []),
       { path: this.certificateFile, text: certificate.pem },
+      ...renamed.map((path) => ({ path, text: keyPemOf(privateKey), secret: true })),
     ]);
     // Applications often take the first file of the keystore.
-    for (const { file, value } of this.#keys()) {
-      if (!isSameKey(value, privateKey) && replaced.some((one) => isSameKey(one.privateKey, value))) {
-        rmSync(join(this.path, file));
-      }
+    for (const file of generated) {
+      rmSync(file);
     }
   }
 
@@ -161,15 +173,16 @@ export class IdentityFolder {
     const keys = replaced
       .filter(({ privateKey }) => !isSameKey(privateKey, kept))
       .map((one) => ({ path: at(one.certificate, 'key'), text: keyPemOf(one.privateKey), secret: true }));
-    const stray = forTls && this.serverPair === null ? this.#read('server.key', createPrivateKey) : null;
-    if (stray !== null) {
-      keys.push({
-        path: join(this.path, 'previous', `${keyIdentifier(stray)}_sk`),
-        text: keyPemOf(stray),
+    // As they are, because they may be encrypted or in another encoding.
+    const strays = (forTls && this.serverPair === null ? ['server.key', 'server.crt'] : []).flatMap((name) => {
+      const copy = (text: Buffer): FileContent => ({
+        path: join(this.path, 'previous', `${hash('sha256', text, 'hex').slice(0, 16)}-${name}`),
+        text,
         secret: true,
       });
-    }
-    return [...certificates.map((one) => ({ path: at(one, 'crt'), text: one.pem })), ...keys];
+      return this.#read(name, copy) ?? [];
+    });
+    return [...certificates.map((one) => ({ path: at(one, 'crt'), text: one.pem })), ...keys, ...strays];
   }
 
   #pairFiles({ certificate, privateKey }: KeyedCertificate): readonly FileContent[] {

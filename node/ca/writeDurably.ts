@@ -4,7 +4,7 @@ import { makeFolder } from '#base/makeFolder.ts';
 
 export interface FileContent {
   readonly path: string;
-  readonly text: string;
+  readonly text: string | Uint8Array;
   /** Only the owner may read it. */
   readonly secret?: boolean;
 }
