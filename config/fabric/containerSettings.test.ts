@@ -41,8 +41,6 @@ it('passes on only those keys of hostConfig that are set and that Fabric passes 
 it.each([
   ['vm.endpoint', 'unix://', /^vm.endpoint must be unix/],
   ['vm.endpoint', 'tcp://ann:secret@engine.test:2375', /^vm.endpoint must be (?!.*secret)/],
-  ['chaincode.builder', '$(OTHER)/ccenv', /not the name of an image. It may use \$\(ARCH\)/],
-  ['chaincode.node.runtime', 'a/../b', /not the name of an image/],
   ['vm.docker.hostConfig.LogConfig', 'json-file', /must be a map/],
   ['ftl.chaincode.runAs', 'docker', /must be auto, container or process/],
 ])('refuses %s: %s', (key, value, message) => {

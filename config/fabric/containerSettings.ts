@@ -111,15 +111,9 @@ function addressOf(endpoint: string, config: FabricConfig): EngineAddress {
   };
 }
 
+/** Only a build checks the name, as in Fabric. Files from Fabric 1.4 have other variables, for images that the peer may never need. */
 function image(config: FabricConfig, key: string): string {
-  const name = config.value(key, 'text').replaceAll(/\$\(\w+\)/g, (one) => IMAGE_VARIABLES[one] ?? one);
-  // The name becomes a part of URLs and of a Dockerfile.
-  if (!name.split('/').every((part) => /^[a-z0-9][\w.:@-]*$/i.test(part))) {
-    throw bad(
-      `${key} is ${JSON.stringify(name)}, which is not the name of an image. It may use ${Object.keys(IMAGE_VARIABLES).join(', ')}`,
-    );
-  }
-  return name;
+  return config.value(key, 'text').replaceAll(/\$\(\w+\)/g, (one) => IMAGE_VARIABLES[one] ?? one);
 }
 
 /** Only what is set, because engines refuse some limits, even at their defaults, where the kernel lacks them. */

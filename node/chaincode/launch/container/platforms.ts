@@ -49,16 +49,14 @@ fi
 exec go build "$@" -ldflags "$LINK_FLAGS" -o /chaincode/output/chaincode -- "$target"`;
 const STATIC = "-linkmode external -extldflags '-static'";
 
-/** @throws ChaincodeError `build_failed` for a type that has no image */
+/** @throws ChaincodeError `build_failed` for a type that has no image, or an invalid name of an image */
 export function platformOf(
   { type, path }: PackageMetadata,
   { images, dynamicLink }: Pick<ContainerSettings, 'images' | 'dynamicLink'>,
   environment: Environment,
 ): Platform {
-  const runtimeOf = (language: 'golang' | 'java' | 'node'): ConfiguredImage => ({
-    name: images[language],
-    key: `chaincode.${language}.runtime`,
-  });
+  const runtimeOf = (language: 'golang' | 'java' | 'node'): ConfiguredImage =>
+    checkedImage(images[language], `chaincode.${language}.runtime`);
   switch (type.toLowerCase()) {
     case 'node':
       return {
@@ -80,7 +78,7 @@ export function platformOf(
       };
     case 'golang':
       return {
-        builder: { name: images.builder, key: 'chaincode.builder' },
+        builder: checkedImage(images.builder, 'chaincode.builder'),
         runtime: runtimeOf('golang'),
         script: GO_BUILD,
         variables: {
@@ -95,6 +93,17 @@ export function platformOf(
     default:
       throw unknownType(type);
   }
+}
+
+/** The name becomes a part of URLs and of a Dockerfile. */
+function checkedImage(name: string, key: string): ConfiguredImage {
+  if (!name.split('/').every((part) => /^[a-z0-9][\w.:@-]*$/i.test(part))) {
+    throw new ChaincodeError(
+      'build_failed',
+      `${key} is ${JSON.stringify(name)}, which is not the name of an image. For the variables that it may use, see docs/operate/chaincode-containers.md`,
+    );
+  }
+  return { name, key };
 }
 
 export function unknownType(type: string): ChaincodeError {
