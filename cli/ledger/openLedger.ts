@@ -17,6 +17,9 @@ import { hashesWritten } from '#node/ledger/mvcc/expiredUpdates.ts';
 import { PeerLedger, type PeerLedgerOptions } from '#node/ledger/peerLedger.ts';
 import { readerOnDemand } from './peerArchive.ts';
 
+const usesCouchDb = (folder: string, channelId: string): boolean =>
+  existsSync(join(folder, LEDGER_FOLDERS.remoteState, channelId));
+
 /** A ledger that is opened read-only. */
 export interface ReadLedger extends AsyncDisposable {
   readonly channelId: string;
@@ -45,7 +48,10 @@ export async function openReadOnly(folder: string, channel: string | undefined):
   return {
     channelId,
     blocks,
-    own: existsSync(join(databases, LEDGER_FOLDERS.state, channelId)) ? databases : null,
+    own:
+      existsSync(join(databases, LEDGER_FOLDERS.state, channelId)) && !usesCouchDb(databases, channelId)
+        ? databases
+        : null,
     [Symbol.asyncDispose]: () => blocks.close(),
   };
 }
@@ -73,9 +79,16 @@ export async function stateFromBlocks(blocks: BlockReader): Promise<StateDatabas
 
 /**
  * Opens an FTL ledger with its databases.
- * @throws LedgerError `in_use` if a running peer has locked it, and errors of the stores
+ * @throws LedgerError `in_use` if a running peer has locked it, `not_there` if its state is in CouchDB, and errors of the stores
  */
 export async function openFtlLedger(options: PeerLedgerOptions): Promise<PeerLedger> {
+  // Opening would move the channel to another state database, and the peer would have to rebuild CouchDB.
+  if (usesCouchDb(options.folder, options.channelId)) {
+    throw new LedgerError(
+      'not_there',
+      `the state of channel ${options.channelId} is in CouchDB, which this command does not use. For a snapshot, ask the running peer with peer snapshot submitrequest. To import blocks, use another folder`,
+    );
+  }
   try {
     return await PeerLedger.open({ ...options, blockFiles: { archive: readerOnDemand() } });
   } catch (cause) {

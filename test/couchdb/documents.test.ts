@@ -22,6 +22,7 @@ it.each([
   ['rounds to float64', '{"a":[1.0,1e2,9007199254740993,0.10,1e-400]}', '{"a":[1,100,9007199254740992,0.1,0]}'],
   ['has the numbers that CouchDB writes', '{"a":[-0,1e21,1e-7,1.5e300]}', '{"a":[0,1e+21,1e-7,1.5e+300]}'],
   ['replaces each byte of broken UTF-8', '{"a":"\xe2\x82"}', '{"a":"\xef\xbf\xbd\xef\xbf\xbd"}'],
+  ['keeps a character between broken bytes', '{"a":"\xf0\xc3\xa9\xa9"}', '{"a":"\xef\xbf\xbd\xc3\xa9\xef\xbf\xbd"}'],
   ['replaces half a surrogate pair', '{"a":"\\ud800\\\\ud800"}', '{"a":"\xef\xbf\xbd\\\\ud800"}'],
   ['keeps noncharacters', '{"a":"\\uffff\\udbff\\udfff"}', '{"a":"\xef\xbf\xbf\xf4\x8f\xbf\xbf"}'],
   ['keeps a nested __proto__', '{"a": {"__proto__":1}}', '{"a":{"__proto__":1}}'],

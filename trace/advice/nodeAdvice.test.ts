@@ -51,6 +51,13 @@ describe('indexAdvice', () => {
     expect(indexAdvice([warning(query)])).toMatchObject([{ fields }]);
   });
 
+  it('gives the indexes of two Chinese fields different files', () => {
+    expect(indexAdvice(['色', '主'].map((field) => warning(`{"selector":{"${field}":1}}`)))).toMatchObject([
+      { file: { path: 'META-INF/statedb/couchdb/indexes/indexU8272.json' } },
+      { file: { path: 'META-INF/statedb/couchdb/indexes/indexU4e3b.json' } },
+    ]);
+  });
+
   it('joins queries that differ in their values, and shows none of the values', () => {
     const events = ['Zoe', 'Max'].map((owner, n) => warning(`{"selector":{"owner":{"$in":["${owner}"]}}}`, `peer${n}`));
     expect(indexAdvice(events)).toMatchObject([

@@ -28,7 +28,11 @@ export function indexFieldsOf(json: string): string[] {
 
 /** The file that gives a chaincode an index on these fields. */
 export function indexFile(fields: readonly string[], collection?: string): { path: string; content: string } {
-  const words = fields.flatMap((field) => field.match(/[A-Za-z0-9]+/g) ?? []);
+  // Other letters become their code, so that the indexes of two such fields do not replace each other.
+  const spelled = fields.map((field) =>
+    field.replaceAll(/\P{ASCII}/gu, (one) => `u${one.codePointAt(0)?.toString(16)}`),
+  );
+  const words = spelled.flatMap((field) => field.match(/[A-Za-z0-9]+/g) ?? []);
   const name = `index${words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('')}`.slice(0, 100);
   const folder = collection === undefined ? '' : `collections/${collection}/`;
   return {

@@ -159,6 +159,14 @@ export class ChannelDatabases {
     }
   }
 
+  /** Asks for each of its databases that a list of the server lacks, because the list may be older. @throws CouchError, StateError `lost` */
+  async confirmListed(listed: ReadonlySet<string>): Promise<void> {
+    const own = [metadataDatabase(this.#channel), ...Array.from(this.#namespaces, (name) => this.nameOf(name))];
+    for (const database of own.filter((name) => !listed.has(name))) {
+      await this.#request({ operation: 'GetDatabaseInfo', method: 'GET', database });
+    }
+  }
+
   async #compare(): Promise<StoredChannel> {
     const [{ epoch }, oldest] = [this.client, this.#savepoint?.block ?? -1];
     const stored = await readChannel(this.client, this.#channel);

@@ -27,6 +27,8 @@ export interface CouchRequest {
   readonly retries?: number;
   /** Default `requestTimeout`. */
   readonly timeoutMs?: number;
+  /** A longer answer is broken off. */
+  readonly maxAnswerBytes?: number;
 }
 
 export interface CouchObserver {
@@ -151,7 +153,7 @@ export class CouchClient {
     }
     this.#hurry.add(hurry);
     let status: number;
-    let text: string;
+    let text: string | null;
     try {
       const response = await this.#pool.request({
         method,
@@ -161,13 +163,16 @@ export class CouchClient {
         signal: timeout.signal,
       });
       status = response.statusCode;
-      text = await response.body.text();
+      text = await readText(response.body, request.maxAnswerBytes ?? Infinity);
     } catch (error) {
       const reason = timeout.signal.aborted ? String(timeout.signal.reason) : connectionErrorText(error);
       return CouchError.unanswered(this.settings.address, reason);
     } finally {
       timers.forEach((timer) => clearTimeout(timer));
       this.#hurry.delete(hurry);
+    }
+    if (text === null) {
+      return CouchError.answerTooLarge();
     }
     let answer: unknown;
     try {
@@ -182,6 +187,19 @@ export class CouchClient {
     }
     return { status, answer };
   }
+}
+
+async function readText(body: AsyncIterable<Buffer>, maxBytes: number): Promise<string | null> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of body) {
+    size += chunk.length;
+    if (size > maxBytes) {
+      return null;
+    }
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks, size).toString();
 }
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));

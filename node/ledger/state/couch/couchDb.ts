@@ -13,11 +13,13 @@ import { CouchError } from './couchError.ts';
 import type { CouchSettings } from '#config/fabric/couchSettings.ts';
 import { CouchStateDatabase } from './couchStateDatabase.ts';
 import { RedoLog } from './redoLog.ts';
-import { prepareServer } from './serverDatabases.ts';
+import { listDatabases, prepareServer } from './serverDatabases.ts';
 import { StateCaches } from './stateCache.ts';
 
 const FIRST_PAUSE_MS = 250;
 const MAX_PAUSE_MS = 2000;
+/** Between two lists of the server's databases, which may be long. */
+const LIST_MS = 10_000;
 /** Names of channels have no underscore. */
 const ID_FILE = 'peer_id';
 
@@ -35,6 +37,7 @@ export class CouchDb implements RemoteState {
   readonly #observer: CouchDbObserver;
   readonly #open = new Set<ChannelDatabases>();
   #id: Promise<string> | null = null;
+  #listedAt = -Infinity;
 
   constructor(settings: CouchSettings, observer: CouchDbObserver = {}) {
     this.#client = new CouchClient(settings, observer);
@@ -67,9 +70,19 @@ export class CouchDb implements RemoteState {
     await this.#client.request({ operation, method: 'GET', database: '', retries: 0, timeoutMs });
   }
 
-  /** Finds channels whose state is lost, also while they are idle. Never rejects. */
+  /** Finds channels whose state is lost or lacks a database, also while they are idle. Never rejects. */
   async confirm(): Promise<void> {
     await Promise.allSettled(Array.from(this.#open, (databases) => databases.confirm()));
+    if (performance.now() - this.#listedAt >= LIST_MS) {
+      this.#listedAt = performance.now();
+      const listed = await listDatabases(this.#client).then(
+        (names) => new Set(names),
+        () => null,
+      );
+      if (listed !== null) {
+        await Promise.allSettled(Array.from(this.#open, (databases) => databases.confirmListed(listed)));
+      }
+    }
   }
 
   /** From now on a failure is final, and requests get only a few more seconds. */

@@ -1,5 +1,8 @@
 import { StateError } from '../stateError.ts';
 
+/** Not CouchDB's own: the answer exceeds the request's `maxAnswerBytes`. */
+export const ANSWER_TOO_LARGE = 'answer_too_large';
+
 /** A request to CouchDB failed. The messages begin as Go's do, because chaincodes and clients receive them. */
 export class CouchError extends StateError {
   /** 0 if CouchDB did not answer. */
@@ -20,6 +23,10 @@ export class CouchError extends StateError {
 
   static unanswered(address: string, reason: string): CouchError {
     return new CouchError(`http error calling couchdb at ${address}: ${reason}`, 0, '');
+  }
+
+  static answerTooLarge(): CouchError {
+    return new CouchError('the answer of CouchDB is too large', 413, ANSWER_TOO_LARGE);
   }
 
   /** Whether it concerns every request: the server is away, or refuses the peer's account. */

@@ -3,6 +3,7 @@ import { queryShape } from '#trace/queries/queryShape.ts';
 import { ALL_DOCUMENTS } from '#trace/queries/richQuery.ts';
 import type { QueryMatch, QueryPage, QueryRequest } from '../richQueries.ts';
 import type { CouchClient } from './couchClient.ts';
+import { CouchError } from './couchError.ts';
 import type { CouchNamespace } from './couchNamespace.ts';
 import { type CouchDocument, entryOfDocument, lacksAttachment } from './documents.ts';
 import { findRequest } from './findRequest.ts';
@@ -53,9 +54,20 @@ export async function createCouchIndex({ client, database }: CouchNamespace, def
   EXPLAINED.delete(client);
 }
 
-function whole({ client, database }: CouchNamespace, { _id: id }: CouchDocument): Promise<CouchDocument> {
-  const path = `${encodeURIComponent(id)}?attachments=true`;
-  return client.request({ operation: 'ReadDoc', method: 'GET', database, path });
+/** Not by its URL: a key may be too long for one, and the client would take a field `error` of the document for CouchDB's. */
+async function whole({ client, database }: CouchNamespace, { _id: id }: CouchDocument): Promise<CouchDocument> {
+  const { rows } = await client.request<{ rows: readonly { doc?: CouchDocument | null }[] }>({
+    operation: 'ReadDoc',
+    method: 'POST',
+    database,
+    path: '_all_docs',
+    body: JSON.stringify({ keys: [id], include_docs: true, attachments: true }),
+  });
+  const document = rows[0]?.doc ?? null;
+  if (document === null) {
+    throw CouchError.answered(404, 'not_found', 'missing');
+  }
+  return document;
 }
 
 /** Never rejects, because only the record needs it. */

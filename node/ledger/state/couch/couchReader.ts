@@ -83,8 +83,9 @@ export abstract class CouchReader implements StateReader {
       }
     };
     const { databases } = this.parts;
+    let most = databases.settings.internalQueryLimit;
     for (let next: string | null = from, size = FIRST_PAGE; next !== null; size *= 4) {
-      const range = { start: next, end: to, limit: Math.min(size, databases.settings.internalQueryLimit) };
+      const range = { start: next, end: to, limit: Math.min(size, most) };
       const page: Awaited<ReturnType<typeof readRange>> = await this.read(() => readRange(databases, namespace, range));
       for (const document of page.documents.filter(({ _id: id }) => !replaced.has(id))) {
         if (pending.length > 0) {
@@ -93,6 +94,7 @@ export abstract class CouchReader implements StateReader {
         yield entryOfDocument(namespace, document);
       }
       next = page.next;
+      most = page.limit < range.limit ? page.limit : most;
     }
     yield* takeBefore(null);
   }

@@ -1,7 +1,14 @@
 import { getOrMake } from '../getOrMake.ts';
 import { chunksOf, settleAll } from './bulk.ts';
 import { type ChannelDatabases, isOwnDocument } from './channelDatabases.ts';
+import { ANSWER_TOO_LARGE, CouchError } from './couchError.ts';
 import type { CouchDocument } from './documents.ts';
+
+/** A thousand large values exceed the longest string. Documents that do not fit into one answer are read again in smaller parts. */
+const MAX_ANSWER_BYTES = 32 * 1024 * 1024;
+const PARTS = 8;
+
+const isTooLarge = (error: unknown): boolean => error instanceof CouchError && error.error === ANSWER_TOO_LARGE;
 
 interface Row {
   readonly value?: { readonly rev: string; readonly deleted?: true };
@@ -13,8 +20,11 @@ async function readRows(
   namespace: string,
   operation: string,
   options: object,
+  canSplit = false,
 ): Promise<readonly Row[]> {
-  const request = { operation, method: 'POST', path: '_all_docs', body: JSON.stringify(options) } as const;
+  const maxAnswerBytes = canSplit ? (databases.settings.maxAnswerBytes ?? MAX_ANSWER_BYTES) : Infinity;
+  const body = JSON.stringify(options);
+  const request = { operation, method: 'POST', path: '_all_docs', body, maxAnswerBytes } as const;
   return databases.has(namespace) ? (await databases.request<{ rows: readonly Row[] }>(namespace, request)).rows : [];
 }
 
@@ -37,8 +47,20 @@ export async function readDocuments(
 ): Promise<(CouchDocument | null)[]> {
   const operation = attachments ? 'ReadDoc' : 'BatchRetrieveDocumentMetadata';
   const read = async (keys: readonly string[]): Promise<(CouchDocument | null)[]> => {
-    const rows = await readRows(databases, namespace, operation, { keys, include_docs: true, attachments });
-    return keys.map((id, index) => (isOwnDocument(namespace, id) ? null : (rows[index]?.doc ?? null)));
+    try {
+      const options = { keys, include_docs: true, attachments };
+      const rows = await readRows(databases, namespace, operation, options, keys.length > 1);
+      return keys.map((id, index) => (isOwnDocument(namespace, id) ? null : (rows[index]?.doc ?? null)));
+    } catch (error) {
+      if (!isTooLarge(error)) {
+        throw error;
+      }
+    }
+    const documents: (CouchDocument | null)[] = [];
+    for (const part of chunksOf(keys, Math.ceil(keys.length / PARTS))) {
+      documents.push(...(await read(part)));
+    }
+    return documents;
   };
   const chunks = chunksOf(ids, databases.settings.maxBatchUpdateSize);
   return chunks.length === 1 ? read(ids) : (await settleAll(chunks, read)).flat();
@@ -48,6 +70,8 @@ export interface DocumentPage {
   readonly documents: readonly CouchDocument[];
   /** Null at the end of the range. */
   readonly next: string | null;
+  /** Lower than the one asked for if the values are large. */
+  readonly limit: number;
 }
 
 /** At most `limit` documents, in the order of their IDs' bytes. @param end exclusive; empty for no end */
@@ -56,17 +80,27 @@ export async function readRange(
   namespace: string,
   { start, end, limit }: { readonly start: string; readonly end: string; readonly limit: number },
 ): Promise<DocumentPage> {
-  const rows = await readRows(databases, namespace, 'RangeDocRange', {
+  const options = {
     start_key: start.toWellFormed(),
     ...(end === '' ? {} : { end_key: end.toWellFormed(), inclusive_end: false }),
     limit: limit + 1,
     include_docs: true,
     attachments: true,
-  });
+  };
+  let rows: readonly Row[];
+  try {
+    rows = await readRows(databases, namespace, 'RangeDocRange', options, limit > 1);
+  } catch (error) {
+    if (!isTooLarge(error)) {
+      throw error;
+    }
+    return readRange(databases, namespace, { start, end, limit: Math.ceil(limit / PARTS) });
+  }
   const all = rows.flatMap(({ doc }) => doc ?? []);
   return {
     documents: all.slice(0, limit).filter(({ _id: id }) => !isOwnDocument(namespace, id)),
     next: all.slice(limit).map(({ _id: id }) => id)[0] ?? null,
+    limit,
   };
 }
 

@@ -31,41 +31,48 @@ export function readGoObject(bytes: Uint8Array): ReadObject | null {
   if (bytes.find((byte) => byte > 0x20) !== 0x7b) {
     return null;
   }
-  let text = goText(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+  const isBroken = !isUtf8(buffer);
+  // Mending is slow, and one binary value in 256 begins with a brace.
+  if (isBroken && parseObject(buffer.toString('latin1')) === null) {
+    return null;
+  }
+  let text = (isBroken ? mendUtf8(buffer) : buffer).toString();
   if (text.includes('\\')) {
     // `\U` is not an escape, and must stay an error.
     text = text.replaceAll(ESCAPE, (all, lone?: string) => (lone?.[1] === 'u' ? '\ufffd' : all));
   }
-  let fields: JsonObject;
-  try {
-    fields = JSON.parse(text) as JsonObject;
-  } catch {
+  const fields = parseObject(text);
+  if (fields === null) {
     return null;
   }
   const { depth, overflows } = measure(text);
   return depth > MAX_DEPTH ? null : { fields, overflows };
 }
 
-/** Go replaces each byte of a broken sequence, where Node replaces the whole sequence. */
-function goText(bytes: Buffer): string {
-  if (isUtf8(bytes)) {
-    return bytes.toString();
+function parseObject(text: string): JsonObject | null {
+  try {
+    return JSON.parse(text) as JsonObject;
+  } catch {
+    return null;
   }
-  let text = '';
-  let from = 0;
+}
+
+/** Go replaces each byte of a broken sequence with U+FFFD. Node replaces the whole sequence, but 0xff is always one of its own. */
+function mendUtf8(bytes: Buffer): Buffer {
+  const mended = Buffer.from(bytes);
   for (let at = 0; at < bytes.length; ) {
     const first = bytes[at] as number;
     const size = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
     if (first < 0x80) {
       at++;
-    } else if (first >= 0xc2 && isUtf8(bytes.subarray(at, at + size))) {
+    } else if (first >= 0xc2 && (bytes[at + 1] ?? 0) >> 6 === 2 && isUtf8(bytes.subarray(at, at + size))) {
       at += size;
     } else {
-      text += `${bytes.toString('utf8', from, at)}\ufffd`;
-      from = ++at;
+      mended[at++] = 0xff;
     }
   }
-  return text + bytes.toString('utf8', from);
+  return mended;
 }
 
 /** Reads the text, because Go also fails on a value that a later field of the same name replaces. */
