@@ -31,8 +31,8 @@ async function rig(more: Partial<CouchSettings> = {}) {
   const folder = stack.use(temporaryFolder()).path;
   const settings = couchSettings(proxy.address, { maxRetries: 0, ...more });
   const reasons: (string | null)[] = [];
+  const onChannel = (_: string, error: unknown): unknown => reasons.push((error as Error | null)?.message ?? null);
   const connect = (changes: Partial<CouchSettings> = {}): CouchDb => {
-    const onChannel = (_: string, error: unknown): unknown => reasons.push((error as Error | null)?.message ?? null);
     return stack.adopt(new CouchDb({ ...settings, ...changes }, { onChannel }), (one) => one.close());
   };
   const couchDb = connect();
