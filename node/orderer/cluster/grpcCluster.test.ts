@@ -341,7 +341,7 @@ describe('authentication of consenters', () => {
     const receiver = await start(2, {}, issue(other));
     const [doubting, trusting] = [await start(1), await start(3, { rootCas: [Buffer.from(other.certificatePem)] })];
     receiver.open([doubting.member, trusting.member]);
-    await expect(doubting.open([receiver.member]).submit(2, NONE, 0)).rejects.toThrow('unable to verify');
+    await expect(doubting.open([receiver.member]).submit(2, NONE, 0)).rejects.toThrow('local issuer');
     say(trusting.open([receiver.member]), 'a');
     expect(await first(receiver.received)).toBe('one 3: a');
   });
