@@ -31,12 +31,12 @@ const VALUES = generatedValues(Number(process.env['TEST_RUNS'] ?? 60));
 /** A `common.SignaturePolicyEnvelope` that needs no signature. */
 const ANYBODY = '12021200';
 
-/** Of a value's reserved fields, Go names a random one. */
+/** Of a value's reserved fields, Go names a random one. The payload of a refusal repeats that message. */
 const comparable = ({ response, payload }: ProposalAnswer) => ({
   status: response.status,
   message: response.message.replace(/field \[.*\] is/s, 'field is'),
   result: Buffer.from(response.payload).toString(),
-  payload: hex(payload),
+  payload: response.message.includes('field [') ? null : hex(payload),
 });
 
 const forAll = <T>(call: (key: string, value: Buffer, index: number) => Promise<T>): Promise<T[]> =>
