@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { makeFolder } from '#base/makeFolder.ts';
 import { Certificate } from '#node/crypto/certificate.ts';
 import type { KeyedCertificate } from '#node/crypto/certificateBuilder.ts';
-import { isSameKey } from '#node/crypto/keys.ts';
+import { isSameKey, skiOf } from '#node/crypto/keys.ts';
 import { serialText } from '#node/crypto/serialText.ts';
 import { nodeUnitsYaml } from '#node/msp/nodeUnitsYaml.ts';
 import type { Enrollment } from './caClient.ts';
@@ -77,7 +77,7 @@ export class IdentityFolder {
   /** Where the keystore has this key, or would have it. */
   keyFile(key: KeyObject): string {
     const present = this.#keys().find(({ value }) => isSameKey(value, key));
-    return join(this.path, present?.file ?? `keystore/${keyIdentifier(key)}_sk`);
+    return join(this.path, present?.file ?? `keystore/${skiOf(key)}_sk`);
   }
 
   /** Undoes a replacement that was interrupted between `server.key` and `server.crt`. @returns whether there was one */
@@ -249,11 +249,4 @@ export class IdentityFolder {
       return null;
     }
   }
-}
-
-/** The name by which Fabric's keystore finds a key: the digest of the uncompressed point, or of an Ed25519 key's bytes. */
-function keyIdentifier(key: KeyObject): string {
-  const { x = '', y } = key.export({ format: 'jwk' });
-  const parts = [x, y ?? ''].map((part) => Buffer.from(part, 'base64url'));
-  return hash('sha256', Buffer.concat(y === undefined ? parts : [Uint8Array.of(4), ...parts]), 'hex');
 }

@@ -1,4 +1,4 @@
-import type { KeyObject } from 'node:crypto';
+import { hash, type KeyObject } from 'node:crypto';
 import type { CurveName } from './ecdsaSignature.ts';
 
 /**
@@ -49,4 +49,14 @@ export function isEcdsa(kind: KeyKind): kind is CurveName {
  */
 export function isSameKey(one: KeyObject, other: KeyObject): boolean {
   return one.asymmetricKeyType === other.asymmetricKeyType && keyKind(one) === keyKind(other) && one.equals(other);
+}
+
+/**
+ * Fabric's subject key identifier, by which its keystore and an HSM find a key: SHA-256 of the uncompressed point, or of an Ed25519 key's
+ * bytes, in hex. It may differ from the certificate's extension of that name.
+ */
+export function skiOf(key: KeyObject): string {
+  const { x = '', y } = key.export({ format: 'jwk' });
+  const parts = [x, y ?? ''].map((part) => Buffer.from(part, 'base64url'));
+  return hash('sha256', Buffer.concat(y === undefined ? parts : [Uint8Array.of(4), ...parts]), 'hex');
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import pLimit from 'p-limit';
 import type { Pkcs11Settings } from '#config/fabric/bccspSettings.ts';
 import { type CurveName, fromRawSignature } from '#node/crypto/ecdsaSignature.ts';
-import { isEcdsa, keyKind } from '#node/crypto/keys.ts';
+import { isEcdsa, keyKind, skiOf } from '#node/crypto/keys.ts';
 import type { ExternalKey } from '#node/crypto/sign.ts';
 import type { LogSink } from '#node/operations/nodeLogs.ts';
 import { type Clock, SYSTEM_CLOCK, type Timer } from '#node/util/clock.ts';
@@ -200,12 +200,6 @@ export class HsmKey implements ExternalKey, AsyncDisposable {
       ? error
       : new HsmError('unavailable', `cannot use token ${this.#address.label}: ${(error as Error).message}`);
   }
-}
-
-/** Fabric's subject key identifier: SHA-256 of the uncompressed point, in hex. It may differ from the certificate's extension of that name. */
-export function skiOf(publicKey: KeyObject): string {
-  const { x = '', y = '' } = publicKey.export({ format: 'jwk' });
-  return hash('sha256', Buffer.concat([Buffer.of(4), Buffer.from(x, 'base64url'), Buffer.from(y, 'base64url')]), 'hex');
 }
 
 /** `CKA_ID` in hex. As in Fabric, a configured ID is text, and `KeyIds` comes before `AltID`. */
