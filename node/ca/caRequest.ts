@@ -4,6 +4,7 @@ import { request as httpsRequest } from 'node:https';
 import * as z from 'zod';
 import { formatMillis } from '#base/duration.ts';
 import { connectionErrorText } from '#node/util/errorText.ts';
+import { readUpTo } from '#node/util/readUpTo.ts';
 import { type CaEndpoint, connectionAdvice, refusalAdvice } from './caAdvice.ts';
 import { CaError } from './caError.ts';
 
@@ -79,16 +80,11 @@ async function post(
     // After the response has begun, its stream reports the error too.
     outgoing.on('error', () => {}).end(body);
     const [incoming] = (await answered) as [IncomingMessage];
-    const parts: Buffer[] = [];
-    let size = 0;
-    for await (const part of incoming as AsyncIterable<Buffer>) {
-      size += part.length;
-      if (size > MAX_ANSWER_BYTES) {
-        throw new Error(`the response is larger than ${MAX_ANSWER_BYTES} bytes`);
-      }
-      parts.push(part);
+    const answer = await readUpTo(incoming, MAX_ANSWER_BYTES);
+    if (answer === null) {
+      throw new Error(`the response is larger than ${MAX_ANSWER_BYTES} bytes`);
     }
-    return { status: incoming.statusCode ?? 0, text: Buffer.concat(parts).toString() };
+    return { status: incoming.statusCode ?? 0, text: answer.toString() };
   } catch (cause) {
     const { code = '' } = cause as NodeJS.ErrnoException;
     const reason = signal.aborted ? `no response within ${formatMillis(TIMEOUT_MS)}` : reasonOf(cause);

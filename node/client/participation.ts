@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import * as z from 'zod';
 import { textOfError } from '#node/util/errorText.ts';
+import { readUpTo } from '#node/util/readUpTo.ts';
 import { formatMillis } from '#base/duration.ts';
 import { ClientError } from './clientError.ts';
 
@@ -113,16 +114,11 @@ async function call(
     const answered = once(outgoing, 'response');
     outgoing.end(content?.body);
     const [incoming] = (await answered) as [IncomingMessage];
-    const parts: Buffer[] = [];
-    let size = 0;
-    for await (const part of incoming as AsyncIterable<Buffer>) {
-      size += part.length;
-      if (size > MAX_ANSWER_BYTES) {
-        throw new Error(`the response is larger than ${MAX_ANSWER_BYTES} bytes`);
-      }
-      parts.push(part);
+    const answer = await readUpTo(incoming, MAX_ANSWER_BYTES);
+    if (answer === null) {
+      throw new Error(`the response is larger than ${MAX_ANSWER_BYTES} bytes`);
     }
-    return { status: incoming.statusCode ?? 0, body: Buffer.concat(parts) };
+    return { status: incoming.statusCode ?? 0, body: answer };
   } catch (cause) {
     const address = `${host}:${port}`;
     const late = cause instanceof Error && cause.name === 'AbortError';

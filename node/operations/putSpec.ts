@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { type LoggerLevels, LogSpecError } from './loggerLevels.ts';
+import { readUpTo } from '#node/util/readUpTo.ts';
 
 /** Far more than any specification needs. */
 const MAX_BODY = 64 * 1024;
@@ -10,7 +11,7 @@ const SPEC = /^spec$/i;
  * Applies the specification in a request's JSON, `{"spec": "…"}`. @returns Fabric's error message; null if the specification was applied
  */
 export async function putSpec(request: IncomingMessage, levels: LoggerLevels): Promise<string | null> {
-  const body = await read(request);
+  const body = await readUpTo(request, MAX_BODY);
   if (body === null) {
     return `the request body is larger than ${MAX_BODY} bytes`;
   }
@@ -41,18 +42,4 @@ function specOf(body: string): string {
     throw new LogSpecError('the body must be a JSON object with a string "spec", for example {"spec":"info"}');
   }
   return spec;
-}
-
-/** @returns null if it is too long */
-async function read(request: IncomingMessage): Promise<Buffer | null> {
-  const parts: Buffer[] = [];
-  let length = 0;
-  for await (const part of request as AsyncIterable<Buffer>) {
-    length += part.length;
-    if (length > MAX_BODY) {
-      return null;
-    }
-    parts.push(part);
-  }
-  return Buffer.concat(parts);
 }

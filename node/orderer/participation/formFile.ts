@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { readUpTo } from '#node/util/readUpTo.ts';
 
 /** Why a request's form is rejected. The client receives the message. */
 export class FormError extends Error {
@@ -34,16 +35,11 @@ export async function readFormFile(
 }
 
 async function readBody(request: IncomingMessage, maxBytes: number): Promise<Buffer> {
-  const parts: Buffer[] = [];
-  let size = 0;
-  for await (const part of request as AsyncIterable<Buffer>) {
-    size += part.length;
-    if (size > maxBytes) {
-      throw new FormError('cannot read form from request body: http: request body too large');
-    }
-    parts.push(part);
+  const body = await readUpTo(request, maxBytes);
+  if (body === null) {
+    throw new FormError('cannot read form from request body: http: request body too large');
   }
-  return Buffer.concat(parts);
+  return body;
 }
 
 function reasonOf(error: unknown): string {

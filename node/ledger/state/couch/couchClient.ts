@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Pool } from 'undici';
 import { connectionErrorText } from '#node/util/errorText.ts';
+import { readUpTo } from '#node/util/readUpTo.ts';
 import { StateError } from '../stateError.ts';
 import { CouchError } from './couchError.ts';
 import type { CouchSettings } from '#config/fabric/couchSettings.ts';
@@ -163,7 +164,7 @@ export class CouchClient {
         signal: timeout.signal,
       });
       status = response.statusCode;
-      text = await readText(response.body, request.maxAnswerBytes ?? Infinity);
+      text = (await readUpTo(response.body, request.maxAnswerBytes ?? Infinity))?.toString() ?? null;
     } catch (error) {
       const reason = timeout.signal.aborted ? String(timeout.signal.reason) : connectionErrorText(error);
       return CouchError.unanswered(this.settings.address, reason);
@@ -187,19 +188,6 @@ export class CouchClient {
     }
     return { status, answer };
   }
-}
-
-async function readText(body: AsyncIterable<Buffer>, maxBytes: number): Promise<string | null> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of body) {
-    size += chunk.length;
-    if (size > maxBytes) {
-      return null;
-    }
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks, size).toString();
 }
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
