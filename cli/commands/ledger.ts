@@ -5,10 +5,11 @@ import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import type { PluginLibraries } from '#node/endorser/pluginLibraries.ts';
 import { archiveCommand } from '../ledger/archiveCommand.ts';
 import { progressBar } from '../progressBar.ts';
+import { jsonText } from '../jsonText.ts';
 
 const hexOrNull = (bytes: Uint8Array | null): string | null => bytes && hex(bytes);
 const printLine = (value: unknown): void => void process.stdout.write(`${JSON.stringify(value)}\n`);
-const print = (value: unknown): void => void process.stdout.write(`${JSON.stringify(value, null, 2)}\n`);
+const print = (value: unknown): void => void process.stdout.write(jsonText(value));
 
 /** Text of the progress bar. */
 const BLOCKS = 'block {value} of {total}';

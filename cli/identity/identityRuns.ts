@@ -10,6 +10,7 @@ import { type Attributes, attributesOf } from '#node/crypto/certificateAttribute
 import type { KeyedCertificate } from '#node/crypto/certificateBuilder.ts';
 import { serialText } from '#node/crypto/serialText.ts';
 import { readSecret } from '../access/secretInput.ts';
+import { jsonText } from '../jsonText.ts';
 import { type CaFlags, clientOf, readFlagFile, readPem } from './caFlags.ts';
 
 interface RegisterFlags extends CaFlags {
@@ -54,7 +55,7 @@ export async function registerRun(name: string, flags: RegisterFlags): Promise<v
   const own = secretFile === undefined ? null : await secretOf(name, secretFile);
   const secret = await client.register(registrar, { name, type, affiliation, attributes, maxEnrollments, secret: own });
   if (flags.json === true) {
-    printJson({ name, type, ...(own === null && { secret }) });
+    process.stdout.write(jsonText({ name, type, ...(own === null && { secret }) }));
     return;
   }
   onNote(`Registered ${name} as ${type}${own === null ? '. The CA shows its secret only this once' : ''}`);
@@ -92,7 +93,7 @@ export async function revokeRun(name: string | undefined, flags: RevokeFlags): P
     listFile: crl,
   });
   if (flags.json === true) {
-    printJson({ serials, crl });
+    process.stdout.write(jsonText({ serials, crl }));
     return;
   }
   const lines = [
@@ -174,7 +175,7 @@ function printIdentity(
     key: folder.isForTls ? join(folder.path, 'server.key') : folder.keyFile(privateKey),
   };
   if (flags.json === true) {
-    printJson(shown);
+    process.stdout.write(jsonText(shown));
     return;
   }
   const { name, attributes, ...rest } = shown;
@@ -182,8 +183,4 @@ function printIdentity(
     .filter(([, value]) => value.length > 0)
     .map(([what, value]) => `  ${what.padEnd(12)} ${[value].flat().join(', ')}`);
   process.stdout.write(`${terminalLines([`${verb} ${name}.`, ...rows].join('\n'))}\n`);
-}
-
-function printJson(value: object): void {
-  process.stdout.write(`${JSON.stringify(value, null, 2)}\n`);
 }

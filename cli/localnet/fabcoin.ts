@@ -13,6 +13,7 @@ import { ClientError } from '#node/client/clientError.ts';
 import { GatewayClient } from '#node/client/gateway.ts';
 import { connect } from '#node/grpc/grpcClient.ts';
 import { textTable } from '../textTable.ts';
+import { jsonText } from '../jsonText.ts';
 
 export interface FabcoinFlags {
   readonly dir: string;
@@ -69,7 +70,7 @@ export function balanceRun(name: string | null, flags: FabcoinFlags): Promise<vo
       });
     const rows = balances.map((one) => [one.wallet ?? '(others)', one.label, one.amount, String(one.coins)]);
     const table = rows.length === 0 ? 'No coins.\n' : textTable([['WALLET', 'LABEL', 'AMOUNT', 'COINS'], ...rows]);
-    process.stdout.write(flags.json === true ? `${JSON.stringify({ balances }, null, 2)}\n` : table);
+    process.stdout.write(flags.json === true ? jsonText({ balances }) : table);
   });
 }
 
@@ -107,7 +108,7 @@ async function submit(
     return { key: coinKey(txId, index), wallet: names.get(owner), label, amount };
   });
   if (flags.json === true) {
-    process.stdout.write(`${JSON.stringify({ txId, block, code: codeName, coins }, null, 2)}\n`);
+    process.stdout.write(jsonText({ txId, block, code: codeName, coins }));
   } else if (isValid) {
     const lines = coins.map(({ key, wallet, label, amount }) => `  ${key}  ${amount} ${label} for ${wallet}\n`);
     process.stdout.write(`Transaction ${txId} is valid in block ${block}. New coins:\n${lines.join('')}`);

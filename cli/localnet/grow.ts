@@ -8,6 +8,7 @@ import { removeOrderer } from '#localnet/growth/removeOrderer.ts';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { HOST } from '#localnet/ports.ts';
 import type { UpModules } from '#localnet/upNetwork.ts';
+import { jsonText } from '../jsonText.ts';
 import { interruptible } from './interruptible.ts';
 import { NODE_COMMANDS } from './nodeCommands.ts';
 import { printProgress } from './printProgress.ts';
@@ -66,8 +67,4 @@ function addresses(
 
 function table(nodes: ReturnType<typeof addresses>): string {
   return nodes.map(({ name, address }) => `  ${name}  ${address}\n`).join('');
-}
-
-export function jsonText(value: object): string {
-  return `${JSON.stringify(value, null, 2)}\n`;
 }

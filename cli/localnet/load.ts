@@ -11,6 +11,7 @@ import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { waitForInterrupt } from '../waitForInterrupt.ts';
 import { chaincodeWarning, defaultChaincode } from './loadedChaincode.ts';
 import { liveLine, reportText } from './loadReport.ts';
+import { jsonText } from '../jsonText.ts';
 
 export interface LoadFlags {
   readonly dir: string;
@@ -58,7 +59,7 @@ export async function loadCommandRun(flags: LoadFlags): Promise<void> {
     const running = generator.run(stop.signal);
     const report =
       process.stderr.isTTY && flags.json !== true ? await shown(running, () => generator.report()) : await running;
-    process.stdout.write(flags.json === true ? `${JSON.stringify(report, null, 2)}\n` : reportText(report));
+    process.stdout.write(flags.json === true ? jsonText(report) : reportText(report));
   } finally {
     await connections.close();
   }

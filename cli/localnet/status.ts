@@ -4,11 +4,12 @@ import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { type ChannelStatus, networkStatus, type NodeStatus } from '#localnet/networkStatus.ts';
 import { terminalText } from '#base/terminalText.ts';
 import { textTable } from '../textTable.ts';
+import { jsonText } from '../jsonText.ts';
 
 /** @returns whether all nodes respond, and each channel on Kafka is ordered */
 export async function statusCommandRun(dir: string, json: boolean): Promise<boolean> {
   const nodes = await networkStatus(new NetworkFolder(resolve(dir)), { connect });
-  process.stdout.write(json ? `${JSON.stringify({ nodes }, null, 2)}\n` : table(nodes));
+  process.stdout.write(json ? jsonText({ nodes }) : table(nodes));
   return nodes.every(({ state }) => state === 'answers') && stalledChannels(nodes).length === 0;
 }
 

@@ -5,7 +5,8 @@ import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { addUser } from '#localnet/users/addUser.ts';
 import { certificateOf, fullName } from '#localnet/users/networkUser.ts';
 import { revokeUser } from '#localnet/users/revokeUser.ts';
-import { jsonText, modulesOf } from './grow.ts';
+import { jsonText } from '../jsonText.ts';
+import { modulesOf } from './grow.ts';
 import { interruptible } from './interruptible.ts';
 import { NODE_COMMANDS } from './nodeCommands.ts';
 
