@@ -14,9 +14,10 @@ import { MAX_MESSAGE_BYTES, secureContextOf, sentName, serverCheck } from './grp
 import { Incoming } from './incoming.ts';
 import { framed, MessageReader } from './messageReader.ts';
 import { RPC_STATUS, RpcError, type RpcStatus } from './rpcError.ts';
+import { certificateHash } from './tlsMaterial.ts';
 
 /** The part of a client that streams need. */
-export type StreamClient = Pick<GrpcClient, 'address' | 'ready' | 'close'> & {
+export type StreamClient = Pick<GrpcClient, 'address' | 'certificateHash' | 'ready' | 'close'> & {
   /** Opens a stream on the connection that `ready` has established. The stream ends with the connection. */
   stream(path: string): ClientStream;
   /** The server's certificate (DER); null without TLS or connection. */
@@ -55,6 +56,7 @@ export function connectForStreams(options: ConnectOptions): FrameClient {
 
 class StreamConnection implements FrameClient {
   readonly address: string;
+  readonly certificateHash: Uint8Array | undefined;
   readonly #options: ConnectOptions;
   readonly #tls: ConnectionOptions | null;
   #session: ClientHttp2Session | null = null;
@@ -65,6 +67,7 @@ class StreamConnection implements FrameClient {
     this.address = options.address;
     this.#options = options;
     this.#tls = tlsOf(options);
+    this.certificateHash = options.clientCertificate && certificateHash(options.clientCertificate.certificate);
   }
 
   async ready(timeoutMs: number): Promise<void> {

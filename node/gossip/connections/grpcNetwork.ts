@@ -2,7 +2,6 @@ import { sha256 } from '#base/sha256.ts';
 import type { ClientStream, ConnectOptions } from '#node/grpc/client.ts';
 import type { CallContext, GrpcService } from '#node/grpc/service.ts';
 import { connectForStreams, type StreamClient } from '#node/grpc/streamConnection.ts';
-import { certificateHash } from '#node/grpc/tlsMaterial.ts';
 import type { GossipLink, GossipNetwork } from './gossipLink.ts';
 import { SentMessages } from './sentMessages.ts';
 
@@ -32,14 +31,11 @@ export class GrpcNetwork implements GossipNetwork {
   }
 
   async connect(endpoint: string): Promise<GossipLink> {
-    const options = this.#modules.options(endpoint);
-    const client = connectForStreams(options);
-    // Now, because the certificate may be renewed while it connects.
-    const own = options.clientCertificate && certificateHash(options.clientCertificate.certificate);
+    const client = connectForStreams(this.#modules.options(endpoint));
     try {
       await client.ready(this.#options.dialTimeoutMs);
       await ping(client, this.#options.timeoutMs);
-      const certificate = client.serverCertificate;
+      const { certificateHash: own, serverCertificate: certificate } = client;
       const remote = certificate === null ? null : sha256(certificate);
       return new ClientLink(client, own === undefined ? null : { own, remote });
     } catch (error) {
