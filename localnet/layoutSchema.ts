@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { DATABASE_PREFIX } from '#base/settings/databasePrefix.ts';
 
 const PORT = z.int().min(0).max(65535);
 /** 0 selects any free port. If omitted, the default port is used if it is free, otherwise any free port. */
@@ -34,10 +35,7 @@ const couchDB = z.strictObject({
   username: z.string().min(1),
   passwordFile: z.string().min(1),
   /** Default: a random one for each peer. */
-  databasePrefix: z
-    .string()
-    .regex(/^[a-z][a-z0-9-]{0,39}$/, 'at most 40 lower-case letters, digits and hyphens')
-    .optional(),
+  databasePrefix: z.string().regex(DATABASE_PREFIX, 'at most 40 lower-case letters, digits and hyphens').optional(),
 });
 /** Default `leveldb`. */
 const stateDatabase = z.enum(['leveldb', 'couchdb']).optional();

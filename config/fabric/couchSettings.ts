@@ -1,3 +1,4 @@
+import { DATABASE_PREFIX } from '#base/settings/databasePrefix.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
 
@@ -47,7 +48,7 @@ export function couchSettings(config: FabricConfig): CouchSettings {
     );
   }
   const prefix = config.get('ftl.couchDB.databasePrefix', 'text');
-  if (prefix !== null && !/^[a-z][a-z0-9-]{0,39}$/.test(prefix)) {
+  if (prefix !== null && !DATABASE_PREFIX.test(prefix)) {
     throw bad(
       'ftl.couchDB.databasePrefix must be at most 40 lower-case letters, digits and hyphens, with a letter first',
     );
