@@ -9,16 +9,13 @@ import { LevelStateDatabase } from '#node/ledger/state/levelStateDatabase.ts';
 import { MemoryStateDatabase } from '#node/ledger/state/memoryStateDatabase.ts';
 import type { StateDatabase } from '#node/ledger/state/stateDatabase.ts';
 import { LedgerError } from '#node/ledger/ledgerError.ts';
-import { LEDGER_FOLDERS } from '#node/ledger/ledgerStores.ts';
+import { hasRemoteState, LEDGER_FOLDERS } from '#node/ledger/ledgerStores.ts';
 import { definedCollections } from '#node/ledger/blockCollections.ts';
 import { BlocksToLive } from '#node/ledger/blockExpiry.ts';
 import { replayedUpdates, savepointOf, storedCodes } from '#node/ledger/blockUpdates.ts';
 import { hashesWritten } from '#node/ledger/mvcc/expiredUpdates.ts';
 import { PeerLedger, type PeerLedgerOptions } from '#node/ledger/peerLedger.ts';
 import { readerOnDemand } from './peerArchive.ts';
-
-const usesCouchDb = (folder: string, channelId: string): boolean =>
-  existsSync(join(folder, LEDGER_FOLDERS.remoteState, channelId));
 
 /** A ledger that is opened read-only. */
 export interface ReadLedger extends AsyncDisposable {
@@ -49,7 +46,7 @@ export async function openReadOnly(folder: string, channel: string | undefined):
     channelId,
     blocks,
     own:
-      existsSync(join(databases, LEDGER_FOLDERS.state, channelId)) && !usesCouchDb(databases, channelId)
+      existsSync(join(databases, LEDGER_FOLDERS.state, channelId)) && !hasRemoteState(databases, channelId)
         ? databases
         : null,
     [Symbol.asyncDispose]: () => blocks.close(),
@@ -82,13 +79,6 @@ export async function stateFromBlocks(blocks: BlockReader): Promise<StateDatabas
  * @throws LedgerError `in_use` if a running peer has locked it, `not_there` if its state is in CouchDB, and errors of the stores
  */
 export async function openFtlLedger(options: PeerLedgerOptions): Promise<PeerLedger> {
-  // Opening would move the channel to another state database, and the peer would have to rebuild CouchDB.
-  if (usesCouchDb(options.folder, options.channelId)) {
-    throw new LedgerError(
-      'not_there',
-      `the state of channel ${options.channelId} is in CouchDB, which this command does not use. For a snapshot, ask the running peer with peer snapshot submitrequest. To import blocks, use another folder`,
-    );
-  }
   try {
     return await PeerLedger.open({ ...options, blockFiles: { archive: readerOnDemand() } });
   } catch (cause) {

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { closeAll } from '#node/util/closeAll.ts';
@@ -5,6 +6,7 @@ import { makeFolder } from '#base/makeFolder.ts';
 import { BlockStore, type BlockStoreOptions } from './blocks/blockStore.ts';
 import { blockToLiveBy } from './blockCollections.ts';
 import { HistoryDatabase } from './history/historyDatabase.ts';
+import { LedgerError } from './ledgerError.ts';
 import { CollectionHistory } from './privateData/collectionHistory.ts';
 import { PrivateDataStore } from './privateData/privateDataStore.ts';
 import { type CheckpointOptions, CheckpointSchedule } from './state/checkpointSchedule.ts';
@@ -36,6 +38,8 @@ export interface StoreOptions {
    * crash, the state is rebuilt from the last checkpoint and the blocks after it. Default `leveldb`.
    */
   readonly state?: 'leveldb' | 'memory' | RemoteState;
+  /** Whether a channel whose state is in CouchDB may move to a local `state`. A move back has to rebuild CouchDB. Default false. */
+  readonly mayLeaveRemoteState?: boolean;
   readonly checkpoints?: CheckpointOptions | undefined;
   /** For a peer with object storage. */
   readonly blockFiles?: Partial<Pick<BlockStoreOptions, 'archive' | 'maxFileBytes'>> | undefined;
@@ -56,9 +60,20 @@ export interface LedgerStores {
   close(): Promise<void>;
 }
 
-/** Opens all stores, or none if one fails. @throws BlockStoreError, StateError, PrivateDataError */
+/** Whether a channel's state is in CouchDB. @param folder of all ledgers of a peer */
+export function hasRemoteState(folder: string, channelId: string): boolean {
+  return existsSync(join(folder, LEDGER_FOLDERS.remoteState, channelId));
+}
+
+/** Opens all stores, or none if one fails. @throws LedgerError `not_there`, BlockStoreError, StateError, PrivateDataError */
 export async function openStores(options: StoreOptions): Promise<LedgerStores> {
   const { folder, channelId } = options;
+  if (typeof options.state !== 'object' && options.mayLeaveRemoteState !== true && hasRemoteState(folder, channelId)) {
+    throw new LedgerError(
+      'not_there',
+      `the state of channel ${channelId} is in CouchDB, which this command does not use. For a snapshot, ask the running peer with peer snapshot submitrequest. To import blocks, use another folder`,
+    );
+  }
   makeFolder(folder);
   const opened: { close(): Promise<void> }[] = [];
   const keep = <T extends { close(): Promise<void> }>(one: T): T => {

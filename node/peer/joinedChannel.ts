@@ -117,7 +117,7 @@ export class JoinedChannel implements PeerChannel {
     genesis: BlockView | null = null,
   ): Promise<JoinedChannel> {
     const { channelId, folders } = options;
-    const ledger = await PeerLedger.open({ ...options, folder: folders.ledgers });
+    const ledger = await PeerLedger.open({ ...options, folder: folders.ledgers, mayLeaveRemoteState: true });
     let transientStore: TransientStore | null = null;
     let snapshots: SnapshotRequests | null = null;
     try {

@@ -65,5 +65,6 @@ it('ftl ledger snapshot refuses the folder of a peer with CouchDB, and leaves it
   await ledger.close();
   await couchDb.close();
   await expect(writeSnapshot({ ledger: folder.path }, join(folder.path, 'out'))).rejects.toThrow('is in CouchDB');
+  await expect(PeerLedger.open({ folder: folder.path, channelId: 'ch' })).rejects.toThrow('is in CouchDB');
   expect(existsSync(join(folder.path, 'ftlCouchDb', 'ch'))).toBe(true);
 });

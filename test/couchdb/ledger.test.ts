@@ -55,7 +55,7 @@ async function ownPeer(kind: 'couchdb' | 'leveldb') {
     blocks,
     ledgers,
     open: (state: NonNullable<StoreOptions['state']>) =>
-      PeerLedger.open({ folder: ledgers, channelId: CHANNEL, state }),
+      PeerLedger.open({ folder: ledgers, channelId: CHANNEL, state, mayLeaveRemoteState: true }),
     async block(...data: Uint8Array[]): Promise<void> {
       const block = maker.next(data);
       blocks.push(block);
@@ -119,7 +119,11 @@ it('a ledger moves from LevelDB to CouchDB and back, and a snapshot of CouchDB c
   const again = await joined.channels.channel(CHANNEL)?.ledger.snapshot(join(joined.folder, 'snapshot'));
   expect(again).toEqual(await verifySnapshot(snapshot));
   await joined.channels.close();
-  const asLevelDb = PeerLedger.open({ folder: join(joined.folder, 'ledgersData'), channelId: CHANNEL });
+  const asLevelDb = PeerLedger.open({
+    folder: join(joined.folder, 'ledgersData'),
+    channelId: CHANNEL,
+    mayLeaveRemoteState: true,
+  });
   await expect(asLevelDb).rejects.toThrow('Go back to the ledger.state.stateDatabase that it used before');
 });
 
