@@ -16,6 +16,12 @@ const HEAP_GROWTH_PERCENT = new Map([
   ['orderer', 130],
 ]);
 
+/**
+ * With a peer's growth, an endorser spends a third of a block's CPU on collections that free little. The peer sets this flag once it has
+ * read its role.
+ */
+export const ENDORSER_HEAP_FLAG = '--heap-growing-percent=150';
+
 /** Node's default. */
 const MAX_HELPERS = 4;
 

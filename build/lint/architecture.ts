@@ -12,6 +12,7 @@ const RUNNING = [...CORE, 'config/', 'node/', 'collector/', 'evidence/', 'opente
 
 /** The top folders, each after those that it imports. The table in CONTRIBUTING.md and the lint rule come from this. */
 export const PARTS: Readonly<Record<string, Part>> = {
+  'bin/': { contains: "the launcher of `ftl`: finds a fitting Node and sets V8's flags", imports: [] },
   'base/': { contains: 'what everybody needs: bytes, hashes, times, text', imports: [] },
   'config/': {
     contains: 'options of FTL and settings of the nodes, from flags, environment and files',
@@ -74,7 +75,10 @@ export const PARTS: Readonly<Record<string, Part>> = {
     types: ['server/', 'trace/'],
   },
   'app/': { contains: 'the running service: starts and connects stores, collectors and the server', imports: RUNNING },
-  'cli/': { contains: 'the command `ftl`, with `cli.ts`', imports: [...RUNNING, 'fabcoin/', 'localnet/', 'app/'] },
+  'cli/': {
+    contains: 'the command `ftl`, with `cli.ts`',
+    imports: [...RUNNING, 'fabcoin/', 'localnet/', 'app/', 'bin/startFlags.js'],
+  },
   'elk/': {
     contains: 'Compose and Kubernetes files of the Elastic stack, and their set-up',
     imports: ['base/', 'node/crypto/', 'localnet/material/'],

@@ -11,6 +11,7 @@ import { rotateOwnLog } from '#localnet/logRotation.ts';
 import type { NodeLog } from '#node/start/nodeContext.ts';
 import { LoggerLevels } from '#node/operations/loggerLevels.ts';
 import { createLogger, lostLogLines } from '#app/log/logger.ts';
+import { ENDORSER_HEAP_FLAG } from '#bin/startFlags.js';
 import { waitForInterrupt } from '../waitForInterrupt.ts';
 
 const HELP = (name: 'core' | 'orderer'): string => `
@@ -20,9 +21,6 @@ Unknown keys cause a warning. FTL's own keys are under \`ftl\`. For example, \`f
 (default: standard output).
 
 The log is written to standard error. SIGINT or SIGTERM stops the node gracefully.`;
-
-/** With the growth that `bin/startFlags.js` gives to peers, an endorser spends a third of a block's CPU on collections that free little. */
-const ENDORSER_HEAP_FLAG = '--heap-growing-percent=150';
 
 /** The counterpart of Fabric's `peer node start`. */
 export function peerCommand(): Command {

@@ -22,14 +22,9 @@ import { ChannelBundle } from '#node/channel/bundle.ts';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { policyReference } from '#node/policy/applicationPolicy.ts';
 import { BlockView } from '#node/protos/blockView.ts';
+import { heapFlags, startFlags } from '#bin/startFlags.js';
 import { BlockMaker, definitionWrites, readWriteSet, signedTransaction } from '../kit/blocks/signedBlocks.ts';
 import { channelConfig, genesisEnvelope, makeOrganization } from '../kit/channel/signedChannel.ts';
-
-// The phases run with V8's flags of a peer. That module is JavaScript without types.
-const { startFlags, heapFlags } = (await import(new URL('../../bin/startFlags.js', import.meta.url).href)) as Record<
-  'startFlags' | 'heapFlags',
-  (command: string) => string[]
->;
 
 const { values } = parseArgs({
   options: {
