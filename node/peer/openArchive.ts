@@ -1,6 +1,6 @@
 import type { ArchiveSettings } from '#config/fabric/archiveSettings.ts';
 import type { BlockSource } from '#node/deliver/blockSource.ts';
-import { ArchiveHealth, STORE } from '#node/ledger/archive/archiveHealth.ts';
+import { StoreHealth, STORE } from '#node/ledger/storeHealth.ts';
 import type { ArchiveMetrics } from '#node/ledger/archive/archiveMetrics.ts';
 import { Archiver, type ChannelHoldings } from '#node/ledger/archive/archiver.ts';
 import { blockHoldings } from '#node/ledger/archive/blockHoldings.ts';
@@ -38,7 +38,7 @@ export function openArchive(
   const archive = { store, prefix: settings.prefix };
   shutdown.add(() => store.close());
 
-  const health = new ArchiveHealth({
+  const health = new StoreHealth({
     onFailure: (reason, isNew) => {
       metrics.failures.inc();
       problems.failed(PROBLEM.event, PROBLEM, reason);

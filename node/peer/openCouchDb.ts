@@ -1,4 +1,4 @@
-import { ArchiveHealth, STORE } from '#node/ledger/archive/archiveHealth.ts';
+import { StoreHealth, STORE } from '#node/ledger/storeHealth.ts';
 import { CouchDb } from '#node/ledger/state/couch/couchDb.ts';
 import type { CouchSettings } from '#config/fabric/couchSettings.ts';
 import type { CouchMetrics } from '#node/ledger/state/couchMetrics.ts';
@@ -30,7 +30,7 @@ export async function openCouchDb(
 ): Promise<CouchDb> {
   const log = operations.logs.named('couchdb');
   const { address, requestTimeoutMs } = settings;
-  const health = new ArchiveHealth({
+  const health = new StoreHealth({
     onFailure: (reason, isNew) => {
       problems.failed(PROBLEM.event, PROBLEM, reason);
       if (isNew) {

@@ -1,5 +1,5 @@
 import { type Clock, pause } from '#node/util/clock.ts';
-import { type ArchiveHealth, STORE } from './archiveHealth.ts';
+import { type StoreHealth, STORE } from '../storeHealth.ts';
 import type { Holding, Holdings } from './holdings.ts';
 import type { Archive } from './objectKeys.ts';
 
@@ -20,7 +20,7 @@ export interface ChannelHoldings {
 export interface ArchiverModules {
   readonly archive: Archive;
   readonly holdings: () => readonly ChannelHoldings[];
-  readonly health: ArchiveHealth;
+  readonly health: StoreHealth;
   readonly clock: Clock;
   readonly onDone: (step: 'uploaded' | 'dropped', holding: Holding, of: ChannelHoldings) => void;
   /** Bytes on the disk, and how many of them have no verified copy. */

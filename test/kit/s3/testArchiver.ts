@@ -1,4 +1,4 @@
-import { ArchiveHealth } from '#node/ledger/archive/archiveHealth.ts';
+import { StoreHealth } from '#node/ledger/storeHealth.ts';
 import { Archiver } from '#node/ledger/archive/archiver.ts';
 import { blockHoldings } from '#node/ledger/archive/blockHoldings.ts';
 import type { Archive } from '#node/ledger/archive/objectKeys.ts';
@@ -14,7 +14,7 @@ export function testArchiver(
 ) {
   const { channelId } = ledger;
   const clock = new VirtualClock();
-  const health = new ArchiveHealth({ onFailure() {}, onHealthy() {} });
+  const health = new StoreHealth({ onFailure() {}, onHealthy() {} });
   const holdings =
     snapshots === undefined
       ? ({ channelId, kind: 'blocks', list: blockHoldings(ledger, archive) } as const)

@@ -3,8 +3,8 @@ import { textOfError } from '#node/util/errorText.ts';
 /** The subject of failures that concern the whole store. */
 export const STORE = '';
 
-/** What currently fails in a peer's archive, by subject: the store, a file on the disk, or an object. */
-export class ArchiveHealth {
+/** What currently fails in a peer's object storage or CouchDB, by subject: the whole store, or a part such as a file or a channel. */
+export class StoreHealth {
   readonly #reasons = new Map<string, string>();
   readonly #onFailure: (reason: string, isNew: boolean) => void;
   readonly #onHealthy: (hadFailed: boolean) => void;
