@@ -17,8 +17,6 @@ export interface CouchSettings {
   readonly internalQueryLimit: number;
   /** Documents in one bulk request. */
   readonly maxBatchUpdateSize: number;
-  /** For tests: of an answer with several documents. */
-  readonly maxAnswerBytes?: number;
   readonly createGlobalChangesDB: boolean;
   /** Of the cache for the state of chaincodes; 0 for none. */
   readonly cacheBytes: number;

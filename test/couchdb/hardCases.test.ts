@@ -1,18 +1,30 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, inject, it } from 'vitest';
+import { expect, inject, it, vi } from 'vitest';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
-import { CouchClient } from '#node/ledger/state/couch/couchClient.ts';
+import { CouchClient, type CouchRequest } from '#node/ledger/state/couch/couchClient.ts';
 import { CouchDb } from '#node/ledger/state/couch/couchDb.ts';
 import { publicUpdates } from '#node/ledger/state/stateDatabase.compliance.ts';
 import { writeSnapshot } from '../../cli/ledger/snapshotLedger.ts';
 import { couchSettings } from '../kit/couchdb/testSettings.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
+/** Lowers the limit of each request that has one, because values that exceed the real limit take seconds to store and read. */
+function shortenAnswers(): Disposable {
+  const send = Reflect.get(CouchClient.prototype, 'request');
+  return vi.spyOn(CouchClient.prototype, 'request').mockImplementation(function (
+    this: CouchClient,
+    request: CouchRequest,
+  ) {
+    return send.call(this, Number.isFinite(request.maxAnswerBytes) ? { ...request, maxAnswerBytes: 100_000 } : request);
+  });
+}
+
 /** A channel without a cache and with short answers, whose chaincode `cc` has these values. */
 async function stateWith(values: Record<string, string>) {
   const stack = new AsyncDisposableStack();
-  const settings = couchSettings(inject('couchDbAddress'), { cacheBytes: 0, maxAnswerBytes: 100_000 });
+  const settings = couchSettings(inject('couchDbAddress'), { cacheBytes: 0 });
+  stack.use(shortenAnswers());
   const brokenOff: string[] = [];
   const lost: string[] = [];
   const couchDb = new CouchDb(settings, {

@@ -22,7 +22,7 @@ async function readRows(
   options: object,
   canSplit = false,
 ): Promise<readonly Row[]> {
-  const maxAnswerBytes = canSplit ? (databases.settings.maxAnswerBytes ?? MAX_ANSWER_BYTES) : Infinity;
+  const maxAnswerBytes = canSplit ? MAX_ANSWER_BYTES : Infinity;
   const body = JSON.stringify(options);
   const request = { operation, method: 'POST', path: '_all_docs', body, maxAnswerBytes } as const;
   return databases.has(namespace) ? (await databases.request<{ rows: readonly Row[] }>(namespace, request)).rows : [];
