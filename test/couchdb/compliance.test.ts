@@ -4,8 +4,11 @@ import { openCouchState } from '../kit/couchdb/couchState.ts';
 
 // Without the cache, every read reaches CouchDB. `state.test.ts` compares both.
 describe('state in CouchDB', () => {
-  stateDatabaseCompliance(
-    () => openCouchState(inject('couchDbAddress'), { cacheBytes: 0, maxBatchUpdateSize: 500 }),
-    true,
-  );
+  stateDatabaseCompliance(() => openCouchState(inject('couchDbAddress'), { cacheBytes: 0, maxBatchUpdateSize: 500 }), {
+    writesWaitForSnapshots: true,
+    storesEmptyKey: false,
+    lastNamespace: 'z',
+    joinsNamespaceAndKey: false,
+    modelRuns: 15,
+  });
 });

@@ -1,13 +1,11 @@
-import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { collect, KEYS, keysOf, names, shown, text, value } from '#test/kit/state/stateEntries.ts';
 import { compareKeys } from './keyOrder.ts';
 import { hashedNamespace, privateNamespace } from './namespaces.ts';
-import type { Height, StateDatabase, StateReader, VersionedEntry } from './stateDatabase.ts';
+import type { Height, StateDatabase } from './stateDatabase.ts';
 import { StateError } from './stateError.ts';
+import { stateModelCompliance } from './stateModel.compliance.ts';
 import { StateUpdates } from './stateUpdates.ts';
-
-const value = (text: string): Uint8Array => new Uint8Array(Buffer.from(text));
-const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
 
 /** `{ns: {key: value}}`, null deletes. */
 export function publicUpdates(
@@ -28,27 +26,6 @@ export function publicUpdates(
   return updates;
 }
 
-async function collect(entries: AsyncIterable<VersionedEntry>): Promise<VersionedEntry[]> {
-  const all: VersionedEntry[] = [];
-  for await (const entry of entries) {
-    all.push(entry);
-  }
-  return all;
-}
-
-async function keysOf(reader: StateReader, namespace: string, start = '', end = ''): Promise<string[]> {
-  return (await collect(reader.range(namespace, start, end))).map(({ key }) => key);
-}
-
-/** Keys and values of namespace `ns`. */
-async function shown(reader: StateReader): Promise<string[]> {
-  return (await collect(reader.range('ns', '', ''))).map(({ key, value: held }) => key + text(held));
-}
-
-function names(entries: readonly VersionedEntry[]): string[] {
-  return entries.map(({ namespace, key }) => `${namespace}/${key}`);
-}
-
 async function codeOf(attempt: () => unknown): Promise<string> {
   try {
     await attempt();
@@ -58,21 +35,39 @@ async function codeOf(attempt: () => unknown): Promise<string> {
   return 'no error';
 }
 
-/** Keys that order, delimit and encode differently. */
-const KEYS = ['a', 'a\0', 'a\x01', 'aa', 'b', 'é', '\0t\0x\0', '\0t\0y\0', '\u{e000}', '\u{ffff}', '😀', '\u{10ffff}'];
 const SORTED = KEYS.toSorted((first, second) => Buffer.compare(Buffer.from(first), Buffer.from(second)));
+
+/** Where state databases differ, as Fabric's own do. The defaults are those of LevelDB. */
+export interface StateTraits {
+  /** Whether a write completes only after earlier snapshots are closed. */
+  readonly writesWaitForSnapshots?: boolean;
+  readonly storesEmptyKey?: boolean;
+  /** A namespace that it can store, and that sorts after `b`. */
+  readonly lastNamespace?: string;
+  /** Whether what follows 0x00 in a namespace belongs to the key. Otherwise such a namespace is empty. */
+  readonly joinsNamespaceAndKey?: boolean;
+  /** Generated cases of the comparison with a model. */
+  readonly modelRuns?: number;
+}
 
 /**
  * What every state database must do.
  *
  * @param open gives a new, empty one each time.
- * @param isCouchDb as with Go, a write waits for earlier snapshots, keys are not empty, and namespaces are names of chaincodes.
  */
-export function stateDatabaseCompliance(open: () => Promise<StateDatabase>, isCouchDb = false): void {
+export function stateDatabaseCompliance(
+  open: () => Promise<StateDatabase>,
+  {
+    writesWaitForSnapshots = false,
+    storesEmptyKey = true,
+    lastNamespace = '😀',
+    joinsNamespaceAndKey = true,
+    modelRuns = 60,
+  }: StateTraits = {},
+): void {
   /** For a write while a snapshot is open. */
-  const visible = async (write: Promise<void>): Promise<void> => (isCouchDb ? void write.catch(() => {}) : write);
-  const lastName = isCouchDb ? 'z' : '😀';
-  const allKeys = isCouchDb ? KEYS : [...KEYS, ''];
+  const visible = async (write: Promise<void>): Promise<void> =>
+    writesWaitForSnapshots ? void write.catch(() => {}) : write;
 
   describe('keys and versions', () => {
     it('knows nothing at first', async () => {
@@ -164,10 +159,10 @@ export function stateDatabaseCompliance(open: () => Promise<StateDatabase>, isCo
     it('reads a namespace with 0x00 as Fabric does: what follows belongs to the key', async () => {
       await using db = await open();
       await db.apply(publicUpdates(1, { ns: { 'x\0a': '1', 'x\0b': '2', y: '3' } }), { block: 1, tx: 0 });
-      expect(text((await db.get('ns\0x', 'a'))?.value ?? value(''))).toBe(isCouchDb ? '' : '1');
-      expect(await keysOf(db, 'ns\0x')).toEqual(isCouchDb ? [] : ['x\0a', 'x\0b']);
-      expect(await keysOf(db, 'ns\0x', 'b', '')).toEqual(isCouchDb ? [] : ['x\0b']);
-      expect(await keysOf(db, 'ns\0x', '', 'b')).toEqual(isCouchDb ? [] : ['x\0a']);
+      expect(text((await db.get('ns\0x', 'a'))?.value ?? value(''))).toBe(joinsNamespaceAndKey ? '1' : '');
+      expect(await keysOf(db, 'ns\0x')).toEqual(joinsNamespaceAndKey ? ['x\0a', 'x\0b'] : []);
+      expect(await keysOf(db, 'ns\0x', 'b', '')).toEqual(joinsNamespaceAndKey ? ['x\0b'] : []);
+      expect(await keysOf(db, 'ns\0x', '', 'b')).toEqual(joinsNamespaceAndKey ? ['x\0a'] : []);
     });
   });
 
@@ -329,7 +324,7 @@ export function stateDatabaseCompliance(open: () => Promise<StateDatabase>, isCo
         b: { k2: '2', k1: '1' },
         '': { c: 'c' },
         a: { z: 'z' },
-        [lastName]: { k: 'k' },
+        [lastNamespace]: { k: 'k' },
       });
       updates.putPrivate('b', 'col', 'p', { value: value('p'), metadata: null, version });
       updates.putHashed('b', 'col', 'aa', { value: value('h'), metadata: null, version });
@@ -341,12 +336,12 @@ export function stateDatabaseCompliance(open: () => Promise<StateDatabase>, isCo
         'b/k2',
         'b$$hcol/aa',
         'b$$pcol/p',
-        `${lastName}/k`,
+        `${lastNamespace}/k`,
       ]);
       expect(names(await collect(db.scan((namespace) => !namespace.startsWith('b'))))).toEqual([
         '/c',
         'a/z',
-        `${lastName}/k`,
+        `${lastNamespace}/k`,
       ]);
     });
 
@@ -378,74 +373,5 @@ export function stateDatabaseCompliance(open: () => Promise<StateDatabase>, isCo
     expect(await codeOf(() => db.apply(publicUpdates(1, { ns: { a: '1' } }), { block: 1, tx: 0 }))).toBe('closed');
   });
 
-  it('agrees with a plain sorted table after any sequence of batches', async () => {
-    const name = fc.constantFrom('', 'ns', 'ns$', 'nt', 'ns$$pc');
-    const key = fc.constantFrom(...KEYS, '');
-    const change = fc.record({
-      name,
-      key: fc.constantFrom(...allKeys),
-      to: fc.option(fc.constantFrom('1', '2', '3')),
-      metadata: fc.boolean(),
-    });
-    await fc.assert(
-      fc.asyncProperty(
-        fc.array(fc.array(change, { maxLength: 8 }), { maxLength: 8 }),
-        fc.nat(8),
-        fc.record({ name, start: key, end: key, size: fc.nat(5) }),
-        async (batches, snapshotAt, { name: asked, start, end, size }) => {
-          await using db = await open();
-          const model = new Map<string, VersionedEntry>();
-          let snapshot = db.snapshot();
-          let modelThen = new Map(model);
-          for (const [index, batch] of batches.entries()) {
-            const updates = new StateUpdates();
-            const version = { block: index, tx: batch.length };
-            for (const { name: namespace, key: one, to, metadata } of batch) {
-              const held = to === null ? null : value(to);
-              const described = to === null || !metadata ? null : value('m');
-              updates.putPublic(namespace, one, { value: held, metadata: described, version });
-              const id = JSON.stringify([namespace, one]);
-              if (held === null) {
-                model.delete(id);
-              } else {
-                model.set(id, { namespace, key: one, value: held, metadata: described, version });
-              }
-            }
-            await visible(db.apply(updates, version));
-            if (index === snapshotAt) {
-              await snapshot.close();
-              snapshot = db.snapshot();
-              modelThen = new Map(model);
-            }
-          }
-          for (const [reader, expected] of [
-            [db, model],
-            [snapshot, modelThen],
-          ] as const) {
-            const within = [...expected.values()]
-              .filter(
-                (entry) =>
-                  entry.namespace === asked &&
-                  compareKeys(entry.key, start) >= 0 &&
-                  (end === '' || compareKeys(entry.key, end) < 0),
-              )
-              .toSorted((first, second) => compareKeys(first.key, second.key));
-            expect(await collect(reader.range(asked, start, end))).toEqual(within);
-            expect(await reader.page(asked, start, end, size)).toEqual({
-              entries: size === 0 ? within : within.slice(0, size),
-              bookmark: size === 0 ? '' : (within[size]?.key ?? ''),
-            });
-            const keys = allKeys.map((one) => ({ namespace: asked, key: one }));
-            const found = keys.map((one) => expected.get(JSON.stringify([asked, one.key])) ?? null);
-            expect(await reader.getVersions(keys)).toEqual(found.map((one) => one?.version ?? null));
-            expect((await reader.getMany(keys)).map((one) => one?.metadata ?? null)).toEqual(
-              found.map((one) => one?.metadata ?? null),
-            );
-          }
-          await snapshot.close();
-        },
-      ),
-      { numRuns: isCouchDb ? 15 : 60 },
-    );
-  });
+  stateModelCompliance(open, { visible, storedKeys: storesEmptyKey ? [...KEYS, ''] : KEYS, runs: modelRuns });
 }
