@@ -64,7 +64,7 @@ export function findUser(
     throw new NetworkError('not_found', `${text} matches several users. Name one of ${found.map(fullName).join(', ')}`);
   }
   if (found[0] === undefined) {
-    throw new NetworkError('not_found', `there is no user ${text}. The users are ${known.join(', ')}`);
+    throw new NetworkError('not_found', `user ${text} does not exist. The users are ${known.join(', ')}`);
   }
   return found[0];
 }
@@ -73,7 +73,7 @@ export function findUser(
 export function certificateOf(folder: NetworkFolder, { organization, name }: NetworkUser): Certificate {
   const { certificate, certificateFile } = new IdentityFolder(folder.organization(organization).user(name).msp);
   if (certificate === null) {
-    throw new NetworkError('not_found', `there is no certificate in ${dirname(certificateFile)}`);
+    throw new NetworkError('not_found', `no certificate found in ${dirname(certificateFile)}`);
   }
   return certificate;
 }

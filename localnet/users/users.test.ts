@@ -65,7 +65,9 @@ describe('users of a local network', () => {
   it('refuses names that are paths, unknown or ambiguous', async () => {
     await expect(add('../ann')).rejects.toThrow(/not a valid user name/);
     await expect(add('ann', { organization: 'Orderer' })).rejects.toThrow(/This network has Org1 \(org1/);
-    expect(() => findUser(folder, folder.read(), 'nobody', null)).toThrow(/no user nobody. The users are Admin@/);
+    expect(() => findUser(folder, folder.read(), 'nobody', null)).toThrow(
+      /user nobody does not exist. The users are Admin@/,
+    );
     expect(() => findUser(folder, folder.read(), 'User1', null)).toThrow(/matches several users/);
   });
 

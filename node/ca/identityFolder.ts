@@ -69,7 +69,7 @@ export class IdentityFolder {
     throw new CaError(
       'bad_input',
       this.certificate === null
-        ? `there is no certificate in ${join(path, 'signcerts')}. --msp names a folder that \`ftl identity enroll\` or fabric-ca-client has written`
+        ? `no certificate found in ${join(path, 'signcerts')}. --msp names a folder that \`ftl identity enroll\` or fabric-ca-client has written`
         : `no readable key in ${join(path, 'keystore')} matches the certificate. Keys in an HSM need fabric-ca-client`,
     );
   }

@@ -84,7 +84,7 @@ describe.each(cases)("FTL's orderer in a channel that a Go orderer started (%s)"
       orderers: 3,
       nodes: { [LEADER]: 'go', [THEIRS]: 'go', [PEER]: 'go' },
       organizations: { Org1: 1 },
-      // Go's leader may close the link before it has told the removed one of two consenters that its vote is no longer needed.
+      // When one of two consenters is removed, Go's leader may close the link before that consenter learns of the commit.
       ordererSettings: (host): Environment => (host === OURS ? { ORDERER_CONSENSUS_EVICTIONSUSPICION: '10s' } : {}),
     });
     const file = network.file('configtx.yaml');

@@ -51,7 +51,7 @@ function open(keys: Readonly<Record<string, string>> = {}): ReturnType<typeof op
 }
 
 describe("with the endpoint of Fabric's sample files", needs('posix'), () => {
-  it('runs processes and warns if there is no engine, unless containers are required', async () => {
+  it('runs processes and warns if the engine is unreachable, unless containers are required', async () => {
     expect(await open()).toBeNull();
     expect(warnings).toEqual([expect.stringContaining('Set ftl.chaincode.runAs')]);
     expect(await open({ 'ftl.chaincode.runAs': 'container' })).not.toBeNull();
