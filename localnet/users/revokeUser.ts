@@ -1,9 +1,10 @@
 import { restartNode } from '../chaos/restartNode.ts';
 import { requireRunning } from '../growth/addOrganization.ts';
-import { isAwake } from '../growth/updateOrdering.ts';
 import { readIssued } from '../material/addMaterial.ts';
 import { writeRevocation } from '../material/revocations.ts';
 import { NetworkError } from '../networkError.ts';
+import { isPaused } from '../processIdentity.ts';
+import { runningProcess } from '../processes.ts';
 import { type UpModules, type UpOptions, withStartContext } from '../upNetwork.ts';
 import { certificateOf, findUser, fullName, type NetworkUser } from './networkUser.ts';
 import { publishRevocations } from './publishRevocations.ts';
@@ -16,7 +17,7 @@ const NEEDED: ReadonlyMap<string, string> = new Map([
 /**
  * Revokes a user's certificate in all channels of its organisation. After an interruption, the same call or `upNetwork` completes it.
  * @param options.organization null for the one that has the user
- * @throws NetworkError `not_found`, `bad_layout`, `refused`, `not_ready`; the signal's reason
+ * @throws NetworkError `not_found`, `bad_layout`, `refused`, `not_ready` (also if a peer that is not stopped may still accept the user); the signal's reason
  */
 export async function revokeUser(
   options: UpOptions & { readonly name: string; readonly organization: string | null },
@@ -39,15 +40,25 @@ export async function revokeUser(
   const certificate = certificateOf(folder, user);
   await requireRunning(folder, layout);
   writeRevocation(paths, ca, certificate, new Date());
-  const channels = await withStartContext({ ...options, layout }, modules, signal, (context) =>
+  const { channels, unconfirmed } = await withStartContext({ ...options, layout }, modules, signal, (context) =>
     publishRevocations(organization, context),
   );
+  const pending = new Set(unconfirmed);
   // A peer's local MSP decides who installs chaincode and joins channels, and is read only at the start.
   for (const { host } of certificate.subject.organizationalUnits.includes('admin') ? organization.peers : []) {
-    if (await isAwake(host, { folder })) {
+    const pid = await runningProcess(folder.node(host).pid);
+    if (pid !== null && (await isPaused(pid))) {
+      pending.add(host);
+    } else if (pid !== null) {
       modules.onProgress(`restarting ${host}, so that it refuses the administrator`);
       await restartNode({ ...options, layout, name: host }, modules, signal);
     }
+  }
+  if (pending.size > 0) {
+    throw new NetworkError(
+      'not_ready',
+      `${fullName(user)} is revoked, but ${[...pending].join(', ')} may still accept the user. Check \`ftl network chaos status\`, resume or reconnect each peer, then repeat the command`,
+    );
   }
   return { user, channels };
 }

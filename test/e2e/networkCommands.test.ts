@@ -228,4 +228,20 @@ chaincodes:
     expect(JSON.parse(again.stdout)).toMatchObject({ revoked: 'bob@b2.example.net', channels: ['one', 'two.x'] });
     expect(await heights()).toEqual(before);
   });
+
+  it('fails a revocation that a paused peer cannot confirm, and completes it when repeated after the peer resumes', async () => {
+    const own = new NetworkFolder(bank);
+    await addUser(own, { name: 'eve', organization: 'Beta-2', role: 'client', attributes: {} });
+    const peer = 'peer0.c3.example.com';
+    expect(await network('chaos', 'pause', peer)).toMatchObject({ status: 0 });
+    const paused = await network('revoke-user', 'eve');
+    expect(await network('chaos', 'resume', peer)).toMatchObject({ status: 0 });
+    expect(paused).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining(`but ${peer} may still accept the user`),
+    });
+    expect(paused.stdout).not.toContain('Revoked');
+    expect(await network('revoke-user', 'eve')).toMatchObject({ status: 0 });
+    expect(await refusalsOf('eve')).toEqual(['one', 'two.x'].map((name) => `access denied: channel [${name}]`));
+  });
 });
