@@ -25,5 +25,9 @@ function projectOf(suite: Suite, index: number): TestProjectInlineConfiguration 
 
 /** One project for each suite. `test/run.ts` runs them, and decides which are skipped. */
 export default defineConfig({
-  test: { sequence: { sequencer: LongFilesFirst }, projects: SUITES.map(projectOf) },
+  test: {
+    globalSetup: ['test/kit/setup/runSetup.ts'],
+    sequence: { sequencer: LongFilesFirst },
+    projects: SUITES.map(projectOf),
+  },
 });

@@ -2,9 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { RUN_VARIABLE } from '../processes/runGuard.ts';
 
-/** Where programs that the tests of this file start write down what they were refused. */
-export const REPORT = join(tmpdir(), `ftl-refused-${randomUUID()}`);
+/**
+ * Where programs that the tests of this file start write down what they were refused. It also carries the run's ID to programs that
+ * get an environment of their own.
+ */
+export const REPORT = join(tmpdir(), `ftl-refused-${process.env[RUN_VARIABLE] ?? ''}-${randomUUID()}`);
 const here: string[] = [];
 
 export function addRefused(target: string): void {

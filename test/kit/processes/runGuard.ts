@@ -1,0 +1,39 @@
+import assert from 'node:assert';
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import type { Socket } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { endProcessesWith } from './leftProcesses.ts';
+
+/** Its value is in the environment of all programs of one run of the tests. */
+export const RUN_VARIABLE = 'TEST_RUN_ID';
+
+/** For programs that got the signal too. */
+const GRACE_MS = 1000;
+
+/**
+ * Ends the programs that this process starts from now on, and theirs, once it has exited. Nodes of a local network have sessions of their
+ * own, so Ctrl-C does not reach them, and it skips the hooks that would stop them.
+ */
+export function guardRun(): void {
+  const id = randomUUID();
+  // In its own session, so that it outlives Ctrl-C. The system closes its input when this process exits, even after SIGKILL.
+  const guard = spawn(process.execPath, [import.meta.filename, id], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+    windowsHide: true,
+  });
+  guard.unref();
+  (guard.stdin as Socket).unref();
+  process.env[RUN_VARIABLE] = id;
+}
+
+if (import.meta.main) {
+  const id = process.argv[2] ?? '';
+  // A shorter text could be in the environment of any process.
+  assert.match(id, /^[\da-f-]{36}$/);
+  await text(process.stdin);
+  while ((await endProcessesWith(id, GRACE_MS)).length > 0) {
+    // One of them may have started another meanwhile.
+  }
+}

@@ -1,0 +1,1 @@
+export { guardRun as setup } from '../processes/runGuard.ts';
