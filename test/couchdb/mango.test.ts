@@ -132,10 +132,24 @@ it('the peer refuses invalid queries with the errors of CouchDB', async () => {
     { selector: {}, sort: ['size'] },
     { selector: {}, fields: [1] },
     { selector: {}, bookmark: 'nil' },
+    { selector: {}, r: 0 },
+    { selector: {}, execution_stats: 'true' },
   ]) {
     const expected = await pagesOf(inCouch, query);
     expect(expected.status, JSON.stringify(query)).toBe(400);
     expect(await pagesOf(inPeer, query), JSON.stringify(query)).toEqual(expected);
+  }
+});
+
+it('the peer compares integers beyond 2^53 as CouchDB does, which has only those of documents rounded', async () => {
+  const times = ['1700000000123456789', '1700000000123456800', '1700000000123456811', '-1700000000123456789'];
+  const state = times.map((time, at) => [`k${at}`, `{"plain":${time},"indexed":${time}}`] as const);
+  const { inCouch, inPeer } = await bothWith(state, [{ index: { fields: ['indexed'] }, ddoc: 'd', name: 'n' }]);
+  const tests = times.flatMap((time) => [`"$eq":${time}`, `"$gt":${time}`, `"$lte":${time}`, `"$in":[${time}]`]);
+  for (const test of [...tests, '"$mod":[100,0]', `"$mod":[${times[0]},11]`]) {
+    for (const query of ['plain', 'indexed'].map((field) => `{"selector":{"${field}":{${test}}}}`)) {
+      expect(await pagesOf(inPeer, query), query).toEqual(await pagesOf(inCouch, query));
+    }
   }
 });
 

@@ -2,7 +2,17 @@ import { isDeepStrictEqual } from 'node:util';
 import type { RE2JS } from 're2js';
 import { compareKeys } from '../keyOrder.ts';
 import { asBytes, type FieldTest, type Selector } from './selector.ts';
-import { collate, isObject, isValue, MISSING, typeOf, unsupported, valueAt } from './values.ts';
+import {
+  collate,
+  exactInteger,
+  isObject,
+  isValue,
+  MIN_EXPONENT_FORM,
+  MISSING,
+  typeOf,
+  unsupported,
+  valueAt,
+} from './values.ts';
 
 /** The peer does nothing else while it tests one document. A step is one instruction of a regular expression for one byte. */
 const MAX_STEPS = 2_000_000;
@@ -74,8 +84,11 @@ class Matcher {
       case '$size':
         return Array.isArray(value) && value.length === argument;
       case '$mod':
-        // Go writes larger numbers with an exponent, so CouchDB takes them for fractions.
-        return Number.isInteger(value) && Math.abs(value as number) < 1e21 && hasRemainder(value as number, list);
+        return (
+          Number.isInteger(value) &&
+          Math.abs(value as number) < MIN_EXPONENT_FORM &&
+          hasRemainder(value as number, list)
+        );
       case '$regex':
         return typeof value === 'string' && this.#finds(argument as RE2JS, asBytes(value));
       case '$elemMatch':
@@ -118,7 +131,7 @@ class Matcher {
 }
 
 function hasRemainder(value: number, [divisor, remainder]: readonly unknown[]): boolean {
-  return value % (divisor as number) === remainder;
+  return exactInteger(value) % exactInteger(divisor as number) === exactInteger(remainder as number);
 }
 
 /** In steps. */

@@ -1,3 +1,4 @@
+import { CouchError } from '../couch/couchError.ts';
 import { VERSION_FIELD } from '../couch/documents.ts';
 import { findRequest } from '../couch/findRequest.ts';
 import { type JsonObject, writeGoJson } from '../couch/goJson.ts';
@@ -38,12 +39,14 @@ export function parseQuery(request: QueryRequest): MangoQuery {
   if (request.query.length > MAX_QUERY_LENGTH) {
     throw unsupported(`a query of more than ${MAX_QUERY_LENGTH} characters`);
   }
-  const json = plainJson(writeGoJson(findRequest(request)));
+  const text = writeGoJson(findRequest(request));
+  const json = plainJson(text);
   if ('partition' in json) {
     throw unsupported('the option partition');
   }
   checkKeys(json, 'selector', QUERY_KEYS);
-  const { selector, sort = [], fields, skip = 0, bookmark = null, use_index: useIndex = null } = json;
+  checkOptions(json);
+  const { sort = [], fields, skip = 0, bookmark = null, use_index: useIndex = null } = json;
   if (!Number.isInteger(skip) || (skip as number) < 0) {
     throw badRequest('invalid_non_neg_integer', 'skip is not an integer greater than or equal to zero');
   }
@@ -51,7 +54,7 @@ export function parseQuery(request: QueryRequest): MangoQuery {
     throw badRequest('invalid_bookmark', 'Invalid bookmark value');
   }
   return {
-    selector: parseSelector(selector),
+    selector: parseSelector(withExactIntegers(text)['selector']),
     ...parseSort(sort),
     fields: fields === undefined ? null : parseFields(fields as unknown[]),
     limit: request.pageSize,
@@ -97,6 +100,29 @@ function plainJson(text: string): JsonObject {
     throw badRequest('bad_request', 'Request body must be a JSON object');
   }
   return json;
+}
+
+/** Go rounds the numbers of documents to float64, but passes those of a query on as they are. Only for JSON of a checked depth. */
+function withExactIntegers(text: string): JsonObject {
+  return JSON.parse(text, (_, value: unknown, { source = '' }: { source?: string } = {}) =>
+    typeof value === 'number' && /^-?\d{16,}$/.test(source) && source !== String(value) ? BigInt(source) : value,
+  ) as JsonObject;
+}
+
+/** They change no result, but a query with a wrong one fails in CouchDB. */
+function checkOptions(json: JsonObject): void {
+  const { r = 1, stale = false } = json;
+  if (!Number.isInteger(r) || (r as number) < 1) {
+    throw badRequest('invalid_pos_integer', 'r is not an integer greater than zero');
+  }
+  for (const name of ['conflicts', 'stable', 'update', 'execution_stats']) {
+    if (name in json && typeof json[name] !== 'boolean') {
+      throw badRequest('invalid_boolean', `Invalid boolean value of ${name}`);
+    }
+  }
+  if (stale !== false && stale !== 'ok') {
+    throw CouchError.answered(500, 'unknown_error', 'stale is neither "ok" nor false');
+  }
 }
 
 function checkKeys(json: JsonObject, required: string, allowed: string): void {

@@ -21,6 +21,7 @@ export interface FieldTest {
 }
 
 const any = (): boolean => true;
+const isInteger = (value: unknown): boolean => Number.isInteger(value) || typeof value === 'bigint';
 
 /** The operators that test a value, with the arguments that they accept. */
 const ARGUMENTS: Readonly<Record<string, (argument: unknown) => boolean>> = {
@@ -38,7 +39,7 @@ const ARGUMENTS: Readonly<Record<string, (argument: unknown) => boolean>> = {
   $regex: (argument) => typeof argument === 'string',
   $size: (argument) => Number.isInteger(argument) && (argument as number) >= 0,
   $mod: (argument) =>
-    Array.isArray(argument) && argument.length === 2 && argument.every(Number.isInteger) && argument[0] !== 0,
+    Array.isArray(argument) && argument.length === 2 && argument.every(isInteger) && argument[0] !== 0,
   $elemMatch: isObject,
   $allMatch: isObject,
   $keyMapMatch: isObject,
@@ -160,7 +161,9 @@ function compile(pattern: string, { regexes }: Place): RE2JS {
   try {
     regex = RE2JS.compile(asBytes(pattern));
   } catch {
-    throw unsupported('a $regex that RE2 cannot read: an invalid one, or one with back-references or lookarounds');
+    throw unsupported(
+      'a $regex that RE2 cannot read: an invalid one, or one with back-references, lookarounds or other syntax of PCRE alone',
+    );
   }
   regexes.instructions += regex.programSize();
   if (regexes.instructions > MAX_INSTRUCTIONS) {

@@ -12,6 +12,9 @@ export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export function typeOf(value: unknown): string {
+  if (typeof value === 'bigint') {
+    return 'number';
+  }
   return value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
 }
 
@@ -34,7 +37,7 @@ export function collate(first: unknown, second: unknown, depth = 0): number {
   }
   const byType = TYPES.indexOf(typeOf(first)) - TYPES.indexOf(typeOf(second));
   if (byType !== 0 || typeof first !== 'object') {
-    return byType === 0 ? Number(first) - Number(second) : byType;
+    return byType === 0 ? compareNumbers(first, second) : byType;
   }
   if (depth > MAX_DEPTH) {
     throw unsupported(`comparing values with more than ${MAX_DEPTH} levels`);
@@ -47,6 +50,21 @@ export function collate(first: unknown, second: unknown, depth = 0): number {
     }
   }
   return these.length - those.length;
+}
+
+/** Also of booleans. A bigint is an integer of the query that no document has, because it would have been rounded. */
+function compareNumbers(first: unknown, second: unknown): number {
+  const order = Number(first) - Number(second);
+  const isRounded = order === 0 && (typeof first === 'bigint' || typeof second === 'bigint');
+  return isRounded ? Number(exactInteger(first as number) - exactInteger(second as number)) : order;
+}
+
+/** Go writes numbers from this one with an exponent, so CouchDB takes them for fractions. */
+export const MIN_EXPONENT_FORM = 1e21;
+
+/** The integer that CouchDB reads: Go writes the shortest digits of a float64, and fills them up with zeros. */
+export function exactInteger(value: number | bigint): bigint {
+  return BigInt(typeof value === 'number' && Math.abs(value) < MIN_EXPONENT_FORM ? String(value) : value);
 }
 
 function membersOf(value: unknown): readonly unknown[] {
