@@ -70,10 +70,24 @@ describe('the indexes of a chaincode', () => {
     );
   });
 
-  it('are created later if CouchDB is away', async () => {
+  it.each([
+    CouchError.answered(503, 'required index service unavailable', 'text'),
+    CouchError.answered(500, 'error_saving_ddoc', 'Unknown error while saving the design document: invalid_design_doc'),
+  ])('are created although CouchDB refuses another file with status $status', async (refusal) => {
+    const { create, errors, update } = peerWith([file('bad'), file('good')]);
+    create.mockRejectedValueOnce(refusal);
+    expect(await update(defined('p1'))).toEqual(['cc good']);
+    expect(errors).toHaveLength(1);
+  });
+
+  it.each([
+    CouchError.unanswered('127.0.0.1:1', 'connection refused'),
+    CouchError.answered(502, '', 'Bad Gateway'),
+    CouchError.answered(503, 'service unavailable', 'Service unavailable'),
+  ])('are created later if CouchDB is away (status $status)', async (outage) => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const { indexes, create, created, update } = peerWith([file('a')]);
-    create.mockRejectedValueOnce(CouchError.unanswered('127.0.0.1:1', 'connection refused'));
+    create.mockRejectedValueOnce(outage);
     expect(await update(defined('p1'))).toEqual([]);
     await vi.runOnlyPendingTimersAsync();
     await indexes.pending('trade');

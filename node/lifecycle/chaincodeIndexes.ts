@@ -100,8 +100,7 @@ export class ChaincodeIndexes {
         await indexes.create(collection === null ? chaincode : privateNamespace(chaincode, collection), json);
         log.info({ channel, chaincode, file }, 'index created');
       } catch (error) {
-        // CouchDB also answers 500 and above for some bad files.
-        if (this.#stopped || (error instanceof CouchError && error.isOutage && error.status < 500)) {
+        if (this.#stopped || (error instanceof CouchError && error.isOutage)) {
           throw error;
         }
         log.error(

@@ -3,6 +3,9 @@ import { StateError } from '../stateError.ts';
 /** Not CouchDB's own: the answer exceeds the request's `maxAnswerBytes`. */
 export const ANSWER_TOO_LARGE = 'answer_too_large';
 
+/** With status 503, for a text index on a server without a search service. All other requests work. */
+const NO_INDEX_SERVICE = 'required index service unavailable';
+
 /** A request to CouchDB failed. The messages begin as Go's do, because chaincodes and clients receive them. */
 export class CouchError extends StateError {
   /** 0 if CouchDB did not answer. */
@@ -31,6 +34,7 @@ export class CouchError extends StateError {
 
   /** Whether it concerns every request: the server is away, or refuses the peer's account. */
   get isOutage(): boolean {
-    return this.status === 0 || this.status === 401 || this.status === 403 || this.status > 500;
+    const { status, error } = this;
+    return status === 0 || status === 401 || status === 403 || (status > 500 && error !== NO_INDEX_SERVICE);
   }
 }
