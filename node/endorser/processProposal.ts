@@ -4,7 +4,7 @@ import type { Signer } from '#node/crypto/sign.ts';
 import type { CallContext, GrpcService } from '#node/grpc/service.ts';
 import { RpcError } from '#node/grpc/rpcError.ts';
 import type { IdentityDeserializer } from '#node/msp/mspIdentity.ts';
-import type { PeerChannel, PeerChannels } from '#node/peer/peerChannel.ts';
+import { type PeerChannel, type PeerChannels, stoppedChannelText } from '#node/peer/peerChannel.ts';
 import type { ResponseMessage } from '#node/protos/transactionMessages.ts';
 import { recordedText } from '#node/util/errorText.ts';
 import type { AccessChecks } from './accessChecks.ts';
@@ -190,7 +190,14 @@ export class Endorser {
   async #checkChannel(proposal: CheckedProposal, channel: PeerChannel, bundle: ChannelBundle): Promise<void> {
     const { access, metrics, systemChaincodes } = this.#modules;
     const { channelId, txId, chaincode, creator, bytes, signature, identity } = proposal;
-    if (await channel.hasTransaction(txId)) {
+    // Null while the ledger of a failed channel is closed for its recovery.
+    const isDuplicate = await channel.hasTransaction(txId).catch((error: unknown) => {
+      if (channel.failure === null) {
+        throw error;
+      }
+      return null;
+    });
+    if (isDuplicate === true) {
       metrics?.duplicates.inc(metrics.labels(proposal));
       const hex = Buffer.from(creator).toString('hex');
       throw new EndorserError('duplicate', `duplicate transaction found [${txId}]. Creator [${hex}]`);
@@ -206,8 +213,8 @@ export class Endorser {
       }
     }
     // The channel's state no longer advances. A Go peer would exit, and this status makes clients switch to another peer in the same way.
-    if (channel.failure !== null && !WITHOUT_SIMULATOR.has(chaincode)) {
-      throw new EndorserError('stopped', `channel '${channelId}' has stopped committing blocks: ${channel.failure}`);
+    if (channel.failure !== null && (isDuplicate === null || !WITHOUT_SIMULATOR.has(chaincode))) {
+      throw new EndorserError('stopped', stoppedChannelText(channel));
     }
   }
 

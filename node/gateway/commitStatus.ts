@@ -1,7 +1,7 @@
 import { gateway, type peer } from '@hyperledger/fabric-protos';
 import { RpcError } from '#node/grpc/rpcError.ts';
 import type { CallContext } from '#node/grpc/service.ts';
-import type { PeerChannel } from '#node/peer/peerChannel.ts';
+import { type PeerChannel, stoppedChannelText } from '#node/peer/peerChannel.ts';
 import { validationCodeName } from '#node/protos/enumNames.ts';
 import { callerOf } from '#node/tracing/party.ts';
 import { textOfError } from '#node/util/errorText.ts';
@@ -68,7 +68,8 @@ async function committed(channel: PeerChannel, txId: string, signal: AbortSignal
     channel.waitForBlock(Number.MAX_SAFE_INTEGER, given.signal).catch(reject);
     return await promise;
   } catch (cause) {
-    throw cause instanceof RpcError ? cause : new RpcError('ABORTED', textOfError(cause), { cause });
+    const reason = channel.failure === null || signal.aborted ? textOfError(cause) : stoppedChannelText(channel);
+    throw cause instanceof RpcError ? cause : new RpcError('ABORTED', reason, { cause });
   } finally {
     signal.removeEventListener('abort', stop);
     removeListener();

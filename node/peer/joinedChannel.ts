@@ -197,6 +197,11 @@ export class JoinedChannel implements PeerChannel {
     return this.#failure;
   }
 
+  /** Sets `failure`, for a channel that is being replaced. It answers requests until its successor is open. */
+  setFailure(reason: string): void {
+    this.#failure = reason;
+  }
+
   block(number: number): Promise<BlockView | null> {
     return number < this.#height ? this.ledger.blocks.byNumber(number) : Promise.resolve(null);
   }

@@ -1,13 +1,14 @@
-import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import { BlockStore } from '#node/ledger/blocks/blockStore.ts';
+import { LEDGER_FOLDERS } from '#node/ledger/ledgerStores.ts';
 import { LevelStateDatabase } from '#node/ledger/state/levelStateDatabase.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { recordedChain, VERSIONS } from '#test/unit/commitBlocks.ts';
 import { until } from '#test/kit/until.ts';
-import { reached, joinedPeer } from '#test/kit/peer/joinedPeer.ts';
+import { reached, type JoinedPeer, joinedPeer } from '#test/kit/peer/joinedPeer.ts';
 
 const genesisOf = (blocks: readonly Uint8Array[]): BlockView => BlockView.fromBytes(blocks[0] as Uint8Array);
 
@@ -157,6 +158,24 @@ describe('a disk that takes nothing', () => {
     await reached(again, 9);
     expect(again?.failure).toBeNull();
   });
+});
+
+it('a channel whose state is lost reports the cause and the progress of the rebuild as its failure', async () => {
+  const { blocks, channel } = recordedChain('v3.1.5');
+  const seen: unknown[] = [];
+  const onRecovery = (): void => void seen.push(peer.channels.channel(channel)?.failure);
+  await using peer: JoinedPeer = await joinedPeer(blocks.slice(0, 5), { retryMs: 5 }, { onRecovery });
+  const joined = await peer.channels.join(genesisOf(blocks));
+  await reached(joined, 4);
+  await joined.close();
+  await rm(join(peer.folder, 'ledgersData', LEDGER_FOLDERS.state), { recursive: true });
+  peer.channels.reopen(channel, new Error('Input/output error'));
+  expect(joined.failure).toBe('Input/output error');
+  await until(() => peer.channels.channel(channel) !== joined);
+  expect(seen.at(-1)).toBe(
+    'Input/output error. The peer is rebuilding the state (block 4 of 4), and resumes by itself',
+  );
+  expect(peer.channels.channel(channel)?.failure).toBeNull();
 });
 
 describe('a channel that cannot be opened at the start, as the disk is full', () => {

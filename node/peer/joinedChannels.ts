@@ -7,11 +7,13 @@ import type { BlockSources } from '#node/deliver/blockSource.ts';
 import type { Chains } from '#node/deliver/chain.ts';
 import { ArchiveError } from '#node/ledger/archive/objectStore.ts';
 import { CHANNEL_ID } from '#node/ledger/blocks/channelId.ts';
+import type { RecoveryProgress } from '#node/ledger/ledgerRecovery.ts';
 import { SnapshotError } from '#node/ledger/snapshots/snapshotError.ts';
 import { verifySnapshot } from '#node/ledger/snapshots/snapshotMetadata.ts';
 import { StateError } from '#node/ledger/state/stateError.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
+import { recordedText } from '#node/util/errorText.ts';
 import { JoinedChannel, type JoinedChannelModules, type JoinedChannelOptions } from './joinedChannel.ts';
 import { createLedgerFromSnapshot } from './joinSnapshot.ts';
 import { isDiskError, waitUntilWritable } from './diskErrors.ts';
@@ -30,7 +32,7 @@ export interface JoinedChannelsModules extends JoinedChannelModules {
   /** Called when a channel is open, before it commits its first block, and again when it recovers from a disk error. */
   readonly onOpen?: (channel: JoinedChannel) => void;
   /** Called while a channel's databases are recovered from its blocks. */
-  readonly onRecovery?: (channelId: string, progress: { readonly block: number; readonly height: number }) => void;
+  readonly onRecovery?: (channelId: string, progress: Parameters<RecoveryProgress>[0]) => void;
 }
 
 /**
@@ -162,6 +164,7 @@ export class JoinedChannels implements PeerChannels, Chains {
   /** Closes a channel whose state database has lost its data, and opens it again, which rebuilds the state. */
   reopen(channelId: string, error: unknown): void {
     if (this.#channels.has(channelId) && !this.#recovering.has(channelId) && !this.#closed) {
+      this.#channels.get(channelId)?.setFailure(recordedText(error));
       this.#failed(channelId, error);
     }
   }
@@ -178,14 +181,19 @@ export class JoinedChannels implements PeerChannels, Chains {
   #failed(channelId: string, error: unknown): void {
     this.#tellFailure(channelId, error);
     if (this.#mayPass(error) && !this.#recovering.has(channelId)) {
-      const recovered = this.#recover(channelId).finally(() => this.#recovering.delete(channelId));
+      const recovered = this.#recover(channelId, error).finally(() => this.#recovering.delete(channelId));
       this.#recovering.set(channelId, recovered);
     }
   }
 
   /** Until then the failed channel still serves reads. Never rejects. */
-  async #recover(channelId: string): Promise<void> {
+  async #recover(channelId: string, cause: unknown): Promise<void> {
     const { folders, retryMs = 1000 } = this.#options;
+    const failed = this.#channels.get(channelId);
+    const rebuilding: RecoveryProgress = ({ block, height }) =>
+      failed?.setFailure(
+        `${recordedText(cause)}. The peer is rebuilding the state (block ${block} of ${height - 1}), and resumes by itself`,
+      );
     for (let attempt = 1; ; attempt++) {
       try {
         await waitUntilWritable(folders.ledgers, this.#ending.signal, retryMs * Math.min(attempt, 15));
@@ -194,13 +202,11 @@ export class JoinedChannels implements PeerChannels, Chains {
       }
       try {
         // Its databases accept no more writes, and no other process can open them meanwhile.
-        await this.#channels
-          .get(channelId)
-          ?.close()
-          .catch(() => {});
-        this.#add(await this.#open(channelId, null));
+        await failed?.close().catch(() => {});
+        this.#add(await this.#open(channelId, null, rebuilding));
         return;
       } catch (error) {
+        failed?.setFailure(recordedText(error));
         this.#tellFailure(channelId, error);
         if (!this.#mayPass(error)) {
           return;
@@ -242,9 +248,11 @@ export class JoinedChannels implements PeerChannels, Chains {
     }
   }
 
-  #open(channelId: string, genesis: BlockView | null): Promise<JoinedChannel> {
-    const onRecovery = (progress: { readonly block: number; readonly height: number }): void =>
+  #open(channelId: string, genesis: BlockView | null, onProgress?: RecoveryProgress): Promise<JoinedChannel> {
+    const onRecovery: RecoveryProgress = (progress) => {
+      onProgress?.(progress);
       this.#modules.onRecovery?.(channelId, progress);
+    };
     return JoinedChannel.open({ ...this.#options, channelId, onRecovery }, this.#modules, genesis);
   }
 

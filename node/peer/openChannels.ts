@@ -9,7 +9,6 @@ import { ChannelHealth } from './channelHealth.ts';
 import type { JoinedChannel, JoinedChannelModules } from './joinedChannel.ts';
 import { JoinedChannels } from './joinedChannels.ts';
 import { LedgerFolders } from './ledgerFolders.ts';
-import { reportIdemixStop } from './reportIdemixStop.ts';
 
 export interface OpenChannelsModules {
   readonly metrics: PeerMetrics;
@@ -38,7 +37,7 @@ export async function openChannels(
       metrics: metrics.archive,
       snapshots: folders.snapshots,
     });
-  const health = new ChannelHealth();
+  const health = new ChannelHealth(context.problems);
   operations.health.register('channels', () => health.check());
 
   const opened = (channel: JoinedChannel): void => {
@@ -99,7 +98,6 @@ export async function openChannels(
       onRecovery: (channel, { block, height }) => log.info({ channel, block, height }, 'recovering databases'),
       onFailure: (channel, error) => {
         health.failed(channel, error);
-        reportIdemixStop(context.problems, channel, error);
         log.error({ channel, err: error }, 'channel failed');
       },
       onMissingPrivateData: (channel, block, missing) => {

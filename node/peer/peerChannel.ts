@@ -38,3 +38,7 @@ export interface PeerChannels {
   /** Folder of the snapshot from which a channel is being joined; null for none. */
   readonly joiningFromSnapshot: string | null;
 }
+
+/** What clients are told by a channel that has a `failure`. */
+export const stoppedChannelText = ({ channelId, failure }: PeerChannel): string =>
+  `channel '${channelId}' has stopped committing blocks: ${failure}`;

@@ -5,10 +5,8 @@ import { ChannelBundle } from '#node/channel/bundle.ts';
 import { checkTransaction } from '#node/commit/checkSignatures.ts';
 import { Code } from '#node/commit/verdict.ts';
 import { checkJoinBlock } from '#node/orderer/joinCheck.ts';
-import { reportIdemixStop } from '#node/peer/reportIdemixStop.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
-import { NodeProblems } from '#node/tracing/nodeProblems.ts';
 import { traceSeenBy } from '#store/visible/hideTrace.ts';
 import { summarise } from '#trace/assemble/summarise.ts';
 import { isAct } from '#trace/behaviour/acts.ts';
@@ -100,13 +98,6 @@ describe('a channel with an Idemix MSP', () => {
       );
       expect(channel?.ledger.height).toBe(5);
     }
-    const events: unknown[] = [];
-    const problems = new NodeProblems({ nodeEvent: (...event) => void events.push(event) });
-    reportIdemixStop(problems, CHANNEL, peer.failures[0]);
-    problems.close();
-    expect(events).toEqual([
-      [{ event: 'channel_stopped', channelId: CHANNEL }, 'began', expect.stringMatching(/Idemix/)],
-    ]);
   });
 
   it("is refused by FTL's orderer", () => {

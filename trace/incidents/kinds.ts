@@ -11,7 +11,7 @@ export const INCIDENT_KINDS = {
   node_crashing: 'An orderer or a peer crashed more than once without doing any work in between.',
   node_not_starting: 'An orderer or a peer exits while it starts.',
   node_cut_off: 'Nodes run but cannot reach each other.',
-  channel_stopped: 'One of FTL’s orderers runs, but has stopped a channel because of an error.',
+  channel_stopped: 'One of FTL’s nodes runs, but has stopped a channel because of an error.',
   orderer_removed: 'A configuration update removed an orderer from the consenters.',
   orderer_not_consenter:
     'An orderer has joined a channel whose configuration does not list it as a consenter, or has lost a channel.',

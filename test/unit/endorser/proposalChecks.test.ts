@@ -1,6 +1,6 @@
 import { common, peer } from '@hyperledger/fabric-protos';
 import * as fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Signer } from '#node/crypto/sign.ts';
 import type { ConfigPolicy } from '#node/channel/configGroup.ts';
 import { RpcError } from '#node/grpc/rpcError.ts';
@@ -155,6 +155,11 @@ describe('a channel that takes no more blocks', () => {
     expect(await refusedFor({ creator: org1.revoked })).toBe(denied('Org1MSP'));
     const info = proposal({ chaincode: 'qscc', args: ['GetChainInfo', CHANNEL] });
     expect((await network.peer.propose(info.bytes)).hasEndorsement()).toBe(true);
+    const closed = vi.spyOn(channel, 'hasTransaction').mockRejectedValue(new Error('the block store is closed'));
+    expect(await refused(proposal().bytes, 'UNAVAILABLE')).toBe(message);
+    expect(await refused(info.bytes, 'UNAVAILABLE')).toBe(message);
+    expect(await refusedFor({ creator: org1.revoked })).toBe(denied('Org1MSP'));
+    closed.mockRestore();
     channel.failure = null;
     expect((await network.peer.propose(proposal().bytes)).hasEndorsement()).toBe(true);
   });

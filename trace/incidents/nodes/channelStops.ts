@@ -4,12 +4,12 @@ import type { Timeline } from '../evidence/timeline.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import type { Symptom } from './symptoms.ts';
 
-/** An orderer opens its channels before it records its start. */
+/** A node opens its channels before it records its start. */
 export const OPENING_MS = 3 * SECOND;
 /** It repeats the report every minute, until the channel works or is removed. */
 const REPORT_HOLDS_MS = 75 * SECOND;
 
-/** The reports of FTL's orderer that a channel has failed while its process runs on. Go's nodes log the event for other reasons too. */
+/** The reports of FTL's node that a channel has failed while its process runs on. Go's nodes log the event for other reasons too. */
 export const channelStopsOf = (symptoms: readonly Symptom[]): Report[] =>
   symptoms.flatMap((one) =>
     one.type === 'own' && one.report.kind === 'channel_stopped' && one.report.source === 'node' ? one.report : [],
@@ -26,7 +26,7 @@ export function retiredAt(timeline: Timeline, { at, node, channel }: Report): nu
   return exit !== undefined && isRemoved(exit.at) ? exit.at : null;
 }
 
-/** Until this time, the orderer's work on other channels and its responses prove nothing. */
+/** Until this time, the node's work on other channels and its responses prove nothing. */
 export function stoppedUntil(timeline: Timeline, stop: Report): number {
   const { at, node, kind, channel } = stop;
   const { starts, work } = timeline.node(node);
