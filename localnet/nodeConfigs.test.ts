@@ -5,9 +5,9 @@ import { NetworkFolder } from './networkFolder.ts';
 import { nodeConfigs } from './nodeConfigs.ts';
 import { layoutWith } from './ports.ts';
 
-function peerSections(text: string) {
+function peerSections(text: string, path = '/network') {
   const layout = layoutWith(readLayout(text), ({ number }) => number);
-  return nodeConfigs(new NetworkFolder('/network'), layout)
+  return nodeConfigs(new NetworkFolder(path), layout)
     .filter(([file]) => file.endsWith('core.yaml'))
     .map(([, config]) => parse(config).peer);
 }
@@ -78,4 +78,12 @@ it.each([
   '[{ role: committer }, { role: endorser }, {}]',
 ])('refuses an organisation with the peers %s', (peers) => {
   expect(() => readLayout(withPeers(peers))).toThrow('one peer must be the committer and all others endorsers');
+});
+
+it('gives the peers of a network one network ID, which a network in another folder does not have', () => {
+  const [first, second] = ['/first', '/second'].map((path) => [
+    ...new Set(peerSections('', path).map(({ networkId }) => networkId)),
+  ]);
+  expect(first).toEqual([expect.stringMatching(/^ftl-[\da-f]{8}$/)]);
+  expect(second).not.toEqual(first);
 });

@@ -1,4 +1,5 @@
-import { join, relative } from 'node:path';
+import { hash } from 'node:crypto';
+import { join, relative, resolve } from 'node:path';
 import { stringify } from 'yaml';
 import { pluginIn } from '#fabcoin/files.ts';
 import { ledgerSection } from './couchDbLayout.ts';
@@ -7,7 +8,10 @@ import type { NetworkFolder } from './networkFolder.ts';
 import { HOST } from './ports.ts';
 import { FABCOIN_PLUGIN } from './samples.ts';
 
-const NETWORK_ID = 'ftl';
+/** Local networks have the same peer IDs, so only this keeps the names of their chaincode containers and images apart. */
+function networkIdOf({ path }: NetworkFolder): string {
+  return `ftl-${hash('sha256', resolve(path), 'hex').slice(0, 8)}`;
+}
 
 /** Leaders are elected and members found within seconds, since people wait for a local network. */
 const GOSSIP = {
@@ -48,7 +52,7 @@ export function coreYaml(
   return stringify({
     peer: {
       id: peer.host,
-      networkId: NETWORK_ID,
+      networkId: networkIdOf(folder),
       listenAddress: address,
       address,
       chaincodeListenAddress: `${HOST}:${peer.chaincodePort}`,

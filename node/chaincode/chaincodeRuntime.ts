@@ -84,6 +84,8 @@ export class ChaincodeRuntime implements ChaincodeSupport {
   readonly #failures = new Map<string, string>();
   /** Started chaincode, until it has ended. */
   readonly #begun = new Set<ChaincodeLaunch>();
+  /** Streams of the programs and containers that the peer has started. */
+  readonly #launched = new WeakSet<ShimStream>();
   /** Of the last launch of a package. Resolves after its stream has ended, with its exit if it has ended by itself. */
   readonly #exits = new Map<string, Promise<ChaincodeExit | null>>();
   readonly #stopped = new AbortController();
@@ -191,6 +193,16 @@ export class ChaincodeRuntime implements ChaincodeSupport {
     return error === undefined ? null : { error };
   }
 
+  /** Stops the programs and containers that no definition uses any more, once their transactions have ended. Services stay connected. */
+  async stopUnreferenced(isReferenced: (packageId: string) => Promise<boolean>): Promise<void> {
+    for (const [packageId, stream] of this.#streams) {
+      if (this.#launched.has(stream) && !(await isReferenced(packageId))) {
+        this.#log.info({ chaincode: packageId }, 'stopping chaincode that no definition uses');
+        stream.closeWhenIdle();
+      }
+    }
+  }
+
   /** Ends all streams and stops all chaincode that the peer started. Resolves when all have ended. */
   async stop(): Promise<void> {
     this.#isStopping = true;
@@ -278,7 +290,11 @@ export class ChaincodeRuntime implements ChaincodeSupport {
       if (timeout.aborted) {
         this.#metrics.launchTimedOut(packageId);
         const text = `timeout expired while starting chaincode ${packageId} for transaction`;
-        throw new ChaincodeError('timeout', text, { cause: error });
+        // It has not registered, so its output shows nothing of any client.
+        const output = (await begun?.lastExit(0))?.output ?? '';
+        throw new ChaincodeError('timeout', output === '' ? text : `${text}. Last output:\n${output}`, {
+          cause: error,
+        });
       }
       throw error;
     }
@@ -293,6 +309,9 @@ export class ChaincodeRuntime implements ChaincodeSupport {
     };
     // A chaincode without a stream is useless, so the runtime stops its process or connection when the stream ends.
     const endWithStream = async (stream: ShimStream): Promise<ChaincodeExit | null> => {
+      if (!begun.isService) {
+        this.#launched.add(stream);
+      }
       await stream.ended;
       const exit = stream.wasClosed || this.#isStopping ? null : await begun.lastExit(this.#options.exitWaitMs);
       begun.end().catch(() => {});

@@ -13,6 +13,7 @@ import type { AccessControl } from '#node/peer/accessControl.ts';
 import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
 import { hostOf, withHost } from '#node/util/address.ts';
+import { messageOf } from './chaincodeError.ts';
 import type { ChaincodeMetrics } from './chaincodeMetrics.ts';
 import { ChaincodeRuntime } from './chaincodeRuntime.ts';
 import { checkChaincodes } from './checkChaincodes.ts';
@@ -105,6 +106,11 @@ export async function openChaincode(
   });
   shutdown.add(() => indexes.stop());
   definitions.onChange((channelId) => indexes.update(channelId));
+  definitions.onChange(() => {
+    chaincodes
+      .stopUnreferenced(async (packageId) => (await definitions.references(packageId)).size > 0)
+      .catch((error: unknown) => log.warn({ error: messageOf(error) }, 'failed to find unused chaincode'));
+  });
   packages.onInstall(() => channels.list().forEach((channelId) => indexes.update(channelId)));
   channels.forEachOpen((channel) => {
     definitions.watch(channel);

@@ -155,6 +155,23 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     expect(await failureOf(bed)).toContain("external builder 'test' failed: build exited with 7");
   });
 
+  it("runs beside another peer's container of the same name, and tells its exit after a restart of the engine", async () => {
+    const source = { label: 'every_1', type: 'node', path: CONTRACT };
+    await using first = await startBed();
+    await using second = await startBed();
+    for (const bed of [first, second]) {
+      await bed.install(source);
+      expect(await failureOf(bed)).toBe('');
+    }
+    expect(await engine.containers()).toHaveLength(2);
+    expect(second.lines).toContainEqual(expect.stringMatching(/^another peer has .* peer\.networkId/));
+
+    await engine.restart();
+    expect((await first.invoke('crash', [])).message).toMatch(/container exited with 3$/);
+    await second.runtime.stopUnreferenced(async () => false);
+    await expect.poll(() => engine.containers(), { timeout: LONG_MS, interval: 500 }).toEqual([]);
+  });
+
   it("removes at its start the containers that it left when it was killed, and no other peer's", async () => {
     const start = { scripts: { start: 'exec node --eval "setInterval(() => {}, 1000)" --' } };
     await using bed = await startBed();

@@ -29,6 +29,7 @@ export interface StarterModules {
 
 /** A chaincode that was started: its connection, its process or its container. */
 export interface ChaincodeLaunch {
+  readonly isService: boolean;
   /** Resolves with the reason when it ends, which matters only until it has registered. */
   readonly over: Promise<string>;
   /** Stops it, and resolves when it has ended. */
@@ -132,6 +133,7 @@ export class ChaincodeStarter {
       )
       .finally(() => client.close());
     return {
+      isService: true,
       over,
       async end() {
         stream.close(new ChaincodeError('stream_ended', 'chaincode stream terminated'));
@@ -163,7 +165,7 @@ export class ChaincodeStarter {
       await session.gone;
       return `container exited with ${code}${session.tail === '' ? '' : `:\n${session.tail}`}`;
     });
-    return { over, end: () => session.stop(), lastExit: (waitMs) => exitOf(session, waitMs) };
+    return { isService: false, over, end: () => session.stop(), lastExit: (waitMs) => exitOf(session, waitMs) };
   }
 }
 

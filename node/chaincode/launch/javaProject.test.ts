@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { needs } from '#test/kit/setup/needs.ts';
@@ -25,11 +25,11 @@ const codeOf = async (path: string): Promise<Uint8Array> =>
   (await parsePackage(await createPackage({ label: 'notes', type: 'java', path }))).code;
 
 /** @param tools scripts, the only programs on the `PATH` @returns the error's message */
-async function build(project: Files, tools: Files): Promise<string | null> {
+async function build(project: Files, tools: Files, limit = new AbortController()): Promise<string | null> {
   using folder = temporaryFolder();
   const code = await codeOf(write(join(folder.path, 'project'), project));
   const environment = { PATH: write(join(folder.path, 'bin'), tools) };
-  const options = { environment, user: null, signal: new AbortController().signal };
+  const options = { environment, user: null, signal: limit.signal };
   return await buildJavaProject(code, write(join(folder.path, 'build'), {}), options).then(() => null, messageOf);
 }
 
@@ -45,6 +45,22 @@ it.each<readonly [string, Files, Files, RegExp]>([
   ['its jar has another name', { 'pom.xml': '' }, { java, mvn: '' }, /create target\/chaincode.jar.*finalName/],
 ])('says what to do with a Java package if %s', needs('posix'), async (_, project, tools, message) => {
   expect(await build(project, tools)).toMatch(message);
+});
+
+it('lets Maven and Gradle read sources as UTF-8', needs('posix'), async () => {
+  const [mvn, gradle] = ['echo $MAVEN_OPTS; exit 1', 'echo $GRADLE_OPTS; exit 1'];
+  expect(await build({ 'pom.xml': '' }, { java, mvn })).toMatch(/-Dfile\.encoding=UTF-8$/);
+  expect(await build({ 'build.gradle': '' }, { java, gradle })).toMatch(/-Dfile\.encoding=UTF-8$/);
+});
+
+it('names the time limit, and not the project, if Maven does not finish', needs('posix'), async () => {
+  using folder = temporaryFolder();
+  const started = join(folder.path, 'started');
+  const limit = new AbortController();
+  const message = build({ 'pom.xml': '' }, { java, mvn: `: >'${started}'; exec /bin/sleep 600` }, limit);
+  await expect.poll(() => existsSync(started), { timeout: 60_000 }).toBe(true);
+  limit.abort();
+  expect(await message).toMatch(/^Maven did not finish in time\. Raise chaincode\.installTimeout/);
 });
 
 it('names the missing tool in the cause of a failed installation', needs('posix'), async () => {

@@ -42,6 +42,8 @@ const TOOLS: readonly Tool[] = [
 ];
 
 const CONTRACT_ROUTER = 'org.hyperledger.fabric.contract.ContractRouter';
+/** Without a locale, Java before 18 takes ASCII, so `getBytes()` would write `?` where other peers write the character. */
+const UTF_8 = '-Dfile.encoding=UTF-8';
 
 /** Whether a folder has a project of Maven or Gradle, or ready jars, by the names of its files. */
 export function isJavaProject(names: readonly string[]): boolean {
@@ -75,7 +77,7 @@ export function javaProgram(folder: string, packageId: string, options: Omit<Pro
         : ['-jar', join(project.folder, project.tool.jar)];
     return {
       command: javaOf(options.environment),
-      args: [...main, '--peerAddress', address],
+      args: [UTF_8, ...main, '--peerAddress', address],
       cwd: join(folder, 'code'),
       variables: pick(options.environment, ['JAVA_TOOL_OPTIONS']),
     };
@@ -94,7 +96,10 @@ async function runTool(tool: Tool, folder: string, scratch: string, options: Pro
       if (missing !== null) {
         return missing;
       }
-      const advice = `${tool.name} failed. Correct the project, or build it elsewhere and package its jars`;
+      const remedy = options.signal.aborted
+        ? 'did not finish in time. Raise chaincode.installTimeout'
+        : 'failed. Correct the project';
+      const advice = `${tool.name} ${remedy}, or build it elsewhere and package its jars`;
       throw new ChaincodeError('build_failed', `${advice}: ${messageOf(cause)}`, { cause });
     }
   };
@@ -114,7 +119,8 @@ async function runTool(tool: Tool, folder: string, scratch: string, options: Pro
 /** Java ignores `HOME`, so the tools would use the settings, and the passwords, in the user's real home folder. */
 function javaVariables(inherited: Environment, home: string): Readonly<Record<string, string>> {
   return {
-    MAVEN_OPTS: `-Duser.home=${home} ${inherited['MAVEN_OPTS'] ?? ''}`,
+    MAVEN_OPTS: `-Duser.home=${home} ${UTF_8} ${inherited['MAVEN_OPTS'] ?? ''}`,
+    GRADLE_OPTS: `${UTF_8} ${inherited['GRADLE_OPTS'] ?? ''}`,
     MAVEN_USER_HOME: inherited['MAVEN_USER_HOME'] ?? join(home, '.m2'),
     GRADLE_USER_HOME: inherited['GRADLE_USER_HOME'] ?? join(home, '.gradle'),
   };

@@ -64,6 +64,7 @@ export class ShimStream {
   #state: 'created' | 'established' | 'ready' | 'ended' = 'created';
   #packageId = '';
   #lastReceived = 0;
+  #closesWhenIdle = false;
   readonly #ended = Promise.withResolvers<void>();
   #endedBy: ChaincodeError | null = null;
 
@@ -131,6 +132,14 @@ export class ShimStream {
     }
   }
 
+  /** Ends the stream as soon as no transaction runs on it. */
+  closeWhenIdle(): void {
+    this.#closesWhenIdle = true;
+    if (this.#running.values().length === 0) {
+      this.close(new ChaincodeError('stream_ended', 'chaincode stream terminated'));
+    }
+  }
+
   /**
    * Runs one transaction.
    * @throws ChaincodeError `duplicate_tx`, `timeout`, `stream_ended`, `cancelled`, `failed`, `protocol`
@@ -150,6 +159,9 @@ export class ShimStream {
       answer = await this.#runTransaction(id, context, timeoutMs);
     } finally {
       this.#running.delete(id);
+      if (this.#closesWhenIdle) {
+        this.closeWhenIdle();
+      }
       await context.close();
     }
     if (answer.type === Type.ERROR) {

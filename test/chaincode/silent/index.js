@@ -1,1 +1,2 @@
+console.log('waiting for nothing');
 setInterval(() => {}, 1000);

@@ -41,6 +41,8 @@ export interface ChaincodeEngine extends AsyncDisposable {
   readonly pulls: readonly string[];
   /** The names of all containers. */
   containers(): Promise<readonly string[]>;
+  /** Stops the API's service and starts it again. Containers keep running. */
+  restart(): Promise<void>;
 }
 
 export async function startChaincodeEngine(): Promise<ChaincodeEngine> {
@@ -67,7 +69,8 @@ export async function startChaincodeEngine(): Promise<ChaincodeEngine> {
     workingFolder: '/root/chaincode-java',
   });
   const socket = join(folder, 'api.sock');
-  stack.use(await podman.serve(socket));
+  let service = await podman.serve(socket);
+  stack.defer(() => service[Symbol.asyncDispose]());
   const image = `${registry}/$(DOCKER_NS)/env:$(TWO_DIGIT_VERSION)`;
   const keys = ['builder', 'golang.runtime', 'java.runtime', 'node.runtime'];
   const owned = stack.move();
@@ -80,6 +83,11 @@ export async function startChaincodeEngine(): Promise<ChaincodeEngine> {
       ...Object.fromEntries(keys.map((key) => [`chaincode.${key}`, image])),
     },
     containers: async () => (await podman.run('ps', '--all', '--format={{.Names}}')).split('\n').filter(Boolean),
+    async restart() {
+      await service[Symbol.asyncDispose]();
+      rmSync(socket, { force: true });
+      service = await podman.serve(socket);
+    },
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
 }

@@ -3,7 +3,7 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { type BedOptions, ChaincodeBed, CONTRACT } from '../../chaincode/chaincodeBed.ts';
 import { ChaincodeService } from '../../chaincode/chaincodeService.ts';
 import { freePort } from '../../chaincode/freePort.ts';
@@ -53,6 +53,17 @@ async function gone(process_: number): Promise<void> {
 describe('a chaincode that the peer started', () => {
   beforeEach(() => start({ runtime: SHORT }));
   afterEach(() => bed[Symbol.asyncDispose]());
+
+  test('is stopped after its running transaction once no definition uses it, and not before', async () => {
+    const before = await pid();
+    await bed.runtime.stopUnreferenced(async () => true);
+    const running = bed.invoke('never', []);
+    expect(await pid()).toBe(before);
+    await bed.runtime.stopUnreferenced(async () => false);
+    expect((await running).message).toContain('timeout expired while executing transaction');
+    await gone(before);
+    expect(bed.lines.join()).not.toContain('exited unexpectedly');
+  });
 
   test('dies in the middle: its transactions fail at once, the next one starts it again', async () => {
     await bed.submit('put', ['key', 'value']);
@@ -151,6 +162,17 @@ describe('a chaincode that does not come up', () => {
     expect((await bed.invoke('get', ['a'])).message).toContain(
       `could not launch chaincode ${packageId}: timeout expired while starting chaincode ${packageId} for transaction`,
     );
+  });
+
+  test('is reported with its last output if it does not register in time', async () => {
+    await start();
+    await bed.install({ label: 'silent', type: 'node', path: `${CONTRACT}/../silent` });
+    const limit = new AbortController();
+    using _timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(limit.signal);
+    const answer = bed.invoke('get', ['a']);
+    await expect.poll(() => bed.lines.join(), { timeout: 60_000 }).toContain('waiting for nothing');
+    limit.abort();
+    expect((await answer).message).toMatch(/timeout expired while starting .* Last output:\nwaiting for nothing$/);
   });
 
   test('is not there at all', async () => {

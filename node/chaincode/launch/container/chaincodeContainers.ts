@@ -158,11 +158,12 @@ export class ChaincodeContainers {
   ): Promise<RunningChaincode> {
     const engine = this.#engine;
     const { namePrefix, owner, logging, hostConfig, attachStdout, removeMs } = this.#options;
-    const { container, image } = namesOf(namePrefix, packageId);
+    const { container: fabricName, image } = namesOf(namePrefix, packageId);
     const { variables, files } = shimSettings(packageId, connection, TLS_FOLDER);
     const output = new OutputTail(attachStdout ? onLine : undefined);
     const lifetime = new AbortController();
     await this.#started.get(packageId)?.stop();
+    const container = await this.#ownName(fabricName, signal);
     // A Go peer may have left it.
     await engine.remove(container, signal);
     const id = await engine.create(
@@ -209,6 +210,20 @@ export class ChaincodeContainers {
       await cleanUp();
       throw error;
     }
+  }
+
+  /** Fabric's name, unless another of FTL's peers has it. Otherwise the two would remove each other's container at each launch. */
+  async #ownName(name: string, signal: AbortSignal): Promise<string> {
+    const { owner } = this.#options;
+    const holder = (await this.#engine.labelsOf(name, signal))[OWNER_LABEL] ?? owner;
+    if (holder === owner) {
+      return name;
+    }
+    this.#modules.log.warn(
+      { container: name },
+      'another peer has a container of this name. Give each peer of an engine its own peer.networkId or peer.id',
+    );
+    return `${name}-${owner.slice(0, 8)}`;
   }
 
   async #removeAll(): Promise<void> {

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { PassThrough, Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import Docker from 'dockerode';
 import type { ContainerSettings, EngineAddress } from '#config/fabric/containerSettings.ts';
 import { ChaincodeError, messageOf } from '../../chaincodeError.ts';
@@ -35,6 +36,7 @@ class RefusedError extends Error {
 }
 
 const NOT_FOUND = 404;
+const RECONNECT_MS = 1000;
 
 /**
  * The calls of Docker's API that the peer needs. Each ends when its signal aborts.
@@ -105,22 +107,53 @@ export class Engine {
     lifetime: AbortSignal,
   ): Promise<{ readonly exited: Promise<ContainerExit> }> {
     const container = this.#docker.getContainer(id);
-    const attach = { stream: true, stdout: true, stderr: true, abortSignal: lifetime };
-    const stream = await this.#call(signal, () => container.attach(attach));
+    const { read } = await this.#call(signal, () => this.#attach(container, output, lifetime));
+    await this.#call(signal, (abortSignal) => container.start({ abortSignal }));
+    return { exited: this.#exitOf(container, read, output, lifetime) };
+  }
+
+  /** @returns `read`, which resolves when the container has exited or the engine is gone */
+  async #attach(
+    container: Docker.Container,
+    output: OutputTail,
+    abortSignal: AbortSignal,
+  ): Promise<{ readonly read: Promise<unknown> }> {
+    const stream = await container.attach({ stream: true, stdout: true, stderr: true, abortSignal });
     const parts = [new PassThrough(), new PassThrough()] as const;
     const read = Promise.all(parts.map((part) => once(part, 'end')));
     parts.forEach((part) => output.follow(part));
     this.#docker.modem.demuxStream(stream, ...parts);
     stream.on('error', () => {}).once('close', () => parts.forEach((part) => part.end()));
-    await this.#call(signal, (abortSignal) => container.start({ abortSignal }));
-    const exited = this.#call(lifetime, async (abortSignal) => {
-      // First, because the client does not notice that the engine is gone while it waits.
-      await read;
-      const { StatusCode } = (await container.wait({ abortSignal })) as { StatusCode: number };
-      const found = await container.inspect({ abortSignal }).catch(() => null);
-      return { status: StatusCode, outOfMemory: found?.State.OOMKilled === true };
-    });
-    return { exited };
+    return { read };
+  }
+
+  /** A container can outlive a restart of the engine, so this waits for the engine and attaches again. */
+  async #exitOf(
+    container: Docker.Container,
+    read: Promise<unknown>,
+    output: OutputTail,
+    lifetime: AbortSignal,
+  ): Promise<ContainerExit> {
+    for (let isAttached = true; ; isAttached = false) {
+      try {
+        return await this.#call(lifetime, async (abortSignal) => {
+          // First, because the client does not notice that the engine is gone while it waits.
+          await read;
+          if (!isAttached && (await container.inspect({ abortSignal })).State.Running) {
+            const again = await this.#attach(container, output, abortSignal);
+            await again.read;
+          }
+          const { StatusCode } = (await container.wait({ abortSignal })) as { StatusCode: number };
+          const found = await container.inspect({ abortSignal }).catch(() => null);
+          return { status: StatusCode, outOfMemory: found?.State.OOMKilled === true };
+        });
+      } catch (error) {
+        if (error instanceof RefusedError) {
+          throw error;
+        }
+        await sleep(RECONNECT_MS, null, { signal: lifetime }).catch(() => Promise.reject(error));
+      }
+    }
   }
 
   /** Does nothing if the container does not run. */
@@ -140,6 +173,13 @@ export class Engine {
     await this.kill(idOrName, signal);
     const options = { force: true, v: true, abortSignal: signal };
     await unlessMissing(this.#call(signal, () => this.#docker.getContainer(idOrName).remove(options)));
+  }
+
+  /** Empty if there is no such container. */
+  async labelsOf(name: string, signal: AbortSignal): Promise<Readonly<Record<string, string>>> {
+    const container = this.#docker.getContainer(name);
+    const found = await unlessMissing(this.#call(signal, (abortSignal) => container.inspect({ abortSignal })));
+    return found?.Config.Labels ?? {};
   }
 
   /** @param label `NAME=VALUE` @returns the IDs of all containers with it */

@@ -13,3 +13,10 @@ it.each([
   expect(platform('java').runtime.name).toBe('hyperledger/fabric-javaenv:2.5');
   expect(() => platform(type)).toThrow(new RegExp(`^${key} is .* not the name of an image`));
 });
+
+it("gives a Go build the peer's module proxy, and otherwise leaves the choice to the builder's image", () => {
+  const settings = containerSettingsOf({ 'vm.endpoint': 'unix:///srv/engine.sock' }) as ContainerSettings;
+  const metadata = { type: 'golang', path: '', label: 'notes' };
+  expect(platformOf(metadata, settings, { GOPROXY: 'off' }).variables['GOPROXY']).toBe('off');
+  expect(platformOf(metadata, settings, {}).variables).not.toHaveProperty('GOPROXY');
+});

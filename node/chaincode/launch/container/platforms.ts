@@ -82,7 +82,6 @@ export function platformOf(
         runtime: runtimeOf('golang'),
         script: GO_BUILD,
         variables: {
-          GOPROXY: 'https://proxy.golang.org',
           ...pick(environment, ['GOPROXY', 'GOSUMDB']),
           IMPORT_PATH: path,
           LINK_FLAGS: dynamicLink ? '' : STATIC,

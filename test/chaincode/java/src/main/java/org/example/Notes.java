@@ -11,7 +11,8 @@ import org.hyperledger.fabric.contract.annotation.Transaction;
 public final class Notes implements ContractInterface {
     @Transaction
     public void put(Context context, String key, String value) {
-        context.getStub().putStringState(key, value);
+        // With the default charset, as much chaincode does.
+        context.getStub().putState(key, value.getBytes());
     }
 
     @Transaction
