@@ -25,11 +25,15 @@ const codeOf = async (path: string): Promise<Uint8Array> =>
   (await parsePackage(await createPackage({ label: 'notes', type: 'java', path }))).code;
 
 /** @param tools scripts, the only programs on the `PATH` @returns the error's message */
-async function build(project: Files, tools: Files, limit = new AbortController()): Promise<string | null> {
+async function build(
+  project: Files,
+  tools: Files,
+  { signal = new AbortController().signal, variables = {} } = {},
+): Promise<string | null> {
   using folder = temporaryFolder();
   const code = await codeOf(write(join(folder.path, 'project'), project));
-  const environment = { PATH: write(join(folder.path, 'bin'), tools) };
-  const options = { environment, user: null, signal: limit.signal };
+  const environment = { PATH: write(join(folder.path, 'bin'), tools), ...variables };
+  const options = { environment, user: null, signal };
   return await buildJavaProject(code, write(join(folder.path, 'build'), {}), options).then(() => null, messageOf);
 }
 
@@ -57,10 +61,19 @@ it('names the time limit, and not the project, if Maven does not finish', needs(
   using folder = temporaryFolder();
   const started = join(folder.path, 'started');
   const limit = new AbortController();
-  const message = build({ 'pom.xml': '' }, { java, mvn: `: >'${started}'; exec /bin/sleep 600` }, limit);
+  const message = build(
+    { 'pom.xml': '' },
+    { java, mvn: `: >'${started}'; exec /bin/sleep 600` },
+    { signal: limit.signal },
+  );
   await expect.poll(() => existsSync(started), { timeout: 60_000 }).toBe(true);
   limit.abort();
   expect(await message).toMatch(/^Maven did not finish in time\. Raise chaincode\.installTimeout/);
+});
+
+it('names JAVA_HOME if it has no Java, although the PATH has', needs('posix'), async () => {
+  const message = await build({ 'notes.jar': '' }, { java }, { variables: { JAVA_HOME: '/absent' } });
+  expect(message).toMatch(/^Java not found.*Check JAVA_HOME, which selects \/absent\/bin\/java$/);
 });
 
 it('names the missing tool in the cause of a failed installation', needs('posix'), async () => {

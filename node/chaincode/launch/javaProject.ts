@@ -58,9 +58,7 @@ export async function buildJavaProject(code: Uint8Array, scratch: string, option
     throw new ChaincodeError('bad_package', 'no pom.xml, build.gradle or jar found in the chaincode package');
   }
   await lend(scratch, options.user, async () => {
-    await runBuild(javaOf(options.environment), ['-version'], scratch, scratch, options).catch((cause: unknown) => {
-      throw missingTool(cause, 'Java', options) ?? cause;
-    });
+    await checkJava(scratch, options);
     if (project !== null) {
       await runTool(project.tool, project.folder, scratch, options);
     }
@@ -81,6 +79,17 @@ export function javaProgram(folder: string, packageId: string, options: Omit<Pro
       cwd: join(folder, 'code'),
       variables: pick(options.environment, ['JAVA_TOOL_OPTIONS']),
     };
+  });
+}
+
+async function checkJava(scratch: string, options: ProgramOptions): Promise<void> {
+  const java = javaOf(options.environment);
+  await runBuild(java, ['-version'], scratch, scratch, options).catch((cause: unknown) => {
+    const missing = missingTool(cause, 'Java', options);
+    if (missing === null || java === 'java') {
+      throw missing ?? cause;
+    }
+    throw new ChaincodeError('build_failed', `${missing.message}. Check JAVA_HOME, which selects ${java}`, { cause });
   });
 }
 
