@@ -81,9 +81,9 @@ it.each([
 });
 
 it('gives the peers of a network one network ID, which a network in another folder does not have', () => {
-  const [first, second] = ['/first', '/second'].map((path) => [
-    ...new Set(peerSections('', path).map(({ networkId }) => networkId)),
-  ]);
+  const [first, second] = ['/first', '/second'].map((path) =>
+    Array.from(new Set(peerSections('', path).map(({ networkId }) => networkId))),
+  );
   expect(first).toEqual([expect.stringMatching(/^ftl-[\da-f]{8}$/)]);
   expect(second).not.toEqual(first);
 });

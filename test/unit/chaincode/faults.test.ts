@@ -168,7 +168,8 @@ describe('a chaincode that does not come up', () => {
     await start();
     await bed.install({ label: 'silent', type: 'node', path: `${CONTRACT}/../silent` });
     const limit = new AbortController();
-    using _timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(limit.signal);
+    using timeout = vi.spyOn(AbortSignal, 'timeout');
+    timeout.mockReturnValue(limit.signal);
     const answer = bed.invoke('get', ['a']);
     await expect.poll(() => bed.lines.join(), { timeout: 60_000 }).toContain('waiting for nothing');
     limit.abort();
