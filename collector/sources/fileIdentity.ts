@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { type BigIntStats, createReadStream } from 'node:fs';
-import { type FileHandle, open } from 'node:fs/promises';
+import { type FileHandle, open, stat } from 'node:fs/promises';
+import { codeOf } from '../errors.ts';
 import { type Compression, compressionOf, UNPACKERS } from './compression.ts';
 
 /** Number of bytes that identify a file. Log lines start with a timestamp, so few bytes are enough. */
@@ -51,6 +52,24 @@ export function sameInode(
   b: { readonly dev: string; readonly ino: string },
 ): boolean {
   return a.dev === b.dev && a.ino === b.ino;
+}
+
+/** Whether a rotated file is the live file under a new name, or a copy of it that may be incomplete (copytruncate). */
+export function isSameOrCopy(rotated: FileInfo, live: FileInfo): boolean {
+  return sameInode(rotated, live) || (rotated.mtimeNs >= live.mtimeNs && rotated.head.equals(live.head));
+}
+
+/** Returns null if the file does not exist. */
+export async function statOf(path: string): Promise<{ dev: string; ino: string; size: bigint } | null> {
+  try {
+    const stats = await stat(path, { bigint: true });
+    return { dev: String(stats.dev), ino: String(stats.ino), size: stats.size };
+  } catch (error) {
+    if (codeOf(error) === 'ENOENT') {
+      return null;
+    }
+    throw error;
+  }
 }
 
 /** @param size file size if known, to avoid an extra read. Some file systems report 0 for files with content. */

@@ -186,6 +186,26 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(15)).toEqual(range(0, 15));
   });
 
+  it.each(['runs', 'is stopped'])(
+    'reads the copy first if an empty file is written, copied and truncated while the collector %s',
+    async (state) => {
+      writeFileSync(log(), '');
+      await rig.start();
+      await rig.collector.untilCaughtUp();
+      if (state === 'is stopped') {
+        await rig.stop();
+      }
+      appendFileSync(log(), ownLines(0, 6));
+      copyFileSync(log(), rig.path('peer0.log.1'));
+      writeFileSync(log(), ownLines(6, 9));
+      if (state === 'is stopped') {
+        await rig.start();
+      }
+      await rig.until(() => rig.store.sequence.includes(8));
+      expect(rig.store.sequence).toEqual(range(0, 9));
+    },
+  );
+
   it('twice between two looks', async () => {
     writeFileSync(log(), ownLines(0, 5));
     await rig.start({ pollMs: 200 });

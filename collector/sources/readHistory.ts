@@ -1,4 +1,4 @@
-import { type FileInfo, hashHead, markOf, sameContent, sameInode } from './fileIdentity.ts';
+import { type FileInfo, hashHead, isSameOrCopy, markOf, sameContent, sameInode } from './fileIdentity.ts';
 import { type FileInfoCache, rotatedFiles } from './rotatedFiles.ts';
 import type { RotatedNames } from './rotatedNames.ts';
 import { withoutCompression } from './rotation.ts';
@@ -49,6 +49,20 @@ export class ReadHistory {
     this.#after = maxOf(this.#after, mtimeNs);
   }
 
+  /** Before that, rotated files are ignored unless they were requested. */
+  get hasBegun(): boolean {
+    return this.#done.length > 0 || this.#after > 0n;
+  }
+
+  /**
+   * Whether rotated files may have to be read before the first bytes of the live file. A rotation leaves no mark on a file that was
+   * empty, or not open yet.
+   */
+  async hasUnreadBeside(live: FileInfo): Promise<boolean> {
+    const unread = await this.unread(null);
+    return unread === null || unread.some((look) => !isSameOrCopy(look, live));
+  }
+
   /** Returns null if files are being renamed. */
   rotated(): Promise<FileInfo[] | null> {
     return rotatedFiles(this.#options.path, this.#names, this.#looks);
@@ -65,8 +79,7 @@ export class ReadHistory {
     if (rotated === null) {
       return null;
     }
-    // Before the first read, rotated files are ignored unless they were requested.
-    const began = this.#done.length > 0 || this.#after > 0n || current !== null;
+    const began = this.hasBegun || current !== null;
     const unread = rotated.filter((look) => {
       if (this.has(look)) {
         return false;

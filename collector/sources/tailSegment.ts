@@ -1,6 +1,6 @@
 import { type FileHandle, open } from 'node:fs/promises';
 import { UnpackingReader } from './contentReader.ts';
-import { type FileInfo, HEAD_BYTES, readHandleInfo, readHead, sameInode } from './fileIdentity.ts';
+import { type FileInfo, HEAD_BYTES, readHandleInfo, readHead, sameInode, statOf } from './fileIdentity.ts';
 import type { Compression } from './compression.ts';
 
 /** An open file of a stream. */
@@ -33,7 +33,14 @@ export interface Segment {
 export async function openSegment(look: FileInfo, live: boolean, offset: number): Promise<Segment | null> {
   const begun = { live, succeeded: false, tornAt: '', movedTo: null, isLost: false };
   if (look.compression !== null) {
-    return { ...look, ...begun, packed: await UnpackingReader.open(look.path, look.compression, offset), handle: null };
+    const packed = await UnpackingReader.open(look.path, look.compression, offset);
+    // A rotation may have given the name to another file.
+    const named = await statOf(look.path);
+    if (named === null || !sameInode(named, look)) {
+      await packed.close();
+      return null;
+    }
+    return { ...look, ...begun, packed, handle: null };
   }
   const handle = await open(look.path, 'r');
   const opened = await readHandleInfo(handle, look.path);

@@ -1,11 +1,20 @@
-import { type FileHandle, stat } from 'node:fs/promises';
+import type { FileHandle } from 'node:fs/promises';
 import type { Logger } from 'pino';
 import { codeOf, messageOf } from '../errors.ts';
 import type { CollectorMetrics, FileLag } from '../metrics.ts';
 import type { StreamIntake } from '../pipeline/streamIntake.ts';
 import type { UnpackingReader } from './contentReader.ts';
 import { endOfLastLine } from './endOfLastLine.ts';
-import { type FileInfo, readFileInfo, markOf, readHead, sameContent, sameInode } from './fileIdentity.ts';
+import {
+  type FileInfo,
+  isSameOrCopy,
+  readFileInfo,
+  markOf,
+  readHead,
+  sameContent,
+  sameInode,
+  statOf,
+} from './fileIdentity.ts';
 import type { ReadBuffers } from './readBuffers.ts';
 import { describeOther } from './otherFiles.ts';
 import { unsupportedCompression } from './compression.ts';
@@ -180,6 +189,11 @@ export class TailStream {
 
   async #begin(): Promise<boolean> {
     const checkpoint = this.#options.checkpoint;
+    if (checkpoint?.file?.offset === 0) {
+      // Less than a line does not identify a file, and nothing of it has been read.
+      this.#history.passOver(BigInt(checkpoint.file.mtime));
+      return true;
+    }
     if (checkpoint?.file != null) {
       return this.#resume(checkpoint.file, checkpoint.lines);
     }
@@ -239,11 +253,12 @@ export class TailStream {
   // ---- the next file
 
   async #openNext(): Promise<boolean> {
-    const unread = await this.#history.unread(this.#segment);
+    const unread = await this.#history.unread(null);
     if (unread === null) {
       return false;
     }
-    const next = unread[0] ?? (this.follow ? await readFileInfo(this.path) : null);
+    const live = this.follow ? await readFileInfo(this.path) : null;
+    const next = unread.find((look) => live === null || !isSameOrCopy(look, live)) ?? live;
     if (next === null || (next.compression !== null && this.#history.has(next))) {
       return false;
     }
@@ -251,7 +266,7 @@ export class TailStream {
     if (packed !== null) {
       return this.#leaveOut(next, describeOther(packed));
     }
-    return this.#openSegment(next, unread.length === 0, 0, this.#splitter.lines);
+    return this.#openSegment(next, next === live, 0, this.#splitter.lines);
   }
 
   /** Reports an unsupported file once and skips it. */
@@ -282,6 +297,11 @@ export class TailStream {
     if (offset === 0) {
       this.#intake.newFile();
     }
+    if (live && look.head.length === 0 && !this.#history.hasBegun) {
+      // Whatever is rotated from now on is unread, also after a restart.
+      this.#history.passOver(look.mtimeNs);
+      this.#intake.moved();
+    }
     this.#modules.logger.debug({ path: look.path, offset, live }, 'reading file');
     return true;
   }
@@ -297,14 +317,19 @@ export class TailStream {
     const buffer = await this.#modules.buffers.acquire();
     try {
       const { bytesRead } = await handle.read(buffer, 0, buffer.length, this.#splitter.readOffset);
-      if (bytesRead === 0) {
-        return 'end';
-      }
       // Verify after reading that these bytes belong to the same file. If it was truncated and rewritten before the read, its start has
       // changed.
-      if (segment.live && !(await checkHead(segment, handle))) {
+      if (bytesRead > 0 && segment.live && !(await checkHead(segment, handle))) {
         await this.#truncated(segment);
         return 'moved';
+      }
+      if (segment.live && this.#splitter.readOffset === 0 && (await this.#history.hasUnreadBeside(segment))) {
+        this.#segment = null;
+        await closeSegment(segment);
+        return 'moved';
+      }
+      if (bytesRead === 0) {
+        return 'end';
       }
       this.#splitter.push(buffer, bytesRead);
       await this.#measure(handle);
@@ -454,20 +479,5 @@ export class TailStream {
 }
 
 function isContinuation(look: FileInfo, file: NonNullable<TailCheckpoint['file']>): boolean {
-  if (file.mark.head === 0) {
-    return file.offset === 0;
-  }
   return sameContent(file.mark, look.head) && (look.compression !== null || look.size >= file.offset);
-}
-
-async function statOf(path: string): Promise<{ dev: string; ino: string; size: bigint } | null> {
-  try {
-    const stats = await stat(path, { bigint: true });
-    return { dev: String(stats.dev), ino: String(stats.ino), size: stats.size };
-  } catch (error) {
-    if (codeOf(error) === 'ENOENT') {
-      return null;
-    }
-    throw error;
-  }
 }

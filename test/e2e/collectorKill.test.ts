@@ -220,9 +220,9 @@ describe('a collector that is killed repeatedly', () => {
     const expected = [...(await uninterrupted(join(whole, '*.log'))).records.values()];
     expect(expected.length).toBeGreaterThan(20_000);
     const store = await openSqliteStore(database);
-    // Nothing more than expected, and nothing less: whatever were missing would be added now.
-    expect((await store.info()).records).toBe(expected.length);
+    // Nothing less than expected, because a missing record would be added now. And nothing more.
     expect(await store.append(expected)).toEqual({ added: 0, known: expected.length });
+    expect((await store.info()).records).toBe(expected.length);
     await store.close();
   }, 3_600_000);
 });
