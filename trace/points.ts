@@ -283,6 +283,13 @@ export const POINTS = {
     meaning:
       'The node reported a problem (`event`, `error`). `stage`: `began`, `lasts` or `ended`. `receiver` is the other node, if known. For `unrecognised`, `duplicates` counts the earlier lines with the same words.',
   },
+  'consensus.misbehaviour': {
+    scope: 'network',
+    writtenBy: "FTL's own orderers",
+    hop: '(none)',
+    meaning:
+      'A BFT orderer (`sender`, `consensus.node`) reports another consenter (`misbehaviour`). `error` is the reason for refusing a proposal. The record is a claim: only commit signatures that FTL verifies are a proof.',
+  },
   seal: {
     scope: 'stream',
     writtenBy: "FTL's own nodes",

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { z } from 'zod';
 import { RecordedContents } from './contents/contents.ts';
 import { PartialIdentity } from './identity.ts';
+import { Misbehaviour } from './misbehaviour.ts';
 import { NODE_EVENT_KINDS } from './nodeEvents.ts';
 import { POINT_NAMES } from './points.ts';
 import { RecordedQuery } from './queries/richQuery.ts';
@@ -230,6 +231,8 @@ export const FtlFields = z.looseObject({
   difference: ResultDifference.optional(),
   /** Of a `private_data.missing`. */
   collections: z.array(z.looseObject({ namespace: z.string(), collection: z.string() })).optional(),
+  /** Of a `consensus.misbehaviour`. */
+  misbehaviour: Misbehaviour.optional(),
   /** Of a `node.event`. */
   event: z.enum(NODE_EVENT_KINDS).optional(),
   /** Ambiguous time zone abbreviation from a log (`CST`). The record's time is then not in UTC but as printed. */

@@ -92,6 +92,8 @@ export const ChannelConfig = z.looseObject({
         address: z.string(),
         name: z.string().optional(),
         msp: z.string().optional(),
+        /** BFT: the certificate with which it signs, as DER in base64. Absent in records of earlier releases. */
+        certificate: z.string().optional(),
         /** When the first of its certificates expires. */
         not_after: Timestamp.optional(),
         /** Present if its server certificate is not valid for the host in `address`: the names for which it is. */
