@@ -58,7 +58,9 @@ export async function createNetwork(path: string, layoutText: string, options: C
       write(folder.genesisBlock(channel.name), block);
       const bundle = ChannelBundle.fromBlock(BlockView.fromBytes(block));
       checkAccess(bundle);
-      checkOrdering(bundle, 'raft', checkedRaftMetadata);
+      if (channel.consensus !== 'bft') {
+        checkOrdering(bundle, 'raft', checkedRaftMetadata);
+      }
       if (channel.consensus === 'kafka') {
         checkOrdering(bundle, 'brokers', brokersOf);
       }
@@ -156,6 +158,7 @@ function channelProfile(folder: NetworkFolder, layout: Layout, channel: ChannelL
       kafkaBrokers: channel.brokers,
       orderById: channel.orderById,
       raft: withoutUndefined(channel.raft ?? {}),
+      ...(channel.consensus === 'bft' && { bft: withoutUndefined(channel.bft ?? {}) }),
       ...(timeout === undefined ? {} : { batchTimeout: timeout }),
       batchSize: withoutUndefined(batchSize),
     },

@@ -1,4 +1,5 @@
 import { parse } from 'yaml';
+import { bftLayoutError } from './bftLayout.ts';
 import { type StateLayout, stateLayout } from './couchDbLayout.ts';
 import {
   type ArchiveInput,
@@ -78,6 +79,7 @@ export interface ChannelLayout {
   readonly orderById: boolean;
   /** Null for Fabric's defaults. */
   readonly raft: NonNullable<ChannelInput['raft']> | null;
+  readonly bft: NonNullable<ChannelInput['bft']> | null;
   readonly policies: Readonly<Record<string, string>>;
   readonly acls: Readonly<Record<string, string>> | null;
 }
@@ -198,6 +200,7 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
     brokers: one.brokers ?? [],
     orderById: one.orderById ?? false,
     raft: one.raft ?? null,
+    bft: one.bft ?? null,
     policies: one.policies ?? {},
     acls: one.acls ?? null,
   }));
@@ -307,6 +310,10 @@ function checked(layout: Layout<PortRequest>): Layout<PortRequest> {
     if ((channel.consensus === 'kafka') !== channel.brokers.length > 0) {
       refuse(`channels (${channel.name})`, 'consensus: kafka and brokers: [HOST:PORT] need each other');
     }
+    const bftError = bftLayoutError(channel, organizations.flatMap(({ orderers }) => orderers).length);
+    if (bftError !== null) {
+      refuse(`channels (${channel.name})`, bftError);
+    }
   }
   for (const chaincode of chaincodes) {
     const unknown = chaincode.channels.find((name) => !channels.some((channel) => channel.name === name));
@@ -339,12 +346,14 @@ export function layoutInput({ gossip, organizations, removedOrderers, channels, 
       ...(orderers.length === 0 ? {} : { orderers: orderers.map(withoutHost) }),
     })),
     ...(removedOrderers.length === 0 ? {} : { removedOrderers: [...removedOrderers] }),
-    channels: channels.map(({ acls, raft, consensus, brokers, orderById, organizations: names, ...one }) => ({
+    channels: channels.map(({ acls, raft, bft, consensus, brokers, orderById, organizations: names, ...one }) => ({
       ...one,
       organizations: [...names],
-      ...(consensus === 'kafka' ? { consensus, brokers: [...brokers] } : {}),
+      ...(consensus === 'etcdraft' ? {} : { consensus }),
+      ...(brokers.length === 0 ? {} : { brokers: [...brokers] }),
       ...(orderById ? { orderById } : {}),
       ...(raft === null ? {} : { raft }),
+      ...(bft === null ? {} : { bft }),
       ...(acls === null ? {} : { acls }),
     })),
     chaincodes: chaincodes.map(({ path, port, policy, channels: names, collections, ...one }) => ({

@@ -97,7 +97,7 @@ const channel = z.strictObject({
     })
     .optional(),
   /** Default `etcdraft`. */
-  consensus: z.enum(['etcdraft', 'kafka']).optional(),
+  consensus: z.enum(['etcdraft', 'bft', 'kafka']).optional(),
   /** `host:port` of Kafka's brokers, which the network does not start. */
   brokers: z.array(z.string()).min(1).optional(),
   /** Whether consensus orders the hashes of transactions, which the orderers exchange beside it. */
@@ -109,6 +109,27 @@ const channel = z.strictObject({
       heartbeatTick: size,
       maxInflightBlocks: size,
       snapshotIntervalBytes: size,
+    })
+    .optional(),
+  /** Also for a channel that `ftl network migrate` takes to BFT later. */
+  bft: z
+    .strictObject({
+      requestBatchMaxInterval: z.string().optional(),
+      requestForwardTimeout: z.string().optional(),
+      requestComplainTimeout: z.string().optional(),
+      requestAutoRemoveTimeout: z.string().optional(),
+      requestMaxBytes: size,
+      requestPoolSize: size,
+      incomingMessageBufferSize: size,
+      viewChangeResendInterval: z.string().optional(),
+      viewChangeTimeout: z.string().optional(),
+      leaderHeartbeatTimeout: z.string().optional(),
+      leaderHeartbeatCount: size,
+      collectTimeout: z.string().optional(),
+      syncOnStart: z.boolean().optional(),
+      speedUpViewChange: z.boolean().optional(),
+      leaderRotation: z.boolean().optional(),
+      decisionsPerLeader: size,
     })
     .optional(),
   policies: z.record(z.string(), z.string()).optional(),

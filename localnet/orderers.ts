@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { ConsenterProfile } from './genesis/channelProfile.ts';
 import type { Layout, OrdererLayout, OrganizationLayout } from './layout.ts';
 import { NetworkError } from './networkError.ts';
@@ -29,8 +30,16 @@ export function servingOrderers(layout: Pick<Layout, 'organizations'>): readonly
 
 /** Returns the entry of an orderer in the channel configuration. */
 export function consenterProfile(folder: NetworkFolder, { organization, orderer }: NetworkOrderer): ConsenterProfile {
-  const certificate = readFileSync(folder.organization(organization).node(orderer.host).tls.certificate);
-  return { host: HOST, port: orderer.port, clientTlsCertificate: certificate, serverTlsCertificate: certificate };
+  const { msp, tls } = folder.organization(organization).node(orderer.host);
+  const certificate = readFileSync(tls.certificate);
+  return {
+    host: HOST,
+    port: orderer.port,
+    mspId: organization.mspId,
+    identity: readFileSync(join(msp, 'signcerts', `${orderer.host}-cert.pem`)),
+    clientTlsCertificate: certificate,
+    serverTlsCertificate: certificate,
+  };
 }
 
 /**

@@ -3,6 +3,7 @@ import { ORDER_BY_ID } from '#node/channel/capabilities.ts';
 import type { ConfigGroup, ConfigValue } from '#node/channel/configGroup.ts';
 import { mspConfigOf } from '#node/msp/mspDefinition.ts';
 import { readMspFolder } from '#node/msp/mspFolder.ts';
+import { bftConsenter, bftMetadata, consenterMapping, quorumPolicy } from './bftSection.ts';
 import {
   type ApplicationProfile,
   BATCH_DEFAULTS,
@@ -26,7 +27,8 @@ const HASHING_WIDTH = 0xffff_ffff;
  * @throws MspError if an MSP folder is invalid, PolicyError if a policy is invalid
  */
 export function channelGroup(profile: ChannelProfile): ConfigGroup {
-  const chosen = { channel: 'V2_0', orderer: 'V2_0', application: 'V2_5', ...profile.capabilities } as const;
+  const channel = profile.orderer.bft === undefined ? 'V2_0' : 'V3_0';
+  const chosen = { channel, orderer: 'V2_0', application: 'V2_5', ...profile.capabilities } as const;
   const hashing = new common.HashingAlgorithm();
   hashing.setName('SHA256');
   const structure = new common.BlockDataHashingStructure();
@@ -59,8 +61,10 @@ function ordererGroup(profile: OrdererProfile, capability: string): ConfigGroup 
   brokers.setBrokersList([...(profile.kafkaBrokers ?? [])]);
   const isKafka = brokers.getBrokersList().length > 0;
   const consensus = new orderer.ConsensusType();
-  consensus.setType(isKafka ? 'kafka' : 'etcdraft');
-  consensus.setMetadata(raftMetadata(profile).serializeBinary());
+  const { bft } = profile;
+  consensus.setType(bft ? 'BFT' : isKafka ? 'kafka' : 'etcdraft');
+  consensus.setMetadata((bft ? bftMetadata(bft) : raftMetadata(profile)).serializeBinary());
+  const mapping = bft && profile.consenters.map((one, index) => bftConsenter(one, index + 1));
   return group({
     groups: new Map(
       profile.organizations.map((one) => [
@@ -75,8 +79,12 @@ function ordererGroup(profile: OrdererProfile, capability: string): ConfigGroup 
       ['Capabilities', capabilities(capability, ...(profile.orderById === true ? [ORDER_BY_ID] : []))],
       ['ConsensusType', value(consensus)],
       ...(isKafka ? ([['KafkaBrokers', value(brokers)]] as const) : []),
+      ...(mapping ? ([['Orderers', value(consenterMapping(mapping))]] as const) : []),
     ]),
-    policies: policies({ ...META_POLICIES, BlockValidation: 'ANY Writers', ...profile.policies }),
+    policies: new Map([
+      ...policies({ ...META_POLICIES, BlockValidation: 'ANY Writers', ...profile.policies }),
+      ...(mapping ? ([['BlockValidation', quorumPolicy(mapping)]] as const) : []),
+    ]),
   });
 }
 

@@ -7,7 +7,7 @@ export type PolicyRules = Readonly<Record<string, string>>;
 export interface ChannelProfile {
   readonly channelId: string;
   readonly capabilities?: {
-    /** Default `V2_0`. With `V3_0`, all orderer organisations need endpoints. */
+    /** Default `V2_0`, for BFT `V3_0`. With `V3_0`, all orderer organisations need endpoints. */
     readonly channel?: 'V2_0' | 'V3_0';
     readonly orderer?: 'V2_0';
     /** Default `V2_5`. */
@@ -45,6 +45,8 @@ export interface OrdererProfile {
   readonly kafkaBrokers?: readonly string[];
   readonly orderById?: boolean;
   readonly raft?: Partial<RaftOptions>;
+  /** If set, the consensus type is `BFT`, and the consenters are numbered from 1. */
+  readonly bft?: Partial<BftOptions>;
   readonly batchSize?: Partial<{
     readonly maxMessageCount: number;
     readonly absoluteMaxBytes: number;
@@ -61,7 +63,9 @@ export interface OrdererProfile {
 export interface ConsenterProfile {
   readonly host: string;
   readonly port: number;
-  /** PEM. */
+  readonly mspId: string;
+  /** The certificate that signs blocks. All three are in PEM. */
+  readonly identity: Uint8Array;
   readonly clientTlsCertificate: Uint8Array;
   readonly serverTlsCertificate: Uint8Array;
 }
@@ -73,6 +77,27 @@ export interface RaftOptions {
   readonly heartbeatTick: number;
   readonly maxInflightBlocks: number;
   readonly snapshotIntervalBytes: number;
+}
+
+/** Durations are in Go's format. */
+export interface BftOptions {
+  readonly requestBatchMaxInterval: string;
+  readonly requestForwardTimeout: string;
+  readonly requestComplainTimeout: string;
+  readonly requestAutoRemoveTimeout: string;
+  /** 0 for the maximum size of a batch. */
+  readonly requestMaxBytes: number;
+  readonly requestPoolSize: number;
+  readonly incomingMessageBufferSize: number;
+  readonly viewChangeResendInterval: string;
+  readonly viewChangeTimeout: string;
+  readonly leaderHeartbeatTimeout: string;
+  readonly leaderHeartbeatCount: number;
+  readonly collectTimeout: string;
+  readonly syncOnStart: boolean;
+  readonly speedUpViewChange: boolean;
+  readonly leaderRotation: boolean;
+  readonly decisionsPerLeader: number;
 }
 
 export interface ApplicationProfile {
@@ -90,6 +115,25 @@ export const RAFT_DEFAULTS: RaftOptions = {
   heartbeatTick: 1,
   maxInflightBlocks: 5,
   snapshotIntervalBytes: 16 * 1024 * 1024,
+};
+
+export const BFT_DEFAULTS: BftOptions = {
+  requestBatchMaxInterval: '50ms',
+  requestForwardTimeout: '2s',
+  requestComplainTimeout: '20s',
+  requestAutoRemoveTimeout: '3m0s',
+  requestMaxBytes: 0,
+  requestPoolSize: 400,
+  incomingMessageBufferSize: 200,
+  viewChangeResendInterval: '5s',
+  viewChangeTimeout: '20s',
+  leaderHeartbeatTimeout: '1m0s',
+  leaderHeartbeatCount: 10,
+  collectTimeout: '1s',
+  syncOnStart: false,
+  speedUpViewChange: false,
+  leaderRotation: false,
+  decisionsPerLeader: 3,
 };
 
 export const BATCH_DEFAULTS = {

@@ -22,9 +22,17 @@ export function policies(rules: PolicyRules): ReadonlyMap<string, ConfigPolicy> 
 }
 
 function policy(rule: string): ConfigPolicy {
-  const content = IMPLICIT_META_RULE.test(rule)
-    ? { type: common.Policy.PolicyType.IMPLICIT_META, value: parseImplicitMeta(rule).serializeBinary() }
-    : { type: common.Policy.PolicyType.SIGNATURE, value: parsePolicy(rule).serializeBinary() };
+  return IMPLICIT_META_RULE.test(rule)
+    ? configPolicy(common.Policy.PolicyType.IMPLICIT_META, parseImplicitMeta(rule))
+    : signaturePolicy(parsePolicy(rule));
+}
+
+export function signaturePolicy(envelope: common.SignaturePolicyEnvelope): ConfigPolicy {
+  return configPolicy(common.Policy.PolicyType.SIGNATURE, envelope);
+}
+
+function configPolicy(type: number, message: { serializeBinary(): Uint8Array }): ConfigPolicy {
+  const content = { type, value: message.serializeBinary() };
   return { version: 0, modPolicy: ADMINS, unknown: NOTHING, policy: { ...content, unknown: NOTHING } };
 }
 

@@ -38,7 +38,14 @@ function profile(more: Partial<ChannelProfile> = {}): ChannelProfile {
     orderer: {
       organizations: [{ mspId: 'OrdererMSP', mspFolder: ordering.msp, endpoints: ['localhost:7050'] }],
       consenters: [
-        { host: 'localhost', port: 7050, clientTlsCertificate: certificate, serverTlsCertificate: certificate },
+        {
+          host: 'localhost',
+          port: 7050,
+          mspId: 'OrdererMSP',
+          identity: certificate,
+          clientTlsCertificate: certificate,
+          serverTlsCertificate: certificate,
+        },
       ],
       batchSize: { maxMessageCount: 10 },
       batchTimeout: '500ms',

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { hex } from '#base/bytes.ts';
 import { isRaftLeader, raftMetric } from '#localnet/chaos/raftLeader.ts';
@@ -7,6 +6,7 @@ import type { ConsenterProfile } from '#localnet/genesis/channelProfile.ts';
 import type { ConfigChange } from '#localnet/growth/ordererConfig.ts';
 import { signedUpdate } from '#localnet/growth/signedUpdate.ts';
 import type { OrdererLayout } from '#localnet/layout.ts';
+import { consenterProfile } from '#localnet/orderers.ts';
 import { HOST } from '#localnet/ports.ts';
 import { ChannelBundle } from '#node/channel/bundle.ts';
 import { joinOrderer, type OrdererChannel, ordererChannel } from '#node/client/participation.ts';
@@ -75,10 +75,8 @@ export class RaftOrderers implements AsyncDisposable {
   }
 
   consenter(host: string, port = this.#layout(host).port): ConsenterProfile {
-    const certificate = readFileSync(
-      this.#network.folder.organization(this.#network.ordering).node(host).tls.certificate,
-    );
-    return { host: HOST, port, clientTlsCertificate: certificate, serverTlsCertificate: certificate };
+    const { folder, ordering: organization } = this.#network;
+    return { ...consenterProfile(folder, { organization, orderer: this.#layout(host) }), port };
   }
 
   join(host: string, block: Uint8Array): Promise<void> {

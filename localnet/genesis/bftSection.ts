@@ -1,0 +1,74 @@
+import { common, msp, orderer } from '@hyperledger/fabric-protos';
+import type { ConfigPolicy } from '#node/channel/configGroup.ts';
+import { bftQuorum } from '#node/gateway/submit.ts';
+import { nOutOf, signedBy } from '#node/policy/policyDsl.ts';
+import { BFT_DEFAULTS, type BftOptions, type ConsenterProfile } from './channelProfile.ts';
+import { signaturePolicy } from './configParts.ts';
+
+const { ROTATION_ON } = orderer.smartbft.Options.Rotation;
+
+/** Returns the metadata of the consensus type `BFT`. */
+export function bftMetadata(given: Partial<BftOptions>): orderer.smartbft.Options {
+  const chosen = { ...BFT_DEFAULTS, ...given };
+  const options = new orderer.smartbft.Options();
+  // Orderers take these two from `BatchSize`. configtxgen writes its defaults all the same.
+  options.setRequestBatchMaxCount(100);
+  options.setRequestBatchMaxBytes(10 * 1024 * 1024);
+  options.setRequestBatchMaxInterval(chosen.requestBatchMaxInterval);
+  options.setIncomingMessageBufferSize(chosen.incomingMessageBufferSize);
+  options.setRequestPoolSize(chosen.requestPoolSize);
+  options.setRequestForwardTimeout(chosen.requestForwardTimeout);
+  options.setRequestComplainTimeout(chosen.requestComplainTimeout);
+  options.setRequestAutoRemoveTimeout(chosen.requestAutoRemoveTimeout);
+  options.setRequestMaxBytes(chosen.requestMaxBytes);
+  options.setViewChangeResendInterval(chosen.viewChangeResendInterval);
+  options.setViewChangeTimeout(chosen.viewChangeTimeout);
+  options.setLeaderHeartbeatTimeout(chosen.leaderHeartbeatTimeout);
+  options.setLeaderHeartbeatCount(chosen.leaderHeartbeatCount);
+  options.setCollectTimeout(chosen.collectTimeout);
+  options.setSyncOnStart(chosen.syncOnStart);
+  options.setSpeedUpViewChange(chosen.speedUpViewChange);
+  if (chosen.leaderRotation) {
+    options.setLeaderRotation(ROTATION_ON);
+    options.setDecisionsPerLeader(chosen.decisionsPerLeader);
+  }
+  return options;
+}
+
+export function bftConsenter(profile: ConsenterProfile, id: number): common.Consenter {
+  const message = new common.Consenter();
+  message.setId(id);
+  message.setHost(profile.host);
+  message.setPort(profile.port);
+  message.setMspId(profile.mspId);
+  message.setIdentity(profile.identity);
+  message.setClientTlsCert(profile.clientTlsCertificate);
+  message.setServerTlsCert(profile.serverTlsCertificate);
+  return message;
+}
+
+/** Returns the value `Orderers`. */
+export function consenterMapping(consenters: readonly common.Consenter[]): common.Orderers {
+  const message = new common.Orderers();
+  message.setConsenterMappingList([...consenters]);
+  return message;
+}
+
+/** Returns the policy `BlockValidation`. Orderers accept only this one: a quorum of the consenters, listed in their order. */
+export function quorumPolicy(consenters: readonly common.Consenter[]): ConfigPolicy {
+  const envelope = new common.SignaturePolicyEnvelope();
+  const signers = consenters.map((_, index) => signedBy(index));
+  envelope.setRule(nOutOf(bftQuorum(consenters.length), signers));
+  envelope.setIdentitiesList(consenters.map(principalOf));
+  return signaturePolicy(envelope);
+}
+
+function principalOf(consenter: common.Consenter): msp.MSPPrincipal {
+  const identity = new msp.SerializedIdentity();
+  identity.setMspid(consenter.getMspId());
+  identity.setIdBytes(consenter.getIdentity_asU8());
+  const principal = new msp.MSPPrincipal();
+  principal.setPrincipalClassification(msp.MSPPrincipal.Classification.IDENTITY);
+  principal.setPrincipal(identity.serializeBinary());
+  return principal;
+}
