@@ -92,7 +92,7 @@ export class SimulatedOrderers {
         await orderer.process.accepted.flush();
       }
     }
-    for (const { to, envelope } of this.#simulation.chance(0.5) ? this.#forwards.splice(0) : []) {
+    for (const { to, envelope } of this.#simulation.dice.chance(0.5) ? this.#forwards.splice(0) : []) {
       this.#receive(to, envelope);
     }
   }
@@ -130,7 +130,7 @@ export class SimulatedOrderers {
     // The next start reads a copy, so it does not get what `close` writes.
     orderer.folder = this.#newFolder();
     cpSync(folder, orderer.folder, { recursive: true });
-    orderer.height = Math.max(0, orderer.height - this.#simulation.pick([0, 0, 2]));
+    orderer.height = Math.max(0, orderer.height - this.#simulation.dice.pick([0, 0, 2]));
     orderer.process = null;
     await process.accepted.close();
   }
@@ -164,11 +164,11 @@ export class SimulatedOrderers {
 
   #forward({ node, process }: Orderer, to: number, envelope: EnvelopeView): Promise<void> {
     const simulation = this.#simulation;
-    if (simulation.passes(node.id, to)) {
+    if (simulation.network.passes(node.id, to)) {
       this.#forwards.push({ to, envelope });
       return Promise.resolve();
     }
-    const outcome = simulation.pick(['not sent', 'stream broke', 'lost silently']);
+    const outcome = simulation.dice.pick(['not sent', 'stream broke', 'lost silently']);
     if (outcome === 'stream broke') {
       process?.accepted.forwardFailed();
     }
@@ -200,7 +200,7 @@ export class SimulatedOrderers {
     if (this.#round % ROUNDS_PER_TICK === 0) {
       accepted.tick(TICK_MS, state.index < raft.lastIndex);
     }
-    if (process.batch.length > 0 && this.#simulation.chance(0.3)) {
+    if (process.batch.length > 0 && this.#simulation.dice.chance(0.3)) {
       const data = process.batch.reduce((writer, { bytes }) => writer.element(1, bytes), new WireWriter()).finish();
       process.batch = raft.propose(data) === null ? process.batch : [];
     }

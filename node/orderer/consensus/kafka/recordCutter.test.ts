@@ -8,7 +8,7 @@ import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
 import { allBlocks, blockOf, broadcast } from '#test/kit/orderer/openOrderer.ts';
 import type { OrdererCluster } from '#test/kit/orderer/ordererCluster.ts';
 import type { TestChannelOptions } from '#test/kit/orderer/ordererNetwork.ts';
-import { simulationSeeds } from '#test/kit/raft/raftSimulation.ts';
+import { simulationSeeds } from '#test/kit/simulation/seeds.ts';
 import { until } from '#test/kit/until.ts';
 import { consenterMetadataOf } from '../../blockWriter.ts';
 import { decodeOffsets } from './blockOffsets.ts';

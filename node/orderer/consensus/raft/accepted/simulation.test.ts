@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { RaftSimulation, ROUNDS_TO_RECOVER, simulationSeeds } from '#test/kit/raft/raftSimulation.ts';
+import { RaftSimulation, ROUNDS_TO_RECOVER } from '#test/kit/raft/raftSimulation.ts';
 import { SimulatedOrderers } from '#test/kit/raft/simulatedOrderers.ts';
+import { simulationSeeds } from '#test/kit/simulation/seeds.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 
 const ROUNDS = 1200;
@@ -13,8 +14,8 @@ async function simulate(seed: number, size: number) {
   try {
     for (let round = 0; round < ROUNDS; round++) {
       await orderers.round();
-      if (simulation.chance(0.15)) {
-        await orderers.submit(simulation.pick(simulation.nodes).id);
+      if (simulation.dice.chance(0.15)) {
+        await orderers.submit(simulation.dice.pick(simulation.nodes).id);
       }
     }
     simulation.heal();

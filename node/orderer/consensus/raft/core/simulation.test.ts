@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { RaftSimulation, ROUNDS_TO_RECOVER, simulationSeeds } from '#test/kit/raft/raftSimulation.ts';
+import { RaftSimulation, ROUNDS_TO_RECOVER } from '#test/kit/raft/raftSimulation.ts';
+import { simulationSeeds, totalsOfRuns } from '#test/kit/simulation/seeds.ts';
 
 const ROUNDS = 2000;
 const SEEDS = simulationSeeds(15);
@@ -9,7 +10,7 @@ function simulate(seed: number, size: number): RaftSimulation {
   const simulation = new RaftSimulation(seed, size);
   for (let round = 0; round < ROUNDS; round++) {
     simulation.round();
-    for (const leader of simulation.leaders.filter(() => simulation.chance(0.2))) {
+    for (const leader of simulation.leaders.filter(() => simulation.dice.chance(0.2))) {
       leader.propose(Buffer.from(`round ${round}`));
     }
   }
@@ -36,19 +37,11 @@ describe('the Raft core in a simulation with faults', () => {
     'has one leader a term and one entry an index, and progresses after healing, with %i nodes',
     { timeout: 30_000 + SEEDS.length * 1000 },
     (size) => {
-      const totals = new Map<string, number>();
-      for (const seed of SEEDS) {
-        try {
-          const { counts, history, invariants } = simulate(seed, size);
-          const changes = history.filter(({ type }) => type === 'confChange').length - size;
-          const run = { ...counts, changes, terms: invariants.leaders.size, entries: history.length };
-          for (const [name, count] of Object.entries(run)) {
-            totals.set(name, (totals.get(name) ?? 0) + count);
-          }
-        } catch (cause) {
-          throw new Error(`failed with TEST_SEED=${seed} TEST_RUNS=1`, { cause });
-        }
-      }
+      const totals = totalsOfRuns(SEEDS, (seed) => {
+        const { counts, history, invariants } = simulate(seed, size);
+        const changes = history.filter(({ type }) => type === 'confChange').length - size;
+        return { ...counts, changes, terms: invariants.leaders.size, entries: history.length };
+      });
       // A single run may lack some kinds of fault.
       const rare = [...totals].filter(([, count]) => count < Math.floor(SEEDS.length / 10));
       expect(rare).toEqual([]);
