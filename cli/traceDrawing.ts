@@ -195,14 +195,18 @@ const HELD_WORDS: Readonly<Record<ForwardReason, (duration: string) => string>> 
   leader_changed: (duration) => `again after ${duration}: new leader`,
   retry: (duration) => `again after ${duration}`,
   restart: () => 'after a restart',
+  overdue: (duration) => `after ${duration} in the pool`,
 };
 
 /** A follower's leader is in the line of its forward. */
 function consensusDetail({ to, consensus, held }: Edge): string {
-  if (consensus === undefined || (consensus.leader !== null && consensus.leader !== to)) {
+  const late = held === undefined ? '' : ` ${HELD_WORDS[held.reason](formatDuration(held.durationUs))}`;
+  if (consensus === undefined) {
+    return late === '' ? '' : `(leader)${late}`;
+  }
+  if (consensus.leader !== null && consensus.leader !== to) {
     return '';
   }
-  const late = held === undefined ? '' : ` ${HELD_WORDS[held.reason](formatDuration(held.durationUs))}`;
   return consensus.leader === null ? '(no leader)' : `(leader, term ${consensus.term})${late}`;
 }
 

@@ -37,7 +37,7 @@ export const POINTS = {
     writtenBy: 'orderer',
     hop: 'client or gateway peer → orderer',
     meaning:
-      "The orderer responded with `status` (`common.Status`). FTL's own orderers name their leader and term in `consensus`: a follower forwards the transaction to that leader. `order_by_id` says that the channel orders by ID.",
+      "The orderer responded with `status` (`common.Status`). FTL's own Raft orderers name their leader and term in `consensus`: a follower forwards the transaction to that leader. `order_by_id` says that the channel orders by ID.",
   },
   'deliver.block': {
     scope: 'block',
@@ -116,14 +116,14 @@ export const POINTS = {
     writtenBy: "FTL's own orderers",
     hop: 'orderer → leader',
     meaning:
-      'The orderer handed a transaction that it had accepted to the leader (`consensus`) after it had held it for `duration_us`. `stage`: `no_leader` if it had to wait for one; `leader_changed`, `retry` or `restart` if it may have done so before. `stage: dropped`: it gave the transaction up (`error`). A transaction that goes to the leader once and at once has no such record.',
+      'The orderer handed a transaction that it had accepted to the leader (`consensus`) after it had held it for `duration_us`. `stage`: `no_leader` if it had to wait for one; `leader_changed`, `retry` or `restart` if it may have done so before; with BFT, `overdue` if it has not reached a block in time. `stage: complained`: the orderer complained about the BFT leader, because it has not reached a block after that either. `stage: dropped`: it gave the transaction up (`error`). A transaction that goes to the leader once and at once has no such record.',
   },
   'order.block': {
     scope: 'block',
     writtenBy: 'orderer',
     hop: '(none)',
     meaning:
-      'The consensus leader created (`stage: created`), or an orderer wrote (`stage: written`) a block. In a cluster, another leader may replace a created block, so only `written` has its hash and transactions. On Kafka there is no leader and no `created`: each orderer cuts the block itself.',
+      'The consensus leader created (`stage: created`), or an orderer wrote (`stage: written`) a block. In a cluster, another leader may replace a created block, so only `written` has its hash and transactions. On Kafka there is no leader and no `created`: each orderer cuts the block itself. With BFT, `created` is the proposal, and `written` has the `signers`, and the view and proposer in `consensus`. An orderer that voted on the block splits its time in `durations_us`: `prepare` from the proposal until a quorum has accepted it, `commit` until a quorum has signed it, `write` until the ledger has it.',
   },
   'deliver.send': {
     scope: 'block',
@@ -248,7 +248,14 @@ export const POINTS = {
     writtenBy: 'orderer',
     hop: '(none)',
     meaning:
-      'The consensus leader changed. `consensus.node` is the number of this orderer, `consensus.leader` that of the leader, 0 for none, `consensus.term` the Raft term, if known. `stage: timeout`: the leader was silent for the election timeout, or for `duration_us`.',
+      'The consensus leader changed. `consensus.node` is the number of this orderer, `consensus.leader` that of the leader, 0 for none, `consensus.term` the Raft term, if known. `stage: timeout`: the leader was silent for the election timeout, or for `duration_us`. With BFT, `consensus.view` is the view. `stage: view_change`: the view began after a change that took `duration_us`, which `consensus.complainers` had asked for. If leaders rotate (`consensus.rotation`), FTL’s own orderers record a turn (`stage: rotation`) only before a complaint, because each block names its proposer.',
+  },
+  'leader.complaint': {
+    scope: 'network',
+    writtenBy: "FTL's own orderers",
+    hop: '(none)',
+    meaning:
+      'A BFT orderer asked to replace the leader and view in `consensus`. `stage`: `heartbeat` if the leader was silent for `duration_us`, `request` if a forwarded transaction did not reach a block, `proposal` if its proposal was refused, `joined` if enough others had complained, `view_change` if the next view did not begin in time.',
   },
   'node.start': {
     scope: 'network',

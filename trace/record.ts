@@ -6,6 +6,7 @@ import { Misbehaviour } from './misbehaviour.ts';
 import { NODE_EVENT_KINDS } from './nodeEvents.ts';
 import { POINT_NAMES } from './points.ts';
 import { RecordedQuery } from './queries/richQuery.ts';
+import { RecordedConsensus } from './recordedConsensus.ts';
 import {
   ChaincodeApproval,
   ChaincodeDefinition,
@@ -72,8 +73,9 @@ export type ReadWriteSummary = z.infer<typeof ReadWriteSummary>;
 /**
  * Why an orderer hands an accepted transaction to the leader late. `no_leader`: for the first time, after it has waited for a leader. The
  * others repeat it: the leader changed before a block had it, the call to the leader failed or had no effect, or the orderer restarted.
+ * `overdue`: with BFT, where the client sends it to the leader too, it has not reached a block in time.
  */
-export const FORWARD_REASONS = ['no_leader', 'leader_changed', 'retry', 'restart'] as const;
+export const FORWARD_REASONS = ['no_leader', 'leader_changed', 'retry', 'restart', 'overdue'] as const;
 export type ForwardReason = (typeof FORWARD_REASONS)[number];
 
 export const STREAM_FAULTS = ['hash', 'order', 'inserted', 'seal', 'end'] as const;
@@ -205,7 +207,7 @@ export const FtlFields = z.looseObject({
   /** Of a `chaincode.invoke` of FTL's own peers. */
   rich_queries: z.array(RecordedQuery).optional(),
   duration_us: z.number().min(0).optional(),
-  /** Of a `gossip.commit` of FTL's own peers: the duration of each step. `commitStages.ts` groups them. */
+  /** The duration of each step: in a `gossip.commit` of FTL's own peers (`commitStages.ts`), and an `order.block` of its BFT orderers. */
   durations_us: z.record(z.string(), z.number().min(0)).optional(),
   stage: z.string().optional(),
   /** For a block that came from another peer. */
@@ -243,16 +245,7 @@ export const FtlFields = z.looseObject({
   signatures: BlockSignatures.optional(),
   /** Of a `block.header`: the size of the block's transactions, without its header and metadata. */
   data_bytes: z.int().min(0).optional(),
-  consensus: z
-    .looseObject({
-      node: z.int().optional(),
-      leader: z.int().optional(),
-      /** Raft's term. Only FTL's own orderers record it. */
-      term: z.int().optional(),
-      view: z.int().optional(),
-      quorum: z.int().optional(),
-    })
-    .optional(),
+  consensus: RecordedConsensus.optional(),
   /** Of a `broadcast.response`: the channel orders by ID. An envelope that no majority of the orderers stores still goes in full. */
   order_by_id: z.literal(true).optional(),
   config: ChannelConfig.optional(),

@@ -28,6 +28,7 @@ const TIMED: ReadonlySet<Point> = new Set<Point>([
   'deliver.subscribe',
   'leader.gossip',
   'leader.consensus',
+  'leader.complaint',
   'member.change',
   'node.start',
 ]);
@@ -124,5 +125,7 @@ export function contentOfFact(record: TraceRecord): string {
     return JSON.stringify([ftl.point, record['service.node.name'], ftl.event, ftl.channel]);
   }
   const { seq: _seq, chain: _chain, stream: _stream, previous: _previous, block, stage, consensus, ...who } = ftl;
-  return JSON.stringify([rest, who, TIMED.has(ftl.point) ? null : [block, stage, consensus]]);
+  return TIMED.has(ftl.point)
+    ? JSON.stringify([rest, { ...who, duration_us: undefined }, null])
+    : JSON.stringify([rest, who, [block, stage, consensus]]);
 }

@@ -19,6 +19,10 @@ const TEXTS = defineTexts('forward', {
     '{orderer} restarted, read it from its disk and handed it to the leader.',
     '{orderer} 重启后从磁盘读出该交易，并将它转交给领导者。',
   ],
+  overdue: [
+    'It had not reached a block after {duration}, so {orderer} forwarded it to the leader.',
+    '{duration} 之后该交易仍未进入区块，因此 {orderer} 将它转发给领导者。',
+  ],
 });
 
 const MAX_SENTENCES = 3;

@@ -33,7 +33,7 @@ const edge = z.looseObject({
   method: z.optional(z.enum(['push', 'pull', 'state_transfer', 'committer'])),
   consensus: z.optional(z.looseObject({ leader: z.nullable(text), term: z.int() })),
   held: z.optional(
-    z.looseObject({ reason: z.enum(['no_leader', 'leader_changed', 'retry', 'restart']), durationUs: z.number() }),
+    z.looseObject({ reason: z.enum(['no_leader', 'leader_changed', 'retry', 'restart', 'overdue']), durationUs: z.number() }),
   ),
   repeated: z.optional(z.literal(true)),
   rawAt: z.optional(text),

@@ -98,7 +98,7 @@ function describe(trace: Trace): Sentence[] {
           ? text(acceptanceOf(edge), { from, to, took, term })
           : text('broadcast', { from, to, answer });
       case 'forward':
-        return `${text(edge.from === edge.to ? 'forwardToItself' : 'forward', { from, to, term })}${heldOf(edge)}`;
+        return `${text(forwardStoryOf(edge), { from, to, term })}${heldOf(edge)}`;
       case 'deliver':
         return text('deliver', { to, block, from: to === from ? text('anOrderer') : from, took: tookOf(edge, 'in') });
       case 'gossip':
@@ -160,7 +160,12 @@ const HELD_STORIES = {
   leader_changed: 'heldLeaderChanged',
   retry: 'heldRetry',
   restart: 'heldRestart',
+  overdue: 'heldOverdue',
 } as const;
+
+/** Only Raft has terms. */
+const forwardStoryOf = ({ from, to, consensus }: Edge) =>
+  consensus === undefined ? 'forwardToBftLeader' : from === to ? 'forwardToItself' : 'forward';
 
 const heldOf = ({ held }: Edge): string =>
   held === undefined ? '' : text(HELD_STORIES[held.reason], { duration: formatDuration(held.durationUs) });
