@@ -2,7 +2,7 @@ import type { OrdererSettings } from '#config/fabric/ordererSettings.ts';
 import type { NodeContext } from '#node/start/nodeContext.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { kafkaPartitions } from './consensus/kafka/client/kafkaPartitions.ts';
-import type { ChainLog } from './consensus/raft/chainContext.ts';
+import type { ChainLog } from './consensus/chainLog.ts';
 import { Orderer, type OrdererModules } from './orderer.ts';
 
 /** Opens the node's channels, with the channel participation API. */

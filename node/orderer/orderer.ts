@@ -12,7 +12,7 @@ import { KafkaConsensus } from './consensus/kafka/kafkaConsensus.ts';
 import type { OpenPartition } from './consensus/kafka/partition.ts';
 import type { PayloadLimits } from './consensus/payloads/payloadStore.ts';
 import type { PendingDurability } from './consensus/raft/accepted/pendingLog.ts';
-import type { ChainLog } from './consensus/raft/chainContext.ts';
+import type { ChainLog } from './consensus/chainLog.ts';
 import type { ServerCertificate } from './consensus/raft/ownCertificates.ts';
 import { RaftConsensus } from './consensus/raft/raftConsensus.ts';
 import { OrdererMetrics } from './ordererMetrics.ts';

@@ -1,6 +1,6 @@
 import { common, orderer } from '@hyperledger/fabric-protos';
 import { describe, expect, it } from 'vitest';
-import { bftBlockValidationPolicy } from '#test/kit/channel/bftPolicy.ts';
+import { bftBlockValidationPolicy } from '#node/channel/bftPolicy.ts';
 import { ChannelBundle } from '#node/channel/bundle.ts';
 import type { Config, ConfigGroup } from '#node/channel/configGroup.ts';
 import { verifyBlockSignatures } from '#node/commit/verifyBlock.ts';

@@ -2,7 +2,7 @@ import { common } from '@hyperledger/fabric-protos';
 import { describe, expect, it } from 'vitest';
 import { serialized } from '#test/kit/organization/authority.ts';
 import { decodeMessage } from '#node/protos/decodeMessage.ts';
-import { bftBlockValidationPolicy, bftQuorum, checkBftConfig } from '../../kit/channel/bftPolicy.ts';
+import { bftBlockValidationPolicy, bftQuorum, checkBftConfig } from '#node/channel/bftPolicy.ts';
 import type { ConfigGroup } from '#node/channel/configGroup.ts';
 import { decodeToJson } from '#node/channel/json/protolator.ts';
 import { OwnChannel, thrownBy, type Tree } from '#test/kit/channel/ownChannel.ts';

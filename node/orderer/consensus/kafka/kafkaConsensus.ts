@@ -10,7 +10,7 @@ import { OrdererError } from '../../ordererError.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
 import { type PayloadMetrics, payloadMetrics } from '../payloads/payloadMetrics.ts';
 import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/payloadStore.ts';
-import type { ChainLog } from '../raft/chainContext.ts';
+import type { ChainLog } from '../chainLog.ts';
 import { checkedConsenters, checkSettings, validateConsenters } from '../raft/consenterChecks.ts';
 import { consentersOf, type ListedConsenter, readBlockMetadata } from '../raft/membership.ts';
 import { OwnCertificates, type ServerCertificate } from '../raft/ownCertificates.ts';

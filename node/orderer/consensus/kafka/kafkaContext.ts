@@ -3,7 +3,7 @@ import type { Tracer } from '#node/tracing/tracer.ts';
 import type { Clock } from '#node/util/clock.ts';
 import type { ConsenterSupport } from '../consenter.ts';
 import type { PayloadMetrics } from '../payloads/payloadMetrics.ts';
-import type { ChainLog } from '../raft/chainContext.ts';
+import type { ChainLog } from '../chainLog.ts';
 import type { KafkaMetrics } from './kafkaMetrics.ts';
 import type { OpenPartition } from './partition.ts';
 import type { PayloadCarrier } from './payloadCarrier.ts';

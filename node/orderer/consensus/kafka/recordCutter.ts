@@ -5,7 +5,7 @@ import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import type { Timer } from '#node/util/clock.ts';
 import { batchBytesOf, BlockCutter } from '../../blockCutter.ts';
 import { OrdererError, textOfError } from '../../ordererError.ts';
-import { microsecondsSince } from '../raft/chainContext.ts';
+import { microsecondsSince } from '../chainLog.ts';
 import { type ChannelOptions, channelOptionsOf } from '../raft/channelOptions.ts';
 import { type BlockOffsets, digestOf, encodeOffsets } from './blockOffsets.ts';
 import type { KafkaContext } from './kafkaContext.ts';

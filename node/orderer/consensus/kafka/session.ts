@@ -1,7 +1,7 @@
 import type { OrdererSection } from '#node/channel/ordererSection.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { OrdererError } from '../../ordererError.ts';
-import { microsecondsSince } from '../raft/chainContext.ts';
+import { microsecondsSince } from '../chainLog.ts';
 import { type BlockOffsets, decodeOffsets } from './blockOffsets.ts';
 import type { KafkaContext } from './kafkaContext.ts';
 import { encodeMessage } from './kafkaMessage.ts';

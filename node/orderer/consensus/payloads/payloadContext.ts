@@ -1,7 +1,7 @@
 import type { Clock } from '#node/util/clock.ts';
 import type { ChannelCluster } from '../../cluster/cluster.ts';
 import type { ConsenterSupport } from '../consenter.ts';
-import type { ChainLog } from '../raft/chainContext.ts';
+import type { ChainLog } from '../chainLog.ts';
 import type { ChannelOptions } from '../raft/channelOptions.ts';
 import type { PayloadMetrics } from './payloadMetrics.ts';
 import type { PayloadStore } from './payloadStore.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { OrdererError } from '../../ordererError.ts';
-import { type LogRecord, recordBytes } from '../raft/storage/logRecords.ts';
-import { type RecordPlace, SegmentedLog } from '../raft/storage/segmentedLog.ts';
+import { type LogRecord, recordBytes } from '../log/logRecords.ts';
+import { type RecordPlace, SegmentedLog } from '../log/segmentedLog.ts';
 import { type Payload, payloadOf } from './reference.ts';
 
 export interface PayloadLimits {

@@ -6,7 +6,8 @@ import { batchBytesOf, BlockCutter } from '../../blockCutter.ts';
 import { OrdererError } from '../../ordererError.ts';
 import { Wakeup } from '../../wakeup.ts';
 import { covers, type PayloadId, type Reference } from '../payloads/reference.ts';
-import { type ChainContext, microsecondsSince } from './chainContext.ts';
+import { microsecondsSince } from '../chainLog.ts';
+import type { ChainContext } from './chainContext.ts';
 import type { ChannelOptions } from './channelOptions.ts';
 
 /** A message on its way into a block. */

@@ -10,7 +10,7 @@ import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts
 import { type PayloadMetrics, payloadMetrics } from '../payloads/payloadMetrics.ts';
 import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/payloadStore.ts';
 import type { PendingDurability } from './accepted/pendingLog.ts';
-import type { ChainLog } from './chainContext.ts';
+import { type ChainLog, logOfChannel } from '../chainLog.ts';
 import { channelOptionsOf } from './channelOptions.ts';
 import { checkedConsenters, checkSettings } from './consenterChecks.ts';
 import { RaftNode } from './core/raftNode.ts';
@@ -79,7 +79,7 @@ export class RaftConsensus implements ConsensusType {
     const certificates = this.#certificates;
     const { membership, raftIndex } = readBlockMetadata(support.consenterMetadata, checkedConsenters(bundle));
     const { id } = membership.members.find((one) => certificates.isServerOf(one)) as ClusterMember;
-    const log = this.#logOf(channelId, id);
+    const log = logOfChannel(this.#modules.log, channelId, id);
     const folders = this.#foldersOf(channelId);
     // The block of a migration has no metadata of a consenter, like a genesis block.
     const isFirst = lastBlock.number === 0 || (isConfigBlock(lastBlock) && support.consenterMetadata.length === 0);
@@ -124,11 +124,5 @@ export class RaftConsensus implements ConsensusType {
       walFolder: own,
       snapshotFolder: snapshotFolder === null ? join(own, 'snapshots') : join(snapshotFolder, channelId),
     };
-  }
-
-  #logOf(channelId: string, id: number): ChainLog {
-    const { log } = this.#modules;
-    const suffix = ` channel=${channelId} node=${id}`;
-    return { info: (message) => log?.info(message + suffix), warn: (message) => log?.warn(message + suffix) };
   }
 }

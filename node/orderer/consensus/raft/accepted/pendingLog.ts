@@ -1,5 +1,5 @@
-import { type LogRecord, packNumbers, unpackNumbers } from '../storage/logRecords.ts';
-import { SegmentedLog } from '../storage/segmentedLog.ts';
+import { type LogRecord, packNumbers, unpackNumbers } from '../../log/logRecords.ts';
+import { SegmentedLog } from '../../log/segmentedLog.ts';
 
 /**
  * What happens to a message that was acknowledged but is not in a block yet:

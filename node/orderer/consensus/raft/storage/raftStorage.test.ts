@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type TemporaryFolder, temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import type { Entry, HardState, Snapshot } from '../core/messages.ts';
 import type { Restored } from '../core/nodeTypes.ts';
-import { encodeRecords } from './logRecords.ts';
+import { encodeRecords } from '../../log/logRecords.ts';
 import { RaftStorage, type RaftStorageOptions } from './raftStorage.ts';
 
 let folder: TemporaryFolder;

@@ -2,8 +2,8 @@ import { OrdererError } from '../../../ordererError.ts';
 import { REPLACE_CONSENTER } from '../../replaceConsenter.ts';
 import { type Entry, type HardState, NO_DATA, NO_NODE, type Snapshot } from '../core/messages.ts';
 import type { Ready, Restored } from '../core/nodeTypes.ts';
-import { type LogRecord, packNumbers, unpackNumbers } from './logRecords.ts';
-import { SegmentedLog } from './segmentedLog.ts';
+import { type LogRecord, packNumbers, unpackNumbers } from '../../log/logRecords.ts';
+import { SegmentedLog } from '../../log/segmentedLog.ts';
 import { SnapshotFiles } from './snapshotFiles.ts';
 
 export interface RaftStorageOptions {

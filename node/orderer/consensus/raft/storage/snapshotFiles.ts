@@ -4,8 +4,8 @@ import { makeFolder } from '#base/makeFolder.ts';
 import { syncFolder } from '#node/ledger/blocks/blockFiles.ts';
 import { OrdererError } from '../../../ordererError.ts';
 import type { Snapshot } from '../core/messages.ts';
-import { decodeRecords, encodeRecords, packNumbers, unpackNumbers } from './logRecords.ts';
-import { numberedName } from './segmentedLog.ts';
+import { decodeRecords, encodeRecords, packNumbers, unpackNumbers } from '../../log/logRecords.ts';
+import { numberedName } from '../../log/segmentedLog.ts';
 
 const SUFFIX = '.snapshot';
 const VOTERS = 0;
