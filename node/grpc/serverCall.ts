@@ -84,6 +84,10 @@ export class ServerCall implements CallContext {
     return this.#connection.serverCertificateHash;
   }
 
+  get connection(): ServerConnection {
+    return this.#connection;
+  }
+
   get signal(): AbortSignal {
     if (this.#abort === null) {
       this.#abort = new AbortController();

@@ -3,9 +3,10 @@ import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { sha256 } from '#base/sha256.ts';
 import type { ClientCertificate } from './clientCertificate.ts';
+import { keyingMaterialOf, type TlsExporter } from './keyingMaterial.ts';
 
 /** Properties that all calls of a connection share. */
-export class ServerConnection {
+export class ServerConnection implements TlsExporter {
   /** `host:port` of the client. */
   readonly address: string;
   readonly #socket: unknown;
@@ -47,6 +48,10 @@ export class ServerConnection {
     const socket = this.#socket;
     const shown = socket instanceof TLSSocket && !socket.destroyed ? socket.getX509Certificate() : undefined;
     return shown === undefined ? null : sha256(shown.raw);
+  }
+
+  exportKeyingMaterial(length: number, label: string, context: Uint8Array): Uint8Array | null {
+    return keyingMaterialOf(this.#socket, length, label, context);
   }
 }
 

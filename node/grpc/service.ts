@@ -1,4 +1,5 @@
 import type { ClientCertificate } from './clientCertificate.ts';
+import type { TlsExporter } from './keyingMaterial.ts';
 
 /** The caller, and the lifetime of the call. */
 export interface CallContext {
@@ -12,6 +13,8 @@ export interface CallContext {
   readonly shownCertificate?: ClientCertificate | null;
   /** SHA-256 of the certificate that the server has shown on this connection; null without TLS. */
   readonly serverCertificateHash?: Uint8Array | null;
+  /** For values that are bound to this TLS connection. */
+  readonly connection?: TlsExporter;
   /** The client's W3C trace context from the call's metadata; null if it is missing or malformed. */
   readonly traceparent: string | null;
   /** Names the client's gRPC library, such as `grpc-go/1.67.1`. */

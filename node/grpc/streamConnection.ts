@@ -12,6 +12,7 @@ import type { ClientStream, ConnectOptions, GrpcClient } from './client.ts';
 import { STREAM_WINDOW_BYTES, widenConnectionWindow } from './flowControl.ts';
 import { MAX_MESSAGE_BYTES, secureContextOf, sentName, serverCheck } from './grpcClient.ts';
 import { Incoming } from './incoming.ts';
+import { keyingMaterialOf, type TlsExporter } from './keyingMaterial.ts';
 import { framed, MessageReader } from './messageReader.ts';
 import { RPC_STATUS, RpcError, type RpcStatus } from './rpcError.ts';
 import { certificateHash } from './tlsMaterial.ts';
@@ -25,7 +26,7 @@ export type StreamClient = Pick<GrpcClient, 'address' | 'certificateHash' | 'rea
 };
 
 /** A stream whose caller can frame messages itself, to send many in one write. */
-export interface FrameStream extends ClientStream {
+export interface FrameStream extends ClientStream, TlsExporter {
   /** @param written called when the connection has taken the chunks. Not called if the stream ends first */
   write(chunks: readonly Uint8Array[], written: () => void): void;
 }
@@ -249,6 +250,11 @@ class Stream implements FrameStream {
       this.#call.write(chunk, index === chunks.length - 1 ? done : undefined);
     }
     this.#call.uncork();
+  }
+
+  exportKeyingMaterial(length: number, label: string, context: Uint8Array): Uint8Array | null {
+    const { session } = this.#call;
+    return session === undefined || session.destroyed ? null : keyingMaterialOf(session.socket, length, label, context);
   }
 
   end(): void {

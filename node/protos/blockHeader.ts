@@ -1,17 +1,5 @@
 import { createHash } from 'node:crypto';
-import { derEncode } from './derEncode.ts';
-
-function derInteger(value: bigint): Uint8Array {
-  let hex = value.toString(16);
-  if (hex.length % 2 === 1) {
-    hex = `0${hex}`;
-  }
-  // A leading 1 bit would make the INTEGER negative.
-  if (Number.parseInt(hex.slice(0, 2), 16) >= 0x80) {
-    hex = `00${hex}`;
-  }
-  return derEncode(0x02, Buffer.from(hex, 'hex'));
-}
+import { derEncode, derInteger } from './derEncode.ts';
 
 /**
  * Encodes a block header for hashing and signing: DER of SEQUENCE { INTEGER number, OCTET STRING previous hash, OCTET STRING data hash }

@@ -72,7 +72,7 @@ async function startParts(
   const consenterRoots = new ClientRoots(listener?.tls ?? null, () => bundlesOf(orderer));
 
   const cluster = new GrpcCluster(
-    { ...settings.cluster, maxReceiveBytes, maxSendBytes },
+    { ...settings.cluster, maxReceiveBytes, maxSendBytes, timeWindowMs: settings.timeWindowMs },
     { metrics: metrics.cluster, log: operations.logs.named('orderer.common.cluster') },
   );
   shutdown.add(() => cluster.close());

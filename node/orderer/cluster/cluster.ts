@@ -1,5 +1,7 @@
+import type { Signer } from '#node/crypto/sign.ts';
 import type { ConnectOptions } from '#node/grpc/client.ts';
 import type { GrpcService } from '#node/grpc/service.ts';
+import type { BftChannelCluster, BftClusterHandler } from './bftCluster.ts';
 import type { MessageParts } from './stepRequest.ts';
 
 /** Another consenter of a channel, as the channel's configuration lists it. */
@@ -93,7 +95,7 @@ export interface OrdererDialer {
   readonly replication: ReplicationOptions;
 }
 
-/** An orderer's communication with other consenters (`orderer.Cluster`), for all its channels. */
+/** An orderer's communication with other consenters (`orderer.Cluster`, `orderer.ClusterNodeService`), for all its channels. */
 export interface Cluster {
   readonly services: readonly GrpcService[];
   /**
@@ -106,4 +108,6 @@ export interface Cluster {
   readonly dialer: OrdererDialer;
   /** Starts a channel, without members. It replaces an earlier one of this name. */
   open(channelId: string, handler: ClusterHandler): ChannelCluster;
+  /** Like `open`, for a BFT channel. @param signer has this orderer's enrolment key, which authenticates its streams */
+  openBft(channelId: string, signer: Pick<Signer, 'sign'>, handler: BftClusterHandler): BftChannelCluster;
 }

@@ -8,7 +8,7 @@ import { keyOf, type MemberChannel } from './memberChannel.ts';
 import { decodeStepRequest } from './stepRequest.ts';
 
 /** Longest name of a channel in Fabric. */
-const MAX_CHANNEL_LENGTH = 249;
+export const MAX_CHANNEL_LENGTH = 249;
 
 export interface ClusterServiceModules {
   readonly channels: ReadonlyMap<string, MemberChannel>;
@@ -21,17 +21,26 @@ export interface ClusterServiceModules {
  * not matter here. Each message is checked, because the members change during a stream. The errors' texts are Fabric's.
  */
 export function clusterService(modules: ClusterServiceModules): GrpcService {
+  return stepService('orderer.Cluster', modules.metrics, (requests, context) => receive(requests, context, modules));
+}
+
+/** A service whose method `Step` only receives. */
+export function stepService(
+  name: string,
+  metrics: ClusterMetrics | null,
+  read: (requests: AsyncIterable<Uint8Array>, context: CallContext) => Promise<void>,
+): GrpcService {
   async function* handle(requests: AsyncIterable<Uint8Array>, context: CallContext): AsyncGenerator<Uint8Array> {
-    modules.metrics?.ingressStreams.inc();
+    metrics?.ingressStreams.inc();
     try {
-      await receive(requests, context, modules);
+      await read(requests, context);
     } finally {
-      modules.metrics?.ingressStreams.dec();
+      metrics?.ingressStreams.dec();
     }
     // The protocol has responses, but Fabric neither sends nor reads them.
     yield* [];
   }
-  return { name: 'orderer.Cluster', methods: { Step: { kind: 'stream', handle } } };
+  return { name, methods: { Step: { kind: 'stream', handle } } };
 }
 
 async function receive(

@@ -5,7 +5,7 @@ import { OrdererError, textOfError } from '../ordererError.ts';
 import type { StreamKind } from './cluster.ts';
 import type { ClusterLog } from './clusterLog.ts';
 import type { ClusterMetrics, EgressQueue } from './clusterMetrics.ts';
-import type { MemberConnection, OpenedStream } from './memberConnection.ts';
+import type { OpenedStream } from './memberConnection.ts';
 import type { MessageParts } from './stepRequest.ts';
 
 /** A write ends with the message that reaches this size, so that the timeout measures progress and not the length of the queue. */
@@ -24,7 +24,8 @@ export interface EgressOptions {
 }
 
 export interface EgressModules {
-  readonly connection: MemberConnection;
+  /** Opens a stream that is ready for messages. */
+  readonly open: () => Promise<OpenedStream>;
   readonly metrics: ClusterMetrics | null;
   readonly log: ClusterLog;
   readonly onFailure: (error: Error) => void;
@@ -73,6 +74,11 @@ export class EgressStream implements EgressQueue {
   /** Number of messages that wait for their write. */
   get length(): number {
     return this.#length;
+  }
+
+  /** Their size. */
+  get bytes(): number {
+    return this.#queue.reduce((sum, batch) => sum + batch.bytes, 0);
   }
 
   get hasStream(): boolean {
@@ -181,7 +187,7 @@ export class EgressStream implements EgressQueue {
     this.#current = own;
     let reason: unknown = new Error('the consenter ended the stream');
     try {
-      const opened = await this.#modules.connection.open();
+      const opened = await this.#modules.open();
       if (this.#current !== own) {
         opened.stream.cancel();
         return;

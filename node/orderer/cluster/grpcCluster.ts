@@ -1,26 +1,35 @@
 import type { ClusterSettings } from '#config/fabric/clusterSettings.ts';
-import { DAY_MS } from '#base/timeUnits.ts';
+import { DAY_MS, MINUTE_MS } from '#base/timeUnits.ts';
 import type { Certificate } from '#node/crypto/certificate.ts';
+import type { Signer } from '#node/crypto/sign.ts';
 import type { ConnectOptions } from '#node/grpc/client.ts';
 import { MAX_MESSAGE_BYTES } from '#node/grpc/grpcClient.ts';
 import type { GrpcService } from '#node/grpc/service.ts';
+import type { FrameStream } from '#node/grpc/streamConnection.ts';
 import type { LogSink } from '#node/operations/nodeLogs.ts';
+import { BftChannel } from './bftChannel.ts';
+import type { BftChannelCluster, BftClusterHandler, BftMember } from './bftCluster.ts';
 import type { ChannelCluster, Cluster, ClusterHandler, OrdererDialer, StreamKind } from './cluster.ts';
 import { ClusterLog } from './clusterLog.ts';
 import type { ClusterMetrics } from './clusterMetrics.ts';
+import { clusterNodeService } from './clusterNodeService.ts';
 import { clusterService } from './clusterService.ts';
 import { EgressStream } from './egressStream.ts';
 import { keyOf, type Link, MemberChannel } from './memberChannel.ts';
-import { MemberConnection } from './memberConnection.ts';
+import { MemberConnection, type OpenedStream } from './memberConnection.ts';
 
 /** Longer than the minute that Fabric's servers demand between two pings. They disconnect clients whose timers fire a moment early. */
 const KEEPALIVE = { intervalMs: 65_000, timeoutMs: 20_000 };
+const STEP = '/orderer.Cluster/Step';
+const NODE_STEP = '/orderer.ClusterNodeService/Step';
 
 export interface ClusterOptions extends Omit<ClusterSettings, 'listener' | 'clientCertificate' | 'replication'> {
   readonly clientCertificate: NonNullable<ConnectOptions['clientCertificate']> | null;
   readonly replication: Partial<ClusterSettings['replication']>;
   readonly maxReceiveBytes: number;
   readonly maxSendBytes: number;
+  /** `General.Authentication.TimeWindow`. */
+  readonly timeWindowMs: number;
 }
 
 /** Fabric's defaults. */
@@ -34,6 +43,7 @@ export const CLUSTER_DEFAULTS = {
   replication: { pullTimeoutMs: 5000, retryTimeoutMs: 5000 },
   maxReceiveBytes: MAX_MESSAGE_BYTES,
   maxSendBytes: MAX_MESSAGE_BYTES,
+  timeWindowMs: 15 * MINUTE_MS,
 } as const satisfies Omit<ClusterOptions, 'tls'>;
 
 export interface ClusterModules {
@@ -43,7 +53,16 @@ export interface ClusterModules {
   readonly now?: () => number;
 }
 
-/** Both ends of `orderer.Cluster`. Channels share one connection to each other orderer. */
+/** How to reach a member. */
+interface Route {
+  readonly endpoint: string;
+  /** What the server is checked against. Routes with the same endpoint and trust share a connection. */
+  readonly trust: string;
+  readonly options: () => ConnectOptions;
+  readonly open: (connection: MemberConnection) => Promise<OpenedStream>;
+}
+
+/** Both ends of `orderer.Cluster` and `orderer.ClusterNodeService`. Channels share one connection to each other orderer. */
 export class GrpcCluster implements Cluster {
   readonly services: readonly GrpcService[];
   readonly missingSetting: string | null;
@@ -52,7 +71,9 @@ export class GrpcCluster implements Cluster {
   readonly #metrics: ClusterMetrics | null;
   readonly #log: ClusterLog;
   readonly #channels = new Map<string, MemberChannel>();
-  /** By endpoint and public key. */
+  readonly #bftChannels = new Map<string, BftChannel>();
+  readonly #now: () => number;
+  /** By endpoint and trust. */
   readonly #connections = new Map<string, { readonly connection: MemberConnection; links: number }>();
   readonly #closing = new Set<Promise<void>>();
 
@@ -62,7 +83,12 @@ export class GrpcCluster implements Cluster {
     this.#options = all;
     this.#metrics = metrics ?? null;
     this.#log = new ClusterLog(all.expiryWarningMs, log ?? null, now);
-    this.services = [clusterService({ channels: this.#channels, metrics: this.#metrics, log: this.#log })];
+    this.#now = now;
+    const shared = { metrics: this.#metrics, log: this.#log };
+    this.services = [
+      clusterService({ ...shared, channels: this.#channels }),
+      clusterNodeService(all.timeWindowMs, { ...shared, channels: this.#bftChannels, now }),
+    ];
     this.missingSetting = missingSetting(all);
     this.dialer = {
       connectOptions: ({ address, tlsRoots }) => this.#connectOptions(address, [tlsRoots]),
@@ -87,29 +113,39 @@ export class GrpcCluster implements Cluster {
     this.#channels.get(channelId)?.close();
     const channel: MemberChannel = new MemberChannel(channelId, {
       handler,
-      link: (endpoint, server, onFailure) => this.#link(channelId, endpoint, server, onFailure),
+      link: (endpoint, server, onFailure) => this.#link(channelId, this.#pinnedRoute(endpoint, server), onFailure),
       onClose: () => this.#channels.delete(channelId),
     });
     this.#channels.set(channelId, channel);
     return channel;
   }
 
+  openBft(channelId: string, signer: Pick<Signer, 'sign'>, handler: BftClusterHandler): BftChannelCluster {
+    this.#bftChannels.get(channelId)?.close();
+    const channel = new BftChannel(channelId, {
+      handler,
+      signer,
+      now: this.#now,
+      // The protocol's timers deal with lost messages.
+      link: (member, introduce) => this.#link(channelId, this.#signedRoute(member, introduce), () => {}),
+      onClose: () => this.#bftChannels.delete(channelId),
+    });
+    this.#bftChannels.set(channelId, channel);
+    return channel;
+  }
+
   /** Closes all channels, and waits a short time for their last messages to be delivered. */
   async close(): Promise<void> {
-    for (const channel of this.#channels.values()) {
+    for (const channel of [...this.#channels.values(), ...this.#bftChannels.values()]) {
       channel.close();
     }
     await Promise.all(this.#closing);
   }
 
-  #link(
-    channelId: string,
-    endpoint: string,
-    server: Certificate,
-    onFailure: (kind: StreamKind, error: Error) => void,
-  ): Link {
-    const name = `${endpoint} ${keyOf(server)}`;
-    const shared = this.#connections.get(name) ?? { connection: this.#connection(endpoint, server), links: 0 };
+  #link(channelId: string, route: Route, onFailure: (kind: StreamKind, error: Error) => void): Link {
+    const { endpoint } = route;
+    const name = `${endpoint} ${route.trust}`;
+    const shared = this.#connections.get(name) ?? { connection: this.#connection(route), links: 0 };
     const { connection } = shared;
     this.#connections.set(name, shared);
     this.#metrics?.connections.add(connection);
@@ -118,7 +154,12 @@ export class GrpcCluster implements Cluster {
     const stream = (kind: StreamKind): EgressStream =>
       new EgressStream(
         { channelId, endpoint, kind, capacity, timeoutMs, maxMessageBytes },
-        { connection, metrics: this.#metrics, log: this.#log, onFailure: (error) => onFailure(kind, error) },
+        {
+          open: () => route.open(connection),
+          metrics: this.#metrics,
+          log: this.#log,
+          onFailure: (error) => onFailure(kind, error),
+        },
       );
     const streams: { -readonly [K in keyof Link['streams']]: Link['streams'][K] } = {
       consensus: stream('consensus'),
@@ -139,13 +180,36 @@ export class GrpcCluster implements Cluster {
     return { connection, streams, payloadStream: () => (streams.payload ??= stream('payload')), close };
   }
 
-  #connection(endpoint: string, { rawPublicKey }: Certificate): MemberConnection {
+  /** The server must have the key that the configuration lists. */
+  #pinnedRoute(endpoint: string, server: Certificate): Route {
+    const options = (): ConnectOptions => {
+      const roots = new Set(Array.from(this.#channels.values(), ({ tlsRoots }) => tlsRoots));
+      return { ...this.#connectOptions(endpoint, [...roots]), serverPublicKey: server.rawPublicKey };
+    };
+    return { endpoint, trust: keyOf(server), options, open: (connection) => connection.open(STEP) };
+  }
+
+  /** The server must have a certificate of the member's organisation, and each stream begins with a signature. */
+  #signedRoute({ endpoint, tlsRoots }: BftMember, introduce: (stream: FrameStream) => Promise<void>): Route {
+    const open = async (connection: MemberConnection): Promise<OpenedStream> => {
+      const opened = await connection.open(NODE_STEP);
+      try {
+        await introduce(opened.stream);
+      } catch (error) {
+        opened.stream.cancel();
+        throw error;
+      }
+      return opened;
+    };
+    return { endpoint, trust: tlsRoots, options: () => this.#connectOptions(endpoint, [tlsRoots]), open };
+  }
+
+  #connection(route: Route): MemberConnection {
     const options = (): ConnectOptions => {
       if (this.missingSetting !== null) {
         throw new Error(this.missingSetting);
       }
-      const roots = new Set(Array.from(this.#channels.values(), ({ tlsRoots }) => tlsRoots));
-      return { ...this.#connectOptions(endpoint, [...roots]), serverPublicKey: rawPublicKey };
+      return route.options();
     };
     return new MemberConnection(options, this.#options.dialTimeoutMs, this.#log);
   }

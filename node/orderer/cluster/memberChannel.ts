@@ -34,6 +34,10 @@ export function keyOf({ rawPublicKey }: Certificate): string {
   return hex(rawPublicKey);
 }
 
+export function unknownMember(id: number, channelId: string): OrdererError {
+  return new OrdererError('unavailable', `node ${id} is not a consenter of channel ${channelId}`);
+}
+
 /** One channel's members, with the streams to them. */
 export class MemberChannel implements ChannelCluster {
   readonly handler: ClusterHandler;
@@ -126,9 +130,7 @@ export class MemberChannel implements ChannelCluster {
   }
 
   #unknown(id: number): Promise<never> {
-    return Promise.reject(
-      new OrdererError('unavailable', `node ${id} is not a consenter of channel ${this.#channelId}`),
-    );
+    return Promise.reject(unknownMember(id, this.#channelId));
   }
 
   /** A member has a new endpoint or key. Nobody watches its old streams any more, so what they carry counts as lost. */

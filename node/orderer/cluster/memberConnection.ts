@@ -3,7 +3,6 @@ import type { ConnectOptions } from '#node/grpc/client.ts';
 import { connectForStreams, type FrameClient, type FrameStream } from '#node/grpc/streamConnection.ts';
 import type { ClusterLog } from './clusterLog.ts';
 
-const STEP = '/orderer.Cluster/Step';
 const FIRST_RETRY_MS = 50;
 /** Short, because a consenter that has restarted gets no blocks until the leader reaches it. */
 const MAX_RETRY_MS = 1000;
@@ -38,13 +37,13 @@ export class MemberConnection {
     return this.#connecting === null && this.#client?.isOpen === true;
   }
 
-  /** Opens a stream of `Step`. After a failed attempt to connect, it pauses first. @throws why it cannot connect */
-  async open(): Promise<OpenedStream> {
+  /** Opens a stream. After a failed attempt to connect, it pauses first. @throws why it cannot connect */
+  async open(path: string): Promise<OpenedStream> {
     if (!this.isOpen || this.#isRetired) {
       this.#connecting ??= this.#connect().finally(() => (this.#connecting = null));
       await this.#connecting;
     }
-    return { stream: (this.#client as FrameClient).stream(STEP), certificate: this.#certificate as Certificate };
+    return { stream: (this.#client as FrameClient).stream(path), certificate: this.#certificate as Certificate };
   }
 
   /** Reports that the orderer has sent a message, so there is no reason to pause. */

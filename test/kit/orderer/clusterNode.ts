@@ -200,6 +200,16 @@ export class ClusterNode {
           close: () => channel.close(),
         };
       },
+      openBft: (...opened) => {
+        const channel = cluster.openBft(...opened);
+        return {
+          configure: (...members) => channel.configure(...members),
+          sendConsensus: (...message) => !this.#isCut && channel.sendConsensus(...message),
+          submit: (...message) =>
+            this.#isCut ? Promise.reject(new OrdererError('unavailable', 'cut off')) : channel.submit(...message),
+          close: () => channel.close(),
+        };
+      },
     };
   }
 }
