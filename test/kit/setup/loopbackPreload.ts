@@ -1,6 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { separateCompileCaches } from './compileCaches.ts';
 import { guardLoopback } from './loopbackGuard.ts';
+import { isOfCheckout, resolveImportsQuickly } from './quickImports.ts';
 
 /**
  * Preloaded by Node programs that tests start, and by those that these start. What was refused goes into the file that this module's
@@ -11,6 +12,9 @@ if (report !== null) {
   const option = `--import=${import.meta.url}`;
   guardLoopback((target) => appendFileSync(report, `${target}\n`), option);
   separateCompileCaches();
+  if (isOfCheckout(process.argv[1] ?? '')) {
+    resolveImportsQuickly();
+  }
   // The program sees the environment that it was given.
   const own = (process.env['NODE_OPTIONS'] ?? '').replace(option, '').trim();
   if (own === '') {
