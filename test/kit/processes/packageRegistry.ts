@@ -11,8 +11,17 @@ const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** Programs for tests and checks, nearly 200 MB. Their archives hold only the manifest, which also shows that no build needs them. */
 const TESTS_ALONE = /^(?:@(?:biomejs|grafana|oxlint|oxlint-tsgolint|sparticuz)\/|playwright-core$)/;
-/** Source maps, and the types of the page's libraries. No build reads them, and unpacking takes time for each of these 15,000 files. */
-const UNUSED_FILES = /\.map$|^(?:antd|@ant-design|@antv|@rc-component)\/.*\.ts$/;
+/** No build and no program reads these, and unpacking takes time for each of their 30,000 files. */
+const UNUSED_FILES = [
+  /\.map$|\/(?:readme|changelog|history)\.md$/i,
+  // Types that FTL's own declarations do not need.
+  /^(?:antd|@ant-design|@antv|@rc-component|@aws-sdk|@smithy|@opentelemetry|@platformatic|@tanstack)\/.*\.[cm]?ts$/,
+  // Other builds than the ones that Vite and Node choose.
+  /^(?:antd|@rc-component\/[\w-]+)\/(?:dist|lib)\/(?!.*locale)/,
+  /^@ant-design\/icons(?:-svg)?\/(?!es\/|package\.json|LICENSE)/,
+  /^(?:@antv\/(?:g6|util|component)\/lib|@antv\/vendor|@(?:aws-sdk|smithy)\/[\w-]+\/dist-es)\/(?!package\.json)/,
+  /^(?:zod\/src|lodash\/fp|classic-level\/deps|(?:bintrees|pino|ssh2)\/test)\//,
+];
 /** Node as a package, over 200 MB. Its program runs the Node of this process. */
 const NODE = /^node-(?:linux|win)-/;
 const RUN_THIS_NODE = `#!/bin/sh\nexec '${process.execPath}' "$@"\n`;
@@ -114,7 +123,11 @@ function* filesOf({ name, folder }: Installed): Generator<readonly [path: string
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const path = join(entry.parentPath, entry.name);
     const own = path.slice(folder.length + 1);
-    if (entry.isFile() && !own.startsWith('node_modules') && !UNUSED_FILES.test(`${name}/${own}`)) {
+    if (
+      entry.isFile() &&
+      !own.startsWith('node_modules') &&
+      !UNUSED_FILES.some((files) => files.test(`${name}/${own}`))
+    ) {
       yield [own, readFileSync(path)];
     }
   }
