@@ -4,6 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { accessibilityProblems } from './accessibility.ts';
+import { interceptApi } from './apiRequests.ts';
 import { launchChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -160,7 +161,7 @@ const crashed = (page: Page): Promise<number> =>
 test('each page says that the server does not respond', { timeout: 300_000 }, async () => {
   const problems: string[] = [];
   await visitAll(ftl.url, async (page, path, route) => {
-    await page.route('**/api/**', (request) => request.abort());
+    await using _failing = await interceptApi(page, async () => 'fail');
     await page.goto(new URL(path, ftl.url).href);
     const said = page.getByRole(WITHOUT_SERVER.has(route) ? 'heading' : 'alert');
     await said
@@ -202,23 +203,19 @@ test('shows a placeholder on every page while the server is slow, then renders t
   try {
     const problems: string[] = [];
     await visitAll(partial.url, async (page, path, route) => {
-      const slow = Promise.withResolvers<void>();
-      await page.route('**/api/**', async (request) => {
-        await slow.promise;
-        await request.continue();
-      });
+      const slow = Promise.withResolvers<'continue'>();
+      await using _slow = await interceptApi(page, () => slow.promise);
       await page.goto(new URL(path, partial.url).href);
       const placeholder = page.locator('main .ant-skeleton').first();
       if (!WITHOUT_DATA.has(route)) {
         await placeholder.waitFor({ timeout: 60_000 }).catch(() => problems.push(`${path} shows no placeholder`));
       }
-      slow.resolve();
+      slow.resolve('continue');
       await page.locator('main :is(h1, h2)').first().waitFor();
       await placeholder.waitFor({ state: 'detached' });
       if ((await crashed(page)) > 0) {
         problems.push(`${path} fails`);
       }
-      await page.unrouteAll({ behavior: 'ignoreErrors' });
     });
     expect(problems).toEqual([]);
   } finally {
