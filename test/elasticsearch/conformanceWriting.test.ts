@@ -1,9 +1,10 @@
 import { inject } from 'vitest';
 import { traceStoreConformance } from '#store/conformance.ts';
+import { IS_LONG } from '../kit/setup/testRuns.ts';
 import { storePlace } from './freshStore.ts';
 
 // Each generated case makes a store of its own, which takes Elasticsearch a second or two.
 traceStoreConformance('Elasticsearch', async () => storePlace(inject('elasticsearchUrl')), {
-  share: 0.1,
+  share: IS_LONG ? 0.1 : 0.04,
   part: 'writing',
 });
