@@ -1,9 +1,18 @@
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { ROOMS } from './build/compileSources.ts';
 import { LongFilesFirst } from './test/kit/setup/longFilesFirst.ts';
 import { type Suite, SUITES, UNIT } from './test/runner/suites.ts';
 
+/**
+ * Node loads the product's modules itself, as it does for users. Vite would transform them, load them again for each file without Node's
+ * cache of compiled code, and make each use of an import a call.
+ */
+const PRODUCT = new RegExp(
+  `^${RegExp.escape(import.meta.dirname)}/(?:${ROOMS.join('|')})/(?!.*\\b(?:test|compliance|conformance)[./]).*\\.ts$`,
+);
+
 function projectOf(suite: Suite, index: number): TestProjectInlineConfiguration {
-  const { name, include, exclude = [], timeoutMs, sharesServer, workers = 2 } = suite;
+  const { name, include, exclude = [], timeoutMs, sharesServer, sharesProcesses, workers = 2 } = suite;
   return {
     test: {
       name,
@@ -15,8 +24,8 @@ function projectOf(suite: Suite, index: number): TestProjectInlineConfiguration 
       hookTimeout: Math.max(timeoutMs, 60_000),
       // A busy machine may take a while for what a quiet one does at once.
       expect: { poll: { timeout: suite === UNIT ? 25_000 : 60_000 } },
-      // Loading the modules again for each file takes longer than the unit tests.
-      isolate: suite !== UNIT,
+      isolate: sharesProcesses !== true,
+      server: { deps: { external: [PRODUCT] } },
       maxWorkers: workers,
       sequence: { groupOrder: index },
     },

@@ -138,9 +138,7 @@ function sumsOf(coins: Iterable<Coin>): Record<string, bigint> {
 const isMintOfBanks = ({ request, isSigned }: Attempt): boolean =>
   isSigned && request.kind === 'mint' && BANKS.filter((bank) => request.signers.includes(bank)).length >= 2;
 
-it("lets no sequence of requests, honest or not, change the sum of a label except by the banks' mints", {
-  timeout: 120_000 + RUNS * 500,
-}, async () => {
+it("lets no sequence of requests, honest or not, change the sum of a label except by the banks' mints", async () => {
   await using ledger = await coinLedger();
   const outcomes = new Set<string>();
   const blocks = fc.array(fc.array(STEP, { minLength: 2, maxLength: 6 }), { minLength: 3, maxLength: 5 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { compareAnswers, TEST_OPTIONS } from '../conformance/sameAnswers.ts';
+import { compareAnswers } from '../conformance/sameAnswers.ts';
 import { openSqliteStore } from './sqliteStore.ts';
 
-test('gives the same answers when random records arrive in another order', TEST_OPTIONS, async () => {
+test('gives the same answers when random records arrive in another order', async () => {
   expect.hasAssertions();
   await compareAnswers(5, async (clock) => {
     const store = await openSqliteStore(':memory:', { clock });

@@ -115,7 +115,8 @@ class Place {
   #failed(some: readonly string[]): Promise<string | undefined> {
     const output = join(this.root, 'mutation-report.json');
     rmSync(output, { force: true });
-    const projects = some.some((file) => file.startsWith('test/elasticsearch/')) ? ['unit', 'elasticsearch'] : ['unit'];
+    const needsCluster = some.some((file) => file.startsWith('test/elasticsearch/'));
+    const projects = ['unit', 'heavy', 'slow', ...(needsCluster ? ['elasticsearch'] : [])];
     const args = [
       'run',
       ...projects.flatMap((name) => ['--project', name]),

@@ -13,13 +13,16 @@ export const inForeground: Launch = async (args, environment = {}) => {
   return (await once(child, 'close'))[0] === 0;
 };
 
-/** At the lowest priority, so that it takes only the CPU time that the tests in the foreground leave while they wait. */
+/**
+ * At a low priority, so that it takes little more than the CPU time that the tests in the foreground leave while they wait. At the lowest,
+ * it could stand still for longer than Vitest waits for a worker.
+ */
 export function inBackground(onOutput: (text: string) => void): Launch {
   return async (args, environment = {}) => {
     const env = { ...process.env, ...environment };
     const child = spawn(process.execPath, args, { cwd: ROOT, env, stdio: ['ignore', 'pipe', 'pipe'] });
     if (child.pid !== undefined) {
-      setPriority(child.pid, constants.priority.PRIORITY_LOW);
+      setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
     }
     child.stdout.setEncoding('utf8').on('data', onOutput);
     child.stderr.setEncoding('utf8').on('data', onOutput);

@@ -4,10 +4,10 @@ import { runStages } from './runStages.ts';
 import { NOTHING } from './stageResult.ts';
 import type { Stage } from './stages.ts';
 
-it('runs a stage in the background beside the next, at the lowest priority, and reports its output and failure last', async () => {
+it('runs a stage in the background beside the next, at a low priority, and reports its output and failure last', async () => {
   const [started, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const script = `const { getPriority } = require('node:os');
-    setInterval(() => getPriority() === ${constants.priority.PRIORITY_LOW} && process.stderr.write('low', () => process.exit(1)), 10)`;
+    setInterval(() => getPriority() === ${constants.priority.PRIORITY_BELOW_NORMAL} && process.stderr.write('low', () => process.exit(1)), 10)`;
   const lint: Stage = {
     name: 'lint',
     isBackground: true,

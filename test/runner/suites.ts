@@ -14,6 +14,8 @@ export interface Suite {
   readonly sharesServer?: true;
   /** It runs beside the suites that follow it, on the CPU time that they leave. It must not need their ports, nor any speed. */
   readonly isBackground?: true;
+  /** Its files share processes, because loading the modules again for each takes longer than the tests. */
+  readonly sharesProcesses?: true;
   /** Files at once; by default one for each core of a small machine. More pay where tests wait for timers or a server. */
   readonly workers?: number;
 }
@@ -26,6 +28,30 @@ const SMOKE = [
   'test/browser/searchToTrace.test.ts',
 ];
 
+/**
+ * Unit tests that compute for long: generated cases, simulations and whole recordings. They run on spare CPU time, and so at any speed:
+ * none may use a socket, a real timer or a timeout of its own.
+ */
+const HEAVY = [
+  '{collector,evidence,fabcoin,node,trace}/**/*.{property,fuzz}.test.ts',
+  'collector/blocks/hostileBlocks.test.ts',
+  'collector/decoders/{fabricLog/formats,wrappers/wrappers}.test.ts',
+  'node/gossip/{excludedPeers,gossip,hostileMembers}.test.ts',
+  'node/{ledger/mvcc/model,msp/hostileIdentities,protos/hostileBytes}.test.ts',
+  'node/orderer/consensus/raft/*/simulation.test.ts',
+  'store/{core/assembleAt,sqlite/sameAnswers,sqlite/sqliteStore}.test.ts',
+  'test/unit/{assembleRecorded,causesInFindings,commitFuzzed,cuts,states}.test.ts',
+  'test/unit/{blocksOfIncidents,incidentCuts,incidentRetention,incidentsOfRecordings}.test.ts',
+  'trace/behaviour/observe.test.ts',
+];
+
+/** Unit tests that take long, and need a machine that answers in time. */
+const SLOW = [
+  'server/visibility/contentsSweep.test.ts',
+  'test/unit/chaincode/{faults,launches}.test.ts',
+  'test/unit/{gossip/roles,traceMetrics}.test.ts',
+];
+
 const inFolder = (name: string) => ({ name, include: [`test/${name}/**/*.test.ts`], timeoutMs: 120_000 });
 
 export const UNIT: Suite = {
@@ -35,7 +61,9 @@ export const UNIT: Suite = {
     'web/src/**/*.test.ts',
     'test/{unit,runner}/**/*.test.ts',
   ],
+  exclude: [...HEAVY, ...SLOW],
   timeoutMs: 30_000,
+  sharesProcesses: true,
 };
 
 /** What `npm test` runs after types, lint and format. */
@@ -46,6 +74,7 @@ export const QUICK_SUITES: readonly Suite[] = [
 
 /** What `npm run test:all` runs. */
 export const OTHER_SUITES: readonly Suite[] = [
+  { name: 'heavy', include: HEAVY, timeoutMs: 3_600_000, sharesProcesses: true, isBackground: true },
   inFolder('tools'),
   { ...inFolder('e2e'), exclude: SMOKE, workers: 3, servesPage: true },
   { ...inFolder('browser'), exclude: SMOKE, servesPage: true },
@@ -54,6 +83,7 @@ export const OTHER_SUITES: readonly Suite[] = [
   { ...inFolder('kafka'), timeoutMs: 180_000, workers: 3, sharesServer: true },
   inFolder('s3'),
   { ...inFolder('couchdb'), workers: 3, sharesServer: true },
+  { name: 'slow', include: SLOW, timeoutMs: 120_000, sharesProcesses: true },
   { ...inFolder('recordings'), need: 'shared' },
   { ...inFolder('logstash'), timeoutMs: 600_000, workers: 1, need: 'LOGSTASH_HOME' },
   { ...inFolder('interop'), timeoutMs: 180_000, workers: 1, need: 'FABRIC_BIN' },

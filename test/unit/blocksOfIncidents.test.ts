@@ -70,52 +70,46 @@ const ENDS: Readonly<Record<string, readonly string[]>> = {
   'fabric-incidents-v2.5': ['04:45:08.911', '04:50:06.651'],
 };
 
-describe.for(['fabric-incidents', 'fabric-incidents-bft', 'fabric-incidents-v2.5'])(
-  '%s',
-  { timeout: 120_000 },
-  (recording) => {
-    const expected = read(`${recording}/expected.json`) as Expected;
-    const { channel } = expected;
+describe.for(['fabric-incidents', 'fabric-incidents-bft', 'fabric-incidents-v2.5'])('%s', (recording) => {
+  const expected = read(`${recording}/expected.json`) as Expected;
+  const { channel } = expected;
 
-    it('names the orderer that created each block, and those that signed the collected copy', async () => {
-      const { items } = await (await whole(recording)).blocks({ channel, limit: 1000 });
-      expect(
-        items.toReversed().map(({ number, createdBy, signedBy }) => ({ number, cutBy: createdBy, signedBy })),
-      ).toEqual(
-        expected.blocks.map(({ number, cutBy, signedBy }) => ({ number, cutBy, signedBy: signedBy.toSorted() })),
-      );
-    });
+  it('names the orderer that created each block, and those that signed the collected copy', async () => {
+    const { items } = await (await whole(recording)).blocks({ channel, limit: 1000 });
+    expect(
+      items.toReversed().map(({ number, createdBy, signedBy }) => ({ number, cutBy: createdBy, signedBy })),
+    ).toEqual(expected.blocks.map(({ number, cutBy, signedBy }) => ({ number, cutBy, signedBy: signedBy.toSorted() })));
+  });
 
-    it('reports every commit that was 5 s late, also after a restart or a reconnection', async () => {
-      const ordered = (await tracesOfAll(recording)).filter(({ block }) => block !== null && block.number > 0);
-      const reported = ordered.map(
-        ({ findings }) => findings.find(({ code }) => code === 'late_commit')?.identities?.toSorted() ?? [],
-      );
-      expect(reported).toEqual(ordered.map(({ block }) => lateOn(expected.blocks[block!.number]!)));
-      expect(reported.flat().length).toBeGreaterThan(10);
-    });
+  it('reports every commit that was 5 s late, also after a restart or a reconnection', async () => {
+    const ordered = (await tracesOfAll(recording)).filter(({ block }) => block !== null && block.number > 0);
+    const reported = ordered.map(
+      ({ findings }) => findings.find(({ code }) => code === 'late_commit')?.identities?.toSorted() ?? [],
+    );
+    expect(reported).toEqual(ordered.map(({ block }) => lateOn(expected.blocks[block!.number]!)));
+    expect(reported.flat().length).toBeGreaterThan(10);
+  });
 
-    it('has one term for each leader, which ends when it is killed, freezes, stalls or steps down', async () => {
-      const terms = (await (await whole(recording)).leaders(channel)).filter(({ kind }) => kind === 'consensus');
-      expect(terms.map(({ node }) => node)).toEqual(expected.leaders.map(({ node }) => node));
-      for (const [n, { from, to }] of terms.entries()) {
-        expect(Math.abs(secondsBetween(expected.leaders[n]!.from, from))).toBeLessThan(0.1);
-        const end = ENDS[recording]?.[n];
-        // A leader's last heartbeat is a little before its end.
-        const isRight =
-          end === undefined ? to === null : Math.abs(secondsBetween(`${from.slice(0, 11)}${end}Z`, to)) < 1.5;
-        expect(isRight, `${from} to ${to}`).toBe(true);
-      }
-    });
+  it('has one term for each leader, which ends when it is killed, freezes, stalls or steps down', async () => {
+    const terms = (await (await whole(recording)).leaders(channel)).filter(({ kind }) => kind === 'consensus');
+    expect(terms.map(({ node }) => node)).toEqual(expected.leaders.map(({ node }) => node));
+    for (const [n, { from, to }] of terms.entries()) {
+      expect(Math.abs(secondsBetween(expected.leaders[n]!.from, from))).toBeLessThan(0.1);
+      const end = ENDS[recording]?.[n];
+      // A leader's last heartbeat is a little before its end.
+      const isRight =
+        end === undefined ? to === null : Math.abs(secondsBetween(`${from.slice(0, 11)}${end}Z`, to)) < 1.5;
+      expect(isRight, `${from} to ${to}`).toBe(true);
+    }
+  });
 
-    it('has no clock skew, because all nodes had one clock', async () => {
-      const codes = (await tracesOfAll(recording)).flatMap(({ findings }) => findings.map(({ code }) => code));
-      expect(codes).not.toContain('clock_skew');
-    });
-  },
-);
+  it('has no clock skew, because all nodes had one clock', async () => {
+    const codes = (await tracesOfAll(recording)).flatMap(({ findings }) => findings.map(({ code }) => code));
+    expect(codes).not.toContain('clock_skew');
+  });
+});
 
-describe('the recording of Raft and CouchDB incidents', { timeout: 120_000 }, () => {
+describe('the recording of Raft and CouchDB incidents', () => {
   const expected = read('fabric-incidents/expected.json') as Expected;
   const { channel } = expected;
   const replaced = expected.blocks.filter(({ proposals }) => proposals !== undefined);
@@ -220,7 +214,7 @@ describe('the recording of Raft and CouchDB incidents', { timeout: 120_000 }, ()
   });
 });
 
-describe('blocks of BFT orderers', { timeout: 120_000 }, () => {
+describe('blocks of BFT orderers', () => {
   it.for([
     ['logs', 'leader'],
     ['blocks', 'block'],

@@ -73,7 +73,7 @@ describe('problems of nodes in the traces of a recording with incidents', () => 
   beforeAll(async () => {
     const store = await imported('fabric-incidents');
     traces = await Promise.all((await allTraces(store)).map(async (key) => (await store.trace(key))!));
-  }, 120_000);
+  });
 
   test('attaches node events only to transactions that an incident affected', () => {
     const incidents = readFileSync(vectorPath('fabric-incidents/incidents.json'), 'utf8');

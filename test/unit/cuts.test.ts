@@ -15,7 +15,6 @@ import { traceAll } from './assembleRecorded.ts';
  */
 const seed = Number(process.env['CUTS_SEED'] ?? 1);
 const times = Number(process.env['CUTS_RUNS'] ?? 1);
-const options = { timeout: 120_000 * times };
 
 /** Microseconds. */
 const LONG_AFTER = Date.parse('2030-01-01T00:00:00Z') * 1000;
@@ -60,10 +59,10 @@ test.for(recordings)('finds no contradiction in %s, and detects those of an alte
   expect([...kinds].toSorted()).toEqual([...expected, 'facts of mvcc_conflict'].toSorted());
 });
 
-test.for(recordings)('makes no false statement from a partial copy of %s', options, async (recording) => {
+test.for(recordings)('makes no false statement from a partial copy of %s', async (recording) => {
   expect(await searchCuts(recording, pure, { seed, numRuns: runsOf(recording).pure * times })).toBeNull();
 });
 
-test.for(recordings)('makes no false statement from a partial copy of %s in a store', options, async (recording) => {
+test.for(recordings)('makes no false statement from a partial copy of %s in a store', async (recording) => {
   expect(await searchCuts(recording, stored, { seed, numRuns: runsOf(recording).stored * times })).toBeNull();
 });

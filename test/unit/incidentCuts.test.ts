@@ -34,7 +34,6 @@ const anyCut = ({ name, logs }: Recording): fc.Arbitrary<Cut> =>
 
 test.for(INCIDENT_RECORDINGS)(
   'no cut of %s states a cause, a node or an end that the whole contradicts',
-  { timeout: 120_000 * times },
   async (name) => {
     const recording = readRecording(name);
     const whole = await incidentsOf(recordsOfCut(recording, wholeCut(recording)));

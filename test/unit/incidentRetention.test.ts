@@ -5,9 +5,7 @@ import { applyRetention } from '#store/applyRetention.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { recordsOf } from './assembleRecorded.ts';
 
-test('retention deletes an incident with its records, and leaves later ones as they are', {
-  timeout: 120_000,
-}, async () => {
+test('retention deletes an incident with its records, and leaves later ones as they are', async () => {
   const store = await openSqliteStore(':memory:');
   const incidents = async () => {
     await refreshAll(store);

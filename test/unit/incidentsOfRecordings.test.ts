@@ -93,7 +93,7 @@ function truthOf(folder: string): Truth[] {
 const idsOf = ({ affected }: Truth): string[] =>
   Object.values(affected).flatMap((ids) => ids.map((id) => id.slice(0, 8)));
 
-describe.for(INCIDENT_RECORDINGS)('%s', { timeout: 120_000 }, (folder) => {
+describe.for(INCIDENT_RECORDINGS)('%s', (folder) => {
   const truth = truthOf(folder).filter(({ kind }) => !FINDINGS.has(kind));
 
   test('has each incident once, with its kind, its nodes and whether it ended', async () => {
@@ -173,9 +173,7 @@ describe('fabric-incidents', () => {
     ]);
   });
 
-  test('gives the same incidents when records arrive in reverse order, with reads in between', {
-    timeout: 60_000,
-  }, async () => {
+  test('gives the same incidents when records arrive in reverse order, with reads in between', async () => {
     const { records, incidents } = await imported('fabric-incidents');
     const store = await openStore('sqlite::memory:');
     try {

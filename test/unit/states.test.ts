@@ -59,7 +59,7 @@ describe.for<[string, Record<string, number>]>([
       'query: unknown': 1,
     },
   ],
-])('%s', { timeout: 120_000 }, ([recording, expected]) => {
+])('%s', ([recording, expected]) => {
   it('gives each transaction the state that its client saw, as far as the evidence shows it', async () => {
     const { summaries } = await importCase(['logs', 'blocks'].map((part) => vectorPath(recording, part)));
     expect(differences(recording, (txId) => summaries.find((one) => txId.startsWith(one.txId)))).toEqual(expected);

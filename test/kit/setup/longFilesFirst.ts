@@ -1,8 +1,12 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Short files that take long. */
-const LONG =
-  /\/(?:collectors|conformance\w*|disturbedCluster|everyPage|installPackage|manual|severalWriters|sqliteStore|traceMetrics|traceOfChanges)\.test\.ts$/;
+const LONG_NAMES = [
+  'collectors|conformance\\w*|contentsSweep|disturbedCluster|recordedNetworks|sameAnswers|severalWriters|sqliteStore',
+  '\\w+Compliance|installPackage|javaChaincode|manual|raftChaos|roles|traceOfChanges',
+  'everyPage|traceMetrics|troubledNetwork',
+];
+const LONG = new RegExp(`/(?:${LONG_NAMES.join('|')})\\.test\\.ts$`);
 const isLong = ({ moduleId }: TestSpecification): boolean => LONG.test(moduleId);
 
 /** Starts the longest files first. Otherwise the last one runs alone while the other core idles. */

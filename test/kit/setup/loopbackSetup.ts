@@ -36,4 +36,4 @@ afterAll(async () => {
   if (left.length > 0) {
     throw new Error(`Tests end what they start; this was left running:\n${commands.join('\n')}`);
   }
-}, 2 * GRACE_MS);
+});

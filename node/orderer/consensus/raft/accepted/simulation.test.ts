@@ -37,21 +37,17 @@ async function simulate(seed: number, size: number) {
 }
 
 describe('accepted messages in a simulated Raft cluster with faults', () => {
-  it.each([3, 5])(
-    'all reach a block after healing, with %i nodes',
-    { timeout: 30_000 + SEEDS.length * 5000 },
-    async (size) => {
-      const totals = { owed: 0, duplicates: 0, handedAgain: 0, recovered: 0 };
-      for (const seed of SEEDS) {
-        const run = await simulate(seed, size);
-        expect(run, `TEST_SEED=${seed} TEST_RUNS=1`).toMatchObject({ missing: [], pending: 0 });
-        for (const name of ['owed', 'duplicates', 'handedAgain', 'recovered'] as const) {
-          totals[name] += run[name];
-        }
+  it.each([3, 5])('all reach a block after healing, with %i nodes', async (size) => {
+    const totals = { owed: 0, duplicates: 0, handedAgain: 0, recovered: 0 };
+    for (const seed of SEEDS) {
+      const run = await simulate(seed, size);
+      expect(run, `TEST_SEED=${seed} TEST_RUNS=1`).toMatchObject({ missing: [], pending: 0 });
+      for (const name of ['owed', 'duplicates', 'handedAgain', 'recovered'] as const) {
+        totals[name] += run[name];
       }
-      // Otherwise the faults lost nothing, and the run shows nothing.
-      expect(Math.min(totals.owed, totals.handedAgain, totals.recovered)).toBeGreaterThan(0);
-      expect(totals.duplicates).toBeLessThan(totals.handedAgain / 10);
-    },
-  );
+    }
+    // Otherwise the faults lost nothing, and the run shows nothing.
+    expect(Math.min(totals.owed, totals.handedAgain, totals.recovered)).toBeGreaterThan(0);
+    expect(totals.duplicates).toBeLessThan(totals.handedAgain / 10);
+  });
 });

@@ -35,7 +35,6 @@ function simulate(seed: number, size: number): RaftSimulation {
 describe('the Raft core in a simulation with faults', () => {
   it.each([3, 5])(
     'has one leader a term and one entry an index, and progresses after healing, with %i nodes',
-    { timeout: 30_000 + SEEDS.length * 1000 },
     (size) => {
       const totals = totalsOfRuns(SEEDS, (seed) => {
         const { counts, history, invariants } = simulate(seed, size);
