@@ -161,7 +161,7 @@ const crashed = (page: Page): Promise<number> =>
 test('each page says that the server does not respond', { timeout: 300_000 }, async () => {
   const problems: string[] = [];
   await visitAll(ftl.url, async (page, path, route) => {
-    await using _failing = await interceptApi(page, async () => 'fail');
+    await using _ = await interceptApi(page, async () => 'fail');
     await page.goto(new URL(path, ftl.url).href);
     const said = page.getByRole(WITHOUT_SERVER.has(route) ? 'heading' : 'alert');
     await said
@@ -204,7 +204,7 @@ test('shows a placeholder on every page while the server is slow, then renders t
     const problems: string[] = [];
     await visitAll(partial.url, async (page, path, route) => {
       const slow = Promise.withResolvers<'continue'>();
-      await using _slow = await interceptApi(page, () => slow.promise);
+      await using _ = await interceptApi(page, () => slow.promise);
       await page.goto(new URL(path, partial.url).href);
       const placeholder = page.locator('main .ant-skeleton').first();
       if (!WITHOUT_DATA.has(route)) {
