@@ -19,15 +19,11 @@ export function derParts(tag: number, content: readonly Uint8Array[]): Uint8Arra
   return [Uint8Array.from(head), ...content];
 }
 
-/** @param value not negative */
 export function derInteger(value: bigint): Uint8Array {
-  let hex = value.toString(16);
-  if (hex.length % 2 === 1) {
-    hex = `0${hex}`;
+  let octets = 1;
+  while (BigInt.asIntN(8 * octets, value) !== value) {
+    octets++;
   }
-  // A leading 1 bit would make the INTEGER negative.
-  if (Number.parseInt(hex.slice(0, 2), 16) >= 0x80) {
-    hex = `00${hex}`;
-  }
-  return derEncode(0x02, Buffer.from(hex, 'hex'));
+  const hex = BigInt.asUintN(8 * octets, value).toString(16);
+  return derEncode(0x02, Buffer.from(hex.padStart(2 * octets, '0'), 'hex'));
 }

@@ -60,6 +60,11 @@ export class WireScanner {
     return this;
   }
 
+  /** Whether the message, or the field that `enter` has entered, is read. */
+  get isAtEnd(): boolean {
+    return this.#pos === this.#end;
+  }
+
   /** Returns the tag of the next field, or 0 at the end of the message. @throws ProtoError */
   next(): number {
     if (this.#pos === this.#end) {

@@ -1,0 +1,132 @@
+/** SmartBFT's protobuf encoding. Encoders write the same bytes as Go's. Decoders throw only ProtoError, whatever the input. */
+import { ProtoError } from '#node/protos/protoError.ts';
+import { lengthTag } from '#node/protos/wireScanner.ts';
+import type { Message, Proposal, Signature, SignedViewData, ViewData, ViewMetadata } from './messages.ts';
+import {
+  bool,
+  bytes,
+  int64,
+  optional,
+  Reader,
+  repeated,
+  required,
+  Schema,
+  text,
+  uint64,
+  uint64s,
+} from './wireSchema.ts';
+
+const PROPOSAL = new Schema<Proposal>('Proposal', {
+  header: bytes(1),
+  payload: bytes(2),
+  metadata: bytes(3),
+  // -1 for the genesis block.
+  verificationSequence: int64(4),
+});
+
+const SIGNATURE = new Schema<Signature>('Signature', { signer: uint64(1), value: bytes(2), msg: bytes(3) });
+
+const SIGNED_VIEW_DATA = new Schema<SignedViewData>('SignedViewData', {
+  rawViewData: bytes(1),
+  signer: uint64(2),
+  signature: bytes(3),
+});
+
+const VIEW_DATA = new Schema<ViewData>('ViewData', {
+  nextView: uint64(1),
+  lastDecision: optional(2, PROPOSAL),
+  lastDecisionSignatures: repeated(3, SIGNATURE),
+  inFlightProposal: optional(4, PROPOSAL),
+  inFlightPrepared: bool(5),
+});
+
+const VIEW_METADATA = new Schema<ViewMetadata>('ViewMetadata', {
+  viewId: uint64(1),
+  latestSequence: uint64(2),
+  decisionsInView: uint64(3),
+  blackList: uint64s(4),
+  prevCommitSignatureDigest: bytes(5),
+});
+
+type Content<Type extends Message['type']> = Omit<Extract<Message, { type: Type }>, 'type'>;
+
+/** The `oneof` of `Message`, in the order of its field numbers, which start at 1. */
+const CONTENTS: { readonly [Type in Message['type']]: Schema<Content<Type>> } = {
+  prePrepare: new Schema<Content<'prePrepare'>>('PrePrepare', {
+    view: uint64(1),
+    seq: uint64(2),
+    proposal: required(3, PROPOSAL),
+    prevCommitSignatures: repeated(4, SIGNATURE),
+  }),
+  prepare: new Schema<Content<'prepare'>>('Prepare', {
+    view: uint64(1),
+    seq: uint64(2),
+    digest: text(3),
+    assist: bool(4),
+  }),
+  commit: new Schema<Content<'commit'>>('Commit', {
+    view: uint64(1),
+    seq: uint64(2),
+    digest: text(3),
+    signature: required(4, SIGNATURE),
+    assist: bool(5),
+  }),
+  viewChange: new Schema<Content<'viewChange'>>('ViewChange', { nextView: uint64(1), reason: text(2) }),
+  viewData: SIGNED_VIEW_DATA,
+  newView: new Schema<Content<'newView'>>('NewView', { signedViewData: repeated(2, SIGNED_VIEW_DATA) }),
+  heartBeat: new Schema<Content<'heartBeat'>>('HeartBeat', { view: uint64(1), seq: uint64(2) }),
+  heartBeatResponse: new Schema<Content<'heartBeatResponse'>>('HeartBeatResponse', { view: uint64(1) }),
+  stateTransferRequest: new Schema<Content<'stateTransferRequest'>>('StateTransferRequest', {}),
+  stateTransferResponse: new Schema<Content<'stateTransferResponse'>>('StateTransferResponse', {
+    viewNum: uint64(1),
+    sequence: uint64(2),
+  }),
+};
+
+const MEMBERS = (Object.entries(CONTENTS) as unknown as [Message['type'], Schema<object>][]).map(
+  ([type, schema], index) => ({
+    type,
+    schema,
+    tag: lengthTag(index + 1),
+    alone: new Schema<{ content: object }>('Message', { content: required(index + 1, schema) }),
+  }),
+);
+
+export function encodeMessage(message: Message): Uint8Array {
+  const { alone } = MEMBERS.find(({ type }) => type === message.type) as (typeof MEMBERS)[number];
+  return alone.encode({ content: message });
+}
+
+export function decodeMessage(encoded: Uint8Array): Message {
+  const reader = new Reader(encoded, 'SmartBFT message');
+  let last: { readonly type: Message['type']; readonly content: object } | undefined;
+  for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
+    const member = MEMBERS.find((one) => one.tag === tag);
+    if (member === undefined) {
+      reader.skip();
+    } else {
+      const { type, schema } = member;
+      last = { type, content: reader.nested(schema, last?.type === type ? last.content : undefined) };
+    }
+  }
+  if (last === undefined) {
+    throw new ProtoError('missing', 'SmartBFT message', 'it is of no known type');
+  }
+  return { type: last.type, ...last.content } as Message;
+}
+
+export function encodeViewData(viewData: ViewData): Uint8Array {
+  return VIEW_DATA.encode(viewData);
+}
+
+export function decodeViewData(encoded: Uint8Array): ViewData {
+  return VIEW_DATA.decode(encoded);
+}
+
+export function encodeViewMetadata(metadata: ViewMetadata): Uint8Array {
+  return VIEW_METADATA.encode(metadata);
+}
+
+export function decodeViewMetadata(encoded: Uint8Array): ViewMetadata {
+  return VIEW_METADATA.decode(encoded);
+}
