@@ -153,12 +153,17 @@ export class RaftSimulation {
       },
       restart,
       restart,
-      () => this.network.partition(victim.id, this.nodes.map(({ id }) => id)),
+      () =>
+        this.network.partition(
+          victim.id,
+          this.nodes.map(({ id }) => id),
+        ),
       reconnect,
       reconnect,
       compact,
       compact,
-      () => this.#pausedUntil.set(victim.id, this.network.round + this.dice.random() * 3 * ELECTION_TICK * ROUNDS_PER_TICK),
+      () =>
+        this.#pausedUntil.set(victim.id, this.network.round + this.dice.random() * 3 * ELECTION_TICK * ROUNDS_PER_TICK),
       () => leader.raft?.transferLeadership(node.id),
       () => this.nodes.forEach(({ raft }) => (this.dice.chance(0.7) ? raft?.forgetLeader() : raft?.campaign())),
       () => this.#changeMembership(leader.raft),

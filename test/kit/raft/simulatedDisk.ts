@@ -1,12 +1,13 @@
 import type { Entry, HardState, Snapshot } from '#node/orderer/consensus/raft/core/messages.ts';
 import type { Ready, Restored } from '#node/orderer/consensus/raft/core/nodeTypes.ts';
+import { UnsyncedWrites } from '../simulation/unsyncedWrites.ts';
 
 /** A write-ahead log in memory. A crash keeps only some of the records since the last sync, in their order. */
 export class SimulatedDisk {
   #hardState: HardState | null = null;
   #snapshot: Snapshot | null = null;
   #entries: Entry[] = [];
-  #unsynced: (() => void)[] = [];
+  readonly #unsynced = new UnsyncedWrites();
 
   write({ snapshot, entries, hardState }: Ready): void {
     if (snapshot !== null) {
@@ -37,16 +38,12 @@ export class SimulatedDisk {
   }
 
   sync(): void {
-    for (const write of this.#unsynced.splice(0)) {
-      write();
-    }
+    this.#unsynced.sync();
   }
 
-  /** @param share of the unsynced records that survive, in [0, 1) @returns how many are lost */
+  /** @returns how many unsynced records are lost */
   crash(share: number): number {
-    const lost = this.#unsynced.splice(Math.floor(share * (this.#unsynced.length + 1))).length;
-    this.sync();
-    return lost;
+    return this.#unsynced.crash(share);
   }
 
   /** Null until a hard state is saved. The entries before it are dropped then, because nothing depends on them. */
