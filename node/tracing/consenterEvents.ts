@@ -16,15 +16,20 @@ interface Other {
   heardAt: number;
   /** Why sending to it has failed since then. */
   error: string | null;
+  /** BFT: since when a message of it is due. */
+  expectedAt: number | null;
 }
 
 /** Without a leader, consenters call each other only once in one or two election timeouts. */
 const LEADERLESS_TIMEOUTS = 3;
 const REPEAT_MS = 60_000;
+/** The votes of others can arrive this long before an orderer has verified the proposal itself. */
+const VOTE_LEAD_MS = 2000;
 
 /**
  * Turns what the Raft consenter of one channel sees into `leader.consensus` and `node.event` records, of the same kinds that the logs of
- * Go's orderers give. No method throws, and `leader` and `heard` are cheap enough for each message.
+ * Go's orderers give. No method throws, and `leader` and `heard` are cheap enough for each message. A BFT consenter uses it for all but
+ * its leaders.
  */
 export class ConsenterEvents {
   readonly #tracer: Pick<Tracer, 'nodeEvent' | 'leaderConsensus'>;
@@ -48,7 +53,11 @@ export class ConsenterEvents {
     this.#problems.watch(() => Promise.resolve(this.#check()));
   }
 
-  /** At the start, and after each configuration block. @param consenters all of them, with this one */
+  /**
+   * At the start, and after each configuration block.
+   * @param consenters all of them, with this one
+   * @param electionTimeoutMs Infinity with BFT
+   */
   configure(consenters: readonly ConsenterAddress[], electionTimeoutMs: number): void {
     const wasCluster = this.#others.size > 0;
     this.#electionTimeoutMs = electionTimeoutMs;
@@ -66,6 +75,7 @@ export class ConsenterEvents {
         key: `consenter ${id}`,
         heardAt: performance.now(),
         error: null,
+        expectedAt: null,
         ...this.#others.get(id),
         problem: () => ({ ...this.#problem('consenter_unreachable'), other }),
       });
@@ -101,13 +111,40 @@ export class ConsenterEvents {
     }
   }
 
-  /** A Raft message came from another consenter. */
+  /** A message came from another consenter. */
   heard(id: number): void {
     const other = this.#others.get(id);
     if (other !== undefined) {
       other.heardAt = performance.now();
       other.error = null;
+      other.expectedAt = null;
       this.#problems.works(other.key, other.problem);
+    }
+  }
+
+  /** Milliseconds since the last message of another consenter, or since it was configured. */
+  silenceOf(id: number): number {
+    const now = performance.now();
+    return now - (this.#others.get(id)?.heardAt ?? now);
+  }
+
+  /** BFT: every consenter must vote now. While nothing is to be agreed, only the leader speaks. */
+  expectAll(): void {
+    const now = performance.now();
+    for (const other of this.#others.values()) {
+      const silenceMs = now - other.heardAt;
+      if (silenceMs > VOTE_LEAD_MS) {
+        // After a longer silence, the channel was idle, and the consenter may have failed only just now.
+        other.expectedAt ??= silenceMs < 2 * VOTE_LEAD_MS ? other.heardAt : now;
+      }
+    }
+  }
+
+  /** BFT: the leader's heartbeats have ceased. */
+  expectedSinceHeard(leader: number): void {
+    const other = this.#others.get(leader);
+    if (other !== undefined) {
+      other.expectedAt = other.heardAt;
     }
   }
 
@@ -119,9 +156,10 @@ export class ConsenterEvents {
     }
   }
 
-  /** It pulls blocks that the leader's log no longer has. @param error why the last attempt failed */
-  behind(lastBlock: number, error?: string): void {
-    this.#behind = `pulling the blocks up to ${lastBlock} from other orderers${error === undefined ? '' : `: ${error}`}`;
+  /** It pulls blocks that the leader's log no longer has. @param lastBlock null if unknown @param error why the last attempt failed */
+  behind(lastBlock: number | null, error?: string): void {
+    const blocks = lastBlock === null ? 'blocks' : `the blocks up to ${lastBlock}`;
+    this.#behind = `pulling ${blocks} from other orderers${error === undefined ? '' : `: ${error}`}`;
   }
 
   caughtUp(): void {
@@ -184,20 +222,20 @@ export class ConsenterEvents {
     if (this.#behind !== null) {
       this.#problems.failed('behind', this.#problem('behind'), this.#behind);
     }
-    if (this.#leader === 0 && this.#others.size > 0) {
+    if (this.#leader === 0 && this.#others.size > 0 && this.#electionTimeoutMs < Infinity) {
       const error = `no Raft leader for ${formatMillis(Math.round(now - this.#changedAt))}`;
       this.#problems.failed('leader', this.#problem('no_leader'), error);
     }
     const limit = this.#electionTimeoutMs * (this.#leader === 0 ? LEADERLESS_TIMEOUTS : 1);
-    for (const [id, { key, problem, heardAt, error }] of this.#others) {
+    for (const [id, { key, problem, heardAt, error, expectedAt }] of this.#others) {
       // Followers do not talk to each other.
       if (this.#isFollower && id !== this.#leader) {
         continue;
       }
-      const silenceMs = Math.round(now - Math.max(heardAt, this.#changedAt));
+      const silenceMs = Math.round(now - (expectedAt ?? Math.max(heardAt, this.#changedAt)));
       if (error !== null) {
         this.#problems.failed(key, problem(), error);
-      } else if (silenceMs > limit) {
+      } else if (silenceMs > (expectedAt === null ? limit : VOTE_LEAD_MS)) {
         this.#problems.failed(key, problem(), `consenter ${id} has not responded for ${formatMillis(silenceMs)}`);
       }
     }

@@ -13,6 +13,7 @@ import { PartyRecords } from './partyRecords.ts';
 import { blockRef, differenceOf, txRefs } from './recordParts.ts';
 import type {
   ChaincodeResultStep,
+  ConsensusFields,
   EndorsementDifference,
   GatewayAnswer,
   LateForward,
@@ -333,6 +334,13 @@ export class NodeTracer implements Tracer {
       ...(raft?.silenceUs === undefined ? {} : { stage: 'timeout', duration_us: raft.silenceUs }),
       consensus,
     }));
+  }
+
+  bftRecord(channelId: string, { point, ...fields }: ConsensusFields): void {
+    // Raft's last leader and term do not apply to a channel that was migrated.
+    this.#leaders.delete(channelId);
+    const txId = fields.tx_id ?? '';
+    this.#transaction({ channelId, txId }, () => ({ point, channel: channelId, sender: this.#self, ...fields }));
   }
 
   /** What happens to a transaction that this orderer has accepted. A configuration update has no ID, and no trace before its block. */

@@ -4,7 +4,7 @@ import type { MissingPrivateData } from '#node/ledger/privateData/privateData.ts
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { NodeEventKind } from '#trace/nodeEvents.ts';
 import type { RecordedQuery } from '#trace/queries/richQuery.ts';
-import type { ForwardReason, GossipMethod, PeerRole } from '#trace/record.ts';
+import type { ForwardReason, FtlFields, GossipMethod, PeerRole } from '#trace/record.ts';
 import type { Party } from './party.ts';
 
 export interface TransactionStep {
@@ -79,6 +79,23 @@ export interface LateForward {
   readonly waitedUs: number;
 }
 
+/** A record of a BFT consenter, without its channel and writer. */
+export type ConsensusFields = Pick<
+  FtlFields,
+  | 'point'
+  | 'stage'
+  | 'tx_id'
+  | 'block'
+  | 'txs'
+  | 'tx_count'
+  | 'signers'
+  | 'consensus'
+  | 'misbehaviour'
+  | 'error'
+  | 'duration_us'
+  | 'durations_us'
+>;
+
 /**
  * Writes a node's records, with one method for each trace point in `trace/points.ts`. The component in which the event happens calls it. A
  * call never throws, never waits and takes a few microseconds.
@@ -139,6 +156,8 @@ export interface Tracer {
   orderForward(forward: LateForward): void;
   /** This orderer gives up a transaction that it has accepted and that is in no block. */
   orderDrop(channelId: string, txId: string, error: string): void;
+  /** `BftRecords` decides what to record. */
+  bftRecord(channelId: string, fields: ConsensusFields): void;
 }
 
 const nothing = (): void => {};
@@ -175,4 +194,5 @@ export const NO_TRACER: Tracer = {
   leaderConsensus: nothing,
   orderForward: nothing,
   orderDrop: nothing,
+  bftRecord: nothing,
 };

@@ -1,0 +1,184 @@
+import type { BlockView } from '#node/protos/blockView.ts';
+import { type ConsenterAddress, ConsenterEvents } from '#node/tracing/consenterEvents.ts';
+import type { ConsensusFields, Tracer } from '#node/tracing/tracer.ts';
+import type { BftEvent, BftOptions, Request } from '../core/nodeTypes.ts';
+import { BlockRecords } from './blockRecords.ts';
+import { LeaderRecords } from './leaderRecords.ts';
+import { MisbehaviourRecords } from './misbehaviourRecords.ts';
+import { RecordBudget } from './recordBudget.ts';
+import type { EventOf, RecordContext } from './recordContext.ts';
+
+/** For each stage of `order.forward`. A leader that does nothing makes every request in the pool overdue. */
+const LATE_REQUESTS_PER_MINUTE = 3000;
+const MAX_ERROR = 1000;
+
+const DROP_ERRORS = {
+  timeout: 'it was not ordered within RequestAutoRemoveTimeout',
+  revoked: 'it is not valid under the new channel configuration',
+} as const;
+
+/**
+ * Turns what the BFT consenter of one channel sees into records. While all is well, that is one record for each block, and one more from
+ * its proposer.
+ */
+export class BftRecords {
+  readonly #context: RecordContext;
+  readonly #consenter: ConsenterEvents;
+  readonly #blocks: BlockRecords;
+  readonly #leaders: LeaderRecords;
+  readonly #misbehaviour: MisbehaviourRecords;
+  readonly #budget = new RecordBudget(LATE_REQUESTS_PER_MINUTE);
+  readonly #forwardedAt = new WeakMap<Request, number>();
+  readonly #firstNumber: number;
+  /** The sequence of the block `#firstNumber`. */
+  #firstSeq: number | null = null;
+  #forwardTimeoutMs = 0;
+
+  /** @param node this orderer's consenter ID @param height of the ledger that the state machine starts from */
+  constructor(
+    tracer: Pick<Tracer, 'nodeEvent' | 'leaderConsensus' | 'bftRecord'>,
+    channelId: string,
+    node: number,
+    height: number,
+  ) {
+    this.#firstNumber = height;
+    this.#consenter = new ConsenterEvents(tracer, channelId, node);
+    this.#context = {
+      channelId,
+      node,
+      write: (fields) => tracer.bftRecord(channelId, fields),
+      numberOf: (seq) => Math.max(0, this.#firstNumber + seq - (this.#firstSeq ?? seq)),
+      silenceOf: (id) => this.#consenter.silenceOf(id),
+    };
+    this.#blocks = new BlockRecords(this.#context);
+    this.#leaders = new LeaderRecords(this.#context, tracer);
+    this.#misbehaviour = new MisbehaviourRecords(this.#context);
+  }
+
+  /** Before the first event, and after each configuration block. @param consenters all of them, with this one */
+  configure(
+    consenters: readonly ConsenterAddress[],
+    options: Pick<BftOptions, 'decisionsPerLeader' | 'requestForwardTimeout'>,
+  ): void {
+    this.#consenter.configure(consenters, Infinity);
+    this.#leaders.configure(options.decisionsPerLeader);
+    this.#forwardTimeoutMs = options.requestForwardTimeout;
+  }
+
+  /** Each event of the state machine, in order. */
+  event(event: BftEvent): void {
+    switch (event.type) {
+      case 'proposed':
+        this.#consenter.expectAll();
+        return this.#blocks.proposed(event);
+      case 'prepared':
+        return this.#blocks.prepared(event);
+      case 'decided':
+        this.#leaders.decided();
+        return this.#blocks.decided(event);
+      case 'requestForwarded':
+        this.#forwardedAt.set(event.request, this.#forwardedAt.get(event.request) ?? performance.now());
+        return this.#late(event.request, 'overdue', event);
+      case 'requestDropped':
+        return event.request.isolated ? undefined : this.dropped(event.request.id, DROP_ERRORS[event.reason]);
+      case 'complained':
+        return this.#complained(event);
+      case 'viewChangeBegun':
+        this.#consenter.expectAll();
+        return this.#leaders.viewChangeBegun(event);
+      case 'viewChangeEnded':
+        return this.#leaders.viewChangeEnded(event);
+      case 'leaderChanged':
+        this.#firstSeq ??= event.seq;
+        return this.#leaders.leaderChanged(event);
+      case 'blacklistChanged':
+        return this.#leaders.blacklistChanged(event);
+      case 'proposalRefused':
+        return this.#misbehaviour.proposalRefused(event);
+      case 'secondProposal':
+        return this.#misbehaviour.secondProposal(event);
+      case 'digestMismatch':
+        return this.#misbehaviour.digestMismatch(event);
+      case 'conflictingCommits':
+        return this.#misbehaviour.conflictingCommits(event);
+      case 'syncBegun':
+        this.#firstSeq ??= event.seq;
+        return event.reason === 'behind' ? this.#consenter.behind(null) : undefined;
+      case 'syncEnded':
+        return this.#consenter.caughtUp();
+      // The block names its signers, the new view those that complained, and `configure` the consenters.
+      case 'committed':
+      case 'complaintReceived':
+      case 'reconfigured':
+    }
+  }
+
+  /** The ledger has a block, with its signatures. It may have been pulled from others. */
+  written(block: BlockView, durationUs: number): void {
+    this.#blocks.written(block, durationUs);
+  }
+
+  /** A message came from another consenter. */
+  heard(id: number): void {
+    this.#consenter.heard(id);
+    this.#leaders.heard(id);
+  }
+
+  /** @param error names the consenter */
+  sendFailed(id: number, error: string): void {
+    this.#consenter.sendFailed(id, error);
+  }
+
+  /** This orderer gives up a transaction that it has accepted. */
+  dropped(txId: string, error: string): void {
+    this.#forward(txId, { stage: 'dropped', error: error.slice(0, MAX_ERROR) });
+  }
+
+  stopped(error: string): void {
+    this.#consenter.stopped(error);
+  }
+
+  resumed(): void {
+    this.#consenter.resumed();
+  }
+
+  evicted(): void {
+    this.#leaders.close();
+    this.#consenter.evicted();
+  }
+
+  close(): void {
+    this.#leaders.close();
+    this.#consenter.close();
+  }
+
+  #complained(event: EventOf<'complained'>): void {
+    const { reason, request, leader, leaderActive } = event;
+    this.#leaders.complained(event);
+    if (reason === 'heartbeatTimeout') {
+      this.#consenter.expectedSinceHeard(leader);
+    }
+    if (request === null || request.isolated) {
+      return;
+    }
+    this.#late(request, 'complained', event);
+    const forwardedAt = this.#forwardedAt.get(request);
+    // A leader that is silent, or that was never given the request, does not censor it.
+    if (leaderActive && forwardedAt !== undefined) {
+      this.#misbehaviour.requestNotOrdered(event, request.id, performance.now() - forwardedAt + this.#forwardTimeoutMs);
+    }
+  }
+
+  /** A configuration update has no trace before its block. */
+  #late({ id, isolated }: Request, stage: string, { leader, view }: { leader: number; view: number }): void {
+    if (!isolated) {
+      this.#forward(id, { stage, consensus: { node: this.#context.node, leader, view } });
+    }
+  }
+
+  #forward(txId: string, fields: Pick<ConsensusFields, 'error' | 'consensus'> & { readonly stage: string }): void {
+    if (txId !== '' && this.#budget.spend(fields.stage)) {
+      this.#context.write({ point: 'order.forward', tx_id: txId, ...fields });
+    }
+  }
+}

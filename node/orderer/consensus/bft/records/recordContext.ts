@@ -1,0 +1,20 @@
+import type { ConsensusFields } from '#node/tracing/tracer.ts';
+import type { BftEvent } from '../core/nodeTypes.ts';
+
+export type EventOf<Type extends BftEvent['type']> = Extract<BftEvent, { readonly type: Type }>;
+
+/** What the parts of `BftRecords` share. */
+export interface RecordContext {
+  readonly channelId: string;
+  /** This orderer's consenter ID. */
+  readonly node: number;
+  readonly write: (fields: ConsensusFields) => void;
+  /** The number of the block with a sequence. They differ in a channel that was migrated to BFT. */
+  readonly numberOf: (seq: number) => number;
+  /** Milliseconds since the last message of another consenter, or since this one began to listen to it. */
+  readonly silenceOf: (id: number) => number;
+}
+
+export const toMicros = (milliseconds: number): number => Math.max(0, Math.round(milliseconds * 1000));
+
+export const ascending = (ids: readonly number[]): number[] => ids.toSorted((a, b) => a - b);
