@@ -85,7 +85,7 @@ describe('shipped lines', () => {
       const own = sequence.filter((seq) => Math.floor(seq / 1000) === index);
       expect(own).toEqual(range(index * 1000, index * 1000 + 300));
     }
-    expect(rig.store.saved.size).toBe(8);
+    expect((await rig.store.checkpoints('beats:')).size).toBe(8);
   });
 
   it('orders the lines of one file that arrive on several connections', async () => {

@@ -75,7 +75,7 @@ describe('a store that fails', () => {
     expect(await rig.untilSequence(999)).toEqual(range(0, 1000).filter((seq) => seq !== 567));
     expect(rig.collector.status().deadLetters).toBe(1);
     await rig.stop();
-    expect(rig.store.saved.size).toBe(1);
+    expect((await rig.store.checkpoints('tail:')).size).toBe(1);
   });
 });
 
