@@ -103,8 +103,10 @@ export function drawIncident(unsafe: IncidentJson, at: string | null, drawing: D
   const incident = terminalTexts(unsafe);
   const sources = incident.evidence.map(({ node }) => (node === null ? 'blocks' : nameOf(node)));
   const width = Math.max(0, ...sources.map(({ length }) => length));
+  const { accusation, ...summary } = incident;
   return asText([
-    incidentLines(incident, at, painter(drawing)),
+    incidentLines(summary, at, painter(drawing)),
+    ...(accusation?.proof ? proofSections(accusation.proof) : []),
     titled(
       'Evidence (UTC):',
       incident.evidence.map(
@@ -112,6 +114,20 @@ export function drawIncident(unsafe: IncidentJson, at: string | null, drawing: D
       ),
     ),
   ]);
+}
+
+function proofSections(proof: NonNullable<NonNullable<IncidentJson['accusation']>['proof']>): string[][] {
+  const { consenter, configBlock, number, view, previousHash, commits, commands } = proof;
+  return [
+    [
+      'Proof:',
+      `  Signer        consenter ${consenter}, with its certificate in configuration block ${configBlock}`,
+      `  Signed        block ${number} in view ${view}, twice`,
+      `  Previous hash ${previousHash}`,
+      ...commits.map(({ blockHash }) => `  Block hash    ${blockHash}`),
+    ],
+    ['To check it without FTL, run this in an empty folder:', ...commands.map((line) => `  ${line}`)],
+  ];
 }
 
 function incidentLines(incident: IncidentSummaryJson, at: string | null, paint: Paint): string[] {
@@ -129,6 +145,7 @@ function incidentBody(incident: IncidentSummaryJson, at: string | null, paint: P
   const fields = {
     When: `${period}${duration === '' ? '' : ` (${duration})`}${channel === null ? '' : `, channel ${channel}`}`,
     Cause: cause,
+    Proof: incident.accusation?.proof ? `ftl incidents ${id} shows it, and how to check it` : '',
     Transactions: impactOf(incident),
     'What to do': remedy,
     Acknowledged: by === null ? '' : `by ${by.by}, ${secondOf(by.at)} UTC${by.note === null ? '' : `: ${by.note}`}`,

@@ -105,16 +105,16 @@ function anonymousLines({ anonymousCreator: creator }: Trace): string[] {
 }
 
 const EFFECT_WORDS: Readonly<Record<IncidentOfTraceJson['effect'], string>> = {
-  lost: 'Lost',
-  rejected: 'Rejected',
-  invalid: 'Invalidated',
-  delayed: 'Delayed',
-  late: 'Slowed down',
-  unknown: 'Affected',
+  lost: 'Lost by',
+  rejected: 'Rejected by',
+  invalid: 'Invalidated by',
+  delayed: 'Delayed by',
+  late: 'Late or missing on a peer because of',
+  unknown: 'Affected by',
 };
 
 function incidentLines({ id, effect, title, to, cause, remedy }: IncidentOfTraceJson, paint: Paint): string[] {
-  const headline = `${EFFECT_WORDS[effect]} by an incident${to === null ? ' that is still open' : ''}: ${title}`;
+  const headline = `${EFFECT_WORDS[effect]} an incident${to === null ? ' that is still open' : ''}: ${title}`;
   return [
     '',
     paint(effect === 'delayed' || effect === 'late' ? 'yellow' : 'red', headline),

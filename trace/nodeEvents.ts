@@ -9,7 +9,7 @@ export const NODE_EVENTS = {
   consenter_unreachable: 'The orderer could not reach another orderer.',
   consenter_removed: 'A configuration update removed an orderer from the consenters.',
   peer_unreachable: 'The node could not reach another peer.',
-  delivery_refused: 'An orderer refused to deliver blocks to the peer.',
+  delivery_refused: 'An orderer refused to deliver blocks to the peer, or did not send a block that others had.',
   request_refused: 'The node rejected a request. Its log does not name the transaction.',
   endorsements_differ: 'Endorsers returned different results to the gateway. Its log does not name the transaction.',
   no_leader: 'The ordering service had no consensus leader.',

@@ -26,7 +26,7 @@ export function incidentsCommand(): Command {
     .option('--json', 'print one JSON object per line')
     .option('--open', 'only open incidents')
     .option('--channel <name>', 'filter by channel; incidents of a whole node are included')
-    .option('--node <name>', 'filter by a node at fault')
+    .option('--node <name>', 'filter by a node at fault or under suspicion')
     .addOption(new OptionWithValues('--kind <kind>', 'filter by kind, such as quorum_lost', INCIDENT_KIND_NAMES))
     .option(
       '--from <time>',

@@ -93,6 +93,7 @@ function consenterOf(consenter: ConsenterView, node: number): Consenter {
     address: printable(addressOf(consenter.host, consenter.port)),
     ...(name === null ? {} : { name: printable(name) }),
     ...(consenter.mspId === null ? {} : { msp: printable(consenter.mspId) }),
+    ...(identity?.certificate ? { certificate: identity.certificate.x509.raw.toString('base64') } : {}),
     ...(notAfter === undefined ? {} : { not_after: notAfter }),
     ...(serverTls === null || isValidFor(serverTls, host) ? {} : { tls_only_for: hostsOf(serverTls) }),
   };

@@ -311,6 +311,7 @@ function isPlainFtl(ftl: Record<string, unknown>): boolean {
       case 'config':
       case 'definition':
       case 'refused_certificate':
+      case 'misbehaviour':
       case 'check':
       case 'unchecked':
         return false;

@@ -50,6 +50,7 @@ class Puller {
         tracer: {
           ...NO_TRACER,
           deliverSubscribe: (_, from, { address }) => this.traced.push(`from ${from} at ${address}`),
+          nodeEvent: ({ event, other }, stage) => this.traced.push(`${event} ${stage} at ${other?.address}`),
           deliverBlock: (_, { number }, { address }) => this.traced.push(`${number} of ${address}`),
         },
         connect: plainClient,
@@ -232,6 +233,7 @@ describe('an orderer of a BFT service that keeps blocks back', () => {
     const peer = new Puller([silent.address, honest.address], { blockCensorshipTimeoutMs: 40 }, 'BFT');
     expect(await peer.take(6)).toEqual([0, 1, 2, 3, 4, 5]);
     expect(peer.failures[0]).toContain(`block censorship detected, endpoint: ${silent.address}`);
+    expect(peer.traced).toContain(`delivery_refused began at ${silent.address}`);
     expect(peer.senders.slice(3)).toEqual(Array.from({ length: 3 }, () => honest.address));
     await peer.end();
   });

@@ -6,6 +6,7 @@ import type { BlockView } from '#node/protos/blockView.ts';
 import type { Party } from '#node/tracing/party.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import { joinHostPort } from '#node/util/address.ts';
+import { NO_LONGER_ATTEMPTED } from '#trace/nodeEvents.ts';
 import type { BlockSource, FedChain } from './blockSource.ts';
 import { watchForCensorship } from './censorshipMonitor.ts';
 import { deliverBlocks } from './deliverClient.ts';
@@ -195,7 +196,7 @@ export class BlocksProvider implements BlockSource {
 
   /** With a BFT ordering service, watches whether this orderer withholds blocks. Never rejects. */
   async #watch(endpoint: OrdererEndpoint, attempt: AbortController): Promise<void> {
-    const { chain } = this.#modules;
+    const { chain, tracer } = this.#modules;
     const others = this.#endpoints.filter(({ address }) => address !== endpoint.address);
     if (chain.bundle.orderer?.consensusType !== 'BFT' || this.#options.policy === 'simple' || others.length === 0) {
       return;
@@ -216,7 +217,16 @@ export class BlocksProvider implements BlockSource {
       attempt.signal,
     );
     if (found !== null) {
-      attempt.abort(new Error(`block censorship detected, endpoint: ${endpoint.address}: ${found}`));
+      const error = `block censorship detected, endpoint: ${endpoint.address}: ${found}`;
+      const problem = {
+        event: 'delivery_refused',
+        channelId: chain.channelId,
+        other: partyOf(endpoint, chain),
+      } as const;
+      tracer.nodeEvent(problem, 'began', error);
+      // The peer changes to another orderer, so it never learns whether this one delivers again.
+      tracer.nodeEvent(problem, 'ended', NO_LONGER_ATTEMPTED);
+      attempt.abort(new Error(error));
     }
   }
 

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
-import type { Incident } from '#trace/incidents/incident.ts';
+import type { Accusation, Incident } from '#trace/incidents/incident.ts';
+import { checkCommands } from '#trace/incidents/misbehaviour/checkCommands.ts';
 import { messageOf, render } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type * as Json from './schemas.ts';
@@ -28,6 +29,10 @@ export function describeEffect(incident: Incident, effect: IncidentOfTraceJson['
   return { id, kind, effect, from, to, ...inLanguages({ title, cause, remedy }) };
 }
 
+function describeAccusation({ proof, ...accusation }: Accusation) {
+  return { ...accusation, proof: proof && { ...proof, commands: checkCommands(proof) } };
+}
+
 export function summarizeIncident(incident: Incident, acknowledgements: Acknowledgements): IncidentSummaryJson {
   const { id, kind, area, severity, channel, nodes, from, to, relapses, transactions, title, cause, remedy } = incident;
   const entry = acknowledgements.get(textOfSubject({ type: 'incident', id }))?.valid.at(-1);
@@ -38,6 +43,7 @@ export function summarizeIncident(incident: Incident, acknowledgements: Acknowle
     severity,
     channel,
     nodes,
+    ...(incident.accusation !== undefined && { accusation: describeAccusation(incident.accusation) }),
     from,
     to,
     relapses,

@@ -27,11 +27,11 @@ export function filterIncidents(incidents: readonly Incident[], filter: Incident
   const until = filter.to === undefined ? Infinity : approximateTime(asUtc(filter.to));
   const isNamed = (id: string) => names?.some((name) => id === name || id.endsWith(`/${name}`));
   return incidents.filter(
-    ({ from, to, channel, nodes, kind }) =>
+    ({ from, to, channel, nodes, kind, accusation }) =>
       approximateTime(from) < until &&
       (to === null || approximateTime(to) >= since) &&
       (channel === null || channels?.includes(channel) !== false) &&
-      (names === undefined || nodes.some(isNamed)) &&
+      (names === undefined || nodes.concat(accusation?.suspect ?? []).some(isNamed)) &&
       kinds?.includes(kind) !== false &&
       (open === undefined || open === (to === null)),
   );

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { EFFECTS, LANE_STATES, RELATIONS } from '#trace/incidents/incident.ts';
+import { ACCUSATION_BASES, EFFECTS, LANE_STATES, RELATIONS } from '#trace/incidents/incident.ts';
 import { AREAS, INCIDENT_KIND_NAMES } from '#trace/incidents/kinds.ts';
 import { NETWORK_FINDING_CODES } from '#trace/topology/findings/codes.ts';
 import { Text } from '#trace/texts/text.ts';
@@ -31,8 +31,41 @@ export const IncidentOfTrace = z.object({
   effect: z
     .enum([...EFFECTS, ...RELATIONS])
     .describe(
-      'What the incident did to this transaction. `late`: only the failed peer committed it late. `unknown`: its outcome is unknown. These two are not counted in the incident’s `transactions`',
+      'What the incident did to this transaction. `late`: the failed peer committed it late or still lacks it, and its client did not wait for that peer. `unknown`: its outcome is unknown. These two are not counted in the incident’s `transactions`',
     ),
+});
+
+const Proof = z.object({
+  consenter: z.int(),
+  view: z.int(),
+  number: z.int().describe('Number of both blocks'),
+  previousHash: z.string().describe('Hash of the channel’s block before them'),
+  configBlock: z.int().describe('The configuration block that gives the consenter this certificate'),
+  certificate: z.string().describe('PEM'),
+  commits: z.array(
+    z.object({
+      blockHash: z.string(),
+      dataHash: z.string(),
+      message: z.string().describe('The signed bytes in base64: block metadata, identifier header and block header'),
+      signature: z.string().describe('Base64'),
+    }),
+  ),
+  commands: z.array(z.string()).describe('Lines of a shell script that checks the proof with OpenSSL 3'),
+});
+
+const Accusation = z.object({
+  basis: z
+    .enum(ACCUSATION_BASES)
+    .describe(
+      '`proved`: FTL has verified the suspect’s signatures. `corroborated`: more consenters report it than may be faulty. `reported`: neither',
+    ),
+  suspect: z.string().nullable().describe('ID of the orderer. It is in `nodes` only if the basis is `proved`'),
+  reporters: z.array(z.string()).describe('IDs of the nodes that report it'),
+  toleratedFaults: z
+    .int()
+    .nullable()
+    .describe('Number of consenters that may be faulty. Null without the configuration, and for reports of peers'),
+  proof: Proof.nullable().describe('Two commit signatures of the suspect for different blocks of one view and number'),
 });
 
 export const IncidentSummary = z.object({
@@ -41,6 +74,7 @@ export const IncidentSummary = z.object({
   severity: z.enum(['warning', 'error', 'critical']),
   channel: z.string().nullable().describe('Null if it concerns a node with several channels, or none that is known'),
   nodes: z.array(z.string()).describe('IDs of the nodes at fault'),
+  accusation: Accusation.optional().describe('Present if the incident is about the misbehaviour of an orderer'),
   relapses: z.int().describe('How often it came back before it ended, such as crashes after a restart'),
   transactions: z
     .record(z.enum(EFFECTS), z.int())
@@ -81,7 +115,7 @@ export const IncidentListQuery = z.strictObject({
   from: Iso.describe('Only incidents that are open or ended at this time or later').optional(),
   to: Iso.describe('Only incidents that began before this time').optional(),
   channel: anyOf(z.string().max(249), 'Channel. Incidents of a whole node have none, and are always included'),
-  node: anyOf(z.string().max(512), 'ID or name of a node at fault: `peer0.org1.example.com`'),
+  node: anyOf(z.string().max(512), 'ID or name of a node at fault or under suspicion: `peer0.org1.example.com`'),
   kind: anyOf(z.enum(INCIDENT_KIND_NAMES), 'Kind'),
   open: z
     .enum(['true', 'false'])

@@ -44,7 +44,12 @@ const FORWARD_REACH_US = 1_000_000;
 /** Null if no summary changes. */
 export function effectOf(record: TraceRecord, known: KnownFacts): FactEffect | null {
   const { point, channel, sender, stage, check, event } = record.ftl;
-  if (point === 'seal' || point === 'certificate.seen' || point === 'chaincode.approval') {
+  if (
+    point === 'seal' ||
+    point === 'certificate.seen' ||
+    point === 'chaincode.approval' ||
+    point === 'consensus.misbehaviour'
+  ) {
     return null;
   }
   if (point === 'node.event') {

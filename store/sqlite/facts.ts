@@ -73,7 +73,10 @@ export class Facts {
 
   /** Deletes node events older than a time. Returns the number of deleted records. Requires a write transaction. */
   dropEvents(before: number): number {
-    const dropped = this.#db.run(`DELETE FROM fact WHERE time < ? AND json ->> '$.ftl.point' = 'node.event'`, before);
+    const dropped = this.#db.run(
+      `DELETE FROM fact WHERE time < ? AND json ->> '$.ftl.point' IN ('node.event', 'consensus.misbehaviour')`,
+      before,
+    );
     // The counter notifies other handles of new facts, so it never decreases.
     if (dropped > 0) {
       writeCounter(this.#db, 'facts', readCounter(this.#db, 'facts') + 1);

@@ -138,7 +138,7 @@ describe('a peer that runs but does not commit', () => {
     ]);
   });
 
-  test('blames the orderer that it reports for censorship, if that orderer worked', async () => {
+  test('tells whom it reports for censorship, if that orderer worked, and puts nobody at fault', async () => {
     const scenario = new Scenario().blocks(0, 20).blocks(20, 80, { timeOf: until(P12, 52) });
     scenario.report(
       50,
@@ -147,7 +147,9 @@ describe('a peer that runs but does not commit', () => {
       'Block censorship detected, block source endpoint: localhost:7050',
       O1,
     );
-    expect(await found(scenario)).toEqual([['peer_censored', [O1.id], 20, 52]]);
+    expect(await found(scenario)).toEqual([['peer_censored', [], 20, 52]]);
+    const { incidents } = await incidentsOf(scenario.records);
+    expect(incidents[0]?.accusation).toMatchObject({ basis: 'reported', suspect: O1.id, reporters: [P12.id] });
   });
 
   test('names a full disk', async () => {

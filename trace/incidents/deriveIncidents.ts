@@ -9,10 +9,11 @@ import {
 } from './consequences.ts';
 import type { Draft, Seen } from './draft.ts';
 import type { IncidentEvidence } from './evidence/evidence.ts';
-import { byTime, isoOf } from './evidence/time.ts';
+import { byTime, isoOf, laterEnd } from './evidence/time.ts';
 import { Timeline } from './evidence/timeline.ts';
 import type { Incident, IncidentReport, Observation } from './incident.ts';
 import { lanesOf } from './lanes.ts';
+import { misbehaviourIncidents } from './misbehaviour/misbehaviourIncidents.ts';
 import { brokenLinkIncidents } from './nodes/brokenLinks.ts';
 import { censorshipIncidents } from './nodes/censorship.ts';
 import { clockIncidents } from './nodes/clocks.ts';
@@ -51,6 +52,7 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
     ...brokenLinkIncidents(timeline, outages),
     ...lastingRefusalIncidents(timeline),
     ...censorshipIncidents(timeline, outages),
+    ...misbehaviourIncidents(timeline, outages),
     ...clockIncidents(timeline),
     ...removalIncidents(timeline, transactions),
     ...followerIncidents(timeline),
@@ -79,7 +81,8 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
 }
 
 function incidentOf(draft: Draft, { affected, firstAt }: Ties): Omit<Incident, 'lanes' | 'blockTimes'> {
-  const { kind, area, severity, channel, nodes, from, to, title, cause, remedy, relapses = 0 } = draft;
+  const { kind, area, severity, channel, nodes, accusation, from, title, cause, remedy, relapses = 0 } = draft;
+  const to = draft.openUntil === undefined ? draft.to : laterEnd(draft.to, draft.openUntil);
   const transactions = { lost: 0, rejected: 0, invalid: 0, delayed: 0 };
   for (const { effect } of affected) {
     transactions[effect]++;
@@ -93,6 +96,7 @@ function incidentOf(draft: Draft, { affected, firstAt }: Ties): Omit<Incident, '
     severity,
     channel,
     nodes,
+    ...(accusation !== undefined && { accusation }),
     from: isoOf(draft.isNoticedLate ? Math.min(from, firstAt) : from),
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,

@@ -24,7 +24,9 @@ export type Fit = (typeof FITS)[number];
 /** An incident before its transactions are known. */
 export interface Draft
   extends Period,
-    Pick<Incident, 'kind' | 'area' | 'severity' | 'channel' | 'nodes' | 'title' | 'cause' | 'remedy'> {
+    Pick<Incident, 'kind' | 'area' | 'severity' | 'channel' | 'nodes' | 'title' | 'cause' | 'remedy' | 'accusation'> {
+  /** The incident outlasts the period in which it disturbed the network, until this time. Null while it is open. */
+  readonly openUntil?: number | null;
   readonly relapses?: number;
   readonly evidence: readonly Seen[];
   /** Further nodes that report it or suffer from it. */

@@ -1,3 +1,4 @@
+import type { SignedCommit } from '../misbehaviour.ts';
 import type { Text } from '../texts/text.ts';
 import type { Area, IncidentKind } from './kinds.ts';
 
@@ -27,6 +28,33 @@ export interface Lane {
   }[];
 }
 
+/** Two commit signatures of one consenter for different blocks with the same view, number and predecessor. FTL has verified both. */
+export interface EquivocationProof {
+  readonly consenter: number;
+  readonly view: number;
+  readonly number: number;
+  readonly previousHash: string;
+  /** The configuration block that gives the consenter this certificate. */
+  readonly configBlock: number;
+  /** PEM. */
+  readonly certificate: string;
+  readonly commits: readonly (SignedCommit & { readonly blockHash: string; readonly dataHash: string })[];
+}
+
+/** `proved`: by the suspect's signatures. `corroborated`: more consenters report it than may be faulty. `reported`: neither. */
+export const ACCUSATION_BASES = ['proved', 'corroborated', 'reported'] as const;
+
+/** Who says that an orderer misbehaved, and how far that is established. */
+export interface Accusation {
+  readonly basis: (typeof ACCUSATION_BASES)[number];
+  /** Null if the reports do not name it. */
+  readonly suspect: string | null;
+  readonly reporters: readonly string[];
+  /** BFT's f. Null without the channel's configuration, and for the reports of peers. */
+  readonly toleratedFaults: number | null;
+  readonly proof: EquivocationProof | null;
+}
+
 /** One cause and what it did. Times in ISO 8601 and UTC. */
 export interface Incident {
   /** Stays the same while the incident lasts, unless earlier evidence or another cause appears. */
@@ -39,6 +67,8 @@ export interface Incident {
   readonly channel: string | null;
   /** Identity IDs of the nodes at fault. Empty if no node is, or if it is unknown which. */
   readonly nodes: readonly string[];
+  /** Of misbehaviour. Its suspect is in `nodes` only if it is proved. */
+  readonly accusation?: Accusation;
   /** Time of the first evidence. */
   readonly from: string;
   /** Time of the proof that it works again. Null while the incident is open. */
@@ -63,7 +93,7 @@ export interface AffectedTransaction {
   readonly effect: Effect;
 }
 
-/** `late`: the failed peer committed it late, and its client did not wait for that peer. `unknown`: its outcome is unknown. */
+/** `late`: the failed peer committed it late or still lacks it, and its client did not wait for that peer. `unknown`: its outcome is unknown. */
 export const RELATIONS = ['late', 'unknown'] as const;
 
 export interface RelatedTransaction extends Omit<AffectedTransaction, 'effect'> {

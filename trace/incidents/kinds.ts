@@ -16,7 +16,11 @@ export const INCIDENT_KINDS = {
   orderer_not_consenter:
     'An orderer has joined a channel whose configuration does not list it as a consenter, or has lost a channel.',
   peer_behind: 'A peer does not commit blocks that other nodes have.',
-  peer_censored: 'An orderer withholds blocks from a peer.',
+  peer_censored: 'A peer reports that an orderer withholds blocks from it.',
+  transaction_censored: 'BFT orderers report that their leader responds but leaves out a transaction.',
+  invalid_proposal: 'BFT orderers report that their leader proposed an invalid block.',
+  equivocation: 'A BFT orderer signed two blocks for one number, or others report two proposals for one number.',
+  invalid_proof: 'An orderer’s record offers signatures as proof against another one, and they prove nothing.',
   state_database_unavailable: 'A peer cannot use its state database.',
   chaincode_unavailable: 'A chaincode cannot be built, started or reached, or does not respond.',
   certificate_expired: 'A certificate in use has expired.',

@@ -416,7 +416,7 @@ export const ORDERING: Subject = {
       ],
     },
     block_censorship: {
-      patterns: [/Block censorship detected/, /Censorship suspicion/],
+      patterns: [/[Bb]lock censorship detected/, /Censorship suspicion/],
       example: 'Block censorship detected, block source endpoint: Address: orderer2:7050',
       title: ['An orderer did not deliver a block that others have', '排序节点未分发其他节点已有的区块'],
       cause: [

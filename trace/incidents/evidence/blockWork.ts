@@ -1,5 +1,5 @@
 import type { PartialIdentity } from '../../identity.ts';
-import type { StoredRecord } from '../../record.ts';
+import type { StoredRecord, TraceRecord } from '../../record.ts';
 import { writerOf } from './writer.ts';
 
 /** When each orderer wrote a block and each peer committed it. */
@@ -16,7 +16,13 @@ export interface BlockWork {
   readonly signers: readonly PartialIdentity[];
   /** The time that a collected copy contains, by a client's clock. */
   readonly requestedAt: number | null;
+  /** Of the copies that FTL has read itself. The signatures of a forged one are invalid. */
+  readonly headers: readonly { readonly hash: string; readonly previousHash: string; readonly isForged: boolean }[];
 }
+
+/** Whether FTL made the record from a block. A line of a record file may claim that too, but it has a hash or is marked as unchecked. */
+export const isFromBlock = ({ ftl }: TraceRecord): boolean =>
+  ftl.source === 'block' && ftl.chain === undefined && ftl.unchecked === undefined;
 
 /** A leader may create a block that is discarded, so only writing counts. */
 export function blockWorkOf(number: number, records: readonly StoredRecord[]): BlockWork {
@@ -47,5 +53,11 @@ export function blockWorkOf(number: number, records: readonly StoredRecord[]): B
     steps,
     signers: header?.record.ftl.signers ?? [],
     requestedAt: header === undefined ? null : Date.parse(header.record['@timestamp']),
+    headers: records.flatMap(({ record }) => {
+      const { point, block, signatures } = record.ftl;
+      return point === 'block.header' && isFromBlock(record) && block?.hash
+        ? { hash: block.hash, previousHash: block.previous_hash ?? '', isForged: signatures?.state === 'invalid' }
+        : [];
+    }),
   };
 }

@@ -15,6 +15,7 @@ function offsetsOf(delays: readonly number[]): readonly (readonly [string, numbe
     })),
     signers: [],
     requestedAt: null,
+    headers: [],
   }));
   return channelBlocks('trade', works, names).offsets.map(({ node, offset }) => [node, offset / 1000]);
 }

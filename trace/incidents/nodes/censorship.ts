@@ -6,8 +6,8 @@ import type { Outage } from './outages.ts';
 import { isCensorship } from './symptoms.ts';
 
 const TEXTS = defineTexts('incident.censorship', {
-  title: ['{orderer} did not send blocks to {peers}', '{orderer} 未向 {peers} 发送区块'],
-  someOrderer: ['An orderer', '某个排序节点'],
+  title: ['Blocks withheld by {orderer}, reported by {peers}', '据 {peers} 报告，{orderer} 扣留了区块'],
+  someOrderer: ['an orderer', '某个排序节点'],
   cause: [
     '{peers} saw that other orderers had blocks which {orderer} did not send. This is the report of the peer, and no signature proves it.',
     '{peers} 发现其他排序节点已有区块，而 {orderer} 并未发送。这是节点的报告，没有签名可以证明。',
@@ -41,8 +41,9 @@ export function censorshipIncidents(timeline: Timeline, outages: readonly Outage
         area: 'ordering',
         severity: 'error',
         channel: run.find(({ channel }) => channel !== null)?.channel ?? null,
-        nodes: accused === null ? [] : [accused],
-        affectedNodes: victims,
+        nodes: [],
+        accusation: { basis: 'reported', suspect: accused, reporters: victims, toleratedFaults: null, proof: null },
+        affectedNodes: uniqueIds([accused, ...victims]),
         from: run[0]!.at,
         to: run.map(({ node, at }) => firstAfter(timeline.node(node).work, at)?.at ?? null).reduce(laterEnd),
         title: TEXTS.title(values),

@@ -22,9 +22,12 @@ export interface Consenters {
   isOnKafkaAt(time: number): boolean;
 }
 
+/** BFT's f: the number of orderers that may lie. */
+export const toleratedFaults = (count: number): number => Math.floor((count - 1) / 3);
+
 /** The number of orderers that must respond. */
 export function quorumOf(count: number, isBft: boolean): number {
-  return isBft ? Math.ceil((count + Math.floor((count - 1) / 3) + 1) / 2) : Math.floor(count / 2) + 1;
+  return isBft ? Math.ceil((count + toleratedFaults(count) + 1) / 2) : Math.floor(count / 2) + 1;
 }
 
 const KNOWN = new WeakMap<Timeline, Map<string, Consenters>>();

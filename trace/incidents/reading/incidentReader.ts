@@ -2,11 +2,13 @@ import type { Network } from '../../topology/network.ts';
 import { HEARTBEAT_PREFIX, joinHeartbeats } from '../../checkpoints/heartbeats.ts';
 import { readRetentionMark } from '../../checkpoints/retentionMark.ts';
 import { LOG_END_PREFIX, readLogEnds } from '../../checkpoints/logEnds.ts';
+import type { Point } from '../../points.ts';
 import type { Changes, WholeReader } from '../../reader.ts';
 import { deriveIncidents } from '../deriveIncidents.ts';
 import type { IncidentEvidence } from '../evidence/evidence.ts';
 import type { TroubledTransaction } from '../evidence/troubledTransaction.ts';
 import type { IncidentReport } from '../incident.ts';
+import { blocksForProofs } from '../misbehaviour/proofs.ts';
 import { NearbyBlocks } from './nearbyBlocks.ts';
 import { Successes } from './successes.ts';
 import { TroubledTransactions } from './troubledTransactions.ts';
@@ -81,7 +83,12 @@ export class IncidentReader {
     if (this.#last?.inputs.every((input, index) => input === inputs[index]) === true) {
       return this.#last.report;
     }
-    const blocks = await this.#blocks.read(this.#channels, nodes, problemTimes(network, transactions));
+    const blocks = await this.#blocks.read(
+      this.#channels,
+      nodes,
+      problemTimes(network, transactions),
+      blocksForProofs(network),
+    );
     const requested = [...blocks.values()].map((works) => works.at(-1)?.requestedAt ?? -Infinity);
     // A node's clock may be fast, and now is not.
     const at = heartbeat?.until ?? Math.max(seen, ...requested, transactions.at(-1)?.at ?? -Infinity);
@@ -159,10 +166,10 @@ export class IncidentReader {
   }
 }
 
+const NEAR_PROBLEMS = new Set<Point>(['node.event', 'node.start', 'channel.config', 'consensus.misbehaviour']);
+
 function problemTimes({ facts }: Network, transactions: readonly TroubledTransaction[]): number[] {
-  const reported = facts.filter(
-    ({ record: { ftl } }) => ftl.point === 'node.event' || ftl.point === 'node.start' || ftl.point === 'channel.config',
-  );
+  const reported = facts.filter(({ record }) => NEAR_PROBLEMS.has(record.ftl.point));
   // Conflicts and refused proposals say nothing about the work of nodes.
   const slow = transactions.filter(({ summary }) => summary.state !== 'invalid' && summary.state !== 'rejected');
   return [...reported.map(({ record }) => Date.parse(record['@timestamp'])), ...slow.map(({ at }) => at)];

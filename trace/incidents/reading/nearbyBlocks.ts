@@ -50,11 +50,15 @@ export class NearbyBlocks {
     }
   }
 
-  /** @param problems their times */
+  /**
+   * @param problems their times
+   * @param needed blocks that are read however old they are
+   */
   async read(
     heights: ReadonlyMap<string, number>,
     nodes: readonly NodeSummary[],
     problems: readonly number[],
+    needed: readonly { readonly channel: string; readonly number: number }[],
   ): Promise<Map<string, BlockWork[]>> {
     const minutes = [...new Set(problems.map((at) => Math.floor(at / MINUTE)))].toSorted((a, b) => b - a);
     const found = new Map<string, BlockWork[]>();
@@ -69,6 +73,9 @@ export class NearbyBlocks {
       // The last block of a peer that is behind, and the first one that it lacks.
       for (const own of nodes.flatMap((node) => node.channels.filter((one) => one.channel === channel))) {
         add(own.height - MARGIN, own.height + 1);
+      }
+      for (const { number } of needed.filter((one) => one.channel === channel).slice(0, MAX_BLOCKS / 2)) {
+        add(number, number);
       }
       for (const minute of height <= ALL_BLOCKS ? [] : minutes) {
         if (numbers.size >= MAX_BLOCKS) {

@@ -1,5 +1,5 @@
 import { Skeleton } from 'antd';
-import { useEffect } from 'react';
+import { Fragment, useEffect } from 'react';
 import { Link } from 'react-router';
 import { paths } from '../shared/api/client.ts';
 import { AcknowledgeButton } from '../shared/decisions/acknowledgeButton.tsx';
@@ -9,14 +9,13 @@ import { decisionTexts } from '../shared/decisions/texts.ts';
 import { IncidentCost, IncidentFacts, IncidentState } from '../shared/incidents/incidentParts.tsx';
 import { affectedSearch, effectsOf, incidentText } from '../shared/incidents/incidentWords.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
-import { commonName } from '../shared/model/names.ts';
 import { conflictsPath, incidentReportPath, searchPath } from '../shared/model/paths.ts';
 import { timeZone } from '../shared/model/timeZone.ts';
 import { userText } from '../shared/model/userText.ts';
-import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { partsTexts } from '../shared/parts/texts.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { PartialNote } from '../shared/session/partialNote.tsx';
+import { namedNodes, NodeLinks, Proof } from './accusation.tsx';
 import { EvidenceTable, evidenceWords } from './evidenceTable.tsx';
 import './incidentPages.css';
 import { Lanes } from './lanes.tsx';
@@ -34,7 +33,7 @@ export function IncidentPage() {
 
 function IncidentView({ incident, openAt }: ShownIncident) {
   const text = incidentsTexts.useText();
-  const { id, nodes, lanes, blockTimes, evidence, acknowledgement } = incident;
+  const { id, accusation, lanes, blockTimes, evidence, acknowledgement } = incident;
   const title = incidentText(incident, 'title');
   useEffect(() => {
     document.title = `FTL: ${title}`;
@@ -73,17 +72,16 @@ function IncidentView({ incident, openAt }: ShownIncident) {
           </dd>
           <dt>{incidentTexts.text('whatToDo')}</dt>
           <dd className="incident-remedy">{withCode(incidentText(incident, 'remedy'))}</dd>
-          {nodes.length > 0 && (
-            <>
-              <dt>{text('atFault')}</dt>
-              <dd className="incident-links">
-                {nodes.map((node) => (
-                  <NodeLink key={node} id={node}>
-                    {userText(commonName(node))}
-                  </NodeLink>
-                ))}
-              </dd>
-            </>
+          {namedNodes(incident).map(
+            ([name, ids]) =>
+              ids.length > 0 && (
+                <Fragment key={name}>
+                  <dt>{text(name)}</dt>
+                  <dd className="incident-links">
+                    <NodeLinks ids={ids} />
+                  </dd>
+                </Fragment>
+              ),
           )}
           {acknowledgement !== null && (
             <>
@@ -97,6 +95,12 @@ function IncidentView({ incident, openAt }: ShownIncident) {
         </dl>
         <PartialNote />
       </section>
+      {accusation?.proof && (
+        <section className="panel pad" aria-labelledby="h-proof">
+          <h2 id="h-proof">{text('proof')}</h2>
+          <Proof proof={accusation.proof} />
+        </section>
+      )}
       {lanes.length + blockTimes.length > 0 && (
         <section className="panel pad" aria-labelledby="h-lanes">
           <h2 id="h-lanes">{text('lanes')}</h2>

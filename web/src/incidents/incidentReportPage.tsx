@@ -14,6 +14,7 @@ import { InlineError } from '../shared/parts/inlineError.tsx';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { ReportHead, ReportPart } from '../shared/report/reportHead.tsx';
 import { ReportLoading } from '../shared/report/reportLoading.tsx';
+import { namedNodes, Proof } from './accusation.tsx';
 import { EvidenceTable } from './evidenceTable.tsx';
 import './incidentPages.css';
 import { Lanes } from './lanes.tsx';
@@ -33,13 +34,13 @@ export function IncidentReportPage() {
 
 function Report({ incident, openAt }: ShownIncident) {
   const text = incidentsTexts.useText();
-  const { id, kind, channel, nodes, from, to, acknowledgement } = incident;
+  const { id, kind, channel, accusation, from, to, acknowledgement } = incident;
   const end = millisOf(to) ?? openAt;
   const open = openAt === null ? incidentTexts.text('open') : text('stillOpen', { time: formatExact(isoOf(openAt)) });
   const facts = [
     ['id', userText(id)],
     ['channel', channel === null ? null : userText(channel)],
-    ['atFault', nodes.length === 0 ? null : userText(nodes.join(', '))],
+    ...namedNodes(incident).map(([name, ids]) => [name, ids.length === 0 ? null : userText(ids.join(', '))] as const),
     ['start', formatExact(from)],
     ['end', to === null ? open : formatExact(to)],
     ['duration', end === null ? null : formatLength(from, end)],
@@ -82,6 +83,11 @@ function Report({ incident, openAt }: ShownIncident) {
       <ReportPart title={incidentTexts.text('whatToDo')}>
         <p>{withCode(incidentText(incident, 'remedy'))}</p>
       </ReportPart>
+      {accusation?.proof && (
+        <ReportPart title={text('proof')}>
+          <Proof proof={accusation.proof} />
+        </ReportPart>
+      )}
       {incident.lanes.length > 0 && (
         <ReportPart title={text('lanes')}>
           <Lanes incident={incident} openAt={openAt} />

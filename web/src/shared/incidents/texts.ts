@@ -28,7 +28,7 @@ export const incidentTexts = defineTexts('incident', {
     ofTrace_rejected: 'Rejected in this incident',
     ofTrace_invalid: 'Invalid because of this incident',
     ofTrace_delayed: 'Delayed by this incident',
-    ofTrace_late: 'Slowed down by this incident',
+    ofTrace_late: 'Late or missing on a peer because of this incident',
     ofTrace_unknown: 'Affected by this incident',
   },
   zh: {
@@ -56,7 +56,7 @@ export const incidentTexts = defineTexts('incident', {
     ofTrace_rejected: '在此故障中被拒绝',
     ofTrace_invalid: '因此故障而无效',
     ofTrace_delayed: '因此故障而延迟',
-    ofTrace_late: '因此故障而变慢',
+    ofTrace_late: '因此故障而在某个节点上延迟提交或缺失',
     ofTrace_unknown: '受此故障影响',
   },
 });

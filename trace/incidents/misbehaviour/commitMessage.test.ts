@@ -1,0 +1,35 @@
+import { readFileSync } from 'node:fs';
+import { common } from '@hyperledger/fabric-protos';
+import { expect, test } from 'vitest';
+import { blockHeaderBytes, blockHeaderHash } from '#node/protos/blockHeader.ts';
+import { BlockView } from '#node/protos/blockView.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
+import { parseCommitMessage } from './commitMessage.ts';
+
+/** A block of Go's orderers, and the bytes that each of them signed. */
+function signedIn(number: number) {
+  const block = BlockView.fromBytes(readFileSync(vectorPath(`fabric-incidents-bft/blocks/trade_${number}.block`)));
+  const metadata = common.Metadata.deserializeBinary(block.metadata[common.BlockMetadataIndex.SIGNATURES]!);
+  const header = blockHeaderBytes(block.number, block.previousHash, block.dataHash);
+  const messages = metadata
+    .getSignaturesList()
+    .map((one) => Buffer.concat([metadata.getValue_asU8(), one.getIdentifierHeader_asU8(), header]));
+  return { block, messages };
+}
+
+test.each([
+  [11, 0],
+  [148, 4],
+])("reads what Go's orderers signed for block %i in view %i", (number, view) => {
+  const { block, messages } = signedIn(number);
+  const blockHash = Buffer.from(blockHeaderHash(number, block.previousHash, block.dataHash)).toString('hex');
+  expect(messages.map(parseCommitMessage)).toMatchObject(
+    block.signatures.map(({ consenterId: consenter }) => ({ consenter, view, number, blockHash })),
+  );
+});
+
+test('refuses a commit message that is cut short or has further bytes', () => {
+  const message = signedIn(148).messages[0]!;
+  const changed = Array.from(message.keys()).flatMap((at) => [message.subarray(0, at), message.subarray(at + 1)]);
+  expect([...changed, Buffer.concat([message, Buffer.of(0)])].filter(parseCommitMessage)).toEqual([]);
+});

@@ -1,0 +1,41 @@
+import { between, overlaps, SECOND } from '../evidence/time.ts';
+import type { Timeline } from '../evidence/timeline.ts';
+import type { Outage } from '../nodes/outages.ts';
+import { consentersOf, quorumOf } from '../ordering/consenters.ts';
+import type { Claim } from './claims.ts';
+
+/** Orderers need this long to connect again and to resend what was lost. */
+const SETTLING_MS = 10 * SECOND;
+/** Orderers write a block within this time of each other. */
+const BEHIND_MS = 2 * SECOND;
+
+export const waitedMs = ({ misbehaviour }: Claim): number => (misbehaviour.waited_us ?? 0) / 1000;
+
+/**
+ * Whether a complaint about a transaction concerns a leader that could have ordered it. Followers make the same complaint about a leader
+ * that has crashed, is frozen or lacks a quorum, and when they were away themselves.
+ */
+export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[], claim: Claim): boolean {
+  const { at, channel, reporter, suspect, misbehaviour } = claim;
+  const waited = waitedMs(claim);
+  if ((misbehaviour.silent_us ?? Infinity) / 1000 >= waited / 2) {
+    return false;
+  }
+  const period = { from: at - waited - SETTLING_MS, to: at };
+  const consenters = consentersOf(timeline, channel).at(at);
+  const away = consenters.filter(
+    (id) =>
+      outages.some((outage) => outage.node === id && overlaps(outage, period)) ||
+      // A restart may be too quick for an outage, and still loses the requests.
+      timeline.node(id).starts.some((start, index) => index > 0 && start.at > period.from && start.at <= at),
+  );
+  const isBehind = between(timeline.blocks(channel), -Infinity, at - BEHIND_MS).some(
+    ({ number }) => number >= misbehaviour.number,
+  );
+  return (
+    !isBehind &&
+    !away.includes(suspect) &&
+    !away.includes(reporter) &&
+    consenters.length - away.length >= quorumOf(consenters.length, true)
+  );
+}
