@@ -38,7 +38,7 @@ export async function remakeGenesis(tools: GoTools, folder: NetworkFolder, layou
 
 /** `configtx.yaml`, with a profile named after each channel. */
 export function writeConfigtx(folder: NetworkFolder, layout: Layout, { bft = false, raft }: OrderingOptions): void {
-  const text = stringify(configtx(folder, layout, bft ? smartBft : (...all) => etcdRaft(...all, raft)), {
+  const text = stringify(configtx(folder, layout, bft !== false ? smartBft : (...all) => etcdRaft(...all, raft)), {
     aliasDuplicateObjects: false,
   });
   writeFileSync(join(folder.path, 'configtx.yaml'), text);

@@ -1,4 +1,5 @@
 import { stringify } from 'yaml';
+import type { BftOptions } from '#localnet/genesis/channelProfile.ts';
 import type { Layout } from '#localnet/layout.ts';
 import type { NetworkFolder } from '#localnet/networkFolder.ts';
 import type { Environment } from './goTools.ts';
@@ -17,8 +18,8 @@ export interface InteropOptions {
   readonly organizations: Readonly<Record<string, number | readonly string[]>>;
   /** Default 1. */
   readonly orderers?: number;
-  /** Ordered in the way that bears with orderers that lie; its genesis block is configtxgen's. */
-  readonly bft?: boolean;
+  /** With `true`, the genesis block is configtxgen's. With options as in a layout it is ours, which can have leader rotation. */
+  readonly bft?: boolean | Partial<BftOptions>;
   /** Only the first orderers are consenters at the start, with `EtcdRaft.Options` of `configtx.yaml`. The genesis block is configtxgen's. */
   readonly raft?: { readonly consenters: number; readonly options: object; readonly orderById?: boolean };
   /** As in a layout. */
@@ -44,7 +45,7 @@ export function ordererHosts(count: number): readonly string[] {
 }
 
 /** For `ftl network create`. */
-export function layoutText({ organizations, members, brokers, batch, orderers = 1 }: InteropOptions): string {
+export function layoutText({ organizations, members, brokers, bft, batch, orderers = 1 }: InteropOptions): string {
   const peer = { port: 0, chaincodePort: 0, operationsPort: 0 };
   return stringify(
     {
@@ -75,6 +76,7 @@ export function layoutText({ organizations, members, brokers, batch, orderers = 
           batch: batch ?? { timeout: '200ms', maxMessageCount: 10 },
           ...(members === undefined ? {} : { organizations: members }),
           ...(brokers === undefined ? {} : { consensus: 'kafka', brokers }),
+          ...(typeof bft === 'object' ? { consensus: 'bft', bft } : {}),
         },
       ],
       chaincodes: [],

@@ -1,102 +1,29 @@
-import { setTimeout as delay } from 'node:timers/promises';
-import { hex } from '#base/bytes.ts';
 import { isRaftLeader, raftMetric } from '#localnet/chaos/raftLeader.ts';
-import { NetworkConnections } from '#localnet/connections.ts';
-import type { ConsenterProfile } from '#localnet/genesis/channelProfile.ts';
-import type { ConfigChange } from '#localnet/growth/ordererConfig.ts';
-import { signedUpdate } from '#localnet/growth/signedUpdate.ts';
-import type { OrdererLayout } from '#localnet/layout.ts';
-import { consenterProfile } from '#localnet/orderers.ts';
-import { HOST } from '#localnet/ports.ts';
-import { ChannelBundle } from '#node/channel/bundle.ts';
-import { joinOrderer, type OrdererChannel, ordererChannel } from '#node/client/participation.ts';
-import { createProposal } from '#node/client/proposal.ts';
-import { assembleTransaction } from '#node/client/transaction.ts';
-import type { Signer } from '#node/crypto/sign.ts';
-import { deliverBlocks } from '#node/deliver/deliverClient.ts';
-import { connect } from '#node/grpc/grpcClient.ts';
 import { consenterMetadataOf, lastConfigOf } from '#node/orderer/blockWriter.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { CHANNEL } from './interopLayout.ts';
 import type { InteropNetwork } from './interopNetwork.ts';
+import { LoadedOrderers } from './loadedOrderers.ts';
 import { until } from './until.ts';
 
-/** Gives an envelope about the size of a transaction with two endorsements. */
-const RESULT = { payload: new Uint8Array(2000), endorsements: [] };
-const PAUSE_MS = 50;
-const RESEND_MS = 5000;
 /** Twice the blocks that a leader sends without an acknowledgement, which a frozen follower finds in its socket. */
 const BEHIND_BLOCKS = 10;
 
-/** Drives the Raft orderers of a network, whoever made them, by their host names. Each gets transactions all the time. */
-export class RaftOrderers implements AsyncDisposable {
-  /** IDs of the transactions that each orderer has answered with SUCCESS. */
-  readonly accepted = new Map<string, string[]>();
-  /** The channel's consenters. The test changes the list with the configuration. */
-  members: readonly string[];
-  readonly #network: InteropNetwork;
-  readonly #connections: NetworkConnections;
-  readonly #user: Signer;
-  readonly #stopping = new AbortController();
-  readonly #senders: readonly Promise<void>[];
-  readonly #ledgers = new Map<string, BlockView[]>();
-  #isPaused = false;
-
+export class RaftOrderers extends LoadedOrderers {
   constructor(network: InteropNetwork, members: readonly string[]) {
-    this.members = members;
-    this.#network = network;
-    this.#connections = new NetworkConnections(network, { connect });
-    this.#user = this.#connections.signer(network.organization('Org1'), 'User1');
-    this.#senders = network.ordering.orderers.map(({ host }) => this.#send(host));
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.stopLoad();
-    await this.#connections.close();
-  }
-
-  async stopLoad(): Promise<void> {
-    this.#stopping.abort();
-    await Promise.all(this.#senders);
-  }
-
-  /** On a busy machine, an orderer that starts or onboards under load falls further behind than it catches up. */
-  async withoutLoad(during: () => Promise<void>): Promise<void> {
-    this.#isPaused = true;
-    try {
-      await during();
-    } finally {
-      this.#isPaused = false;
-    }
-  }
-
-  address(host: string): string {
-    return `${HOST}:${this.#layout(host).port}`;
-  }
-
-  consenter(host: string, port = this.#layout(host).port): ConsenterProfile {
-    const { folder, ordering: organization } = this.#network;
-    return { ...consenterProfile(folder, { organization, orderer: this.#layout(host) }), port };
-  }
-
-  join(host: string, block: Uint8Array): Promise<void> {
-    return joinOrderer(this.#connections.participation(this.#network.ordering, this.#layout(host)), block);
-  }
-
-  channel(host: string): Promise<OrdererChannel> {
-    return ordererChannel(this.#connections.participation(this.#network.ordering, this.#layout(host)), CHANNEL);
+    super(network, members, 'one');
   }
 
   /** `consensus_etcdraft_NAME`; 0 if the orderer does not have it. */
   async metric(host: string, name: string): Promise<number> {
-    return (await raftMetric(this.#layout(host), name, CHANNEL)) ?? 0;
+    return (await raftMetric(this.layout(host), name, CHANNEL)) ?? 0;
   }
 
   /** Waits until exactly one of these orderers leads. */
   async leader(among = this.members): Promise<string> {
     let leaders: string[] = [];
     await until(`one of ${among.join(', ')} leads`, async () => {
-      const answers = await Promise.all(among.map((host) => isRaftLeader(this.#layout(host), CHANNEL)));
+      const answers = await Promise.all(among.map((host) => isRaftLeader(this.layout(host), CHANNEL)));
       leaders = among.filter((_, index) => answers[index]);
       return leaders.length === 1;
     });
@@ -107,131 +34,22 @@ export class RaftOrderers implements AsyncDisposable {
   async elect(host: string): Promise<void> {
     for (let leader = await this.leader(); leader !== host; leader = await this.leader()) {
       const third = this.members.find((one) => one !== host && one !== leader) as string;
-      this.#network.pauseNode(third);
+      this.network.pauseNode(third);
       try {
         await this.grows(host, BEHIND_BLOCKS);
-        this.#network.pauseNode(leader);
-        this.#network.resumeNode(third);
+        this.network.pauseNode(leader);
+        this.network.resumeNode(third);
         await this.grows(await this.leader([host, third]), 1);
       } finally {
-        this.#network.resumeNode(third);
-        this.#network.resumeNode(leader);
+        this.network.resumeNode(third);
+        this.network.resumeNode(leader);
       }
       await this.compareLedgers();
     }
   }
 
-  /** Waits until the orderer has that many more blocks. */
-  async grows(host: string, blocks: number): Promise<void> {
-    const goal = (await this.channel(host)).height + blocks;
-    await until(`${host} has ${goal} blocks`, async () => (await this.channel(host)).height >= goal);
-  }
-
-  /** Waits until further transactions that each member accepts are in blocks. */
-  async ordersForAll(count: number): Promise<void> {
-    const before = this.members.map((host) => [host, this.accepted.get(host)?.length ?? 0] as const);
-    for (const [host, length] of before) {
-      await until(`${count} transactions that ${host} accepted are in its blocks`, async () => {
-        const ordered = new Set(await this.ordered(host));
-        return (this.accepted.get(host) ?? []).slice(length).filter((txId) => ordered.has(txId)).length >= count;
-      });
-    }
-  }
-
-  /** IDs of the transactions in an orderer's ledger. */
-  async ordered(host: string): Promise<readonly string[]> {
-    const blocks = await this.ledger(host);
-    return blocks.flatMap(({ envelopes }) => envelopes.map(({ channelHeader }) => channelHeader.txId));
-  }
-
-  /** All blocks that an orderer has now. */
-  async ledger(host: string): Promise<readonly BlockView[]> {
-    const blocks = this.#ledgers.get(host) ?? [];
-    this.#ledgers.set(host, blocks);
-    const client = this.#connections.orderer(this.#network.ordering, this.#layout(host));
-    // In maintenance mode, only the ordering organisations may read.
-    const signer = this.#connections.signer(this.#network.ordering, 'Admin');
-    await until(`${host} delivers its blocks`, async () => {
-      const { height } = await this.channel(host);
-      const seek = { channelId: CHANNEL, from: blocks.length, to: height - 1, bestEffort: true };
-      for await (const block of height > blocks.length
-        ? deliverBlocks({ ...seek, client, service: 'orderer', signer })
-        : []) {
-        blocks.push(block);
-      }
-      return true;
-    });
-    return blocks;
-  }
-
-  /**
-   * Waits until these orderers have the blocks that any of them has now. Each signs for itself, so their bytes differ.
-   * @throws Error if headers, data, Raft's metadata or the numbers of the configuration blocks differ
-   */
-  async compareLedgers(hosts = this.members): Promise<void> {
-    const height = Math.max(...(await Promise.all(hosts.map(async (host) => (await this.channel(host)).height))));
-    const first: string[] = [];
-    for (const host of hosts) {
-      await until(`${host} has ${height} blocks`, async () => (await this.channel(host)).height >= height);
-      for (const block of (await this.ledger(host)).slice(0, height)) {
-        // Go repeats the previous `raft_index` in a block that changes the consenters. The next block shows their IDs.
-        const metadata = lastConfigOf(block) === block.number ? [] : [consenterMetadataOf(block)];
-        const parts = [block.hash, block.computedDataHash, ...metadata];
-        const content = `${parts.map(hex).join(' ')} ${lastConfigOf(block)}`;
-        if ((first[block.number] ??= content) !== content) {
-          throw new Error(
-            `block ${block.number} of ${host} is ${content}, but that of ${hosts[0]} is ${first[block.number]}`,
-          );
-        }
-      }
-    }
-  }
-
-  async configBlock(host: string): Promise<BlockView> {
-    const blocks = await this.ledger(host);
-    return blocks[lastConfigOf(blocks.at(-1) as BlockView)] as BlockView;
-  }
-
-  /** Sends an update to this orderer until its ledger has the change. Updates are refused or lost during elections. */
-  async update(host: string, change: ConfigChange): Promise<void> {
-    const { ordering, layout } = this.#network;
-    const connections = this.#connections;
-    let sendAt = 0;
-    await until(`${host} has the configuration update`, async () => {
-      const { config } = ChannelBundle.fromBlock(await this.configBlock(host));
-      const next = change(config);
-      if (next !== null && performance.now() >= sendAt) {
-        const envelope = await signedUpdate(CHANNEL, [config, next], connections.signer(ordering, 'Admin'), {
-          layout,
-          connections,
-        });
-        await connections.broadcasterOf(ordering, this.#layout(host)).send(envelope);
-        sendAt = performance.now() + RESEND_MS;
-      }
-      return next === null;
-    });
-  }
-
-  async #send(host: string): Promise<void> {
-    const { signal } = this.#stopping;
-    const stream = this.#connections.broadcasterOf(this.#network.ordering, this.#layout(host));
-    const accepted: string[] = [];
-    this.accepted.set(host, accepted);
-    while (!signal.aborted) {
-      if (!this.#isPaused && this.members.includes(host)) {
-        const proposal = createProposal({ channelId: CHANNEL, chaincode: 'none', args: [] }, this.#user);
-        try {
-          await stream.send(await assembleTransaction(proposal, RESULT, this.#user), signal);
-          accepted.push(proposal.txId);
-        } catch {
-          // Without SUCCESS, nothing was promised.
-        }
-      }
-      await delay(PAUSE_MS);
-    }
-  }
-
-  #layout(host: string): OrdererLayout {
-    return this.#network.ordering.orderers.find((one) => one.host === host) as OrdererLayout;
+  /** Go repeats the previous `raft_index` in a block that changes the consenters. The next block shows their IDs. */
+  protected consensusMetadata(block: BlockView): readonly Uint8Array[] {
+    return lastConfigOf(block) === block.number ? [] : [consenterMetadataOf(block)];
   }
 }
