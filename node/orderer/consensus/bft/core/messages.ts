@@ -99,7 +99,7 @@ export interface NewView {
 export interface HeartBeat {
   readonly type: 'heartBeat';
   readonly view: number;
-  /** The sequence of the next decision. */
+  /** The sequence of the last decision. A Go leader names the next one until it has decided something. */
   readonly seq: number;
 }
 

@@ -131,7 +131,7 @@ export type ComplaintReason =
   | 'viewChangeTimeout'
   | 'joined';
 
-export type SyncReason = 'start' | 'behind' | 'laterView' | 'invalidProposal' | 'viewChangeTimeout';
+export type SyncReason = 'start' | 'behind' | 'viewChangeTimeout';
 
 interface Slot {
   readonly view: number;
@@ -166,12 +166,21 @@ export type BftEvent<R extends Request = Request> =
       readonly type: 'complained';
       readonly leader: number;
       readonly reason: ComplaintReason;
-      /** With `requestTimeout`, the oldest overdue request. */
+      /** With `requestTimeout`, the oldest overdue request. Null if it is the leader's proposal that is overdue. */
       readonly request: R | null;
-      /** Whether the leader was heard in the last quarter of the request's wait for it, or else within two heartbeat intervals. */
+      /**
+       * Whether the leader was heard in the second half of the complain timeout (without a request, within two heartbeat intervals), and
+       * no proposal of it is waiting for a quorum.
+       */
       readonly leaderActive: boolean;
       /** The blocks decided since the request was forwarded. */
       readonly decisionsSince: number;
+      /** Whether a request was ordered that arrived here after this one was forwarded. A mere backlog does not cause that. */
+      readonly overtaken: boolean;
+      /** Since the request arrived here. */
+      readonly waitedMs: number;
+      /** Since the leader's last message. */
+      readonly silentMs: number;
     })
   /** Once for each sender and view. `reason` is the sender's text, cut to 200 characters. */
   | { readonly type: 'complaintReceived'; readonly from: number; readonly nextView: number; readonly reason: string }
@@ -213,6 +222,8 @@ export type BftEvent<R extends Request = Request> =
       readonly from: number;
       readonly expected: string;
       readonly received: string;
+      /** Of a commit, not verified. Null for a prepare. */
+      readonly signature: Signature | null;
     })
   /** Both signatures are valid, and cover different headers for this view and sequence. */
   | (Slot & {

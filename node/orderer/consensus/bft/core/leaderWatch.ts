@@ -1,0 +1,67 @@
+import type { HeartBeat } from './messages.ts';
+import type { NodeState } from './nodeState.ts';
+import type { Request } from './nodeTypes.ts';
+import type { Synchronizer } from './synchronizer.ts';
+
+/** Sends the heartbeats of a leader, and misses them on a follower. */
+export class LeaderWatch<R extends Request> {
+  readonly #state: NodeState<R>;
+  readonly #sync: Synchronizer<R>;
+  #termSince: number;
+  #heardAt = Number.NEGATIVE_INFINITY;
+  #sentAt = Number.NEGATIVE_INFINITY;
+  #doubtedSeq = 0;
+
+  constructor(state: NodeState<R>, sync: Synchronizer<R>) {
+    this.#state = state;
+    this.#sync = sync;
+    this.#termSince = state.now;
+  }
+
+  /** Since the leader's last message, or since it took office. */
+  get silentMs(): number {
+    return this.#state.now - Math.max(this.#heardAt, this.#termSince);
+  }
+
+  get timedOut(): boolean {
+    return this.#state.leader !== this.#state.id && this.silentMs >= this.#state.options.leaderHeartbeatTimeout;
+  }
+
+  heardSince(time: number): boolean {
+    return this.#heardAt >= Math.max(time, this.#termSince);
+  }
+
+  leaderChanged(): void {
+    this.#termSince = this.#state.now;
+    this.#heardAt = Number.NEGATIVE_INFINITY;
+  }
+
+  heard(from: number, view: number): void {
+    const state = this.#state;
+    if (view > state.view) this.#sync.ask();
+    else if (view === state.view && from === state.leader) this.#heardAt = state.now;
+  }
+
+  receive(from: number, { view, seq }: HeartBeat): void {
+    const state = this.#state;
+    this.heard(from, view);
+    this.#sync.claimed(from, seq - 1);
+    if (view < state.view) state.out.send([from], { type: 'heartBeatResponse', view: state.view });
+    if (view !== state.view || from !== state.leader || seq !== state.seq) return;
+    // This node lacks one block, unless the leader is Go's and has decided nothing since it started. One attempt settles that.
+    this.#sync.ask();
+    if (state.decisionsInView === 0 || this.#doubtedSeq === seq) return;
+    this.#doubtedSeq = seq;
+    this.#sync.claimed(from, seq);
+  }
+
+  tick(): void {
+    const state = this.#state;
+    const { leaderHeartbeatTimeout, leaderHeartbeatCount } = state.options;
+    if (state.leader !== state.id || state.changingView) return;
+    if (state.now - this.#sentAt < leaderHeartbeatTimeout / leaderHeartbeatCount) return;
+    this.#sentAt = state.now;
+    // Go's followers compare it with their last decision, and would sync again and again if it named the next one.
+    state.broadcast({ type: 'heartBeat', view: state.view, seq: state.seq - 1 });
+  }
+}

@@ -1,0 +1,47 @@
+import type { Proposal, Signature } from './messages.ts';
+import type { BftOptions } from './nodeTypes.ts';
+
+/** The pre-prepares, prepares and commits that are held for each sender. */
+export const MAX_VOTES_PER_SENDER = 64;
+export const MAX_DIGEST_LENGTH = 64;
+export const MAX_SIGNATURE_BYTES = 8 * 1024;
+export const MAX_REASON_LENGTH = 200;
+/** The IDs of ordered requests that are remembered, at least. At most twice as many are. */
+export const REMEMBERED_REQUESTS = 50_000;
+
+const MIN_POOL_BYTES = 256 * 1024 * 1024;
+/** For a block's header and metadata, and the signatures that accompany it. */
+const PROPOSAL_OVERHEAD_BYTES = 256 * 1024;
+const FRAMING_BYTES_PER_REQUEST = 8;
+
+export function maxProposalBytes(options: BftOptions): number {
+  const requests = Math.max(options.requestBatchMaxBytes, options.requestMaxBytes);
+  return requests + options.requestBatchMaxCount * FRAMING_BYTES_PER_REQUEST + PROPOSAL_OVERHEAD_BYTES;
+}
+
+/** View data holds the last decision and the proposal in flight. */
+export function maxViewDataBytes(options: BftOptions): number {
+  return 2 * maxProposalBytes(options);
+}
+
+/** For the requests of clients. The other consenters share as much again for the requests that they forward. */
+export function maxPoolBytes(options: BftOptions): number {
+  return Math.max(MIN_POOL_BYTES, 2 * maxProposalBytes(options));
+}
+
+export function signatureBytes(signature: Signature): number {
+  return signature.value.length + signature.msg.length;
+}
+
+export function proposalBytes(proposal: Proposal): number {
+  return proposal.header.length + proposal.payload.length + proposal.metadata.length;
+}
+
+/** Decoded bytes are views of their message, which a sender can pad with unknown fields. This copies those that would keep it alive. */
+export function detached(bytes: Uint8Array): Uint8Array {
+  return bytes.buffer.byteLength > 2 * bytes.length + MAX_SIGNATURE_BYTES ? new Uint8Array(bytes) : bytes;
+}
+
+export function detachedSignature({ signer, value, msg }: Signature): Signature {
+  return { signer, value: detached(value), msg: detached(msg) };
+}

@@ -1,0 +1,170 @@
+import type { Commit, Decision, Message, PrePrepare, SavedRecord, ViewMetadata } from './messages.ts';
+import type { BftConfig, BftOptions, BftStart, Request } from './nodeTypes.ts';
+import { Outbox } from './outbox.ts';
+import { metadataOf, NO_METADATA } from './proposals.ts';
+import { faultsOf, quorumOf } from './quorum.ts';
+import { type InFlight, recover } from './recovery.ts';
+import { leaderOf } from './rotation.ts';
+
+/** What all parts of a node share. Each change that must survive a crash is saved here. */
+export class NodeState<R extends Request> {
+  readonly id: number;
+  readonly out = new Outbox<R>();
+  now: number;
+  /** The open task that appends blocks. Nothing is proposed, checked or decided meanwhile. */
+  writing: 'deliver' | 'sync' | null = null;
+  /** Counts those tasks. An answer about the next block is void if one has started since the question. */
+  writes = 0;
+
+  #config!: BftConfig;
+  #nodes: readonly number[] = [];
+  #others: readonly number[] = [];
+  #last!: Decision;
+  #metadata = NO_METADATA;
+  #view: number;
+  #target: number;
+  #inFlight: InFlight | null;
+
+  constructor(start: BftStart) {
+    this.id = start.id;
+    this.now = start.now;
+    const { view, target, inFlight } = recover(start.saved);
+    this.#view = view;
+    this.#target = target;
+    this.#inFlight = inFlight;
+    this.moveTo(start.last, start.config);
+  }
+
+  get config(): BftConfig {
+    return this.#config;
+  }
+
+  get options(): BftOptions {
+    return this.#config.options;
+  }
+
+  /** In ascending order. */
+  get nodes(): readonly number[] {
+    return this.#nodes;
+  }
+
+  get others(): readonly number[] {
+    return this.#others;
+  }
+
+  get removed(): boolean {
+    return this.#others.length === this.#nodes.length;
+  }
+
+  get quorum(): number {
+    return quorumOf(this.#nodes.length);
+  }
+
+  /** So many consenters include an honest one. */
+  get witnesses(): number {
+    return faultsOf(this.#nodes.length) + 1;
+  }
+
+  get last(): Decision {
+    return this.#last;
+  }
+
+  /** Of the last decision. */
+  get metadata(): ViewMetadata {
+    return this.#metadata;
+  }
+
+  /** The sequence of the next decision. */
+  get seq(): number {
+    return this.#metadata.latestSequence + 1;
+  }
+
+  /** The last view that is known to have started. */
+  get view(): number {
+    return this.#view;
+  }
+
+  /** The node has promised to vote in no view before this one. */
+  get target(): number {
+    return this.#target;
+  }
+
+  get changingView(): boolean {
+    return this.#target > this.#view;
+  }
+
+  get decisionsInView(): number {
+    const { viewId, latestSequence, decisionsInView } = this.#metadata;
+    return viewId === this.#view && latestSequence > 0 ? decisionsInView + 1 : 0;
+  }
+
+  get leader(): number {
+    return this.leaderOf(this.#view);
+  }
+
+  /** The proposal for the next decision that this node has voted for. */
+  get inFlight(): InFlight | null {
+    return this.#inFlight?.prePrepare.seq === this.seq ? this.#inFlight : null;
+  }
+
+  /** Whether the ledger lacks blocks that this node once had. It has forgotten its votes for those, so it must not vote again. */
+  get lostBlocks(): boolean {
+    return this.#inFlight !== null && this.#inFlight.prePrepare.seq > this.seq;
+  }
+
+  leaderOf(view: number): number {
+    const decisions = view === this.#view ? this.decisionsInView : 0;
+    return leaderOf(this.#nodes, view, decisions, this.options.decisionsPerLeader, this.#metadata.blackList);
+  }
+
+  /** A commit signature is valid in every view, so a second one for the same sequence could complete a second block. */
+  maySign(digest: string): boolean {
+    const { inFlight } = this;
+    return !this.lostBlocks && (inFlight === null || inFlight.commit === null || inFlight.digest === digest);
+  }
+
+  broadcast(message: Message): void {
+    this.out.send(this.#others, message);
+  }
+
+  /** Takes the ledger's new state. A decision proves that its view has started. */
+  moveTo(last: Decision, config: BftConfig): void {
+    this.#last = last;
+    this.#metadata = metadataOf(last.proposal) ?? NO_METADATA;
+    this.#config = config;
+    this.#nodes = config.nodes.toSorted((a, b) => a - b);
+    this.#others = this.#nodes.filter((node) => node !== this.id);
+    this.#view = Math.max(this.#view, this.#metadata.viewId);
+    this.#target = Math.max(this.#target, this.#view);
+  }
+
+  enter(view: number): void {
+    this.#view = view;
+    this.#target = Math.max(this.#target, view);
+    this.out.save(this.#entered());
+  }
+
+  leaveFor(view: number): void {
+    this.#target = view;
+    this.out.save(this.#left());
+  }
+
+  accept(prePrepare: PrePrepare, digest: string): void {
+    if (this.inFlight?.digest === digest) return;
+    this.#inFlight = { prePrepare, digest, commit: null };
+    this.out.saveAll([this.#entered(), ...(this.changingView ? [this.#left()] : []), prePrepare]);
+  }
+
+  signed(inFlight: InFlight, commit: Commit): void {
+    inFlight.commit = commit;
+    this.out.save(commit);
+  }
+
+  #entered(): SavedRecord {
+    return { type: 'heartBeat', view: this.#view, seq: this.seq };
+  }
+
+  #left(): SavedRecord {
+    return { type: 'viewChange', nextView: this.#target, reason: '' };
+  }
+}

@@ -1,0 +1,126 @@
+import { commitSignaturesDigest } from './digests.ts';
+import type { PrePrepare, Proposal, Signature, ViewMetadata } from './messages.ts';
+import type { NodeState } from './nodeState.ts';
+import type { Request } from './nodeTypes.ts';
+import { metadataOf, sameBytes, sameSignature } from './proposals.ts';
+import { nextBlacklist } from './rotation.ts';
+
+export type Verdict = { readonly requestIds: readonly string[] } | { readonly refusal: string };
+
+/** The metadata of the next proposal in this view. */
+export function nextMetadata<R extends Request>(
+  state: NodeState<R>,
+  prevCommitSignatures: readonly Signature[],
+): ViewMetadata {
+  const { view, seq, decisionsInView, nodes, metadata, leader } = state;
+  const { decisionsPerLeader } = state.options;
+  const position = { viewId: view, latestSequence: seq, decisionsInView };
+  if (decisionsPerLeader === 0) return { ...position, blackList: [], prevCommitSignatureDigest: new Uint8Array() };
+  return {
+    ...position,
+    blackList: followsConfiguration(state)
+      ? metadata.blackList
+      : nextBlacklist(nodes, decisionsPerLeader, metadata, view, leader),
+    prevCommitSignatureDigest: commitSignaturesDigest(prevCommitSignatures),
+  };
+}
+
+/** Checks the leader's proposal. The verdict is null if the ledger may have grown meanwhile. */
+export function checkPrePrepare<R extends Request>(
+  state: NodeState<R>,
+  prePrepare: PrePrepare,
+  done: (verdict: Verdict | null) => void,
+): void {
+  const refusal = metadataRefusal(state, prePrepare);
+  if (refusal !== null) {
+    done({ refusal });
+    return;
+  }
+  // The consenters that signed a configuration block may be unknown to the configuration in it.
+  const attached = followsConfiguration(state) ? [] : prePrepare.prevCommitSignatures;
+  const unknown = attached.filter(
+    (signature) => !state.last.signatures.some((known) => sameSignature(known, signature)),
+  );
+  const { writes } = state;
+  validSignatures(state, state.last.proposal, unknown, (valid) => {
+    if (state.writes !== writes) done(null);
+    else if (valid.length < unknown.length) done({ refusal: 'a commit signature of the previous block is invalid' });
+    else checkBlock(state, prePrepare.proposal, done);
+  });
+}
+
+/** Checks that a proposal is a valid next block, whatever its view. The verdict is null if the ledger may have grown meanwhile. */
+export function checkBlock<R extends Request>(
+  state: NodeState<R>,
+  proposal: Proposal,
+  done: (verdict: Verdict | null) => void,
+): void {
+  const { writes } = state;
+  const expected = state.config.verificationSequence;
+  if (proposal.verificationSequence !== expected) {
+    done({
+      refusal: `expected verification sequence ${expected}, but the proposal has ${proposal.verificationSequence}`,
+    });
+    return;
+  }
+  state.out.start({
+    kind: 'verifyProposal',
+    proposal,
+    done: (verdict) => done(state.writes === writes ? verdict : null),
+  });
+}
+
+export function validSignatures<R extends Request>(
+  state: NodeState<R>,
+  proposal: Proposal,
+  signatures: readonly Signature[],
+  done: (valid: Signature[]) => void,
+): void {
+  const valid = new Set<Signature>();
+  let open = signatures.length;
+  if (open === 0) done([]);
+  for (const signature of signatures) {
+    const verified = (isValid: boolean): void => {
+      if (isValid) valid.add(signature);
+      if (--open === 0) done(signatures.filter((one) => valid.has(one)));
+    };
+    state.out.start({ kind: 'verifyCommit', proposal, signature, done: verified });
+  }
+}
+
+function followsConfiguration<R extends Request>(state: NodeState<R>): boolean {
+  return state.last.proposal.verificationSequence !== state.config.verificationSequence;
+}
+
+function metadataRefusal<R extends Request>(
+  state: NodeState<R>,
+  { proposal, prevCommitSignatures }: PrePrepare,
+): string | null {
+  const actual = metadataOf(proposal);
+  if (actual === null) return 'the view metadata is malformed';
+  if (!followsConfiguration(state) && prevCommitSignatures.length > state.nodes.length) {
+    return 'the previous block has more commit signatures than there are consenters';
+  }
+  const expected = nextMetadata(state, prevCommitSignatures);
+  if (actual.viewId !== expected.viewId)
+    return `expected view ${expected.viewId}, but the proposal has ${actual.viewId}`;
+  if (actual.latestSequence !== expected.latestSequence) {
+    return `expected sequence ${expected.latestSequence}, but the proposal has ${actual.latestSequence}`;
+  }
+  if (actual.decisionsInView !== expected.decisionsInView) {
+    return `expected ${expected.decisionsInView} decisions in the view, but the proposal has ${actual.decisionsInView}`;
+  }
+  if (
+    actual.blackList.length !== expected.blackList.length ||
+    actual.blackList.some((node, i) => node !== expected.blackList[i])
+  ) {
+    return `expected the blacklist [${expected.blackList.join(' ')}], but the proposal has another`;
+  }
+  if (
+    state.options.decisionsPerLeader > 0 &&
+    !sameBytes(actual.prevCommitSignatureDigest, expected.prevCommitSignatureDigest)
+  ) {
+    return 'the commit signatures of the previous block do not match their digest';
+  }
+  return null;
+}

@@ -1,0 +1,184 @@
+import { CommitPhase } from './commitPhase.ts';
+import { proposalDigest } from './digests.ts';
+import type { PrePrepare, Proposal } from './messages.ts';
+import type { NodeState } from './nodeState.ts';
+import type { Request } from './nodeTypes.ts';
+import { checkPrePrepare, nextMetadata } from './proposalChecks.ts';
+import type { RequestPool } from './requestPool.ts';
+import { ResendTimer } from './resendTimer.ts';
+import type { VoteBuffer } from './voteBuffer.ts';
+import { encodeViewMetadata } from './wire.ts';
+
+/** One leader's attempt at one decision: the pre-prepare and prepare phases. A node that may not vote still follows them. */
+export class Round<R extends Request> {
+  readonly view: number;
+  readonly seq: number;
+  readonly leader: number;
+  /** Set once the round has a valid proposal. */
+  commitPhase: CommitPhase<R> | null = null;
+  /** Whether the proposal is being assembled or verified. */
+  busy = false;
+  refused = false;
+  prepared = false;
+
+  readonly #state: NodeState<R>;
+  readonly #votes: VoteBuffer<R>;
+  readonly #pool: RequestPool<R>;
+  readonly #startedAt: number;
+  #proposedAt: number;
+  #resend: ResendTimer;
+
+  constructor(state: NodeState<R>, votes: VoteBuffer<R>, pool: RequestPool<R>) {
+    this.#state = state;
+    this.#votes = votes;
+    this.#pool = pool;
+    this.view = state.view;
+    this.seq = state.seq;
+    this.leader = state.leader;
+    this.#startedAt = state.now;
+    this.#proposedAt = state.now;
+    this.#resend = new ResendTimer(state.now);
+    const { inFlight } = state;
+    if (inFlight?.prePrepare.view === this.view) {
+      this.commitPhase = new CommitPhase(state, votes, inFlight.prePrepare, inFlight.digest);
+      this.prepared = inFlight.commit !== null;
+    }
+  }
+
+  get current(): boolean {
+    return this.view === this.#state.view && this.seq === this.#state.seq;
+  }
+
+  /** Whether the proposal has waited for a quorum for longer than a request waits before it is forwarded. */
+  get stuck(): boolean {
+    return this.commitPhase !== null && this.#state.now - this.#proposedAt >= this.#state.options.requestForwardTimeout;
+  }
+
+  /** Whether the proposal has waited for a quorum for as long as a request may wait for a block. */
+  get stalled(): boolean {
+    const { now, options } = this.#state;
+    return (
+      this.commitPhase !== null &&
+      now - this.#proposedAt >= options.requestForwardTimeout + options.requestComplainTimeout
+    );
+  }
+
+  batchDueAt(): number | null {
+    const { id, changingView, lostBlocks, writing } = this.#state;
+    const free =
+      this.leader === id && this.commitPhase === null && !this.busy && !changingView && !lostBlocks && writing === null;
+    return free ? this.#pool.batchDueAt(this.#startedAt) : null;
+  }
+
+  advance(): void {
+    if (this.commitPhase !== null) this.#countPrepares(this.commitPhase);
+    else if (this.leader === this.#state.id) this.#propose();
+    else this.#check();
+  }
+
+  resend(): void {
+    const state = this.#state;
+    const phase = this.commitPhase;
+    if (phase === null || state.changingView) return;
+    if (this.#resend.due(state.now, state.options.viewChangeResendInterval)) {
+      const silent = state.others.filter((node) => !this.#supports(node, phase.digest));
+      // A large proposal takes time to verify, and sending it again would add to the load.
+      if (this.leader === state.id && this.stuck) state.out.send(silent, phase.prePrepare);
+      if (this.#votesFor(phase)) this.#sendPrepare(phase.digest);
+    }
+    phase.resend();
+  }
+
+  #propose(): void {
+    const state = this.#state;
+    const dueAt = this.batchDueAt();
+    if (dueAt === null || dueAt > state.now) return;
+    const { writes, now } = state;
+    const requests = this.#pool.batch();
+    const prevCommitSignatures = state.options.decisionsPerLeader > 0 ? state.last.signatures : [];
+    this.busy = true;
+    const done = (proposal: Proposal): void => {
+      this.busy = false;
+      if (!this.current || state.writes !== writes || state.changingView) return;
+      const prePrepare: PrePrepare = {
+        type: 'prePrepare',
+        view: this.view,
+        seq: this.seq,
+        proposal,
+        prevCommitSignatures,
+      };
+      const requestIds = requests.map((request) => request.id);
+      state.broadcast(prePrepare);
+      this.#accept(prePrepare, requestIds, now);
+    };
+    state.out.start({
+      kind: 'assemble',
+      metadata: encodeViewMetadata(nextMetadata(state, prevCommitSignatures)),
+      requests,
+      done,
+    });
+  }
+
+  #check(): void {
+    if (this.busy || this.refused) return;
+    const state = this.#state;
+    const { view, seq, leader } = this;
+    const prePrepare = this.#votes.find(leader, 'prePrepare', view, seq);
+    if (prePrepare === undefined) return;
+    const receivedAt = state.now;
+    this.busy = true;
+    checkPrePrepare(state, prePrepare, (verdict) => {
+      this.busy = false;
+      if (verdict === null || !this.current) return;
+      if ('requestIds' in verdict) {
+        this.#accept(prePrepare, verdict.requestIds, receivedAt);
+        return;
+      }
+      this.refused = true;
+      const { proposal } = prePrepare;
+      state.out.report({ type: 'proposalRefused', view, seq, leader, reason: verdict.refusal, proposal });
+    });
+  }
+
+  #accept(prePrepare: PrePrepare, requestIds: readonly string[], receivedAt: number): void {
+    const state = this.#state;
+    const { view, seq, leader } = this;
+    const { proposal } = prePrepare;
+    const digest = proposalDigest(proposal);
+    this.commitPhase = new CommitPhase(state, this.#votes, prePrepare, digest);
+    this.commitPhase.requestIds = requestIds;
+    this.#proposedAt = state.now;
+    this.#resend = new ResendTimer(state.now);
+    state.out.report({ type: 'proposed', view, seq, leader, digest, proposal, requestIds, receivedAt });
+    if (state.changingView || !state.maySign(digest)) return;
+    state.accept(prePrepare, digest);
+    this.#sendPrepare(digest);
+  }
+
+  #countPrepares(phase: CommitPhase<R>): void {
+    if (this.prepared || !this.#votesFor(phase)) return;
+    const { id, nodes, quorum, out } = this.#state;
+    const voters = nodes.filter((node) => node === id || this.#supports(node, phase.digest));
+    if (voters.length < quorum) return;
+    this.prepared = true;
+    out.report({ type: 'prepared', view: this.view, seq: this.seq, digest: phase.digest, voters });
+    phase.sign();
+  }
+
+  #votesFor(phase: CommitPhase<R>): boolean {
+    return !this.#state.changingView && this.#state.inFlight?.digest === phase.digest;
+  }
+
+  /** A commit stands in for a prepare that was lost. */
+  #supports(node: number, digest: string): boolean {
+    const { view, seq } = this;
+    return (
+      this.#votes.find(node, 'prepare', view, seq)?.digest === digest ||
+      this.#votes.find(node, 'commit', view, seq)?.digest === digest
+    );
+  }
+
+  #sendPrepare(digest: string): void {
+    this.#state.broadcast({ type: 'prepare', view: this.view, seq: this.seq, digest, assist: false });
+  }
+}

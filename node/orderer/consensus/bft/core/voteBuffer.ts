@@ -1,0 +1,107 @@
+import {
+  detached,
+  detachedSignature,
+  MAX_DIGEST_LENGTH,
+  MAX_SIGNATURE_BYTES,
+  MAX_VOTES_PER_SENDER,
+  maxProposalBytes,
+  proposalBytes,
+  signatureBytes,
+} from './limits.ts';
+import type { Commit, Prepare, PrePrepare } from './messages.ts';
+import type { NodeState } from './nodeState.ts';
+import type { Request } from './nodeTypes.ts';
+
+export type Vote = PrePrepare | Prepare | Commit;
+type VoteOf<Type extends Vote['type']> = Extract<Vote, { type: Type }>;
+
+/** Counted for each signature in a pre-prepare, so that empty ones are not free. */
+const SIGNATURE_OVERHEAD_BYTES = 256;
+
+/** The messages of the three phases, by sender, until their sequence is decided. The first of each type, view and sequence counts. */
+export class VoteBuffer<R extends Request> {
+  readonly #state: NodeState<R>;
+  readonly #bySender = new Map<number, Vote[]>();
+
+  constructor(state: NodeState<R>) {
+    this.#state = state;
+  }
+
+  get bytes(): number {
+    return totalBytes([...this.#bySender.values()].flat());
+  }
+
+  wellFormed(from: number, vote: Vote): boolean {
+    if (vote.type === 'prePrepare') return bytesOf(vote) <= maxProposalBytes(this.#state.options);
+    if (vote.digest.length > MAX_DIGEST_LENGTH) return false;
+    return (
+      vote.type === 'prepare' ||
+      (vote.signature.signer === from && signatureBytes(vote.signature) <= MAX_SIGNATURE_BYTES)
+    );
+  }
+
+  /** Returns the sender's earlier message in this place, if there is one. */
+  add(from: number, vote: Vote): Vote | undefined {
+    const earlier = this.find(from, vote.type, vote.view, vote.seq);
+    if (earlier !== undefined || !this.#needed(vote)) return earlier;
+    const votes = this.#bySender.get(from) ?? [];
+    this.#bySender.set(from, votes);
+    votes.push(detachedVote(vote));
+    // A node that is behind needs the next decision and, after a sync, the newest ones.
+    const maxBytes = 3 * maxProposalBytes(this.#state.options);
+    while (votes.length > MAX_VOTES_PER_SENDER || totalBytes(votes) > maxBytes) {
+      const dispensable = votes.findIndex((held) => held.seq !== this.#state.seq);
+      votes.splice(Math.max(0, dispensable), 1);
+    }
+    return undefined;
+  }
+
+  find<Type extends Vote['type']>(from: number, type: Type, view: number, seq: number): VoteOf<Type> | undefined {
+    return this.#bySender
+      .get(from)
+      ?.find((vote): vote is VoteOf<Type> => vote.type === type && vote.view === view && vote.seq === seq);
+  }
+
+  prune(): void {
+    for (const [from, votes] of this.#bySender) {
+      const needed = votes.filter((vote) => this.#needed(vote));
+      if (this.#state.others.includes(from)) this.#bySender.set(from, needed);
+      else this.#bySender.delete(from);
+    }
+  }
+
+  /** Commits outlive their view, because a view change may finish their proposal, and their decision, to expose a second one. */
+  #needed(vote: Vote): boolean {
+    const { view, seq } = this.#state;
+    return vote.type === 'commit' ? vote.seq >= seq - 1 : vote.seq >= seq && vote.view >= view;
+  }
+}
+
+function bytesOf(vote: Vote): number {
+  if (vote.type === 'prepare') return vote.digest.length;
+  if (vote.type === 'commit') return vote.digest.length + signatureBytes(vote.signature);
+  return vote.prevCommitSignatures.reduce(
+    (sum, one) => sum + signatureBytes(one) + SIGNATURE_OVERHEAD_BYTES,
+    proposalBytes(vote.proposal),
+  );
+}
+
+function totalBytes(votes: readonly Vote[]): number {
+  return votes.reduce((sum, vote) => sum + bytesOf(vote), 0);
+}
+
+function detachedVote(vote: Vote): Vote {
+  if (vote.type === 'prepare') return vote;
+  if (vote.type === 'commit') return { ...vote, signature: detachedSignature(vote.signature) };
+  const { header, payload, metadata, verificationSequence } = vote.proposal;
+  return {
+    ...vote,
+    proposal: {
+      header: detached(header),
+      payload: detached(payload),
+      metadata: detached(metadata),
+      verificationSequence,
+    },
+    prevCommitSignatures: vote.prevCommitSignatures.map(detachedSignature),
+  };
+}
