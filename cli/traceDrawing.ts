@@ -8,6 +8,7 @@ import type { ForwardReason } from '#trace/record.ts';
 import type { TxState } from '#trace/states.ts';
 import type { Edge, Stages, Trace } from '#trace/trace.ts';
 import { STAGE_NAMES } from '#trace/trace.ts';
+import { bftLines } from './bftDrawing.ts';
 import { queryLines } from './queryDrawing.ts';
 import { stateText } from './stateText.ts';
 import { shortened, terminalTexts } from '#base/terminalText.ts';
@@ -65,6 +66,7 @@ export function drawTrace(
     ...edgeLines(trace, names, options, paint),
     '',
     ...stageLines(trace.stages, paint),
+    ...bftLines(trace.bft, names),
     '',
     ...leaderLines(trace, names),
     ...commitLines(trace, names, paint),

@@ -1,7 +1,8 @@
+import type { BftAgreement } from './bftOrdering.ts';
 import type { CommitStages } from './commitStages.ts';
 import type { BlockSignatures, GossipMethod } from './record.ts';
 
-/** `record`: it logged the creation. `block`: the block's metadata names it (BFT). `leader`: it led when the block was written. */
+/** `record`: it logged the creation, or BFT orderers name it. `block`: the block's metadata names it (BFT). `leader`: it led when the block was written. */
 export type ProposerSource = 'record' | 'block' | 'leader';
 
 export interface BlockSummary {
@@ -31,6 +32,8 @@ export interface BlockPath {
   }[];
   /** Other blocks with this number, which a leader created before it was deposed. No ledger has them. */
   readonly discarded: readonly { readonly orderer: string; readonly at: string }[];
+  /** Absent unless BFT orderers made the block. */
+  readonly bft?: BftAgreement;
   readonly deliveries: readonly {
     readonly from: string;
     readonly to: string;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { BftOrdering } from './bftOrdering.ts';
 import { FINDING_CODES } from './findings/codes.ts';
 import { AnonymousMember, Identity } from './identity.ts';
 import { NodeEvent } from './nodeEvents.ts';
@@ -50,7 +51,7 @@ export const STAGE_NAMES = ['endorse', 'order', 'deliver', 'commit'] as const;
 
 /**
  * A call or delivery between two participants. `point` is one of: `gateway` (client → gateway peer that does not endorse itself), `endorse` (client or gateway peer → endorser), `broadcast` (client or gateway peer →
- * orderer), `forward` (one of FTL's own orderers that accepted it → the Raft leader, or itself if it became the leader), `deliver` (orderer → peer that pulled the block), `gossip` (peer → peer), `commit` (the node that
+ * orderer), `forward` (one of FTL's own orderers that accepted it → the leader, or itself if it became the leader), `deliver` (orderer → peer that pulled the block), `gossip` (peer → peer), `commit` (the node that
  * delivered the block → the peer that committed it). `from` is null if no record shows it.
  */
 export const EDGE_POINTS = ['gateway', 'endorse', 'broadcast', 'forward', 'deliver', 'gossip', 'commit'] as const;
@@ -233,6 +234,8 @@ export const Trace = TraceHead.extend({
   events: z.array(NodeEvent),
   /** Changes of leaders that the transaction may have had to wait for. Absent if there were none. */
   leaderChanges: z.array(LeaderChange).optional(),
+  /** Absent unless the proposer, a signer, a complaint or a view change of BFT orderers is known. */
+  bft: BftOrdering.optional(),
   duplicates: z.array(z.object({ block: z.int(), code: z.string().nullable() })),
   /** Applied clock corrections: node ID → microseconds that were added to its times. */
   clockOffsets: z.record(z.string(), z.number()),

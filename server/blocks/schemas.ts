@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { BftAgreement } from '#trace/bftOrdering.ts';
 import { GOSSIP_METHODS, SIGNATURE_STATES } from '#trace/record.ts';
 import { Micros, Limit, page } from '../http/schemas.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
@@ -59,11 +60,12 @@ export const BlockDetails = Block.extend({
   discarded: z
     .array(z.object({ orderer: z.string(), at: z.string() }))
     .describe('Other blocks with this number, which a leader created before it was deposed. No ledger has them'),
+  bft: BftAgreement.optional().describe('Absent unless BFT orderers made the block'),
   createdBySource: z
     .enum(['record', 'block', 'leader'])
     .nullable()
     .describe(
-      '`record`: `createdBy` logged the creation. `block`: the BFT view in the block’s metadata names it. `leader`: it led when the block was written',
+      '`record`: `createdBy` logged the creation, or BFT orderers name it. `block`: the BFT view in the block’s metadata names it. `leader`: it led when the block was written',
     ),
   deliveries: z.array(
     z.object({

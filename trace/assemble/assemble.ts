@@ -4,6 +4,7 @@ import type { StoredRecord } from '../record.ts';
 import type { BareTrace, Trace } from '../trace.ts';
 import { findAll } from '../findings/catalogue.ts';
 import { withMessages } from '../findings/withMessages.ts';
+import { bftOrderingOf } from './bftOrderingOf.ts';
 import { BlockEvidence } from './blockEvidence.ts';
 import { validationRecords } from './commits.ts';
 import { conclude, type Steps } from './conclude.ts';
@@ -41,6 +42,7 @@ export function assembleBare(records: readonly StoredRecord[], context: Assemble
   });
   const { configUpdate } = draft.contents;
   const leaderChanges = leaderChangesDuring(trace, network);
+  const bft = bftOrderingOf(draft);
   const differences = differencesOf(trace);
   return {
     channel: trace.channel,
@@ -75,6 +77,7 @@ export function assembleBare(records: readonly StoredRecord[], context: Assemble
     findings,
     events: citedEvents(findings),
     ...(leaderChanges.length > 0 && { leaderChanges }),
+    ...(bft !== null && { bft }),
     ...(differences.length > 0 && { endorsementDifferences: differences }),
     ...(trace.richQueries !== undefined && { richQueries: trace.richQueries }),
     ...(trace.writers.length > 0 && { conflictingWrites: [...trace.writers] }),

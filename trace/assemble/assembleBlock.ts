@@ -2,6 +2,7 @@ import { formatTime } from '#base/timestamps.ts';
 import type { StoredRecord } from '../record.ts';
 import type { BlockPath, CommitTiming } from '../block.ts';
 import { commitStagesOf } from '../commitStages.ts';
+import { bftAgreementOf } from './bftAgreement.ts';
 import { BlockEvidence } from './blockEvidence.ts';
 import { NO_LATE_PEERS } from './catchUp.ts';
 import { causalClocks } from './causality.ts';
@@ -28,7 +29,7 @@ export function assembleBlock(records: readonly StoredRecord[], number: number, 
   const block = new BlockEvidence(records, channel, network).draft(number);
   const { items, discarded, ordered, commits } = block;
   const zones = block.zones([]);
-  const { offsets } = causalClocks([], [], block.order, true, zones);
+  const { offsets } = causalClocks([], [], block, true, zones);
   const timed = block.timed(offsets, []);
   const { catchingUp } = zones.isMixed ? NO_LATE_PEERS : timed.latePeers([]);
 
@@ -43,6 +44,7 @@ export function assembleBlock(records: readonly StoredRecord[], number: number, 
     ),
     deliveries: timed.edges.filter(({ draft }) => draft.point !== 'commit').map(written),
     ...completeness,
+    ...(block.isBft && { bft: bftAgreementOf(block, offsets, zones.isMixed) }),
   };
   return {
     path,

@@ -8,7 +8,7 @@ import type { EdgeDraft } from './edgeDraft.ts';
 import type { Item, Scope } from './evidence.ts';
 import { Memo } from './memo.ts';
 import { participantsOf } from './participants.ts';
-import { sortOutProposals } from './proposals.ts';
+import { isBftBlock, sortOutProposals } from './proposals.ts';
 import { blockHash, blockItems } from './selectBlock.ts';
 import { TimedBlock } from './timedBlock.ts';
 import { type BlockWitnesses, blockWitnessesOf } from './witnesses.ts';
@@ -19,6 +19,7 @@ import { isZoned, UTC, type Zones, zonesOf } from './zones.ts';
 export class BlockDraft {
   readonly number: number;
   readonly hash: string | null;
+  readonly isBft: boolean;
   /** Its records, without the creation of any other block with its number. */
   readonly items: readonly Item[];
   /** Creations of blocks with this number that a later one replaced. */
@@ -42,6 +43,7 @@ export class BlockDraft {
     const { items, discarded } = sortOutProposals(scope.network, scope.channel, blockItems(all, number));
     this.number = number;
     this.hash = blockHash(items);
+    this.isBft = isBftBlock(scope.network, scope.channel, number, items);
     this.items = items;
     this.discarded = discarded;
     this.ordered = items.filter(({ point }) => point === 'order.block');

@@ -23,20 +23,22 @@ export interface BlockOrder {
 export function causalClocks(
   endorsements: readonly Endorsement[],
   broadcasts: readonly Broadcast[],
-  block: BlockOrder,
+  { order: block, isBft }: { readonly order: BlockOrder; readonly isBft: boolean },
   orderedOnce: boolean,
   zones: Zones,
 ): Clocks {
+  // If it was sent or ordered twice, it is unknown which broadcast led to this block. With BFT, it may be one that no record shows.
+  const single = orderedOnce && !isBft && broadcasts.length === 1 ? broadcasts[0]! : null;
   // Most clocks agree, which is far cheaper to check than to solve.
   let needsSolving = block.isBroken || zones !== UTC;
-  orderCalls(endorsements, broadcasts, block, orderedOnce, (cause, effect) => {
+  orderCalls(endorsements, broadcasts, single, block, orderedOnce, (cause, effect) => {
     needsSolving ||= isOutOfOrder(cause, effect);
   });
   if (!needsSolving) {
     return NO_CORRECTION;
   }
   const order = new CausalOrder(zones);
-  orderCalls(endorsements, broadcasts, block, orderedOnce, (cause, effect) => order.before(cause, effect));
+  orderCalls(endorsements, broadcasts, single, block, orderedOnce, (cause, effect) => order.before(cause, effect));
   for (const [cause, effect] of block.pairs) {
     order.before(cause, effect);
   }
@@ -46,6 +48,7 @@ export function causalClocks(
 function orderCalls(
   endorsements: readonly Endorsement[],
   broadcasts: readonly Broadcast[],
+  single: Broadcast | null,
   { created, commits }: BlockOrder,
   orderedOnce: boolean,
   before: Before,
@@ -60,8 +63,6 @@ function orderCalls(
     before(submit, request);
   }
 
-  // If the transaction was sent or ordered twice, it is unknown which broadcast led to this block.
-  const single = orderedOnce && broadcasts.length === 1 ? broadcasts[0]! : null;
   for (const one of endorsements) {
     if (!one.inBlock || !orderedOnce) {
       continue;

@@ -110,6 +110,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     lacksFirstBlocks,
     keepers,
     isHeldBack,
+    isInBftBlock: block.isBft,
     drops: occurrence ? undefined : dropsOf(evidence),
     hasLiveBlocks: isFollowingBlocks(evidence, context),
     unanswered: unansweredSteps(steps.calls, endorsements, broadcasts, isAbsenceProved),

@@ -1,3 +1,4 @@
+import type { Identity } from '../identity.ts';
 import { FORWARD_REASONS, type ForwardReason } from '../record.ts';
 import type { Network } from '../topology/network.ts';
 import { type Broadcast, statusOf } from './broadcastEdges.ts';
@@ -6,7 +7,7 @@ import type { Evidence, Item } from './evidence.ts';
 import type { Reason } from './reason.ts';
 
 /**
- * FTL's own orderers keep a transaction that they have accepted until they see it in a block, and hand it to each new leader. The usual
+ * FTL's own Raft orderers keep a transaction that they have accepted until they see it in a block, and hand it to each new leader. The usual
  * forward from a follower has no record of its own: the response names the leader.
  */
 
@@ -22,10 +23,17 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
   for (const item of tx) {
     const { clock: orderer, ftl } = item;
     const { node, leader = 0, term } = ftl.consensus ?? {};
-    if (term === undefined || leader === 0 || orderer === null) {
+    if (leader === 0 || orderer === null) {
       continue;
     }
     const reason = reasonOf(item);
+    if (reason === 'overdue') {
+      drafts.push(overdueEdge(evidence, item, network.consenter(channel, leader)));
+      continue;
+    }
+    if (term === undefined) {
+      continue;
+    }
     if (reason === undefined && (leader === node || !isForwardedAtOnce(item, tx))) {
       continue;
     }
@@ -55,6 +63,16 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
     drafts.push(draft);
   }
   return drafts;
+}
+
+/** A BFT orderer forwards only what has not reached a block in time. Each view starts its timer again, so it may have waited longer. */
+function overdueEdge({ tx }: Evidence, item: Item, leader: Identity): EdgeDraft {
+  const accepted = tx.find(({ point, clock }) => point === 'broadcast.response' && clock?.id === item.clock?.id);
+  const draft = draftEdge('forward', item.clock, leader, 'record');
+  draft.start = item;
+  draft.held = { reason: 'overdue', durationUs: Math.max(item.ftl.duration_us ?? 0, item.at - (accepted ?? item).at) };
+  draft.records.push(item.id);
+  return draft;
 }
 
 /** An orderer that knows a new leader still waits until it is sure of what the former one has committed. */

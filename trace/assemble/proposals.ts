@@ -27,6 +27,15 @@ export function sortOutProposals(network: Network, channel: string, items: reado
   if (first === undefined || (created.length > 1 && network.beginnings(channel).length > 1)) {
     return { items, discarded: [] };
   }
+  const view = first.ftl.consensus?.view === undefined ? null : viewOf(items);
+  if (view !== null) {
+    // A view change may carry a proposal over, so the latest one need not be the block.
+    const proposal = created.find(({ ftl }) => ftl.consensus?.view === view);
+    return {
+      items: items.filter((item) => item === proposal || !isCreation(item)),
+      discarded: created.filter(({ ftl }) => ftl.consensus?.view !== view),
+    };
+  }
   const last = created.length === 1 ? first : ofLatestTerm(network, channel, created);
   const kept = mayBeReplaced(network, channel, last, items) ? null : last;
   if (created.length === 1 && kept !== null) {
@@ -38,7 +47,20 @@ export function sortOutProposals(network: Network, channel: string, items: reado
   };
 }
 
-const termOf = ({ ftl }: Item) => ftl.consensus?.term;
+/** BFT: the view of the block by a collected copy, otherwise by the orderers that wrote it. Null if unknown or disputed. */
+export function viewOf(items: readonly Item[]): number | null {
+  const known = items.filter((item) => item.ftl.consensus?.view !== undefined && !isCreation(item));
+  const copies = known.filter(({ point }) => point === 'block.header');
+  const views = new Set((copies.length > 0 ? copies : known).map(({ ftl }) => ftl.consensus!.view!));
+  return views.size === 1 ? [...views][0]! : null;
+}
+
+/** Whether BFT orderers made the block. A configuration takes effect after its own block. */
+export const isBftBlock = (network: Network, channel: string, number: number, items: readonly Item[]): boolean =>
+  items.some(({ ftl }) => ftl.consensus?.view !== undefined || ftl.signers?.[0]?.['consenter'] !== undefined) ||
+  network.config(channel, number - 1)?.consensus === 'BFT';
+
+const termOf = ({ ftl }: Item) => ftl.consensus?.term ?? ftl.consensus?.view;
 
 /** The times alone do not tell, because a frozen leader creates its pending block when it wakes up. */
 function ofLatestTerm(network: Network, channel: string, created: readonly Item[]): Item {
@@ -75,18 +97,26 @@ const CATCH_UP_US = 10_000_000;
 
 /** The orderer that proposed the block; null if unknown or ambiguous. `items` are those of `sortOutProposals`. */
 export function proposerOf(network: Network, channel: string, items: readonly Item[]): Proposer | null {
-  const creators = items.flatMap((item) => (isCreation(item) ? ((item.sender ?? item.clock)?.id ?? []) : []));
-  if (creators.length > 0) {
-    return sole(creators, 'record');
-  }
-  const named = items.flatMap(({ point, ftl: { consensus } }) =>
-    point === 'block.header' && consensus?.leader !== undefined ? network.consenter(channel, consensus.leader).id : [],
-  );
+  const leadersIn = (point: Item['point']) =>
+    items.flatMap(({ point: own, ftl: { consensus } }) =>
+      own === point && consensus?.leader !== undefined && consensus.view !== undefined
+        ? network.consenter(channel, consensus.leader).id
+        : [],
+    );
+  // A quorum has signed the metadata of a BFT block, whereas a record may come from a liar.
+  const named = leadersIn('block.header');
   if (named.length > 0) {
     return sole(named, 'block');
   }
+  const creators = items.flatMap((item) => (isCreation(item) ? ((item.sender ?? item.clock)?.id ?? []) : []));
+  const recorded = [...creators, ...leadersIn('order.block')];
+  if (recorded.length > 0) {
+    return sole(recorded, 'record');
+  }
   const views = items.flatMap(({ point, ftl, clock, at }) => {
-    const isWrite = point === 'order.block' && ftl.stage === 'written' && clock !== null;
+    // FTL's own BFT orderers name the proposer of each block that they have not pulled.
+    const isWrite =
+      point === 'order.block' && ftl.stage === 'written' && clock !== null && ftl.consensus?.view === undefined;
     const view = isWrite ? leaderSeenBy(network, channel, clock.id, at) : null;
     return view === null ? [] : [{ ...view, at }];
   });

@@ -65,7 +65,8 @@ export function blockSpansOf(
 }
 
 /** In FTL's own clusters, ordering lasts until a quorum has the block. Otherwise the wait for it would count as delivery. */
-const isProposal = ({ ftl }: Item): boolean => ftl.consensus?.term !== undefined && ftl.block?.hash === undefined;
+const isProposal = ({ ftl }: Item): boolean =>
+  (ftl.consensus?.term ?? ftl.consensus?.view) !== undefined && ftl.block?.hash === undefined;
 
 const FOLLOWED = ['deliver', 'commit'] as const;
 

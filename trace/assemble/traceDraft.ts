@@ -82,7 +82,7 @@ export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, 
 
   // Times, after clock correction.
   const zones = block.zones(evidence.tx);
-  const clocks = causalClocks(endorsements, broadcasts, block.order, occurrences.length < 2, zones);
+  const clocks = causalClocks(endorsements, broadcasts, block, occurrences.length < 2, zones);
   const { offsets } = clocks;
   const calls = timeEdges(drafts, offsets);
   const timedBlock = block.timed(offsets, calls);

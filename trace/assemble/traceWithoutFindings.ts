@@ -59,6 +59,8 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   readonly keepers?: readonly string[];
   /** An orderer keeps it, and the channel has gone on without it. */
   readonly isHeldBack?: boolean;
+  /** All orderers got it from the client, and no single call led to its block. */
+  readonly isInBftBlock?: boolean;
   /** Why orderers gave it up after they had accepted it. */
   readonly drops?: readonly Reason[] | undefined;
   /** IDs of all orderers of the network. */

@@ -49,7 +49,8 @@ export const duplicateTxid: FindingRule = {
           ]
         : [TEXTS.ordered({ times: duplicates.length + 1, first: block.number, places }), TEXTS.firstCounts()];
     const sent = edges.filter(({ point }) => point === 'broadcast');
-    const again = edges.filter(({ held }) => held !== undefined && held.reason !== 'no_leader');
+    // A BFT leader knows a forwarded transaction that it has already.
+    const again = edges.filter(({ held }) => held !== undefined && !['no_leader', 'overdue'].includes(held.reason));
     // Each hand-over explains one copy. A client that sent it twice may have caused them all.
     const isByOrderer = again.length >= duplicates.length && sent.filter((edge) => !isRefusedCall(edge)).length <= 1;
     return {

@@ -130,6 +130,10 @@ function placeOf(half: TraceWithoutFindings, stage: Stage): TextValue {
 
 /** The node that took the time; null if several did or it is unknown. */
 function nodeOf(half: TraceWithoutFindings, stage: Stage): string | null {
+  // A quorum of BFT orderers does not wait for one that is slow to respond.
+  if (stage === 'order' && half.isInBftBlock === true) {
+    return null;
+  }
   const points: readonly string[] = POINTS_OF[stage];
   const { durationUs, endedAt } = half.stages[stage];
   // Endorsers may be called in turn, and an orderer that accepts a transaction at once may only forward it to the leader.

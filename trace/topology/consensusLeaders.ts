@@ -82,6 +82,14 @@ export function consensusTerms(
       continue;
     }
     newestView = view ?? newestView;
+    // A turn lasts a few blocks, and such a report does not say when it ends.
+    if (report.rotates === true) {
+      if (term?.followers.has(observer) === true) {
+        close(term, at);
+        term = null;
+      }
+      continue;
+    }
     const last = seen.get(observer) ?? null;
     seen.set(observer, leader?.id ?? null);
     if (leader === null) {

@@ -57,7 +57,9 @@ function silenceOfLastLeader(network: Network, channel: string, streams: readonl
   );
   const lastSeen = Math.max(...own.map(({ last }) => last));
   const lastReports = new Map(network.leaderReports(channel).map((report) => [report.observer, report]));
+  // A BFT leader does not hear its followers while it is idle, so it writes no record about one that is cut off.
   return [...lastReports.values()]
+    .filter(({ complaint }) => complaint === undefined)
     .filter(({ leader, at }) => leader === null && own.length > 0 && approximateTime(at) - lastSeen > SIGN_OF_LIFE_US)
     .map((report) => ({ node: term.node, from: silenceBegan(report), until: null }));
 }

@@ -1,5 +1,6 @@
 import type { Identity, PartialIdentity } from '../identity.ts';
 import type { StoredRecord } from '../record.ts';
+import { COMPLAINT_REASONS, type ComplaintReason } from '../recordedConsensus.ts';
 import type { ChannelConfig } from '../recordedNetwork.ts';
 
 /** Whom an orderer took for the consensus leader of a channel from some time on. */
@@ -14,6 +15,12 @@ export interface LeaderReport {
   readonly term?: number;
   /** For how long the leader had been silent when the orderer gave it up, at least; 0 if unknown. */
   readonly silenceMs: number;
+  /** Of one of FTL's own BFT orderers. */
+  readonly complaint?: { readonly reason: ComplaintReason; readonly leader: Identity };
+  /** The view began after a view change of this duration. Only FTL's own orderers report it. */
+  readonly viewChangeUs?: number;
+  /** The leaders rotate, and the orderer does not report each turn. */
+  readonly rotates?: true;
 }
 
 /** The orderers of a channel by their consenter numbers. What an orderer says about itself takes precedence over the configuration. */
@@ -60,26 +67,33 @@ export function leaderReportsOf(
 ): LeaderReport[] {
   const reports: LeaderReport[] = [];
   for (const { record } of records) {
-    const { point, sender, consensus, stage, error = '', duration_us: silenceUs } = record.ftl;
+    const { point, sender, consensus, stage, source, error = '', duration_us: durationUs } = record.ftl;
     const at = record['@timestamp'];
     const isReport = point === 'leader.consensus' && consensus?.leader !== undefined;
-    if (!sender || !(isReport || (point === 'node.event' && stage !== 'ended' && BFT_COMPLAINT.test(error)))) {
+    const reason = point === 'leader.complaint' ? COMPLAINT_REASONS.find((one) => one === stage) : undefined;
+    const isLogged = point === 'node.event' && source === 'log' && stage !== 'ended' && BFT_COMPLAINT.test(error);
+    if (!sender || !(isReport || isLogged || reason !== undefined)) {
       continue;
     }
-    const node = isReport ? (consensus.leader ?? 0) : 0;
+    const node = consensus?.leader ?? 0;
+    const named = consenters.get(node) ?? unnamedConsenter(node);
+    const isSilent = stage === 'timeout' || reason === 'heartbeat';
     reports.push({
       at,
       observer: resolve({ kind: 'orderer', ...sender }).id,
-      leader: node === 0 ? null : (consenters.get(node) ?? unnamedConsenter(node)),
+      leader: isReport && node !== 0 ? named : null,
       view: consensus?.view,
       ...(consensus?.term !== undefined && { term: consensus.term }),
-      silenceMs: stage === 'timeout' ? (silenceUs ?? configAt(at)?.election_timeout_us ?? 0) / 1000 : silenceIn(error),
+      silenceMs: isSilent ? (durationUs ?? configAt(at)?.election_timeout_us ?? 0) / 1000 : silenceIn(error),
+      ...(reason !== undefined && { complaint: { reason, leader: named } }),
+      ...(isReport && stage === 'view_change' && { viewChangeUs: durationUs ?? 0 }),
+      ...(consensus?.rotation !== undefined && { rotates: true }),
     });
   }
   return reports;
 }
 
-/** A BFT node never logs that it has no leader, only that it complains about it. */
+/** Go's BFT orderer never logs that it has no leader, only that it complains about it. */
 const BFT_COMPLAINT = /^Heartbeat timeout | expired, complaining about leader/;
 const BFT_SILENCE = /last heartbeat was observed (?:(\d+)h)?(?:(\d+)m)?(\d+(?:\.\d+)?)s ago/;
 

@@ -68,12 +68,18 @@ function signersOf({ signedBy }: BlockDetails, text: Text): string[] {
   return signedBy.length === 0 ? [] : [text('signedBy', { orderers: namesOf(signedBy) })];
 }
 
-function creationOf({ number, ordering, firstSeenAt, createdBy, createdBySource }: BlockDetails, text: Text): string {
-  const created = ordering.filter(({ stage }) => stage === 'created');
+const PROPOSED = { block: 'proposedInView', leader: 'proposedByLeader', record: 'proposedAsRecorded' } as const;
+
+function creationOf(block: BlockDetails, text: Text): string {
+  const { number, ordering, firstSeenAt, createdBy, createdBySource, bft } = block;
+  // A BFT orderer's own record does not outweigh the block, or the records of the others.
+  const created = ordering.filter(
+    ({ stage, orderer }) => stage === 'created' && (bft === undefined || orderer === createdBy),
+  );
   const names = displayNames(created.map(({ orderer }) => orderer));
   const [only] = created;
   if (only === undefined && createdBy !== null) {
-    const proposed = text(createdBySource === 'block' ? 'proposedInView' : 'proposedByLeader', {
+    const proposed = text(PROPOSED[createdBySource ?? 'leader'], {
       orderer: namesOf([createdBy]),
     });
     return `${formatDateTime(firstSeenAt)}. ${proposed}`;

@@ -7,6 +7,7 @@ import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
 import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
+import { BftFacts } from './bftFacts.tsx';
 import { BlockHeader, BlockNavigation } from './blockHeader.tsx';
 import { useBlock, useBlockUpdates } from './blockQueries.ts';
 import { fetchCommand } from './model/fetchCommand.ts';
@@ -72,6 +73,7 @@ function KnownNumber({ channel, number }: { readonly channel: string; readonly n
             <h2 id="h-peers">{text('peers')}</h2>
             <PeerTable block={block.data} />
           </section>
+          <BftFacts block={block.data} />
         </div>
         <section className="panel" aria-labelledby="h-hashes">
           <h2 id="h-hashes">{text('hashes')}</h2>

@@ -18,6 +18,7 @@ export const blockTexts = defineTexts('blocks', {
     createdAt: 'Created by {{orderer}} at {{time}}.',
     proposedInView: 'Proposed by {{orderer}}, the leader of the view in the block’s metadata.',
     proposedByLeader: 'Proposed by {{orderer}}, which led when the block was written.',
+    proposedAsRecorded: 'Proposed by {{orderer}}, as the orderers recorded it.',
     signedBy: 'Signed by {{orderers}}.',
     discarded:
       '{{orderer}} created another block {{number}} at {{time}}. It lost the leadership, and that block was discarded.',
@@ -169,6 +170,7 @@ export const blockTexts = defineTexts('blocks', {
     createdAt: '由 {{orderer}} 于 {{time}} 创建。',
     proposedInView: '由 {{orderer}} 提议，它是区块元数据所记视图的领导者。',
     proposedByLeader: '由 {{orderer}} 提议，区块写入时它是领导者。',
+    proposedAsRecorded: '据排序节点的记录，由 {{orderer}} 提议。',
     signedBy: '由 {{orderers}} 签名。',
     discarded: '{{orderer}} 曾于 {{time}} 创建另一个区块 {{number}}。它失去了领导权，该区块已被丢弃。',
     createdBySeveral: '由多个排序节点创建：{{orderers}}。',

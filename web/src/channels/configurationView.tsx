@@ -123,9 +123,11 @@ function Names({ names }: { readonly names: readonly string[] }) {
 }
 
 function batchOf(
-  { batchTimeoutUs, maxMessageCount: count }: Configuration,
+  { consensus, batchTimeoutUs: configured, maxMessageCount: count }: Configuration,
   text: ReturnType<typeof channelTexts.useText>,
 ): string {
+  // BFT orderers ignore `BatchTimeout`.
+  const batchTimeoutUs = consensus === 'BFT' ? null : configured;
   const time = formatDuration(batchTimeoutUs);
   if (count === null) {
     return batchTimeoutUs === null ? text('unknown') : text('batchTime', { time });

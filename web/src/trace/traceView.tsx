@@ -9,6 +9,7 @@ import { outcomeOf } from '../shared/model/outcome.ts';
 import { NodeEvents } from '../shared/parts/nodeEvents.tsx';
 import { AreLinked } from '../shared/parts/nodeLink.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
+import { BftView } from './bftView.tsx';
 import { ConfigUpdateView } from './configUpdateView.tsx';
 import { ContentsPanel, MissingContents } from './contents/contentsPanel.tsx';
 import { FileFindings } from './file/fileFindings.tsx';
@@ -117,6 +118,7 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
             {file === null ? <Findings trace={trace} /> : <FileFindings trace={trace} />}
           </section>
           <MissingContents trace={trace} />
+          <BftView trace={trace} />
           <section className="panel what-happened" aria-labelledby="h-sentences">
             <h2 id="h-sentences">{text('whatHappened')}</h2>
             <SentenceList trace={trace} selected={selected} until={until} playing={walk.playing} onSelect={select} />

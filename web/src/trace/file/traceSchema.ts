@@ -33,7 +33,10 @@ const edge = z.looseObject({
   method: z.optional(z.enum(['push', 'pull', 'state_transfer', 'committer'])),
   consensus: z.optional(z.looseObject({ leader: z.nullable(text), term: z.int() })),
   held: z.optional(
-    z.looseObject({ reason: z.enum(['no_leader', 'leader_changed', 'retry', 'restart', 'overdue']), durationUs: z.number() }),
+    z.looseObject({
+      reason: z.enum(['no_leader', 'leader_changed', 'retry', 'restart', 'overdue']),
+      durationUs: z.number(),
+    }),
   ),
   repeated: z.optional(z.literal(true)),
   rawAt: z.optional(text),
@@ -194,6 +197,18 @@ const trace = z.looseObject({
         to: z.nullable(text),
       }),
     ),
+  ),
+  bft: z.optional(
+    z.looseObject({
+      view: z.nullable(z.int()),
+      proposer: z.nullable(text),
+      signers: ids,
+      signersSource: z.nullable(text),
+      phases: z.array(z.looseObject({ phase: text, startedAt: text, durationUs: z.number() })),
+      timedBy: z.nullable(text),
+      complaints: z.array(z.looseObject({ orderer: text, leader: text, reason: text, at: text })),
+      viewChanges: z.array(z.looseObject({ view: z.int(), leader: text, at: text, durationUs: z.number() })),
+    }),
   ),
   incidents: z.optional(
     z.array(

@@ -87,13 +87,15 @@ export function graphModelOf(trace: Trace, folded: FoldedTrace | null = null): G
   return { nodes, edges, hulls, ...graphSize(nodes, [...routes.values()]) };
 }
 
-const raftLeaderOf = ({ edges }: Trace) =>
-  edges.findLast(({ consensus }) => consensus !== undefined)?.consensus?.leader;
+const leaderOf = ({ edges, bft }: Trace) =>
+  bft?.proposer ?? edges.findLast(({ consensus }) => consensus !== undefined)?.consensus?.leader;
+
+const leaderCaption = ({ bft }: Trace): string => text(bft?.proposer == null ? 'raftLeader' : 'bftProposer');
 
 function allNodes(trace: Trace): ModelNode[] {
   const names = namesOf(trace);
   const committed = new Set(trace.commits.map((commit) => commit.peer));
-  const leader = raftLeaderOf(trace);
+  const leader = leaderOf(trace);
   return layoutNodes(trace).map((node) =>
     Object.assign(node, { name: names.get(node.id) ?? node.id, caption: captionOf(node), members: [node.id] }),
   );
@@ -107,7 +109,7 @@ function allNodes(trace: Trace): ModelNode[] {
       return text(isCommitter ? 'role_committer' : 'peerFromOrderer');
     }
     if (node.id === leader) {
-      return text('raftLeader');
+      return leaderCaption(trace);
     }
     const roles = rolesText(node.roles, node.identity.kind);
     const silent = node.identity.kind === 'peer' && trace.block !== null && !committed.has(node.id);
@@ -123,10 +125,10 @@ function rolesText(roles: readonly string[], kind: string): string {
 }
 
 function foldedNodes(trace: Trace, folded: FoldedTrace): ModelNode[] {
-  const [names, roles, leader] = [namesOf(trace), rolesOf(trace), raftLeaderOf(trace)];
+  const [names, roles, leader] = [namesOf(trace), rolesOf(trace), leaderOf(trace)];
   return layoutFolded(folded).map(({ box: { id, members, folded: several, result }, x, y }): ModelNode => {
     const [identity] = members;
-    const role = id === leader ? text('raftLeader') : rolesText([...(roles.get(id) ?? [])], identity.kind);
+    const role = id === leader ? leaderCaption(trace) : rolesText([...(roles.get(id) ?? [])], identity.kind);
     return {
       id,
       identity,

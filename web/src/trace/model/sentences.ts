@@ -4,6 +4,7 @@ import { displayNames, organisation } from '../../shared/model/names.ts';
 import { type OutcomeTone, outcomeOf, toneOfEdge } from '../../shared/model/outcome.ts';
 import { formatDuration, microsOf } from '../../shared/model/time.ts';
 import { userText } from '../../shared/model/userText.ts';
+import { bftOrderers, bftSentences } from './bftSentences.ts';
 import { sentenceTexts } from './sentenceTexts.ts';
 import { perTrace } from './perTrace.ts';
 
@@ -31,6 +32,7 @@ export const namesOf = perTrace(
       ...trace.policy.satisfiedBy,
       ...trace.events.flatMap(({ node, other }) => (other === null ? [node] : [node, other])),
       ...(trace.leaderChanges ?? []).flatMap(({ from, to }) => [from, to].filter((id) => id !== null)),
+      ...bftOrderers(trace),
       ...(trace.creator === null ? [] : [trace.creator]),
     ]),
 );
@@ -54,11 +56,16 @@ function describe(trace: Trace): Sentence[] {
       afterUs: at === null || start === null ? null : at - start,
     };
   });
-  for (const change of trace.leaderChanges ?? []) {
+  // The sentence about a new view names its leader.
+  const newLeaders = new Set(trace.bft?.viewChanges.map(({ leader }) => leader));
+  const successions = (trace.leaderChanges ?? [])
+    .filter(({ kind, to }) => kind !== 'consensus' || to === null || !newLeaders.has(to))
+    .map((change) => ({ at: change.at, text: successionOf(change) }));
+  for (const change of [...successions, ...bftSentences(trace, nameOf)]) {
     const at = microsOf(change.at);
     const afterUs = at === null || start === null ? null : at - start;
     const next = told.findIndex((one) => afterUs !== null && one.afterUs !== null && one.afterUs > afterUs);
-    told.splice(next < 0 ? told.length : next, 0, { seq: null, tone: 'calm', text: successionOf(change), afterUs });
+    told.splice(next < 0 ? told.length : next, 0, { seq: null, tone: 'calm', text: change.text, afterUs });
   }
   return [...told, ...endings()];
 

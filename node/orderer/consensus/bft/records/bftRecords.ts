@@ -6,11 +6,13 @@ import { BlockRecords } from './blockRecords.ts';
 import { LeaderRecords } from './leaderRecords.ts';
 import { MisbehaviourRecords } from './misbehaviourRecords.ts';
 import { RecordBudget } from './recordBudget.ts';
-import type { EventOf, RecordContext } from './recordContext.ts';
+import { type EventOf, type RecordContext, toMicros } from './recordContext.ts';
 
 /** For each stage of `order.forward`. A leader that does nothing makes every request in the pool overdue. */
 const LATE_REQUESTS_PER_MINUTE = 3000;
 const MAX_ERROR = 1000;
+
+type LateFields = Pick<ConsensusFields, 'error' | 'consensus' | 'duration_us'> & { readonly stage: string };
 
 const DROP_ERRORS = {
   timeout: 'it was not ordered within RequestAutoRemoveTimeout',
@@ -78,7 +80,7 @@ export class BftRecords {
         return this.#blocks.decided(event);
       case 'requestForwarded':
         this.#forwardedAt.set(event.request, this.#forwardedAt.get(event.request) ?? performance.now());
-        return this.#late(event.request, 'overdue', event);
+        return this.#late(event.request, event, { stage: 'overdue', duration_us: toMicros(this.#forwardTimeoutMs) });
       case 'requestDropped':
         return event.request.isolated ? undefined : this.dropped(event.request.id, DROP_ERRORS[event.reason]);
       case 'complained':
@@ -161,7 +163,7 @@ export class BftRecords {
     if (request === null || request.isolated) {
       return;
     }
-    this.#late(request, 'complained', event);
+    this.#late(request, event, { stage: 'complained' });
     const forwardedAt = this.#forwardedAt.get(request);
     // A leader that is silent, or that was never given the request, does not censor it.
     if (leaderActive && forwardedAt !== undefined) {
@@ -170,13 +172,13 @@ export class BftRecords {
   }
 
   /** A configuration update has no trace before its block. */
-  #late({ id, isolated }: Request, stage: string, { leader, view }: { leader: number; view: number }): void {
+  #late({ id, isolated }: Request, { leader, view }: { leader: number; view: number }, fields: LateFields): void {
     if (!isolated) {
-      this.#forward(id, { stage, consensus: { node: this.#context.node, leader, view } });
+      this.#forward(id, { ...fields, consensus: { node: this.#context.node, leader, view } });
     }
   }
 
-  #forward(txId: string, fields: Pick<ConsensusFields, 'error' | 'consensus'> & { readonly stage: string }): void {
+  #forward(txId: string, fields: LateFields): void {
     if (txId !== '' && this.#budget.spend(fields.stage)) {
       this.#context.write({ point: 'order.forward', tx_id: txId, ...fields });
     }

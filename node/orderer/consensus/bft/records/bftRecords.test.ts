@@ -1,0 +1,239 @@
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { BlockView } from '#node/protos/blockView.ts';
+import type { ConsensusFields } from '#node/tracing/tracer.ts';
+import { FtlFields } from '#trace/record.ts';
+import { encodeSignatureMessage } from '../core/digests.ts';
+import { NO_NODE } from '../core/messages.ts';
+import type { BftEvent, ComplaintReason, Request } from '../core/nodeTypes.ts';
+import { encodeViewMetadata } from '../core/wire.ts';
+import { BftRecords } from './bftRecords.ts';
+
+const BLOCK = BlockView.fromBytes(
+  readFileSync(new URL('../../../../../test/vectors/fabric-incidents-bft/blocks/trade_10.block', import.meta.url)),
+);
+const NONE = new Uint8Array();
+/** As in a channel that was migrated: the sequence differs from the block's number. */
+const SLOT = { view: 0, seq: 4 };
+const REQUEST: Request = { id: 'ab'.repeat(32), bytes: NONE, isolated: false, verificationSequence: 0 };
+const DIGESTS = ['0a'.repeat(32), '0b'.repeat(32)] as const;
+
+let written: ConsensusFields[];
+let problems: string[];
+let records: BftRecords;
+
+function start(node: number, decisionsPerLeader = 0): void {
+  records = new BftRecords(
+    {
+      bftRecord: (_channel, fields) => {
+        FtlFields.parse({ version: 1, ...fields });
+        written.push(fields);
+      },
+      nodeEvent: ({ event, other }, stage) => void problems.push([event, other?.seat, stage].filter(Boolean).join(' ')),
+      leaderConsensus: () => {},
+    },
+    'c',
+    node,
+    BLOCK.number,
+  );
+  const members = [1, 2, 3, 4].map((id) => ({ id, endpoint: `orderer${id}:7050` }));
+  records.configure(members, { decisionsPerLeader, requestForwardTimeout: 2000 });
+  records.event({ type: 'leaderChanged', ...SLOT, leader: 1, previous: NO_NODE, cause: 'start' });
+  members.forEach(({ id }) => records.heard(id));
+  [written, problems] = [[], []];
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  [written, problems] = [[], []];
+});
+afterEach(() => {
+  records.close();
+  vi.useRealTimers();
+});
+
+const proposal = {
+  header: NONE,
+  payload: NONE,
+  metadata: encodeViewMetadata({
+    viewId: 0,
+    latestSequence: SLOT.seq,
+    decisionsInView: 0,
+    blackList: [],
+    prevCommitSignatureDigest: NONE,
+  }),
+  verificationSequence: 0,
+};
+const proposed = (leader: number, view = 0): BftEvent => ({
+  type: 'proposed',
+  ...SLOT,
+  view,
+  leader,
+  digest: DIGESTS[0],
+  proposal,
+  requestIds: [REQUEST.id],
+  receivedAt: 0,
+});
+const decided = (leader: number): BftEvent => ({
+  type: 'decided',
+  ...SLOT,
+  leader,
+  signers: [],
+  decision: { proposal, signatures: [] },
+});
+const complained = (reason: ComplaintReason, more: object = {}): BftEvent => ({
+  type: 'complained',
+  ...SLOT,
+  leader: 1,
+  reason,
+  request: null,
+  leaderActive: false,
+  decisionsSince: 0,
+  ...more,
+});
+
+function agree(leader: number): void {
+  records.event(proposed(leader));
+  vi.advanceTimersByTime(3);
+  records.event({ type: 'prepared', ...SLOT, digest: DIGESTS[0], voters: [] });
+  vi.advanceTimersByTime(5);
+  records.event(decided(leader));
+  vi.advanceTimersByTime(7);
+  records.written(BLOCK, 6000);
+}
+
+test('writes one record for a block at a follower, with proposer, view, signers and phases', () => {
+  start(2);
+  agree(1);
+  expect(written).toMatchObject([
+    {
+      stage: 'written',
+      block: { number: 10 },
+      consensus: { node: 2, leader: 1, view: 0 },
+      durations_us: { prepare: 3000, commit: 5000, write: 7000 },
+    },
+  ]);
+  const signers = BLOCK.signatures.map(({ consenterId }) => consenterId!).toSorted((a, b) => a - b);
+  expect(written[0]!.signers?.map(({ consenter }) => consenter)).toEqual(signers);
+  expect(written[0]!.txs).toBeUndefined();
+});
+
+test('lists the transactions at the proposer only when the block is written', () => {
+  start(1);
+  agree(1);
+  expect(written.map(({ stage, block, txs }) => [stage, block?.number, txs?.length])).toEqual([
+    ['created', 10, undefined],
+    ['written', 10, BLOCK.envelopes.length],
+  ]);
+});
+
+test('names neither proposer nor phases of a block that was pulled', () => {
+  start(2);
+  records.event(proposed(1));
+  records.written(BLOCK, 6000);
+  expect(written.map(({ consensus, durations_us }) => [consensus, durations_us])).toEqual([
+    [{ node: 2, view: 0 }, undefined],
+  ]);
+});
+
+test('credits a proposal that a view change carried over to the former leader', () => {
+  start(2);
+  records.event(proposed(1));
+  records.event(proposed(2, 1));
+  records.event(decided(NO_NODE));
+  records.written(BLOCK, 6000);
+  expect(written.map(({ stage, consensus }) => [stage, consensus])).toEqual([
+    ['written', { node: 2, leader: 1, view: 0 }],
+  ]);
+});
+
+test('records the complaint about a silent leader and the view change, and has no leader in between', () => {
+  start(3);
+  vi.advanceTimersByTime(2000);
+  records.event(complained('heartbeatTimeout'));
+  records.event({ type: 'viewChangeBegun', nextView: 1, leader: 1, nextLeader: 2, complainers: [4, 2, 3] });
+  vi.advanceTimersByTime(40);
+  records.event({ type: 'leaderChanged', ...SLOT, view: 1, leader: 2, previous: 1, cause: 'viewChange' });
+  records.event({ type: 'viewChangeEnded', ...SLOT, view: 1, leader: 2, inFlight: false, bySync: false });
+  expect(written).toEqual([
+    { point: 'leader.complaint', stage: 'heartbeat', duration_us: 2e6, consensus: { node: 3, leader: 1, view: 0 } },
+    {
+      point: 'leader.consensus',
+      stage: 'view_change',
+      duration_us: 40_000,
+      consensus: { node: 3, leader: 2, view: 1, complainers: [2, 3, 4] },
+    },
+  ]);
+  expect(problems).toEqual(['no_leader began', 'no_leader ended']);
+});
+
+test('records a turn of the rotation only before a complaint', () => {
+  start(4, 3);
+  for (const leader of [2, 3]) {
+    records.event({ type: 'leaderChanged', ...SLOT, leader, previous: leader - 1, cause: 'rotation' });
+  }
+  expect(written).toEqual([]);
+  records.event(complained('heartbeatTimeout', { leader: 3 }));
+  expect(written.map(({ stage, consensus }) => [stage, consensus?.leader, consensus?.rotation])).toEqual([
+    ['rotation', 3, 3],
+    ['heartbeat', 3, 3],
+  ]);
+});
+
+test('reports a consenter that does not vote as unreachable, and none in an idle channel', async () => {
+  start(2);
+  await vi.advanceTimersByTimeAsync(120_000);
+  expect(problems).toEqual([]);
+  records.event(proposed(1));
+  [1, 3].forEach((id) => records.heard(id));
+  await vi.advanceTimersByTimeAsync(10_000);
+  records.heard(4);
+  expect(problems).toEqual(['consenter_unreachable c/4 began', 'consenter_unreachable c/4 ended']);
+});
+
+test.for([
+  [true, [{ kind: 'request_not_ordered', suspect: 1, number: 10, tx_id: REQUEST.id, waited_us: 5e6 }]],
+  [false, []],
+] as const)(
+  'reports an overdue request as misbehaviour only if the leader is active: %s',
+  ([leaderActive, reports]) => {
+    start(2);
+    records.event({ type: 'requestForwarded', view: 0, leader: 1, request: REQUEST });
+    vi.advanceTimersByTime(3000);
+    records.event(complained('requestTimeout', { request: REQUEST, leaderActive }));
+    expect(written.filter(({ tx_id }) => tx_id === REQUEST.id).map(({ stage }) => stage)).toEqual([
+      'overdue',
+      'complained',
+    ]);
+    expect(written.flatMap(({ misbehaviour }) => misbehaviour ?? [])).toMatchObject(reports);
+  },
+);
+
+test('limits what a liar can make it write, and still records the proof against it', () => {
+  start(2);
+  for (let seq = 0; seq < 5000; seq++) {
+    const slot = { view: 0, seq, leader: 1 };
+    records.event({ type: 'digestMismatch', ...slot, from: 4, expected: DIGESTS[0], received: 'no digest' });
+    records.event(complained('invalidProposal'));
+    records.event({ type: 'requestForwarded', view: 0, leader: 1, request: { ...REQUEST, id: `${seq}` } });
+  }
+  expect(Object.entries(Object.groupBy(written, ({ point }) => point)).map(([key, all]) => [key, all.length])).toEqual([
+    ['consensus.misbehaviour', 20],
+    ['leader.complaint', 20],
+    ['order.forward', 3000],
+  ]);
+  const signed = (byte: number) => ({
+    signer: 4,
+    value: Uint8Array.of(byte),
+    msg: encodeSignatureMessage({
+      ordererBlockMetadata: Uint8Array.of(1),
+      identifierHeader: Uint8Array.of(2),
+      blockHeader: Uint8Array.of(byte),
+    }),
+  });
+  records.event({ type: 'conflictingCommits', ...SLOT, signer: 4, signatures: [signed(3), signed(4)] });
+  expect(written.at(-1)?.misbehaviour?.commits).toEqual([
+    { message: 'AQID', signature: 'Aw==' },
+    { message: 'AQIE', signature: 'BA==' },
+  ]);
+});
