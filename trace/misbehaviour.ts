@@ -43,5 +43,7 @@ export const Misbehaviour = z.looseObject({
   tx_id: z.string().min(1).max(256).optional(),
   waited_us: z.number().min(0).optional(),
   silent_us: z.number().min(0).optional(),
+  /** Whether the leader ordered a transaction that reached the reporter after this one was forwarded. */
+  overtaken: z.boolean().optional(),
 });
 export type Misbehaviour = z.infer<typeof Misbehaviour>;

@@ -373,7 +373,7 @@ export const ORDERING: Subject = {
       ],
     },
     bft_pool_full: {
-      patterns: [/timeout submitting to request pool/],
+      patterns: [/timeout submitting to request pool/, /acquiring semaphore for request: .+context deadline exceeded/],
       incident: 'limit_reached',
       example: 'failed to submit request: timeout submitting to request pool',
       title: ['The BFT orderer’s request pool is full', 'BFT 排序节点的请求池已满'],
@@ -416,7 +416,7 @@ export const ORDERING: Subject = {
       ],
     },
     block_censorship: {
-      patterns: [/[Bb]lock censorship detected/, /Censorship suspicion/],
+      patterns: [/Block censorship detected/, /Censorship suspicion/],
       example: 'Block censorship detected, block source endpoint: Address: orderer2:7050',
       title: ['An orderer did not deliver a block that others have', '排序节点未分发其他节点已有的区块'],
       cause: [

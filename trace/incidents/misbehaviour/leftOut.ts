@@ -13,12 +13,15 @@ export const waitedMs = ({ misbehaviour }: Claim): number => (misbehaviour.waite
 
 /**
  * Whether a complaint about a transaction concerns a leader that could have ordered it. Followers make the same complaint about a leader
- * that has crashed, is frozen or lacks a quorum, and when they were away themselves.
+ * that has crashed, is frozen, lacks a quorum or works off a backlog, and when they were away themselves.
  */
 export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[], claim: Claim): boolean {
   const { at, channel, reporter, suspect, misbehaviour } = claim;
   const waited = waitedMs(claim);
-  if ((misbehaviour.silent_us ?? Infinity) / 1000 >= waited / 2) {
+  const isSilent = (misbehaviour.silent_us ?? Infinity) / 1000 >= waited / 2;
+  const isBacklog =
+    misbehaviour.overtaken !== true && between(timeline.blocks(channel), at - waited / 2, at).length > 0;
+  if (isSilent || isBacklog) {
     return false;
   }
   const period = { from: at - waited - SETTLING_MS, to: at };

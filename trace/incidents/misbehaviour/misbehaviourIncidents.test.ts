@@ -143,6 +143,13 @@ describe('a complaint about a transaction', () => {
     expect(await found(paused().accuse(28, [2, 3, 4], { ...complaint, silent_us: 9e6 }))).toEqual([]);
   });
 
+  test('reports censorship by a leader that makes blocks only if a later transaction overtook it', async () => {
+    const busy = (overtaken: boolean) =>
+      new BftScenario().blocks(0, 40).accuse(17, [2, 3], { ...complaint, overtaken });
+    expect(await found(busy(true))).toEqual([expect.stringContaining('transaction_censored')]);
+    expect(await found(busy(false))).toEqual([]);
+  });
+
   test('is not misbehaviour if the leader restarted meanwhile', async () => {
     const scenario = paused().accuse(28, [2, 3, 4], complaint).add(22, consenter(1), { point: 'node.start' });
     expect(await found(scenario)).toEqual([]);

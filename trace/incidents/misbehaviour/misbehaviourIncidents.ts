@@ -260,14 +260,15 @@ function wordsOf(
         title: TITLES.invalid(values),
         cause: unsigned(CAUSES.invalid(values)),
       };
-    default: {
-      const count = between(timeline.blocks(claim.channel), claim.at - waitedMs(claim), claim.at).length;
+    default:
       return {
         kind: 'transaction_censored',
         title: TITLES.censored(values),
-        cause: unsigned(CAUSES.censored(values), count > 0 ? CAUSES.meanwhile({ count }) : null),
+        cause: unsigned(
+          CAUSES.censored(values),
+          (claim.misbehaviour.overtaken === true ? CAUSES.overtaken : CAUSES.stalled)(),
+        ),
         remedy: REMEDIES.censored(values),
       };
-    }
   }
 }

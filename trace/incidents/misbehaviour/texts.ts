@@ -58,10 +58,17 @@ export const CAUSES = defineTexts('incident.misbehaviour.cause', {
     '据 {reporters} 报告，领导者 {suspect} 在视图 {view} 中提出了无效的区块 {number}：“{quote}”。',
   ],
   censored: [
-    'According to {reporters}, the leader {suspect} kept responding, but did not order a transaction that had been forwarded to it and had waited for {time}. A leader that censors looks like this, and so does one that is overloaded.',
-    '据 {reporters} 报告，领导者 {suspect} 一直有响应，却未对已转发给它且已等待 {time} 的交易排序。审查交易的领导者会如此，过载的领导者也会如此。',
+    'According to {reporters}, the leader {suspect} kept responding, but did not order a transaction that had been forwarded to it and had waited for {time}.',
+    '据 {reporters} 报告，领导者 {suspect} 一直有响应，却未对已转发给它且已等待 {time} 的交易排序。',
   ],
-  meanwhile: ['Blocks ordered meanwhile: {count}.', '其间已排序的区块：{count} 个。'],
+  overtaken: [
+    'It ordered transactions that came later. A leader that censors does that, and so does one that has lost or refused the request.',
+    '它对更晚到达的交易进行了排序。审查交易的领导者会如此，丢失或拒绝了该请求的领导者也会如此。',
+  ],
+  stalled: [
+    'It ordered no later transaction either, so it may be stuck or overloaded rather than censoring.',
+    '它也没有对更晚的交易排序，因此它可能是卡住或过载，而不是在审查交易。',
+  ],
   unsigned: ['No signature proves this.', '没有签名可以证明这一点。'],
   enough: [
     'It is the report of {count} of {consenters} consenters. The channel tolerates {faulty} faulty, so within that limit at least one report is honest.',

@@ -28,6 +28,7 @@ export class MisbehaviourRecords {
     const { leader } = event;
     this.#report('request_not_ordered', leader, leader, event, () => ({
       tx_id: txId,
+      overtaken: event.overtaken,
       waited_us: toMicros(waitedMs),
       silent_us: toMicros(this.#context.silenceOf(leader)),
     }));
