@@ -7,10 +7,14 @@ import { decodeMessage } from '#node/protos/decodeMessage.ts';
 
 const PATH = '[Policy] /Channel/Orderer/BlockValidation';
 
+/** How many of this number of BFT consenters may fail or lie. */
+export function toleratedFaults(consenters: number): number {
+  return Math.max(0, Math.trunc((consenters - 1) / 3));
+}
+
 /** Signatures that a block of `consenters` BFT nodes needs, so that any two quorums share an honest one. */
 export function bftQuorum(consenters: number): number {
-  const faulty = Math.trunc((consenters - 1) / 3);
-  return Math.ceil((consenters + faulty + 1) / 2);
+  return Math.ceil((consenters + toleratedFaults(consenters) + 1) / 2);
 }
 
 /**

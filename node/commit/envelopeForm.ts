@@ -45,7 +45,8 @@ export function transactionsNotWellFormed(block: BlockView): string | null {
   return null;
 }
 
-function envelopeNotWellFormed(envelope: EnvelopeView): string | null {
+/** @returns null, or what completes "the transaction" */
+export function envelopeNotWellFormed(envelope: EnvelopeView): string | null {
   let payload: Uint8Array;
   let signature: Uint8Array;
   try {

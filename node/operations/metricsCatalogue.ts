@@ -1,4 +1,5 @@
 import { Registry } from 'prom-client';
+import { bftMetrics } from '#node/orderer/consensus/bft/bftMetrics.ts';
 import { kafkaMetrics } from '#node/orderer/consensus/kafka/kafkaMetrics.ts';
 import { payloadMetrics } from '#node/orderer/consensus/payloads/payloadMetrics.ts';
 import { raftMetrics } from '#node/orderer/consensus/raft/raftMetrics.ts';
@@ -41,6 +42,7 @@ function declared(kind: NodeKind): Registry {
     orderer: [
       ordererNodeMetrics,
       raftMetrics,
+      bftMetrics,
       kafkaMetrics,
       payloadMetrics,
       (all: Registry) => new OrdererMetrics(all),

@@ -128,7 +128,8 @@ export function lastConfigOf(block: BlockView): number {
 }
 
 /**
- * The consenter's metadata in a block; empty if it wrote none, as in a genesis block.
+ * The metadata of Raft or Kafka in a block; empty if the consenter wrote none, as in a genesis block. BFT does not wrap its metadata, which
+ * `BlockView.viewMetadata` reads.
  * @throws ProtoError
  */
 export function consenterMetadataOf(block: BlockView): Uint8Array {
@@ -142,7 +143,7 @@ export function consenterMetadataOf(block: BlockView): Uint8Array {
   return decodeMessage(common.Metadata, inner, 'common.Metadata (consenter)').getValue_asU8();
 }
 
-function emptySlots(): Uint8Array[] {
+export function emptySlots(): Uint8Array[] {
   return Array.from({ length: METADATA_SLOTS }, () => NOTHING);
 }
 

@@ -109,6 +109,14 @@ export class ChainSupport implements ConsenterSupport {
     return durable;
   }
 
+  appendSigned(block: BlockView): Promise<boolean> {
+    return this.#ledger.append(block);
+  }
+
+  flush(): Promise<void> {
+    return this.#ledger.flush();
+  }
+
   pullBlocks(last: number, signal: AbortSignal, onBlock?: OnBlock): Promise<void> {
     return this.#append(this.#puller.upTo(last, signal), onBlock);
   }
@@ -116,6 +124,10 @@ export class ChainSupport implements ConsenterSupport {
   pullAvailable(signal: AbortSignal, onBlock: OnBlock, addresses: readonly string[]): Promise<void> {
     const more = addresses.map((address) => ({ address, tlsRoots: ordererTlsRoots(this.bundle) }));
     return this.#append(this.#puller.available(signal, more), onBlock);
+  }
+
+  pullAttested(signal: AbortSignal, onBlock: OnBlock): Promise<void> {
+    return this.#append(this.#puller.attested(signal), onBlock);
   }
 
   pullLastConfig(signal: AbortSignal): Promise<BlockView | null> {

@@ -156,9 +156,9 @@ describe('maintenance', () => {
     });
     expect(await answer(await update({ maintenance: false }))).toMatchObject({ status: 'FORBIDDEN' });
     const creator = network.ordererOrg.client;
-    expect(await answer(await update({ maintenance: true, consensusType: 'BFT' }, { creator }))).toMatchObject({
+    expect(await answer(await update({ maintenance: true, consensusType: 'solo' }, { creator }))).toMatchObject({
       status: 'BAD_REQUEST',
-      info: expect.stringContaining('failed to find a consenter for consensus type: BFT'),
+      info: expect.stringContaining('failed to find a consenter for consensus type: solo'),
     });
     expect(await answer(await update({ maintenance: false }, { creator }))).toEqual({ status: 'SUCCESS', info: '' });
     await blockOf(orderer, 2);

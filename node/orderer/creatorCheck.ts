@@ -30,9 +30,13 @@ export class CreatorCheck {
   readonly #checkExpiration: boolean;
   readonly #known = new WeakMap<IdentityView, KnownCreator>();
 
-  constructor(bundle: ChannelBundle, options: { readonly checkExpiration: boolean }) {
+  constructor(
+    bundle: ChannelBundle,
+    options: { readonly checkExpiration: boolean; readonly ignoresMaintenance?: boolean },
+  ) {
     this.#bundle = bundle;
-    this.#policyPath = bundle.orderer?.maintenance === true ? POLICY_PATHS.ordererWriters : POLICY_PATHS.channelWriters;
+    const isRestricted = bundle.orderer?.maintenance === true && options.ignoresMaintenance !== true;
+    this.#policyPath = isRestricted ? POLICY_PATHS.ordererWriters : POLICY_PATHS.channelWriters;
     this.#policy = bundle.policies.policy(this.#policyPath);
     this.#checkExpiration = options.checkExpiration && bundle.orderer?.capabilities.expirationCheck === true;
   }

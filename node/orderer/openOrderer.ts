@@ -41,6 +41,7 @@ export async function openOrderer(
       warn: (message, error) => log.warn({ err: error }, message),
       info: (message) => log.info({}, message),
       raftLog: chainLog('etcdraft'),
+      bftLog: chainLog('smartbft.chain'),
       kafkaLog: chainLog('kafka'),
       openPartition: kafkaPartitions(settings.kafka),
       ...listeners,

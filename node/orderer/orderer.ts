@@ -7,6 +7,8 @@ import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { Broadcast, type BroadcastOptions } from './broadcast.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { GrpcCluster } from './cluster/grpcCluster.ts';
+import { BftConsensus } from './consensus/bft/bftConsensus.ts';
+import type { BftIntake } from './consensus/bft/bftContext.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
 import { KafkaConsensus } from './consensus/kafka/kafkaConsensus.ts';
 import type { OpenPartition } from './consensus/kafka/partition.ts';
@@ -23,7 +25,7 @@ import { Registrar } from './registrar.ts';
 export interface OrdererOptions {
   /** Fabric's `FileLedger.Location`. */
   readonly folder: string;
-  /** Fabric's `Consensus.WALDir`: the Raft log, and messages that are not in a block yet. */
+  /** Fabric's `Consensus.WALDir`: the logs of Raft and BFT, and messages that are not in a block yet. */
   readonly pendingFolder: string;
   /** Fabric's `Consensus.SnapDir`. Null: with each channel's files in `pendingFolder`. */
   readonly snapshotFolder: string | null;
@@ -84,9 +86,12 @@ export interface OrdererModules {
   /** Reaches Kafka. Without it, the orderer does not have that consensus type. */
   readonly openPartition?: OpenPartition;
   readonly kafkaLog?: ChainLog;
+  readonly bftLog?: ChainLog;
+  /** Default: every request that passes its checks. */
+  readonly bftIntake?: BftIntake;
   /** Timers of the consenters, which tests replace. */
   readonly timers?: Clock;
-  /** Replaces Raft and Kafka. Channels refer to each type by its name. */
+  /** Replaces Raft, BFT and Kafka. Channels refer to each type by its name. */
   readonly consensusTypes?: readonly ConsensusType[];
 }
 
@@ -129,6 +134,10 @@ export class Orderer {
       new RaftConsensus(
         { ...all, walFolder: all.pendingFolder },
         { cluster, identity: signer.identity, tracer, registry, log: modules.raftLog, clock },
+      ),
+      new BftConsensus(
+        { walFolder: all.pendingFolder, retryMs: all.retryMs },
+        { cluster, signer, tracer, registry, log: modules.bftLog, clock, admits: modules.bftIntake },
       ),
       ...(openPartition === undefined
         ? []

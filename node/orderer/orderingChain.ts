@@ -165,11 +165,16 @@ export class OrderingChain implements Chain, Participant {
 
   #checkConsensus(current: ChannelBundle, next: ChannelBundle): void {
     const type = consensusOf(next, this.#modules.consensusTypes);
-    if (type.name === current.orderer?.consensusType) {
+    const from = current.orderer?.consensusType ?? '';
+    if (type.name === from) {
       this.#consenter.validateTransition(next);
+    } else if (this.#modules.consensusTypes.get(from)?.isFinal === true) {
+      const reason = `attempted to change consensus type from ${from} to ${type.name}, transition not supported`;
+      throw new OrdererError('config_rejected', reason);
     } else if (type.isMigrationTarget !== false) {
       // A migration. The running consenter cannot judge the metadata of another type.
       type.isMember(next);
+      type.validateMigration?.(current, next);
     }
   }
 
@@ -212,7 +217,8 @@ export class OrderingChain implements Chain, Participant {
       );
     } else {
       const isMember = (next: ChannelBundle): boolean => this.#isMember(next);
-      opened = new Follower(this.#ledger, { ...modules, isMember, added: leave }, follows ? null : WRONG_CERTIFICATE);
+      const unexpected = follows ? null : (type.wrongCertificate ?? WRONG_CERTIFICATE);
+      opened = new Follower(this.#ledger, { ...modules, isMember, added: leave }, unexpected);
     }
     return opened;
   }

@@ -18,6 +18,7 @@ async function hashesOf({ orderer }: ClusterNode): Promise<string[]> {
  * @param setup its `size` must tolerate the loss of one orderer
  */
 export function clusterCompliance(name: string, setup: ClusterSetup): void {
+  const isBft = setup.channel?.bft !== undefined;
   describe(`${name}: a cluster of consenters`, () => {
     let cluster: OrdererCluster;
     let founders: readonly ClusterNode[];
@@ -84,11 +85,11 @@ export function clusterCompliance(name: string, setup: ClusterSetup): void {
       expect(new Set(await agreed())).toEqual(new Set(accepted));
     });
 
-    it('ends Deliver but stays healthy while an orderer is cut off, and lets it catch up', async () => {
+    it(`${isBft ? 'keeps' : 'ends'} Deliver and stays healthy while an orderer is cut off, and lets it catch up`, async () => {
       await send(first);
       await agreed();
       last.cut();
-      await until(() => last.chain.unavailable !== null);
+      await until(() => (last.chain.unavailable === null) === isBft);
       await send(first, 25);
       await agreed(without(last));
       expect([last.orderer.registrar.failures(), last.role]).toEqual([[], 'consenter active']);
@@ -138,11 +139,15 @@ export function clusterCompliance(name: string, setup: ClusterSetup): void {
       expect(new Set(await agreed())).toEqual(new Set(accepted));
     });
 
-    it('reports an orderer with a new TLS key as failed until the configuration has that key', async () => {
+    it(`reports an orderer with a new ${isBft ? 'signing' : 'TLS'} key as failed until the configuration has that key`, async () => {
       await send(first);
       await agreed();
       await last.stop();
-      last.tls = last.newCertificate();
+      if (isBft) {
+        last.signer = last.newSigner();
+      } else {
+        last.tls = last.newCertificate();
+      }
       await last.start();
       expect(last.role).toBe('follower failed');
       await send(first);

@@ -18,8 +18,8 @@ export interface ConsenterStatus {
  */
 export interface Consenter {
   /**
-   * Accepts a normal message. When it resolves, the message will be in a block, unless an earlier configuration forbids it. Calls made one
-   * after the other, without waiting, keep their order.
+   * Accepts a normal message. When it resolves, the message will be in a block, unless an earlier configuration forbids it. With BFT that
+   * holds once a quorum has accepted it. Calls made one after the other, without waiting, keep their order.
    * @param sequence sequence of the configuration that the message was checked under
    * @throws OrdererError `unavailable` if the message was not accepted
    */
@@ -64,7 +64,7 @@ export interface ConsenterSupport {
   readonly lastBlock: BlockView;
   /** Whether the ledger got blocks since the orderer started. */
   readonly hasGrown: boolean;
-  /** The consenter's metadata in `lastBlock`; empty if it wrote none. */
+  /** The metadata of Raft or Kafka in `lastBlock`; empty if it wrote none. */
   readonly consenterMetadata: Uint8Array;
   /** Reads a block from the ledger; null if it does not exist. */
   block(number: number): Promise<BlockView | null>;
@@ -91,6 +91,10 @@ export interface ConsenterSupport {
    * orderer cannot use; errors of the disk
    */
   writeBlock(block: BlockView, consenterMetadata: Uint8Array): Promise<boolean>;
+  /** The same for a block that a quorum of consenters has signed, which is appended as it is. */
+  appendSigned(block: BlockView): Promise<boolean>;
+  /** Makes all blocks survive a power failure. */
+  flush(): Promise<void>;
   /**
    * Pulls the blocks up to and including `last` from the channel's other orderers, verifies each under the configuration before it, and
    * appends it with its signatures. It changes orderers and retries until it is done. The blocks survive a power failure when it resolves.
@@ -103,6 +107,8 @@ export interface ConsenterSupport {
    * @param addresses are asked too, if their TLS certificates are from an ordering organisation of the configuration in force
    */
   pullAvailable(signal: AbortSignal, onBlock: (block: BlockView) => void, addresses: readonly string[]): Promise<void>;
+  /** The same where orderers may lie: up to the highest block that is signed, or that enough of them claim to have. */
+  pullAttested(signal: AbortSignal, onBlock: (block: BlockView) => void): Promise<void>;
   /**
    * Asks the other orderers once for the configuration block of the longest chain, and verifies its signatures under the configuration in
    * force. Appends nothing.
@@ -125,6 +131,12 @@ export interface ConsensusType {
   readonly name: string;
   /** False if no channel may migrate to this type. */
   readonly isMigrationTarget?: boolean;
+  /** True if no channel may migrate from this type to another. */
+  readonly isFinal?: boolean;
+  /** The failure of a consenter that a channel no longer recognises, if it is not known by its TLS certificate. */
+  readonly wrongCertificate?: string;
+  /** What a migration to this type must keep to, beyond a valid configuration. @throws OrdererError `config_rejected` */
+  readonly validateMigration?: (current: ChannelBundle, next: ChannelBundle) => void;
   /**
    * Whether a configuration makes this orderer one of the channel's consenters.
    * @throws OrdererError for an invalid configuration

@@ -1,13 +1,15 @@
+import { hex } from '#base/bytes.ts';
+import { toleratedFaults } from '#node/channel/bftPolicy.ts';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
 import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import { verifyBlockSignatures, verifyChain } from '#node/commit/verifyBlock.ts';
 import { type OrdererEndpoint, ordererEndpoints, shuffled } from '#node/deliver/ordererEndpoints.ts';
-import type { SeekRequest } from '#node/deliver/seekEnvelope.ts';
 import { sleep } from '#node/deliver/sleep.ts';
-import type { BlockView } from '#node/protos/blockView.ts';
+import type { BlockSignatureView, BlockView } from '#node/protos/blockView.ts';
 import { lastConfigOf } from '../blockWriter.ts';
 import { OrdererError, textOfError } from '../ordererError.ts';
-import { blocksFrom, SilenceError, type SourceModules } from './ordererSources.ts';
+import { OrdererProbes, type Problems, type Seek, type Source } from './ordererProbes.ts';
+import { SilenceError, type SourceModules } from './ordererSources.ts';
 
 /** The chain that pulled blocks must continue. The puller reads it again after each block. */
 export interface PulledChain {
@@ -23,17 +25,6 @@ export interface PullerModules extends SourceModules {
   readonly warn: (message: string, error: unknown) => void;
 }
 
-type Seek = Omit<SeekRequest, 'channelId'>;
-
-/** An orderer, and the last block that it claims to have. */
-interface Source {
-  readonly endpoint: OrdererEndpoint;
-  readonly newest: BlockView;
-}
-
-/** What went wrong in one attempt, by the address of the orderer. */
-type Problems = Map<string, string>;
-
 const MIN_PAUSE_MS = 50;
 
 /**
@@ -45,6 +36,7 @@ const MIN_PAUSE_MS = 50;
 export class BlockPuller {
   readonly #chain: PulledChain;
   readonly #modules: PullerModules;
+  readonly #probes: OrdererProbes;
   readonly #joinBundle: ChannelBundle | null;
   #problem: string | null = null;
   #pauseMs = 0;
@@ -53,6 +45,7 @@ export class BlockPuller {
   constructor(chain: PulledChain, modules: PullerModules, joinBundle: ChannelBundle | null = null) {
     this.#chain = chain;
     this.#modules = modules;
+    this.#probes = new OrdererProbes(chain.channelId, modules);
     this.#joinBundle = joinBundle;
   }
 
@@ -65,7 +58,11 @@ export class BlockPuller {
   async *upTo(last: number, signal: AbortSignal): AsyncGenerator<BlockView, void> {
     while (this.#height <= last) {
       const problems: Problems = new Map();
-      if (!(yield* this.#fromOneAhead(last, problems, signal))) {
+      const needsWitnesses = this.#height === 0 && this.#joinBundle?.orderer?.consensusType === 'BFT';
+      const pulling = needsWitnesses
+        ? this.#agreedGenesis(problems, signal)
+        : this.#fromOneAhead(last, problems, signal);
+      if (!(yield* pulling)) {
         await this.#pause(problems, signal);
       }
     }
@@ -78,6 +75,46 @@ export class BlockPuller {
    */
   async *available(signal: AbortSignal, more: readonly OrdererEndpoint[] = []): AsyncGenerator<BlockView, void> {
     yield* this.#fromOneAhead(Number.POSITIVE_INFINITY, new Map(), signal, more);
+  }
+
+  /**
+   * Yields the blocks that the orderers of a BFT channel have beyond the chain now, without retries. A liar cannot hide a block that an
+   * honest orderer shows, nor make this one wait for a block that does not exist. Orderers take turns, so a slow one costs only its turn.
+   * @throws the signal's reason
+   */
+  async *attested(signal: AbortSignal): AsyncGenerator<BlockView, void> {
+    const problems: Problems = new Map();
+    const endpoints = this.#endpoints();
+    const faults = toleratedFaults(endpoints.length);
+    const sources = await this.#probes.most(endpoints, endpoints.length - faults, problems, signal);
+    const claimed = (sources[faults] ?? sources.at(-1))?.newest.number ?? 0;
+    const proven = await Promise.all(sources.map(({ newest }) => this.#provenNumber(newest)));
+    const last = Math.max(claimed, ...proven);
+    const { pullTimeoutMs } = this.#modules.dialer.replication;
+    // Those with a proof first.
+    const turns = [...new Set([...sources.filter((_, at) => proven[at] !== 0), ...sources])];
+    for (const source of turns) {
+      const seek = { from: this.#height, to: Math.min(last, source.newest.number), bestEffort: true };
+      if (seek.from > seek.to) {
+        continue;
+      }
+      const turnEnd = performance.now() + pullTimeoutMs;
+      try {
+        for await (const block of this.#verified(source.endpoint, seek, signal)) {
+          yield block;
+          if (performance.now() > turnEnd) {
+            turns.push(source);
+            break;
+          }
+        }
+      } catch (error) {
+        signal.throwIfAborted();
+        problems.set(source.endpoint.address, textOfError(error));
+      }
+    }
+    if (this.#height <= last) {
+      this.#warn(problems);
+    }
   }
 
   /**
@@ -111,7 +148,9 @@ export class BlockPuller {
   /** See `ConsenterSupport.pullLastConfig`. */
   async lastConfig(signal: AbortSignal): Promise<BlockView | null> {
     const problems: Problems = new Map();
-    const answers = await Promise.all(this.#endpoints().map((endpoint) => this.#probe(endpoint, problems, signal)));
+    const answers = await Promise.all(
+      this.#endpoints().map((endpoint) => this.#probes.newest(endpoint, problems, signal)),
+    );
     signal.throwIfAborted();
     const sources = answers.filter((source) => source !== null);
     for (const source of sources.toSorted((one, other) => other.newest.number - one.newest.number)) {
@@ -142,7 +181,7 @@ export class BlockPuller {
     more: readonly OrdererEndpoint[] = [],
   ): AsyncGenerator<BlockView, boolean> {
     for (;;) {
-      const source = await this.#firstAhead([...this.#endpoints(), ...more], problems, signal);
+      const source = await this.#probes.firstAhead([...this.#endpoints(), ...more], this.#height, problems, signal);
       if (source === null) {
         return false;
       }
@@ -161,45 +200,41 @@ export class BlockPuller {
     }
   }
 
-  /** Of the orderers without a problem, the first to answer that it has the next block. A frozen one therefore delays nothing. */
-  async #firstAhead(
-    endpoints: readonly OrdererEndpoint[],
-    problems: Problems,
-    signal: AbortSignal,
-  ): Promise<Source | null> {
-    signal.throwIfAborted();
-    const asking = new AbortController();
-    const stop = (): void => asking.abort();
-    signal.addEventListener('abort', stop, { once: true });
-    const found = Promise.withResolvers<Source | null>();
-    const ask = async (endpoint: OrdererEndpoint): Promise<void> => {
-      const source = await this.#probe(endpoint, problems, asking.signal);
-      if (source !== null && source.newest.number >= this.#height) {
-        found.resolve(source);
-      } else if (source !== null) {
-        problems.set(endpoint.address, `its last block is ${source.newest.number}`);
-      }
-    };
-    const candidates = endpoints.filter(({ address }) => !problems.has(address));
-    const all = Promise.all(candidates.map(ask)).then(() => found.resolve(null));
-    const first = await found.promise;
-    stop();
-    await all;
-    signal.removeEventListener('abort', stop);
-    signal.throwIfAborted();
-    return first;
-  }
-
-  async #probe(endpoint: OrdererEndpoint, problems: Problems, signal: AbortSignal): Promise<Source | null> {
-    try {
-      const seek = { from: 'newest', to: 'newest', headersOnly: true } as const;
-      return { endpoint, newest: await this.#one(endpoint, seek, signal) };
-    } catch (error) {
-      if (!signal.aborted) {
+  /** Nobody signs a genesis block, and a false one would end the onboarding for good. So more orderers must show it than can lie. */
+  async *#agreedGenesis(problems: Problems, signal: AbortSignal): AsyncGenerator<BlockView, boolean> {
+    const endpoints = this.#endpoints();
+    const needed = toleratedFaults(endpoints.length) + 1;
+    const witnesses = new Map<string, number>();
+    for (const endpoint of endpoints) {
+      try {
+        const block = await this.#probes.one(endpoint, { from: 0, to: 0 }, signal);
+        verifyChain(block, { height: 0, hash: new Uint8Array(0) }, this.#chain.channelId);
+        const hash = hex(block.hash);
+        witnesses.set(hash, (witnesses.get(hash) ?? 0) + 1);
+        if (witnesses.get(hash) === needed) {
+          this.#succeeded();
+          yield block;
+          return true;
+        }
+        problems.set(endpoint.address, `has block ${hash}, but ${needed} orderers must agree`);
+      } catch (error) {
+        signal.throwIfAborted();
         problems.set(endpoint.address, textOfError(error));
       }
-      return null;
     }
+    return false;
+  }
+
+  /** The number of a block beyond the chain whose header the consenters in force have signed; else 0. */
+  async #provenNumber(block: BlockView): Promise<number> {
+    const { bundle } = this.#chain;
+    if (bundle === null || block.number < this.#height) {
+      return 0;
+    }
+    return verifyBlockSignatures(block, bundle).then(
+      () => block.number,
+      () => 0,
+    );
   }
 
   async #configOf({ endpoint, newest }: Source, signal: AbortSignal): Promise<BlockView | null> {
@@ -208,7 +243,7 @@ export class BlockPuller {
     if (number < this.#height || bundle === null) {
       return null;
     }
-    const block = await this.#one(endpoint, { from: number, to: number }, signal);
+    const block = await this.#probes.one(endpoint, { from: number, to: number }, signal);
     verifyChain(block, { height: number, hash: null }, channelId);
     await verifyBlockSignatures(block, bundle);
     if (!isConfigBlock(block)) {
@@ -217,26 +252,19 @@ export class BlockPuller {
     return block;
   }
 
-  async #one(endpoint: OrdererEndpoint, seek: Seek, signal: AbortSignal): Promise<BlockView> {
-    for await (const block of this.#blocks(endpoint, { ...seek, bestEffort: true }, signal)) {
-      return block;
-    }
-    throw new OrdererError('malformed', 'ended the stream without a block');
-  }
-
   async *#verified(
     endpoint: OrdererEndpoint,
     seek: Seek,
     signal: AbortSignal,
     silenceMs?: number,
   ): AsyncGenerator<BlockView, void> {
-    for await (const block of this.#blocks(endpoint, seek, signal, silenceMs)) {
+    for await (const block of this.#probes.blocks(endpoint, seek, signal, silenceMs)) {
       signal.throwIfAborted();
       const { lastBlock, bundle, channelId } = this.#chain;
       verifyChain(block, { height: this.#height, hash: lastBlock?.hash ?? new Uint8Array(0) }, channelId);
       // Nobody signs a genesis block. The join block vouches for it, through the hashes of the blocks between them.
       if (bundle !== null) {
-        await verifyBlockSignatures(block, bundle);
+        await verifyPulledSignatures(block, bundle);
       }
       this.#succeeded();
       yield block;
@@ -246,26 +274,21 @@ export class BlockPuller {
     }
   }
 
-  #blocks(
-    endpoint: OrdererEndpoint,
-    seek: Seek,
-    signal: AbortSignal,
-    silenceMs = this.#modules.dialer.replication.pullTimeoutMs,
-  ): AsyncGenerator<BlockView, void> {
-    return blocksFrom(endpoint, { ...seek, channelId: this.#chain.channelId }, this.#modules, { silenceMs, signal });
-  }
-
   #succeeded(): void {
     this.#problem = null;
     this.#pauseMs = 0;
   }
 
-  async #pause(problems: Problems, signal: AbortSignal): Promise<void> {
+  #warn(problems: Problems): void {
     const problem = this.#explain(`block ${this.#height}`, problems);
     if (problem !== this.#problem) {
       this.#problem = problem;
       this.#modules.warn(`channel ${this.#chain.channelId}: ${problem}`, null);
     }
+  }
+
+  async #pause(problems: Problems, signal: AbortSignal): Promise<void> {
+    this.#warn(problems);
     const { retryTimeoutMs } = this.#modules.dialer.replication;
     this.#pauseMs = Math.min(Math.max(2 * this.#pauseMs, MIN_PAUSE_MS), retryTimeoutMs);
     await sleep(this.#pauseMs, signal);
@@ -278,5 +301,15 @@ export class BlockPuller {
     }
     const each = Array.from(problems, ([address, problem]) => `${address}: ${problem}`).toSorted();
     return `cannot pull ${what} from any orderer, retrying (${each.join('; ')}). Check that they run, and that this orderer's certificates belong to an organisation of the channel`;
+  }
+}
+
+/** A BFT consenter shows the signatures of its last block in a view change, where Go's orderers refuse it for a single invalid one. */
+async function verifyPulledSignatures(block: BlockView, bundle: ChannelBundle): Promise<void> {
+  const { rejected } = await verifyBlockSignatures(block, bundle);
+  const isStranger = ({ consenterId }: BlockSignatureView): boolean =>
+    bundle.consenterIdentity(consenterId ?? 0) === null;
+  if (bundle.orderer?.consensusType === 'BFT' && (rejected.length > 0 || block.signatures.some(isStranger))) {
+    throw new OrdererError('malformed', `block ${block.number} has a signature that is not a consenter's`);
   }
 }

@@ -228,8 +228,8 @@ describe('a block to join by is refused', () => {
     ],
     [
       'of another consensus',
-      () => network.genesis({ consensusType: 'BFT' }).bytes,
-      /^cannot join: failed to find a consenter for consensus type: BFT$/u,
+      () => network.genesis({ consensusType: 'solo' }).bytes,
+      /^cannot join: failed to find a consenter for consensus type: solo$/u,
     ],
     [
       'of a channel with several consenters',

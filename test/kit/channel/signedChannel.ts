@@ -14,6 +14,8 @@ export interface TestOrganization {
   readonly node: Signer;
   /** A second one. */
   readonly other: Signer;
+  /** Enrols another member. An organisation that was read from files cannot. */
+  readonly member?: (name: string, nodeUnit: string) => Signer;
 }
 
 const NOTHING = new Uint8Array(0);
@@ -33,6 +35,7 @@ export function makeOrganization(mspId: string, role: 'peer' | 'orderer'): TestO
     client: member(`user1@${mspId}`, 'client'),
     node: member(`${role}0.${mspId}`, role),
     other: member(`${role}1.${mspId}`, role),
+    member,
   };
 }
 

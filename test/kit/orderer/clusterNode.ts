@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { Registry } from 'prom-client';
 import { subjectAltNameExtension } from '#node/crypto/certificateBuilder.ts';
+import type { Signer } from '#node/crypto/sign.ts';
 import { DeliverService } from '#node/deliver/deliverService.ts';
 import { ordererDeliver } from '#node/deliver/ordererDeliver.ts';
 import { GrpcServer } from '#node/grpc/grpcServer.ts';
@@ -34,6 +35,8 @@ export class ClusterNode {
   readonly address: string;
   /** Replace it before a start, to renew the certificate. */
   tls: TestConsenter;
+  /** Replace it before a start, to give a BFT consenter another key. */
+  signer: Signer;
   /** New at each start. */
   registry = new Registry();
   readonly warnings: string[] = [];
@@ -53,6 +56,7 @@ export class ClusterNode {
     this.#setup = setup;
     this.#front = front.on('connection', (socket) => this.#passOn(socket));
     this.tls = this.newCertificate();
+    this.signer = this.newSigner();
   }
 
   static async create(name: string, folder: string, network: OrdererNetwork, setup: NodeSetup): Promise<ClusterNode> {
@@ -87,6 +91,15 @@ export class ClusterNode {
     return `${consensusRelation} ${status}`;
   }
 
+  /** As a channel's configuration lists it. With BFT, `orderer0` has the ID 1. */
+  get consenter(): TestConsenter {
+    return { ...this.tls, signer: this.signer, id: Number(/\d+$/u.exec(this.name)?.[0] ?? 0) + 1 };
+  }
+
+  newSigner(): Signer {
+    return this.#network.ordererOrg.member?.(this.name, 'orderer') ?? this.#network.signer;
+  }
+
   /** A certificate for this node's address, with a new key. */
   newCertificate(): TestConsenter {
     const more = [subjectAltNameExtension(['127.0.0.1'])];
@@ -104,6 +117,7 @@ export class ClusterNode {
       this.#network,
       { serverCertificate: this.tls.pem, ...this.#setup.options },
       {
+        signer: this.signer,
         cluster: cuttable,
         registry: this.registry,
         warn: (message) => this.warnings.push(message),

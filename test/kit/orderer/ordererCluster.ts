@@ -52,7 +52,7 @@ export class OrdererCluster implements AsyncDisposable {
   genesis(options: TestChannelOptions = {}, members: readonly ClusterNode[] = this.nodes): BlockView {
     return this.network.genesis(
       this.#channel(options),
-      members.map(({ tls }) => tls),
+      members.map(({ consenter }) => consenter),
     );
   }
 
@@ -74,7 +74,7 @@ export class OrdererCluster implements AsyncDisposable {
     through = members[0] as ClusterNode,
   ): Promise<BlockView> {
     const { bundle } = through.chain;
-    const consenters = members.map(({ tls }) => tls);
+    const consenters = members.map(({ consenter }) => consenter);
     // In maintenance mode, only the ordering organisations may write.
     const creator = bundle.orderer?.maintenance === true ? this.network.ordererOrg.client : this.network.org1.client;
     await accepted(through, await this.network.update(bundle, this.#channel(options), { consenters, creator }));
@@ -83,11 +83,15 @@ export class OrdererCluster implements AsyncDisposable {
     return (await through.chain.block(last.lastConfig as number)) as BlockView;
   }
 
-  /** Broadcasts new transactions, each again while it is refused as unavailable. @returns their IDs, once all are accepted */
+  /**
+   * Broadcasts new transactions, each again while it is refused as unavailable. With BFT, the other consenters that run get them too.
+   * @returns their IDs, once all are accepted
+   */
   async send(through: ClusterNode, count: number): Promise<string[]> {
     const envelopes = Array.from({ length: count }, () => this.network.transaction());
     for (const envelope of envelopes) {
       await accepted(through, envelope);
+      await Promise.all(this.#fellowsOf(through).map(({ orderer }) => broadcast(orderer, [envelope])));
     }
     return envelopes.map((envelope) => EnvelopeView.fromBytes(envelope).channelHeader.txId);
   }
@@ -99,6 +103,11 @@ export class OrdererCluster implements AsyncDisposable {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  #fellowsOf(node: ClusterNode): ClusterNode[] {
+    const isBft = node.chain.bundle.orderer?.consensusType === 'BFT';
+    return this.nodes.filter((one) => isBft && one !== node && one.isRunning && !one.isCut);
   }
 
   #channel(options: TestChannelOptions): TestChannelOptions {

@@ -17,6 +17,7 @@ import {
   makeOrganization,
   type TestOrganization,
 } from '#test/kit/channel/signedChannel.ts';
+import { bftMetadata, type TestBftOptions, withBftConsenters, withV3 } from './bftChannel.ts';
 import { withOrderers } from './deliveringOrderer.ts';
 
 export interface TestChannelOptions {
@@ -29,6 +30,10 @@ export interface TestChannelOptions {
   readonly consensusType?: string;
   /** Makes `kafka` the default consensus type. */
   readonly kafkaBrokers?: readonly string[];
+  /** Makes `BFT` the default consensus type, with these changes to short timeouts. */
+  readonly bft?: TestBftOptions;
+  /** Whether a new channel has the capability V3_0. Default: with `bft`. */
+  readonly v3?: boolean;
   /** Default: as it is, which is off in a new channel. */
   readonly orderById?: boolean;
   readonly maxInflightBlocks?: number;
@@ -42,6 +47,9 @@ export interface TestChannelOptions {
 /** A consenter's TLS certificate, with its `host:port` if others dial it. */
 export interface TestConsenter extends Holder {
   readonly address?: string;
+  /** With BFT. Default: 1 and the network's `signer`. */
+  readonly id?: number;
+  readonly signer?: Signer;
 }
 
 const NOTHING = new Uint8Array(0);
@@ -79,7 +87,8 @@ export class OrdererNetwork {
 
   config(options: TestChannelOptions = {}, consenters: readonly TestConsenter[] = [this.server]): Config {
     const config = withEndpoints(channelConfig([this.org1], this.ordererOrg), options.endpoints ?? []);
-    return withOrdererValues(config, ordererValues(options, consenters));
+    const isV3 = options.v3 ?? options.bft !== undefined;
+    return this.#withOrdering(isV3 ? withV3(config) : config, options, consenters);
   }
 
   genesis(options: TestChannelOptions = {}, consenters?: readonly TestConsenter[]): BlockView {
@@ -113,10 +122,21 @@ export class OrdererNetwork {
   ): Promise<Uint8Array> {
     const { signers = [this.ordererOrg.client], consenters = [this.server], creator = this.org1.client } = parts;
     const config = options.endpoints === undefined ? bundle.config : withOrderers(bundle.config, options.endpoints);
-    const next = withOrdererValues(config, ordererValues(options, consenters));
+    const next = this.#withOrdering(config, options, consenters);
     const configUpdate = encodeConfigUpdate(computeUpdate(bundle.channelId, bundle.config, next));
     const signatures = await Promise.all(signers.map((signer) => signConfigUpdate(configUpdate, signer)));
     return configUpdateEnvelope(bundle.channelId, { configUpdate, signatures }, creator);
+  }
+
+  #withOrdering(config: Config, options: TestChannelOptions, consenters: readonly TestConsenter[]): Config {
+    const next = withOrdererValues(config, ordererValues(options, consenters));
+    const members = consenters.map(({ id = 1, signer = this.signer, address = 'orderer0.example.com:7050', pem }) => ({
+      id,
+      signer,
+      address,
+      pem,
+    }));
+    return options.bft === undefined ? next : withBftConsenters(next, members);
   }
 }
 
@@ -174,11 +194,12 @@ function ordererValues(
   timeout.setTimeout(options.batchTimeout ?? '20ms');
   const { ConsensusType } = orderer;
   const consensus = new ConsensusType();
-  consensus.setType(options.consensusType ?? (options.kafkaBrokers === undefined ? 'etcdraft' : 'kafka'));
+  const usual = options.bft === undefined ? 'etcdraft' : 'BFT';
+  consensus.setType(options.consensusType ?? (options.kafkaBrokers === undefined ? usual : 'kafka'));
   consensus.setState(
     options.maintenance === true ? ConsensusType.State.STATE_MAINTENANCE : ConsensusType.State.STATE_NORMAL,
   );
-  consensus.setMetadata(raftMetadata(consenters, options));
+  consensus.setMetadata(options.bft === undefined ? raftMetadata(consenters, options) : bftMetadata(options.bft));
   const brokers = new orderer.KafkaBrokers();
   brokers.setBrokersList([...(options.kafkaBrokers ?? [])]);
   return new Map([

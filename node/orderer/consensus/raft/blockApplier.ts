@@ -157,6 +157,20 @@ export class BlockApplier {
     });
   }
 
+  /** Pulls the blocks that another orderer has now. */
+  pullAvailable(): void {
+    const { support, signal } = this.#context;
+    const { height } = this;
+    this.#isCatchingUp = true;
+    this.#enqueue(async () => {
+      await this.#writes.run('append pulled blocks', () => support.pullAvailable(signal, this.#onPulled(), []));
+      this.#isCatchingUp = false;
+      if (this.height > height) {
+        this.#modules.onCaughtUp();
+      }
+    });
+  }
+
   /** Pulls new blocks until the signal aborts, for a consenter that was removed and gets no entries any more. */
   follow(signal: AbortSignal): void {
     const { log } = this.#context;
@@ -252,13 +266,17 @@ export class BlockApplier {
   }
 
   #pullBlocks(last: number, signal: AbortSignal): Promise<void> {
+    return this.#context.support.pullBlocks(last, signal, this.#onPulled());
+  }
+
+  #onPulled(): (block: BlockView) => void {
     const { support, tracer } = this.#context;
     let started = performance.now();
-    return support.pullBlocks(last, signal, (block) => {
+    return (block) => {
       tracer.orderBlock(support.channelId, block, 'written', microsecondsSince(started));
       started = performance.now();
       this.#appended(block);
-    });
+    };
   }
 
   #appended(block: BlockView): void {

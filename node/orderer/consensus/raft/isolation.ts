@@ -57,6 +57,8 @@ export class Isolation {
       evict();
     } else if (this.#ticks > 0 && this.#ticks % this.#suspicionTicks === 0) {
       this.#check();
+    } else if (this.#mayHaveMissedMigration && !applier.isCatchingUp) {
+      applier.pullAvailable();
     }
   }
 
@@ -71,6 +73,13 @@ export class Isolation {
   /** Resolves when no request is running. Abort the context's signal first. */
   async close(): Promise<void> {
     await this.#checking;
+  }
+
+  /** The others leave Raft soon after the block that changes the consensus type, which only maintenance mode allows. */
+  get #mayHaveMissedMigration(): boolean {
+    const { support, timing } = this.#context;
+    const isDue = this.isCutOff && this.#ticks % timing.electionTick === 0;
+    return isDue && support.bundle.orderer?.maintenance === true;
   }
 
   #check(): void {

@@ -146,6 +146,9 @@ export class RaftChain {
 
   /** Why a healthy consenter accepts no messages. */
   get refusal(): string | null {
+    if (this.#hasMigrated) {
+      return `channel ${this.#context.support.channelId} is changing its consensus type`;
+    }
     if (!this.#isListed && this.membership.members.length + this.#linked.length > 1) {
       return `this orderer is no longer a consenter of channel ${this.#context.support.channelId}`;
     }
@@ -241,6 +244,10 @@ export class RaftChain {
     await Promise.all([this.#duties.close(), this.#isolation.close(), this.#leaving, this.#running]);
   }
 
+  get #hasMigrated(): boolean {
+    return this.#context.support.bundle.orderer?.consensusType !== 'etcdraft';
+  }
+
   #leaderChanged(): void {
     const { id, log, metrics, events } = this.#context;
     const { node, accepted } = this.#modules;
@@ -302,6 +309,9 @@ export class RaftChain {
     if (isConfig) {
       this.#configure();
     }
+    if (isConfig && this.#hasMigrated) {
+      this.#leaving ??= this.#migrate();
+    }
     this.#modules.accepted.blockWritten(block);
   }
 
@@ -349,6 +359,14 @@ export class RaftChain {
   #votersSettled(): void {
     this.#context.metrics.clusterSize.set(this.membership.members.length);
     this.#configureLink();
+  }
+
+  /** Raft runs on for an election timeout, so that the other consenters learn that the block is committed. */
+  async #migrate(): Promise<void> {
+    const { log, support, timing, until } = this.#context;
+    log.info(`The channel has migrated from Raft to ${support.bundle.orderer?.consensusType}`);
+    await until(() => this.#linked.length === 0, timing.tickMs * timing.electionTick);
+    support.evicted();
   }
 
   #evict(): void {

@@ -1,0 +1,175 @@
+import { orderer } from '@hyperledger/fabric-protos';
+import { checkBftConfig } from '#node/channel/bftPolicy.ts';
+import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { type ConfigGroup, sameBytes } from '#node/channel/configGroup.ts';
+import { goDurationError, parseGoDuration } from '#node/channel/goDuration.ts';
+import type { Consenter, OrdererSection } from '#node/channel/ordererSection.ts';
+import { Certificate } from '#node/crypto/certificate.ts';
+import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#node/protos/blockView.ts';
+import { asOrdererError } from '../../messageProcessor.ts';
+import { OrdererError, textOfError } from '../../ordererError.ts';
+import type { BftConfig, BftOptions } from './core/nodeTypes.ts';
+
+export const BFT = 'BFT';
+
+/** Leaves room for the parts of a block other than its envelopes. */
+const MAX_BATCH_BYTES = MAX_BLOCK_BYTES - 8 * 1024 * 1024;
+/** Go's orderers compare the size of a batch with this default of `RequestMaxBytes`, whatever the channel sets. */
+const MIN_BATCH_BYTES = 10 * 1024;
+
+/**
+ * The consenters and options of a configuration of type BFT. It refuses what Go's orderers cannot run with.
+ * @throws OrdererError `config_rejected`
+ */
+export function checkedBftConfig(bundle: ChannelBundle): BftConfig {
+  const section = bundle.orderer as OrdererSection;
+  if (!bundle.isBft) {
+    throw rejected('consensus type BFT needs the channel capability V3_0');
+  }
+  if (section.capabilities.orderById) {
+    throw rejected('a BFT channel cannot order by ID. Remove that capability from the Orderer section');
+  }
+  checkConsenters(bundle, section.consenters);
+  return {
+    nodes: section.consenters.map(({ id }) => id),
+    options: optionsOf(section),
+    verificationSequence: bundle.sequence,
+  };
+}
+
+/** What an update of a BFT channel must result in. @throws OrdererError `config_rejected` */
+export function validateBftUpdate(next: ChannelBundle): void {
+  checkedBftConfig(next);
+  try {
+    checkBftConfig(next.config.channelGroup as ConfigGroup);
+  } catch (error) {
+    throw asOrdererError(error);
+  }
+}
+
+/** A migration from Raft keeps the consenters, with their addresses and TLS certificates. @throws OrdererError `config_rejected` */
+export function validateMigration(current: ChannelBundle, next: ChannelBundle): void {
+  const from = current.orderer as OrdererSection;
+  if (from.consensusType !== 'etcdraft') {
+    throw rejected(`attempted to change consensus type from ${from.consensusType} to BFT, transition not supported`);
+  }
+  const before = from.raftMetadata()?.getConsentersList() ?? [];
+  const after = (next.orderer as OrdererSection).consenters;
+  const context = 'invalid BFT consenter mapping configuration';
+  if (before.length !== after.length) {
+    throw rejected(
+      `${context}: the number of bft consenters: ${after.length} is not equal to the number of raft consenters: ${before.length}`,
+    );
+  }
+  const missing = before.find((one) => !after.some((other) => isSameConsenter(one, other)));
+  if (missing !== undefined) {
+    throw rejected(
+      `${context}: No suitable BFT consenter for Raft consenter: ${missing.getHost()}:${missing.getPort()}. Host, port and both TLS certificates must stay the same`,
+    );
+  }
+  // Go's orderers accept a migration without the policy, and then refuse the update that ends maintenance mode.
+  validateBftUpdate(next);
+}
+
+function isSameConsenter(raft: orderer.etcdraft.Consenter, bft: Consenter): boolean {
+  return (
+    raft.getHost() === bft.host &&
+    raft.getPort() === bft.port &&
+    sameBytes(raft.getServerTlsCert_asU8(), bft.serverTlsCert) &&
+    sameBytes(raft.getClientTlsCert_asU8(), bft.clientTlsCert)
+  );
+}
+
+function checkConsenters({ mspManager }: ChannelBundle, consenters: readonly Consenter[]): void {
+  if (consenters.length === 0) {
+    throw rejected('bft consenters are missing. List them in consenter_mapping of the value Orderers');
+  }
+  const ids = new Set<number>();
+  for (const { id, mspId, identity, clientTlsCert, serverTlsCert } of consenters) {
+    if (id === 0 || ids.has(id)) {
+      throw rejected(`consenter ID ${id} is ${id === 0 ? 'not permitted' : 'used twice'}. Give each its own ID from 1`);
+    }
+    ids.add(id);
+    if ((mspManager.msp(mspId) ?? null) === null) {
+      throw rejected(`consenter ${id}: no MSP found for MSP with ID of ${mspId}`);
+    }
+    const certificates = { identity, client_tls_cert: clientTlsCert, server_tls_cert: serverTlsCert };
+    for (const [field, pem] of Object.entries(certificates)) {
+      try {
+        Certificate.fromPem(pem);
+      } catch (error) {
+        throw rejected(`consenter ${id} has an invalid certificate in ${field}: ${textOfError(error)}`);
+      }
+    }
+  }
+}
+
+/** As in Fabric, the limits of a batch are those of `BatchSize`, and the options of the same names count for nothing. */
+function optionsOf(section: OrdererSection): BftOptions {
+  let given: orderer.smartbft.Options;
+  try {
+    given = section.bftOptions() as orderer.smartbft.Options;
+  } catch (error) {
+    throw asOrdererError(error).within('failed to unmarshal consensus metadata');
+  }
+  const { maxMessageCount, absoluteMaxBytes } = section.batchSize;
+  const rotates = given.getLeaderRotation() === orderer.smartbft.Options.Rotation.ROTATION_ON;
+  const requestBatchMaxBytes = Math.min(absoluteMaxBytes, MAX_BATCH_BYTES);
+  positive('IncomingMessageBufferSize', given.getIncomingMessageBufferSize());
+  const options: BftOptions = {
+    requestBatchMaxCount: Math.min(maxMessageCount, MAX_BLOCK_TRANSACTIONS),
+    requestBatchMaxBytes,
+    requestBatchMaxInterval: duration('RequestBatchMaxInterval', given.getRequestBatchMaxInterval()),
+    requestMaxBytes: Math.min(given.getRequestMaxBytes() || Infinity, requestBatchMaxBytes),
+    requestPoolSize: positive('RequestPoolSize', given.getRequestPoolSize()),
+    requestForwardTimeout: duration('RequestForwardTimeout', given.getRequestForwardTimeout()),
+    requestComplainTimeout: duration('RequestComplainTimeout', given.getRequestComplainTimeout()),
+    requestAutoRemoveTimeout: duration('RequestAutoRemoveTimeout', given.getRequestAutoRemoveTimeout()),
+    viewChangeResendInterval: duration('ViewChangeResendInterval', given.getViewChangeResendInterval()),
+    viewChangeTimeout: duration('ViewChangeTimeout', given.getViewChangeTimeout()),
+    leaderHeartbeatTimeout: duration('LeaderHeartbeatTimeout', given.getLeaderHeartbeatTimeout()),
+    leaderHeartbeatCount: positive('LeaderHeartbeatCount', given.getLeaderHeartbeatCount()),
+    collectTimeout: duration('CollectTimeout', given.getCollectTimeout()),
+    syncOnStart: given.getSyncOnStart(),
+    speedUpViewChange: given.getSpeedUpViewChange(),
+    decisionsPerLeader: rotates ? positive('DecisionsPerLeader', given.getDecisionsPerLeader()) : 0,
+  };
+  for (const [lower, upper] of [
+    ['requestForwardTimeout', 'requestComplainTimeout'],
+    ['requestComplainTimeout', 'requestAutoRemoveTimeout'],
+    ['viewChangeResendInterval', 'viewChangeTimeout'],
+  ] as const) {
+    if (options[lower] > options[upper]) {
+      throw rejected(`config validation failed: ${capitalised(lower)} is bigger than ${capitalised(upper)}`);
+    }
+  }
+  const leastBytes = Math.max(maxMessageCount, MIN_BATCH_BYTES);
+  if (absoluteMaxBytes < leastBytes) {
+    throw rejected(`config validation failed: with BFT, BatchSize.AbsoluteMaxBytes must be at least ${leastBytes}`);
+  }
+  return options;
+}
+
+/** In milliseconds. */
+function duration(name: string, text: string): number {
+  const nanoseconds = parseGoDuration(text);
+  if (nanoseconds === null) {
+    throw rejected(`bad config metadata option ${name}: ${goDurationError(text)}`);
+  }
+  return positive(name, Number(nanoseconds) / 1e6);
+}
+
+function positive(name: string, value: number): number {
+  if (value <= 0) {
+    throw rejected(`config validation failed: ${name} should be greater than zero`);
+  }
+  return value;
+}
+
+function capitalised(name: string): string {
+  return name.charAt(0).toUpperCase() + name.slice(1);
+}
+
+function rejected(message: string): OrdererError {
+  return new OrdererError('config_rejected', message);
+}

@@ -1,0 +1,22 @@
+import type { Signer } from '#node/crypto/sign.ts';
+import type { EnvelopeView } from '#node/protos/envelopeView.ts';
+import type { ConsenterSupport } from '../consenter.ts';
+import type { RetryContext } from '../retriedWrites.ts';
+import type { BftMetrics } from './bftMetrics.ts';
+import type { BftRecords } from './records/bftRecords.ts';
+
+/** Whether a request of a client or of another consenter enters the pool. One that does not is answered as if it had. */
+export type BftIntake = (channelId: string, envelope: EnvelopeView) => boolean;
+
+/** What all parts of one channel's consenter share. `signal` aborts when it has halted or failed for good. */
+export interface BftContext extends RetryContext {
+  /** This orderer's ID among the channel's consenters. */
+  readonly id: number;
+  readonly support: ConsenterSupport;
+  readonly signer: Signer;
+  readonly records: BftRecords;
+  readonly metrics: BftMetrics;
+  readonly admits: BftIntake;
+  /** Stops the channel. */
+  readonly fail: (error: unknown) => void;
+}

@@ -1,0 +1,121 @@
+import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { sameBytes } from '#node/channel/configGroup.ts';
+import { isConfigBlock } from '#node/commit/envelopeForm.ts';
+import type { Signer } from '#node/crypto/sign.ts';
+import { BlockView } from '#node/protos/blockView.ts';
+import { lastConfigOf } from '../../blockWriter.ts';
+import { OrdererError } from '../../ordererError.ts';
+import { microsecondsSince } from '../chainLog.ts';
+import { hasPublicKeyOf } from '../raftMetadata.ts';
+import { RetriedWrites } from '../retriedWrites.ts';
+import { BFT, checkedBftConfig } from './bftConfig.ts';
+import type { BftContext } from './bftContext.ts';
+import type { Decision, Proposal } from './core/messages.ts';
+import type { BftConfig } from './core/nodeTypes.ts';
+import { blockOfDecision, decisionOfBlock, proposalOfBlock } from './proposals.ts';
+import { type BftRequest, requestIdOf } from './requests.ts';
+
+export interface LedgerListener {
+  /** A configuration has taken effect. */
+  readonly onConfig: () => void;
+  /** A pulled block has these requests. */
+  readonly onPulled: (requestIds: readonly string[]) => void;
+}
+
+/** Under load the others are always a little ahead, so a synchronisation does not wait for a round without blocks. */
+const MAX_SYNC_ROUNDS = 10;
+
+/** The ID under which a configuration lists the key with which this orderer signs; null if it does not. */
+export function consenterIdOf({ orderer }: ChannelBundle, { certificate }: Signer): number | null {
+  const consenters = orderer?.consensusType === BFT ? orderer.consenters : [];
+  return consenters.find(({ identity }) => hasPublicKeyOf(identity, certificate))?.id ?? null;
+}
+
+/** The channel's ledger in the terms of the state machine: proposals, decisions and the configuration. */
+export class BftLedger {
+  readonly #context: BftContext;
+  readonly #listener: LedgerListener;
+  readonly #writes: RetriedWrites;
+  #config: BftConfig;
+
+  constructor(context: BftContext, listener: LedgerListener) {
+    this.#context = context;
+    this.#listener = listener;
+    this.#writes = new RetriedWrites(context);
+    this.#config = checkedBftConfig(context.support.bundle);
+  }
+
+  /** Without this orderer's ID if the configuration has given that to another key. */
+  get config(): BftConfig {
+    return this.#config;
+  }
+
+  get last(): Decision {
+    const { lastBlock, bundle } = this.#context.support;
+    return decisionOfBlock(lastBlock, bundle.sequence);
+  }
+
+  get failure(): string | null {
+    return this.#writes.failure;
+  }
+
+  assemble(metadata: Uint8Array, requests: readonly BftRequest[]): Proposal {
+    const { lastBlock, bundle } = this.#context.support;
+    const envelopes = requests.map(({ envelope }) => envelope);
+    const block = BlockView.create({ number: lastBlock.number + 1, previousHash: lastBlock.hash }, envelopes);
+    return proposalOfBlock(block, metadata, lastConfigOf(lastBlock), bundle.sequence);
+  }
+
+  /** The block is durable when it resolves. @throws OrdererError `corrupt`, `config_rejected`; the signal's reason */
+  async deliver(decision: Decision): Promise<void> {
+    const { support } = this.#context;
+    const started = performance.now();
+    const block = blockOfDecision(decision);
+    if (block.number !== support.height || !sameBytes(block.previousHash, support.lastBlock.hash)) {
+      throw new OrdererError(
+        'corrupt',
+        `a quorum has signed block ${block.number}, which does not follow this ledger at height ${support.height}. Remove the channel from this orderer and join it again with the latest configuration block`,
+      );
+    }
+    // Retrying would not help against a configuration that this release cannot use.
+    support.bundleOf(block);
+    await this.#writes.run(`write block ${block.number}`, () => support.appendSigned(block));
+    await this.#writes.run(`sync block ${block.number}`, () => support.flush());
+    this.#appended(block, started);
+  }
+
+  /** Pulls the blocks that the other orderers have. @throws the signal's reason */
+  async sync(): Promise<void> {
+    const { support, signal, log } = this.#context;
+    if (this.#config.nodes.length === 1) {
+      return;
+    }
+    const from = support.height;
+    let started = performance.now();
+    const onBlock = (block: BlockView): void => {
+      this.#listener.onPulled(block.envelopes.map(requestIdOf));
+      this.#appended(block, started);
+      started = performance.now();
+    };
+    for (let round = 0, pulled = Infinity; round < MAX_SYNC_ROUNDS && pulled > 1; round++) {
+      const { height } = support;
+      await this.#writes.run('append pulled blocks', () => support.pullAttested(signal, onBlock));
+      pulled = support.height - height;
+    }
+    if (support.height > from) {
+      log.info(`Synchronized with the cluster, fetched blocks [${from}] to [${support.height - 1}]`);
+    }
+  }
+
+  #appended(block: BlockView, started: number): void {
+    const { support, records, metrics, signer, id } = this.#context;
+    records.written(block, microsecondsSince(started));
+    metrics.committedBlock.set(block.number);
+    if (isConfigBlock(block)) {
+      const config = checkedBftConfig(support.bundle);
+      const isListed = consenterIdOf(support.bundle, signer) === id;
+      this.#config = { ...config, nodes: config.nodes.filter((node) => node !== id || isListed) };
+      this.#listener.onConfig();
+    }
+  }
+}

@@ -1,0 +1,167 @@
+import { randomBytes } from 'node:crypto';
+import { common } from '@hyperledger/fabric-protos';
+import { isConfigBlock } from '#node/commit/envelopeForm.ts';
+import type { Signer } from '#node/crypto/sign.ts';
+import { bytesSize } from '#node/protos/blockEncoder.ts';
+import { blockHeaderBytes } from '#node/protos/blockHeader.ts';
+import { BlockView } from '#node/protos/blockView.ts';
+import { decodeMessage } from '#node/protos/decodeMessage.ts';
+import { ProtoError } from '#node/protos/protoError.ts';
+import { bytesField, listField, wireFields } from '#node/protos/wireFields.ts';
+import { WireWriter } from '#node/protos/wireWriter.ts';
+import { emptySlots } from '../../blockWriter.ts';
+import {
+  decodeProposalHeader,
+  decodeProposalPayload,
+  decodeSignatureMessage,
+  encodeProposalPayload,
+  encodeSignatureMessage,
+  signedBytes,
+} from './core/digests.ts';
+import type { Decision, Proposal, Signature } from './core/messages.ts';
+
+const { SIGNATURES, LAST_CONFIG } = common.BlockMetadataIndex;
+const NOTHING = new Uint8Array(0);
+const NONCE_BYTES = 24;
+
+/** A proposal is decoded once for its verification, its signatures and its delivery. */
+const blocks = new WeakMap<Proposal, BlockView>();
+
+/**
+ * @param metadata an encoded `ViewMetadata`
+ * @param lastConfig the number of the last configuration block before this one
+ */
+export function proposalOfBlock(
+  block: BlockView,
+  metadata: Uint8Array,
+  lastConfig: number,
+  verificationSequence: number,
+): Proposal {
+  const proposed = block.withMetadata(proposedSlots(block, metadata, lastConfig));
+  const proposal = { header: headerOf(block), payload: payloadOf(proposed), metadata, verificationSequence };
+  blocks.set(proposal, proposed);
+  return proposal;
+}
+
+/** The metadata of a block while it is proposed: what the consenters will sign, without signatures. */
+export function proposedSlots(block: BlockView, metadata: Uint8Array, lastConfig: number): Uint8Array[] {
+  const index = new WireWriter().number(1, isConfigBlock(block) ? block.number : lastConfig).finish();
+  const slots = emptySlots();
+  slots[SIGNATURES] = wrapped(new WireWriter().element(1, index).bytes(2, metadata).finish());
+  slots[LAST_CONFIG] = wrapped(index);
+  return slots;
+}
+
+/** The block without signatures. Nothing in it is verified. @throws ProtoError, CryptoError */
+export function blockOfProposal(proposal: Proposal): BlockView {
+  let block = blocks.get(proposal);
+  if (block === undefined) {
+    const payload = decodeProposalPayload(proposal.payload);
+    const data = decodeList(payload.data, 'common.BlockData');
+    const metadata = decodeList(payload.metadata, 'common.BlockMetadata');
+    block = BlockView.fromParts({ ...decodeProposalHeader(proposal.header), data, metadata });
+    blocks.set(proposal, block);
+  }
+  return block;
+}
+
+/** The `OrdererBlockMetadata` of a block, which its signatures cover. @throws ProtoError */
+export function signedMetadataOf(block: BlockView): Uint8Array {
+  return bytesField(wireFields(block.metadata[SIGNATURES] ?? NOTHING, 'common.Metadata (signatures)'), 1);
+}
+
+/**
+ * The encoded `ViewMetadata` in an `OrdererBlockMetadata`. Unlike Raft's metadata it is not wrapped in a `common.Metadata`, so
+ * `consenterMetadataOf` cannot read it.
+ * @throws ProtoError
+ */
+export function viewMetadataIn(signedMetadata: Uint8Array): Uint8Array {
+  return bytesField(wireFields(signedMetadata, 'common.OrdererBlockMetadata'), 2);
+}
+
+/** The consenter that an `IdentifierHeader` names; 0 for none. @throws ProtoError */
+export function signerIn(identifierHeader: Uint8Array): number {
+  return decodeMessage(common.IdentifierHeader, identifierHeader, 'common.IdentifierHeader').getIdentifier();
+}
+
+export async function signProposal(signer: Signer, id: number, proposal: Proposal): Promise<Signature> {
+  const message = {
+    identifierHeader: new WireWriter().number(1, id).bytes(2, randomBytes(NONCE_BYTES)).finish(),
+    blockHeader: proposal.header,
+    ordererBlockMetadata: signedMetadataOf(blockOfProposal(proposal)),
+  };
+  return { signer: id, value: await signer.signInline(signedBytes(message)), msg: encodeSignatureMessage(message) };
+}
+
+/** The block as the ledger gets it. */
+export function blockOfDecision({ proposal, signatures }: Decision): BlockView {
+  const block = blockOfProposal(proposal);
+  const slot = new WireWriter(1024).bytes(1, signedMetadataOf(block));
+  for (const { value, msg } of signatures) {
+    slot.message(2, (one) => one.bytes(2, value).bytes(3, decodeSignatureMessage(msg).identifierHeader));
+  }
+  return block.withMetadata(block.metadata.with(SIGNATURES, slot.finish()));
+}
+
+/**
+ * A block of the ledger as a decision, to the byte as Go's orderers make it, because a view change compares them.
+ * @param sequence that of the configuration in force after the block
+ * @throws ProtoError
+ */
+export function decisionOfBlock(block: BlockView, sequence: number): Decision {
+  const blockHeader = headerOf(block);
+  const ordererBlockMetadata = signedMetadataOf(block);
+  const slots = block.metadata.map((slot, index) => (index === SIGNATURES ? wrapped(ordererBlockMetadata) : slot));
+  const unsigned = block.withMetadata(slots);
+  const isGenesis = block.number === 0;
+  const proposal = {
+    header: blockHeader,
+    payload: payloadOf(unsigned),
+    metadata: isGenesis ? NOTHING : viewMetadataIn(ordererBlockMetadata),
+    verificationSequence: isConfigBlock(block) ? sequence - 1 : sequence,
+  };
+  blocks.set(proposal, unsigned);
+  const slot = isGenesis ? NOTHING : (block.metadata[SIGNATURES] ?? NOTHING);
+  const signatures = decodeMessage(common.Metadata, slot, 'common.Metadata (signatures)')
+    .getSignaturesList()
+    .map((one) => {
+      const identifierHeader = one.getIdentifierHeader_asU8();
+      const msg = encodeSignatureMessage({ identifierHeader, blockHeader, ordererBlockMetadata });
+      return { signer: signerIn(identifierHeader), value: one.getSignature_asU8(), msg };
+    });
+  return { proposal, signatures };
+}
+
+export function headerOf({ number, previousHash, dataHash }: BlockView): Uint8Array {
+  return blockHeaderBytes(number, previousHash, dataHash);
+}
+
+function payloadOf({ data, metadata }: BlockView): Uint8Array {
+  return encodeProposalPayload({ data: encodeList(data), metadata: encodeList(metadata) });
+}
+
+function wrapped(value: Uint8Array): Uint8Array {
+  return new WireWriter().bytes(1, value).finish();
+}
+
+function sizeOfList(items: readonly Uint8Array[]): number {
+  return items.reduce((sum, item) => sum + 1 + bytesSize(item), 0);
+}
+
+function encodeList(items: readonly Uint8Array[]): Uint8Array {
+  // The writer reserves ten bytes for each number.
+  const writer = new WireWriter(sizeOfList(items) + 20);
+  for (const item of items) {
+    writer.element(1, item);
+  }
+  return writer.finish();
+}
+
+/** Only the encoding that `encodeList` gives back, or the ledger's block would be another decision than the proposal was. */
+function decodeList(bytes: Uint8Array, what: string): readonly Uint8Array[] {
+  const items = listField(wireFields(bytes, what), 1);
+  if (sizeOfList(items) !== bytes.length) {
+    throw new ProtoError('malformed', what, 'not encoded as a protobuf marshaller would encode it');
+  }
+  return items;
+}

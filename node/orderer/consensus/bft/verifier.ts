@@ -1,0 +1,171 @@
+import { common } from '@hyperledger/fabric-protos';
+import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { type Config, encodeConfig, sameBytes } from '#node/channel/configGroup.ts';
+import { envelopeNotWellFormed } from '#node/commit/envelopeForm.ts';
+import { verifyChain } from '#node/commit/verifyBlock.ts';
+import { POLICY_PATHS } from '#node/policy/policyManager.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
+import type { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { lastConfigOf } from '../../blockWriter.ts';
+import { CreatorCheck } from '../../creatorCheck.ts';
+import { configEnvelopeOf } from '../../messageProcessor.ts';
+import { OrdererError, textOfError } from '../../ordererError.ts';
+import type { ConsenterSupport } from '../consenter.ts';
+import { decodeSignatureMessage, signedBytes } from './core/digests.ts';
+import type { Proposal, Signature, SignedViewData } from './core/messages.ts';
+import type { SignedContent } from './core/nodeTypes.ts';
+import { decodeViewMetadata } from './core/wire.ts';
+import { blockOfProposal, headerOf, proposedSlots, signedMetadataOf, signerIn, viewMetadataIn } from './proposals.ts';
+import { type BftRequest, isConfig, requestIdOf, requestOf } from './requests.ts';
+
+/** The request in the pool, if it was verified under the configuration in force. */
+export type Pooled = (id: string) => BftRequest | undefined;
+
+/** Checks what other consenters send, under the configuration in force. Their bytes are hostile, so every error is a refusal. */
+export class Verifier {
+  readonly #support: ConsenterSupport;
+  readonly #pooled: Pooled;
+  readonly #intact = new WeakSet<BlockView>();
+  #creators: { readonly bundle: ChannelBundle; readonly check: CreatorCheck } | null = null;
+
+  constructor(support: ConsenterSupport, pooled: Pooled) {
+    this.#support = support;
+    this.#pooled = pooled;
+  }
+
+  /** A request that a consenter has forwarded. @throws why it may not be in a block */
+  async request(envelope: EnvelopeView): Promise<BftRequest> {
+    const { sequence } = this.#support.bundle;
+    const malformed = envelopeNotWellFormed(envelope);
+    if (malformed !== null) {
+      throw new OrdererError('malformed', `the transaction ${malformed}`);
+    }
+    await this.#checkEnvelope(envelope);
+    return requestOf(envelope, sequence);
+  }
+
+  /** @returns the IDs of its requests @throws why it is not a valid next block */
+  async proposal(proposal: Proposal): Promise<readonly string[]> {
+    const { bundle, height, lastBlock, channelId } = this.#support;
+    if (proposal.verificationSequence !== bundle.sequence) {
+      throw invalid(
+        `expected verification sequence ${bundle.sequence}, but proposal has ${proposal.verificationSequence}`,
+      );
+    }
+    const block = blockOfProposal(proposal);
+    if (!sameBytes(headerOf(block), proposal.header)) {
+      throw invalid('the block header is not encoded as DER');
+    }
+    verifyChain(block, { height, hash: lastBlock.hash }, channelId);
+    this.#intact.add(block);
+    const slots = proposedSlots(block, proposal.metadata, lastConfigOf(lastBlock));
+    if (block.metadata.length !== slots.length || !slots.every((slot, at) => sameBytes(slot, block.metadata[at]!))) {
+      throw invalid("the block's metadata does not match the proposal's view and the last configuration block");
+    }
+    const ids = block.envelopes.map(requestIdOf);
+    const checks: Promise<void>[] = [];
+    for (const [index, envelope] of block.envelopes.entries()) {
+      const refuse = (error: unknown): Promise<never> =>
+        Promise.reject(invalid(`transaction ${index} (${ids[index]}): ${textOfError(error)}`));
+      if (ids.length > 1 && isConfig(envelope)) {
+        checks.push(refuse('only endorser transactions can be sent with other transactions'));
+      } else if (!this.#isVerified(ids[index] as string, envelope)) {
+        checks.push(this.#checkEnvelope(envelope).catch(refuse));
+      }
+    }
+    await Promise.all(checks);
+    return ids;
+  }
+
+  /** Whether a consenter has signed this proposal's block. A view change decides blocks on such signatures alone. */
+  async commit(proposal: Proposal, signature: Signature): Promise<boolean> {
+    try {
+      const block = blockOfProposal(proposal);
+      const { blockHeader, ordererBlockMetadata } = decodeSignatureMessage(signature.msg);
+      if (
+        !sameBytes(blockHeader, proposal.header) ||
+        !sameBytes(ordererBlockMetadata, signedMetadataOf(block)) ||
+        !sameBytes(viewMetadataIn(ordererBlockMetadata), proposal.metadata)
+      ) {
+        return false;
+      }
+      // The signature covers the transactions only through the hash in the header.
+      if (!this.#intact.has(block)) {
+        verifyChain(block, { height: block.number, hash: null }, this.#support.channelId);
+        this.#intact.add(block);
+      }
+    } catch {
+      return false;
+    }
+    return (await this.signedContent(signature)) !== null;
+  }
+
+  /** What a commit signature covers; null if it is invalid. */
+  async signedContent({ signer, value, msg }: Signature): Promise<SignedContent | null> {
+    try {
+      const message = decodeSignatureMessage(msg);
+      const { viewId, latestSequence } = decodeViewMetadata(viewMetadataIn(message.ordererBlockMetadata));
+      const isValid =
+        signerIn(message.identifierHeader) === signer && (await this.#isSignedBy(signer, signedBytes(message), value));
+      return isValid ? { view: viewId, seq: latestSequence, header: message.blockHeader } : null;
+    } catch {
+      return null;
+    }
+  }
+
+  viewData({ signer, rawViewData, signature }: SignedViewData): Promise<boolean> {
+    return this.#isSignedBy(signer, rawViewData, signature);
+  }
+
+  async #isSignedBy(id: number, data: Uint8Array, signature: Uint8Array): Promise<boolean> {
+    const { bundle } = this.#support;
+    const identity = bundle.consenterIdentity(id);
+    const policy = bundle.policies.policy(POLICY_PATHS.ordererWriters);
+    return identity !== null && policy !== null && (await policy.evaluate([{ identity, data, signature }])).satisfied;
+  }
+
+  #isVerified(id: string, { bytes }: EnvelopeView): boolean {
+    const known = this.#pooled(id);
+    return known !== undefined && sameBytes(known.bytes, bytes);
+  }
+
+  async #checkEnvelope(envelope: EnvelopeView): Promise<void> {
+    const { bundle, channelId } = this.#support;
+    const { channel } = envelope.channelHeader;
+    if (channel !== channelId) {
+      throw invalid(`request is for channel ${channel.slice(0, 256)} but expected channel ${channelId}`);
+    }
+    checkType(envelope);
+    // Without expiry and maintenance mode: a request that Broadcast accepted just before either must not turn its leader into a suspect.
+    if (this.#creators?.bundle !== bundle) {
+      const check = new CreatorCheck(bundle, { checkExpiration: false, ignoresMaintenance: true });
+      this.#creators = { bundle, check };
+    }
+    await this.#creators.check.check(envelope, 0);
+    if (isConfig(envelope)) {
+      await this.#checkConfig(envelope);
+    }
+  }
+
+  async #checkConfig(envelope: EnvelopeView): Promise<void> {
+    const { config } = configEnvelopeOf(envelope);
+    const expected = configEnvelopeOf((await this.#support.processConfig(envelope)).envelope).config as Config;
+    if (config === null || !sameBytes(encodeConfig(config), encodeConfig(expected))) {
+      throw invalid('pending config does not match calculated expected config');
+    }
+  }
+}
+
+/** @throws OrdererError `unsupported_type` for what the consenters refuse in a block */
+export function checkType({ channelHeader: { type, typeName } }: EnvelopeView): void {
+  if (type !== common.HeaderType.ENDORSER_TRANSACTION && type !== common.HeaderType.CONFIG) {
+    throw new OrdererError(
+      'unsupported_type',
+      `transaction of type ${typeName} is not allowed to be included in blocks`,
+    );
+  }
+}
+
+function invalid(reason: string): OrdererError {
+  return new OrdererError('malformed', reason);
+}
