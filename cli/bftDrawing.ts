@@ -3,7 +3,7 @@ import type { BftOrdering, Complaint } from '#trace/bftOrdering.ts';
 
 const REASONS: Readonly<Record<Complaint['reason'], string>> = {
   heartbeat: 'it was silent',
-  request: 'another transaction was not ordered in time',
+  request: 'a transaction was not ordered in time',
   proposal: 'its proposal was refused',
   joined: 'others had complained',
   view_change: 'its view did not begin in time',

@@ -122,12 +122,6 @@ export class ConsenterEvents {
     }
   }
 
-  /** Milliseconds since the last message of another consenter, or since it was configured. */
-  silenceOf(id: number): number {
-    const now = performance.now();
-    return now - (this.#others.get(id)?.heardAt ?? now);
-  }
-
   /** BFT: every consenter must vote now. While nothing is to be agreed, only the leader speaks. */
   expectAll(): void {
     const now = performance.now();

@@ -123,11 +123,13 @@ function Names({ names }: { readonly names: readonly string[] }) {
 }
 
 function batchOf(
-  { consensus, batchTimeoutUs: configured, maxMessageCount: count }: Configuration,
+  { consensus, batchTimeoutUs, maxMessageCount: count }: Configuration,
   text: ReturnType<typeof channelTexts.useText>,
 ): string {
   // BFT orderers ignore `BatchTimeout`.
-  const batchTimeoutUs = consensus === 'BFT' ? null : configured;
+  if (consensus === 'BFT') {
+    return count === null ? text('unknown') : text('batchBft', { count });
+  }
   const time = formatDuration(batchTimeoutUs);
   if (count === null) {
     return batchTimeoutUs === null ? text('unknown') : text('batchTime', { time });

@@ -89,6 +89,9 @@ const complained = (reason: ComplaintReason, more: object = {}): BftEvent => ({
   request: null,
   leaderActive: false,
   decisionsSince: 0,
+  overtaken: false,
+  waitedMs: 5000,
+  silentMs: 2000,
   ...more,
 });
 
@@ -149,7 +152,6 @@ test('credits a proposal that a view change carried over to the former leader', 
 
 test('records the complaint about a silent leader and the view change, and has no leader in between', () => {
   start(3);
-  vi.advanceTimersByTime(2000);
   records.event(complained('heartbeatTimeout'));
   records.event({ type: 'viewChangeBegun', nextView: 1, leader: 1, nextLeader: 2, complainers: [4, 2, 3] });
   vi.advanceTimersByTime(40);
@@ -192,27 +194,24 @@ test('reports a consenter that does not vote as unreachable, and none in an idle
 });
 
 test.for([
-  [true, [{ kind: 'request_not_ordered', suspect: 1, number: 10, tx_id: REQUEST.id, waited_us: 5e6 }]],
-  [false, []],
-] as const)(
-  'reports an overdue request as misbehaviour only if the leader is active: %s',
-  ([leaderActive, reports]) => {
-    start(2);
-    records.event({ type: 'requestForwarded', view: 0, leader: 1, request: REQUEST });
-    vi.advanceTimersByTime(3000);
-    records.event(complained('requestTimeout', { request: REQUEST, leaderActive }));
-    expect(written.filter(({ tx_id }) => tx_id === REQUEST.id).map(({ stage }) => stage)).toEqual([
-      'overdue',
-      'complained',
-    ]);
-    expect(written.flatMap(({ misbehaviour }) => misbehaviour ?? [])).toMatchObject(reports);
-  },
-);
+  ['orders later requests', true, { leaderActive: true, decisionsSince: 2, overtaken: true }],
+  ['sends only heartbeats', true, { leaderActive: true }],
+  ['has a backlog', false, { leaderActive: true, decisionsSince: 2 }],
+  ['is silent', false, { leaderActive: false }],
+] as const)('reports an overdue request as misbehaviour of a leader that %s: %s', ([, isReported, leader]) => {
+  start(2);
+  records.event({ type: 'requestForwarded', view: 0, leader: 1, request: REQUEST });
+  records.event(complained('requestTimeout', { request: REQUEST, ...leader }));
+  const stages = written.filter(({ tx_id }) => tx_id === REQUEST.id).map(({ stage }) => stage);
+  expect(stages).toEqual(['overdue', 'complained']);
+  const report = { kind: 'request_not_ordered', suspect: 1, number: 10, tx_id: REQUEST.id, waited_us: 5e6 };
+  expect(written.flatMap(({ misbehaviour }) => misbehaviour ?? [])).toMatchObject(isReported ? [report] : []);
+});
 
 test('limits what a liar can make it write, and still records the proof against it', () => {
   start(2);
-  for (let seq = 0; seq < 5000; seq++) {
-    const slot = { view: 0, seq, leader: 1 };
+  for (let seq = 0; seq < 3100; seq++) {
+    const slot = { view: 0, seq, leader: 1, signature: { signer: 4, msg: Uint8Array.of(0xff), value: NONE } };
     records.event({ type: 'digestMismatch', ...slot, from: 4, expected: DIGESTS[0], received: 'no digest' });
     records.event(complained('invalidProposal'));
     records.event({ type: 'requestForwarded', view: 0, leader: 1, request: { ...REQUEST, id: `${seq}` } });

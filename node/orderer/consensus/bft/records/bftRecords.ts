@@ -30,7 +30,6 @@ export class BftRecords {
   readonly #leaders: LeaderRecords;
   readonly #misbehaviour: MisbehaviourRecords;
   readonly #budget = new RecordBudget(LATE_REQUESTS_PER_MINUTE);
-  readonly #forwardedAt = new WeakMap<Request, number>();
   readonly #firstNumber: number;
   /** The sequence of the block `#firstNumber`. */
   #firstSeq: number | null = null;
@@ -50,7 +49,6 @@ export class BftRecords {
       node,
       write: (fields) => tracer.bftRecord(channelId, fields),
       numberOf: (seq) => Math.max(0, this.#firstNumber + seq - (this.#firstSeq ?? seq)),
-      silenceOf: (id) => this.#consenter.silenceOf(id),
     };
     this.#blocks = new BlockRecords(this.#context);
     this.#leaders = new LeaderRecords(this.#context, tracer);
@@ -76,10 +74,9 @@ export class BftRecords {
       case 'prepared':
         return this.#blocks.prepared(event);
       case 'decided':
-        this.#leaders.decided();
+        this.#leaders.decided(event);
         return this.#blocks.decided(event);
       case 'requestForwarded':
-        this.#forwardedAt.set(event.request, this.#forwardedAt.get(event.request) ?? performance.now());
         return this.#late(event.request, event, { stage: 'overdue', duration_us: toMicros(this.#forwardTimeoutMs) });
       case 'requestDropped':
         return event.request.isolated ? undefined : this.dropped(event.request.id, DROP_ERRORS[event.reason]);
@@ -155,7 +152,7 @@ export class BftRecords {
   }
 
   #complained(event: EventOf<'complained'>): void {
-    const { reason, request, leader, leaderActive } = event;
+    const { reason, request, leader, leaderActive, overtaken, decisionsSince } = event;
     this.#leaders.complained(event);
     if (reason === 'heartbeatTimeout') {
       this.#consenter.expectedSinceHeard(leader);
@@ -164,10 +161,9 @@ export class BftRecords {
       return;
     }
     this.#late(request, event, { stage: 'complained' });
-    const forwardedAt = this.#forwardedAt.get(request);
-    // A leader that is silent, or that was never given the request, does not censor it.
-    if (leaderActive && forwardedAt !== undefined) {
-      this.#misbehaviour.requestNotOrdered(event, request.id, performance.now() - forwardedAt + this.#forwardTimeoutMs);
+    // A leader that is silent does not censor, nor one that works through older requests.
+    if (leaderActive && (overtaken || decisionsSince === 0)) {
+      this.#misbehaviour.requestNotOrdered(event, request.id);
     }
   }
 

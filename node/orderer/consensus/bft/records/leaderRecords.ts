@@ -38,6 +38,8 @@ export class LeaderRecords {
   #rotation = 0;
   #blacklist: readonly number[] = [];
   #recorded: (Leadership & { readonly rotation: number }) | null = null;
+  /** A configuration has turned rotation on or off, and the next leader is not known yet. */
+  #mayBeOutdated = false;
   #change: ViewChange | null = null;
   /** Why there is no leader, and the one whose silence is the reason. */
   #lack: { readonly error: string; readonly silent: number } | null = null;
@@ -56,6 +58,7 @@ export class LeaderRecords {
 
   configure(decisionsPerLeader: number): void {
     this.#rotation = decisionsPerLeader;
+    this.#mayBeOutdated = this.#recorded !== null && this.#recorded.rotation !== decisionsPerLeader;
   }
 
   blacklistChanged({ blacklist }: EventOf<'blacklistChanged'>): void {
@@ -70,7 +73,7 @@ export class LeaderRecords {
     }
   }
 
-  complained({ leader, view, reason }: EventOf<'complained'>): void {
+  complained({ leader, view, reason, silentMs }: EventOf<'complained'>): void {
     const stage = REASONS[reason];
     if (!this.#budget.spend(stage)) {
       return;
@@ -82,7 +85,7 @@ export class LeaderRecords {
       point: 'leader.complaint',
       stage,
       consensus: this.#consensus({ leader, view }),
-      ...(stage === 'heartbeat' && { duration_us: toMicros(this.#context.silenceOf(leader)) }),
+      ...(stage === 'heartbeat' && { duration_us: toMicros(silentMs) }),
     });
     if (stage === 'heartbeat' && this.#change === null) {
       this.#lacksLeader(`Heartbeat timeout expired, complaining about leader: ${leader}`, leader);
@@ -113,7 +116,11 @@ export class LeaderRecords {
     }
   }
 
-  decided(): void {
+  decided(event: EventOf<'decided'>): void {
+    if (this.#mayBeOutdated && event.leader !== NO_NODE) {
+      this.#mayBeOutdated = false;
+      this.#follow(event);
+    }
     if (this.#lack !== null && this.#change === null) {
       this.#hasLeader();
     }

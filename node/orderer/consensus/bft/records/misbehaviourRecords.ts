@@ -1,3 +1,4 @@
+import { ProtoError } from '#node/protos/protoError.ts';
 import { type Misbehaviour, SignedCommit } from '#trace/misbehaviour.ts';
 import { decodeSignatureMessage, proposalDigest, signedBytes } from '../core/digests.ts';
 import type { Signature } from '../core/messages.ts';
@@ -23,14 +24,13 @@ export class MisbehaviourRecords {
     this.#context = context;
   }
 
-  /** @param waitedMs since this orderer accepted the request */
-  requestNotOrdered(event: EventOf<'complained'>, txId: string, waitedMs: number): void {
-    const { leader } = event;
+  requestNotOrdered(event: EventOf<'complained'>, txId: string): void {
+    const { leader, waitedMs, silentMs } = event;
     this.#report('request_not_ordered', leader, leader, event, () => ({
       tx_id: txId,
       overtaken: event.overtaken,
       waited_us: toMicros(waitedMs),
-      silent_us: toMicros(this.#context.silenceOf(leader)),
+      silent_us: toMicros(silentMs),
     }));
   }
 
@@ -44,9 +44,12 @@ export class MisbehaviourRecords {
   }
 
   digestMismatch(event: EventOf<'digestMismatch'>): void {
-    const { leader, from, expected, received } = event;
-    this.#report('differing_digest', leader, from, event, () => ({
+    const { leader, from, expected, received, signature } = event;
+    // A commit may be half of a proof, so the prepare before it must not use up its report.
+    const cause = signature === null ? from : `${from} signed`;
+    this.#report('differing_digest', leader, cause, event, () => ({
       voter: from,
+      ...(signature !== null && { commits: commitOf(signature) }),
       digests: [expected, received].filter((digest) => DIGEST.test(digest)),
     }));
   }
@@ -60,7 +63,7 @@ export class MisbehaviourRecords {
   #report(
     kind: Misbehaviour['kind'],
     suspect: number,
-    cause: number,
+    cause: number | string,
     { view, seq }: Slot,
     details: () => Details,
     reason?: string,
@@ -81,8 +84,15 @@ export class MisbehaviourRecords {
 }
 
 function commitOf({ msg, value }: Signature): SignedCommit[] {
-  const commit = { message: base64(signedBytes(decodeSignatureMessage(msg))), signature: base64(value) };
-  return SignedCommit.safeParse(commit).success ? [commit] : [];
+  try {
+    const commit = { message: base64(signedBytes(decodeSignatureMessage(msg))), signature: base64(value) };
+    return SignedCommit.safeParse(commit).success ? [commit] : [];
+  } catch (error) {
+    if (!(error instanceof ProtoError)) {
+      throw error;
+    }
+    return [];
+  }
 }
 
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');

@@ -11,8 +11,6 @@ export interface RecordContext {
   readonly write: (fields: ConsensusFields) => void;
   /** The number of the block with a sequence. They differ in a channel that was migrated to BFT. */
   readonly numberOf: (seq: number) => number;
-  /** Milliseconds since the last message of another consenter, or since this one began to listen to it. */
-  readonly silenceOf: (id: number) => number;
 }
 
 export const toMicros = (milliseconds: number): number => Math.max(0, Math.round(milliseconds * 1000));
