@@ -38,7 +38,7 @@ const HEAVY = [
   'collector/decoders/{fabricLog/formats,wrappers/wrappers}.test.ts',
   'node/gossip/{excludedPeers,gossip,hostileMembers}.test.ts',
   'node/{ledger/mvcc/model,msp/hostileIdentities,protos/hostileBytes}.test.ts',
-  'node/orderer/consensus/raft/*/simulation.test.ts',
+  'node/orderer/consensus/{bft,raft}/*/simulation.test.ts',
   'store/{core/assembleAt,sqlite/sameAnswers,sqlite/sqliteStore}.test.ts',
   'test/unit/{assembleRecorded,causesInFindings,commitFuzzed,cuts,states}.test.ts',
   'test/unit/{blocksOfIncidents,incidentCuts,incidentRetention,incidentsOfRecordings}.test.ts',

@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest';
+import { runToRecovery } from '#test/kit/bft/bftRun.ts';
+import { BftSimulation, OPTIONS } from '#test/kit/bft/bftSimulation.ts';
+import { FLOOD_BYTES, floodMessage } from '#test/kit/bft/flood.ts';
+import { FAULTS } from '#test/kit/bft/liars.ts';
+import { GENESIS, requestOf } from '#test/kit/bft/modelBlocks.ts';
+import { liveBytes } from '#test/kit/gossip/liveBytes.ts';
+import { Dice } from '#test/kit/simulation/dice.ts';
+import { simulationSeeds, totalsOfRuns } from '#test/kit/simulation/seeds.ts';
+import { BftNode } from './bftNode.ts';
+import type { Task } from './nodeTypes.ts';
+
+/** What the runs must reach, or they show nothing about it. */
+const REACHED = [
+  ...FAULTS.map((fault) => `liar: ${fault}`),
+  ...['idle', 'proposed', 'prepared', 'decided', 'viewChange', 'syncing'].map((phase) => `crash: ${phase}`),
+  ...['heartbeatTimeout', 'requestTimeout', 'viewChangeTimeout'].map((reason) => `complained: ${reason}`),
+  'view change with a proposal in flight',
+  'blacklistChanged',
+  'digestMismatch',
+  'reconfigured',
+  'lostRecords',
+  'lostMessages',
+  'duplicates',
+  'partitions',
+  'owedAtHealing',
+];
+
+describe('the BFT core in a simulation with liars and faults', () => {
+  it.each([
+    { size: 4, runs: 40 },
+    { size: 7, runs: 16 },
+  ])('decides one block a number and orders accepted requests after healing, with $size nodes', ({ size, runs }) => {
+    const seeds = simulationSeeds(runs);
+    // The simulation checks safety at every step, and throws.
+    const totals = totalsOfRuns(seeds, (seed) => runToRecovery(new BftSimulation(seed, { size, rotation: seed % 2 === 0 })));
+    // A few runs may lack some kinds of fault.
+    expect(seeds.length < runs ? [] : REACHED.filter((name) => !totals.get(name))).toEqual([]);
+    expect(totals.get('splitSignatures')).toBeLessThanOrEqual(1 + seeds.length / 20);
+  });
+
+  it('repeats a run exactly from its seed', () => {
+    const [one, other] = [1, 1].map((seed) => {
+      const simulation = new BftSimulation(seed, { size: 4, rotation: true });
+      return [runToRecovery(simulation), simulation.invariants.chain];
+    });
+    expect(one).toEqual(other);
+  });
+});
+
+describe('a BFT node that a member floods', () => {
+  const MESSAGES = 6000;
+
+  it.each([
+    { role: 'the leader', id: 1, flooder: 4, complainers: [] },
+    { role: 'a follower of the flooder', id: 3, flooder: 1, complainers: [] },
+    { role: 'the next leader', id: 2, flooder: 1, complainers: [3, 4] },
+    { role: 'waiting for the new view of the flooder', id: 3, flooder: 2, complainers: [1, 4] },
+  ])('holds a bounded amount of memory and tasks while it is $role', ({ id, flooder, complainers }) => {
+    const config = { nodes: [1, 2, 3, 4], options: OPTIONS, verificationSequence: 0 };
+    const node = new BftNode({ id, config, last: GENESIS, saved: [], now: 0 });
+    const dice = new Dice(1);
+    // Verification is slower than the flood: no task ends.
+    const tasks: Task[] = [];
+    const flood = (messages: number) => {
+      for (let sent = 0; sent < messages; sent++) {
+        node.step(flooder, floodMessage(flooder, node.status(), GENESIS.proposal, dice));
+        node.submit(requestOf(`tx ${dice.below(1e9)}`, config), flooder);
+        tasks.push(...(node.ready()?.tasks ?? []));
+      }
+    };
+    complainers.forEach((from) => node.step(from, { type: 'viewChange', nextView: 1, reason: '' }));
+    flood(MESSAGES / 10);
+    const before = liveBytes();
+    flood(MESSAGES);
+    // Less than the messages of any one type.
+    expect(liveBytes() - before).toBeLessThan((MESSAGES * FLOOD_BYTES) / 20);
+    expect(tasks.length).toBeLessThan(20);
+    const { heldBytes, poolCount, phase } = node.status();
+    expect(heldBytes).toBeLessThan(50 * FLOOD_BYTES);
+    expect(poolCount).toBeLessThanOrEqual(OPTIONS.requestPoolSize);
+    expect(phase === 'viewChange').toBe(complainers.length > 0);
+  });
+});

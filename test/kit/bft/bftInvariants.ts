@@ -1,0 +1,136 @@
+import type { Decision, Message, Proposal, Signature } from '#node/orderer/consensus/bft/core/messages.ts';
+import type { BftConfig, BftEvent } from '#node/orderer/consensus/bft/core/nodeTypes.ts';
+import * as blocks from './modelBlocks.ts';
+
+/** Written apart from the core's `quorum.ts`, so that a mistake there does not move the yardstick. */
+export const toleratedFaults = (size: number): number => Math.floor((size - 1) / 3);
+/** The smallest size at which two sets of consenters share an honest one. */
+export const quorumSize = (size: number): number => Math.floor((size + toleratedFaults(size)) / 2) + 1;
+
+/** Watches the honest consenters of a simulation, and throws as soon as one of them breaks a promise. */
+export class BftInvariants {
+  /** The blocks that any ledger has, from the genesis block. */
+  readonly chain: Proposal[] = [blocks.GENESIS.proposal];
+  /** The IDs of their requests. */
+  readonly ordered = new Set<string>();
+  /** No consenter has begun a later view. */
+  highestView = 0;
+  /** After each block. */
+  readonly #configs: BftConfig[];
+  readonly #liars: ReadonlySet<number>;
+  /** The honest signers, by sequence and signed content. */
+  readonly #signers = new Map<number, Map<string, Set<number>>>();
+  /** By sequence, the content that has a quorum of signatures once the liars add theirs. A peer would accept that block. */
+  readonly #certified = new Map<number, { readonly content: string; readonly byView: number }>();
+
+  readonly #seen = new WeakSet<Signature>();
+  /** What an honest consenter has said where it may say only one thing. */
+  readonly #statements = new Map<string, string>();
+
+  constructor(genesis: BftConfig, liars: ReadonlySet<number>) {
+    this.#configs = [genesis];
+    this.#liars = liars;
+  }
+
+  get config(): BftConfig {
+    return this.#configs.at(-1) as BftConfig;
+  }
+
+  /** Whether honest consenters have signed different proposals for the next block, so that none gets a quorum without a faulty one. */
+  get areSignaturesSplit(): boolean {
+    const honest = this.config.nodes.filter((id) => !this.#liars.has(id));
+    const camps = [...(this.#signers.get(this.chain.length)?.values() ?? [])].map(({ size }) => size);
+    const undecided = honest.length - camps.reduce((sum, size) => sum + size, 0);
+    return camps.length > 1 && Math.max(...camps) + undecided < quorumSize(this.config.nodes.length);
+  }
+
+  /** Liars run the real core, so their ledgers are checked too. */
+  appended(id: number, height: number, { proposal, signatures }: Decision): void {
+    const config = this.#configs[height - 1] as BftConfig;
+    const refusal = blocks.refusalOf(proposal, this.chain[height - 1] as Proposal, config);
+    if (refusal !== null) {
+      throw new Error(`node ${id} appended an invalid block ${height}: ${refusal}`);
+    }
+    const valid = signatures.filter((one) => config.nodes.includes(one.signer) && blocks.isSignatureOf(one, proposal));
+    const signers = new Set(valid.map(({ signer }) => signer));
+    if (signers.size < quorumSize(config.nodes.length)) {
+      throw new Error(`node ${id} appended block ${height} with only the signatures of ${[...signers].join(', ')}`);
+    }
+    const known = this.chain[height];
+    if (known === undefined) {
+      this.chain.push(proposal);
+      this.#configs.push(blocks.configAfter(proposal, config));
+      blocks.requestIdsOf(proposal).forEach((requestId) => this.ordered.add(requestId));
+    } else if (blocks.contentOf(known) !== blocks.contentOf(proposal)) {
+      throw new Error(`node ${id} appended another block ${height} than others`);
+    }
+    valid.filter(({ signer }) => !this.#liars.has(signer)).forEach((signature) => this.#published(signature));
+  }
+
+  sent(id: number, message: Message): void {
+    if (this.#liars.has(id)) {
+      return;
+    }
+    if (message.type === 'commit') {
+      this.#published(message.signature);
+    } else if (message.type === 'prepare' && !message.assist) {
+      this.#once(`node ${id} prepared two proposals in view ${message.view} for ${message.seq}`, message.digest);
+    } else if (message.type === 'prePrepare') {
+      const content = blocks.contentOf(message.proposal);
+      this.#once(`node ${id} made two proposals in view ${message.view} for ${message.seq}`, content);
+    }
+  }
+
+  reported(id: number, event: BftEvent): void {
+    if (event.type === 'viewChangeBegun') {
+      this.highestView = Math.max(this.highestView, event.nextView);
+    } else if (event.type === 'proposed' && !this.#liars.has(id)) {
+      const certified = this.#certified.get(event.seq);
+      if (certified !== undefined && event.view > certified.byView) {
+        throw new Error(`node ${id} took a new proposal in view ${event.view}, but block ${event.seq} may be decided`);
+      }
+    }
+    const suspect =
+      event.type === 'conflictingCommits'
+        ? event.signer
+        : event.type === 'secondProposal' || event.type === 'proposalRefused'
+          ? event.leader
+          : null;
+    if (suspect !== null && !this.#liars.has(id) && !this.#liars.has(suspect)) {
+      throw new Error(`node ${id} reported ${event.type} of the honest node ${suspect}`);
+    }
+  }
+
+  #once(violation: string, statement: string): void {
+    if ((this.#statements.get(violation) ?? statement) !== statement) {
+      throw new Error(violation);
+    }
+    this.#statements.set(violation, statement);
+  }
+
+  /** The signature of an honest consenter has left it. */
+  #published(signature: Signature): void {
+    if (this.#seen.has(signature)) {
+      return;
+    }
+    this.#seen.add(signature);
+    const signed = blocks.inspectSignature(signature);
+    if (signed === null) {
+      throw new Error(`node ${signature.signer} sent an invalid signature`);
+    }
+    const { view, seq, header } = signed;
+    this.#once(`node ${signature.signer} signed two headers in view ${view} for ${seq}`, blocks.textOf(header));
+    const content = blocks.textOf(signature.msg);
+    const byContent = this.#signers.get(seq) ?? new Map<string, Set<number>>();
+    const signers = (byContent.get(content) ?? new Set<number>()).add(signature.signer);
+    this.#signers.set(seq, byContent.set(content, signers));
+    const { nodes } = this.#configs[seq - 1] as BftConfig;
+    if (nodes.filter((id) => signers.has(id) || this.#liars.has(id)).length >= quorumSize(nodes.length)) {
+      const certified = this.#certified.get(seq) ?? { content, byView: this.highestView };
+      if (certified.content !== content) {
+        throw new Error(`two blocks ${seq} have a quorum of signatures, if the liars sign both`);
+      }
+      this.#certified.set(seq, certified);
+    }
+  }
+}
