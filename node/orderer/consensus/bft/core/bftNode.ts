@@ -2,6 +2,7 @@ import { Assistance } from './assistance.ts';
 import { CommitPhase } from './commitPhase.ts';
 import { Complaints } from './complaints.ts';
 import { EquivocationWatch } from './equivocationWatch.ts';
+import { complaintEvent, type Evidence, grievanceOf } from './grievances.ts';
 import { LeaderWatch } from './leaderWatch.ts';
 import { type Decision, type Message, NO_NODE } from './messages.ts';
 import { NodeState } from './nodeState.ts';
@@ -10,7 +11,7 @@ import type {
   BftMachine,
   BftStart,
   BftStatus,
-  ComplaintReason,
+  
   Ready,
   Request,
   SubmitResult,
@@ -56,8 +57,8 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     });
     this.#leaderWatch = new LeaderWatch(state, this.#sync);
     this.#complaints = new Complaints(state, {
-      grievance: () => this.#grievance(),
-      complained: (reason) => this.#complained(reason),
+      grievance: () => (this.#upToDate() || this.#complaints.complaining ? grievanceOf(this.#evidence()) : null),
+      complained: (reason) => state.out.report(complaintEvent(this.#evidence(), reason)),
       unanswered: (timedOut) => (timedOut ? this.#sync.pull('viewChangeTimeout') : this.#sync.ask()),
     });
     this.#viewChange = new ViewChange(state, this.#votes, {
@@ -184,7 +185,7 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     if (!this.#votes.wellFormed(from, vote)) return;
     const earlier = this.#votes.add(from, vote);
     for (const watch of this.#watches) watch?.observe(from, vote, earlier);
-    this.#leaderWatch.heard(from, vote.view);
+    this.#leaderWatch.heard(from, vote.view, vote.seq);
     if (vote.type !== 'prePrepare') this.#assistance.receive(from, vote);
     // Commits for a proposal that this node lacks will decide it elsewhere.
     const lacking = vote.type === 'commit' && this.#lacks(vote.view, vote.seq, vote.digest);
@@ -322,32 +323,7 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     return writing !== 'sync' && now - this.#thawedAt >= 2 * options.collectTimeout;
   }
 
-  #grievance(): ComplaintReason | null {
-    if (this.#round.refused) return 'invalidProposal';
-    if (!this.#upToDate() && !this.#complaints.complaining) return null;
-    if (this.#leaderWatch.timedOut) return 'heartbeatTimeout';
-    return this.#pool.overdue !== undefined || this.#round.stalled ? 'requestTimeout' : null;
-  }
-
-  #complained(reason: ComplaintReason): void {
-    const state = this.#state;
-    const { target: view, seq, now, options } = state;
-    const overdue = reason === 'requestTimeout' ? this.#pool.overdue : undefined;
-    const interval = options.leaderHeartbeatTimeout / options.leaderHeartbeatCount;
-    const recently = overdue === undefined ? 2 * interval : options.requestComplainTimeout / 2;
-    state.out.report({
-      type: 'complained',
-      view,
-      seq,
-      leader: state.leaderOf(view),
-      reason,
-      request: overdue?.request ?? null,
-      // A leader whose proposal lacks a quorum cannot propose the next requests.
-      leaderActive: !state.changingView && !this.#round.stuck && this.#leaderWatch.heardSince(now - recently),
-      decisionsSince: overdue === undefined ? 0 : seq - overdue.forwardedAtSeq,
-      overtaken: overdue !== undefined && this.#pool.overtaken(overdue),
-      waitedMs: overdue === undefined ? 0 : now - overdue.arrivedAt,
-      silentMs: this.#leaderWatch.silentMs,
-    });
+  #evidence(): Evidence<R> {
+    return { state: this.#state, pool: this.#pool, leaderWatch: this.#leaderWatch, round: this.#round };
   }
 }

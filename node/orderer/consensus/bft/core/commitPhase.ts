@@ -29,6 +29,17 @@ export class CommitPhase<R extends Request> {
     return inFlight?.digest === this.digest ? inFlight.commit : null;
   }
 
+  /** This node and those that have prepared the proposal in this view. A commit stands in for a prepare. */
+  supporters(inView: number): number[] {
+    const { view, seq } = this.prePrepare;
+    return this.#state.nodes.filter(
+      (node) =>
+        node === this.#state.id ||
+        this.#votes.find(node, 'prepare', inView, seq)?.digest === this.digest ||
+        this.#votes.find(node, 'commit', view, seq)?.digest === this.digest,
+    );
+  }
+
   /** Signs the proposal in flight, if it is this one, and sends the commit. */
   sign(): void {
     const state = this.#state;

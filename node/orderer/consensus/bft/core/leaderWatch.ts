@@ -10,6 +10,10 @@ export class LeaderWatch<R extends Request> {
   #termSince: number;
   #heardAt = Number.NEGATIVE_INFINITY;
   #sentAt = Number.NEGATIVE_INFINITY;
+  /** When the leader's last pause ended. */
+  #resumedAt = Number.NEGATIVE_INFINITY;
+  /** Whether its last message shows that it lacks a decision. */
+  #lagging = false;
   #doubtedSeq = 0;
 
   constructor(state: NodeState<R>, sync: Synchronizer<R>) {
@@ -27,8 +31,12 @@ export class LeaderWatch<R extends Request> {
     return this.#state.leader !== this.#state.id && this.silentMs >= this.#state.options.leaderHeartbeatTimeout;
   }
 
-  heardSince(time: number): boolean {
-    return this.#heardAt >= Math.max(time, this.#termSince);
+  /**
+   * Whether the leader has been at work ever since this time. A request is forwarded twice, half a complain timeout
+   * apart, so a leader without a pause of that length was there for one of them.
+   */
+  activeSince(time: number): boolean {
+    return !this.#lagging && this.#resumedAt <= time && !this.#paused(this.#heardAt);
   }
 
   leaderChanged(): void {
@@ -36,15 +44,19 @@ export class LeaderWatch<R extends Request> {
     this.#heardAt = Number.NEGATIVE_INFINITY;
   }
 
-  heard(from: number, view: number): void {
+  /** `seq` is at least the sender's last decision. */
+  heard(from: number, view: number, seq: number): void {
     const state = this.#state;
     if (view > state.view) this.#sync.ask();
-    else if (view === state.view && from === state.leader) this.#heardAt = state.now;
+    if (view !== state.view || from !== state.leader) return;
+    if (this.#paused(Math.max(this.#heardAt, this.#termSince))) this.#resumedAt = state.now;
+    this.#heardAt = state.now;
+    this.#lagging = seq < state.seq - 1;
   }
 
   receive(from: number, { view, seq }: HeartBeat): void {
     const state = this.#state;
-    this.heard(from, view);
+    this.heard(from, view, seq);
     this.#sync.claimed(from, seq - 1);
     if (view < state.view) state.out.send([from], { type: 'heartBeatResponse', view: state.view });
     if (view !== state.view || from !== state.leader || seq !== state.seq) return;
@@ -58,10 +70,14 @@ export class LeaderWatch<R extends Request> {
   tick(): void {
     const state = this.#state;
     const { leaderHeartbeatTimeout, leaderHeartbeatCount } = state.options;
-    if (state.leader !== state.id || state.changingView) return;
+    if (state.leader !== state.id || state.changingView || state.writing === 'sync') return;
     if (state.now - this.#sentAt < leaderHeartbeatTimeout / leaderHeartbeatCount) return;
     this.#sentAt = state.now;
     // Go's followers compare it with their last decision, and would sync again and again if it named the next one.
     state.broadcast({ type: 'heartBeat', view: state.view, seq: state.seq - 1 });
+  }
+
+  #paused(since: number): boolean {
+    return this.#state.now - since >= this.#state.options.requestComplainTimeout / 2;
   }
 }

@@ -36,12 +36,3 @@ export function signatureBytes(signature: Signature): number {
 export function proposalBytes(proposal: Proposal): number {
   return proposal.header.length + proposal.payload.length + proposal.metadata.length;
 }
-
-/** Decoded bytes are views of their message, which a sender can pad with unknown fields. This copies those that would keep it alive. */
-export function detached(bytes: Uint8Array): Uint8Array {
-  return bytes.buffer.byteLength > 2 * bytes.length + MAX_SIGNATURE_BYTES ? new Uint8Array(bytes) : bytes;
-}
-
-export function detachedSignature({ signer, value, msg }: Signature): Signature {
-  return { signer, value: detached(value), msg: detached(msg) };
-}

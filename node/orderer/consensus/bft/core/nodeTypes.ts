@@ -168,10 +168,7 @@ export type BftEvent<R extends Request = Request> =
       readonly reason: ComplaintReason;
       /** With `requestTimeout`, the oldest overdue request. Null if it is the leader's proposal that is overdue. */
       readonly request: R | null;
-      /**
-       * Whether the leader was heard in the second half of the complain timeout (without a request, within two heartbeat intervals), and
-       * no proposal of it is waiting for a quorum.
-       */
+      /** Whether the leader has made no long pause since the request was forwarded, and was free to propose it. */
       readonly leaderActive: boolean;
       /** The blocks decided since the request was forwarded. */
       readonly decisionsSince: number;

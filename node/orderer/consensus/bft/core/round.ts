@@ -81,7 +81,8 @@ export class Round<R extends Request> {
     const phase = this.commitPhase;
     if (phase === null || state.changingView) return;
     if (this.#resend.due(state.now, state.options.viewChangeResendInterval)) {
-      const silent = state.others.filter((node) => !this.#supports(node, phase.digest));
+      const supporters = phase.supporters(this.view);
+ const silent = state.others.filter((node) => !supporters.includes(node));
       // A large proposal takes time to verify, and sending it again would add to the load.
       if (this.leader === state.id && this.stuck) state.out.send(silent, phase.prePrepare);
       if (this.#votesFor(phase)) this.#sendPrepare(phase.digest);
@@ -157,8 +158,8 @@ export class Round<R extends Request> {
 
   #countPrepares(phase: CommitPhase<R>): void {
     if (this.prepared || !this.#votesFor(phase)) return;
-    const { id, nodes, quorum, out } = this.#state;
-    const voters = nodes.filter((node) => node === id || this.#supports(node, phase.digest));
+    const { quorum, out } = this.#state;
+    const voters = phase.supporters(this.view);
     if (voters.length < quorum) return;
     this.prepared = true;
     out.report({ type: 'prepared', view: this.view, seq: this.seq, digest: phase.digest, voters });
@@ -167,15 +168,6 @@ export class Round<R extends Request> {
 
   #votesFor(phase: CommitPhase<R>): boolean {
     return !this.#state.changingView && this.#state.inFlight?.digest === phase.digest;
-  }
-
-  /** A commit stands in for a prepare that was lost. */
-  #supports(node: number, digest: string): boolean {
-    const { view, seq } = this;
-    return (
-      this.#votes.find(node, 'prepare', view, seq)?.digest === digest ||
-      this.#votes.find(node, 'commit', view, seq)?.digest === digest
-    );
   }
 
   #sendPrepare(digest: string): void {

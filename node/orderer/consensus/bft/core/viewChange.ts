@@ -1,12 +1,12 @@
-import { CommitPhase } from './commitPhase.ts';
-import { proposalDigest } from './digests.ts';
+import type { CommitPhase } from './commitPhase.ts';
 import { type Choice, chooseInFlight } from './inFlightChoice.ts';
-import type { Decision, NewView, PrePrepare, Proposal, SignedViewData } from './messages.ts';
+import type { NewView, SignedViewData } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
-import { checkBlock, validSignatures } from './proposalChecks.ts';
-import { metadataOf, sameBlock, sameBytes } from './proposals.ts';
+import { sameBytes } from './proposals.ts';
+import { ReportChecks, type ReportHooks } from './reportChecks.ts';
 import { AnswerLimit, ResendTimer } from './resendTimer.ts';
+import { ViewOpening } from './viewOpening.ts';
 import { readViewReport, reportBytes, type ViewReport } from './viewReport.ts';
 import type { VoteBuffer } from './voteBuffer.ts';
 import { encodeViewData } from './wire.ts';
@@ -14,23 +14,8 @@ import { encodeViewData } from './wire.ts';
 /** Go's consenters must not get a new view twice, so it is repeated only for view data that arrives this much later. */
 const NEW_VIEW_REPEAT_MS = 1000;
 
-export interface ViewChangeHooks {
-  /** Another consenter has the next decision. */
-  deliver(decision: Decision, requestIds: readonly string[]): void;
-  /** A consenter says that it has decided this sequence. */
-  claimed(by: number, seq: number): void;
+export interface ViewChangeHooks extends ReportHooks {
   enter(view: number, inFlight: boolean): void;
-}
-
-/** The start of a view whose new view message is accepted. */
-interface Opening<R extends Request> {
-  readonly view: number;
-  /** The view starts when this sequence is decided. */
-  readonly afterSeq: number;
-  /** The proposals that may have to be decided first, until one is chosen. */
-  candidates: readonly Proposal[];
-  readonly vouched: boolean;
-  commitPhase: CommitPhase<R> | null;
 }
 
 /** The second half of a view change: view data goes to the next leader, whose new view message tells all where to resume. */
@@ -38,6 +23,7 @@ export class ViewChange<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #votes: VoteBuffer<R>;
   readonly #hooks: ViewChangeHooks;
+  readonly #checks: ReportChecks<R>;
   /** The latest view data of each consenter, for a view that this node may lead. */
   readonly #reports = new Map<number, ViewReport>();
   /** The latest new view message of each consenter, until it is judged. */
@@ -50,14 +36,14 @@ export class ViewChange<R extends Request> {
     readonly resend: ResendTimer;
   } | null = null;
   #announced: { readonly view: number; readonly at: number; readonly message: NewView } | null = null;
-  #opening: Opening<R> | null = null;
+  #opening: ViewOpening<R> | null = null;
   #quorumSince: number | null = null;
-  #checkingBlock = false;
 
   constructor(state: NodeState<R>, votes: VoteBuffer<R>, hooks: ViewChangeHooks) {
     this.#state = state;
     this.#votes = votes;
     this.#hooks = hooks;
+    this.#checks = new ReportChecks(state, hooks);
   }
 
   /** Of the proposal that the next view must finish first. */
@@ -104,13 +90,13 @@ export class ViewChange<R extends Request> {
   resend(): void {
     const { changingView, now, options } = this.#state;
     if (!changingView) return;
-    if (this.#opening !== null) this.commitPhase?.resend();
+    if (this.#opening !== null) this.#opening.resend();
     else if (this.#own?.resend.due(now, options.viewChangeResendInterval)) this.#sendOwn();
   }
 
   advance(): void {
     const state = this.#state;
-    if (this.#opening !== null && (this.#opening.view !== state.target || !state.changingView)) this.#opening = null;
+    if (this.#opening?.current === false) this.#opening = null;
     if (
       this.#announced !== null &&
       (this.#announced.view < state.target || state.metadata.viewId >= this.#announced.view)
@@ -175,27 +161,33 @@ export class ViewChange<R extends Request> {
     const state = this.#state;
     const own = this.#reports.get(state.id);
     if (own?.nextView !== state.target) return;
-    const reports = this.#usable([
+    const reports = this.#checks.usable([
       own,
       ...[...this.#reports.values()].filter((one) => one !== own && one.nextView === state.target),
     ]);
     if (reports === null || reports.length < state.quorum) return;
     const choice = this.#choose(reports);
     if (choice.kind === 'open') return;
-    // More view data may allow a choice that Go's consenters accept too.
     this.#quorumSince ??= state.now;
-    const patient = reports.length < state.nodes.length && state.now - this.#quorumSince < state.options.collectTimeout;
-    if (choice.kind === 'unvouched' && patient) return;
+    if (state.now - this.#quorumSince < state.options.collectTimeout && this.#worthWaiting(reports, choice)) return;
     const message: NewView = { type: 'newView', signedViewData: reports.map((report) => report.signed) };
     this.#announced = { view: state.target, at: state.now, message };
     state.broadcast(message);
-    this.#accept(state.target, reports, choice);
+    this.#accept(reports, choice);
+  }
+
+  /** More view data may allow a choice that Go's consenters accept too, or spare a signer from having to abstain. */
+  #worthWaiting(reports: readonly ViewReport[], choice: Choice): boolean {
+    const { others, seq } = this.#state;
+    const missing = others.filter((node) => !reports.some((report) => report.signed.signer === node));
+    if (choice.kind === 'unvouched') return missing.length > 0;
+    return choice.kind === 'free' && missing.some((node) => this.#votes.hasCommitted(node, seq));
   }
 
   /** Returns whether the message is dealt with. One that is not yet convincing may become so after a sync. */
   #judge(from: number, view: number, received: readonly ViewReport[]): boolean {
     const state = this.#state;
-    const reports = state.writing === null ? this.#usable(received) : null;
+    const reports = state.writing === null ? this.#checks.usable(received) : null;
     if (reports === null) return false;
     if (reports.length < state.quorum)
       return !received.some((report) => report.status === 'valid' && report.lastSeq > state.seq);
@@ -212,55 +204,8 @@ export class ViewChange<R extends Request> {
       });
       state.leaveFor(view);
     }
-    this.#accept(view, reports, choice);
+    this.#accept(reports, choice);
     return true;
-  }
-
-  /** The verified reports of consenters that are not ahead of this node. Null while checks run or a reported decision is delivered. */
-  #usable(reports: readonly ViewReport[]): ViewReport[] | null {
-    const state = this.#state;
-    for (const report of reports) if (report.status === 'unchecked') this.#verify(report);
-    if (this.#checkingBlock || reports.some((report) => report.status === 'checking')) return null;
-    const valid = reports.filter((report) => report.status === 'valid' && state.nodes.includes(report.signed.signer));
-    const oneAhead = valid.find((report) => report.lastSeq === state.seq);
-    if (oneAhead !== undefined) {
-      this.#takeDecision(oneAhead);
-      return null;
-    }
-    const lastSeq = state.seq - 1;
-    const agrees = (report: ViewReport): boolean =>
-      lastSeq === 0 || sameBlock(report.last.proposal, state.last.proposal);
-    return valid.filter((report) => report.lastSeq < lastSeq || (report.lastSeq === lastSeq && agrees(report)));
-  }
-
-  #verify(report: ViewReport): void {
-    report.status = 'checking';
-    const done = (valid: boolean): void => {
-      report.status = valid ? 'valid' : 'invalid';
-      if (valid) this.#hooks.claimed(report.signed.signer, report.lastSeq);
-    };
-    this.#state.out.start({ kind: 'verifyViewData', signed: report.signed, done });
-  }
-
-  /** The signatures do not cover the payload, so the block is verified too. */
-  #takeDecision(report: ViewReport): void {
-    const state = this.#state;
-    const { writes } = state;
-    const { proposal } = report.last;
-    this.#checkingBlock = true;
-    validSignatures(state, proposal, report.last.signatures, (signatures) => {
-      if (state.writes !== writes || signatures.length < state.quorum) {
-        this.#checkingBlock = false;
-        if (state.writes === writes) report.status = 'invalid';
-        return;
-      }
-      checkBlock(state, proposal, (verdict) => {
-        this.#checkingBlock = false;
-        if (verdict === null) return;
-        if ('refusal' in verdict) report.status = 'invalid';
-        else this.#hooks.deliver({ proposal, signatures }, verdict.requestIds);
-      });
-    });
   }
 
   #choose(reports: readonly ViewReport[]): Choice {
@@ -269,48 +214,18 @@ export class ViewChange<R extends Request> {
     return chooseInFlight(testimonies, this.#state.quorum, this.#state.witnesses);
   }
 
-  #accept(view: number, reports: readonly ViewReport[], choice: Choice): void {
-    const candidates = 'proposals' in choice ? choice.proposals : [];
-    const afterSeq = highestSeq(reports) + (candidates.length > 0 ? 1 : 0);
-    this.#opening = { view, afterSeq, candidates, vouched: choice.kind === 'vouched', commitPhase: null };
+#accept(reports: readonly ViewReport[], choice: Choice): void {
+    this.#opening = new ViewOpening(this.#state, this.#votes, highestSeq(reports), choice);
     this.#open(this.#opening);
   }
 
-  #open(opening: Opening<R>): void {
-    const state = this.#state;
-    if (state.seq > opening.afterSeq) {
-      this.#opening = null;
-      this.#hooks.enter(opening.view, opening.commitPhase !== null);
+  #open(opening: ViewOpening<R>): void {
+    if (!opening.complete) {
+      opening.advance();
       return;
     }
-    const [proposal, ...rest] = opening.candidates;
-    if (proposal === undefined || this.#checkingBlock) return;
-    if (opening.vouched) {
-      this.#finish(opening, proposal, null);
-      return;
-    }
-    this.#checkingBlock = true;
-    checkBlock(state, proposal, (verdict) => {
-      this.#checkingBlock = false;
-      if (verdict === null || this.#opening !== opening || state.target !== opening.view || !state.changingView) return;
-      const plausible = (metadataOf(proposal)?.blackList.length ?? 0) < state.witnesses;
-      if ('requestIds' in verdict && plausible) this.#finish(opening, proposal, verdict.requestIds);
-      else opening.candidates = rest;
-    });
-  }
-
-  /** The commits for a proposal in flight name the view in which it was proposed. */
-  #finish(opening: Opening<R>, proposal: Proposal, requestIds: readonly string[] | null): void {
-    const state = this.#state;
-    const view = metadataOf(proposal)?.viewId ?? 0;
-    const prePrepare: PrePrepare = { type: 'prePrepare', view, seq: state.seq, proposal, prevCommitSignatures: [] };
-    const digest = proposalDigest(proposal);
-    opening.candidates = [];
-    opening.commitPhase = new CommitPhase(state, this.#votes, prePrepare, digest);
-    opening.commitPhase.requestIds = requestIds;
-    if (!state.maySign(digest)) return;
-    state.accept(prePrepare, digest);
-    opening.commitPhase.sign();
+    this.#opening = null;
+    this.#hooks.enter(opening.view, opening.commitPhase !== null);
   }
 }
 

@@ -1,6 +1,6 @@
 import { proposalDigest } from './digests.ts';
 import type { Testimony } from './inFlightChoice.ts';
-import { detached, MAX_SIGNATURE_BYTES, maxViewDataBytes } from './limits.ts';
+import { MAX_SIGNATURE_BYTES, maxViewDataBytes } from './limits.ts';
 import type { Decision, SignedViewData, ViewData } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
@@ -24,8 +24,8 @@ export function readViewReport<R extends Request>(state: NodeState<R>, received:
     return null;
   const signed = {
     signer: received.signer,
-    rawViewData: detached(received.rawViewData),
-    signature: detached(received.signature),
+    rawViewData: received.rawViewData,
+    signature: received.signature,
   };
   const data = decoded(signed.rawViewData);
   if (data === null || data.lastDecision === null) return null;

@@ -1,6 +1,4 @@
 import {
-  detached,
-  detachedSignature,
   MAX_DIGEST_LENGTH,
   MAX_SIGNATURE_BYTES,
   MAX_VOTES_PER_SENDER,
@@ -46,7 +44,7 @@ export class VoteBuffer<R extends Request> {
     if (earlier !== undefined || !this.#needed(vote)) return earlier;
     const votes = this.#bySender.get(from) ?? [];
     this.#bySender.set(from, votes);
-    votes.push(detachedVote(vote));
+    votes.push(vote);
     // A node that is behind needs the next decision and, after a sync, the newest ones.
     const maxBytes = 3 * maxProposalBytes(this.#state.options);
     while (votes.length > MAX_VOTES_PER_SENDER || totalBytes(votes) > maxBytes) {
@@ -60,6 +58,10 @@ export class VoteBuffer<R extends Request> {
     return this.#bySender
       .get(from)
       ?.find((vote): vote is VoteOf<Type> => vote.type === type && vote.view === view && vote.seq === seq);
+  }
+
+  hasCommitted(from: number, seq: number): boolean {
+    return this.#bySender.get(from)?.some((vote) => vote.type === 'commit' && vote.seq === seq) ?? false;
   }
 
   prune(): void {
@@ -88,20 +90,4 @@ function bytesOf(vote: Vote): number {
 
 function totalBytes(votes: readonly Vote[]): number {
   return votes.reduce((sum, vote) => sum + bytesOf(vote), 0);
-}
-
-function detachedVote(vote: Vote): Vote {
-  if (vote.type === 'prepare') return vote;
-  if (vote.type === 'commit') return { ...vote, signature: detachedSignature(vote.signature) };
-  const { header, payload, metadata, verificationSequence } = vote.proposal;
-  return {
-    ...vote,
-    proposal: {
-      header: detached(header),
-      payload: detached(payload),
-      metadata: detached(metadata),
-      verificationSequence,
-    },
-    prevCommitSignatures: vote.prevCommitSignatures.map(detachedSignature),
-  };
 }

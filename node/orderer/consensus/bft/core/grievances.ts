@@ -1,0 +1,41 @@
+import type { LeaderWatch } from './leaderWatch.ts';
+import type { NodeState } from './nodeState.ts';
+import type { BftEvent, ComplaintReason, Request } from './nodeTypes.ts';
+import type { RequestPool } from './requestPool.ts';
+import type { Round } from './round.ts';
+
+/** What a follower knows about its leader's work. */
+export interface Evidence<R extends Request> {
+  readonly state: NodeState<R>;
+  readonly pool: RequestPool<R>;
+  readonly leaderWatch: LeaderWatch<R>;
+  readonly round: Round<R>;
+}
+
+/** Why this node wants another leader, if it does. */
+export function grievanceOf<R extends Request>({ pool, leaderWatch, round }: Evidence<R>): ComplaintReason | null {
+  if (round.refused) return 'invalidProposal';
+  if (leaderWatch.timedOut) return 'heartbeatTimeout';
+  return pool.overdue !== undefined || round.stalled ? 'requestTimeout' : null;
+}
+
+export function complaintEvent<R extends Request>(evidence: Evidence<R>, reason: ComplaintReason): BftEvent<R> {
+  const { state, pool, leaderWatch, round } = evidence;
+  const { target: view, seq, now } = state;
+  const overdue = reason === 'requestTimeout' ? pool.overdue : undefined;
+  // A leader whose proposal lacks a quorum cannot propose the next requests.
+  const free = reason !== 'heartbeatTimeout' && !state.changingView && !round.stuck;
+  return {
+    type: 'complained',
+    view,
+    seq,
+    leader: state.leaderOf(view),
+    reason,
+    request: overdue?.request ?? null,
+    leaderActive: free && leaderWatch.activeSince(overdue?.forwardedAt ?? now),
+    decisionsSince: overdue === undefined ? 0 : seq - overdue.forwardedAtSeq,
+    overtaken: overdue !== undefined && pool.overtaken(overdue),
+    waitedMs: overdue === undefined ? 0 : now - overdue.arrivedAt,
+    silentMs: leaderWatch.silentMs,
+  };
+}

@@ -1,0 +1,100 @@
+import { CommitPhase } from './commitPhase.ts';
+import { proposalDigest } from './digests.ts';
+import type { Choice } from './inFlightChoice.ts';
+import type { PrePrepare, Proposal } from './messages.ts';
+import type { NodeState } from './nodeState.ts';
+import type { Request } from './nodeTypes.ts';
+import { checkBlock } from './proposalChecks.ts';
+import { metadataOf } from './proposals.ts';
+import { ResendTimer } from './resendTimer.ts';
+import type { VoteBuffer } from './voteBuffer.ts';
+
+/**
+ * The time between an accepted new view message and its view, in which the proposal in flight is decided.
+ *
+ * A lying leader can show each consenter other view data. So this node signs only what a quorum has chosen too, and
+ * says what it has chosen with a prepare of the new view. Go's consenters ignore that prepare, and sign at once.
+ */
+export class ViewOpening<R extends Request> {
+  readonly view: number;
+  /** Of the proposal in flight, once it is chosen. */
+  commitPhase: CommitPhase<R> | null = null;
+
+  readonly #state: NodeState<R>;
+  readonly #votes: VoteBuffer<R>;
+  readonly #afterSeq: number;
+  readonly #vouched: boolean;
+  readonly #resend: ResendTimer;
+  #candidates: readonly Proposal[];
+  #checking = false;
+  #prepared = false;
+
+  /** `lastSeq` is the highest decision in the view data. */
+  constructor(state: NodeState<R>, votes: VoteBuffer<R>, lastSeq: number, choice: Choice) {
+    this.#state = state;
+    this.#votes = votes;
+    this.view = state.target;
+    this.#candidates = 'proposals' in choice ? choice.proposals : [];
+    this.#vouched = choice.kind === 'vouched';
+    this.#afterSeq = lastSeq + (this.#candidates.length > 0 ? 1 : 0);
+    this.#resend = new ResendTimer(state.now);
+  }
+
+  get current(): boolean {
+    return this.#state.changingView && this.#state.target === this.view;
+  }
+
+  get complete(): boolean {
+    return this.#state.seq > this.#afterSeq;
+  }
+
+  advance(): void {
+    if (this.commitPhase === null) this.#choose();
+    const phase = this.commitPhase;
+    if (phase === null || this.#prepared || !this.#state.maySign(phase.digest)) return;
+    if (phase.commit === null && phase.supporters(this.view).length < this.#state.quorum) return;
+    this.#prepared = true;
+    phase.sign();
+  }
+
+  resend(): void {
+    if (this.#resend.due(this.#state.now, this.#state.options.viewChangeResendInterval)) this.#sendPrepare();
+    this.commitPhase?.resend();
+  }
+
+  #choose(): void {
+    const state = this.#state;
+    const [proposal, ...rest] = this.#candidates;
+    if (proposal === undefined || this.#checking) return;
+    if (this.#vouched) {
+      this.#adopt(proposal, null);
+      return;
+    }
+    this.#checking = true;
+    checkBlock(state, proposal, (verdict) => {
+      this.#checking = false;
+      if (verdict === null || !this.current) return;
+      const plausible = (metadataOf(proposal)?.blackList.length ?? 0) < state.witnesses;
+      if ('requestIds' in verdict && plausible) this.#adopt(proposal, verdict.requestIds);
+      else this.#candidates = rest;
+    });
+  }
+
+  /** The commits for a proposal in flight name the view in which it was proposed. */
+  #adopt(proposal: Proposal, requestIds: readonly string[] | null): void {
+    const state = this.#state;
+    const view = metadataOf(proposal)?.viewId ?? 0;
+    const prePrepare: PrePrepare = { type: 'prePrepare', view, seq: state.seq, proposal, prevCommitSignatures: [] };
+    const digest = proposalDigest(proposal);
+    this.commitPhase = new CommitPhase(state, this.#votes, prePrepare, digest);
+    this.commitPhase.requestIds = requestIds;
+    if (state.maySign(digest)) state.accept(prePrepare, digest);
+    this.#sendPrepare();
+  }
+
+  #sendPrepare(): void {
+    const { inFlight, seq } = this.#state;
+    if (inFlight === null || inFlight.digest !== this.commitPhase?.digest || inFlight.commit !== null) return;
+    this.#state.broadcast({ type: 'prepare', view: this.view, seq, digest: inFlight.digest, assist: false });
+  }
+}
