@@ -25,12 +25,20 @@ export class Assistance<R extends Request> {
   receive(from: number, vote: Prepare | Commit): void {
     const state = this.#state;
     const commit = this.#commit;
-    if (commit === null || vote.assist || vote.seq !== commit.seq || vote.digest !== commit.digest) return;
+    if (commit === null || vote.assist || vote.seq !== commit.seq || vote.digest !== commit.digest) {
+      return;
+    }
     // A Go follower complains when its leader sends it a message of another view.
-    if (commit.view !== state.view && state.leader === state.id) return;
-    if (state.now - this.#decidedAt < LATE_MS || !this.#limit.allows(from, state.now)) return;
+    if (commit.view !== state.view && state.leader === state.id) {
+      return;
+    }
+    if (state.now - this.#decidedAt < LATE_MS || !this.#limit.allows(from, state.now)) {
+      return;
+    }
     const { view, seq, digest } = commit;
-    if (vote.type === 'prepare') state.out.send([from], { type: 'prepare', view, seq, digest, assist: true });
+    if (vote.type === 'prepare') {
+      state.out.send([from], { type: 'prepare', view, seq, digest, assist: true });
+    }
     state.out.send([from], { ...commit, assist: true });
   }
 }

@@ -6,16 +6,7 @@ import { complaintEvent, type Evidence, grievanceOf } from './grievances.ts';
 import { LeaderWatch } from './leaderWatch.ts';
 import { type Decision, type Message, NO_NODE } from './messages.ts';
 import { NodeState } from './nodeState.ts';
-import type {
-  BftConfig,
-  BftMachine,
-  BftStart,
-  BftStatus,
-  
-  Ready,
-  Request,
-  SubmitResult,
-} from './nodeTypes.ts';
+import type { BftConfig, BftMachine, BftStart, BftStatus, Ready, Request, SubmitResult } from './nodeTypes.ts';
 import { metadataOf, NO_METADATA } from './proposals.ts';
 import { RequestPool } from './requestPool.ts';
 import { Round } from './round.ts';
@@ -28,7 +19,9 @@ const MAX_TICK_MS = 2000;
 
 type Cause = 'rotation' | 'viewChange' | 'sync' | 'reconfiguration';
 
-/** One consenter of one channel, without clock, I/O or keys. Inputs only note facts, and `ready` draws the conclusions. */
+/**
+ * One consenter of one channel, without clock, I/O or keys. Inputs only note facts, and `ready` draws the conclusions.
+ */
 export class BftNode<R extends Request = Request> implements BftMachine<R> {
   readonly #state: NodeState<R>;
   readonly #pool: RequestPool<R>;
@@ -69,7 +62,9 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     this.#round = new Round(state, this.#votes, this.#pool);
     this.#watches = [new EquivocationWatch(state, this.#votes, this.#round)];
     this.#keepLeftOver();
-    if (state.removed) return;
+    if (state.removed) {
+      return;
+    }
     state.out.report({
       type: 'leaderChanged',
       view: state.view,
@@ -78,18 +73,29 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
       previous: NO_NODE,
       cause: 'start',
     });
-    if (state.options.syncOnStart) this.#sync.pull('start');
-    else this.#sync.ask();
+    if (state.options.syncOnStart) {
+      this.#sync.pull('start');
+    } else {
+      this.#sync.ask();
+    }
   }
 
   tick(now: number): void {
     const state = this.#state;
-    if (now <= state.now) return;
-    if (now - state.now > MAX_TICK_MS) this.#thawedAt = now;
+    if (now <= state.now) {
+      return;
+    }
+    if (now - state.now > MAX_TICK_MS) {
+      this.#thawedAt = now;
+    }
     state.now = now;
-    if (state.removed) return;
+    if (state.removed) {
+      return;
+    }
     this.#leaderWatch.tick();
-    if (state.leader !== state.id && !state.changingView && this.#upToDate()) this.#pool.runTimers();
+    if (state.leader !== state.id && !state.changingView && this.#upToDate()) {
+      this.#pool.runTimers();
+    }
     this.#complaints.tick();
     if (state.writing === null) {
       this.#round.resend();
@@ -104,7 +110,9 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
 
   step(from: number, message: Message): void {
     const state = this.#state;
-    if (state.removed || !state.others.includes(from)) return;
+    if (state.removed || !state.others.includes(from)) {
+      return;
+    }
     switch (message.type) {
       case 'prePrepare':
       case 'prepare':
@@ -124,7 +132,9 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
         this.#leaderWatch.receive(from, message);
         break;
       case 'heartBeatResponse':
-        if (message.view > state.view) this.#sync.ask();
+        if (message.view > state.view) {
+          this.#sync.ask();
+        }
         break;
       case 'stateTransferRequest':
         state.out.send([from], { type: 'stateTransferResponse', viewNum: state.view, sequence: state.seq });
@@ -152,7 +162,9 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
   }
 
   ready(): Ready<R> | null {
-    if (!this.#state.removed) this.#advance();
+    if (!this.#state.removed) {
+      this.#advance();
+    }
     return this.#state.out.take();
   }
 
@@ -175,18 +187,30 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
   }
 
   #phase(): BftStatus['phase'] {
-    if (this.#state.removed) return 'removed';
-    if (this.#state.changingView) return 'viewChange';
-    if (this.#round.commitPhase === null) return 'idle';
+    if (this.#state.removed) {
+      return 'removed';
+    }
+    if (this.#state.changingView) {
+      return 'viewChange';
+    }
+    if (this.#round.commitPhase === null) {
+      return 'idle';
+    }
     return this.#round.prepared ? 'prepared' : 'proposed';
   }
 
   #receiveVote(from: number, vote: Vote): void {
-    if (!this.#votes.wellFormed(from, vote)) return;
+    if (!this.#votes.wellFormed(from, vote)) {
+      return;
+    }
     const earlier = this.#votes.add(from, vote);
-    for (const watch of this.#watches) watch?.observe(from, vote, earlier);
+    for (const watch of this.#watches) {
+      watch?.observe(from, vote, earlier);
+    }
     this.#leaderWatch.heard(from, vote.view, vote.seq);
-    if (vote.type !== 'prePrepare') this.#assistance.receive(from, vote);
+    if (vote.type !== 'prePrepare') {
+      this.#assistance.receive(from, vote);
+    }
     // Commits for a proposal that this node lacks will decide it elsewhere.
     const lacking = vote.type === 'commit' && this.#lacks(vote.view, vote.seq, vote.digest);
     this.#sync.claimed(from, lacking ? vote.seq : vote.seq - 1);
@@ -194,13 +218,17 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
 
   #lacks(view: number, seq: number, digest: string): boolean {
     const round = this.#round;
-    if (seq !== round.seq || view !== round.view || round.busy || this.#state.changingView) return false;
+    if (seq !== round.seq || view !== round.view || round.busy || this.#state.changingView) {
+      return false;
+    }
     return round.commitPhase?.digest !== digest;
   }
 
   #advance(): void {
     const state = this.#state;
-    if (state.writing === null) this.#viewChange.advance();
+    if (state.writing === null) {
+      this.#viewChange.advance();
+    }
     if (state.writing === null) {
       this.#pool.revalidate();
       this.#round.advance();
@@ -209,7 +237,9 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     }
     const round = this.#round;
     this.#sync.advance();
-    if (this.#round !== round) this.#advance();
+    if (this.#round !== round) {
+      this.#advance();
+    }
   }
 
   #decide(): void {
@@ -220,10 +250,13 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
         phase === null ||
         phase.prePrepare.seq !== state.seq ||
         (phase !== opening && phase.digest === opening?.digest)
-      )
+      ) {
         continue;
+      }
       const decision = phase.collect();
-      if (decision === null) continue;
+      if (decision === null) {
+        continue;
+      }
       this.#deliver(decision, phase.requestIds, phase === this.#round.commitPhase ? this.#round.leader : NO_NODE);
       return;
     }
@@ -252,35 +285,47 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
       state.out.start({ kind: 'deliver', decision, done });
     };
     // A proposal from the log or from view data is known to be valid. Only the IDs of its requests are missing.
-    if (requestIds !== null) append(requestIds);
-    else
+    if (requestIds !== null) {
+      append(requestIds);
+    } else {
       state.out.start({
         kind: 'verifyProposal',
         proposal,
         done: (verdict) => append('requestIds' in verdict ? verdict.requestIds : []),
       });
+    }
   }
 
   #written(last: Decision, config: BftConfig, cause: 'rotation' | 'sync'): void {
     const state = this.#state;
-    if ((metadataOf(last.proposal)?.latestSequence ?? 0) < state.seq) return;
+    if ((metadataOf(last.proposal)?.latestSequence ?? 0) < state.seq) {
+      return;
+    }
     const before = { view: state.view, nodes: state.nodes, config: state.config, blacklist: state.metadata.blackList };
     this.#assistance.decided(state.inFlight?.commit ?? null);
     state.moveTo(last, config);
     this.#watches[0].decided();
     const { view, seq, nodes, removed } = state;
     const blacklist = state.metadata.blackList;
-    if (blacklist.join() !== before.blacklist.join())
+    if (blacklist.join() !== before.blacklist.join()) {
       state.out.report({ type: 'blacklistChanged', view, seq, blacklist });
+    }
     let reconfigured = false;
     if (config.verificationSequence !== before.config.verificationSequence) {
       this.#pool.configurationChanged();
       reconfigured = JSON.stringify([nodes, config.options]) !== JSON.stringify([before.nodes, before.config.options]);
     }
-    if (reconfigured) state.out.report({ type: 'reconfigured', nodes, removed });
-    if (removed) return;
-    if (view > before.view) this.#entered(false, 'sync');
-    else this.#nextRound(reconfigured ? 'reconfiguration' : cause);
+    if (reconfigured) {
+      state.out.report({ type: 'reconfigured', nodes, removed });
+    }
+    if (removed) {
+      return;
+    }
+    if (view > before.view) {
+      this.#entered(false, 'sync');
+    } else {
+      this.#nextRound(reconfigured ? 'reconfiguration' : cause);
+    }
   }
 
   #enter(view: number, inFlight: boolean, cause: 'viewChange' | 'sync'): void {
@@ -305,7 +350,9 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     this.#keepLeftOver();
     this.#votes.prune();
     const { view, seq, leader } = this.#round;
-    if (leader === before.leader && view === before.view) return;
+    if (leader === before.leader && view === before.view) {
+      return;
+    }
     this.#pool.restartTimers();
     this.#leaderWatch.leaderChanged();
     state.out.report({ type: 'leaderChanged', view, seq, leader, previous: before.leader, cause });

@@ -44,7 +44,9 @@ export class CommitPhase<R extends Request> {
   sign(): void {
     const state = this.#state;
     const { inFlight, target } = state;
-    if (inFlight?.digest !== this.digest || this.#signing) return;
+    if (inFlight?.digest !== this.digest || this.#signing) {
+      return;
+    }
     this.#resend = new ResendTimer(state.now);
     if (inFlight.commit !== null) {
       state.broadcast(inFlight.commit);
@@ -56,7 +58,9 @@ export class CommitPhase<R extends Request> {
     const done = (signature: Signature): void => {
       this.#signing = false;
       // View data may have said meanwhile that this node has not signed.
-      if (state.target !== target || state.inFlight !== inFlight) return;
+      if (state.target !== target || state.inFlight !== inFlight) {
+        return;
+      }
       const commit: Commit = { type: 'commit', view, seq, digest, signature, assist: false };
       state.signed(inFlight, commit);
       state.broadcast(commit);
@@ -67,8 +71,9 @@ export class CommitPhase<R extends Request> {
 
   resend(): void {
     const { commit } = this;
-    if (commit !== null && this.#resend.due(this.#state.now, this.#state.options.viewChangeResendInterval))
+    if (commit !== null && this.#resend.due(this.#state.now, this.#state.options.viewChangeResendInterval)) {
       this.#state.broadcast(commit);
+    }
   }
 
   /** Verifies as few commits as a quorum needs, and returns the decision once it has one. */
@@ -80,14 +85,18 @@ export class CommitPhase<R extends Request> {
     const signatures = [...(own === undefined ? [] : [own]), ...checks.filter((check) => typeof check !== 'string')];
     // Slower consenters may need this node's commit, so it is sent first.
     if (signatures.length >= quorum && !this.#signing) {
-      return { proposal, signatures: signatures.slice(0, quorum).sort((a, b) => a.signer - b.signer) };
+      return { proposal, signatures: signatures.slice(0, quorum).toSorted((a, b) => a.signer - b.signer) };
     }
     let missing =
       quorum - signatures.length - checks.filter((check) => check === 'open').length - (this.#signing ? 1 : 0);
     for (const from of others) {
-      if (missing <= 0) break;
+      if (missing <= 0) {
+        break;
+      }
       const commit = this.#checks.has(from) ? undefined : this.#votes.find(from, 'commit', view, seq);
-      if (commit?.digest !== this.digest) continue;
+      if (commit?.digest !== this.digest) {
+        continue;
+      }
       const { signature } = commit;
       missing--;
       this.#checks.set(from, 'open');

@@ -17,8 +17,8 @@ export interface ComplaintHooks {
 }
 
 /**
- * The first half of a view change: which view each consenter asks for. A request for a view also counts for all earlier ones. A node votes
- * in its view until a quorum has complained, so a lone complaint costs nothing.
+ * The first half of a view change: which view each consenter asks for. A request for a view also counts for all earlier
+ * ones. A node votes in its view until a quorum has complained, so a lone complaint costs nothing.
  */
 export class Complaints<R extends Request> {
   readonly #state: NodeState<R>;
@@ -49,7 +49,9 @@ export class Complaints<R extends Request> {
 
   receive(from: number, { nextView, reason }: ViewChange): void {
     const state = this.#state;
-    if (nextView <= state.view) return;
+    if (nextView <= state.view) {
+      return;
+    }
     const before = this.#asked.get(from) ?? 0;
     if (nextView > before) {
       this.#asked.set(from, nextView);
@@ -68,15 +70,23 @@ export class Complaints<R extends Request> {
     const state = this.#state;
     const { viewChangeTimeout, viewChangeResendInterval } = state.options;
     const grievance = state.changingView ? null : this.#hooks.grievance();
-    if (grievance !== null && (this.#reason === null || this.#own <= state.view)) this.#ask(state.view + 1, grievance);
+    if (grievance !== null && (this.#reason === null || this.#own <= state.view)) {
+      this.#ask(state.view + 1, grievance);
+    }
     this.#count();
-    if (!state.changingView && grievance === null && this.#supported() <= state.view) this.#reason = null;
-    if (this.#reason === null && !state.changingView) return;
+    if (!state.changingView && grievance === null && this.#supported() <= state.view) {
+      this.#reason = null;
+    }
+    if (this.#reason === null && !state.changingView) {
+      return;
+    }
 
     const backoff = Math.min(Math.max(1, state.target - state.view), MAX_BACKOFF);
     if (state.now - this.#since >= viewChangeTimeout * backoff) {
       this.#since = state.now;
-      if (state.changingView && this.#own <= state.target) this.#ask(state.target + 1, 'viewChangeTimeout');
+      if (state.changingView && this.#own <= state.target) {
+        this.#ask(state.target + 1, 'viewChangeTimeout');
+      }
       this.#hooks.unanswered(true);
     } else if (this.#resend.due(state.now, viewChangeResendInterval)) {
       this.#send();
@@ -102,9 +112,13 @@ export class Complaints<R extends Request> {
   #count(): void {
     const state = this.#state;
     this.#join();
-    if (this.#own <= state.target) return;
+    if (this.#own <= state.target) {
+      return;
+    }
     const nextView = reachedBy(state.quorum, [this.#own, ...this.#requests()]);
-    if (nextView <= state.target) return;
+    if (nextView <= state.target) {
+      return;
+    }
     const leader = state.leaderOf(state.target);
     const complainers = state.nodes.filter(
       (node) => (node === state.id ? this.#own : (this.#asked.get(node) ?? 0)) >= nextView,
@@ -114,7 +128,10 @@ export class Complaints<R extends Request> {
     state.out.report({ type: 'viewChangeBegun', nextView, leader, nextLeader: state.leaderOf(nextView), complainers });
   }
 
-  /** Without `speedUpViewChange`, a node that does not complete the quorum waits. It still joins, or the complainers could be stranded. */
+  /**
+   * Without `speedUpViewChange`, a node that does not complete the quorum waits. It still joins, or the complainers
+   * could be stranded.
+   */
   #join(): void {
     const { now, options, quorum } = this.#state;
     const supported = this.#supported();
@@ -125,14 +142,18 @@ export class Complaints<R extends Request> {
     this.#outvotedSince ??= now;
     const waited = options.speedUpViewChange || now - this.#outvotedSince >= options.viewChangeResendInterval;
     const view = waited ? supported : Math.min(supported, reachedBy(quorum - 1, this.#requests()));
-    if (view > this.nextView) this.#ask(view, 'joined');
+    if (view > this.nextView) {
+      this.#ask(view, 'joined');
+    }
   }
 
   #ask(view: number, reason: ComplaintReason): void {
     const { now, changingView } = this.#state;
     this.#own = Math.max(this.#own, view);
     this.#reason = reason;
-    if (!changingView) this.#since = now;
+    if (!changingView) {
+      this.#since = now;
+    }
     this.#resend = new ResendTimer(now);
     this.#hooks.complained(reason);
     this.#send();

@@ -26,7 +26,9 @@ export class EquivocationWatch<R extends Request> {
   /** `earlier` is the sender's first message of this type for the same view and sequence. */
   observe(from: number, vote: Vote, earlier: Vote | undefined): void {
     const { view, seq, leader } = this.#round;
-    if (vote.view !== view || vote.seq !== seq) return;
+    if (vote.view !== view || vote.seq !== seq) {
+      return;
+    }
     if (vote.type !== 'prePrepare') {
       this.#compare(from, vote);
       if (vote.type === 'commit' && earlier?.type === 'commit' && earlier.digest !== vote.digest) {
@@ -40,15 +42,18 @@ export class EquivocationWatch<R extends Request> {
       first === undefined ||
       sameBlock(first.proposal, vote.proposal) ||
       !this.#isNew('proposal', from)
-    )
+    ) {
       return;
+    }
     const digests = [proposalDigest(first.proposal), proposalDigest(vote.proposal)] as const;
     this.#state.out.report({ type: 'secondProposal', view, seq, leader, digests });
   }
 
   /** Looks at the votes that arrived before the proposal was verified. */
   advance(): void {
-    if (this.#compared || this.#round.commitPhase === null) return;
+    if (this.#compared || this.#round.commitPhase === null) {
+      return;
+    }
     this.#compared = true;
     this.#compareAll();
   }
@@ -57,7 +62,9 @@ export class EquivocationWatch<R extends Request> {
   decided(): void {
     const { last, metadata } = this.#state;
     const { view, seq, commitPhase } = this.#round;
-    if (metadata.viewId !== view || metadata.latestSequence !== seq) return;
+    if (metadata.viewId !== view || metadata.latestSequence !== seq) {
+      return;
+    }
     const expected = commitPhase !== null && sameBlock(commitPhase.prePrepare.proposal, last.proposal);
     this.#decidedDigest = expected ? commitPhase.digest : proposalDigest(last.proposal);
     this.#signatures = last.signatures;
@@ -69,7 +76,9 @@ export class EquivocationWatch<R extends Request> {
     for (const from of this.#state.others) {
       for (const type of ['prepare', 'commit'] as const) {
         const vote = this.#votes.find(from, type, view, seq);
-        if (vote !== undefined) this.#compare(from, vote);
+        if (vote !== undefined) {
+          this.#compare(from, vote);
+        }
       }
     }
   }
@@ -90,17 +99,25 @@ export class EquivocationWatch<R extends Request> {
         signature,
       });
     }
-    if (signature === null || vote.digest === this.#decidedDigest) return;
+    if (signature === null || vote.digest === this.#decidedDigest) {
+      return;
+    }
     const inBlock = this.#signatures.find((one) => one.signer === from);
-    if (inBlock !== undefined) this.#inspect(inBlock, signature);
+    if (inBlock !== undefined) {
+      this.#inspect(inBlock, signature);
+    }
   }
 
   #inspect(first: Signature, second: Signature): void {
     const { signer } = first;
-    if (!this.#isNew('signatures', signer)) return;
+    if (!this.#isNew('signatures', signer)) {
+      return;
+    }
     const { out } = this.#state;
     const judge = (a: SignedContent | null, b: SignedContent | null): void => {
-      if (a === null || b === null || a.view !== b.view || a.seq !== b.seq || sameBytes(a.header, b.header)) return;
+      if (a === null || b === null || a.view !== b.view || a.seq !== b.seq || sameBytes(a.header, b.header)) {
+        return;
+      }
       out.report({ type: 'conflictingCommits', view: a.view, seq: a.seq, signer, signatures: [first, second] });
     };
     out.start({

@@ -14,8 +14,12 @@ export interface Evidence<R extends Request> {
 
 /** Why this node wants another leader, if it does. */
 export function grievanceOf<R extends Request>({ pool, leaderWatch, round }: Evidence<R>): ComplaintReason | null {
-  if (round.refused) return 'invalidProposal';
-  if (leaderWatch.timedOut) return 'heartbeatTimeout';
+  if (round.refused) {
+    return 'invalidProposal';
+  }
+  if (leaderWatch.timedOut) {
+    return 'heartbeatTimeout';
+  }
   return pool.overdue !== undefined || round.stalled ? 'requestTimeout' : null;
 }
 

@@ -47,9 +47,15 @@ export class LeaderWatch<R extends Request> {
   /** `seq` is at least the sender's last decision. */
   heard(from: number, view: number, seq: number): void {
     const state = this.#state;
-    if (view > state.view) this.#sync.ask();
-    if (view !== state.view || from !== state.leader) return;
-    if (this.#paused(Math.max(this.#heardAt, this.#termSince))) this.#resumedAt = state.now;
+    if (view > state.view) {
+      this.#sync.ask();
+    }
+    if (view !== state.view || from !== state.leader) {
+      return;
+    }
+    if (this.#paused(Math.max(this.#heardAt, this.#termSince))) {
+      this.#resumedAt = state.now;
+    }
     this.#heardAt = state.now;
     this.#lagging = seq < state.seq - 1;
   }
@@ -58,11 +64,18 @@ export class LeaderWatch<R extends Request> {
     const state = this.#state;
     this.heard(from, view, seq);
     this.#sync.claimed(from, seq - 1);
-    if (view < state.view) state.out.send([from], { type: 'heartBeatResponse', view: state.view });
-    if (view !== state.view || from !== state.leader || seq !== state.seq) return;
-    // This node lacks one block, unless the leader is Go's and has decided nothing since it started. One attempt settles that.
+    if (view < state.view) {
+      state.out.send([from], { type: 'heartBeatResponse', view: state.view });
+    }
+    if (view !== state.view || from !== state.leader || seq !== state.seq) {
+      return;
+    }
+    // This node lacks one block, unless the leader is Go's and has decided nothing since it started.
+    // One attempt settles that.
     this.#sync.ask();
-    if (state.decisionsInView === 0 || this.#doubtedSeq === seq) return;
+    if (state.decisionsInView === 0 || this.#doubtedSeq === seq) {
+      return;
+    }
     this.#doubtedSeq = seq;
     this.#sync.claimed(from, seq);
   }
@@ -70,8 +83,12 @@ export class LeaderWatch<R extends Request> {
   tick(): void {
     const state = this.#state;
     const { leaderHeartbeatTimeout, leaderHeartbeatCount } = state.options;
-    if (state.leader !== state.id || state.changingView || state.writing === 'sync') return;
-    if (state.now - this.#sentAt < leaderHeartbeatTimeout / leaderHeartbeatCount) return;
+    if (state.leader !== state.id || state.changingView || state.writing === 'sync') {
+      return;
+    }
+    if (state.now - this.#sentAt < leaderHeartbeatTimeout / leaderHeartbeatCount) {
+      return;
+    }
     this.#sentAt = state.now;
     // Go's followers compare it with their last decision, and would sync again and again if it named the next one.
     state.broadcast({ type: 'heartBeat', view: state.view, seq: state.seq - 1 });

@@ -1,4 +1,7 @@
-/** SmartBFT's messages. Numbers are safe integers, and bytes that a sender left out are empty. The transport names the sender. */
+/**
+ * SmartBFT's messages. Numbers are safe integers, and bytes that a sender left out are empty. The transport names the
+ * sender.
+ */
 
 /** No consenter has this ID. */
 export const NO_NODE = 0;

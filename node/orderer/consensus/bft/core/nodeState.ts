@@ -107,7 +107,10 @@ export class NodeState<R extends Request> {
     return this.#inFlight?.prePrepare.seq === this.seq ? this.#inFlight : null;
   }
 
-  /** Whether the ledger lacks blocks that this node once had. It has forgotten its votes for those, so it must not vote again. */
+  /**
+   * Whether the ledger lacks blocks that this node once had. It has forgotten its votes for those, so it must not vote
+   * again.
+   */
   get lostBlocks(): boolean {
     return this.#inFlight !== null && this.#inFlight.prePrepare.seq > this.seq;
   }
@@ -150,7 +153,9 @@ export class NodeState<R extends Request> {
   }
 
   accept(prePrepare: PrePrepare, digest: string): void {
-    if (this.inFlight?.digest === digest) return;
+    if (this.inFlight?.digest === digest) {
+      return;
+    }
     this.#inFlight = { prePrepare, digest, commit: null };
     this.out.saveAll([this.#entered(), ...(this.changingView ? [this.#left()] : []), prePrepare]);
   }

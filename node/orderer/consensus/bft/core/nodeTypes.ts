@@ -52,7 +52,10 @@ export interface Request {
   readonly verificationSequence: number;
 }
 
-/** `exists`: it is in the pool. `processed`: it was in a recent block. After `full`, the caller may try again when a block is written. */
+/**
+ * `exists`: it is in the pool. `processed`: it was in a recent block. After `full`, the caller may try again when a
+ * block is written.
+ */
 export type SubmitResult = 'accepted' | 'exists' | 'processed' | 'tooLarge' | 'full';
 
 /** What a valid commit signature covers. `view` and `seq` are those of the signed metadata. */
@@ -64,33 +67,47 @@ export interface SignedContent {
 
 interface TaskOf<Kind extends string, Result> {
   readonly kind: Kind;
-  /** Call it exactly once, at once or later, and then take `ready()`. The node ignores a result that it no longer needs. */
+  /**
+   * Call it exactly once, at once or later, and then take `ready()`. The node ignores a result that it no longer needs.
+   */
   readonly done: (result: Result) => void;
 }
 
 /**
- * Work that needs keys, the ledger or the network. Tasks may run concurrently and end in any order. At most one `deliver` or `sync` is
- * open at a time. The results of `assemble` and `verifyProposal` are ignored if the ledger has grown meanwhile.
+ * Work that needs keys, the ledger or the network. Tasks may run concurrently and end in any order. At most one
+ * `deliver` or `sync` is open at a time. The results of `assemble` and `verifyProposal` are ignored if the ledger has
+ * grown meanwhile.
  */
 export type Task<R extends Request = Request> =
   /** Builds the next block. */
   | (TaskOf<'assemble', Proposal> & { readonly metadata: Uint8Array; readonly requests: readonly R[] })
-  /** Checks that it is a valid next block. A request that `pooled` returns with equal bytes needs no second verification. */
+  /**
+   * Checks that it is a valid next block. A request that `pooled` returns with equal bytes needs no second
+   * verification.
+   */
   | (TaskOf<'verifyProposal', { readonly requestIds: readonly string[] } | { readonly refusal: string }> & {
       readonly proposal: Proposal;
     })
   | (TaskOf<'signProposal', Signature> & { readonly proposal: Proposal })
   /** Whether the signer is a consenter and has signed this proposal's header and metadata. */
   | (TaskOf<'verifyCommit', boolean> & { readonly proposal: Proposal; readonly signature: Signature })
-  /** Verifies a commit signature without its proposal. Null if it is invalid. Only conflicting commits cause this task. */
+  /**
+   * Verifies a commit signature without its proposal. Null if it is invalid. Only conflicting commits cause this task.
+   */
   | (TaskOf<'inspectCommit', SignedContent | null> & { readonly signature: Signature })
   | (TaskOf<'signViewData', Uint8Array> & { readonly rawViewData: Uint8Array })
   | (TaskOf<'verifyViewData', boolean> & { readonly signed: SignedViewData })
   /** Appends the block durably. The result is the configuration after it. */
   | (TaskOf<'deliver', BftConfig> & { readonly decision: Decision })
-  /** Pulls the blocks that others have, with `removeRequests` for each. It must end, also if it fails, and returns the ledger's state. */
+  /**
+   * Pulls the blocks that others have, with `removeRequests` for each. It must end, also if it fails, and returns the
+   * ledger's state.
+   */
   | TaskOf<'sync', { readonly last: Decision; readonly config: BftConfig }>
-  /** Verifies requests under the current configuration. Returns those that are still valid, with the new `verificationSequence`. */
+  /**
+   * Verifies requests under the current configuration. Returns those that are still valid, with the new
+   * `verificationSequence`.
+   */
   | (TaskOf<'revalidate', readonly R[]> & { readonly requests: readonly R[] });
 
 export interface Outgoing {
@@ -119,7 +136,7 @@ export interface Ready<R extends Request = Request> {
 
 /**
  * - `heartbeatTimeout`: the leader is silent.
- * - `requestTimeout`: a forwarded request is in no block. This alone does not show censorship: see `leaderActive` and `decisionsSince`.
+ * - `requestTimeout`: a forwarded request is in no block. This alone does not show censorship.
  * - `invalidProposal`: the leader proposed what this node refuses.
  * - `viewChangeTimeout`: the next leader did not start its view.
  * - `joined`: enough others have complained.
@@ -139,7 +156,10 @@ interface Slot {
 }
 
 export type BftEvent<R extends Request = Request> =
-  /** This node made the proposal (`leader` is its own ID), or has received and verified it. `receivedAt` is a time of `tick`. */
+  /**
+   * This node made the proposal (`leader` is its own ID), or has received and verified it. `receivedAt` is a time of
+   * `tick`.
+   */
   | (Slot & {
       readonly type: 'proposed';
       readonly leader: number;
@@ -152,7 +172,10 @@ export type BftEvent<R extends Request = Request> =
   | (Slot & { readonly type: 'prepared'; readonly digest: string; readonly voters: readonly number[] })
   /** This node has signed the proposal and sends its commit. */
   | (Slot & { readonly type: 'committed'; readonly digest: string })
-  /** A quorum has signed, and `deliver` starts. `leader` is the proposer, or `NO_NODE` if a view change brought the decision. */
+  /**
+   * A quorum has signed, and `deliver` starts. `leader` is the proposer, or `NO_NODE` if a view change brought the
+   * decision.
+   */
   | (Slot & {
       readonly type: 'decided';
       readonly leader: number;
@@ -172,7 +195,10 @@ export type BftEvent<R extends Request = Request> =
       readonly leaderActive: boolean;
       /** The blocks decided since the request was forwarded. */
       readonly decisionsSince: number;
-      /** Whether a request was ordered that arrived here after this one was forwarded. A mere backlog does not cause that. */
+      /**
+       * Whether a request was ordered that arrived here after this one was forwarded. A mere backlog does not cause
+       * that.
+       */
       readonly overtaken: boolean;
       /** Since the request arrived here. */
       readonly waitedMs: number;

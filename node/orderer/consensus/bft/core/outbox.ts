@@ -21,7 +21,9 @@ export class Outbox<R extends Request> {
   }
 
   send(to: readonly number[], message: Message): void {
-    if (to.length > 0) this.#messages.push({ to, message });
+    if (to.length > 0) {
+      this.#messages.push({ to, message });
+    }
   }
 
   forward(to: number, request: R): void {
@@ -40,8 +42,9 @@ export class Outbox<R extends Request> {
     if (
       this.#save.length + this.#messages.length + this.#forwards.length + this.#tasks.length + this.#events.length ===
       0
-    )
+    ) {
       return null;
+    }
     const ready = {
       save: this.#save,
       supersedes: this.#supersedes,

@@ -15,7 +15,9 @@ export function nextMetadata<R extends Request>(
   const { view, seq, decisionsInView, nodes, metadata, leader } = state;
   const { decisionsPerLeader } = state.options;
   const position = { viewId: view, latestSequence: seq, decisionsInView };
-  if (decisionsPerLeader === 0) return { ...position, blackList: [], prevCommitSignatureDigest: new Uint8Array() };
+  if (decisionsPerLeader === 0) {
+    return { ...position, blackList: [], prevCommitSignatureDigest: new Uint8Array() };
+  }
   return {
     ...position,
     blackList: followsConfiguration(state)
@@ -43,13 +45,20 @@ export function checkPrePrepare<R extends Request>(
   );
   const { writes } = state;
   validSignatures(state, state.last.proposal, unknown, (valid) => {
-    if (state.writes !== writes) done(null);
-    else if (valid.length < unknown.length) done({ refusal: 'a commit signature of the previous block is invalid' });
-    else checkBlock(state, prePrepare.proposal, done);
+    if (state.writes !== writes) {
+      done(null);
+    } else if (valid.length < unknown.length) {
+      done({ refusal: 'a commit signature of the previous block is invalid' });
+    } else {
+      checkBlock(state, prePrepare.proposal, done);
+    }
   });
 }
 
-/** Checks that a proposal is a valid next block, whatever its view. The verdict is null if the ledger may have grown meanwhile. */
+/**
+ * Checks that a proposal is a valid next block, whatever its view. The verdict is null if the ledger may have grown
+ * meanwhile.
+ */
 export function checkBlock<R extends Request>(
   state: NodeState<R>,
   proposal: Proposal,
@@ -78,11 +87,17 @@ export function validSignatures<R extends Request>(
 ): void {
   const valid = new Set<Signature>();
   let open = signatures.length;
-  if (open === 0) done([]);
+  if (open === 0) {
+    done([]);
+  }
   for (const signature of signatures) {
     const verified = (isValid: boolean): void => {
-      if (isValid) valid.add(signature);
-      if (--open === 0) done(signatures.filter((one) => valid.has(one)));
+      if (isValid) {
+        valid.add(signature);
+      }
+      if (--open === 0) {
+        done(signatures.filter((one) => valid.has(one)));
+      }
     };
     state.out.start({ kind: 'verifyCommit', proposal, signature, done: verified });
   }
@@ -97,13 +112,16 @@ function metadataRefusal<R extends Request>(
   { proposal, prevCommitSignatures }: PrePrepare,
 ): string | null {
   const actual = metadataOf(proposal);
-  if (actual === null) return 'the view metadata is malformed';
+  if (actual === null) {
+    return 'the view metadata is malformed';
+  }
   if (!followsConfiguration(state) && prevCommitSignatures.length > state.nodes.length) {
     return 'the previous block has more commit signatures than there are consenters';
   }
   const expected = nextMetadata(state, prevCommitSignatures);
-  if (actual.viewId !== expected.viewId)
+  if (actual.viewId !== expected.viewId) {
     return `expected view ${expected.viewId}, but the proposal has ${actual.viewId}`;
+  }
   if (actual.latestSequence !== expected.latestSequence) {
     return `expected sequence ${expected.latestSequence}, but the proposal has ${actual.latestSequence}`;
   }

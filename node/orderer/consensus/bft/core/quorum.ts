@@ -10,5 +10,5 @@ export function quorumOf(count: number): number {
 
 /** The highest number that at least `count` of the values reach, or 0. */
 export function reachedBy(count: number, values: Iterable<number>): number {
-  return [...values].sort((a, b) => b - a)[count - 1] ?? 0;
+  return [...values].toSorted((a, b) => b - a)[count - 1] ?? 0;
 }

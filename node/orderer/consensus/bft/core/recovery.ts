@@ -29,13 +29,20 @@ export function recover(saved: readonly SavedRecord[]): Recovered {
   let prePrepare: PrePrepare | null = null;
   let commit: Commit | null = null;
   for (const record of saved) {
-    if (record.type === 'heartBeat') view = Math.max(view, record.view);
-    else if (record.type === 'viewChange') target = Math.max(target, record.nextView);
-    else if (record.type === 'prePrepare') prePrepare = record;
-    else commit = record;
+    if (record.type === 'heartBeat') {
+      view = Math.max(view, record.view);
+    } else if (record.type === 'viewChange') {
+      target = Math.max(target, record.nextView);
+    } else if (record.type === 'prePrepare') {
+      prePrepare = record;
+    } else {
+      commit = record;
+    }
   }
   target = Math.max(view, target);
-  if (prePrepare === null) return { view, target, inFlight: null };
+  if (prePrepare === null) {
+    return { view, target, inFlight: null };
+  }
   const digest = proposalDigest(prePrepare.proposal);
   return { view, target, inFlight: { prePrepare, digest, commit: commit?.digest === digest ? commit : null } };
 }

@@ -23,11 +23,20 @@ export class ReportChecks<R extends Request> {
     this.#hooks = hooks;
   }
 
-  /** The verified reports of consenters that are not ahead of this node. Null while checks run or a reported decision is delivered. */
+  /**
+   * The verified reports of consenters that are not ahead of this node. Null while checks run or a reported decision is
+   * delivered.
+   */
   usable(reports: readonly ViewReport[]): ViewReport[] | null {
     const state = this.#state;
-    for (const report of reports) if (report.status === 'unchecked') this.#verify(report);
-    if (this.#checkingBlock || reports.some((report) => report.status === 'checking')) return null;
+    for (const report of reports) {
+      if (report.status === 'unchecked') {
+        this.#verify(report);
+      }
+    }
+    if (this.#checkingBlock || reports.some((report) => report.status === 'checking')) {
+      return null;
+    }
     const valid = reports.filter((report) => report.status === 'valid' && state.nodes.includes(report.signed.signer));
     const oneAhead = valid.find((report) => report.lastSeq === state.seq);
     if (oneAhead !== undefined) {
@@ -44,7 +53,9 @@ export class ReportChecks<R extends Request> {
     report.status = 'checking';
     const done = (valid: boolean): void => {
       report.status = valid ? 'valid' : 'invalid';
-      if (valid) this.#hooks.claimed(report.signed.signer, report.lastSeq);
+      if (valid) {
+        this.#hooks.claimed(report.signed.signer, report.lastSeq);
+      }
     };
     this.#state.out.start({ kind: 'verifyViewData', signed: report.signed, done });
   }
@@ -58,14 +69,21 @@ export class ReportChecks<R extends Request> {
     validSignatures(state, proposal, report.last.signatures, (signatures) => {
       if (state.writes !== writes || signatures.length < state.quorum) {
         this.#checkingBlock = false;
-        if (state.writes === writes) report.status = 'invalid';
+        if (state.writes === writes) {
+          report.status = 'invalid';
+        }
         return;
       }
       checkBlock(state, proposal, (verdict) => {
         this.#checkingBlock = false;
-        if (verdict === null) return;
-        if ('refusal' in verdict) report.status = 'invalid';
-        else this.#hooks.deliver({ proposal, signatures }, verdict.requestIds);
+        if (verdict === null) {
+          return;
+        }
+        if ('refusal' in verdict) {
+          report.status = 'invalid';
+        } else {
+          this.#hooks.deliver({ proposal, signatures }, verdict.requestIds);
+        }
       });
     });
   }

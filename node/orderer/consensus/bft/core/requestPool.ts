@@ -58,11 +58,19 @@ export class RequestPool<R extends Request> {
   add(request: R, source: number): SubmitResult {
     const { now, options, config } = this.#state;
     const bytes = request.bytes.length;
-    if (bytes > options.requestMaxBytes) return 'tooLarge';
-    if (this.#entries.has(request.id)) return 'exists';
-    if (this.#ordered.has(request.id) || this.#orderedEarlier.has(request.id)) return 'processed';
+    if (bytes > options.requestMaxBytes) {
+      return 'tooLarge';
+    }
+    if (this.#entries.has(request.id)) {
+      return 'exists';
+    }
+    if (this.#ordered.has(request.id) || this.#orderedEarlier.has(request.id)) {
+      return 'processed';
+    }
     const usage = this.#usage.get(source) ?? { count: 0, bytes: 0 };
-    if (usage.count >= options.requestPoolSize || usage.bytes + bytes > this.#allowance(source)) return 'full';
+    if (usage.count >= options.requestPoolSize || usage.bytes + bytes > this.#allowance(source)) {
+      return 'full';
+    }
     this.#usage.set(source, { count: usage.count + 1, bytes: usage.bytes + bytes });
     const entry = {
       request,
@@ -77,8 +85,12 @@ export class RequestPool<R extends Request> {
     this.#entries.set(request.id, entry);
     this.#waiting.add(entry);
     this.#bytes += bytes;
-    if (request.isolated) this.#isolated++;
-    if (request.verificationSequence !== config.verificationSequence) this.#stale = true;
+    if (request.isolated) {
+      this.#isolated++;
+    }
+    if (request.verificationSequence !== config.verificationSequence) {
+      this.#stale = true;
+    }
     return 'accepted';
   }
 
@@ -98,16 +110,24 @@ export class RequestPool<R extends Request> {
         this.#newestOrdered = Math.max(this.#newestOrdered, entry.arrivedAt);
         this.#remove(entry);
       }
-      if (this.#ordered.size >= REMEMBERED_REQUESTS) [this.#orderedEarlier, this.#ordered] = [this.#ordered, new Set()];
+      if (this.#ordered.size >= REMEMBERED_REQUESTS) {
+        [this.#orderedEarlier, this.#ordered] = [this.#ordered, new Set()];
+      }
       this.#ordered.add(id);
     }
   }
 
-  /** When the next batch is due, for a leader that has been free since `freeSince`. Null if there is nothing to propose. */
+  /**
+   * When the next batch is due, for a leader that has been free since `freeSince`. Null if there is nothing to propose.
+   */
   batchDueAt(freeSince: number): number | null {
-    if (this.#stale || this.#revalidating) return null;
+    if (this.#stale || this.#revalidating) {
+      return null;
+    }
     const oldest = this.#entries.values().next().value;
-    if (oldest === undefined) return null;
+    if (oldest === undefined) {
+      return null;
+    }
     const { requestBatchMaxCount, requestBatchMaxBytes, requestBatchMaxInterval } = this.#state.options;
     const full = this.count >= requestBatchMaxCount || this.#bytes >= requestBatchMaxBytes || this.#isolated > 0;
     return full ? freeSince : Math.max(freeSince, oldest.arrivedAt) + requestBatchMaxInterval;
@@ -119,16 +139,22 @@ export class RequestPool<R extends Request> {
     let bytes = 0;
     for (const { request } of this.#entries.values()) {
       bytes += request.bytes.length;
-      if (batch.length > 0 && (request.isolated || bytes > requestBatchMaxBytes)) break;
+      if (batch.length > 0 && (request.isolated || bytes > requestBatchMaxBytes)) {
+        break;
+      }
       batch.push(request);
-      if (request.isolated || batch.length >= requestBatchMaxCount) break;
+      if (request.isolated || batch.length >= requestBatchMaxCount) {
+        break;
+      }
     }
     return batch;
   }
 
   /** A new leader gets the full time for each request. */
   restartTimers(): void {
-    for (const entry of this.#entries.values()) this.#move(entry, this.#waiting);
+    for (const entry of this.#entries.values()) {
+      this.#move(entry, this.#waiting);
+    }
   }
 
   /** For a follower whose leader is in office. */
@@ -146,9 +172,12 @@ export class RequestPool<R extends Request> {
       this.#move(entry, this.#forwardedTwice);
       out.forward(leader, entry.request);
     }
-    for (const entry of this.#expired(this.#forwardedTwice, options.requestComplainTimeout / 2))
+    for (const entry of this.#expired(this.#forwardedTwice, options.requestComplainTimeout / 2)) {
       this.#move(entry, this.#overdue);
-    for (const entry of this.#expired(this.#overdue, options.requestAutoRemoveTimeout)) this.#drop(entry, 'timeout');
+    }
+    for (const entry of this.#expired(this.#overdue, options.requestAutoRemoveTimeout)) {
+      this.#drop(entry, 'timeout');
+    }
   }
 
   configurationChanged(): void {
@@ -157,21 +186,29 @@ export class RequestPool<R extends Request> {
 
   /** Has the requests verified again that were verified under an earlier configuration. */
   revalidate(): void {
-    if (!this.#stale || this.#revalidating) return;
+    if (!this.#stale || this.#revalidating) {
+      return;
+    }
     this.#stale = false;
     const current = this.#state.config.verificationSequence;
     const entries = [...this.#entries.values()].filter((entry) => entry.request.verificationSequence !== current);
-    if (entries.length === 0) return;
+    if (entries.length === 0) {
+      return;
+    }
     this.#revalidating = true;
     const done = (valid: readonly R[]): void => {
       this.#revalidating = false;
       const byId = new Map(valid.map((request) => [request.id, request]));
       for (const entry of entries) {
-        if (this.#entries.get(entry.request.id) !== entry) continue;
+        if (this.#entries.get(entry.request.id) !== entry) {
+          continue;
+        }
         const request = byId.get(entry.request.id);
-        if (request === undefined || request.bytes.length > this.#state.options.requestMaxBytes)
+        if (request === undefined || request.bytes.length > this.#state.options.requestMaxBytes) {
           this.#drop(entry, 'revoked');
-        else entry.request = request;
+        } else {
+          entry.request = request;
+        }
       }
     };
     this.#state.out.start({ kind: 'revalidate', requests: entries.map((entry) => entry.request), done });
@@ -187,14 +224,18 @@ export class RequestPool<R extends Request> {
 
   *#expired(stage: Set<Pooled<R>>, timeout: number): Generator<Pooled<R>> {
     for (const entry of stage) {
-      if (this.#state.now - entry.stageSince < timeout) return;
+      if (this.#state.now - entry.stageSince < timeout) {
+        return;
+      }
       yield entry;
     }
   }
 
   #move(entry: Pooled<R>, stage: Set<Pooled<R>>): void {
     entry.stageSince = this.#state.now;
-    if (entry.stage === stage) return;
+    if (entry.stage === stage) {
+      return;
+    }
     entry.stage.delete(entry);
     entry.stage = stage.add(entry);
   }
@@ -208,9 +249,13 @@ export class RequestPool<R extends Request> {
     this.#entries.delete(entry.request.id);
     entry.stage.delete(entry);
     this.#bytes -= entry.bytes;
-    if (entry.request.isolated) this.#isolated--;
+    if (entry.request.isolated) {
+      this.#isolated--;
+    }
     const usage = this.#usage.get(entry.source);
-    if (usage === undefined) return;
+    if (usage === undefined) {
+      return;
+    }
     usage.count--;
     usage.bytes -= entry.bytes;
   }

@@ -11,7 +11,9 @@ export class ResendTimer {
 
   /** Starts the next wait if this one is over. */
   due(now: number, interval: number): boolean {
-    if (now - this.#sentAt < Math.min(this.#wait, interval)) return false;
+    if (now - this.#sentAt < Math.min(this.#wait, interval)) {
+      return false;
+    }
     this.#sentAt = now;
     this.#wait = Math.min(2 * this.#wait, interval);
     return true;
@@ -23,7 +25,9 @@ export class AnswerLimit {
   readonly #answeredAt = new Map<number, number>();
 
   allows(to: number, now: number): boolean {
-    if (now - (this.#answeredAt.get(to) ?? Number.NEGATIVE_INFINITY) < FIRST_WAIT_MS) return false;
+    if (now - (this.#answeredAt.get(to) ?? Number.NEGATIVE_INFINITY) < FIRST_WAIT_MS) {
+      return false;
+    }
     this.#answeredAt.set(to, now);
     return true;
   }

@@ -9,7 +9,10 @@ import { ResendTimer } from './resendTimer.ts';
 import type { VoteBuffer } from './voteBuffer.ts';
 import { encodeViewMetadata } from './wire.ts';
 
-/** One leader's attempt at one decision: the pre-prepare and prepare phases. A node that may not vote still follows them. */
+/**
+ * One leader's attempt at one decision: the pre-prepare and prepare phases. A node that may not vote still follows
+ * them.
+ */
 export class Round<R extends Request> {
   readonly view: number;
   readonly seq: number;
@@ -71,21 +74,31 @@ export class Round<R extends Request> {
   }
 
   advance(): void {
-    if (this.commitPhase !== null) this.#countPrepares(this.commitPhase);
-    else if (this.leader === this.#state.id) this.#propose();
-    else this.#check();
+    if (this.commitPhase !== null) {
+      this.#countPrepares(this.commitPhase);
+    } else if (this.leader === this.#state.id) {
+      this.#propose();
+    } else {
+      this.#check();
+    }
   }
 
   resend(): void {
     const state = this.#state;
     const phase = this.commitPhase;
-    if (phase === null || state.changingView) return;
+    if (phase === null || state.changingView) {
+      return;
+    }
     if (this.#resend.due(state.now, state.options.viewChangeResendInterval)) {
       const supporters = phase.supporters(this.view);
- const silent = state.others.filter((node) => !supporters.includes(node));
+      const silent = state.others.filter((node) => !supporters.includes(node));
       // A large proposal takes time to verify, and sending it again would add to the load.
-      if (this.leader === state.id && this.stuck) state.out.send(silent, phase.prePrepare);
-      if (this.#votesFor(phase)) this.#sendPrepare(phase.digest);
+      if (this.leader === state.id && this.stuck) {
+        state.out.send(silent, phase.prePrepare);
+      }
+      if (this.#votesFor(phase)) {
+        this.#sendPrepare(phase.digest);
+      }
     }
     phase.resend();
   }
@@ -93,14 +106,18 @@ export class Round<R extends Request> {
   #propose(): void {
     const state = this.#state;
     const dueAt = this.batchDueAt();
-    if (dueAt === null || dueAt > state.now) return;
+    if (dueAt === null || dueAt > state.now) {
+      return;
+    }
     const { writes, now } = state;
     const requests = this.#pool.batch();
     const prevCommitSignatures = state.options.decisionsPerLeader > 0 ? state.last.signatures : [];
     this.busy = true;
     const done = (proposal: Proposal): void => {
       this.busy = false;
-      if (!this.current || state.writes !== writes || state.changingView) return;
+      if (!this.current || state.writes !== writes || state.changingView) {
+        return;
+      }
       const prePrepare: PrePrepare = {
         type: 'prePrepare',
         view: this.view,
@@ -121,16 +138,22 @@ export class Round<R extends Request> {
   }
 
   #check(): void {
-    if (this.busy || this.refused) return;
+    if (this.busy || this.refused) {
+      return;
+    }
     const state = this.#state;
     const { view, seq, leader } = this;
     const prePrepare = this.#votes.find(leader, 'prePrepare', view, seq);
-    if (prePrepare === undefined) return;
+    if (prePrepare === undefined) {
+      return;
+    }
     const receivedAt = state.now;
     this.busy = true;
     checkPrePrepare(state, prePrepare, (verdict) => {
       this.busy = false;
-      if (verdict === null || !this.current) return;
+      if (verdict === null || !this.current) {
+        return;
+      }
       if ('requestIds' in verdict) {
         this.#accept(prePrepare, verdict.requestIds, receivedAt);
         return;
@@ -151,16 +174,22 @@ export class Round<R extends Request> {
     this.#proposedAt = state.now;
     this.#resend = new ResendTimer(state.now);
     state.out.report({ type: 'proposed', view, seq, leader, digest, proposal, requestIds, receivedAt });
-    if (state.changingView || !state.maySign(digest)) return;
+    if (state.changingView || !state.maySign(digest)) {
+      return;
+    }
     state.accept(prePrepare, digest);
     this.#sendPrepare(digest);
   }
 
   #countPrepares(phase: CommitPhase<R>): void {
-    if (this.prepared || !this.#votesFor(phase)) return;
+    if (this.prepared || !this.#votesFor(phase)) {
+      return;
+    }
     const { quorum, out } = this.#state;
     const voters = phase.supporters(this.view);
-    if (voters.length < quorum) return;
+    if (voters.length < quorum) {
+      return;
+    }
     this.prepared = true;
     out.report({ type: 'prepared', view: this.view, seq: this.seq, digest: phase.digest, voters });
     phase.sign();

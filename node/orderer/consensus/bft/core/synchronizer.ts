@@ -11,7 +11,10 @@ export interface SynchronizerHooks {
   enter(view: number): void;
 }
 
-/** Notices that this node has missed decisions or a view change. It pulls the former, and asks the others about the latter. */
+/**
+ * Notices that this node has missed decisions or a view change. It pulls the former, and asks the others about the
+ * latter.
+ */
 export class Synchronizer<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #hooks: SynchronizerHooks;
@@ -29,24 +32,32 @@ export class Synchronizer<R extends Request> {
   }
 
   claimed(by: number, seq: number): void {
-    if (seq >= this.#state.seq && seq > (this.#claims.get(by) ?? 0)) this.#claims.set(by, seq);
+    if (seq >= this.#state.seq && seq > (this.#claims.get(by) ?? 0)) {
+      this.#claims.set(by, seq);
+    }
   }
 
   pull(reason: SyncReason): void {
-    if (this.#state.writing !== 'sync') this.#wanted ??= reason;
+    if (this.#state.writing !== 'sync') {
+      this.#wanted ??= reason;
+    }
   }
 
   /** Asks all for their view and sequence. Anybody can cause this, so it is cheap and limited. */
   ask(): void {
     const state = this.#state;
-    if (state.now - this.#askedAt < state.options.collectTimeout) return;
+    if (state.now - this.#askedAt < state.options.collectTimeout) {
+      return;
+    }
     this.#askedAt = state.now;
     state.broadcast({ type: 'stateTransferRequest' });
   }
 
   answered(from: number, answer: StateTransferResponse): void {
     this.claimed(from, answer.sequence - 1);
-    if (answer.viewNum > this.#state.view) this.#answers.set(from, answer);
+    if (answer.viewNum > this.#state.view) {
+      this.#answers.set(from, answer);
+    }
   }
 
   /** `working`: whether the node is verifying the next proposal. `hasProposal`: whether it has received one. */
@@ -57,17 +68,27 @@ export class Synchronizer<R extends Request> {
       this.#behind = null;
       return;
     }
-    if (this.#behind?.seq !== seq) this.#behind = { seq, since: now };
+    if (this.#behind?.seq !== seq) {
+      this.#behind = { seq, since: now };
+    }
     const urgent = !hasProposal && ahead >= seq + MAX_LAG && now - this.#fruitlessAt >= options.collectTimeout;
-    if (urgent || now - this.#behind.since >= options.collectTimeout) this.pull('behind');
+    if (urgent || now - this.#behind.since >= options.collectTimeout) {
+      this.pull('behind');
+    }
   }
 
   advance(): void {
     const state = this.#state;
-    if (state.writing !== null) return;
-    if (this.#answers.size > 0) this.#joinView();
+    if (state.writing !== null) {
+      return;
+    }
+    if (this.#answers.size > 0) {
+      this.#joinView();
+    }
     const reason = this.#wanted;
-    if (reason === null) return;
+    if (reason === null) {
+      return;
+    }
     const { seq } = state;
     this.#wanted = null;
     this.#claims.clear();
@@ -77,9 +98,13 @@ export class Synchronizer<R extends Request> {
     const done = ({ last, config }: { last: Decision; config: BftConfig }): void => {
       state.writing = null;
       this.#hooks.pulled(last, config);
-      if (state.seq === seq) this.#fruitlessAt = state.now;
+      if (state.seq === seq) {
+        this.#fruitlessAt = state.now;
+      }
       state.out.report({ type: 'syncEnded', view: state.view, seq: state.seq, decisions: state.seq - seq });
-      if (!state.removed) this.ask();
+      if (!state.removed) {
+        this.ask();
+      }
     };
     state.out.start({ kind: 'sync', done });
   }
@@ -94,12 +119,17 @@ export class Synchronizer<R extends Request> {
   /** An honest consenter has entered the view, and this node has all that it had decided by then. */
   #joinView(): void {
     const { view, seq, witnesses, others } = this.#state;
-    for (const [from, answer] of this.#answers)
-      if (answer.viewNum <= view || !others.includes(from)) this.#answers.delete(from);
+    for (const [from, answer] of this.#answers) {
+      if (answer.viewNum <= view || !others.includes(from)) {
+        this.#answers.delete(from);
+      }
+    }
     const views = [...this.#answers.values()]
       .filter((answer) => answer.sequence <= seq)
       .map((answer) => answer.viewNum);
     const started = views.filter((one) => views.filter((other) => other === one).length >= witnesses);
-    if (started.length > 0) this.#hooks.enter(Math.max(...started));
+    if (started.length > 0) {
+      this.#hooks.enter(Math.max(...started));
+    }
   }
 }

@@ -18,7 +18,10 @@ export interface ViewChangeHooks extends ReportHooks {
   enter(view: number, inFlight: boolean): void;
 }
 
-/** The second half of a view change: view data goes to the next leader, whose new view message tells all where to resume. */
+/**
+ * The second half of a view change: view data goes to the next leader, whose new view message tells all where to
+ * resume.
+ */
 export class ViewChange<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #votes: VoteBuffer<R>;
@@ -59,62 +62,92 @@ export class ViewChange<R extends Request> {
   receiveViewData(from: number, signed: SignedViewData): void {
     const { now, out } = this.#state;
     const held = this.#reports.get(from);
-    if (signed.signer !== from || held?.status === 'checking') return;
+    if (signed.signer !== from || held?.status === 'checking') {
+      return;
+    }
     const repeated =
       held !== undefined && sameBytes(held.signed.rawViewData, signed.rawViewData) && held.status !== 'invalid';
     const report = repeated ? held : readViewReport(this.#state, signed);
-    if (report === null) return;
+    if (report === null) {
+      return;
+    }
     const announced = this.#announced;
     if (announced?.view === report.nextView) {
-      if (now - announced.at >= NEW_VIEW_REPEAT_MS && this.#repeats.allows(from, now))
+      if (now - announced.at >= NEW_VIEW_REPEAT_MS && this.#repeats.allows(from, now)) {
         out.send([from], announced.message);
-    } else if (this.#awaits(report.nextView) && (held === undefined || report.nextView >= held.nextView))
+      }
+    } else if (this.#awaits(report.nextView) && (held === undefined || report.nextView >= held.nextView)) {
       this.#reports.set(from, report);
+    }
   }
 
   receiveNewView(from: number, { signedViewData }: NewView): void {
     const state = this.#state;
-    if (this.#newViews.get(from)?.reports.some((report) => report.status === 'checking')) return;
+    if (this.#newViews.get(from)?.reports.some((report) => report.status === 'checking')) {
+      return;
+    }
     const reports: ViewReport[] = [];
     // The order is kept, because it breaks ties between proposals.
     for (const signed of signedViewData.slice(0, 2 * state.nodes.length)) {
-      if (!state.nodes.includes(signed.signer) || reports.some((report) => report.signed.signer === signed.signer))
+      if (!state.nodes.includes(signed.signer) || reports.some((report) => report.signed.signer === signed.signer)) {
         continue;
+      }
       const report = readViewReport(state, signed);
-      if (report !== null && report.nextView === (reports[0] ?? report).nextView) reports.push(report);
+      if (report !== null && report.nextView === (reports[0] ?? report).nextView) {
+        reports.push(report);
+      }
     }
     const view = reports[0]?.nextView;
-    if (view !== undefined && this.#awaits(view)) this.#newViews.set(from, { view, reports });
+    if (view !== undefined && this.#awaits(view)) {
+      this.#newViews.set(from, { view, reports });
+    }
   }
 
   resend(): void {
     const { changingView, now, options } = this.#state;
-    if (!changingView) return;
-    if (this.#opening !== null) this.#opening.resend();
-    else if (this.#own?.resend.due(now, options.viewChangeResendInterval)) this.#sendOwn();
+    if (!changingView) {
+      return;
+    }
+    if (this.#opening !== null) {
+      this.#opening.resend();
+    } else if (this.#own?.resend.due(now, options.viewChangeResendInterval)) {
+      this.#sendOwn();
+    }
   }
 
   advance(): void {
     const state = this.#state;
-    if (this.#opening?.current === false) this.#opening = null;
+    if (this.#opening?.current === false) {
+      this.#opening = null;
+    }
     if (
       this.#announced !== null &&
       (this.#announced.view < state.target || state.metadata.viewId >= this.#announced.view)
     ) {
       this.#announced = null;
     }
-    for (const [from, { nextView }] of this.#reports)
-      if (!this.#awaits(nextView) || !state.nodes.includes(from)) this.#reports.delete(from);
-    for (const [from, { view, reports }] of this.#newViews) {
-      if (!this.#awaits(view) || !state.nodes.includes(from) || this.#judge(from, view, reports))
-        this.#newViews.delete(from);
+    for (const [from, { nextView }] of this.#reports) {
+      if (!this.#awaits(nextView) || !state.nodes.includes(from)) {
+        this.#reports.delete(from);
+      }
     }
-    if (state.writing !== null) return;
-    if (this.#opening !== null) this.#open(this.#opening);
-    else if (!state.changingView) this.#own = null;
-    else {
+    for (const [from, { view, reports }] of this.#newViews) {
+      if (!this.#awaits(view) || !state.nodes.includes(from) || this.#judge(from, view, reports)) {
+        this.#newViews.delete(from);
+      }
+    }
+    if (state.writing !== null) {
+      return;
+    }
+    if (this.#opening !== null) {
+      this.#open(this.#opening);
+    } else if (!state.changingView) {
+      this.#own = null;
+    } else {
       this.#signOwn();
-      if (state.leaderOf(state.target) === state.id) this.#announce();
+      if (state.leaderOf(state.target) === state.id) {
+        this.#announce();
+      }
     }
   }
 
@@ -126,7 +159,9 @@ export class ViewChange<R extends Request> {
   #signOwn(): void {
     const state = this.#state;
     const { target: view, seq, last, inFlight } = state;
-    if ((this.#own?.view === view && this.#own.seq === seq) || state.lostBlocks) return;
+    if ((this.#own?.view === view && this.#own.seq === seq) || state.lostBlocks) {
+      return;
+    }
     const own = { view, seq, signed: null as SignedViewData | null, resend: new ResendTimer(state.now) };
     this.#own = own;
     this.#quorumSince = null;
@@ -140,7 +175,9 @@ export class ViewChange<R extends Request> {
     });
     const done = (signature: Uint8Array): void => {
       own.signed = { rawViewData, signer: state.id, signature };
-      if (this.#own === own) this.#sendOwn();
+      if (this.#own === own) {
+        this.#sendOwn();
+      }
     };
     state.out.start({ kind: 'signViewData', rawViewData, done });
   }
@@ -148,28 +185,41 @@ export class ViewChange<R extends Request> {
   #sendOwn(): void {
     const state = this.#state;
     const own = this.#own;
-    if (own === null || own.signed === null || !this.#awaits(own.view)) return;
+    if (own === null || own.signed === null || !this.#awaits(own.view)) {
+      return;
+    }
     const leader = state.leaderOf(own.view);
-    if (leader !== state.id) state.out.send([leader], { type: 'viewData', ...own.signed });
-    else if (!this.#reports.has(leader)) {
+    if (leader !== state.id) {
+      state.out.send([leader], { type: 'viewData', ...own.signed });
+    } else if (!this.#reports.has(leader)) {
       const report = readViewReport(state, own.signed);
-      if (report !== null) this.#reports.set(leader, { ...report, status: 'valid' });
+      if (report !== null) {
+        this.#reports.set(leader, { ...report, status: 'valid' });
+      }
     }
   }
 
   #announce(): void {
     const state = this.#state;
     const own = this.#reports.get(state.id);
-    if (own?.nextView !== state.target) return;
+    if (own?.nextView !== state.target) {
+      return;
+    }
     const reports = this.#checks.usable([
       own,
       ...[...this.#reports.values()].filter((one) => one !== own && one.nextView === state.target),
     ]);
-    if (reports === null || reports.length < state.quorum) return;
+    if (reports === null || reports.length < state.quorum) {
+      return;
+    }
     const choice = this.#choose(reports);
-    if (choice.kind === 'open') return;
+    if (choice.kind === 'open') {
+      return;
+    }
     this.#quorumSince ??= state.now;
-    if (state.now - this.#quorumSince < state.options.collectTimeout && this.#worthWaiting(reports, choice)) return;
+    if (state.now - this.#quorumSince < state.options.collectTimeout && this.#worthWaiting(reports, choice)) {
+      return;
+    }
     const message: NewView = { type: 'newView', signedViewData: reports.map((report) => report.signed) };
     this.#announced = { view: state.target, at: state.now, message };
     state.broadcast(message);
@@ -180,7 +230,9 @@ export class ViewChange<R extends Request> {
   #worthWaiting(reports: readonly ViewReport[], choice: Choice): boolean {
     const { others, seq } = this.#state;
     const missing = others.filter((node) => !reports.some((report) => report.signed.signer === node));
-    if (choice.kind === 'unvouched') return missing.length > 0;
+    if (choice.kind === 'unvouched') {
+      return missing.length > 0;
+    }
     return choice.kind === 'free' && missing.some((node) => this.#votes.hasCommitted(node, seq));
   }
 
@@ -188,13 +240,18 @@ export class ViewChange<R extends Request> {
   #judge(from: number, view: number, received: readonly ViewReport[]): boolean {
     const state = this.#state;
     const reports = state.writing === null ? this.#checks.usable(received) : null;
-    if (reports === null) return false;
-    if (reports.length < state.quorum)
+    if (reports === null) {
+      return false;
+    }
+    if (reports.length < state.quorum) {
       return !received.some((report) => report.status === 'valid' && report.lastSeq > state.seq);
+    }
     const choice = this.#choose(reports);
-    if (choice.kind === 'open' || from !== state.leaderOf(view)) return true;
+    if (choice.kind === 'open' || from !== state.leaderOf(view)) {
+      return true;
+    }
     if (view > state.target) {
-      const complainers = reports.map((report) => report.signed.signer).sort((a, b) => a - b);
+      const complainers = reports.map((report) => report.signed.signer).toSorted((a, b) => a - b);
       state.out.report({
         type: 'viewChangeBegun',
         nextView: view,
@@ -214,7 +271,7 @@ export class ViewChange<R extends Request> {
     return chooseInFlight(testimonies, this.#state.quorum, this.#state.witnesses);
   }
 
-#accept(reports: readonly ViewReport[], choice: Choice): void {
+  #accept(reports: readonly ViewReport[], choice: Choice): void {
     this.#opening = new ViewOpening(this.#state, this.#votes, highestSeq(reports), choice);
     this.#open(this.#opening);
   }

@@ -49,23 +49,33 @@ export class ViewOpening<R extends Request> {
   }
 
   advance(): void {
-    if (this.commitPhase === null) this.#choose();
+    if (this.commitPhase === null) {
+      this.#choose();
+    }
     const phase = this.commitPhase;
-    if (phase === null || this.#prepared || !this.#state.maySign(phase.digest)) return;
-    if (phase.commit === null && phase.supporters(this.view).length < this.#state.quorum) return;
+    if (phase === null || this.#prepared || !this.#state.maySign(phase.digest)) {
+      return;
+    }
+    if (phase.commit === null && phase.supporters(this.view).length < this.#state.quorum) {
+      return;
+    }
     this.#prepared = true;
     phase.sign();
   }
 
   resend(): void {
-    if (this.#resend.due(this.#state.now, this.#state.options.viewChangeResendInterval)) this.#sendPrepare();
+    if (this.#resend.due(this.#state.now, this.#state.options.viewChangeResendInterval)) {
+      this.#sendPrepare();
+    }
     this.commitPhase?.resend();
   }
 
   #choose(): void {
     const state = this.#state;
     const [proposal, ...rest] = this.#candidates;
-    if (proposal === undefined || this.#checking) return;
+    if (proposal === undefined || this.#checking) {
+      return;
+    }
     if (this.#vouched) {
       this.#adopt(proposal, null);
       return;
@@ -73,10 +83,15 @@ export class ViewOpening<R extends Request> {
     this.#checking = true;
     checkBlock(state, proposal, (verdict) => {
       this.#checking = false;
-      if (verdict === null || !this.current) return;
+      if (verdict === null || !this.current) {
+        return;
+      }
       const plausible = (metadataOf(proposal)?.blackList.length ?? 0) < state.witnesses;
-      if ('requestIds' in verdict && plausible) this.#adopt(proposal, verdict.requestIds);
-      else this.#candidates = rest;
+      if ('requestIds' in verdict && plausible) {
+        this.#adopt(proposal, verdict.requestIds);
+      } else {
+        this.#candidates = rest;
+      }
     });
   }
 
@@ -88,13 +103,17 @@ export class ViewOpening<R extends Request> {
     const digest = proposalDigest(proposal);
     this.commitPhase = new CommitPhase(state, this.#votes, prePrepare, digest);
     this.commitPhase.requestIds = requestIds;
-    if (state.maySign(digest)) state.accept(prePrepare, digest);
+    if (state.maySign(digest)) {
+      state.accept(prePrepare, digest);
+    }
     this.#sendPrepare();
   }
 
   #sendPrepare(): void {
     const { inFlight, seq } = this.#state;
-    if (inFlight === null || inFlight.digest !== this.commitPhase?.digest || inFlight.commit !== null) return;
+    if (inFlight === null || inFlight.digest !== this.commitPhase?.digest || inFlight.commit !== null) {
+      return;
+    }
     this.#state.broadcast({ type: 'prepare', view: this.view, seq, digest: inFlight.digest, assist: false });
   }
 }

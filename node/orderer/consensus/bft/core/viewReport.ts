@@ -20,22 +20,32 @@ export interface ViewReport {
 
 /** Null if it is too large, malformed, or contradicts itself. The signature is not verified yet. */
 export function readViewReport<R extends Request>(state: NodeState<R>, received: SignedViewData): ViewReport | null {
-  if (received.rawViewData.length > maxViewDataBytes(state.options) || received.signature.length > MAX_SIGNATURE_BYTES)
+  if (
+    received.rawViewData.length > maxViewDataBytes(state.options) ||
+    received.signature.length > MAX_SIGNATURE_BYTES
+  ) {
     return null;
+  }
   const signed = {
     signer: received.signer,
     rawViewData: received.rawViewData,
     signature: received.signature,
   };
   const data = decoded(signed.rawViewData);
-  if (data === null || data.lastDecision === null) return null;
+  if (data === null || data.lastDecision === null) {
+    return null;
+  }
   const { nextView, lastDecision, inFlightProposal: proposal } = data;
   const metadata = metadataOf(lastDecision);
-  if (metadata === null || metadata.viewId >= nextView) return null;
+  if (metadata === null || metadata.viewId >= nextView) {
+    return null;
+  }
   const lastSeq = metadata.latestSequence;
   if (proposal !== null) {
     const position = metadataOf(proposal);
-    if (position?.latestSequence !== lastSeq + 1 || position.viewId >= nextView) return null;
+    if (position?.latestSequence !== lastSeq + 1 || position.viewId >= nextView) {
+      return null;
+    }
   }
   const signatures = state.nodes.flatMap(
     (node) => data.lastDecisionSignatures.find(({ signer }) => signer === node) ?? [],

@@ -16,7 +16,10 @@ type VoteOf<Type extends Vote['type']> = Extract<Vote, { type: Type }>;
 /** Counted for each signature in a pre-prepare, so that empty ones are not free. */
 const SIGNATURE_OVERHEAD_BYTES = 256;
 
-/** The messages of the three phases, by sender, until their sequence is decided. The first of each type, view and sequence counts. */
+/**
+ * The messages of the three phases, by sender, until their sequence is decided. The first of each type, view and
+ * sequence counts.
+ */
 export class VoteBuffer<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #bySender = new Map<number, Vote[]>();
@@ -30,8 +33,12 @@ export class VoteBuffer<R extends Request> {
   }
 
   wellFormed(from: number, vote: Vote): boolean {
-    if (vote.type === 'prePrepare') return bytesOf(vote) <= maxProposalBytes(this.#state.options);
-    if (vote.digest.length > MAX_DIGEST_LENGTH) return false;
+    if (vote.type === 'prePrepare') {
+      return bytesOf(vote) <= maxProposalBytes(this.#state.options);
+    }
+    if (vote.digest.length > MAX_DIGEST_LENGTH) {
+      return false;
+    }
     return (
       vote.type === 'prepare' ||
       (vote.signature.signer === from && signatureBytes(vote.signature) <= MAX_SIGNATURE_BYTES)
@@ -41,7 +48,9 @@ export class VoteBuffer<R extends Request> {
   /** Returns the sender's earlier message in this place, if there is one. */
   add(from: number, vote: Vote): Vote | undefined {
     const earlier = this.find(from, vote.type, vote.view, vote.seq);
-    if (earlier !== undefined || !this.#needed(vote)) return earlier;
+    if (earlier !== undefined || !this.#needed(vote)) {
+      return earlier;
+    }
     const votes = this.#bySender.get(from) ?? [];
     this.#bySender.set(from, votes);
     votes.push(vote);
@@ -67,12 +76,18 @@ export class VoteBuffer<R extends Request> {
   prune(): void {
     for (const [from, votes] of this.#bySender) {
       const needed = votes.filter((vote) => this.#needed(vote));
-      if (this.#state.others.includes(from)) this.#bySender.set(from, needed);
-      else this.#bySender.delete(from);
+      if (this.#state.others.includes(from)) {
+        this.#bySender.set(from, needed);
+      } else {
+        this.#bySender.delete(from);
+      }
     }
   }
 
-  /** Commits outlive their view, because a view change may finish their proposal, and their decision, to expose a second one. */
+  /**
+   * Commits outlive their view, because a view change may finish their proposal, and their decision, to expose a second
+   * one.
+   */
   #needed(vote: Vote): boolean {
     const { view, seq } = this.#state;
     return vote.type === 'commit' ? vote.seq >= seq - 1 : vote.seq >= seq && vote.view >= view;
@@ -80,8 +95,12 @@ export class VoteBuffer<R extends Request> {
 }
 
 function bytesOf(vote: Vote): number {
-  if (vote.type === 'prepare') return vote.digest.length;
-  if (vote.type === 'commit') return vote.digest.length + signatureBytes(vote.signature);
+  if (vote.type === 'prepare') {
+    return vote.digest.length;
+  }
+  if (vote.type === 'commit') {
+    return vote.digest.length + signatureBytes(vote.signature);
+  }
   return vote.prevCommitSignatures.reduce(
     (sum, one) => sum + signatureBytes(one) + SIGNATURE_OVERHEAD_BYTES,
     proposalBytes(vote.proposal),
