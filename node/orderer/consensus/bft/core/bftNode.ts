@@ -92,7 +92,7 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     if (state.removed) {
       return;
     }
-    this.#leaderWatch.tick();
+    this.#leaderWatch.tick(state.unbound || this.#round.commitPhase !== null);
     if (state.leader !== state.id && !state.changingView && this.#upToDate()) {
       this.#pool.runTimers();
     }

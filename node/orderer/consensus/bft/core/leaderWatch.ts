@@ -80,10 +80,11 @@ export class LeaderWatch<R extends Request> {
     this.#sync.claimed(from, seq);
   }
 
-  tick(): void {
+  /** A leader that cannot propose is silent, so that it is replaced and not taken for a censor. */
+  tick(mayPropose: boolean): void {
     const state = this.#state;
     const { leaderHeartbeatTimeout, leaderHeartbeatCount } = state.options;
-    if (state.leader !== state.id || state.changingView || state.writing === 'sync') {
+    if (state.leader !== state.id || state.changingView || state.writing === 'sync' || !mayPropose) {
       return;
     }
     if (state.now - this.#sentAt < leaderHeartbeatTimeout / leaderHeartbeatCount) {

@@ -120,10 +120,17 @@ export class NodeState<R extends Request> {
     return leaderOf(this.#nodes, view, decisions, this.options.decisionsPerLeader, this.#metadata.blackList);
   }
 
-  /** A commit signature is valid in every view, so a second one for the same sequence could complete a second block. */
-  maySign(digest: string): boolean {
+  /**
+   * Whether this node may vote for another proposal than the one in flight. It has one vote in each view. And a commit
+   * signature is valid in every view, so a second one for the same sequence could complete a second block.
+   */
+  get unbound(): boolean {
     const { inFlight } = this;
-    return !this.lostBlocks && (inFlight === null || inFlight.commit === null || inFlight.digest === digest);
+    return !this.lostBlocks && (inFlight === null || (inFlight.commit === null && inFlight.votedIn < this.#target));
+  }
+
+  maySign(digest: string): boolean {
+    return this.unbound || this.inFlight?.digest === digest;
   }
 
   broadcast(message: Message): void {
@@ -152,11 +159,12 @@ export class NodeState<R extends Request> {
     this.out.save(this.#left());
   }
 
+  /** Records the vote for a proposal that `maySign` allows. */
   accept(prePrepare: PrePrepare, digest: string): void {
-    if (this.inFlight?.digest === digest) {
+    if (!this.unbound) {
       return;
     }
-    this.#inFlight = { prePrepare, digest, commit: null };
+    this.#inFlight = { prePrepare, digest, votedIn: this.#target, commit: null };
     this.out.saveAll([this.#entered(), ...(this.changingView ? [this.#left()] : []), prePrepare]);
   }
 

@@ -5,6 +5,8 @@ import type { Commit, PrePrepare, SavedRecord } from './messages.ts';
 export interface InFlight {
   readonly prePrepare: PrePrepare;
   readonly digest: string;
+  /** The view of the vote. It is later than the proposal's if a view change brought the proposal. */
+  readonly votedIn: number;
   /** Once it is set, the node votes for no other proposal with this sequence. */
   commit: Commit | null;
 }
@@ -26,6 +28,7 @@ export interface Recovered {
 export function recover(saved: readonly SavedRecord[]): Recovered {
   let view = 0;
   let target = 0;
+  let votedIn = 0;
   let prePrepare: PrePrepare | null = null;
   let commit: Commit | null = null;
   for (const record of saved) {
@@ -35,6 +38,7 @@ export function recover(saved: readonly SavedRecord[]): Recovered {
       target = Math.max(target, record.nextView);
     } else if (record.type === 'prePrepare') {
       prePrepare = record;
+      votedIn = Math.max(view, target);
     } else {
       commit = record;
     }
@@ -44,5 +48,5 @@ export function recover(saved: readonly SavedRecord[]): Recovered {
     return { view, target, inFlight: null };
   }
   const digest = proposalDigest(prePrepare.proposal);
-  return { view, target, inFlight: { prePrepare, digest, commit: commit?.digest === digest ? commit : null } };
+  return { view, target, inFlight: { prePrepare, digest, votedIn, commit: commit?.digest === digest ? commit : null } };
 }

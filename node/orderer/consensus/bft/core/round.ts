@@ -67,9 +67,9 @@ export class Round<R extends Request> {
   }
 
   batchDueAt(): number | null {
-    const { id, changingView, lostBlocks, writing } = this.#state;
+    const { id, changingView, unbound, writing } = this.#state;
     const free =
-      this.leader === id && this.commitPhase === null && !this.busy && !changingView && !lostBlocks && writing === null;
+      this.leader === id && this.commitPhase === null && !this.busy && !changingView && unbound && writing === null;
     return free ? this.#pool.batchDueAt(this.#startedAt) : null;
   }
 

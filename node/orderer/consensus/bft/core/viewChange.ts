@@ -205,13 +205,17 @@ export class ViewChange<R extends Request> {
     if (own?.nextView !== state.target) {
       return;
     }
-    const reports = this.#checks.usable([
+    const usable = this.#checks.usable([
       own,
       ...[...this.#reports.values()].filter((one) => one !== own && one.nextView === state.target),
     ]);
-    if (reports === null || reports.length < state.quorum) {
+    if (usable === null || usable.length < state.quorum) {
       return;
     }
+    // A leader that has signed a proposal could make no other. A bare quorum with its own view data leaves no choice.
+    const bound = own.inFlight?.prepared === true && this.#choose(usable).kind === 'free';
+    const unsigned = usable.filter((report) => !report.inFlight?.prepared);
+    const reports = bound && unsigned.length >= state.quorum ? [own, ...unsigned].slice(0, state.quorum) : usable;
     const choice = this.#choose(reports);
     if (choice.kind === 'open') {
       return;
