@@ -99,6 +99,8 @@ test('shows traces of Fabcoin and provides type declarations after an install fr
   writeFileSync(lock, readFileSync(lock, 'utf8').replaceAll(/\n *"integrity": "[^"]*",?/g, ''));
   const git = (...args: readonly string[]) => execFileSync('git', args, { cwd: sources });
   git('init', '--quiet');
+  git('config', 'core.compression', '0');
+  git('config', 'pack.window', '0');
   git('add', '--all');
   git('-c', 'user.name=FTL', '-c', 'user.email=ftl@example.com', 'commit', '--quiet', '--message', 'Sources');
   const project = join(folder, 'project');
