@@ -32,6 +32,9 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
 
 /** Loading all commands takes longer than most of them work. Help, suggestions and completion need them all. */
 function loadCommands(name = ''): Promise<Command[]> {
+  if (name === '--version' || name === '-V') {
+    return Promise.resolve([]);
+  }
   const isAlone = Object.hasOwn(COMMANDS, name) && name !== 'completion';
   return Promise.all((isAlone ? [COMMANDS[name]!] : Object.values(COMMANDS)).map((load) => load()));
 }
