@@ -17,7 +17,9 @@ function broadcast(simulation: BftSimulation, requestId: string): BftMachine[] {
   return dice
     .shuffled(honest)
     .slice(0, dice.pick([needed, honest.length]))
-    .flatMap((consenter) => (simulation.submit(consenter, requestId) && consenter.node !== null ? [consenter.node] : []));
+    .flatMap((consenter) =>
+      simulation.submit(consenter, requestId) && consenter.node !== null ? [consenter.node] : [],
+    );
 }
 
 /**
@@ -48,7 +50,13 @@ export function runToRecovery(simulation: BftSimulation): Readonly<Record<string
   // A liar can keep the chain growing, so the others need only reach the height at which nothing was owed.
   let height = Infinity;
   let splitSignatures = 0;
-  const counts = () => ({ ...simulation.counts, blocks: invariants.chain.length - 1, requests: holders.size, owedAtHealing, splitSignatures });
+  const counts = () => ({
+    ...simulation.counts,
+    blocks: invariants.chain.length - 1,
+    requests: holders.size,
+    owedAtHealing,
+    splitSignatures,
+  });
   for (let round = 0; round < ROUNDS_TO_RECOVER; round += 10) {
     for (let step = 0; step < 10; step++) {
       simulation.round();

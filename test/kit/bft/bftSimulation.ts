@@ -68,10 +68,8 @@ export class BftSimulation {
   readonly #filter: PhaseFilter;
   /** Whether each view has its own blocked phases, and other faults are rare. */
   readonly #isStormy: boolean;
-  /** The next consenter that sends such a message crashes while it does. */
-  #fatalMessage: Message['type'] | null = null;
-  /** Likewise, before the task that the event announces. */
-  #fatalEvent: BftEvent['type'] | null = null;
+  /** The next consenter that gets there crashes: amid sending such a message, before the task of such an event, or amid a save. */
+  #crashPoint: Message['type'] | BftEvent['type'] | 'save' | null = null;
   #muted: readonly number[] = [];
   #stormView = -1;
 
@@ -98,7 +96,9 @@ export class BftSimulation {
     this.#network = new SimulatedNetwork(dice, { loss, delay: dice.pick([1, 2, 6]), duplicateDelay: 200 });
     const faults =
       scenario.faults ??
-      nodes.slice(dice.pick([0, 0, 0, 0, 1]), toleratedFaults(nodes.length)).map(() => dice.pick([...FAULTS, 'equivocate'] as const));
+      nodes
+        .slice(dice.pick([0, 0, 0, 0, 1]), toleratedFaults(nodes.length))
+        .map(() => dice.pick([...FAULTS, 'equivocate'] as const));
     // The first nodes lead first.
     const ids = dice.shuffled(nodes.slice(0, faults.length + 2));
     this.faults = new Map(faults.map((fault, index) => [ids[index] as number, fault]));
@@ -127,8 +127,7 @@ export class BftSimulation {
     this.#network.heal();
     this.#pausedUntil.clear();
     this.#filter.clear();
-    this.#fatalMessage = null;
-    this.#fatalEvent = null;
+    this.#crashPoint = null;
     // Silence is the worst that a liar can do to a quorum.
     this.#muted = [...this.faults.keys()].filter(() => this.dice.chance(0.4));
     this.#scenario.observe?.(this.#network.round, 0, 'healed');
@@ -180,6 +179,7 @@ export class BftSimulation {
       send: (from, to, message) => this.#send(from, to, message),
       forward: (from, to, requestId) => this.#transmit(from, to, requestId),
       report: (from, event) => this.#report(from, event),
+      saving: (consenter) => this.#crashAt('save', consenter),
       appended: (to, decision) => this.invariants.appended(to.id, to.ledger.length, decision),
       pull: (to) => this.#pull(to),
     };
@@ -200,18 +200,14 @@ export class BftSimulation {
   #send(from: SimulatedConsenter, to: readonly number[], message: Message): void {
     this.invariants.sent(from.id, message);
     this.#heard.hear(message);
-    const isFatal = message.type === this.#fatalMessage;
-    const reached = isFatal ? to.filter(() => this.dice.chance(0.5)) : to;
+    const reached = message.type === this.#crashPoint ? to.filter(() => this.dice.chance(0.5)) : to;
     const lie = this.#liars.get(from.id)?.send;
     if (lie === undefined) {
       reached.forEach((id) => this.#transmit(from, id, message));
     } else {
       lie(reached, message);
     }
-    if (isFatal) {
-      this.#fatalMessage = null;
-      this.#crash(from);
-    }
+    this.#crashAt(message.type, from);
   }
 
   #transmit(from: SimulatedConsenter, id: number, content: Packet['content']): void {
@@ -220,7 +216,10 @@ export class BftSimulation {
     }
     const { round } = this.#network;
     for (const to of this.consenters) {
-      if (to.id !== id || (typeof content !== 'string' && this.#filter.drops(content.type, from.address, to.address, round))) {
+      if (
+        to.id !== id ||
+        (typeof content !== 'string' && this.#filter.drops(content.type, from.address, to.address, round))
+      ) {
         continue;
       }
       if (this.#network.send(from.address, to.address, { from: from.id, to, content })) {
@@ -236,10 +235,7 @@ export class BftSimulation {
       this.#stormView = this.invariants.highestView;
       this.#filter.storm(this.#addresses, this.#network.round);
     }
-    if (event.type === this.#fatalEvent) {
-      this.#fatalEvent = null;
-      this.#crash(from);
-    }
+    this.#crashAt(event.type, from);
     if (this.faults.has(from.id)) {
       return;
     }
@@ -265,6 +261,13 @@ export class BftSimulation {
     this.consenters.forEach((consenter) => consenter.start());
   }
 
+  #crashAt(point: string, consenter: SimulatedConsenter): void {
+    if (point === this.#crashPoint) {
+      this.#crashPoint = null;
+      this.#crash(consenter);
+    }
+  }
+
   #crash(consenter: SimulatedConsenter): void {
     if (consenter.node === null) {
       return;
@@ -287,17 +290,12 @@ export class BftSimulation {
     const victim = dice.pick([any, consenters.find(({ id }) => id === leaderId) ?? any]);
     const reconnect = () => this.#network.reconnect();
     const filter = () => this.#filter.blockOnePhase(this.#addresses, round);
-    const crashes = [
-      () => (dice.chance(0.1) ? consenters : [victim]).forEach((one) => this.#crash(one)),
-      () => {
-        this.#fatalEvent = dice.pick(['decided', 'syncBegun'] as const);
-      },
-      () => {
-        this.#fatalMessage = dice.pick(PHASE_MESSAGES);
-      },
-    ];
+    const crash = () => (dice.chance(0.1) ? consenters : [victim]).forEach((one) => this.#crash(one));
+    const crashLater = () => {
+      this.#crashPoint = dice.pick([...PHASE_MESSAGES, 'decided', 'syncBegun', 'save', 'save', 'save'] as const);
+    };
     dice.pick([
-      ...(dice.chance(this.#rates.crash) ? [...crashes, ...crashes] : []),
+      ...(dice.chance(this.#rates.crash) ? [crash, crash, crashLater, crashLater, crashLater, crashLater] : []),
       () => this.#network.partition(victim.address, this.#addresses),
       reconnect,
       reconnect,

@@ -1,6 +1,12 @@
 /** Faulty consenters. Each runs the real core, and a `Liar` changes what goes in and out. Liars know all that was ever sent. */
 import { proposalDigest } from '#node/orderer/consensus/bft/core/digests.ts';
-import type { Message, NewView, PrePrepare, Proposal, SignedViewData } from '#node/orderer/consensus/bft/core/messages.ts';
+import type {
+  Message,
+  NewView,
+  PrePrepare,
+  Proposal,
+  SignedViewData,
+} from '#node/orderer/consensus/bft/core/messages.ts';
 import { decodeViewData, encodeViewData } from '#node/orderer/consensus/bft/core/wire.ts';
 import type { Dice } from '../simulation/dice.ts';
 import * as blocks from './modelBlocks.ts';
@@ -121,6 +127,8 @@ function equivocate({ id, dice, heard, members, send }: LiarContext): Liar {
     const empty = { ...data, inFlightProposal: null, inFlightPrepared: false };
     const own = blocks.signViewData(id, encodeViewData(empty));
     const behind = encodeViewData({ ...empty, lastDecision: blocks.GENESIS.proposal, lastDecisionSignatures: [] });
+    const forged = (rawViewData: Uint8Array) =>
+      members().map((signer) => ({ signer, rawViewData, signature: own.signature }));
     const another = () => [falseViewData(first), ...ofView(data.nextView).slice(0, signedViewData.length - 1)];
     const lie = dice.pick([
       another,
@@ -129,8 +137,8 @@ function equivocate({ id, dice, heard, members, send }: LiarContext): Liar {
       () => another().slice(0, -1),
       () => signedViewData.map(() => own),
       () => [own, ...ofView(data.nextView - 1)],
-      () => members().map((signer) => ({ ...own, signer })),
-      () => members().map((signer) => ({ ...own, signer, rawViewData: behind })),
+      () => forged(own.rawViewData),
+      () => forged(behind),
     ]);
     return { type: 'newView', signedViewData: lie() };
   }

@@ -51,7 +51,12 @@ function proposalAt(link: string, ids: readonly string[], metadata: Uint8Array, 
   return { header, payload: bytesOf(data), metadata, verificationSequence: sequence };
 }
 
-export function assemble(previous: Proposal, ids: readonly string[], metadata: Uint8Array, config: BftConfig): Proposal {
+export function assemble(
+  previous: Proposal,
+  ids: readonly string[],
+  metadata: Uint8Array,
+  config: BftConfig,
+): Proposal {
   return proposalAt(linkTo(previous), ids, metadata, config.verificationSequence);
 }
 

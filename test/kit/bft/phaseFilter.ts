@@ -18,7 +18,9 @@ export class PhaseFilter {
   /** View data has one receiver, so it is dropped by its sender. */
   drops(type: Message['type'], from: number, to: number, round: number): boolean {
     const blocked = this.#blocked.get(type);
-    return blocked !== undefined && round < blocked.until && blocked.addresses.includes(type === 'viewData' ? from : to);
+    return (
+      blocked !== undefined && round < blocked.until && blocked.addresses.includes(type === 'viewData' ? from : to)
+    );
   }
 
   blockOnePhase(addresses: readonly number[], round: number): void {

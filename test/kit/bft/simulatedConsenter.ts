@@ -13,6 +13,8 @@ export interface ConsenterSurroundings {
   readonly send: (from: SimulatedConsenter, to: readonly number[], message: Message) => void;
   readonly forward: (from: SimulatedConsenter, to: number, requestId: string) => void;
   readonly report: (from: SimulatedConsenter, event: BftEvent) => void;
+  /** It is about to sync records of its log. */
+  readonly saving: (consenter: SimulatedConsenter) => void;
   readonly appended: (to: SimulatedConsenter, decision: Decision) => void;
   /** The blocks that it can pull now, after those that it has. */
   readonly pull: (to: SimulatedConsenter) => readonly Decision[];
@@ -125,8 +127,11 @@ export class SimulatedConsenter {
 
   /** @returns whether it still runs */
   #release(process: Process): boolean {
-    const { send, forward, report } = this.#surroundings;
+    const { saving, send, forward, report } = this.#surroundings;
     const runs = () => this.#process === process;
+    if (process.readies.some(({ save }) => save.length > 0)) {
+      saving(this);
+    }
     if (runs()) {
       this.#unsynced.sync();
     }

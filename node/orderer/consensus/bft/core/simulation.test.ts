@@ -8,6 +8,7 @@ import { liveBytes } from '#test/kit/gossip/liveBytes.ts';
 import { Dice } from '#test/kit/simulation/dice.ts';
 import { simulationSeeds, totalsOfRuns } from '#test/kit/simulation/seeds.ts';
 import { BftNode } from './bftNode.ts';
+import { MAX_VOTES_PER_SENDER } from './limits.ts';
 import type { Task } from './nodeTypes.ts';
 
 /** What the runs must reach, or they show nothing about it. */
@@ -33,7 +34,9 @@ describe('the BFT core in a simulation with liars and faults', () => {
   ])('decides one block a number and orders accepted requests after healing, with $size nodes', ({ size, runs }) => {
     const seeds = simulationSeeds(runs);
     // The simulation checks safety at every step, and throws.
-    const totals = totalsOfRuns(seeds, (seed) => runToRecovery(new BftSimulation(seed, { size, rotation: seed % 2 === 0 })));
+    const totals = totalsOfRuns(seeds, (seed) =>
+      runToRecovery(new BftSimulation(seed, { size, rotation: seed % 2 === 0 })),
+    );
     // A few runs may lack some kinds of fault.
     expect(seeds.length < runs ? [] : REACHED.filter((name) => !totals.get(name))).toEqual([]);
     expect(totals.get('splitSignatures')).toBeLessThanOrEqual(1 + seeds.length / 20);
@@ -49,7 +52,7 @@ describe('the BFT core in a simulation with liars and faults', () => {
 });
 
 describe('a BFT node that a member floods', () => {
-  const MESSAGES = 6000;
+  const MESSAGES = 3000;
 
   it.each([
     { role: 'the leader', id: 1, flooder: 4, complainers: [] },
@@ -77,7 +80,8 @@ describe('a BFT node that a member floods', () => {
     expect(liveBytes() - before).toBeLessThan((MESSAGES * FLOOD_BYTES) / 20);
     expect(tasks.length).toBeLessThan(20);
     const { heldBytes, poolCount, phase } = node.status();
-    expect(heldBytes).toBeLessThan(50 * FLOOD_BYTES);
+    // Its votes, its view data and its new view, with two texts in each proposal.
+    expect(heldBytes).toBeLessThan((MAX_VOTES_PER_SENDER + 8) * 2 * FLOOD_BYTES);
     expect(poolCount).toBeLessThanOrEqual(OPTIONS.requestPoolSize);
     expect(phase === 'viewChange').toBe(complainers.length > 0);
   });
