@@ -1,6 +1,6 @@
 import type { Message, Proposal, SignedViewData } from '#node/orderer/consensus/bft/core/messages.ts';
 import type { BftStatus } from '#node/orderer/consensus/bft/core/nodeTypes.ts';
-import { encodeViewData, encodeViewMetadata } from '#node/orderer/consensus/bft/core/wire.ts';
+import { decodeMessage, encodeMessage, encodeViewData, encodeViewMetadata } from '#node/orderer/consensus/bft/core/wire.ts';
 import type { Dice } from '../simulation/dice.ts';
 import * as blocks from './modelBlocks.ts';
 
@@ -35,14 +35,14 @@ export function floodMessage(signer: number, victim: BftStatus, last: Proposal, 
         inFlightPrepared: true,
       }),
     );
-  return dice.pick<() => Message>([
+  const message = dice.pick<() => Message>([
     () => ({ type: 'prePrepare', view, seq, proposal: proposal(), prevCommitSignatures: [] }),
     () => ({ type: 'prepare', view, seq, digest: text().slice(0, 64), assist: false }),
     () => {
       const signature = blocks.signProposal(signer, proposal());
       return { type: 'commit', view, seq, digest: text().slice(0, 64), signature, assist: false };
     },
-    () => ({ type: 'viewChange', nextView: view, reason: text() }),
+    () => ({ type: 'viewChange', nextView: view, reason: text().slice(0, 1000) }),
     () => ({ type: 'viewData', ...viewData() }),
     () => ({ type: 'newView', signedViewData: [viewData(), viewData(), viewData()] }),
     () => ({ type: 'heartBeat', view, seq }),
@@ -50,4 +50,6 @@ export function floodMessage(signer: number, victim: BftStatus, last: Proposal, 
     () => ({ type: 'stateTransferRequest' }),
     () => ({ type: 'stateTransferResponse', viewNum: view, sequence: seq }),
   ])();
+  // What a node holds of a message can keep the received bytes alive.
+  return decodeMessage(new Uint8Array(encodeMessage(message)));
 }
