@@ -84,7 +84,7 @@ export const ORDERER_KEYS: KeyTable = {
   'General.Cluster.ReplicationPullTimeout': used(
     'duration',
     '5s',
-    'time without a block after which another orderer is asked',
+    "time without a block after which another orderer is asked. With BFT, also the length of one orderer's turn",
   ),
   'General.Cluster.ReplicationRetryTimeout': used('duration', '5s', 'longest pause between attempts to pull blocks'),
   'General.Cluster.ReplicationMaxRetries': noEffect(
@@ -92,7 +92,11 @@ export const ORDERER_KEYS: KeyTable = {
     12,
     'an orderer that needs blocks retries until it has them',
   ),
-  'General.Cluster.ReplicationPolicy': noEffect('text', null, 'Fabric ignores it for Raft too'),
+  'General.Cluster.ReplicationPolicy': noEffect(
+    'text',
+    null,
+    'with BFT, an orderer always compares the heights of the others, as with `consensus`',
+  ),
   'General.Cluster.ReplicationBackgroundRefreshInterval': noEffect('duration', '5m', 'there is no system channel'),
   'General.Cluster.TLSHandshakeTimeShift': noEffect(
     'duration',
@@ -170,7 +174,11 @@ export const ORDERER_KEYS: KeyTable = {
   'Admin.TLS.ClientRootCAs': used('paths', []),
   'ChannelParticipation.Enabled': used('switch', true),
   'ChannelParticipation.MaxRequestBodySize': used('size', '1 MB'),
-  'Consensus.WALDir': used('text', WAL_DIR, "Raft's log, and accepted messages that are not in a block yet"),
+  'Consensus.WALDir': used(
+    'text',
+    WAL_DIR,
+    'the logs of Raft and BFT, and messages that Raft has accepted and that are not in a block yet',
+  ),
   'Consensus.SnapDir': used(
     'text',
     SNAP_DIR,
@@ -179,7 +187,7 @@ export const ORDERER_KEYS: KeyTable = {
   'Consensus.EvictionSuspicion': used(
     'duration',
     '10m',
-    'time without a leader after which a consenter checks whether it was removed',
+    'time without a leader after which a Raft consenter checks whether it was removed',
   ),
   'Consensus.TickIntervalOverride': used('duration', null, "replaces the channels' `TickInterval`"),
   'ftl.broadcast.pipeline': used('count', 32, 'messages of one Broadcast stream that are handled at once. Fabric: 1'),

@@ -103,10 +103,10 @@ describe('a seek', () => {
     expect(await ask({ from: 5, to: 'newest' })).toEqual([5, 6, 7, SUCCESS]);
   });
 
-  it('gets header and signatures alone where it wants them, and a configuration whole', async () => {
-    const { service } = rig(2);
+  it('gets header and signatures alone where it wants them, which is not recorded as a delivery, and a configuration whole', async () => {
+    const { service, sent } = rig(2);
     const blocks: BlockView[] = [];
-    const request = await seek({ from: 0, to: 1, headersOnly: true });
+    const request = await seek({ from: 0, to: 1, headersOnly: true }, org1.node);
     for await (const bytes of service.handle(anybody, requestsOf(request), callContext())) {
       const answer = readResponse(bytes);
       if (answer.kind === 'block') {
@@ -114,6 +114,7 @@ describe('a seek', () => {
       }
     }
     expect(blocks.map(({ data }) => data.length)).toEqual([1, 0]);
+    expect(sent.map(({ number }) => number)).toEqual([0]);
     expect(blocks[1]?.metadata.length).toBe(5);
     expect(blocks[1]?.signers[0]?.mspId).toBe('OrdererMSP');
   });

@@ -179,13 +179,13 @@ export class DeliverService {
       if (revoked !== null) {
         return no(FORBIDDEN, revoked);
       }
-      const response =
-        seek.headersOnly && !isConfigBlock(block)
-          ? headerResponse(block)
-          : await delivery.respond(block, chain, signed);
-      if (isNode && delivery.trace !== undefined) {
+      const isHeader = seek.headersOnly && !isConfigBlock(block);
+      const response = isHeader ? headerResponse(block) : await delivery.respond(block, chain, signed);
+      // A header delivers no transaction.
+      const isRecorded = isNode && !isHeader;
+      if (isRecorded && delivery.trace !== undefined) {
         delivery.trace(channelId, block, receiver);
-      } else if (isNode) {
+      } else if (isRecorded) {
         this.#modules.tracer.deliverSend(channelId, block, receiver);
       }
       tell.sent();

@@ -166,8 +166,10 @@ export class Broadcast {
       case 'unsupported':
         throw new OrdererError('unsupported_type', 'message is of type that is no longer supported');
       case 'config_update': {
+        // Only a consenter that has validated the update may order it. One that is replaced meanwhile refuses.
+        const { consenter } = chain;
         const config = await processor.processConfigUpdate(envelope);
-        return { chain, submit: () => chain.consenter.configure(config.envelope, config.sequence) };
+        return { chain, submit: () => consenter.configure(config.envelope, config.sequence) };
       }
       default: {
         const sequence = await processor.processNormal(envelope);

@@ -65,7 +65,7 @@ export class BftChain {
       maxBytes: () => ledger.config.options.requestMaxBytes,
     });
     this.#link = cluster.openBft(support.channelId, signer, {
-      onConsensus: (from, payload) => void this.#receive(from, payload),
+      onConsensus: (from, payload) => this.#receive(from, payload),
       onSubmit: (from, envelope) => (this.status.leader === id ? this.intake.forwarded(from, envelope) : undefined),
     });
   }
@@ -113,7 +113,7 @@ export class BftChain {
   }
 
   /** @throws ProtoError, which ends the sender's stream */
-  #receive(from: number, payload: Uint8Array): void {
+  #receive(from: number, payload: Uint8Array): undefined {
     const message = decodeMessage(payload);
     this.#context.records.heard(from);
     // While nothing can be saved, nothing is sent, and answers would pile up.

@@ -86,15 +86,20 @@ export class BftLedger {
 
   /** Pulls the blocks that the other orderers have. @throws the signal's reason */
   async sync(): Promise<void> {
-    const { support, signal, log } = this.#context;
+    const { support, signal, log, fail } = this.#context;
     if (this.#config.nodes.length === 1) {
       return;
     }
     const from = support.height;
     let started = performance.now();
     const onBlock = (block: BlockView): void => {
-      this.#listener.onPulled(block.envelopes.map(requestIdOf));
-      this.#appended(block, started);
+      try {
+        this.#listener.onPulled(block.envelopes.map(requestIdOf));
+        this.#appended(block, started);
+      } catch (error) {
+        // The block is in the ledger, so a retry would go on without its configuration.
+        fail(error);
+      }
       started = performance.now();
     };
     for (let round = 0, pulled = Infinity; round < MAX_SYNC_ROUNDS && pulled > 1; round++) {

@@ -63,17 +63,10 @@ export class Verifier {
       throw invalid("the block's metadata does not match the proposal's view and the last configuration block");
     }
     const ids = block.envelopes.map(requestIdOf);
-    const checks: Promise<void>[] = [];
-    for (const [index, envelope] of block.envelopes.entries()) {
-      const refuse = (error: unknown): Promise<never> =>
-        Promise.reject(invalid(`transaction ${index} (${ids[index]}): ${textOfError(error)}`));
-      if (ids.length > 1 && isConfig(envelope)) {
-        checks.push(refuse('only endorser transactions can be sent with other transactions'));
-      } else if (!this.#isVerified(ids[index] as string, envelope)) {
-        checks.push(this.#checkEnvelope(envelope).catch(refuse));
-      }
+    if (ids.length > 1 && block.envelopes.some(isConfig)) {
+      throw invalid('only endorser transactions can be sent with other transactions');
     }
-    await Promise.all(checks);
+    await Promise.all(block.envelopes.map((envelope, index) => this.#checkProposed(envelope, ids[index]!, index)));
     return ids;
   }
 
@@ -124,9 +117,15 @@ export class Verifier {
     return identity !== null && policy !== null && (await policy.evaluate([{ identity, data, signature }])).satisfied;
   }
 
-  #isVerified(id: string, { bytes }: EnvelopeView): boolean {
+  async #checkProposed(envelope: EnvelopeView, id: string, index: number): Promise<void> {
     const known = this.#pooled(id);
-    return known !== undefined && sameBytes(known.bytes, bytes);
+    try {
+      if (known === undefined || !sameBytes(known.bytes, envelope.bytes)) {
+        await this.#checkEnvelope(envelope);
+      }
+    } catch (error) {
+      throw invalid(`transaction ${index} (${id}): ${textOfError(error)}`);
+    }
   }
 
   async #checkEnvelope(envelope: EnvelopeView): Promise<void> {

@@ -144,10 +144,18 @@ export class RaftChain {
     return this.#applier.failure ?? this.#replica.failure ?? (isIgnored ? this.#certificateProblem : null);
   }
 
+  /** Null unless the configuration in force has another consensus type, whose consenter is about to take over. */
+  get migration(): string | null {
+    const { bundle, channelId } = this.#context.support;
+    const type = bundle.orderer?.consensusType;
+    return type === 'etcdraft' ? null : `channel ${channelId} is changing its consensus type to ${type}. Try again`;
+  }
+
   /** Why a healthy consenter accepts no messages. */
   get refusal(): string | null {
-    if (this.#hasMigrated) {
-      return `channel ${this.#context.support.channelId} is changing its consensus type`;
+    const { migration } = this;
+    if (migration !== null) {
+      return migration;
     }
     if (!this.#isListed && this.membership.members.length + this.#linked.length > 1) {
       return `this orderer is no longer a consenter of channel ${this.#context.support.channelId}`;
@@ -244,10 +252,6 @@ export class RaftChain {
     await Promise.all([this.#duties.close(), this.#isolation.close(), this.#leaving, this.#running]);
   }
 
-  get #hasMigrated(): boolean {
-    return this.#context.support.bundle.orderer?.consensusType !== 'etcdraft';
-  }
-
   #leaderChanged(): void {
     const { id, log, metrics, events } = this.#context;
     const { node, accepted } = this.#modules;
@@ -309,7 +313,7 @@ export class RaftChain {
     if (isConfig) {
       this.#configure();
     }
-    if (isConfig && this.#hasMigrated) {
+    if (isConfig && this.migration !== null) {
       this.#leaving ??= this.#migrate();
     }
     this.#modules.accepted.blockWritten(block);

@@ -93,6 +93,10 @@ export class RaftConsenter implements Consenter {
   }
 
   validateTransition(next: ChannelBundle): void {
+    const migration = this.#chain?.migration ?? null;
+    if (migration !== null) {
+      throw new OrdererError('unavailable', migration);
+    }
     const { membership, activeNodes } = this.#chain ?? { ...this.#modules, activeNodes: [] };
     validateConsenters(next, { membership, activeNodes, cluster: this.#modules.cluster });
   }

@@ -1,0 +1,73 @@
+import { describe, expect, it } from 'vitest';
+import { hex } from '#base/bytes.ts';
+import { verifyBlockSignatures } from '#node/commit/verifyBlock.ts';
+import { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { blockOf, broadcast, orderedUpTo } from '#test/kit/orderer/openOrderer.ts';
+import { OrdererCluster } from '#test/kit/orderer/ordererCluster.ts';
+import { until } from '#test/kit/until.ts';
+
+const idOf = (envelope: Uint8Array): string => EnvelopeView.fromBytes(envelope).channelHeader.txId;
+
+describe('four BFT orderers', () => {
+  it('order what only a stopping follower has, one block for an update that all get, and what the leader censors', async () => {
+    const censored = new Set<string>();
+    await using cluster = await OrdererCluster.start({
+      size: 4,
+      channel: { bft: { requestComplainTimeout: '500ms' } },
+      modules: ({ name }) => ({
+        bftIntake: (_, { computedTxId }) => name !== 'orderer0' || !censored.has(computedTxId),
+      }),
+    });
+    await cluster.joinAll();
+    const { network, nodes } = cluster;
+    const [{ orderer, chain }, follower] = [cluster.node(1), cluster.node(3)];
+    const toAll = (envelope: Uint8Array) => Promise.all(nodes.map((node) => broadcast(node.orderer, [envelope])));
+
+    await toAll(
+      await network.update(
+        chain.bundle,
+        { bft: { requestComplainTimeout: '400ms' } },
+        { consenters: nodes.map(({ consenter }) => consenter) },
+      ),
+    );
+    const unwanted = network.transaction();
+    censored.add(idOf(unwanted));
+    await toAll(unwanted);
+    await orderedUpTo(orderer, idOf(unwanted));
+    expect([chain.height, chain.bundle.sequence]).toEqual([3, 1]);
+    expect((await blockOf(orderer, 2)).viewMetadata?.view).toBeGreaterThan(0);
+
+    const lonely = network.transaction();
+    await broadcast(follower.orderer, [lonely]);
+    await follower.stop();
+    expect(await orderedUpTo(orderer, idOf(lonely))).toEqual([idOf(unwanted), idOf(lonely)]);
+  });
+
+  it('migrate from Raft without a restart, also one that is down meanwhile, and only with the same consenters', async () => {
+    await using cluster = await OrdererCluster.start({ size: 4, channel: { v3: true } });
+    await cluster.joinAll();
+    const { nodes } = cluster;
+    const [first, late] = [cluster.node(0), cluster.node(3)];
+    const sent = await cluster.send(first, 1);
+    await orderedUpTo(first.orderer, sent[0]!);
+    await cluster.reconfigure(nodes, { maintenance: true });
+    await until(() => late.chain.bundle.sequence === 1);
+    await late.stop();
+    const bft = { bft: {}, maintenance: true };
+    await expect(cluster.reconfigure(nodes.slice(0, 3), bft)).rejects.toThrow(
+      'not equal to the number of raft consenters',
+    );
+    await cluster.reconfigure(nodes, bft);
+    await cluster.reconfigure(nodes, { bft: {} });
+    await late.start();
+    await until(() => late.chain.bundle.sequence === 3);
+    // The three that remain need the late one's signature.
+    await cluster.node(2).kill();
+    sent.push(...(await cluster.send(late, 1)));
+    expect(await orderedUpTo(late.orderer, sent[1]!)).toEqual(sent);
+    const last = await blockOf(late.orderer, 5);
+    await verifyBlockSignatures(last, first.chain.bundle);
+    expect(last.signatures.map(({ consenterId }) => consenterId)).toContain(4);
+    expect(hex(last.hash)).toBe(hex((await blockOf(first.orderer, 5)).hash));
+  });
+});

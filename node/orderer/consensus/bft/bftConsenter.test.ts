@@ -1,0 +1,106 @@
+import { Registry } from 'prom-client';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { VirtualClock } from '#test/kit/gossip/virtualClock.ts';
+import { blockOf, broadcast, chainOf, openOrderer, txIdsOf } from '#test/kit/orderer/openOrderer.ts';
+import { OrdererNetwork, type TestChannelOptions } from '#test/kit/orderer/ordererNetwork.ts';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { until } from '#test/kit/until.ts';
+import type { Orderer, OrdererModules } from '../../orderer.ts';
+import { BftLog } from './bftLog.ts';
+
+const network = new OrdererNetwork();
+const CHANNEL = { bft: {}, endpoints: ['orderer.invalid:7050'] };
+const SUCCESS = { status: 'SUCCESS', info: '' };
+const refused = (reason: string) => ({ status: 'SERVICE_UNAVAILABLE', info: `failed to submit request: ${reason}` });
+
+describe('a BFT consenter', () => {
+  let folder: ReturnType<typeof temporaryFolder>;
+  let orderer: Orderer;
+
+  async function start(channel: TestChannelOptions, modules: Partial<OrdererModules> = {}): Promise<void> {
+    orderer = await openOrderer(folder.path, network, {}, modules);
+    await orderer.registrar.join('mychannel', network.genesis({ ...CHANNEL, ...channel }));
+  }
+  const answer = async (envelope: Uint8Array) => (await broadcast(orderer, [envelope]))[0];
+
+  beforeEach(() => {
+    folder = temporaryFolder();
+  });
+  afterEach(async () => {
+    vi.restoreAllMocks();
+    await orderer.close();
+    folder.remove();
+  });
+
+  it("refuses a request that it has, has ordered or finds too large in Go's words, and exports Fabric's metrics", async () => {
+    const registry = new Registry();
+    await start({ maxMessageCount: 2, bft: { requestBatchMaxInterval: '1h', requestMaxBytes: 5000 } }, { registry });
+    const [first, large] = [network.transaction(), network.transaction({ bytes: 5000 })];
+    expect(await answer(first)).toEqual(SUCCESS);
+    expect(await answer(first)).toEqual(refused('request already exists'));
+    expect(await answer(large)).toEqual(
+      refused(`submitted request (${large.length}) is bigger than request max bytes (5000)`),
+    );
+    await answer(network.transaction());
+    await until(async () => (await answer(first))?.info === refused('request already processed').info);
+    const metrics = await registry.metrics();
+    for (const name of ['cluster_size', 'committed_block_number', 'is_leader', 'leader_id']) {
+      expect(metrics).toContain(`consensus_BFT_${name}{channel="mychannel"} 1`);
+    }
+  });
+
+  it('lets requests wait in their order while the pool is full, and refuses them after 5 seconds', async () => {
+    const timers = new VirtualClock();
+    await start({ maxMessageCount: 1, bft: { requestPoolSize: 1 } }, { timers });
+    const { consenter } = chainOf(orderer);
+    const sent = Array.from({ length: 5 }, () => EnvelopeView.fromBytes(network.transaction()));
+    await Promise.all(sent.slice(0, 3).map((envelope) => consenter.order(envelope, 0)));
+    const blocks = await Promise.all([1, 2, 3].map((number) => blockOf(orderer, number)));
+    expect(txIdsOf(blocks)).toEqual(sent.slice(0, 3).map(({ channelHeader }) => channelHeader.txId));
+
+    const disk = Promise.withResolvers<void>();
+    vi.spyOn(BftLog.prototype, 'save').mockReturnValue(disk.promise);
+    await consenter.order(sent[3]!, 0);
+    const late = consenter.order(sent[4]!, 0).catch((error: Error) => error.message);
+    await timers.run(5000);
+    expect(await late).toBe(refused('timeout submitting to request pool').info);
+    disk.resolve();
+    await consenter.halt();
+  });
+
+  it('is unhealthy and writes no block while its log cannot be written, and resumes by itself', async () => {
+    await start({});
+    const save = vi.spyOn(BftLog.prototype, 'save').mockRejectedValue(new Error('ENOSPC: no space left on device'));
+    expect(await answer(network.transaction())).toEqual(SUCCESS);
+    await until(() => orderer.registrar.failures().length > 0);
+    expect(await answer(network.transaction())).toEqual({
+      status: 'SERVICE_UNAVAILABLE',
+      info: 'failed to save to the write-ahead log: ENOSPC: no space left on device',
+    });
+    expect(orderer.registrar.info('mychannel')).toMatchObject({ status: 'failed', height: 1 });
+    save.mockRestore();
+    await blockOf(orderer, 1);
+    expect(orderer.registrar.failures()).toEqual([]);
+  });
+
+  it("refuses updates that Go's orderers refuse or cannot run with, and a migration to Raft", async () => {
+    await start({});
+    const update = async (channel: TestChannelOptions, parts = {}) =>
+      answer(await network.update(chainOf(orderer).bundle, channel, { creator: network.ordererOrg.client, ...parts }));
+    const twice = { consenters: [network.server, network.server] };
+    for (const [given, reason] of [
+      [await update({ bft: { decisionsPerLeader: 3 } }), 'leader rotation must be turned off'],
+      [await update({ bft: { collectTimeout: 'soon' } }), 'bad config metadata option CollectTimeout'],
+      [await update({ bft: { requestPoolSize: 0 } }), 'RequestPoolSize should be greater than zero'],
+      [await update({ bft: { requestForwardTimeout: '1h' } }), 'is bigger than RequestComplainTimeout'],
+      [await update({ bft: {}, orderById: true }), 'cannot order by ID'],
+      [await update({ bft: {} }, twice), 'consenter ID 1 is used twice'],
+    ] as const) {
+      expect(given).toEqual({ status: 'BAD_REQUEST', info: expect.stringContaining(reason) });
+    }
+    expect(await update({ bft: {}, maintenance: true })).toEqual(SUCCESS);
+    await blockOf(orderer, 1);
+    expect((await update({ maintenance: true }))?.info).toContain('from BFT to etcdraft, transition not supported');
+  });
+});

@@ -1,0 +1,25 @@
+import { appendFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+import { BftLog } from './bftLog.ts';
+import { encodeMessage } from './core/wire.ts';
+
+const complaint = (nextView: number) => ({ type: 'viewChange', nextView, reason: '' }) as const;
+
+it('keeps the records of a BFT consenter over restarts until a later save supersedes them, and drops a torn one', async () => {
+  using folder = temporaryFolder();
+  const restartAndSave = async (nextView: number, supersedes: boolean) => {
+    // Each save starts a file.
+    const { log, saved } = await BftLog.open(folder.path, 1);
+    await log.save([encodeMessage(complaint(nextView))], supersedes);
+    await log.close();
+    return saved;
+  };
+  expect(await restartAndSave(1, true)).toEqual([]);
+  expect(await restartAndSave(2, false)).toEqual([complaint(1)]);
+  appendFileSync(join(folder.path, readdirSync(folder.path).toSorted().at(-1) as string), 'torn');
+  expect(await restartAndSave(3, true)).toEqual([complaint(1), complaint(2)]);
+  expect(await restartAndSave(4, false)).toEqual([complaint(3)]);
+  expect(await restartAndSave(5, false)).toEqual([complaint(3), complaint(4)]);
+});
