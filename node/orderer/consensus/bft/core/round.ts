@@ -92,8 +92,9 @@ export class Round<R extends Request> {
     if (this.#resend.due(state.now, state.options.viewChangeResendInterval)) {
       const supporters = phase.supporters(this.view);
       const silent = state.others.filter((node) => !supporters.includes(node));
-      // A large proposal takes time to verify, and sending it again would add to the load.
-      if (this.leader === state.id && this.stuck) {
+      // A large proposal takes time to verify, and sending it again would add to the load. But with rotation, a Go
+      // follower drops the first proposal of a turn if it is still writing the block before.
+      if (this.leader === state.id && (this.stuck || state.options.decisionsPerLeader > 0)) {
         state.out.send(silent, phase.prePrepare);
       }
       if (this.#votesFor(phase)) {

@@ -1,0 +1,140 @@
+import { describe, expect, it } from 'vitest';
+import { signProposal } from '#test/kit/bft/modelBlocks.ts';
+import { ScriptedCluster } from '#test/kit/bft/scriptedCluster.ts';
+import { commitOf, firstProposal, prePrepareOf, viewDataOf } from '#test/kit/bft/scriptedMessages.ts';
+import type { NewView, SignedViewData } from './messages.ts';
+
+const newViewOf = (...signedViewData: SignedViewData[]): NewView => ({ type: 'newView', signedViewData });
+
+function signedDigests(cluster: ScriptedCluster, signer: number): Set<string> {
+  return new Set(
+    cluster.sent.flatMap(({ from, message }) => (from === signer && message.type === 'commit' ? [message.digest] : [])),
+  );
+}
+
+describe('a BFT view change', () => {
+  it('replaces a silent leader, and passes over a silent successor', () => {
+    const cluster = new ScriptedCluster(7);
+    cluster.silent.add(1).add(2);
+    cluster.submit('a');
+    cluster.run(4500);
+    expect(cluster.events(4, 'complained').map(({ reason }) => reason)).toEqual([
+      'heartbeatTimeout',
+      'viewChangeTimeout',
+    ]);
+    expect(cluster.events(4, 'decided')).toMatchObject([{ view: 2, leader: 3 }]);
+  });
+
+  it('finishes a proposal that one consenter has signed, also if all restart after leaving the view', () => {
+    const cluster = new ScriptedCluster();
+    cluster.loses = ({ to, message }) => message.type === 'viewData' || (message.type === 'prepare' && to !== 3);
+    cluster.submit('a', [1]);
+    cluster.run(100);
+    cluster.silent.add(1);
+    cluster.run(2000);
+    [2, 3, 4].forEach((id) => cluster.restart(id));
+    expect(cluster.node(4).status().phase).toBe('viewChange');
+    cluster.loses = () => false;
+    cluster.run(1000);
+    expect(cluster.chain(4)).toEqual(['a']);
+    expect(cluster.events(4, 'viewChangeEnded')).toMatchObject([{ view: 1, inFlight: true }]);
+  });
+
+  it('finishes the signed one of two proposals of a leader that then stays silent', () => {
+    const cluster = new ScriptedCluster();
+    cluster.silent.add(1);
+    cluster.inject(1, [2], prePrepareOf(firstProposal('b')));
+    cluster.inject(1, [3, 4], prePrepareOf(firstProposal('a')));
+    const { digest } = commitOf(1, firstProposal('a'));
+    cluster.inject(1, [3], { type: 'prepare', view: 0, seq: 1, digest, assist: false });
+    cluster.run(2500);
+    expect([2, 3, 4].map((id) => cluster.chain(id))).toEqual([['a'], ['a'], ['a']]);
+  });
+
+  it('spreads a decision that only one consenter has, without a sync', () => {
+    const cluster = new ScriptedCluster();
+    cluster.loses = ({ to, message }) => message.type === 'commit' && to !== 3;
+    cluster.submit('a');
+    cluster.run(100);
+    cluster.silent.add(1);
+    cluster.run(2000);
+    expect(cluster.node(4).status()).toMatchObject({ view: 1, seq: 2, poolCount: 0 });
+    expect([...cluster.events(2, 'syncBegun'), ...cluster.events(4, 'syncBegun')]).toEqual([]);
+  });
+
+  it('is learned by a consenter that missed it, although no block follows', () => {
+    const cluster = new ScriptedCluster();
+    cluster.silent.add(1);
+    cluster.run(2000);
+    cluster.silent.clear();
+    cluster.run(1000);
+    expect(cluster.events(1, 'viewChangeEnded')).toMatchObject([{ view: 1, leader: 2, bySync: true }]);
+  });
+
+  it('is not caused by one consenter, whichever views it asks for', () => {
+    const cluster = new ScriptedCluster();
+    [1, 2, 1e9].forEach((nextView) => cluster.inject(4, [1, 2, 3], { type: 'viewChange', nextView, reason: '' }));
+    cluster.run(3000);
+    expect(cluster.node(2).status()).toMatchObject({ view: 0, nextView: 0 });
+  });
+});
+
+describe('a BFT node with a lying next leader', () => {
+  const [one, other] = [firstProposal('a'), firstProposal('b', { viewId: 1 })];
+
+  it.each([
+    { flaw: 'too little view data', from: 2, third: [] },
+    { flaw: 'the view data of one consenter twice', from: 2, third: [viewDataOf(2)] },
+    { flaw: 'a forged signature', from: 2, third: [{ ...viewDataOf(2), signer: 4 }] },
+    { flaw: 'view data of a stranger', from: 2, third: [viewDataOf(9)] },
+    { flaw: 'view data for another view', from: 2, third: [viewDataOf(4, { nextView: 5 })] },
+    {
+      flaw: 'a decision without a quorum',
+      from: 2,
+      third: [
+        viewDataOf(4, { lastDecision: one, lastDecisionSignatures: [2, 2, 2].map((id) => signProposal(id, one)) }),
+      ],
+    },
+    {
+      flaw: 'a signed decision with other requests',
+      from: 2,
+      third: [
+        viewDataOf(4, {
+          lastDecision: { ...one, payload: other.payload },
+          lastDecisionSignatures: [1, 2, 4].map((id) => signProposal(id, one)),
+        }),
+      ],
+    },
+    { flaw: 'another sender than the leader', from: 4, third: [viewDataOf(4)] },
+  ])('ignores a new view with $flaw, and accepts a valid one', ({ from, third }) => {
+    const cluster = new ScriptedCluster();
+    cluster.inject(from, [3], newViewOf(viewDataOf(1), viewDataOf(2), ...third));
+    expect(cluster.node(3).status()).toMatchObject({ currentView: 0, seq: 1 });
+    cluster.inject(2, [3], newViewOf(viewDataOf(1), viewDataOf(2), viewDataOf(4)));
+    expect(cluster.node(3).status().view).toBe(1);
+  });
+
+  it('signs no second proposal for a sequence, also after a restart, but accepts the decision of a quorum', () => {
+    const cluster = new ScriptedCluster();
+    cluster.silent.add(1).add(2).add(4);
+    cluster.inject(1, [3], prePrepareOf(one));
+    [1, 2].forEach((from) =>
+      cluster.inject(from, [3], { type: 'prepare', view: 0, seq: 1, digest: commitOf(1, one).digest, assist: false }),
+    );
+    cluster.inject(2, [3], newViewOf(viewDataOf(1), viewDataOf(2), viewDataOf(4)));
+    cluster.restart(3);
+    cluster.inject(2, [3], prePrepareOf(other, 1));
+    [1, 2, 4].forEach((from) => cluster.inject(from, [3], commitOf(from, other, 1)));
+    expect(signedDigests(cluster, 3)).toEqual(new Set([commitOf(3, one).digest]));
+    expect(cluster.chain(3)).toEqual(['b']);
+  });
+
+  it('signs no proposal in flight that the leader has shown to it alone', () => {
+    const cluster = new ScriptedCluster();
+    cluster.silent.add(2);
+    const invented = viewDataOf(2, { inFlightProposal: one, inFlightPrepared: true });
+    cluster.inject(2, [3], newViewOf(invented, viewDataOf(1), viewDataOf(3)));
+    expect(cluster.node(3).status().phase).toBe('viewChange');
+    expect(signedDigests(cluster, 3)).toEqual(new Set());
+  });
+});
