@@ -1,14 +1,32 @@
+import { NetworkError } from './networkError.ts';
 import type { ChannelInput } from './layoutSchema.ts';
 
 /** Tolerating f faulty orderers takes 3f + 1. */
 export const MIN_BFT_ORDERERS = 4;
 
 interface Channel {
+  readonly name: string;
   readonly consensus: ChannelInput['consensus'];
+  readonly migratedTo?: ChannelInput['migratedTo'];
   readonly capabilities: NonNullable<ChannelInput['capabilities']>;
   readonly orderById: boolean;
   readonly raft: object | null;
   readonly bft: ChannelInput['bft'] | null;
+}
+
+export function isBft({ consensus, migratedTo }: Pick<Channel, 'consensus' | 'migratedTo'>): boolean {
+  return (migratedTo ?? consensus) === 'bft';
+}
+
+/** For commands that update the configuration, before they change anything. @throws NetworkError `refused` */
+export function requireUpdatable(channels: readonly Channel[]): void {
+  const rotating = channels.find((one) => isBft(one) && one.bft?.leaderRotation === true);
+  if (rotating !== undefined) {
+    throw new NetworkError(
+      'refused',
+      `channel ${rotating.name} rotates its leader, and Fabric's BFT orderers refuse configuration updates with rotation. Create a network without bft.leaderRotation`,
+    );
+  }
 }
 
 /** Returns why the BFT settings of a channel are invalid, or null. */

@@ -5,6 +5,7 @@ import type { ParticipationAddress } from '#node/client/participation.ts';
 import type { Signer } from '#node/crypto/sign.ts';
 import type { ConnectOptions, GrpcClient } from '#node/grpc/client.ts';
 import { readSigner } from '#node/msp/mspFolder.ts';
+import { isBft } from './bftLayout.ts';
 import type { Layout, OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
 import type { NetworkFolder } from './networkFolder.ts';
 import { NetworkError } from './networkError.ts';
@@ -17,7 +18,7 @@ export type Connect = (options: ConnectOptions) => GrpcClient;
 /** Connections and clients for the nodes of a network, created on first use with the identities of its organisations. */
 export class NetworkConnections {
   readonly layout: Layout;
-  /** Sends transactions to all orderers in turn, also to those that are added later. */
+  /** Sends transactions to the orderers, also to those that are added later. */
   readonly broadcaster = new OrderingClient(() => this.#orderingService());
   readonly folder: NetworkFolder;
   readonly #connect: Connect;
@@ -104,13 +105,14 @@ export class NetworkConnections {
     }
   }
 
-  /** Follows the saved layout, because `add-orderer` and `remove-orderer` change it while a load runs. */
+  /** Follows the saved layout, because `add-orderer`, `remove-orderer` and `migrate` change it while a load runs. */
   #orderingService(): OrderingService {
     const savedAt = this.#layoutSavedAt();
     if (this.#ordering?.savedAt !== savedAt) {
       const layout = savedAt === this.#savedAt ? this.layout : this.#savedLayout();
       const orderers = servingOrderers(layout).map((one) => this.broadcasterOf(one.organization, one.orderer));
-      this.#ordering = { savedAt, service: { orderers, isCluster: allOrderers(layout).length > 1 } };
+      const bftChannels = layout.channels.filter(isBft).map(({ name }) => name);
+      this.#ordering = { savedAt, service: { orderers, isCluster: allOrderers(layout).length > 1, bftChannels } };
     }
     return this.#ordering.service;
   }

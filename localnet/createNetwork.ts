@@ -2,11 +2,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { copyPlugin } from '#fabcoin/files.ts';
 import { ChannelBundle } from '#node/channel/bundle.ts';
-import { brokersOf } from '#node/orderer/consensus/kafka/kafkaConsensus.ts';
-import { checkedRaftMetadata } from '#node/orderer/consensus/raftMetadata.ts';
 import { BlockView } from '#node/protos/blockView.ts';
-import { textOfError } from '#node/util/errorText.ts';
 import { checkChaincodes } from './checkChaincodes.ts';
+import { checkOrdering } from './checkOrdering.ts';
 import { clientFiles } from './clientFiles.ts';
 import { withOwnDatabases } from './couchDbLayout.ts';
 import type { ChannelProfile } from './genesis/channelProfile.ts';
@@ -38,6 +36,11 @@ export interface CreateOptions {
  */
 export async function createNetwork(path: string, layoutText: string, options: CreateOptions = {}): Promise<Layout> {
   const read = readLayout(layoutText, undefined, options.sample);
+  const migrated = read.channels.find(({ migratedTo }) => migratedTo !== undefined);
+  if (migrated !== undefined) {
+    const advice = 'migratedTo is written by `ftl network migrate`. Use consensus: bft instead';
+    throw new NetworkError('bad_layout', `invalid layout:\n  channels (${migrated.name}): ${advice}`);
+  }
   const base = options.base ?? '.';
   const layout = await choosePorts({
     ...read,
@@ -58,12 +61,7 @@ export async function createNetwork(path: string, layoutText: string, options: C
       write(folder.genesisBlock(channel.name), block);
       const bundle = ChannelBundle.fromBlock(BlockView.fromBytes(block));
       checkAccess(bundle);
-      if (channel.consensus !== 'bft') {
-        checkOrdering(bundle, 'raft', checkedRaftMetadata);
-      }
-      if (channel.consensus === 'kafka') {
-        checkOrdering(bundle, 'brokers', brokersOf);
-      }
+      checkOrdering(bundle);
       bundles.set(channel.name, bundle);
     }
     checkChaincodes(layout, bundles);
@@ -91,16 +89,6 @@ function checkAccess({ channelId, application, policies }: ChannelBundle): void 
         `invalid layout:\n  channels (${channelId}): acls: ${resource}: unknown policy ${policy}`,
       );
     }
-  }
-}
-
-/** Orderers would refuse to join the channel. */
-function checkOrdering(bundle: ChannelBundle, key: string, check: (bundle: ChannelBundle) => unknown): void {
-  try {
-    check(bundle);
-  } catch (cause) {
-    const message = `invalid layout:\n  channels (${bundle.channelId}): ${key}: ${textOfError(cause)}`;
-    throw new NetworkError('bad_layout', message, { cause });
   }
 }
 
@@ -158,7 +146,7 @@ function channelProfile(folder: NetworkFolder, layout: Layout, channel: ChannelL
       kafkaBrokers: channel.brokers,
       orderById: channel.orderById,
       raft: withoutUndefined(channel.raft ?? {}),
-      ...(channel.consensus === 'bft' && { bft: withoutUndefined(channel.bft ?? {}) }),
+      ...(channel.consensus === 'bft' && { bft: channel.bft ?? {} }),
       ...(timeout === undefined ? {} : { batchTimeout: timeout }),
       batchSize: withoutUndefined(batchSize),
     },

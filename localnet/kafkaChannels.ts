@@ -1,7 +1,7 @@
 import { ChannelBundle } from '#node/channel/bundle.ts';
 import { ordererChannel } from '#node/client/participation.ts';
 import { hostOf } from '#node/util/address.ts';
-import { raftMetric } from './chaos/raftLeader.ts';
+import { raftMetric } from './chaos/consensusLeader.ts';
 import { lastConfigBlock } from './growth/updateOrdering.ts';
 import type { OrdererLayout } from './layout.ts';
 import { NetworkError } from './networkError.ts';

@@ -74,6 +74,7 @@ export interface ChannelLayout {
   readonly batch: NonNullable<ChannelInput['batch']>;
   /** At the channel's creation. */
   readonly consensus: NonNullable<ChannelInput['consensus']>;
+  readonly migratedTo?: 'bft' | undefined;
   /** Empty unless the consensus is `kafka`. */
   readonly brokers: readonly string[];
   readonly orderById: boolean;
@@ -197,6 +198,7 @@ function completed(input: LayoutInput): Omit<Layout<PortRequest>, 'gossip'> {
     capabilities: one.capabilities ?? {},
     batch: { ...DEFAULT_BATCH, ...one.batch },
     consensus: one.consensus ?? 'etcdraft',
+    migratedTo: one.migratedTo,
     brokers: one.brokers ?? [],
     orderById: one.orderById ?? false,
     raft: one.raft ?? null,

@@ -98,6 +98,8 @@ const channel = z.strictObject({
     .optional(),
   /** Default `etcdraft`. */
   consensus: z.enum(['etcdraft', 'bft', 'kafka']).optional(),
+  /** Written by `ftl network migrate --to bft`. */
+  migratedTo: z.literal('bft').optional(),
   /** `host:port` of Kafka's brokers, which the network does not start. */
   brokers: z.array(z.string()).min(1).optional(),
   /** Whether consensus orders the hashes of transactions, which the orderers exchange beside it. */

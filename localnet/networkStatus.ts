@@ -1,7 +1,7 @@
 import { ordererChannel, ordererChannels } from '#node/client/participation.ts';
 import { chainInfo, committedChaincodes, joinedChannels } from '#node/client/systemChaincodes.ts';
 import { textOfError } from '#node/util/errorText.ts';
-import { isRaftLeader } from './chaos/raftLeader.ts';
+import { isLeader, isRaftLeader } from './chaos/consensusLeader.ts';
 import { type Connect, NetworkConnections } from './connections.ts';
 import { isOnKafka } from './kafkaChannels.ts';
 import type { OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
@@ -23,7 +23,7 @@ export interface ChannelStatus {
   /** Of an orderer, as its participation API reports them, such as `consenter` and `active`. */
   readonly consensusRelation?: string;
   readonly status?: string;
-  /** Whether an orderer is the Raft leader. */
+  /** Whether an orderer is the Raft or BFT leader. */
   readonly leader?: boolean;
   /** Whether an orderer takes transactions, for a consenter of a channel on Kafka. */
   readonly kafka?: boolean;
@@ -57,11 +57,10 @@ export async function networkStatus(
 ): Promise<readonly NodeStatus[]> {
   const layout = folder.read();
   const connections = new NetworkConnections({ folder, layout }, modules);
-  const kafkaChannels = layout.channels.filter(({ consensus }) => consensus === 'kafka').map(({ name }) => name);
   try {
     const nodes = layout.organizations.flatMap((organization) => [
       ...organization.orderers.map((orderer) =>
-        ordererStatus(folder, organization, orderer, connections, kafkaChannels),
+        ordererStatus(folder, organization, orderer, connections),
       ),
       ...organization.peers.map((peer) => peerStatus(folder, organization, peer, connections)),
     ]);
@@ -87,7 +86,6 @@ function ordererStatus(
   organization: OrganizationLayout,
   orderer: OrdererLayout,
   connections: NetworkConnections,
-  kafkaChannels: readonly string[],
 ): Promise<NodeStatus> {
   const ask = async (): Promise<readonly ChannelStatus[]> => {
     const address = connections.participation(organization, orderer);
@@ -96,8 +94,11 @@ function ordererStatus(
       try {
         const info = await ordererChannel(address, name, ASK_MS);
         const isConsenter = info.consensusRelation === 'consenter';
-        const kafka = isConsenter && kafkaChannels.includes(name) ? await isOnKafka(orderer, name) : null;
-        return { ...unknown, ...info, leader: await isRaftLeader(orderer, name), ...(kafka !== null && { kafka }) };
+        const channel = connections.layout.channels.find((one) => one.name === name);
+        const beganOnKafka = channel?.consensus === 'kafka' && channel.migratedTo === undefined;
+        const leader = await (channel === undefined ? isRaftLeader(orderer, name) : isLeader(orderer, channel));
+        const kafka = isConsenter && beganOnKafka ? await isOnKafka(orderer, name) : null;
+        return { ...unknown, ...info, leader, ...(kafka !== null && { kafka }) };
       } catch (error) {
         return { ...unknown, error: textOfError(error) };
       }

@@ -1,19 +1,18 @@
-import type { Broadcaster } from '#node/client/broadcast.ts';
 import { ClientError } from '#node/client/clientError.ts';
 import { orAborted } from '#node/client/orAborted.ts';
-import { formatMillis } from '#base/duration.ts';
-
-type Orderer = Pick<Broadcaster, 'address' | 'send'>;
+import { bftQuorum } from '#node/gateway/submit.ts';
+import { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { textOfError } from '#node/util/errorText.ts';
+import { noResponse, type Orderer, QuorumClient, RESPONSE_MS } from './quorumClient.ts';
 
 export interface OrderingService {
   /** The orderers that take transactions. */
   readonly orderers: readonly Orderer[];
   /** False if the network has a single orderer. Its failure is final then, because no election can follow. */
   readonly isCluster: boolean;
+  readonly bftChannels?: readonly string[];
 }
 
-/** After this time without a response, the orderer may be paused. */
-const RESPONSE_MS = 5000;
 /** How long the other orderers are preferred to one that failed. */
 const AVOID_MS = 10_000;
 const RETRY_MS = 200;
@@ -22,13 +21,15 @@ const GIVE_UP_MS = 30_000;
 
 /**
  * Sends transactions to the orderers in turn. If one is unavailable or does not respond, the next one gets the transaction. Both may
- * order it then, and the peers mark the second copy as DUPLICATE_TXID.
+ * order it then, and the peers mark the second copy as DUPLICATE_TXID. A transaction of a BFT channel goes to all orderers, because a single
+ * one may lie.
  */
 export class OrderingClient {
   /** The last `SERVICE_UNAVAILABLE` since a transaction was accepted. It tells a caller that gives up early why. */
   lastRefusal: ClientError | null = null;
   readonly #service: () => OrderingService;
   readonly #failedAt = new WeakMap<Orderer, number>();
+  readonly #quorum = new QuorumClient();
   #next = 0;
   #closed = false;
 
@@ -37,10 +38,50 @@ export class OrderingClient {
   }
 
   /**
-   * Resolves when an orderer has accepted the transaction.
+   * Resolves when an orderer has accepted the transaction, or a quorum in a BFT channel.
    * @throws ClientError of an orderer that rejects it, or of the last one if none is available; the signal's reason
    */
   async send(envelope: Uint8Array, signal?: AbortSignal): Promise<void> {
+    const { bftChannels = [] } = this.#service();
+    const isBft = bftChannels.length > 0 && bftChannels.includes(EnvelopeView.fromBytes(envelope).channelHeader.channelId);
+    await (isBft ? this.#sendToQuorum(envelope, signal) : this.#sendToOne(envelope, signal));
+  }
+
+  /** Ends the retries. The streams belong to the caller. */
+  close(): void {
+    this.#closed = true;
+  }
+
+  async #sendToQuorum(envelope: Uint8Array, signal?: AbortSignal): Promise<void> {
+    const deadline = Date.now() + GIVE_UP_MS;
+    let accepted: readonly Orderer[] = [];
+    for (;;) {
+      const { orderers } = this.#service();
+      const quorum = bftQuorum(orderers.length);
+      const before = accepted;
+      const others = orderers.filter((one) => !before.includes(one));
+      const round = await abortable(this.#quorum.send(envelope, others, quorum - before.length), signal);
+      accepted = [...before, ...round.accepted];
+      if (accepted.length >= quorum) {
+        this.lastRefusal = null;
+        return;
+      }
+      // A single rejection may be a lie.
+      const rejections = round.errors.filter((error) => !isUnavailable(error));
+      if (rejections.length > orderers.length - quorum) {
+        throw rejections[0];
+      }
+      const reasons = round.errors.map(textOfError).join('; ');
+      const message = `only ${accepted.length} of ${orderers.length} orderers accepted the transaction, and BFT needs ${quorum}: ${reasons}`;
+      this.lastRefusal = new ClientError('not_broadcast', message, { status: 'SERVICE_UNAVAILABLE' });
+      if (this.#closed || Date.now() > deadline) {
+        throw this.lastRefusal;
+      }
+      await pause(signal);
+    }
+  }
+
+  async #sendToOne(envelope: Uint8Array, signal?: AbortSignal): Promise<void> {
     const deadline = Date.now() + GIVE_UP_MS;
     const tried = new Set<Orderer>();
     for (;;) {
@@ -66,15 +107,9 @@ export class OrderingClient {
         tried.add(orderer);
       }
       if (tried.size >= orderers.length) {
-        const pause = new Promise((resolve) => void setTimeout(resolve, RETRY_MS));
-        await (signal === undefined ? pause : orAborted(pause, signal));
+        await pause(signal);
       }
     }
-  }
-
-  /** Ends the retries. The streams belong to the caller. */
-  close(): void {
-    this.#closed = true;
   }
 
   #choose(orderers: readonly Orderer[]): Orderer {
@@ -89,6 +124,14 @@ export class OrderingClient {
   }
 }
 
+function abortable<T>(promise: Promise<T>, signal?: AbortSignal): Promise<T> {
+  return signal === undefined ? promise : orAborted(promise, signal);
+}
+
+function pause(signal?: AbortSignal): Promise<void> {
+  return abortable(new Promise((resolve) => void setTimeout(resolve, RETRY_MS)), signal);
+}
+
 /** Whether another orderer, or the same one later, may accept the transaction. */
 function isUnavailable(error: unknown): boolean {
   return error instanceof ClientError && (error.code === 'call' || error.status === 'SERVICE_UNAVAILABLE');
@@ -96,9 +139,7 @@ function isUnavailable(error: unknown): boolean {
 
 async function withinLimit(sent: Promise<void>, address: string): Promise<void> {
   const { promise: late, reject } = Promise.withResolvers<never>();
-  const timer = setTimeout(() => {
-    reject(new ClientError('call', `${address}: no response within ${formatMillis(RESPONSE_MS)}`, { address }));
-  }, RESPONSE_MS);
+  const timer = setTimeout(() => reject(noResponse({ address })), RESPONSE_MS);
   try {
     await Promise.race([sent, late]);
   } finally {

@@ -1,5 +1,6 @@
 import { join, relative } from 'node:path';
 import { stringify } from 'yaml';
+import { isBft } from './bftLayout.ts';
 import {
   type ChaincodeLayout,
   type ChannelLayout,
@@ -13,6 +14,8 @@ import { sampleOf } from './samples.ts';
 
 /** Tape replaces `uuid` and `randomNumber1_1000` for each transaction. */
 const SAMPLE_ARGS = ['CreateAsset', 'uuid', 'tape', 'randomNumber1_1000'];
+const BFT_NOTE =
+  '# Choose the BFT leader, which `ftl network status` marks. A follower forwards a transaction only after requestForwardTimeout.\n';
 
 /**
  * Returns the configuration of the load generator Tape for a chaincode, endorsed by the first peer of each organisation. Paths are relative
@@ -46,7 +49,8 @@ export function tapeConfig(
     { aliasDuplicateObjects: false },
   );
   const alternatives = others.map((other) => `# orderer: ${JSON.stringify(other)}\n`).join('');
-  return others.length === 0 ? text : `${text}# Tape sends to one orderer. The others are:\n${alternatives}`;
+  const bftNote = isBft(channel) ? BFT_NOTE : '';
+  return others.length === 0 ? text : `${text}${bftNote}# Tape sends to one orderer. The others are:\n${alternatives}`;
 }
 
 /** Returns the endorsement policy for Tape in Rego. It requires all organisations. */

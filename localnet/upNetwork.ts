@@ -117,9 +117,11 @@ export async function joinOrderers(channelId: string, genesis: Uint8Array, conte
   if (!hasChannel.includes(true)) {
     await refuseSecondChain(channelId, layout);
   }
-  const beganOnKafka = layout.channels.some(({ name, consensus }) => name === channelId && consensus === 'kafka');
+  const mayHaveMigrated = layout.channels.some(
+    ({ name, consensus, migratedTo }) => name === channelId && (consensus === 'kafka' || migratedTo !== undefined),
+  );
   // From the genesis block, an orderer that has lost its ledger would not learn of a migration, and begin a second chain on a new topic.
-  const isRejoin = beganOnKafka && hasChannel.includes(true) && lacking.length > 0;
+  const isRejoin = mayHaveMigrated && hasChannel.includes(true) && lacking.length > 0;
   const block = isRejoin ? (await lastConfigBlock(channelId, context)).bytes : genesis;
   await Promise.all(lacking.map((address) => joinOrderer(address, block)));
 }

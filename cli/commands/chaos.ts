@@ -31,7 +31,7 @@ function killCommand(): Command {
   const command = new Command('kill')
     .description('Kill a node at once, without a graceful shutdown')
     .argument('<node>', `${NODE}; \`leader\` with a channel`)
-    .argument('[channel]', 'for `leader`: kills the orderer that is the Raft leader of this channel')
+    .argument('[channel]', 'for `leader`: kills the orderer that is the Raft or BFT leader of this channel')
     .argument('[organisation]', 'for `leader`: kills the peer that pulls the blocks for this organisation instead')
     .addOption(folderOption())
     .addOption(jsonOption())

@@ -154,11 +154,12 @@ function removeOrdererCommand(): Command {
 
 function migrateCommand(): Command {
   const command = new Command('migrate')
-    .description('Migrate a channel of a running network from Kafka to Raft')
+    .description('Migrate a channel of a running network from Kafka to Raft, or from Raft to BFT')
     .argument('<channel>', 'name of the channel')
+    .addOption(new Option('--to <consensus>', 'the new consensus').choices(['raft', 'bft']).default('raft'))
     .addOption(folderOption())
     .addOption(jsonOption())
-    .addHelpText('after', `\nExample:\n  ftl network migrate mychannel\n\n${REPEATABLE}`)
+    .addHelpText('after', `\nExamples:\n  ftl network migrate mychannel\n  ftl network migrate mychannel --to bft\n\n${REPEATABLE}`)
     .action(async (name: string) => {
       const { migrateRun } = await import('../localnet/grow.ts');
       await migrateRun(name, command.opts());

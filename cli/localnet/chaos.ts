@@ -5,7 +5,7 @@ import { connectedNodes, setCut } from '#localnet/chaos/cutNodes.ts';
 import { killNode, pauseNode, resumeNode } from '#localnet/chaos/disturbNode.ts';
 import { findNode } from '#localnet/chaos/findNode.ts';
 import { gossipLeader } from '#localnet/chaos/gossipLeader.ts';
-import { raftLeader } from '#localnet/chaos/raftLeader.ts';
+import { consensusLeader } from '#localnet/chaos/consensusLeader.ts';
 import { restartNode } from '#localnet/chaos/restartNode.ts';
 import type { Layout } from '#localnet/layout.ts';
 import { NetworkError } from '#localnet/networkError.ts';
@@ -35,14 +35,14 @@ async function runningNetwork(dir: string): Promise<RunningNetwork> {
   return { folder, layout, status };
 }
 
-/** The gossip leader of an organisation, or without one the Raft leader. */
+/** The gossip leader of an organisation, or without one the leader of the orderers. */
 interface Leader {
   readonly channel: string;
   readonly organisation: string | undefined;
 }
 
 function leaderOf(layout: Layout, { channel, organisation }: Leader): Promise<string> {
-  return organisation === undefined ? raftLeader(layout, channel) : gossipLeader(layout, channel, organisation);
+  return organisation === undefined ? consensusLeader(layout, channel) : gossipLeader(layout, channel, organisation);
 }
 
 export async function killRun(dir: string, node: string | Leader, { json }: { readonly json: boolean }): Promise<void> {

@@ -2,14 +2,15 @@ import { common, msp, orderer } from '@hyperledger/fabric-protos';
 import type { ConfigPolicy } from '#node/channel/configGroup.ts';
 import { bftQuorum } from '#node/gateway/submit.ts';
 import { nOutOf, signedBy } from '#node/policy/policyDsl.ts';
-import { BFT_DEFAULTS, type BftOptions, type ConsenterProfile } from './channelProfile.ts';
+import { BFT_DEFAULTS, type BftOptions, type ConsenterProfile, type GivenBftOptions } from './channelProfile.ts';
 import { signaturePolicy } from './configParts.ts';
 
 const { ROTATION_ON } = orderer.smartbft.Options.Rotation;
 
 /** Returns the metadata of the consensus type `BFT`. */
-export function bftMetadata(given: Partial<BftOptions>): orderer.smartbft.Options {
-  const chosen = { ...BFT_DEFAULTS, ...given };
+export function bftMetadata(given: GivenBftOptions): orderer.smartbft.Options {
+  const set = Object.entries(given).filter(([, value]) => value !== undefined);
+  const chosen: BftOptions = { ...BFT_DEFAULTS, ...Object.fromEntries(set) };
   const options = new orderer.smartbft.Options();
   // Orderers take these two from `BatchSize`. configtxgen writes its defaults all the same.
   options.setRequestBatchMaxCount(100);

@@ -46,7 +46,7 @@ export interface OrdererProfile {
   readonly orderById?: boolean;
   readonly raft?: Partial<RaftOptions>;
   /** If set, the consensus type is `BFT`, and the consenters are numbered from 1. */
-  readonly bft?: Partial<BftOptions>;
+  readonly bft?: GivenBftOptions;
   readonly batchSize?: Partial<{
     readonly maxMessageCount: number;
     readonly absoluteMaxBytes: number;
@@ -99,6 +99,8 @@ export interface BftOptions {
   readonly leaderRotation: boolean;
   readonly decisionsPerLeader: number;
 }
+
+export type GivenBftOptions = { readonly [K in keyof BftOptions]?: BftOptions[K] | undefined };
 
 export interface ApplicationProfile {
   readonly organizations: readonly PeerOrganizationProfile[];

@@ -1,3 +1,4 @@
+import { requireUpdatable } from '../bftLayout.ts';
 import type { OrdererLayout } from '../layout.ts';
 import { changingOrderer, type NetworkOrderer } from '../orderers.ts';
 import { type UpModules, type UpOptions, withStartContext } from '../upNetwork.ts';
@@ -19,6 +20,7 @@ export async function addOrderer(
   const { folder } = options;
   const { onProgress } = modules;
   const before = folder.read();
+  requireUpdatable(before.channels);
   const changing = changingOrderer(before);
   const resumes =
     changing?.orderer.change === 'joining' && [null, changing.organization.name].includes(options.organization);

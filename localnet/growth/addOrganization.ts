@@ -1,3 +1,4 @@
+import { requireUpdatable } from '../bftLayout.ts';
 import type { Layout, OrganizationLayout } from '../layout.ts';
 import { NetworkError } from '../networkError.ts';
 import { runningProcess } from '../processes.ts';
@@ -21,6 +22,7 @@ export async function addOrganization(
 ): Promise<Layout> {
   const { folder, name, peers } = options;
   const before = folder.read();
+  requireUpdatable(before.channels);
   const unfinished = before.organizations.find((one) => one.name === name && one.joining);
   const layout = unfinished === undefined ? await withNewOrganization(before, name, peers) : before;
   await requireRunning(folder, before);

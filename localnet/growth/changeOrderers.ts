@@ -1,10 +1,11 @@
 import { ChannelBundle } from '#node/channel/bundle.ts';
 import { joinOrderer, ordererChannel, ordererChannels } from '#node/client/participation.ts';
 import { channelConfig } from '#node/client/systemChaincodes.ts';
-import { raftMetric, isRaftLeader } from '../chaos/raftLeader.ts';
+import { isBft } from '../bftLayout.ts';
+import { consensusMetric, isLeader } from '../chaos/consensusLeader.ts';
 import type { ChannelLayout, Layout, OrdererLayout } from '../layout.ts';
 import { NetworkError } from '../networkError.ts';
-import { changingOrderer, consenterProfile, type NetworkOrderer, servingOrderers } from '../orderers.ts';
+import { allOrderers, changingOrderer, consenterProfile, type NetworkOrderer, servingOrderers } from '../orderers.ts';
 import { HOST } from '../ports.ts';
 import { logTail, stopProcess } from '../processes.ts';
 import { ASK_MS, GRACE_MS, nodePlans, type StartContext, startNodes } from '../startNodes.ts';
@@ -90,7 +91,8 @@ async function admit(added: NetworkOrderer, context: StartContext): Promise<void
     await awaitHeight(ask, { host, channelId: name, height: Math.max(...heights) }, context);
 
     onProgress(`adding ${host} to the consenters of channel ${name}`);
-    await updateOrdering(name, consenterChange(consenterProfile(folder, added), true), context);
+    const everListed = allOrderers(layout).length + layout.removedOrderers.length;
+    await updateOrdering(name, consenterChange(consenterProfile(folder, added), true, everListed), context);
     await waitUntil(
       async () => {
         const { consensusRelation, status } = await ordererChannel(address, name, ASK_MS);
@@ -119,7 +121,7 @@ async function retire(removed: NetworkOrderer, context: StartContext): Promise<v
     );
     await awaitPeers(channel, sequence, context);
     // An orderer hands on its messages in order, so those that it has accepted precede its own removal.
-    const first = (await isAwake(host, context))
+    const first = !isBft(channel) && (await isAwake(host, context))
       ? connections.broadcasterOf(organization, orderer)
       : connections.broadcaster;
     const config = await updateOrdering(
@@ -131,7 +133,7 @@ async function retire(removed: NetworkOrderer, context: StartContext): Promise<v
     const section = ChannelBundle.fromConfig(name, config).orderer;
     await awaitRemoval(name, removed, 2 * (section?.batchTimeoutMs ?? 0), context);
     if (section?.consensusType !== 'kafka') {
-      await awaitLeader(name, context);
+      await awaitLeader(channel, context);
     }
   }
   onProgress(`stopping ${host}`);
@@ -173,20 +175,20 @@ async function awaitRemoval(
 }
 
 /** Raft changes its members after the configuration block, and may need the vote of the removed orderer for that. */
-async function awaitLeader(channelId: string, context: StartContext): Promise<void> {
+async function awaitLeader(channel: ChannelLayout, context: StartContext): Promise<void> {
   const { layout, signal } = context;
   const remaining = servingOrderers(layout).map((one) => one.orderer);
   const leadsTheRest = async (one: OrdererLayout) =>
     (await isAwake(one.host, context)) &&
-    (await isRaftLeader(one, channelId)) &&
-    (await raftMetric(one, 'cluster_size', channelId)) === remaining.length;
+    (await isLeader(one, channel)) &&
+    (await consensusMetric(one, 'cluster_size', channel)) === remaining.length;
   await waitUntil(
     async () => {
       if (!(await Promise.all(remaining.map(leadsTheRest))).includes(true)) {
         throw new NetworkError('not_ready', 'the remaining orderers have no leader');
       }
     },
-    { what: `channel ${channelId}`, timeoutMs: TIMEOUT_MS, signal },
+    { what: `channel ${channel.name}`, timeoutMs: TIMEOUT_MS, signal },
   );
 }
 

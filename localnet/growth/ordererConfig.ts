@@ -1,15 +1,48 @@
 import { common, orderer } from '@hyperledger/fabric-protos';
 import type { Config, ConfigGroup } from '#node/channel/configGroup.ts';
+import { bftConsenter, consenterMapping, quorumPolicy } from '../genesis/bftSection.ts';
 import { consenterMessage } from '../genesis/channelGroup.ts';
 import type { ConsenterProfile } from '../genesis/channelProfile.ts';
-import { addresses } from '../genesis/configParts.ts';
+import { addresses, value as configValue } from '../genesis/configParts.ts';
 import { NetworkError } from '../networkError.ts';
 
 /** Returns the changed configuration, or null if it already has the change. */
 export type ConfigChange = (config: Config) => Config | null;
 
-/** Adds a consenter to a channel, or removes it. */
-export function consenterChange(consenter: ConsenterProfile, isListed: boolean): ConfigChange {
+/**
+ * Adds a consenter to a channel, or removes it.
+ * @param minId for BFT, whose IDs the update chooses. With the ID of a removed consenter, records would name two orderers alike
+ */
+export function consenterChange(consenter: ConsenterProfile, isListed: boolean, minId = 1): ConfigChange {
+  return (config) => {
+    const mapping = config.channelGroup?.groups.get('Orderer')?.values.get('Orderers');
+    if (mapping === undefined) {
+      return raftConsenterChange(consenter, isListed)(config);
+    }
+    const all = common.Orderers.deserializeBinary(mapping.value).getConsenterMappingList();
+    const others = all.filter((one) => one.getHost() !== consenter.host || one.getPort() !== consenter.port);
+    if (isListed === others.length < all.length) {
+      return null;
+    }
+    const id = Math.max(minId, ...all.map((one) => one.getId() + 1));
+    return withBftConsenters(config, isListed ? [...others, bftConsenter(consenter, id)] : others);
+  };
+}
+
+/** Sets the consenters of a BFT channel, and the policy that must change with them. */
+export function withBftConsenters(config: Config, consenters: readonly common.Consenter[]): Config {
+  const root = config.channelGroup;
+  const group = root?.groups.get('Orderer');
+  if (root === null || group === undefined) {
+    throw new NetworkError('bad_layout', 'the channel configuration has no orderer group');
+  }
+  const values = new Map(group.values).set('Orderers', configValue(consenterMapping(consenters)));
+  const policies = new Map(group.policies).set('BlockValidation', quorumPolicy(consenters));
+  const groups = new Map(root.groups).set('Orderer', { ...group, values, policies });
+  return { ...config, channelGroup: { ...root, groups } };
+}
+
+function raftConsenterChange(consenter: ConsenterProfile, isListed: boolean): ConfigChange {
   return valueChange(['Orderer'], 'ConsensusType', (bytes) => {
     const type = orderer.ConsensusType.deserializeBinary(bytes);
     const metadata = orderer.etcdraft.ConfigMetadata.deserializeBinary(type.getMetadata_asU8());

@@ -1,3 +1,4 @@
+import { isBft, MIN_BFT_ORDERERS, requireUpdatable } from '../bftLayout.ts';
 import { findNode } from '../chaos/findNode.ts';
 import { NetworkError } from '../networkError.ts';
 import { allOrderers, requireNoOrdererChange } from '../orderers.ts';
@@ -37,6 +38,14 @@ export async function removeOrderer(
       `${name} is the only orderer of ${found.organization.name}. Run \`ftl network add-orderer ${found.organization.name}\` first`,
     );
   }
+  const bft = before.channels.find(isBft);
+  if (bft !== undefined && orderers.length <= MIN_BFT_ORDERERS) {
+    throw new NetworkError(
+      'refused',
+      `channel ${bft.name} needs at least ${MIN_BFT_ORDERERS} orderers for BFT. Run \`ftl network add-orderer\` first`,
+    );
+  }
+  requireUpdatable(before.channels);
   await requireRunning(folder, before);
   const layout = withOrderer(before, name, 'leaving');
   folder.save(layout);

@@ -83,7 +83,7 @@ export async function updateOrdering(
       const need =
         orderer?.consensusType === 'kafka'
           ? "The channel's Kafka brokers must run"
-          : 'A majority of the orderers must run before and after the change';
+          : `${orderer?.consensusType === 'BFT' ? 'More than two thirds' : 'A majority'} of the orderers must run before and after the change`;
       throw new NetworkError(
         'not_ready',
         `cannot update channel ${channelId}: ${reason}. ${need}. Check \`ftl network status\`, then repeat the command`,

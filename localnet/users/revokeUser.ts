@@ -1,3 +1,4 @@
+import { requireUpdatable } from '../bftLayout.ts';
 import { restartNode } from '../chaos/restartNode.ts';
 import { requireRunning } from '../growth/addOrganization.ts';
 import { readIssued } from '../material/addMaterial.ts';
@@ -35,6 +36,7 @@ export async function revokeUser(
     );
   }
   const { organization } = user;
+  requireUpdatable(layout.channels.filter(({ organizations }) => organizations.includes(organization.name)));
   const paths = folder.organization(organization);
   const ca = readIssued(paths, 'ca', organization.domain);
   const certificate = certificateOf(folder, user);

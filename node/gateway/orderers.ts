@@ -1,5 +1,6 @@
 import { common, orderer } from '@hyperledger/fabric-protos';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { isKnownRequest } from '#node/client/knownRequest.ts';
 import { configuredOrderers, type EndpointOverrides } from '#node/deliver/ordererEndpoints.ts';
 import { statusName } from '#node/deliver/deliverResponse.ts';
 import { decodeMessage } from '#node/protos/decodeMessage.ts';
@@ -7,8 +8,6 @@ import { callErrorText } from './gatewayError.ts';
 import type { NodeConnections } from './nodeConnections.ts';
 
 const BROADCAST = '/orderer.AtomicBroadcast/Broadcast';
-/** A BFT orderer's answer if it has the transaction from another orderer. */
-const KNOWN = 'failed to submit request: request already exists';
 /** An orderer that has answered no call for so long is probably frozen or cut off. */
 const SILENT_MS = 1000;
 /** How often one transaction tries such an orderer first, to find out whether it is back. */
@@ -83,7 +82,7 @@ export class GatewayOrderers {
 
 function judge(response: orderer.BroadcastResponse): BroadcastAnswer {
   const [status, info] = [response.getStatus(), response.getInfo()];
-  if (status === common.Status.SUCCESS || (status === common.Status.SERVICE_UNAVAILABLE && info === KNOWN)) {
+  if (status === common.Status.SUCCESS || (status === common.Status.SERVICE_UNAVAILABLE && isKnownRequest(info))) {
     return { isAccepted: true };
   }
   const message = `received unsuccessful response from orderer: status=${statusName(status)}, info=${info}`;

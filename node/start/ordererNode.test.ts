@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { FabricConfig } from '#config/fabric/fabricConfig.ts';
 import { ORDERER_KEYS } from '#config/fabric/ordererKeys.ts';
 import { ordererSettings } from '#config/fabric/ordererSettings.ts';
-import { raftLeader, raftMetric } from '#localnet/chaos/raftLeader.ts';
+import { consensusLeader, raftMetric } from '#localnet/chaos/consensusLeader.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
 import type { Layout, OrdererLayout, OrganizationLayout } from '#localnet/layout.ts';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
@@ -89,8 +89,8 @@ describe('orderers with separate cluster listeners', () => {
   it('elect a leader, which hands the leadership over when it stops', async () => {
     const active = () => Promise.all(ordering.orderers.map((one) => raftMetric(one, 'active_nodes', CHANNEL)));
     await expect.poll(active).toEqual([3, 3, 3]);
-    const leader = await raftLeader(layout, CHANNEL);
+    const leader = await consensusLeader(layout, CHANNEL);
     await nodes.get(leader)?.stop();
-    await expect.poll(() => raftLeader(layout, CHANNEL)).not.toBe(leader);
+    await expect.poll(() => consensusLeader(layout, CHANNEL)).not.toBe(leader);
   });
 });

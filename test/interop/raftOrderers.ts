@@ -1,4 +1,4 @@
-import { isRaftLeader, raftMetric } from '#localnet/chaos/raftLeader.ts';
+import { isRaftLeader, raftMetric } from '#localnet/chaos/consensusLeader.ts';
 import { consenterMetadataOf, lastConfigOf } from '#node/orderer/blockWriter.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { CHANNEL } from './interopLayout.ts';

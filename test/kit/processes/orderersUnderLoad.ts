@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { orderer as ordererProtos } from '@hyperledger/fabric-protos';
 import { NODE_COMMANDS } from '../../../cli/localnet/nodeCommands.ts';
 import { killNode, pauseNode, resumeNode } from '#localnet/chaos/disturbNode.ts';
-import { raftLeader, raftMetric } from '#localnet/chaos/raftLeader.ts';
+import { consensusLeader, raftMetric } from '#localnet/chaos/consensusLeader.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
 import { downNetwork } from '#localnet/downNetwork.ts';
@@ -120,7 +120,7 @@ export class OrderersUnderLoad {
 
   /** Waits until exactly one orderer leads. */
   leader(): Promise<string> {
-    return this.#eventually('the leader', () => raftLeader(this.#context.layout, this.#channel.name));
+    return this.#eventually('the leader', () => consensusLeader(this.#context.layout, this.#channel.name));
   }
 
   /** The changes of leader that each orderer has seen since its start. */

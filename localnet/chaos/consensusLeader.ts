@@ -1,4 +1,5 @@
-import type { Layout, OrdererLayout } from '../layout.ts';
+import { isBft } from '../bftLayout.ts';
+import type { ChannelLayout, Layout, OrdererLayout } from '../layout.ts';
 import { NetworkError } from '../networkError.ts';
 import { channelMetric } from '../nodeMetric.ts';
 import { allOrderers } from '../orderers.ts';
@@ -15,12 +16,26 @@ export async function isRaftLeader(orderer: OrdererLayout, channelId: string): P
   return (await raftMetric(orderer, 'is_leader', channelId)) === 1;
 }
 
+/** Returns a metric that Raft and BFT both have; null if the orderer does not respond. */
+export function consensusMetric(
+  { operationsPort }: OrdererLayout,
+  name: 'is_leader' | 'cluster_size',
+  channel: ChannelLayout,
+): Promise<number | null> {
+  const metric = `consensus_${isBft(channel) ? 'BFT' : 'etcdraft'}_${name}`;
+  return channelMetric(`${HOST}:${operationsPort}`, metric, channel.name, ASK_MS);
+}
+
+export async function isLeader(orderer: OrdererLayout, channel: ChannelLayout): Promise<boolean> {
+  return (await consensusMetric(orderer, 'is_leader', channel)) === 1;
+}
+
 /**
  * Finds the orderer that leads a channel.
  * @returns the orderer's host name
  * @throws NetworkError `not_found`
  */
-export async function raftLeader(
+export async function consensusLeader(
   layout: Pick<Layout, 'channels' | 'organizations'>,
   channelId: string,
 ): Promise<string> {
@@ -29,11 +44,11 @@ export async function raftLeader(
     throw new NetworkError('not_found', `this network has no channel ${channelId}`);
   }
   const answers = await Promise.all(
-    allOrderers(layout).map(async ({ orderer }) => ((await isRaftLeader(orderer, channelId)) ? [orderer.host] : [])),
+    allOrderers(layout).map(async ({ orderer }) => ((await isLeader(orderer, channel)) ? [orderer.host] : [])),
   );
   const leaders = answers.flat();
   const [leader] = leaders;
-  if (leader === undefined && channel.consensus === 'kafka') {
+  if (leader === undefined && channel.consensus === 'kafka' && !isBft(channel)) {
     throw new NetworkError(
       'not_found',
       `no orderer leads channel ${channelId}. A channel on Kafka has no leader, so name an orderer instead`,
@@ -42,7 +57,7 @@ export async function raftLeader(
   if (leader === undefined) {
     throw new NetworkError(
       'not_found',
-      `no orderer leads channel ${channelId} at the moment. Try again when a majority of the orderers has elected one`,
+      `no orderer leads channel ${channelId} at the moment. Try again when ${isBft(channel) ? 'a quorum of the orderers has changed the view' : 'a majority of the orderers has elected one'}`,
     );
   }
   if (leaders.length > 1) {

@@ -1,0 +1,25 @@
+import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { brokersOf } from '#node/orderer/consensus/kafka/kafkaConsensus.ts';
+import { checkedRaftMetadata } from '#node/orderer/consensus/raftMetadata.ts';
+import { textOfError } from '#node/util/errorText.ts';
+import { NetworkError } from './networkError.ts';
+
+/** @throws NetworkError `bad_layout` with the layout's key, if orderers would refuse the configuration */
+export function checkOrdering(bundle: ChannelBundle): void {
+  const type = bundle.orderer?.consensusType;
+  if (type !== 'BFT') {
+    checkKey(bundle, 'raft', checkedRaftMetadata);
+  }
+  if (type === 'kafka') {
+    checkKey(bundle, 'brokers', brokersOf);
+  }
+}
+
+function checkKey(bundle: ChannelBundle, key: string, check: (bundle: ChannelBundle) => unknown): void {
+  try {
+    check(bundle);
+  } catch (cause) {
+    const message = `invalid layout:\n  channels (${bundle.channelId}): ${key}: ${textOfError(cause)}`;
+    throw new NetworkError('bad_layout', message, { cause });
+  }
+}

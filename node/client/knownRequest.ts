@@ -1,0 +1,9 @@
+const KNOWN = /failed to submit request: request already (?:exists|processed)$/;
+
+/**
+ * Whether a BFT orderer's `SERVICE_UNAVAILABLE` says that it has the transaction from another orderer, in its pool or in a block.
+ * @param text ends with the `info` of the response
+ */
+export function isKnownRequest(text: string): boolean {
+  return KNOWN.test(text);
+}
