@@ -1,6 +1,6 @@
 import { ClientError } from '#node/client/clientError.ts';
 import { orAborted } from '#node/client/orAborted.ts';
-import { bftQuorum } from '#node/gateway/submit.ts';
+import { bftQuorum } from '#node/channel/bftPolicy.ts';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { textOfError } from '#node/util/errorText.ts';
 import { noResponse, type Orderer, QuorumClient, RESPONSE_MS } from './quorumClient.ts';
@@ -43,7 +43,7 @@ export class OrderingClient {
    */
   async send(envelope: Uint8Array, signal?: AbortSignal): Promise<void> {
     const { bftChannels = [] } = this.#service();
-    const isBft = bftChannels.length > 0 && bftChannels.includes(EnvelopeView.fromBytes(envelope).channelHeader.channelId);
+    const isBft = bftChannels.length > 0 && bftChannels.includes(EnvelopeView.fromBytes(envelope).channelHeader.channel);
     await (isBft ? this.#sendToQuorum(envelope, signal) : this.#sendToOne(envelope, signal));
   }
 

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import type { Misbehaviour } from '#localnet/chaos/misbehaviour.ts';
 import { folderOption, jsonOption } from '../localnet/networkOptions.ts';
 
 const NODE = 'name of a node, or a part that only this name contains';
@@ -6,12 +7,16 @@ const NODE = 'name of a node, or a part that only this name contains';
 /** Disturbances for tests of a network. */
 export function chaosCommand(): Command {
   return new Command('chaos')
-    .description('Kill, pause or disconnect nodes of a running network, to test how it recovers')
+    .description('Kill, pause, disconnect or corrupt nodes of a running network, to test how it recovers')
     .addCommand(killCommand())
     .addCommand(nodeCommand('restart', 'Start a killed node, or stop and start a running one; waits until it is ready'))
     .addCommand(nodeCommand('pause', 'Freeze a node: its connections stay open, but it does not respond'))
     .addCommand(nodeCommand('resume', 'Continue a paused node'))
     .addCommand(cutCommand())
+    .addCommand(misbehaveCommand('censor', 'Make a BFT orderer accept transactions, but leave them out of its proposals'))
+    .addCommand(misbehaveCommand('equivocate', 'Make a BFT orderer propose and sign two blocks for one number'))
+    .addCommand(misbehaveCommand('forge', 'Make a BFT orderer propose blocks with a forged transaction'))
+    .addCommand(misbehaveCommand('withhold', 'Make a BFT orderer send no blocks to peers'))
     .addCommand(healCommand())
     .addCommand(addPeerCommand())
     .addCommand(statusCommand())
@@ -21,6 +26,7 @@ export function chaosCommand(): Command {
 Examples:
   ftl network chaos kill peer1.org2
   ftl network chaos cut peer0.org1 peer0.org2
+  ftl network chaos equivocate leader mychannel
   ftl network chaos heal
 
 \`heal\`, \`ftl network up\` and \`ftl network down\` undo all disturbances. Ledgers and added peers are kept.`,
@@ -79,6 +85,30 @@ function cutCommand(): Command {
   return command;
 }
 
+function misbehaveCommand(name: Misbehaviour, description: string): Command {
+  const command = new Command(name)
+    .description(description)
+    .argument('<orderer>', `${NODE}; \`leader\` with a channel`)
+    .argument('[channel]', 'for `leader`: the channel that the orderer leads');
+  if (name === 'censor' || name === 'withhold') {
+    command.option('--org <name>', 'the only organisation that is affected (default: all)');
+  }
+  return command
+    .addOption(folderOption())
+    .addOption(jsonOption())
+    .addHelpText(
+      'after',
+      `\nExample:\n  ftl network chaos ${name} leader mychannel\n\nThe orderer restarts, and misbehaves until \`restart\` or \`heal\`.`,
+    )
+    .action(async (node: string, channel?: string) => {
+      if ((node === 'leader') !== (channel !== undefined)) {
+        command.error(`error: use \`${name} ORDERER\` or \`${name} leader CHANNEL\``);
+      }
+      const { misbehaveRun } = await import('../localnet/chaos.ts');
+      await misbehaveRun(name, channel === undefined ? node : { channel }, command.opts());
+    });
+}
+
 function healCommand(): Command {
   const command = new Command('heal')
     .description(
@@ -117,7 +147,7 @@ function addPeerCommand(): Command {
 
 function statusCommand(): Command {
   const command = new Command('status')
-    .description('Show which nodes are killed, paused or disconnected')
+    .description('Show which nodes are killed, paused, disconnected or misbehaving')
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText('after', "\nExample:\n  ftl network chaos status --json | jq -r '.killed[]'")

@@ -56,7 +56,7 @@ Examples:
   ftl network create --sample fabcoin
   ftl network create --dir bank --layout bank.yaml
 
-A layout with only \`orderers: 3\` gives the default network three orderers.
+A layout with only \`orderers: 3\` gives the default network three orderers. With four, a channel can have \`consensus: bft\`.
 
 Example of a layout. All parts are optional; port 0 selects a free port:
   organizations:

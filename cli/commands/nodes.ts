@@ -9,6 +9,7 @@ import { peerSettings } from '#config/fabric/peerSettings.ts';
 import { followCuts } from '#localnet/chaos/connectionCuts.ts';
 import { rotateOwnLog } from '#localnet/logRotation.ts';
 import type { NodeLog } from '#node/start/nodeContext.ts';
+import type { OrdererWrappers } from '#node/start/ordererNode.ts';
 import { LoggerLevels } from '#node/operations/loggerLevels.ts';
 import { createLogger, lostLogLines } from '#app/log/logger.ts';
 import { ENDORSER_HEAP_FLAG } from '#bin/startFlags.js';
@@ -48,14 +49,17 @@ export function ordererCommand(): Command {
   const start = new Command('start')
     .description('Start an orderer and run it until it is interrupted')
     .addHelpText('after', HELP('orderer'))
-    .action(async () => {
-      const interrupted = waitForInterrupt();
-      const { config, log, modules } = load('orderer', ORDERER_KEYS);
-      const settings = ordererSettings(config);
-      const { OrdererNode } = await import('#node/start/ordererNode.ts');
-      await run(await OrdererNode.start(settings, modules), interrupted, log);
-    });
+    .action(() => runOrderer());
   return new Command('orderer').description('Run a Fabric orderer').addCommand(start, { isDefault: true });
+}
+
+/** Runs an orderer until it is interrupted. */
+export async function runOrderer(wrappers: OrdererWrappers = {}): Promise<void> {
+  const interrupted = waitForInterrupt();
+  const { config, log, modules } = load('orderer', ORDERER_KEYS);
+  const settings = ordererSettings(config);
+  const { OrdererNode } = await import('#node/start/ordererNode.ts');
+  await run(await OrdererNode.start(settings, { ...modules, ...wrappers }), interrupted, log);
 }
 
 async function run(node: { stop(): Promise<void> }, interrupted: Promise<void>, log: NodeLog): Promise<void> {

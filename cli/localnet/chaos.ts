@@ -1,11 +1,14 @@
 import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { connect } from '#node/grpc/grpcClient.ts';
 import { type ChaosStatus, chaosStatus } from '#localnet/chaos/chaosStatus.ts';
+import { corruptOrderer } from '#localnet/chaos/corruptOrderer.ts';
 import { connectedNodes, setCut } from '#localnet/chaos/cutNodes.ts';
 import { killNode, pauseNode, resumeNode } from '#localnet/chaos/disturbNode.ts';
 import { findNode } from '#localnet/chaos/findNode.ts';
 import { gossipLeader } from '#localnet/chaos/gossipLeader.ts';
 import { consensusLeader } from '#localnet/chaos/consensusLeader.ts';
+import type { Misbehaviour } from '#localnet/chaos/misbehaviour.ts';
 import { restartNode } from '#localnet/chaos/restartNode.ts';
 import type { Layout } from '#localnet/layout.ts';
 import { NetworkError } from '#localnet/networkError.ts';
@@ -66,6 +69,32 @@ export async function nodeRun(action: 'restart' | 'pause' | 'resume', dir: strin
   print(`${action === 'pause' ? 'Paused' : 'Resumed'} ${found.name}.`);
 }
 
+const MISBEHAVING_ORDERER = fileURLToPath(new URL('./misbehavingOrderer.ts', import.meta.url));
+
+const EFFECTS: Readonly<Record<Misbehaviour, string>> = {
+  censor: 'censors transactions whenever it leads',
+  equivocate: 'proposes and signs two blocks for each number whenever it leads',
+  forge: 'proposes blocks with a forged transaction whenever it leads',
+  withhold: 'withholds blocks from peers',
+};
+
+/** @param target an orderer, or the channel whose leader is meant */
+export async function misbehaveRun(
+  misbehaviour: Misbehaviour,
+  target: string | { readonly channel: string },
+  { dir, org, json }: { readonly dir: string; readonly org?: string; readonly json?: boolean },
+): Promise<void> {
+  const { folder, layout } = await runningNetwork(dir);
+  const name = typeof target === 'string' ? target : await consensusLeader(layout, target.channel);
+  const options = { folder, layout, name, misbehaviour, organization: org ?? null, entryPoint: MISBEHAVING_ORDERER };
+  const host = await interruptible((signal) => corruptOrderer(options, { connect, onProgress: () => {} }, signal));
+  print(
+    json === true
+      ? JSON.stringify({ name: host, misbehaviour })
+      : `${host} ${EFFECTS[misbehaviour]}. Undo it with \`ftl network chaos restart ${host}\`.`,
+  );
+}
+
 export async function cutRun(dir: string, names: readonly [string, string]): Promise<void> {
   const { folder, layout } = await runningNetwork(dir);
   const nodes = pairOf(layout, names);
@@ -92,11 +121,12 @@ export async function statusRun(dir: string, json: boolean): Promise<void> {
   print(json ? JSON.stringify(status, null, 2) : text(status));
 }
 
-function text({ running, killed, paused, cut }: ChaosStatus): string {
+function text({ running, killed, paused, cut, misbehaving }: ChaosStatus): string {
   const lines = [
     ...killed.map((name) => `killed  ${name}`),
     ...paused.map((name) => `paused  ${name}`),
     ...cut.map(([one, other]) => `cut     ${one} - ${other}`),
+    ...misbehaving.map(({ name, misbehaviour }) => `lying   ${name} (${misbehaviour})`),
   ];
   if (lines.length > 0) {
     return lines.join('\n');

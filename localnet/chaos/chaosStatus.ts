@@ -5,6 +5,7 @@ import { processFiles } from '../nodeProcesses.ts';
 import { isPaused } from '../processIdentity.ts';
 import { runningProcess } from '../processes.ts';
 import { type CutPair, cutPairs } from './cutNodes.ts';
+import { type MisbehavingOrderer, misbehavingOrderers } from './misbehaviour.ts';
 
 /** The current disturbances of a network. */
 export interface ChaosStatus {
@@ -13,6 +14,7 @@ export interface ChaosStatus {
   readonly killed: readonly string[];
   readonly paused: readonly string[];
   readonly cut: readonly CutPair[];
+  readonly misbehaving: readonly MisbehavingOrderer[];
 }
 
 export async function chaosStatus(folder: NetworkFolder, layout: Layout): Promise<ChaosStatus> {
@@ -31,6 +33,6 @@ export async function chaosStatus(folder: NetworkFolder, layout: Layout): Promis
     }
   }
   return running
-    ? { running, killed, paused, cut: cutPairs(folder, layout) }
-    : { running, killed: [], paused: [], cut: [] };
+    ? { running, killed, paused, cut: cutPairs(folder, layout), misbehaving: await misbehavingOrderers(folder, layout) }
+    : { running, killed: [], paused: [], cut: [], misbehaving: [] };
 }

@@ -55,6 +55,22 @@ export async function setCut(
   );
 }
 
+/** Makes some nodes refuse their connections to others until `during` has settled. Earlier cuts remain. */
+export async function whileCut(
+  folder: NetworkFolder,
+  nodes: readonly ConnectedNode[],
+  targets: readonly ConnectedNode[],
+  during: () => Promise<void>,
+): Promise<void> {
+  const before = nodes.map(({ name }) => ({ name, cuts: cutsOf(folder, name) }));
+  try {
+    await Promise.all(before.map(({ name, cuts }) => writeCuts(folder, name, [...cuts, ...targets])));
+    await during();
+  } finally {
+    await Promise.all(before.map(({ name, cuts }) => writeCuts(folder, name, cuts)));
+  }
+}
+
 /** Restores all connections. @throws NetworkError `not_ready` if a node does not apply the change */
 export async function healCuts(folder: NetworkFolder, layout: Pick<Layout, 'organizations'>): Promise<void> {
   const cut = connectedNodes(layout).filter(({ name }) => cutsOf(folder, name).length > 0);

@@ -1,9 +1,8 @@
-import { common, msp, orderer } from '@hyperledger/fabric-protos';
+import { common, orderer } from '@hyperledger/fabric-protos';
 import type { ConfigPolicy } from '#node/channel/configGroup.ts';
-import { bftQuorum } from '#node/gateway/submit.ts';
-import { nOutOf, signedBy } from '#node/policy/policyDsl.ts';
+import { bftBlockValidationPolicy } from '#node/channel/bftPolicy.ts';
 import { BFT_DEFAULTS, type BftOptions, type ConsenterProfile, type GivenBftOptions } from './channelProfile.ts';
-import { signaturePolicy } from './configParts.ts';
+import { configPolicy } from './configParts.ts';
 
 const { ROTATION_ON } = orderer.smartbft.Options.Rotation;
 
@@ -57,19 +56,6 @@ export function consenterMapping(consenters: readonly common.Consenter[]): commo
 
 /** Returns the policy `BlockValidation`. Orderers accept only this one: a quorum of the consenters, listed in their order. */
 export function quorumPolicy(consenters: readonly common.Consenter[]): ConfigPolicy {
-  const envelope = new common.SignaturePolicyEnvelope();
-  const signers = consenters.map((_, index) => signedBy(index));
-  envelope.setRule(nOutOf(bftQuorum(consenters.length), signers));
-  envelope.setIdentitiesList(consenters.map(principalOf));
-  return signaturePolicy(envelope);
-}
-
-function principalOf(consenter: common.Consenter): msp.MSPPrincipal {
-  const identity = new msp.SerializedIdentity();
-  identity.setMspid(consenter.getMspId());
-  identity.setIdBytes(consenter.getIdentity_asU8());
-  const principal = new msp.MSPPrincipal();
-  principal.setPrincipalClassification(msp.MSPPrincipal.Classification.IDENTITY);
-  principal.setPrincipal(identity.serializeBinary());
-  return principal;
+  const identities = consenters.map((one) => ({ mspId: one.getMspId(), identity: one.getIdentity_asU8() }));
+  return configPolicy(bftBlockValidationPolicy(identities));
 }

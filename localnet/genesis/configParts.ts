@@ -22,17 +22,14 @@ export function policies(rules: PolicyRules): ReadonlyMap<string, ConfigPolicy> 
 }
 
 function policy(rule: string): ConfigPolicy {
-  return IMPLICIT_META_RULE.test(rule)
-    ? configPolicy(common.Policy.PolicyType.IMPLICIT_META, parseImplicitMeta(rule))
-    : signaturePolicy(parsePolicy(rule));
+  return configPolicy(
+    IMPLICIT_META_RULE.test(rule)
+      ? { type: common.Policy.PolicyType.IMPLICIT_META, value: parseImplicitMeta(rule).serializeBinary() }
+      : { type: common.Policy.PolicyType.SIGNATURE, value: parsePolicy(rule).serializeBinary() },
+  );
 }
 
-export function signaturePolicy(envelope: common.SignaturePolicyEnvelope): ConfigPolicy {
-  return configPolicy(common.Policy.PolicyType.SIGNATURE, envelope);
-}
-
-function configPolicy(type: number, message: { serializeBinary(): Uint8Array }): ConfigPolicy {
-  const content = { type, value: message.serializeBinary() };
+export function configPolicy(content: { readonly type: number; readonly value: Uint8Array }): ConfigPolicy {
   return { version: 0, modPolicy: ADMINS, unknown: NOTHING, policy: { ...content, unknown: NOTHING } };
 }
 

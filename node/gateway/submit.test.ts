@@ -4,7 +4,8 @@ import type { CallContext } from '#node/grpc/service.ts';
 import { NO_TRACER } from '#node/tracing/tracer.ts';
 import type { GatewayModules } from './gatewayModules.ts';
 import type { BroadcastAnswer, GatewayOrderer } from './orderers.ts';
-import { bftQuorum, submit } from './submit.ts';
+import { bftQuorum } from '#node/channel/bftPolicy.ts';
+import { submit } from './submit.ts';
 
 const accept: BroadcastAnswer = { isAccepted: true };
 const refuse: BroadcastAnswer = { isAccepted: false, status: 503, message: 'no leader' };

@@ -1,4 +1,5 @@
 import { gateway } from '@hyperledger/fabric-protos';
+import { bftQuorum } from '#node/channel/bftPolicy.ts';
 import { shuffled } from '#node/deliver/ordererEndpoints.ts';
 import { RpcError } from '#node/grpc/rpcError.ts';
 import type { CallContext } from '#node/grpc/service.ts';
@@ -165,9 +166,3 @@ class Submission {
 
 const ACCEPTED = 200;
 const NEVER = new AbortController().signal;
-
-/** How many of `count` orderers two quorums need so that they share a correct one (SmartBFT, `computeQuorum`). */
-export function bftQuorum(count: number): number {
-  const faulty = Math.floor((count - 1) / 3);
-  return Math.ceil((count + faulty + 1) / 2);
-}

@@ -5,12 +5,16 @@ import { kafkaPartitions } from './consensus/kafka/client/kafkaPartitions.ts';
 import type { ChainLog } from './consensus/chainLog.ts';
 import { Orderer, type OrdererModules } from './orderer.ts';
 
+interface OrdererHooks extends Pick<OrdererModules, 'onConfig' | 'beforeConfig'> {
+  readonly wrap?: ((modules: OrdererModules) => OrdererModules) | undefined;
+}
+
 /** Opens the node's channels, with the channel participation API. */
 export async function openOrderer(
   settings: OrdererSettings,
   { signer, tracer, operations, shutdown }: NodeContext,
   cluster: Cluster,
-  listeners: Pick<OrdererModules, 'onConfig' | 'beforeConfig'>,
+  { wrap = (modules) => modules, ...listeners }: OrdererHooks,
 ): Promise<Orderer> {
   const { tls, admin } = settings;
   const log = operations.logs.named('orderer.common.multichannel');
@@ -33,7 +37,7 @@ export async function openOrderer(
       participation:
         admin === null ? null : { enabled: true, maxRequestBodySize: settings.maxRequestBodySize, ...admin },
     },
-    {
+    wrap({
       signer,
       tracer,
       cluster,
@@ -45,7 +49,7 @@ export async function openOrderer(
       kafkaLog: chainLog('kafka'),
       openPartition: kafkaPartitions(settings.kafka),
       ...listeners,
-    },
+    }),
   );
   shutdown.add(() => orderer.close());
   operations.health.register('channels', () => orderer.registrar.failures());

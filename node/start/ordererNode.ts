@@ -4,13 +4,14 @@ import type { ChannelBundle } from '#node/channel/bundle.ts';
 import { openDeliver } from '#node/deliver/openDeliver.ts';
 import { ordererDeliver } from '#node/deliver/ordererDeliver.ts';
 import type { GrpcServer } from '#node/grpc/grpcServer.ts';
+import type { Method } from '#node/grpc/service.ts';
 import { checkKeyPair, checkServerTls } from '#node/grpc/tlsMaterial.ts';
 import { ordererNodeMetrics } from '#node/operations/nodeMetrics.ts';
 import type { NodeOperations } from '#node/operations/nodeOperations.ts';
 import { NODE_RELEASE } from './nodeRelease.ts';
 import { GrpcCluster } from '#node/orderer/cluster/grpcCluster.ts';
 import { openOrderer } from '#node/orderer/openOrderer.ts';
-import type { Orderer } from '#node/orderer/orderer.ts';
+import type { Orderer, OrdererModules } from '#node/orderer/orderer.ts';
 import { watchCertificates } from './certificateExpiry.ts';
 import { ClientRoots } from './clientRoots.ts';
 import { ConsenterKey, onNewKey } from './consenterKeys.ts';
@@ -19,6 +20,12 @@ import { type NodeModules, openNodeContext } from './nodeContext.ts';
 import { RunningNode } from './runningNode.ts';
 import { Shutdown } from './shutdown.ts';
 import { TlsRenewal } from './tlsRenewal.ts';
+
+/** For a program that embeds an orderer and replaces parts of it. `ftl orderer` passes none. */
+export interface OrdererWrappers {
+  readonly wrapOrderer?: (modules: OrdererModules) => OrdererModules;
+  readonly wrapDeliver?: (deliver: Method) => Method;
+}
 
 /** An orderer. It starts identity and operations first, then channels and services, and stops in reverse order, but channels before services. */
 export class OrdererNode extends RunningNode {
@@ -30,7 +37,7 @@ export class OrdererNode extends RunningNode {
   }
 
   /** @throws GrpcServerError, MspError, OrdererError, errors of the stores */
-  static async start(settings: OrdererSettings, modules: NodeModules): Promise<OrdererNode> {
+  static async start(settings: OrdererSettings, modules: NodeModules & OrdererWrappers): Promise<OrdererNode> {
     const shutdown = new Shutdown();
     try {
       return new OrdererNode(await startParts(settings, modules, shutdown), () => shutdown.run(modules.log));
@@ -49,7 +56,7 @@ interface OrdererParts {
 
 async function startParts(
   configured: OrdererSettings,
-  modules: NodeModules,
+  modules: NodeModules & OrdererWrappers,
   shutdown: Shutdown,
 ): Promise<OrdererParts> {
   const renewal = new TlsRenewal();
@@ -77,6 +84,7 @@ async function startParts(
   );
   shutdown.add(() => cluster.close());
   const orderer = await openOrderer(settings, context, cluster, {
+    wrap: modules.wrapOrderer,
     beforeConfig: (next) => {
       upcoming = next;
       renewal.reconsider();
@@ -97,8 +105,9 @@ async function startParts(
     context,
     { chains: orderer.registrar, metrics: metrics.deliver },
   );
+  const { wrapDeliver = (method) => method } = modules;
   const services = [
-    { name: 'orderer.AtomicBroadcast', methods: { Broadcast: orderer.broadcast, Deliver: ordererDeliver(deliver) } },
+    { name: 'orderer.AtomicBroadcast', methods: { Broadcast: orderer.broadcast, Deliver: wrapDeliver(ordererDeliver(deliver)) } },
     ...(listener === null ? cluster.services : []),
   ];
   const servedBy = { metrics: metrics.grpc, shutdown };

@@ -67,6 +67,7 @@ it('adds an organisation under load, and recovers from a cut link, a killed peer
     killed: ['peer0.org2.example.com'],
     paused: ['peer0.org1.example.com'],
     cut: [['orderer0.example.com', 'peer0.org3.example.com']],
+    misbehaving: [],
   });
   await Promise.all([
     network('chaos', 'resume', 'peer0.org1'),
