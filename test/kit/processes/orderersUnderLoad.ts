@@ -87,7 +87,7 @@ export class OrderersUnderLoad {
           name: 'mychannel',
           batch: { timeout: '100ms' },
           ...channel,
-          raft: { tickInterval: '100ms', ...channel.raft },
+          ...(channel.consensus !== 'bft' && { raft: { tickInterval: '100ms', ...channel.raft } }),
         },
       ],
       chaincodes: [],
@@ -193,12 +193,14 @@ export class OrderersUnderLoad {
     await updateOrdering(this.#channel.name, change, this.#context);
   }
 
-  /** Sends to all orderers until `during` resolves. */
+  /** Sends to all orderers until `during` resolves. With BFT, a transaction counts as accepted when a quorum has accepted it. */
   async underLoad<T>({ inFlight, pauseMs }: Load, during: () => Promise<T>): Promise<T> {
     const stop = new AbortController();
     const { signal } = stop;
     const send = async ({ organization, orderer }: NetworkOrderer): Promise<void> => {
-      const stream = this.#context.connections.broadcasterOf(organization, orderer);
+      const { connections } = this.#context;
+      const isBft = this.#channel.consensus === 'bft';
+      const stream = isBft ? connections.broadcaster : connections.broadcasterOf(organization, orderer);
       while (!signal.aborted) {
         const proposal = createProposal({ channelId: this.#channel.name, chaincode: 'none', args: [] }, this.#user);
         try {

@@ -1,0 +1,29 @@
+import { globSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { NetworkFolder } from '#localnet/networkFolder.ts';
+import type { Incident } from '#trace/incidents/incident.ts';
+import { runFtl } from './ftlProcess.ts';
+
+/** Imports the records that the nodes have written so far into a new store, and returns what `ftl incidents` lists, the oldest first. */
+export async function recordedIncidents(folder: NetworkFolder): Promise<Incident[]> {
+  const stores = join(folder.path, 'store');
+  rmSync(stores, { recursive: true, force: true });
+  const store = ['--store', `sqlite:${join(stores, 'ftl.db')}`];
+  await succeeding(['import', ...store, '--nodes', folder.nodes, ...globSync(folder.records)]);
+  const lines = (await succeeding(['incidents', ...store, '--json'])).split('\n').filter((line) => line !== '');
+  return lines.map((line): Incident => JSON.parse(line)).toSorted((a, b) => a.from.localeCompare(b.from));
+}
+
+/** Counts the records of these nodes that contain all the texts. */
+export function countRecords(folder: NetworkFolder, hosts: readonly string[], ...texts: readonly string[]): number {
+  const lines = hosts.flatMap((host) => readFileSync(folder.node(host).records, 'utf8').split('\n'));
+  return lines.filter((line) => texts.every((text) => line.includes(text))).length;
+}
+
+async function succeeding(args: readonly string[]): Promise<string> {
+  const { status, stdout, stderr } = await runFtl(args);
+  if (status !== 0) {
+    throw new Error(`ftl ${args[0]} ended with ${status}: ${stderr}`);
+  }
+  return stdout;
+}
