@@ -35,7 +35,8 @@ channels:
 });
 afterAll(() => parent.remove());
 
-const bundleOf = (name: string) => ChannelBundle.fromBlock(BlockView.fromBytes(readFileSync(folder.genesisBlock(name))));
+const bundleOf = (name: string) =>
+  ChannelBundle.fromBlock(BlockView.fromBytes(readFileSync(folder.genesisBlock(name))));
 
 it('creates BFT channels with their options, beside a Raft channel', () => {
   expect(bundleOf('fixed').orderer?.consenters.map(({ id }) => id)).toEqual([1, 2, 3, 4]);
@@ -64,7 +65,9 @@ it.each([
   [4, 'migratedTo: bft', /Use consensus: bft instead/],
 ])('refuses a layout with %i orderers and %s', async (orderers, keys, message) => {
   const path = join(parent.path, 'refused');
-  await expect(createNetwork(path, `{ orderers: ${orderers}, channels: [{ name: c, ${keys} }] }`)).rejects.toThrow(message);
+  await expect(createNetwork(path, `{ orderers: ${orderers}, channels: [{ name: c, ${keys} }] }`)).rejects.toThrow(
+    message,
+  );
   expect(existsSync(path)).toBe(false);
 });
 

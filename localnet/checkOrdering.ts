@@ -1,4 +1,5 @@
 import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { checkedBftConfig } from '#node/orderer/consensus/bft/bftConfig.ts';
 import { brokersOf } from '#node/orderer/consensus/kafka/kafkaConsensus.ts';
 import { checkedRaftMetadata } from '#node/orderer/consensus/raftMetadata.ts';
 import { textOfError } from '#node/util/errorText.ts';
@@ -7,7 +8,9 @@ import { NetworkError } from './networkError.ts';
 /** @throws NetworkError `bad_layout` with the layout's key, if orderers would refuse the configuration */
 export function checkOrdering(bundle: ChannelBundle): void {
   const type = bundle.orderer?.consensusType;
-  if (type !== 'BFT') {
+  if (type === 'BFT') {
+    checkKey(bundle, 'bft', checkedBftConfig);
+  } else {
     checkKey(bundle, 'raft', checkedRaftMetadata);
   }
   if (type === 'kafka') {

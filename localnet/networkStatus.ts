@@ -59,9 +59,7 @@ export async function networkStatus(
   const connections = new NetworkConnections({ folder, layout }, modules);
   try {
     const nodes = layout.organizations.flatMap((organization) => [
-      ...organization.orderers.map((orderer) =>
-        ordererStatus(folder, organization, orderer, connections),
-      ),
+      ...organization.orderers.map((orderer) => ordererStatus(folder, organization, orderer, connections)),
       ...organization.peers.map((peer) => peerStatus(folder, organization, peer, connections)),
     ]);
     const services = layout.chaincodes

@@ -43,7 +43,8 @@ export class OrderingClient {
    */
   async send(envelope: Uint8Array, signal?: AbortSignal): Promise<void> {
     const { bftChannels = [] } = this.#service();
-    const isBft = bftChannels.length > 0 && bftChannels.includes(EnvelopeView.fromBytes(envelope).channelHeader.channel);
+    const isBft =
+      bftChannels.length > 0 && bftChannels.includes(EnvelopeView.fromBytes(envelope).channelHeader.channel);
     await (isBft ? this.#sendToQuorum(envelope, signal) : this.#sendToOne(envelope, signal));
   }
 

@@ -61,9 +61,12 @@ it('sends to all orderers of a BFT channel, and to one of another channel', asyn
   expect(asked).toEqual([0, 1, 2, 3, 0]);
 });
 
-it.each(['paused', 'dead', 'rejects', 'full'] as const)('succeeds at once if one of four orderers is %s', async (one) => {
-  expect(await clientOf([one, 'accepts', 'accepts', 'accepts']).send()).toBe('accepted');
-});
+it.each(['paused', 'dead', 'rejects', 'full'] as const)(
+  'succeeds at once if one of four orderers is %s',
+  async (one) => {
+    expect(await clientOf([one, 'accepts', 'accepts', 'accepts']).send()).toBe('accepted');
+  },
+);
 
 it('counts orderers that have the transaction from another orderer', async () => {
   expect(await clientOf(['pooled', 'ordered', 'accepts', 'dead']).send()).toBe('accepted');

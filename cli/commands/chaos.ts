@@ -13,7 +13,9 @@ export function chaosCommand(): Command {
     .addCommand(nodeCommand('pause', 'Freeze a node: its connections stay open, but it does not respond'))
     .addCommand(nodeCommand('resume', 'Continue a paused node'))
     .addCommand(cutCommand())
-    .addCommand(misbehaveCommand('censor', 'Make a BFT orderer accept transactions, but leave them out of its proposals'))
+    .addCommand(
+      misbehaveCommand('censor', 'Make a BFT orderer accept transactions, but leave them out of its proposals'),
+    )
     .addCommand(misbehaveCommand('equivocate', 'Make a BFT orderer propose and sign two blocks for one number'))
     .addCommand(misbehaveCommand('forge', 'Make a BFT orderer propose blocks with a forged transaction'))
     .addCommand(misbehaveCommand('withhold', 'Make a BFT orderer send no blocks to peers'))

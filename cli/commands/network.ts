@@ -159,7 +159,10 @@ function migrateCommand(): Command {
     .addOption(new Option('--to <consensus>', 'the new consensus').choices(['raft', 'bft']).default('raft'))
     .addOption(folderOption())
     .addOption(jsonOption())
-    .addHelpText('after', `\nExamples:\n  ftl network migrate mychannel\n  ftl network migrate mychannel --to bft\n\n${REPEATABLE}`)
+    .addHelpText(
+      'after',
+      `\nExamples:\n  ftl network migrate mychannel\n  ftl network migrate mychannel --to bft\n\n${REPEATABLE}`,
+    )
     .action(async (name: string) => {
       const { migrateRun } = await import('../localnet/grow.ts');
       await migrateRun(name, command.opts());

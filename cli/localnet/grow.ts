@@ -48,10 +48,15 @@ export async function removeOrdererRun(name: string, { dir, json = false }: Grow
   process.stdout.write(json ? jsonText({ removed }) : `Removed ${removed}.\n`);
 }
 
-export async function migrateRun(name: string, { dir, json = false, to }: GrowFlags & { readonly to: 'raft' | 'bft' }): Promise<void> {
+export async function migrateRun(
+  name: string,
+  { dir, json = false, to }: GrowFlags & { readonly to: 'raft' | 'bft' },
+): Promise<void> {
   const options = { folder: new NetworkFolder(resolve(dir)), commands: NODE_COMMANDS, name, to };
   await interruptible((signal) => migrateChannel(options, modulesOf(json), signal));
-  process.stdout.write(json ? jsonText({ migrated: name }) : `Channel ${name} is ordered with ${to === 'bft' ? 'BFT' : 'Raft'}.\n`);
+  process.stdout.write(
+    json ? jsonText({ migrated: name }) : `Channel ${name} is ordered with ${to === 'bft' ? 'BFT' : 'Raft'}.\n`,
+  );
 }
 
 export function modulesOf(json: boolean): UpModules {

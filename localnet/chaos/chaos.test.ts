@@ -48,12 +48,24 @@ async function start(name: string, script = 'setInterval(() => {}, 1000)') {
 it('reports a killed node as killed, but not a stopped one', async () => {
   const [one, other] = [await start(ONE), await start(OTHER)];
   await killNode(one);
-  expect(await chaosStatus(folder, layout)).toEqual({ running: true, killed: [ONE], paused: [], cut: [], misbehaving: [] });
+  expect(await chaosStatus(folder, layout)).toEqual({
+    running: true,
+    killed: [ONE],
+    paused: [],
+    cut: [],
+    misbehaving: [],
+  });
   await expect(killNode(one)).rejects.toThrow(`${ONE} is not running`);
   await stopProcess(one.pid, 10_000);
   expect((await chaosStatus(folder, layout)).killed).toEqual([]);
   await killNode(other);
-  expect(await chaosStatus(folder, layout)).toEqual({ running: false, killed: [], paused: [], cut: [], misbehaving: [] });
+  expect(await chaosStatus(folder, layout)).toEqual({
+    running: false,
+    killed: [],
+    paused: [],
+    cut: [],
+    misbehaving: [],
+  });
 });
 
 it('a paused node can be resumed, and stopped', async () => {

@@ -29,7 +29,11 @@ export interface CorruptOptions {
  * @returns the full name
  * @throws NetworkError `not_found`, `refused`, `not_ready`; the signal's reason
  */
-export async function corruptOrderer(options: CorruptOptions, modules: UpModules, signal: AbortSignal): Promise<string> {
+export async function corruptOrderer(
+  options: CorruptOptions,
+  modules: UpModules,
+  signal: AbortSignal,
+): Promise<string> {
   const { folder, layout, misbehaviour, organization } = options;
   if (!layout.channels.some(isBft)) {
     throw new NetworkError(

@@ -121,9 +121,10 @@ async function retire(removed: NetworkOrderer, context: StartContext): Promise<v
     );
     await awaitPeers(channel, sequence, context);
     // An orderer hands on its messages in order, so those that it has accepted precede its own removal.
-    const first = !isBft(channel) && (await isAwake(host, context))
-      ? connections.broadcasterOf(organization, orderer)
-      : connections.broadcaster;
+    const first =
+      !isBft(channel) && (await isAwake(host, context))
+        ? connections.broadcasterOf(organization, orderer)
+        : connections.broadcaster;
     const config = await updateOrdering(
       name,
       consenterChange(consenterProfile(folder, removed), false),

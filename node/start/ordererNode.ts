@@ -107,7 +107,10 @@ async function startParts(
   );
   const { wrapDeliver = (method) => method } = modules;
   const services = [
-    { name: 'orderer.AtomicBroadcast', methods: { Broadcast: orderer.broadcast, Deliver: wrapDeliver(ordererDeliver(deliver)) } },
+    {
+      name: 'orderer.AtomicBroadcast',
+      methods: { Broadcast: orderer.broadcast, Deliver: wrapDeliver(ordererDeliver(deliver)) },
+    },
     ...(listener === null ? cluster.services : []),
   ];
   const servedBy = { metrics: metrics.grpc, shutdown };

@@ -64,8 +64,13 @@ it('four BFT orderers lose nothing and keep equal ledgers under kills and freeze
   const audit = await orderers.audit();
   const incidents = await recordedIncidents(network);
   if (IS_LONG) {
-    const kinds = Object.entries(Object.groupBy(incidents, ({ kind }) => kind)).map(([kind, all]) => [kind, all.length]);
-    process.stdout.write(`${JSON.stringify({ faults: faulty.length, ...audit, incidents: Object.fromEntries(kinds) })}\n`);
+    const kinds = Object.entries(Object.groupBy(incidents, ({ kind }) => kind)).map(([kind, all]) => [
+      kind,
+      all.length,
+    ]);
+    process.stdout.write(
+      `${JSON.stringify({ faults: faulty.length, ...audit, incidents: Object.fromEntries(kinds) })}\n`,
+    );
   }
   expect(audit).toMatchObject({ lost: [], equal: true });
   expect(incidents.map(({ kind, nodes, to }) => ({ kind, nodes, hasEnded: to !== null }))).toEqual(

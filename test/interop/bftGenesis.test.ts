@@ -24,7 +24,10 @@ function orderingOf(folder: NetworkFolder): unknown {
     groups: new Set(group?.groups.keys()),
     values: new Map(Array.from(group?.values ?? [], ([key, one]) => [key, { ...one, value: hex(one.value) }])),
     policies: new Map(
-      Array.from(group?.policies ?? [], ([key, { modPolicy, policy }]) => [key, [modPolicy, policy?.type, hex(policy?.value)]]),
+      Array.from(group?.policies ?? [], ([key, { modPolicy, policy }]) => [
+        key,
+        [modPolicy, policy?.type, hex(policy?.value)],
+      ]),
     ),
   }));
 }

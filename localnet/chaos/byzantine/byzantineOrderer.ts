@@ -14,7 +14,9 @@ export function byzantineOrderer({ misbehaviour, mspIds, stateFile }: Misbehavio
   if (misbehaviour === 'withhold') {
     return { wrapDeliver: (deliver) => withholding(deliver, mspIds, () => note(true)) };
   }
-  return { wrapOrderer: (modules) => (misbehaviour === 'censor' ? censoring(modules, mspIds) : lying(modules, misbehaviour)) };
+  return {
+    wrapOrderer: (modules) => (misbehaviour === 'censor' ? censoring(modules, mspIds) : lying(modules, misbehaviour)),
+  };
 }
 
 /** Configuration updates pass, so that the censor can be removed. */

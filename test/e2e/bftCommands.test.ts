@@ -1,0 +1,118 @@
+import type { ChildProcess } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { parseDocument } from 'yaml';
+import { consensusLeader } from '#localnet/chaos/consensusLeader.ts';
+import { createNetwork } from '#localnet/createNetwork.ts';
+import { NetworkFolder } from '#localnet/networkFolder.ts';
+import { allOrderers } from '#localnet/orderers.ts';
+import { finished, runFtl, spawnFtl } from '../kit/processes/ftlProcess.ts';
+import { countRecords, recordedIncidents } from '../kit/processes/recordedIncidents.ts';
+import { temporaryFolder } from '../kit/temporaryFolder.ts';
+
+const ORDERER = { port: 0, adminPort: 0, operationsPort: 0 };
+const PEER = 'peer0.org1.example.com';
+/** The heartbeat timeout keeps its default, so an idle leader that restarts remains the leader. */
+const BFT = { requestForwardTimeout: '1s', requestComplainTimeout: '3s', viewChangeResendInterval: '1s' };
+const LAYOUT = {
+  gossip: false,
+  organizations: [
+    { name: 'Orderer', domain: 'example.com', orderers: [ORDERER, ORDERER, ORDERER, ORDERER] },
+    { name: 'Org1', peers: [{ port: 0, chaincodePort: 0, operationsPort: 0 }] },
+  ],
+  channels: [{ name: 'mychannel', batch: { timeout: '100ms' }, raft: { tickInterval: '100ms' }, bft: BFT }],
+  chaincodes: [{ name: 'assets', port: 0 }],
+};
+const PATIENTLY = { timeout: 60_000, interval: 250 };
+const parent = temporaryFolder();
+const folder = new NetworkFolder(join(parent.path, 'network'));
+const dir = ['--dir', folder.path];
+const LOAD = ['load', '--mix', 'create', '--timeout', '90', '--json'];
+let background: ChildProcess | undefined;
+
+/** Runs a command that must succeed. */
+async function network(...args: readonly string[]): Promise<string> {
+  const { status, stdout, stderr } = await runFtl(['network', ...args, ...dir]);
+  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+  return stdout;
+}
+
+async function commitsTwo(...flags: readonly string[]): Promise<void> {
+  expect(JSON.parse(await network(...LOAD, '--count', '2', ...flags))).toMatchObject({ outcomes: { VALID: 2 } });
+}
+
+const orderers = (): string[] => allOrderers(folder.read()).map(({ orderer }) => orderer.host);
+const leader = (): Promise<string | null> => consensusLeader(folder.read(), 'mychannel').catch(() => null);
+
+beforeAll(async () => {
+  await createNetwork(folder.path, JSON.stringify(LAYOUT));
+  const file = join(folder.node(PEER).folder, 'core.yaml');
+  const settings = parseDocument(readFileSync(file, 'utf8'));
+  settings.setIn(['peer', 'deliveryclient', 'blockCensorshipTimeoutKey'], '3s');
+  writeFileSync(file, settings.toString());
+  await network('up');
+}, 200_000);
+
+afterAll(async () => {
+  background?.kill('SIGKILL');
+  await runFtl(['network', 'down', ...dir]);
+  parent.remove();
+});
+
+it('migrates a channel from Raft to BFT, and then commits through the gateway', async () => {
+  const refused = await runFtl(['network', 'chaos', 'censor', 'orderer0', ...dir]);
+  expect(refused).toMatchObject({ status: 1, stderr: expect.stringContaining('has no BFT channel') });
+  expect(await network('migrate', 'mychannel', '--to', 'bft')).toContain('is ordered with BFT');
+  await commitsTwo('--gateway');
+  expect((await network('status')).match(/^orderer\d.* mychannel \d+ blocks leader$/gm)).toHaveLength(1);
+});
+
+it('tells each lie of an orderer as an incident, and commits all transactions', { timeout: 400_000 }, async () => {
+  const liars: string[] = [];
+  for (const misbehaviour of ['censor', 'forge', 'equivocate', 'withhold']) {
+    await expect.poll(leader, PATIENTLY).not.toBeNull();
+    const { name } = JSON.parse(await network('chaos', misbehaviour, 'leader', 'mychannel', '--json'));
+    liars.push(name);
+    await commitsTwo();
+    if (misbehaviour === 'equivocate') {
+      await expect.poll(() => countRecords(folder, orderers(), '"commits"'), PATIENTLY).toBeGreaterThan(0);
+    }
+    // The last two do not cost the leadership, so the next command restarts the same orderer.
+    if (misbehaviour === 'censor' || misbehaviour === 'forge') {
+      await expect.poll(leader, PATIENTLY).not.toBe(name);
+      await network('chaos', 'restart', name);
+    }
+  }
+  const status = async (): Promise<unknown> => JSON.parse(await network('chaos', 'status', '--json'));
+  expect(await status()).toMatchObject({ cut: [], misbehaving: [{ name: liars[3], misbehaviour: 'withhold' }] });
+  await network('chaos', 'heal');
+  expect(await status()).toMatchObject({ killed: [], misbehaving: [] });
+
+  const accusations = (await recordedIncidents(folder)).flatMap(({ kind, accusation }) =>
+    accusation === undefined ? [] : [[kind, accusation.basis, accusation.suspect]],
+  );
+  expect(accusations).toEqual(
+    [
+      ['transaction_censored', 'corroborated'],
+      ['invalid_proposal', 'corroborated'],
+      ['equivocation', 'proved'],
+      ['peer_censored', 'reported'],
+    ].map(([kind, basis], index) => [kind, basis, expect.stringContaining(liars[index] as string)]),
+  );
+});
+
+it('commits every transaction of a load while an orderer is added and the leader is removed', {
+  timeout: 400_000,
+}, async () => {
+  background = spawnFtl(['network', ...LOAD, '--rate', '3', '--duration', '600', ...dir]);
+  const loaded = finished(background);
+  await network('add-orderer');
+  const removed = (await leader()) as string;
+  await network('remove-orderer', removed);
+  expect(orderers()).toEqual([0, 1, 2, 3, 4].map((n) => `orderer${n}.example.com`).filter((one) => one !== removed));
+  await commitsTwo('--gateway');
+  background.kill('SIGINT');
+  const { outcomes, errors } = JSON.parse((await loaded).stdout);
+  expect({ outcomes: Object.keys(outcomes), errors }).toEqual({ outcomes: ['VALID'], errors: [] });
+});
