@@ -62,7 +62,7 @@ it('four BFT orderers lose nothing and keep equal ledgers under kills and freeze
     }
   });
   const audit = await orderers.audit();
-  const incidents = await recordedIncidents(network);
+  const incidents = await recordedIncidents(network, orderers.hosts[0] as string);
   if (IS_LONG) {
     const kinds = Object.entries(Object.groupBy(incidents, ({ kind }) => kind)).map(([kind, all]) => [
       kind,

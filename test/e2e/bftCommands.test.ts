@@ -1,4 +1,4 @@
-import type { ChildProcess } from 'node:child_process';
+import { type ChildProcess, execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -9,6 +9,7 @@ import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { allOrderers } from '#localnet/orderers.ts';
 import { finished, runFtl, spawnFtl } from '../kit/processes/ftlProcess.ts';
 import { countRecords, recordedIncidents } from '../kit/processes/recordedIncidents.ts';
+import { requireProgram } from '../kit/setup/needs.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
 const ORDERER = { port: 0, adminPort: 0, operationsPort: 0 };
@@ -46,6 +47,7 @@ const orderers = (): string[] => allOrderers(folder.read()).map(({ orderer }) =>
 const leader = (): Promise<string | null> => consensusLeader(folder.read(), 'mychannel').catch(() => null);
 
 beforeAll(async () => {
+  requireProgram('openssl');
   await createNetwork(folder.path, JSON.stringify(LAYOUT));
   const file = join(folder.node(PEER).folder, 'core.yaml');
   const settings = parseDocument(readFileSync(file, 'utf8'));
@@ -89,7 +91,8 @@ it('tells each lie of an orderer as an incident, and commits all transactions', 
   await network('chaos', 'heal');
   expect(await status()).toMatchObject({ killed: [], misbehaving: [] });
 
-  const accusations = (await recordedIncidents(folder)).flatMap(({ kind, accusation }) =>
+  const incidents = await recordedIncidents(folder, PEER);
+  const accusations = incidents.flatMap(({ kind, accusation }) =>
     accusation === undefined ? [] : [[kind, accusation.basis, accusation.suspect]],
   );
   expect(accusations).toEqual(
@@ -100,6 +103,9 @@ it('tells each lie of an orderer as an incident, and commits all transactions', 
       ['peer_censored', 'reported'],
     ].map(([kind, basis], index) => [kind, basis, expect.stringContaining(liars[index] as string)]),
   );
+  const check = incidents.flatMap(({ accusation }) => accusation?.proof?.commands ?? []).join('\n');
+  const checked = execFileSync('sh', ['-c', check], { cwd: parent.path, encoding: 'utf8' });
+  expect(checked.match(/Signature Verified Successfully/g)).toHaveLength(2);
 });
 
 it('commits every transaction of a load while an orderer is added and the leader is removed', {

@@ -4,12 +4,12 @@ import type { NetworkFolder } from '#localnet/networkFolder.ts';
 import type { Incident } from '#trace/incidents/incident.ts';
 import { runFtl } from './ftlProcess.ts';
 
-/** Imports the records that the nodes have written so far into a new store, and returns what `ftl incidents` lists, the oldest first. */
-export async function recordedIncidents(folder: NetworkFolder): Promise<Incident[]> {
+/** Imports all records and one node's blocks into a new store, and returns what `ftl incidents` lists, the oldest first. */
+export async function recordedIncidents(folder: NetworkFolder, ledgerOf: string): Promise<Incident[]> {
   const stores = join(folder.path, 'store');
   rmSync(stores, { recursive: true, force: true });
   const store = ['--store', `sqlite:${join(stores, 'ftl.db')}`];
-  await succeeding(['import', ...store, '--nodes', folder.nodes, ...globSync(folder.records)]);
+  await succeeding(['import', ...store, '--nodes', folder.nodes, ...globSync(folder.records), folder.node(ledgerOf).data]);
   const lines = (await succeeding(['incidents', ...store, '--json'])).split('\n').filter((line) => line !== '');
   return lines.map((line): Incident => JSON.parse(line)).toSorted((a, b) => a.from.localeCompare(b.from));
 }
