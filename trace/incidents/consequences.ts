@@ -94,7 +94,8 @@ export function withoutStarvedNodes(timeline: Timeline, drafts: readonly NodeDra
           .subscriptions(channel ?? '')
           .findLast((one) => one.peer === outage.node && one.from <= from)?.orderer;
         const leads = timeline.views.findLast(
-          ({ at, orderer, leader }) => at <= outage.from && orderer === outage.node && leader !== null,
+          ({ at, orderer, leader, isRotating }) =>
+            at <= outage.from && orderer === outage.node && leader !== null && !isRotating,
         )?.leader;
         return (pulled === undefined ? leads : timeline.names.of({ id: pulled })) === source;
       }

@@ -65,7 +65,7 @@ function periodsOf(
       return null;
     }
     const view = lastUntil(views, at);
-    if (view === undefined || view.at < (lastUntil(starts, at)?.at ?? 0)) {
+    if (view === undefined || view.isRotating || view.at < (lastUntil(starts, at)?.at ?? 0)) {
       return 'running';
     }
     return view.leader === null ? 'no_leader' : view.leader === id ? 'leader' : 'follower';

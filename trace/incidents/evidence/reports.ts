@@ -23,6 +23,10 @@ export interface LeaderView {
   readonly orderer: string;
   readonly channel: string;
   readonly leader: string | null;
+  /** BFT's leaders take turns, so this one led only for a few blocks. */
+  readonly isRotating: boolean;
+  /** The orderer has heard from this leader. One of FTL's BFT orderers also computes a leader from its ledger when it starts. */
+  readonly isHeard: boolean;
   readonly record: string;
 }
 
@@ -52,13 +56,21 @@ export function reportsOf({ facts }: Network, names: NodeNames): Report[] {
 /** Sorted by time. */
 export function leaderViewsOf({ facts }: Network, names: NodeNames): LeaderView[] {
   return facts.flatMap(({ id, record }): LeaderView[] => {
-    const { point, sender, channel, consensus } = record.ftl;
-    if (point !== 'leader.consensus' || channel === undefined || consensus?.leader === undefined) {
+    const { point, sender, channel, consensus, stage, source } = record.ftl;
+    // A turn of the rotation is recorded only before a complaint about it.
+    if (
+      point !== 'leader.consensus' ||
+      stage === 'rotation' ||
+      channel === undefined ||
+      consensus?.leader === undefined
+    ) {
       return [];
     }
     const orderer = names.ofWriter(record, sender);
     const { node, leader: number } = consensus;
     const leader = number === 0 ? null : number === node ? orderer : names.ofSeat(channel, number);
-    return [{ at: Date.parse(record['@timestamp']), orderer, channel, leader, record: id }];
+    const isRotating = consensus.rotation !== undefined;
+    const isHeard = source === 'log' || consensus.view === undefined || stage === 'view_change';
+    return [{ at: Date.parse(record['@timestamp']), orderer, channel, leader, isRotating, isHeard, record: id }];
   });
 }

@@ -166,9 +166,11 @@ export class Timeline {
         this.#growing(this.names.of({ kind: 'peer', ...receiver })).contacts.push({ at, by: node.id, source: 'node' });
       }
     }
-    for (const { at, orderer, leader } of this.views) {
+    for (const { at, orderer, leader, isHeard } of this.views) {
       if (leader !== null) {
         this.#growing(orderer).contacts.push({ at, by: null, source: 'log' });
+      }
+      if (leader !== null && isHeard) {
         this.#growing(leader).contacts.push({ at, by: orderer, source: 'log' });
       }
     }

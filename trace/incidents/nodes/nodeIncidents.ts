@@ -26,7 +26,7 @@ export interface NodeDraft extends Draft {
 export function ledChannels({ views }: Timeline, { node, from }: Outage): string[] {
   const before = views.filter(({ at, leader }) => at < from && leader !== null);
   return [...Map.groupBy(before, ({ channel }) => channel)].flatMap(([channel, all]) =>
-    all.at(-1)!.leader === node ? channel : [],
+    all.at(-1)!.leader === node && !all.at(-1)!.isRotating ? channel : [],
   );
 }
 

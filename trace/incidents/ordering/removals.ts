@@ -48,9 +48,10 @@ function removalIncident(
   const { at, orderer, block, reports } = removal;
   const node = { node: orderer };
   const what = block === null ? TEXTS.byUpdate({ node }) : TEXTS.inBlock({ block, node });
-  const wasLeader =
-    timeline.views.findLast((view) => view.channel === channel && view.leader !== null && view.at < at - SECOND)
-      ?.leader === orderer;
+  const led = timeline.views.findLast(
+    (view) => view.channel === channel && view.leader !== null && view.at < at - SECOND,
+  );
+  const wasLeader = led?.leader === orderer && !led.isRotating;
   const takeOver = fitOfStandstill(channel, { from: at, to: at });
   const isSentThere = (one: ReadTransaction): boolean =>
     (one.summary.state === 'rejected' || didOrderingFail(one)) &&
