@@ -5,7 +5,7 @@ import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import { verifyBlockSignatures, verifyChain } from '#node/commit/verifyBlock.ts';
 import { type OrdererEndpoint, ordererEndpoints, shuffled } from '#node/deliver/ordererEndpoints.ts';
 import { sleep } from '#node/deliver/sleep.ts';
-import type { BlockSignatureView, BlockView } from '#node/protos/blockView.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
 import { lastConfigOf } from '../blockWriter.ts';
 import { OrdererError, textOfError } from '../ordererError.ts';
 import { OrdererProbes, type Problems, type Seek, type Source } from './ordererProbes.ts';
@@ -231,7 +231,7 @@ export class BlockPuller {
     if (bundle === null || block.number < this.#height) {
       return 0;
     }
-    return verifyBlockSignatures(block, bundle).then(
+    return verifyPulledSignatures(block, bundle).then(
       () => block.number,
       () => 0,
     );
@@ -306,10 +306,12 @@ export class BlockPuller {
 
 /** A BFT consenter shows the signatures of its last block in a view change, where Go's orderers refuse it for a single invalid one. */
 async function verifyPulledSignatures(block: BlockView, bundle: ChannelBundle): Promise<void> {
-  const { rejected } = await verifyBlockSignatures(block, bundle);
-  const isStranger = ({ consenterId }: BlockSignatureView): boolean =>
-    bundle.consenterIdentity(consenterId ?? 0) === null;
-  if (bundle.orderer?.consensusType === 'BFT' && (rejected.length > 0 || block.signatures.some(isStranger))) {
-    throw new OrdererError('malformed', `block ${block.number} has a signature that is not a consenter's`);
+  const consenters = bundle.orderer?.consensusType === 'BFT' ? bundle.orderer.consenters : null;
+  const unsigned = new Set(consenters?.map(({ id }) => id));
+  // First, so that no orderer can make this one verify more signatures than there are consenters.
+  const isPadded =
+    consenters !== null && !block.signatures.every(({ consenterId }) => unsigned.delete(consenterId ?? 0));
+  if (isPadded || ((await verifyBlockSignatures(block, bundle)).rejected.length > 0 && consenters !== null)) {
+    throw new OrdererError('malformed', `block ${block.number} has a signature that is repeated or not a consenter's`);
   }
 }

@@ -95,7 +95,7 @@ describe('a block puller among BFT orderers', () => {
     const padded = await chainOf([genesis], [...consenter, ...liar]);
     expect(await pulled([genesis], [padded])).toEqual({
       hashes: hashesOf([genesis]),
-      warnings: [expect.stringContaining("block 1 has a signature that is not a consenter's")],
+      warnings: [expect.stringContaining("block 1 has a signature that is repeated or not a consenter's")],
     });
   });
 

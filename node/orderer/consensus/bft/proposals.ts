@@ -4,12 +4,13 @@ import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import type { Signer } from '#node/crypto/sign.ts';
 import { bytesSize } from '#node/protos/blockEncoder.ts';
 import { blockHeaderBytes } from '#node/protos/blockHeader.ts';
-import { BlockView } from '#node/protos/blockView.ts';
+import { BlockView, MAX_BLOCK_TRANSACTIONS } from '#node/protos/blockView.ts';
 import { decodeMessage } from '#node/protos/decodeMessage.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
-import { bytesField, listField, wireFields } from '#node/protos/wireFields.ts';
+import { StrictReader } from '#node/protos/strictReader.ts';
+import { bytesField, wireFields } from '#node/protos/wireFields.ts';
 import { WireWriter } from '#node/protos/wireWriter.ts';
-import { emptySlots } from '../../blockWriter.ts';
+import { emptySlots, lastConfigOf } from '../../blockWriter.ts';
 import {
   decodeProposalHeader,
   decodeProposalPayload,
@@ -23,6 +24,8 @@ import type { Decision, Proposal, Signature } from './core/messages.ts';
 const { SIGNATURES, LAST_CONFIG } = common.BlockMetadataIndex;
 const NOTHING = new Uint8Array(0);
 const NONCE_BYTES = 24;
+/** A block's metadata without signatures has about 100 bytes. Decoding takes many times the size. */
+const MAX_METADATA_BYTES = 64 * 1024;
 
 /** A proposal is decoded once for its verification, its signatures and its delivery. */
 const blocks = new WeakMap<Proposal, BlockView>();
@@ -52,11 +55,14 @@ export function proposedSlots(block: BlockView, metadata: Uint8Array, lastConfig
   return slots;
 }
 
-/** The block without signatures. Nothing in it is verified. @throws ProtoError, CryptoError */
+/** The block without signatures. Nothing in it is verified. @throws ProtoError */
 export function blockOfProposal(proposal: Proposal): BlockView {
   let block = blocks.get(proposal);
   if (block === undefined) {
     const payload = decodeProposalPayload(proposal.payload);
+    if (payload.metadata.length > MAX_METADATA_BYTES) {
+      throw new ProtoError('too_large', 'common.BlockMetadata', `more than ${MAX_METADATA_BYTES} bytes`);
+    }
     const data = decodeList(payload.data, 'common.BlockData');
     const metadata = decodeList(payload.metadata, 'common.BlockMetadata');
     block = BlockView.fromParts({ ...decodeProposalHeader(proposal.header), data, metadata });
@@ -93,14 +99,15 @@ export async function signProposal(signer: Signer, id: number, proposal: Proposa
   return { signer: id, value: await signer.signInline(signedBytes(message)), msg: encodeSignatureMessage(message) };
 }
 
-/** The block as the ledger gets it. */
+/** The block as the ledger gets it. No signature covers the proposal's other metadata slots, so they are not copied. */
 export function blockOfDecision({ proposal, signatures }: Decision): BlockView {
   const block = blockOfProposal(proposal);
   const slot = new WireWriter(1024).bytes(1, signedMetadataOf(block));
   for (const { value, msg } of signatures) {
     slot.message(2, (one) => one.bytes(2, value).bytes(3, decodeSignatureMessage(msg).identifierHeader));
   }
-  return block.withMetadata(block.metadata.with(SIGNATURES, slot.finish()));
+  const slots = proposedSlots(block, proposal.metadata, lastConfigOf(block));
+  return block.withMetadata(slots.with(SIGNATURES, slot.finish()));
 }
 
 /**
@@ -159,7 +166,13 @@ function encodeList(items: readonly Uint8Array[]): Uint8Array {
 
 /** Only the encoding that `encodeList` gives back, or the ledger's block would be another decision than the proposal was. */
 function decodeList(bytes: Uint8Array, what: string): readonly Uint8Array[] {
-  const items = listField(wireFields(bytes, what), 1);
+  const reader = new StrictReader(bytes, what);
+  const items: Uint8Array[] = [];
+  while (reader.nextField() && reader.getFieldNumber() === 1) {
+    if (items.push(reader.readBytes()) > MAX_BLOCK_TRANSACTIONS) {
+      throw new ProtoError('too_large', what, `more than ${MAX_BLOCK_TRANSACTIONS} entries`);
+    }
+  }
   if (sizeOfList(items) !== bytes.length) {
     throw new ProtoError('malformed', what, 'not encoded as a protobuf marshaller would encode it');
   }

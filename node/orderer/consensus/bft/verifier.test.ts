@@ -14,6 +14,7 @@ import { CreatorCheck } from '../../creatorCheck.ts';
 import { configEnvelopeOf, MessageProcessor } from '../../messageProcessor.ts';
 import type { ConsenterSupport } from '../consenter.ts';
 import { checkedBftConfig } from './bftConfig.ts';
+import { encodeProposalPayload } from './core/digests.ts';
 import type { Proposal } from './core/messages.ts';
 import { encodeViewMetadata } from './core/wire.ts';
 import { blockOfDecision, decisionOfBlock, proposalOfBlock, signProposal } from './proposals.ts';
@@ -58,6 +59,10 @@ const viewMetadata = (viewId: number) =>
 
 const envelopeOf = (payload: Uint8Array, signature: Uint8Array) =>
   new WireWriter().bytes(1, payload).bytes(2, signature).finish();
+
+/** The payload of a proposal whose lists have this many empty entries. */
+const listsOf = (data: number, metadata: number) =>
+  encodeProposalPayload({ data: Buffer.from('\n\0'.repeat(data)), metadata: Buffer.from('\n\0'.repeat(metadata)) });
 
 describe("blocks of Go's BFT orderers", () => {
   it('verify as proposals, with their commit signatures, and are assembled and written to the byte', async () => {
@@ -122,6 +127,8 @@ describe('the verifier of a BFT consenter', () => {
       () => ({ ...propose(blockOf([good])), payload: propose(blockOf([network.transaction()])).payload }),
       'data hash',
     ],
+    ['countless entries', () => ({ ...propose(blockOf([good])), payload: listsOf(100_001, 0) }), '100000 entries'],
+    ['huge metadata', () => ({ ...propose(blockOf([good])), payload: listsOf(1, 40_000) }), 'more than 65536 bytes'],
     ['a payload that is not one', () => ({ ...propose(blockOf([good])), payload: good }), 'proposal payload'],
   ])('refuses a proposal with %s', async (_, proposal, reason) => {
     await expect(verifier.proposal(proposal())).rejects.toThrow(reason);
