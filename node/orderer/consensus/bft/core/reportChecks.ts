@@ -16,7 +16,6 @@ export interface ReportHooks {
 export class ReportChecks<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #hooks: ReportHooks;
-  #checkingBlock = false;
 
   constructor(state: NodeState<R>, hooks: ReportHooks) {
     this.#state = state;
@@ -24,25 +23,19 @@ export class ReportChecks<R extends Request> {
   }
 
   /**
-   * The verified reports of consenters that are not ahead of this node. Null while checks run or a reported decision is
-   * delivered.
+   * Starts the checks that are due, and returns the verified reports of consenters that are not ahead of this node. No
+   * report waits for the check of another, which a liar could keep going.
    */
-  usable(reports: readonly ViewReport[]): ViewReport[] | null {
+  usable(reports: readonly ViewReport[]): ViewReport[] {
     const state = this.#state;
     for (const report of reports) {
       if (report.status === 'unchecked') {
         this.#verify(report);
+      } else if (report.status === 'valid' && report.lastSeq === state.seq) {
+        this.#takeDecision(report);
       }
     }
-    if (this.#checkingBlock || reports.some((report) => report.status === 'checking')) {
-      return null;
-    }
     const valid = reports.filter((report) => report.status === 'valid' && state.nodes.includes(report.signed.signer));
-    const oneAhead = valid.find((report) => report.lastSeq === state.seq);
-    if (oneAhead !== undefined) {
-      this.#takeDecision(oneAhead);
-      return null;
-    }
     const lastSeq = state.seq - 1;
     const agrees = (report: ViewReport): boolean =>
       lastSeq === 0 || sameBlock(report.last.proposal, state.last.proposal);
@@ -65,23 +58,15 @@ export class ReportChecks<R extends Request> {
     const state = this.#state;
     const { writes } = state;
     const { proposal } = report.last;
-    this.#checkingBlock = true;
+    report.status = 'checking';
     validSignatures(state, proposal, report.last.signatures, (signatures) => {
       if (state.writes !== writes || signatures.length < state.quorum) {
-        this.#checkingBlock = false;
-        if (state.writes === writes) {
-          report.status = 'invalid';
-        }
+        report.status = state.writes === writes ? 'invalid' : 'valid';
         return;
       }
       checkBlock(state, proposal, (verdict) => {
-        this.#checkingBlock = false;
-        if (verdict === null) {
-          return;
-        }
-        if ('refusal' in verdict) {
-          report.status = 'invalid';
-        } else {
+        report.status = verdict !== null && 'refusal' in verdict ? 'invalid' : 'valid';
+        if (verdict !== null && 'requestIds' in verdict) {
           this.#hooks.deliver({ proposal, signatures }, verdict.requestIds);
         }
       });

@@ -109,11 +109,11 @@ export class Synchronizer<R extends Request> {
     state.out.start({ kind: 'sync', done });
   }
 
-  /** The leader's word is enough, since it can delay this node in other ways too. */
+  /** The word of a leader in office is enough, since it can delay this node in other ways too. */
   #decidedElsewhere(): number {
-    const { others, witnesses, leader } = this.#state;
+    const { others, witnesses, leader, changingView } = this.#state;
     const claims = others.map((node) => this.#claims.get(node) ?? 0);
-    return Math.max(reachedBy(witnesses, claims), this.#claims.get(leader) ?? 0);
+    return Math.max(reachedBy(witnesses, claims), changingView ? 0 : (this.#claims.get(leader) ?? 0));
   }
 
   /** An honest consenter has entered the view, and this node has all that it had decided by then. */

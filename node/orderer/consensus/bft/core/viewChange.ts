@@ -209,7 +209,7 @@ export class ViewChange<R extends Request> {
       own,
       ...[...this.#reports.values()].filter((one) => one !== own && one.nextView === state.target),
     ]);
-    if (usable === null || usable.length < state.quorum) {
+    if (usable.length < state.quorum) {
       return;
     }
     // A leader that has signed a proposal could make no other. A bare quorum with its own view data leaves no choice.
@@ -243,8 +243,9 @@ export class ViewChange<R extends Request> {
   /** Returns whether the message is dealt with. One that is not yet convincing may become so after a sync. */
   #judge(from: number, view: number, received: readonly ViewReport[]): boolean {
     const state = this.#state;
-    const reports = state.writing === null ? this.#checks.usable(received) : null;
-    if (reports === null) {
+    const reports = this.#checks.usable(received);
+    // All consenters must choose from the same view data.
+    if (received.some((report) => report.status === 'checking')) {
       return false;
     }
     if (reports.length < state.quorum) {
