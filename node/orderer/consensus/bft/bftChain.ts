@@ -66,7 +66,7 @@ export class BftChain {
     });
     this.#link = cluster.openBft(support.channelId, signer, {
       onConsensus: (from, payload) => this.#receive(from, payload),
-      onSubmit: (from, envelope) => (this.status.leader === id ? this.intake.forwarded(from, envelope) : undefined),
+      onSubmit: (from, envelope) => this.intake.forwarded(from, envelope),
     });
   }
 

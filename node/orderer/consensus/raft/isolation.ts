@@ -107,6 +107,8 @@ export class Isolation {
     } catch (error) {
       if (!signal.aborted) {
         log.warn(`Failed to pull the last configuration block: ${textOfError(error)}`);
+        // After a migration to BFT, only the blocks in between can vouch for it.
+        applier.pullAvailable();
       }
     }
   }
