@@ -12,6 +12,8 @@ export interface Mutant {
   readonly replacement: string;
   /** The line with the mistake in it. */
   readonly shown: string;
+  /** The one test that must notice it. Otherwise any may. */
+  readonly test?: string;
 }
 
 interface Node {

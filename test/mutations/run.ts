@@ -3,6 +3,8 @@
  * [--only ID,ID] [--jobs 1]`. Each mistake is made in a copy of the checkout, and the tests of its room that reach the file are run, the
  * nearest first. Survivors are listed, those that change nothing with the reason (equivalent.ts). Stryker would do most of it, but makes no
  * mistakes in numbers, and reads no configuration of TypeScript 7.
+ *
+ * With `--deliberate`, the mistakes are those of deliberate.ts, and the run fails if one survives.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -11,6 +13,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { elasticsearchPlace } from '../kit/elasticsearch/elasticsearchDistribution.ts';
+import { deliberateMutants } from './deliberate.ts';
 import { EQUIVALENT } from './equivalent.ts';
 import { chosen, type Mutant, mutantsOf } from './mutants.ts';
 import { ROOMS, TestsOf } from './testsOf.ts';
@@ -30,6 +33,7 @@ const { values } = parseArgs({
       multiple: true,
       default: ROOMS.filter((room) => !(withoutElasticsearch && room.endsWith('/elasticsearch'))),
     },
+    deliberate: { type: 'boolean', default: false },
     only: { type: 'string' },
     jobs: { type: 'string', default: '1' },
   },
@@ -46,9 +50,12 @@ const tests = new TestsOf(root, code);
 
 const isProduct = (file: string): boolean => !file.endsWith('.test.ts');
 const ids = values.only?.split(',');
-const all = code
-  .filter((file) => isProduct(file) && values.room.some((room) => file.startsWith(`${room}/`)))
-  .flatMap((file) => mutantsOf(file, readFileSync(join(root, file), 'utf8')));
+const read = (file: string): string => readFileSync(join(root, file), 'utf8');
+const all = values.deliberate
+  ? deliberateMutants(read)
+  : code
+      .filter((file) => isProduct(file) && values.room.some((room) => file.startsWith(`${room}/`)))
+      .flatMap((file) => mutantsOf(file, read(file)));
 const mutants =
   ids === undefined ? chosen(all, Number(values.count), values.seed) : all.filter(({ id }) => ids.includes(id));
 
@@ -83,10 +90,10 @@ class Place {
   }
 
   /** The test file that notices the mistake, or undefined. */
-  async try({ file, start, end, replacement }: Mutant): Promise<string | undefined> {
+  async try({ file, start, end, replacement, test: only }: Mutant): Promise<string | undefined> {
     const path = join(this.root, file);
     const source = readFileSync(path, 'utf8');
-    const related = tests.of(file);
+    const related = only === undefined ? tests.of(file) : [only];
     for (const some of [related.slice(0, NEAREST), related.slice(NEAREST)]) {
       for (;;) {
         const left = some.filter((test) => !this.#failing.has(test));
@@ -222,3 +229,6 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) {
 process.stdout.write(`${mutants.length} of ${all.length} mistakes, seed ${values.seed}\n`);
 await Promise.all(Array.from({ length: Number(values.jobs) }, work));
 report();
+if (values.deliberate && survivors.length > 0) {
+  process.exitCode = 1;
+}

@@ -1,5 +1,13 @@
-import type { Decision, Message, Proposal, Signature } from '#node/orderer/consensus/bft/core/messages.ts';
+import type {
+  Commit,
+  Decision,
+  Message,
+  Prepare,
+  Proposal,
+  Signature,
+} from '#node/orderer/consensus/bft/core/messages.ts';
 import type { BftConfig, BftEvent } from '#node/orderer/consensus/bft/core/nodeTypes.ts';
+import { decodeViewData } from '#node/orderer/consensus/bft/core/wire.ts';
 import * as blocks from './modelBlocks.ts';
 
 /** Written apart from the core's `quorum.ts`, so that a mistake there does not move the yardstick. */
@@ -23,6 +31,12 @@ export class BftInvariants {
   /** By sequence, the content that has a quorum of signatures once the liars add theirs. A peer would accept that block. */
   readonly #certified = new Map<number, { readonly content: string; readonly byView: number }>();
 
+  /** By ID, the view of its latest view data. That is void if it votes in an earlier view afterwards. */
+  readonly #promisedViews = new Map<number, number>();
+  /** By digest, the honest consenters that have sent a prepare or a commit. */
+  readonly #voters = new Map<string, Set<number>>();
+  /** No leader has announced a later view. */
+  #announcedView = 0;
   readonly #seen = new WeakSet<Signature>();
   /** What an honest consenter has said where it may say only one thing. */
   readonly #statements = new Map<string, string>();
@@ -68,13 +82,28 @@ export class BftInvariants {
   }
 
   sent(id: number, message: Message): void {
+    if (message.type === 'newView' && message.signedViewData[0] !== undefined) {
+      this.#announcedView = Math.max(
+        this.#announcedView,
+        decodeViewData(message.signedViewData[0].rawViewData).nextView,
+      );
+    }
     if (this.#liars.has(id)) {
       return;
+    }
+    if (message.type === 'prepare' || message.type === 'commit') {
+      this.#voted(id, message);
     }
     if (message.type === 'commit') {
       this.#published(message.signature);
     } else if (message.type === 'prepare' && !message.assist) {
+      if (message.view < (this.#promisedViews.get(id) ?? 0)) {
+        throw new Error(`node ${id} prepared a proposal in view ${message.view} after it had left that view`);
+      }
       this.#once(`node ${id} prepared two proposals in view ${message.view} for ${message.seq}`, message.digest);
+    } else if (message.type === 'viewData') {
+      const { nextView } = decodeViewData(message.rawViewData);
+      this.#promisedViews.set(id, Math.max(nextView, this.#promisedViews.get(id) ?? 0));
     } else if (message.type === 'prePrepare') {
       const content = blocks.contentOf(message.proposal);
       this.#once(`node ${id} made two proposals in view ${message.view} for ${message.seq}`, content);
@@ -84,10 +113,14 @@ export class BftInvariants {
   reported(id: number, event: BftEvent): void {
     if (event.type === 'viewChangeBegun') {
       this.highestView = Math.max(this.highestView, event.nextView);
-    } else if (event.type === 'proposed' && !this.#liars.has(id)) {
+    } else if (event.type === 'leaderChanged') {
+      this.#announcedView = Math.max(this.#announcedView, event.view);
+    } else if (event.type === 'committed' && (this.#promisedViews.get(id) ?? 0) > this.#announcedView) {
+      throw new Error(`node ${id} signed a proposal for ${event.seq} between its view data and the new view`);
+    } else if ((event.type === 'proposed' || event.type === 'viewChangeEnded') && !this.#liars.has(id)) {
       const certified = this.#certified.get(event.seq);
       if (certified !== undefined && event.view > certified.byView) {
-        throw new Error(`node ${id} took a new proposal in view ${event.view}, but block ${event.seq} may be decided`);
+        throw new Error(`node ${id} is in view ${event.view} without block ${event.seq}, which may be decided`);
       }
     }
     const suspect =
@@ -99,6 +132,19 @@ export class BftInvariants {
     if (suspect !== null && !this.#liars.has(id) && !this.#liars.has(suspect)) {
       throw new Error(`node ${id} reported ${event.type} of the honest node ${suspect}`);
     }
+  }
+
+  #voted(id: number, { type, digest, seq }: Prepare | Commit): void {
+    const voters = (this.#voters.get(digest) ?? new Set<number>()).add(id);
+    this.#voters.set(digest, voters);
+    if (type === 'commit' && !this.#isQuorumWithLiars(voters, seq)) {
+      throw new Error(`node ${id} signed a proposal for ${seq} that no quorum has prepared`);
+    }
+  }
+
+  #isQuorumWithLiars(honest: ReadonlySet<number>, seq: number): boolean {
+    const { nodes } = this.#configs[seq - 1] as BftConfig;
+    return nodes.filter((id) => honest.has(id) || this.#liars.has(id)).length >= quorumSize(nodes.length);
   }
 
   #once(violation: string, statement: string): void {
@@ -124,8 +170,7 @@ export class BftInvariants {
     const byContent = this.#signers.get(seq) ?? new Map<string, Set<number>>();
     const signers = (byContent.get(content) ?? new Set<number>()).add(signature.signer);
     this.#signers.set(seq, byContent.set(content, signers));
-    const { nodes } = this.#configs[seq - 1] as BftConfig;
-    if (nodes.filter((id) => signers.has(id) || this.#liars.has(id)).length >= quorumSize(nodes.length)) {
+    if (this.#isQuorumWithLiars(signers, seq)) {
       const certified = this.#certified.get(seq) ?? { content, byView: this.highestView };
       if (certified.content !== content) {
         throw new Error(`two blocks ${seq} have a quorum of signatures, if the liars sign both`);

@@ -1,6 +1,11 @@
 import type { Message, Proposal, SignedViewData } from '#node/orderer/consensus/bft/core/messages.ts';
 import type { BftStatus } from '#node/orderer/consensus/bft/core/nodeTypes.ts';
-import { decodeMessage, encodeMessage, encodeViewData, encodeViewMetadata } from '#node/orderer/consensus/bft/core/wire.ts';
+import {
+  decodeMessage,
+  encodeMessage,
+  encodeViewData,
+  encodeViewMetadata,
+} from '#node/orderer/consensus/bft/core/wire.ts';
 import type { Dice } from '../simulation/dice.ts';
 import * as blocks from './modelBlocks.ts';
 

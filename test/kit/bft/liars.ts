@@ -133,7 +133,6 @@ function equivocate({ id, dice, heard, members, send }: LiarContext): Liar {
     const lie = dice.pick([
       another,
       another,
-      another,
       () => another().slice(0, -1),
       () => signedViewData.map(() => own),
       () => [own, ...ofView(data.nextView - 1)],
@@ -153,7 +152,7 @@ function equivocate({ id, dice, heard, members, send }: LiarContext): Liar {
       } else if (message.type === 'viewData') {
         to.forEach((one) => send(one, { type: 'viewData', ...falseViewData(message) }));
       } else if (message.type === 'newView') {
-        to.forEach((one) => send(one, dice.chance(0.4) ? message : falseNewView(message)));
+        to.forEach((one) => send(one, dice.chance(0.2) ? message : falseNewView(message)));
       } else if (message.type !== 'prepare' && message.type !== 'commit') {
         to.forEach((one) => send(one, message));
       }

@@ -38,6 +38,8 @@ export class SimulatedConsenter {
   config: BftConfig;
   readonly #surroundings: ConsenterSurroundings;
   readonly #unsynced = new UnsyncedWrites();
+  /** The time until which a task hangs, as behind a backlog of verifications. */
+  readonly #heldUntil = new WeakMap<Task, number>();
   #saved: SavedRecord[] = [];
   #process: Process | null = null;
 
@@ -101,7 +103,7 @@ export class SimulatedConsenter {
     process.node.tick(now());
     do {
       for (const task of process.tasks.length > 1 ? dice.shuffled(process.tasks) : process.tasks) {
-        if (this.#process === process && !dice.chance(slowness())) {
+        if (this.#process === process && now() >= (this.#heldUntil.get(task) ?? 0) && !dice.chance(slowness())) {
           process.tasks = process.tasks.filter((open) => open !== task);
           this.#perform(task, process.node);
         }
@@ -127,7 +129,7 @@ export class SimulatedConsenter {
 
   /** @returns whether it still runs */
   #release(process: Process): boolean {
-    const { saving, send, forward, report } = this.#surroundings;
+    const { dice, now, slowness, saving, send, forward, report } = this.#surroundings;
     const runs = () => this.#process === process;
     if (process.readies.some(({ save }) => save.length > 0)) {
       saving(this);
@@ -139,6 +141,9 @@ export class SimulatedConsenter {
       messages.forEach(({ to, message }) => runs() && send(this, to, message));
       forwards.forEach(({ to, request }) => runs() && forward(this, to, request.id));
       process.tasks.push(...tasks);
+      for (const task of tasks.filter(() => dice.chance(slowness() ** 2 / 4))) {
+        this.#heldUntil.set(task, now() + dice.below(5000));
+      }
       events.forEach((event) => runs() && report(this, event));
     }
     return runs();

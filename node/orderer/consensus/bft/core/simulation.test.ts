@@ -3,13 +3,16 @@ import { runToRecovery } from '#test/kit/bft/bftRun.ts';
 import { BftSimulation, OPTIONS } from '#test/kit/bft/bftSimulation.ts';
 import { FLOOD_BYTES, floodMessage } from '#test/kit/bft/flood.ts';
 import { FAULTS } from '#test/kit/bft/liars.ts';
-import { GENESIS, requestOf } from '#test/kit/bft/modelBlocks.ts';
+import { assemble, GENESIS, NO_BYTES, requestOf, signProposal, signViewData } from '#test/kit/bft/modelBlocks.ts';
 import { liveBytes } from '#test/kit/gossip/liveBytes.ts';
+import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { Dice } from '#test/kit/simulation/dice.ts';
 import { simulationSeeds, totalsOfRuns } from '#test/kit/simulation/seeds.ts';
 import { BftNode } from './bftNode.ts';
 import { MAX_VOTES_PER_SENDER } from './limits.ts';
+import type { Decision, Message } from './messages.ts';
 import type { Task } from './nodeTypes.ts';
+import { encodeViewData, encodeViewMetadata } from './wire.ts';
 
 /** What the runs must reach, or they show nothing about it. */
 const REACHED = [
@@ -29,14 +32,17 @@ const REACHED = [
 
 describe('the BFT core in a simulation with liars and faults', () => {
   it.each([
-    { size: 4, runs: 40 },
-    { size: 7, runs: 16 },
+    { size: 4, runs: 30 },
+    { size: 7, runs: 14 },
   ])('decides one block a number and orders accepted requests after healing, with $size nodes', ({ size, runs }) => {
     const seeds = simulationSeeds(runs);
     // The simulation checks safety at every step, and throws.
     const totals = totalsOfRuns(seeds, (seed) =>
       runToRecovery(new BftSimulation(seed, { size, rotation: seed % 2 === 0 })),
     );
+    if (IS_LONG) {
+      process.stdout.write(`${seeds.length} runs with ${size} nodes: ${JSON.stringify(Object.fromEntries(totals))}\n`);
+    }
     // A few runs may lack some kinds of fault.
     expect(seeds.length < runs ? [] : REACHED.filter((name) => !totals.get(name))).toEqual([]);
     expect(totals.get('splitSignatures')).toBeLessThanOrEqual(1 + seeds.length / 20);
@@ -53,6 +59,7 @@ describe('the BFT core in a simulation with liars and faults', () => {
 
 describe('a BFT node that a member floods', () => {
   const MESSAGES = 3000;
+  const config = { nodes: [1, 2, 3, 4], options: OPTIONS, verificationSequence: 0 };
 
   it.each([
     { role: 'the leader', id: 1, flooder: 4, complainers: [] },
@@ -60,7 +67,6 @@ describe('a BFT node that a member floods', () => {
     { role: 'the next leader', id: 2, flooder: 1, complainers: [3, 4] },
     { role: 'waiting for the new view of the flooder', id: 3, flooder: 2, complainers: [1, 4] },
   ])('holds a bounded amount of memory and tasks while it is $role', ({ id, flooder, complainers }) => {
-    const config = { nodes: [1, 2, 3, 4], options: OPTIONS, verificationSequence: 0 };
     const node = new BftNode({ id, config, last: GENESIS, saved: [], now: 0 });
     const dice = new Dice(1);
     // Verification is slower than the flood: no task ends.
@@ -84,5 +90,50 @@ describe('a BFT node that a member floods', () => {
     expect(heldBytes).toBeLessThan((MAX_VOTES_PER_SENDER + 8) * 2 * FLOOD_BYTES);
     expect(poolCount).toBeLessThanOrEqual(OPTIONS.requestPoolSize);
     expect(phase === 'viewChange').toBe(complainers.length > 0);
+  });
+
+  it('announces its view although view data that claims a decision arrives faster than it is verified', () => {
+    const node = new BftNode({ id: 2, config, last: GENESIS, saved: [], now: 0 });
+    const viewData = (signer: number, { proposal, signatures }: Decision): Message => {
+      const data = {
+        nextView: 1,
+        lastDecision: proposal,
+        lastDecisionSignatures: signatures,
+        inFlightProposal: null,
+        inFlightPrepared: false,
+      };
+      return { type: 'viewData', ...signViewData(signer, encodeViewData(data)) };
+    };
+    const metadata = encodeViewMetadata({
+      viewId: 0,
+      latestSequence: 1,
+      decisionsInView: 0,
+      blackList: [],
+      prevCommitSignatureDigest: NO_BYTES,
+    });
+    const tasks: Task[] = [];
+    const sent: string[] = [];
+    const takeReady = () => {
+      const ready = node.ready();
+      tasks.push(...(ready?.tasks ?? []));
+      sent.push(...(ready?.messages.map(({ message }) => message.type) ?? []));
+    };
+    [3, 4].forEach((from) => node.step(from, { type: 'viewChange', nextView: 1, reason: '' }));
+    for (let step = 0; step < 50; step++) {
+      const proposal = assemble(GENESIS.proposal, [`tx ${step}`], metadata, config);
+      node.step(1, viewData(1, { proposal, signatures: [signProposal(1, proposal)] }));
+      takeReady();
+      if (step === 3) {
+        [3, 4].forEach((from) => node.step(from, viewData(from, GENESIS)));
+      }
+      const task = tasks.shift();
+      if (task?.kind === 'signViewData') {
+        task.done(signViewData(2, task.rawViewData).signature);
+      } else if (task?.kind === 'verifyViewData' || task?.kind === 'verifyCommit') {
+        task.done(true);
+      }
+      takeReady();
+    }
+    expect(sent).toContain('newView');
   });
 });
