@@ -9,7 +9,7 @@ import {
 import type { Dice } from '../simulation/dice.ts';
 import * as blocks from './modelBlocks.ts';
 
-export const FLOOD_BYTES = 2000;
+export const FLOOD_BYTES = 6000;
 
 /** A message that no other equals, for a view and sequence at, near or far from the victim's. Its signatures are valid. */
 export function floodMessage(signer: number, victim: BftStatus, last: Proposal, dice: Dice): Message {

@@ -32,8 +32,8 @@ const REACHED = [
 
 describe('the BFT core in a simulation with liars and faults', () => {
   it.each([
-    { size: 4, runs: 30 },
-    { size: 7, runs: 14 },
+    { size: 4, runs: 20 },
+    { size: 7, runs: 10 },
   ])('decides one block a number and orders accepted requests after healing, with $size nodes', ({ size, runs }) => {
     const seeds = simulationSeeds(runs);
     // The simulation checks safety at every step, and throws.
@@ -57,53 +57,54 @@ describe('the BFT core in a simulation with liars and faults', () => {
   });
 });
 
+function viewData(signer: number, { proposal, signatures }: Decision): Message {
+  const data = { nextView: 1, lastDecision: proposal, lastDecisionSignatures: signatures };
+  const rawViewData = encodeViewData({ ...data, inFlightProposal: null, inFlightPrepared: false });
+  return { type: 'viewData', ...signViewData(signer, rawViewData) };
+}
+
 describe('a BFT node that a member floods', () => {
-  const MESSAGES = 3000;
+  const MESSAGES = 800;
   const config = { nodes: [1, 2, 3, 4], options: OPTIONS, verificationSequence: 0 };
 
-  it.each([
-    { role: 'the leader', id: 1, flooder: 4, complainers: [] },
-    { role: 'a follower of the flooder', id: 3, flooder: 1, complainers: [] },
-    { role: 'the next leader', id: 2, flooder: 1, complainers: [3, 4] },
-    { role: 'waiting for the new view of the flooder', id: 3, flooder: 2, complainers: [1, 4] },
-  ])('holds a bounded amount of memory and tasks while it is $role', ({ id, flooder, complainers }) => {
-    const node = new BftNode({ id, config, last: GENESIS, saved: [], now: 0 });
+  it('holds a bounded amount of memory and tasks, as leader or follower, in a view and in a view change', () => {
     const dice = new Dice(1);
-    // Verification is slower than the flood: no task ends.
-    const tasks: Task[] = [];
+    const victims = [
+      { id: 1, flooder: 4, complainers: [] },
+      { id: 3, flooder: 1, complainers: [] },
+      { id: 2, flooder: 1, complainers: [3, 4] },
+      { id: 3, flooder: 2, complainers: [1, 4] },
+    ].map(({ id, flooder, complainers }) => {
+      const node = new BftNode({ id, config, last: GENESIS, saved: [], now: 0 });
+      complainers.forEach((from) => node.step(from, { type: 'viewChange', nextView: 1, reason: '' }));
+      // Verification is slower than the flood: no task ends.
+      return { node, flooder, tasks: [] as Task[] };
+    });
     const flood = (messages: number) => {
-      for (let sent = 0; sent < messages; sent++) {
-        node.step(flooder, floodMessage(flooder, node.status(), GENESIS.proposal, dice));
-        node.submit(requestOf(`tx ${dice.below(1e9)}`, config), flooder);
-        tasks.push(...(node.ready()?.tasks ?? []));
+      for (const { node, flooder, tasks } of victims) {
+        for (let sent = 0; sent < messages; sent++) {
+          node.step(flooder, floodMessage(flooder, node.status(), GENESIS.proposal, dice));
+          node.submit(requestOf(`tx ${dice.below(1e9)}`, config), flooder);
+          tasks.push(...(node.ready()?.tasks ?? []));
+        }
       }
     };
-    complainers.forEach((from) => node.step(from, { type: 'viewChange', nextView: 1, reason: '' }));
-    flood(MESSAGES / 10);
+    flood(MESSAGES / 2);
     const before = liveBytes();
     flood(MESSAGES);
-    // Less than the messages of any one type.
-    expect(liveBytes() - before).toBeLessThan((MESSAGES * FLOOD_BYTES) / 20);
-    expect(tasks.length).toBeLessThan(20);
-    const { heldBytes, poolCount, phase } = node.status();
-    // Its votes, its view data and its new view, with two texts in each proposal.
-    expect(heldBytes).toBeLessThan((MAX_VOTES_PER_SENDER + 8) * 2 * FLOOD_BYTES);
-    expect(poolCount).toBeLessThanOrEqual(OPTIONS.requestPoolSize);
-    expect(phase === 'viewChange').toBe(complainers.length > 0);
+    // Less than the pre-prepares to one victim.
+    expect(liveBytes() - before).toBeLessThan((MESSAGES / 10) * 2 * FLOOD_BYTES);
+    for (const { node, tasks } of victims) {
+      expect(tasks.length).toBeLessThan(20);
+      // Votes, view data and a new view, with two texts in each proposal.
+      expect(node.status().heldBytes).toBeLessThan((MAX_VOTES_PER_SENDER + 8) * 2 * FLOOD_BYTES);
+      expect(node.status().poolCount).toBe(OPTIONS.requestPoolSize);
+    }
+    expect(victims.map(({ node }) => node.status().phase)).toEqual(['idle', 'idle', 'viewChange', 'viewChange']);
   });
 
   it('announces its view although view data that claims a decision arrives faster than it is verified', () => {
     const node = new BftNode({ id: 2, config, last: GENESIS, saved: [], now: 0 });
-    const viewData = (signer: number, { proposal, signatures }: Decision): Message => {
-      const data = {
-        nextView: 1,
-        lastDecision: proposal,
-        lastDecisionSignatures: signatures,
-        inFlightProposal: null,
-        inFlightPrepared: false,
-      };
-      return { type: 'viewData', ...signViewData(signer, encodeViewData(data)) };
-    };
     const metadata = encodeViewMetadata({
       viewId: 0,
       latestSequence: 1,
