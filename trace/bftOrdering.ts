@@ -18,7 +18,9 @@ export const BftAgreement = z.object({
   timedBy: z
     .string()
     .nullable()
-    .describe('The orderer whose record gives `prepare`, `commit` and `write`: the first one that wrote the block'),
+    .describe(
+      'The orderer whose record gives `prepare`, `commit` and `write`: of those that recorded them, the first to write the block',
+    ),
 });
 export type BftAgreement = z.infer<typeof BftAgreement>;
 

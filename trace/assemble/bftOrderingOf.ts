@@ -61,8 +61,12 @@ function complaintsOf(
   waited: Period | null,
 ): Complaint[] {
   const own = tx.filter(({ point, ftl }) => point === 'order.forward' && ftl.stage === 'complained');
+  // An orderer that was frozen joins, when it wakes up, a view change that has long ended.
+  const isStale = ({ view = 0, at }: LeaderReport) =>
+    reports.some((other) => other.viewChangeUs !== undefined && other.view! > view && other.at < at);
   return reports
     .filter((report) => report.complaint !== undefined && isWithin(timeOf(report), waited))
+    .filter((report) => report.complaint?.reason !== 'joined' || !isStale(report))
     .slice(0, MAX_COMPLAINTS)
     .map((report) => {
       const { observer: orderer, view = 0 } = report;

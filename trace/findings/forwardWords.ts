@@ -29,7 +29,10 @@ const MAX_SENTENCES = 3;
 
 /** Why orderers handed the transaction to a leader late or again. */
 export function lateForwards({ edges }: Pick<TraceWithoutFindings, 'edges'>): Text[] {
+  // All BFT followers forward it at about the same time.
+  const firstOverdue = edges.find(({ held }) => held?.reason === 'overdue');
   return edges
+    .filter((edge) => edge.held?.reason !== 'overdue' || edge === firstOverdue)
     .flatMap(({ from, held }) =>
       held === undefined || from === null
         ? []

@@ -10,13 +10,15 @@ export function BftFacts({ block: { bft } }: { readonly block: BlockDetails }) {
     return null;
   }
   return (
-    <section className="panel pad" aria-labelledby="h-bft">
+    <section className="panel" aria-labelledby="h-bft">
       <h2 id="h-bft">{text('title')}</h2>
-      <dl className="facts">
-        <dt>{text('view')}</dt>
-        <dd>{bft.view ?? text('unknown')}</dd>
-      </dl>
-      <PhaseList agreement={bft} nameOf={(id) => displayNames([id]).get(id) ?? id} />
+      <div className="block-bft">
+        <dl className="facts">
+          <dt>{text('view')}</dt>
+          <dd>{bft.view ?? text('unknown')}</dd>
+        </dl>
+        <PhaseList agreement={bft} nameOf={(id) => displayNames([id]).get(id) ?? id} />
+      </div>
     </section>
   );
 }

@@ -158,7 +158,8 @@ export function timelineOf(trace: Trace, others: readonly Period[] = [], pixels 
       ({ edge }) => edge.point === 'broadcast' && edge.to === id && toneOfEdge(edge) !== 'bad',
     );
     const waits: Omit<Wait, 'lane'>[] = [];
-    const forwards = spans.filter(({ edge }) => edge.point === 'forward');
+    // A BFT orderer has a leader, and goes on waiting for the block after it has forwarded the transaction.
+    const forwards = spans.filter(({ edge }) => edge.point === 'forward' && edge.held?.reason !== 'overdue');
     const last = forwards.at(-1);
     // Until its last forward, the orderer that accepted the transaction had no leader that would order it.
     const late = forwards.findLast(({ edge }) => edge.from === id && edge.held !== undefined);
@@ -296,14 +297,10 @@ export function criticalPath(trace: Trace): Set<number> {
     path.add(way.seq);
     holder = way.from;
   }
-  const broadcasts = timed.filter((edge) => edge.point === 'broadcast');
-  const broadcast = earliest(broadcasts.filter((edge) => toneOfEdge(edge) !== 'bad')) ?? earliest(broadcasts);
-  if (broadcast !== undefined) {
-    path.add(broadcast.seq);
-  }
-  const forward = timed.findLast((edge) => edge.point === 'forward');
-  if (forward !== undefined) {
-    path.add(forward.seq);
+  for (const edge of trace.bft === undefined ? callsToLeader(timed) : callsToProposer(timed, trace.bft.proposer)) {
+    if (edge !== undefined) {
+      path.add(edge.seq);
+    }
   }
   let last = timed
     .filter((edge) => edge.point === 'endorse')
@@ -316,4 +313,20 @@ export function criticalPath(trace: Trace): Set<number> {
     last = timed.find((edge) => (edge.point === 'endorse' || edge.point === 'gateway') && edge.to === link.from);
   }
   return path;
+}
+
+function callsToLeader(edges: readonly Edge[]): (Edge | undefined)[] {
+  const broadcasts = edges.filter((edge) => edge.point === 'broadcast');
+  return [
+    earliest(broadcasts.filter((edge) => toneOfEdge(edge) !== 'bad')) ?? earliest(broadcasts),
+    edges.findLast((edge) => edge.point === 'forward'),
+  ];
+}
+
+/** All BFT orderers get the transaction, but only the copy that reached the proposer led to the block. */
+function callsToProposer(edges: readonly Edge[], proposer: string | null): (Edge | undefined)[] {
+  const first = (point: Edge['point'], to: string | null) =>
+    earliest(edges.filter((edge) => edge.point === point && edge.to === to && toneOfEdge(edge) !== 'bad'));
+  const [direct, forward] = [first('broadcast', proposer), first('forward', proposer)];
+  return direct !== undefined || forward === undefined ? [direct] : [first('broadcast', forward.from), forward];
 }

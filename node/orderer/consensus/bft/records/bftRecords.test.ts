@@ -208,6 +208,16 @@ test.for([
   expect(written.flatMap(({ misbehaviour }) => misbehaviour ?? [])).toMatchObject(isReported ? [report] : []);
 });
 
+const signed = (byte: number) => ({
+  signer: 4,
+  value: Uint8Array.of(byte),
+  msg: encodeSignatureMessage({
+    ordererBlockMetadata: Uint8Array.of(1),
+    identifierHeader: Uint8Array.of(2),
+    blockHeader: Uint8Array.of(byte),
+  }),
+});
+
 test('limits what a liar can make it write, and still records the proof against it', () => {
   start(2);
   for (let seq = 0; seq < 3100; seq++) {
@@ -221,15 +231,6 @@ test('limits what a liar can make it write, and still records the proof against 
     ['leader.complaint', 20],
     ['order.forward', 3000],
   ]);
-  const signed = (byte: number) => ({
-    signer: 4,
-    value: Uint8Array.of(byte),
-    msg: encodeSignatureMessage({
-      ordererBlockMetadata: Uint8Array.of(1),
-      identifierHeader: Uint8Array.of(2),
-      blockHeader: Uint8Array.of(byte),
-    }),
-  });
   records.event({ type: 'conflictingCommits', ...SLOT, signer: 4, signatures: [signed(3), signed(4)] });
   expect(written.at(-1)?.misbehaviour?.commits).toEqual([
     { message: 'AQID', signature: 'Aw==' },
