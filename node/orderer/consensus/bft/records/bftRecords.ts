@@ -123,11 +123,6 @@ export class BftRecords {
     this.#leaders.heard(id);
   }
 
-  /** @param error names the consenter */
-  sendFailed(id: number, error: string): void {
-    this.#consenter.sendFailed(id, error);
-  }
-
   /** This orderer gives up a transaction that it has accepted. */
   dropped(txId: string, error: string): void {
     this.#forward(txId, { stage: 'dropped', error: error.slice(0, MAX_ERROR) });
