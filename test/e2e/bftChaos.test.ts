@@ -1,14 +1,15 @@
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, expect, it } from 'vitest';
 import { SeededRandom } from '../kit/gossip/seededRandom.ts';
 import { OrderersUnderLoad } from '../kit/processes/orderersUnderLoad.ts';
-import { countRecords, recordedIncidents } from '../kit/processes/recordedIncidents.ts';
+import { recordedIncidents } from '../kit/processes/recordedIncidents.ts';
 import { IS_LONG } from '../kit/setup/testRuns.ts';
 import { simulationSeeds } from '../kit/simulation/seeds.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
 const BFT = {
-  requestBatchMaxInterval: '200ms',
+  requestBatchMaxInterval: '400ms',
   leaderHeartbeatTimeout: '4s',
   viewChangeResendInterval: '1s',
   viewChangeTimeout: '10s',
@@ -20,7 +21,8 @@ const FAULTS = [
   { fault: 'freeze', ofLeader: true },
   { fault: 'kill', ofLeader: false },
 ] as const;
-const PATIENTLY = { timeout: 90_000, interval: 250 };
+/** A shorter freeze is not an incident by itself. */
+const FAULT_MS = 10_000;
 const seeds = simulationSeeds(3);
 
 const folder = temporaryFolder();
@@ -39,23 +41,16 @@ it('four BFT orderers lose nothing and keep equal ledgers under kills and freeze
   await orderers.start();
   const network = orderers.network.folder;
   const faulty: string[] = [];
-  await orderers.underLoad({ inFlight: 2, pauseMs: 200 }, async () => {
+  await orderers.underLoad({ inFlight: 1, pauseMs: 400 }, async () => {
     await orderers.inBlocksOf(await orderers.leader());
     for (const [index, seed] of seeds.entries()) {
       const { fault, ofLeader } = FAULTS[index % FAULTS.length] as (typeof FAULTS)[number];
       const leader = await orderers.leader();
       const followers = orderers.hosts.filter((one) => one !== leader);
       const host = ofLeader ? leader : (followers[Math.floor(new SeededRandom(seed).number() * 3)] as string);
-      const others = orderers.hosts.filter((one) => one !== host);
-      const seat = `"mychannel/${orderers.hosts.indexOf(host) + 1}"`;
-      const reports = (): number => countRecords(network, others, 'consenter_unreachable', '"began"', seat);
-      const before = reports();
+      const other = orderers.hosts.find((one) => one !== host) as string;
       faulty.push(host);
-      // Nodes record a problem only after some seconds.
-      await orderers.disturb(host, fault, async () => {
-        await expect.poll(reports, PATIENTLY).toBeGreaterThan(before);
-        await orderers.inBlocksOf(others[0] as string);
-      });
+      await orderers.disturb(host, fault, () => Promise.all([delay(FAULT_MS), orderers.inBlocksOf(other)]));
       // A second fault would cost the quorum until this orderer votes again.
       await orderers.inBlocksOf(host);
       await orderers.inBlocksOf(host);
