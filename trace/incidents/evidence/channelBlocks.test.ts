@@ -31,6 +31,10 @@ test('does not blame the clock of a peer that keeps pace for a moment while it c
   expect(offsetsOf([320, 310, ...steady(300, 10)])).toEqual([]);
 });
 
+test('does not blame the clock of a restarted node that catches up little faster than blocks are ordered', () => {
+  expect(offsetsOf([0, 0, ...Array.from({ length: 40 }, (_, block) => 20 - block / 2), 0])).toEqual([]);
+});
+
 test('finds the wrong clock of a peer that has caught up', () => {
   expect(offsetsOf([320, 310, ...steady(300, 70)])).toEqual([['late', 300]]);
 });

@@ -93,7 +93,7 @@ export function channelBlocks(
 function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
   const found: ClockOffset[] = [];
   const runs = new Map<string, { readonly block: Timed; readonly usual: number; readonly offset: number }[]>();
-  /** Nodes whose offset grew or shrank to that of their run. A clock jumps. */
+  /** Nodes whose offset grew or shrank to that of their run, or away from it. A clock jumps. */
   const drifting = new Set<string>();
   const previous = new Map<string, number>();
   const close = (node: string, to: number | null): void => {
@@ -133,6 +133,10 @@ function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
         const isSlowBlock =
           isOff && runs.get(node)!.length >= MIN_BLOCKS && Math.abs(offset - known.offset) < MIN_OFFSET_MS;
         if (!isSlowBlock) {
+          const hasCrept = Math.abs(offset - (previous.get(node) ?? 0)) <= STEADY_MS;
+          if (hasCrept && Math.abs(offset - known.offset) > STEADY_MS) {
+            drifting.add(node);
+          }
           close(node, usual);
         }
       }
