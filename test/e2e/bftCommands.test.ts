@@ -14,8 +14,13 @@ import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
 const ORDERER = { port: 0, adminPort: 0, operationsPort: 0 };
 const PEER = 'peer0.org1.example.com';
-/** The heartbeat timeout keeps its default, so an idle leader that restarts remains the leader. */
-const BFT = { requestForwardTimeout: '1s', requestComplainTimeout: '3s', viewChangeResendInterval: '1s' };
+/** With the default heartbeat timeout, an idle leader that restarts remains the leader. Only one that is heard counts as a censor. */
+const BFT = {
+  leaderHeartbeatCount: 200,
+  requestForwardTimeout: '1s',
+  requestComplainTimeout: '3s',
+  viewChangeResendInterval: '1s',
+};
 const LAYOUT = {
   gossip: false,
   organizations: [
@@ -41,6 +46,20 @@ async function network(...args: readonly string[]): Promise<string> {
 
 async function commitsTwo(...flags: readonly string[]): Promise<void> {
   expect(JSON.parse(await network(...LOAD, '--count', '2', ...flags))).toMatchObject({ outcomes: { VALID: 2 } });
+}
+
+/** Every transaction of the load must be committed. */
+async function underLoad(during: () => Promise<void>): Promise<void> {
+  background = spawnFtl(['network', ...LOAD, '--rate', '3', '--duration', '600', ...dir]);
+  const loaded = finished(background);
+  await during();
+  background.kill('SIGINT');
+  const { outcomes, errors } = JSON.parse((await loaded).stdout);
+  expect({ outcomes: Object.keys(outcomes), errors }).toEqual({ outcomes: ['VALID'], errors: [] });
+}
+
+async function recorded(hosts: readonly string[], text: string): Promise<void> {
+  await expect.poll(() => countRecords(folder, hosts, text), PATIENTLY).toBeGreaterThan(0);
 }
 
 const orderers = (): string[] => allOrderers(folder.read()).map(({ orderer }) => orderer.host);
@@ -76,18 +95,28 @@ it('tells each lie of an orderer as an incident, and commits all transactions', 
     await expect.poll(leader, PATIENTLY).not.toBeNull();
     const { name } = JSON.parse(await network('chaos', misbehaviour, 'leader', 'mychannel', '--json'));
     liars.push(name);
+    if (misbehaviour === 'withhold') {
+      await underLoad(() => recorded([PEER], 'block censorship detected'));
+    }
     await commitsTwo();
     if (misbehaviour === 'equivocate') {
-      await expect.poll(() => countRecords(folder, orderers(), '"commits"'), PATIENTLY).toBeGreaterThan(0);
-    }
-    // The last two do not cost the leadership, so the next command restarts the same orderer.
-    if (misbehaviour === 'censor' || misbehaviour === 'forge') {
+      await recorded(orderers(), 'conflicting_commits');
+    } else if (misbehaviour !== 'withhold') {
       await expect.poll(leader, PATIENTLY).not.toBe(name);
+    }
+    // A censor would not join the next complaint.
+    if (misbehaviour === 'censor') {
       await network('chaos', 'restart', name);
     }
   }
   const status = async (): Promise<unknown> => JSON.parse(await network('chaos', 'status', '--json'));
-  expect(await status()).toMatchObject({ cut: [], misbehaving: [{ name: liars[3], misbehaviour: 'withhold' }] });
+  expect(await status()).toMatchObject({
+    cut: [],
+    misbehaving: [
+      { name: liars[1], misbehaviour: 'forge' },
+      { name: liars[3], misbehaviour: 'withhold' },
+    ],
+  });
   await network('chaos', 'heal');
   expect(await status()).toMatchObject({ killed: [], misbehaving: [] });
 
@@ -111,14 +140,11 @@ it('tells each lie of an orderer as an incident, and commits all transactions', 
 it('commits every transaction of a load while an orderer is added and the leader is removed', {
   timeout: 400_000,
 }, async () => {
-  background = spawnFtl(['network', ...LOAD, '--rate', '3', '--duration', '600', ...dir]);
-  const loaded = finished(background);
-  await network('add-orderer');
-  const removed = (await leader()) as string;
-  await network('remove-orderer', removed);
-  expect(orderers()).toEqual([0, 1, 2, 3, 4].map((n) => `orderer${n}.example.com`).filter((one) => one !== removed));
-  await commitsTwo('--gateway');
-  background.kill('SIGINT');
-  const { outcomes, errors } = JSON.parse((await loaded).stdout);
-  expect({ outcomes: Object.keys(outcomes), errors }).toEqual({ outcomes: ['VALID'], errors: [] });
+  await underLoad(async () => {
+    await network('add-orderer');
+    const removed = (await leader()) as string;
+    await network('remove-orderer', removed);
+    expect(orderers()).toEqual([0, 1, 2, 3, 4].map((n) => `orderer${n}.example.com`).filter((one) => one !== removed));
+    await commitsTwo('--gateway');
+  });
 });

@@ -3,25 +3,41 @@ import { readSeek } from '#node/deliver/seek.ts';
 import type { Method } from '#node/grpc/service.ts';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
 
+/** An orderer that has sent nothing since its restart looks like one that still recovers, and FTL does not accuse that. */
+const HONEST_MS = 3000;
+
 /**
- * Returns a Deliver method that never answers a peer's request for blocks. Headers are still delivered, so the orderer looks healthy.
+ * Returns a Deliver method that soon stops to send blocks to peers. Headers are still delivered, so the orderer looks healthy.
  * @param mspIds of the peers
+ * @param onVictim called when one of them asks for blocks
  */
 export function withholding(deliver: Method, mspIds: readonly string[], onVictim: () => void): Method {
   if (deliver.kind !== 'stream') {
     return deliver;
   }
-  async function* answered(requests: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncIterable<Uint8Array> {
-    for await (const request of requests) {
-      if (asksForBlocks(request, mspIds)) {
-        onVictim();
-        await (signal.aborted ? null : once(signal, 'abort'));
-        return;
+  let firstBlockAt: number | undefined;
+  return {
+    kind: 'stream',
+    async *handle(requests, context) {
+      let isVictim = false;
+      async function* watched(): AsyncIterable<Uint8Array> {
+        for await (const request of requests) {
+          isVictim = asksForBlocks(request, mspIds);
+          if (isVictim) {
+            onVictim();
+          }
+          yield request;
+        }
       }
-      yield request;
-    }
-  }
-  return { kind: 'stream', handle: (requests, context) => deliver.handle(answered(requests, context.signal), context) };
+      for await (const response of deliver.handle(watched(), context)) {
+        if (isVictim && performance.now() - (firstBlockAt ??= performance.now()) > HONEST_MS) {
+          await (context.signal.aborted ? null : once(context.signal, 'abort'));
+          return;
+        }
+        yield response;
+      }
+    },
+  };
 }
 
 function asksForBlocks(request: Uint8Array, mspIds: readonly string[]): boolean {

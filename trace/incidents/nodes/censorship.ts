@@ -18,6 +18,12 @@ const TEXTS = defineTexts('incident.censorship', {
   ],
 });
 
+/** How long the peer had waited for the block. Go's peers do not say it, so Fabric's default counts. */
+function waitOf(message: string): number {
+  const seconds = /not received within ([\d.]+) s$/.exec(message)?.[1];
+  return seconds === undefined ? 30 * SECOND : (Number(seconds) + 1) * SECOND;
+}
+
 /** Peers of a BFT channel that report an orderer which was not away at the time. */
 export function censorshipIncidents(timeline: Timeline, outages: readonly Outage[]): Draft[] {
   const reports = timeline.reports.filter(
@@ -27,7 +33,7 @@ export function censorshipIncidents(timeline: Timeline, outages: readonly Outage
       // A peer that was frozen itself finds its timers expired.
       !outages.some(
         (outage) =>
-          isWithin(report.at, outage, 0, 30 * SECOND) &&
+          isWithin(report.at, outage, 0, waitOf(report.message)) &&
           (outage.node === (report.other ?? outage.node) ||
             (outage.node === report.node && outage.symptoms.some(({ type }) => type !== 'lag'))),
       ),
