@@ -64,6 +64,7 @@ async function recorded(hosts: readonly string[], text: string): Promise<void> {
 
 const orderers = (): string[] => allOrderers(folder.read()).map(({ orderer }) => orderer.host);
 const leader = (): Promise<string | null> => consensusLeader(folder.read(), 'mychannel').catch(() => null);
+const replaced = (host: string): Promise<void> => expect.poll(leader, PATIENTLY).not.toBe(host);
 
 beforeAll(async () => {
   requireProgram('openssl');
@@ -102,7 +103,7 @@ it('tells each lie of an orderer as an incident, and commits all transactions', 
     if (misbehaviour === 'equivocate') {
       await recorded(orderers(), 'conflicting_commits');
     } else if (misbehaviour !== 'withhold') {
-      await expect.poll(leader, PATIENTLY).not.toBe(name);
+      await replaced(name);
     }
     // A censor would not join the next complaint.
     if (misbehaviour === 'censor') {

@@ -112,7 +112,7 @@ function withLastChanged(proposal: Proposal, change: (envelope: Uint8Array) => U
   if (last === undefined || EnvelopeView.fromBytes(last).channelHeader.type === common.HeaderType.CONFIG) {
     return null;
   }
-  const changed = all.with(-1, change(last));
+  const changed = [...all.slice(0, -1), change(last)];
   data.setDataList(changed);
   const { number, previousHash, dataHash } = BlockView.create(
     decodeProposalHeader(proposal.header),
@@ -133,6 +133,6 @@ function padded(envelope: Uint8Array): Uint8Array {
 function forged(bytes: Uint8Array): Uint8Array {
   const envelope = common.Envelope.deserializeBinary(bytes);
   const signature = envelope.getSignature_asU8();
-  envelope.setSignature(signature.with(-1, (signature.at(-1) ?? 0) ^ 1));
+  envelope.setSignature(signature.map((byte, index) => (index === signature.length - 1 ? byte ^ 1 : byte)));
   return envelope.serializeBinary();
 }
