@@ -113,7 +113,7 @@ export interface ConsenterSupport {
    * Asks the other orderers once for the configuration block of the longest chain, and verifies its signatures under the configuration in
    * force. Appends nothing.
    * @returns null if no orderer that answered has a later configuration than the one in force
-   * @throws OrdererError `unavailable` if none answered; the signal's reason
+   * @throws OrdererError `unavailable` if none answered, or only with a later one that cannot be verified; the signal's reason
    */
   pullLastConfig(signal: AbortSignal): Promise<BlockView | null>;
   /**

@@ -153,11 +153,17 @@ export class BlockPuller {
     );
     signal.throwIfAborted();
     const sources = answers.filter((source) => source !== null);
+    let hasUnverified = false;
     for (const source of sources.toSorted((one, other) => other.newest.number - one.newest.number)) {
       try {
-        return await this.#configOf(source, signal);
+        const config = await this.#configOf(source, signal);
+        // An orderer without a later configuration, such as this one, does not disprove one that could not be verified.
+        if (config !== null || !hasUnverified) {
+          return config;
+        }
       } catch (error) {
         signal.throwIfAborted();
+        hasUnverified = true;
         problems.set(source.endpoint.address, textOfError(error));
       }
     }

@@ -9,7 +9,7 @@ const DEFAULTS = {
   requestComplainTimeout: '2s',
   requestAutoRemoveTimeout: '1m',
   viewChangeResendInterval: '200ms',
-  viewChangeTimeout: '1s',
+  viewChangeTimeout: '3s',
   leaderHeartbeatTimeout: '1s',
   collectTimeout: '200ms',
   requestPoolSize: 1000,
