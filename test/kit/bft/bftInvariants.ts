@@ -37,6 +37,8 @@ export class BftInvariants {
   readonly #voters = new Map<string, Set<number>>();
   /** No leader has announced a later view. */
   #announcedView = 0;
+  /** As `ID/view`, who has got a new view message with the genuine view data of a quorum. */
+  readonly #convinced = new Set<string>();
   readonly #seen = new WeakSet<Signature>();
   /** What an honest consenter has said where it may say only one thing. */
   readonly #statements = new Map<string, string>();
@@ -81,7 +83,24 @@ export class BftInvariants {
     valid.filter(({ signer }) => !this.#liars.has(signer)).forEach((signature) => this.#published(signature));
   }
 
+  received(id: number, message: Message): void {
+    if (message.type !== 'newView') {
+      return;
+    }
+    const genuine = message.signedViewData.filter(blocks.isSignedViewData);
+    const views = genuine.map(({ rawViewData }) => decodeViewData(rawViewData).nextView);
+    for (const view of new Set(views)) {
+      const signers = new Set(genuine.filter((_, at) => views[at] === view).map(({ signer }) => signer));
+      // No configuration has fewer consenters than the first.
+      if (signers.size >= quorumSize((this.#configs[0] as BftConfig).nodes.length)) {
+        this.#convinced.add(`${id}/${view}`);
+      }
+    }
+  }
+
   sent(id: number, message: Message): void {
+    // A leader is the first to act on its new view.
+    this.received(id, message);
     if (message.type === 'newView' && message.signedViewData[0] !== undefined) {
       this.#announcedView = Math.max(
         this.#announcedView,
@@ -122,6 +141,9 @@ export class BftInvariants {
       if (certified !== undefined && event.view > certified.byView) {
         throw new Error(`node ${id} is in view ${event.view} without block ${event.seq}, which may be decided`);
       }
+    }
+    if (event.type === 'viewChangeEnded' && !event.bySync && !this.#convinced.has(`${id}/${event.view}`)) {
+      throw new Error(`node ${id} entered view ${event.view} without the view data of a quorum`);
     }
     const suspect =
       event.type === 'conflictingCommits'

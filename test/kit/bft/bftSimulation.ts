@@ -152,6 +152,7 @@ export class BftSimulation {
         this.submit(to, content, from);
       } else {
         this.#liars.get(to.id)?.receive?.(from, content);
+        this.invariants.received(to.id, content);
         to.node?.step(from, content);
       }
     }
