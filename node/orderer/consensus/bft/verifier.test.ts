@@ -64,6 +64,11 @@ const envelopeOf = (payload: Uint8Array, signature: Uint8Array) =>
 const listsOf = (data: number, metadata: number) =>
   encodeProposalPayload({ data: Buffer.from('\n\0'.repeat(data)), metadata: Buffer.from('\n\0'.repeat(metadata)) });
 
+/** A copy, as if it had come over the network. */
+const propose = (block: BlockView, lastConfig = 0, sequence = 0): Proposal => ({
+  ...proposalOfBlock(block, viewMetadata(0), lastConfig, sequence),
+});
+
 describe("blocks of Go's BFT orderers", () => {
   it('verify as proposals, with their commit signatures, and are assembled and written to the byte', async () => {
     let [previous, bundle] = [recorded(0), ChannelBundle.fromBlock(recorded(0))];
@@ -98,10 +103,6 @@ describe('the verifier of a BFT consenter', () => {
       { number, previousHash },
       envelopes.map((bytes) => EnvelopeView.fromBytes(bytes)),
     );
-  /** A copy, as if it had come over the network. */
-  const propose = (block: BlockView, lastConfig = 0, sequence = 0): Proposal => ({
-    ...proposalOfBlock(block, viewMetadata(0), lastConfig, sequence),
-  });
   const configFrom = async (update: Uint8Array) =>
     (await processorOf(bundle).processConfigUpdate(EnvelopeView.fromBytes(update))).envelope;
   const good = network.transaction();
