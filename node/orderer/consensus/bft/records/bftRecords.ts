@@ -83,6 +83,8 @@ export class BftRecords {
       case 'complained':
         return this.#complained(event);
       case 'viewChangeBegun':
+        // Requests may time out before heartbeats do. A leader that still runs answers the complaints at once.
+        this.#consenter.expectedSinceHeard(event.leader);
         this.#consenter.expectAll();
         return this.#leaders.viewChangeBegun(event);
       case 'viewChangeEnded':
