@@ -200,6 +200,13 @@ export function withoutRepetitions(drafts: readonly Draft[]): Draft[] {
   );
 }
 
+/** An orderer that returns learns late of the change that its own absence caused. */
+const isOwnReturn = (draft: Draft, period: NoLeaderDraft): boolean =>
+  period.isLed &&
+  'outage' in draft &&
+  isWithin(period.from, draft) &&
+  period.affectedNodes!.every((node) => draft.nodes.includes(node));
+
 /** A channel loses its leader because of an orderer's failure or certificate. That incident lasts until the channel works again. */
 export function withLeaderlessTimes(
   timeline: Timeline,
@@ -215,7 +222,8 @@ export function withLeaderlessTimes(
       cause.kind !== 'clock_skew' &&
       cause.kind !== 'limit_reached' &&
       (cause.channel ?? period.channel) === period.channel &&
-      isWithin(period.from, cause, NOTICE_MS, AFTERMATH_MS),
+      isWithin(period.from, cause, NOTICE_MS, AFTERMATH_MS) &&
+      (isOwnReturn(cause, period) || !drafts.some((other) => isOwnReturn(other, period))),
     (cause, period) => {
       const merged = { ...absorb(cause, period), from: Math.min(cause.from, period.from) };
       if (period.isLed || (cause.kind === 'orderer_removed' && period.needsTransactions === true)) {
@@ -223,7 +231,8 @@ export function withLeaderlessTimes(
       }
       const { channel, to, hasNeverHadOne } = period;
       const isLasting = to === null && (period.needsTransactions !== true || hasNeverHadOne);
-      const gap = gapAround(timeline, channel, period);
+      // A leader that misbehaves is in office until the view change.
+      const gap = cause.accusation === undefined ? gapAround(timeline, channel, period) : period;
       const time = Math.min(endOf(gap), timeline.at) - gap.from;
       const sentence = hasNeverHadOne
         ? NEVER_HAD_LEADER

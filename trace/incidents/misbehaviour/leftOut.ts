@@ -4,8 +4,6 @@ import type { Outage } from '../nodes/outages.ts';
 import { consentersOf, quorumOf } from '../ordering/consenters.ts';
 import type { Claim } from './claims.ts';
 
-/** Orderers need this long to connect again and to resend what was lost. */
-const SETTLING_MS = 10 * SECOND;
 /** Orderers write a block within this time of each other. */
 const BEHIND_MS = 2 * SECOND;
 
@@ -24,7 +22,7 @@ export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[],
   if (isSilent || isBacklog) {
     return false;
   }
-  const period = { from: at - waited - SETTLING_MS, to: at };
+  const period = { from: at - waited, to: at };
   const consenters = consentersOf(timeline, channel).at(at);
   const away = consenters.filter(
     (id) =>

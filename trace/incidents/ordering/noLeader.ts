@@ -168,6 +168,20 @@ function noLeader(timeline: Timeline, channel: string, signs: readonly Report[],
   ];
 }
 
+/** The complaints of FTL's BFT orderers about requests that led to a view change at this time. */
+function recordedComplaints({ evidence, names }: Timeline, channel: string, changedAt: number) {
+  return evidence.network.facts.flatMap(({ record }) => {
+    const { point, stage, channel: own, sender, consensus } = record.ftl;
+    if (point !== 'leader.complaint' || stage !== 'request' || own !== channel) {
+      return [];
+    }
+    const at = Date.parse(record['@timestamp']);
+    return Math.abs(at - changedAt) > 2 * SECOND
+      ? []
+      : { at, node: names.ofWriter(record, sender), number: consensus?.leader };
+  });
+}
+
 /** BFT's followers name a leader that runs but leaves their requests unordered. */
 function stalledLeader(
   timeline: Timeline,
@@ -175,16 +189,19 @@ function stalledLeader(
   signs: readonly Report[],
   isOpen: boolean,
 ): Partial<Omit<Draft, 'channel'>> {
-  const complaints = signs.filter(isRequestTimeout);
-  const number = /complaining about leader: (\d+)/.exec(complaints[0]?.message ?? '')?.[1];
+  const logged = signs
+    .filter(isRequestTimeout)
+    .map(({ at, node, message }) => ({ at, node, number: /complaining about leader: (\d+)/.exec(message)?.[1] }));
+  const complaints = logged.length > 0 ? logged : recordedComplaints(timeline, channel, signs[0]!.at);
+  const number = complaints[0]?.number;
   if (number === undefined) {
     return {};
   }
   const leader = { node: timeline.names.ofSeat(channel, Number(number)) };
   const nodes = nodeList(uniqueIds(complaints.map(({ node }) => node)));
   return {
-    nodes: [leader.node],
-    needsTransactions: false,
+    // FTL's orderers report a leader that they can blame in a record of its own.
+    ...(logged.length > 0 && { nodes: [leader.node], needsTransactions: false }),
     isNoticedLate: true,
     title: (isOpen ? TEXTS.stalled : TEXTS.hadStalled)({ leader, channel }),
     cause: TEXTS.complained({ nodes, leader, time: timeValue(complaints[0]!.at) }),
