@@ -134,6 +134,13 @@ export class ConsenterEvents {
     }
   }
 
+  /** BFT: a proposal of that time lacks votes. A consenter that failed just before it was not missed then. */
+  expectUnheardSince(proposedAt: number): void {
+    for (const other of this.#others.values().filter(({ heardAt }) => heardAt < proposedAt)) {
+      other.expectedAt ??= proposedAt;
+    }
+  }
+
   /** BFT: the leader's heartbeats have ceased. */
   expectedSinceHeard(leader: number): void {
     const other = this.#others.get(leader);

@@ -237,3 +237,14 @@ test('limits what a liar can make it write, and still records the proof against 
     { message: 'AQIE', signature: 'BA==' },
   ]);
 });
+
+test('reports the consenters that failed just before a proposal once it has waited in vain for their votes', async () => {
+  start(2);
+  await vi.advanceTimersByTimeAsync(1000);
+  records.event(proposed(1));
+  records.heard(1);
+  await vi.advanceTimersByTimeAsync(10_000);
+  records.event(complained('requestTimeout'));
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(problems).toEqual(['consenter_unreachable c/3 began', 'consenter_unreachable c/4 began']);
+});
