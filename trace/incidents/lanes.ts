@@ -65,7 +65,8 @@ function periodsOf(
       return null;
     }
     const view = lastUntil(views, at);
-    if (view === undefined || view.isRotating || view.at < (lastUntil(starts, at)?.at ?? 0)) {
+    // A BFT orderer names its leader just before it records its start.
+    if (view === undefined || view.isRotating || view.at < (lastUntil(starts, at)?.at ?? 0) - SECOND) {
       return 'running';
     }
     return view.leader === null ? 'no_leader' : view.leader === id ? 'leader' : 'follower';

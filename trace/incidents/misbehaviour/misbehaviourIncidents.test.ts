@@ -132,6 +132,7 @@ describe('a report without signatures', () => {
 
 describe('a complaint about a transaction', () => {
   const complaint = { kind: 'request_not_ordered', waited_us: 10e6, silent_us: 1e6 } as const;
+  const busy = (overtaken: boolean) => new BftScenario().blocks(0, 40).accuse(17, [2, 3], { ...complaint, overtaken });
 
   test('reports censorship if the leader kept responding', async () => {
     expect(await found(paused().accuse(28, [2, 3, 4], complaint))).toEqual([
@@ -144,8 +145,6 @@ describe('a complaint about a transaction', () => {
   });
 
   test('reports censorship by a leader that makes blocks only if a later transaction overtook it', async () => {
-    const busy = (overtaken: boolean) =>
-      new BftScenario().blocks(0, 40).accuse(17, [2, 3], { ...complaint, overtaken });
     expect(await found(busy(true))).toEqual([expect.stringContaining('transaction_censored')]);
     expect(await found(busy(false))).toEqual([]);
   });

@@ -82,8 +82,8 @@ export class ProofChecker {
 
   /** Whether the blocks that would decide on a signature of the report have not been collected. */
   lacksBlocksFor(claim: Claim): boolean {
-    const results = (claim.misbehaviour.commits ?? []).map((commit) => this.#check(claim, commit));
-    return results.includes('unknown') && !results.includes('invalid');
+    const results = new Set((claim.misbehaviour.commits ?? []).map((commit) => this.#check(claim, commit)));
+    return results.has('unknown') && !results.has('invalid');
   }
 
   /** When a configuration took the consenter's certificate off the channel; null if none has. */
