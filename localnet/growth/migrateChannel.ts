@@ -113,13 +113,13 @@ async function runStep(channelId: string, what: string, change: ConfigChange, co
   await updateOrdering(channelId, change, context);
 }
 
-const enableV3 = valueChange([], 'Capabilities', (bytes) =>
+export const enableV3 = valueChange([], 'Capabilities', (bytes) =>
   common.Capabilities.deserializeBinary(bytes).getCapabilitiesMap().has('V3_0') ? null : capabilities('V3_0').value,
 );
 
 type Stage = readonly [type: string, state: typeof STATE_NORMAL | typeof STATE_MAINTENANCE];
 
-function step(from: Stage, to: Stage, metadata?: { serializeBinary(): Uint8Array }): ConfigChange {
+export function step(from: Stage, to: Stage, metadata?: { serializeBinary(): Uint8Array }): ConfigChange {
   return valueChange(['Orderer'], 'ConsensusType', (bytes) => {
     const consensus = orderer.ConsensusType.deserializeBinary(bytes);
     if (consensus.getType() !== from[0] || consensus.getState() !== from[1]) {

@@ -1,16 +1,15 @@
-import { channelMetric } from '#localnet/nodeMetric.ts';
-import type { BftOptions } from '#localnet/genesis/channelProfile.ts';
-import { HOST } from '#localnet/ports.ts';
-import { decodeViewMetadata } from '#node/orderer/consensus/bft/core/wire.ts';
-import type { ViewMetadata } from '#node/orderer/consensus/bft/core/messages.ts';
-import type { BlockView } from '#node/protos/blockView.ts';
 import { common } from '@hyperledger/fabric-protos';
+import type { BftOptions } from '#localnet/genesis/channelProfile.ts';
+import { channelMetric } from '#localnet/nodeMetric.ts';
+import { HOST } from '#localnet/ports.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
 import { CHANNEL } from './interopLayout.ts';
 import type { InteropNetwork } from './interopNetwork.ts';
 import { LoadedOrderers } from './loadedOrderers.ts';
 import { until } from './until.ts';
 
 const ASK_MS = 2000;
+const MAX_STEPS = 100;
 
 /** A leader that is gone is found out within seconds. Go's consenters look at their timers once a second. */
 export const QUICK_BFT: Partial<BftOptions> = {
@@ -22,10 +21,13 @@ export const QUICK_BFT: Partial<BftOptions> = {
   requestPoolSize: 2000,
 };
 
+/** Go's log lines with their time, to compare them with ours after a failure. */
+export const TIMED_LOG = { FABRIC_LOGGING_FORMAT: '%{time:15:04:05.000} %{level:.4s} %{message}' };
+
 /** As BFT clients do, the load sends each transaction to all consenters. */
 export class BftOrderers extends LoadedOrderers {
   constructor(network: InteropNetwork, members: readonly string[]) {
-    super(network, members, 'all');
+    super(network, members, { receivers: 'all', pauseMs: 300 });
   }
 
   /** `consensus_BFT_NAME`; 0 if the orderer does not have it. */
@@ -35,13 +37,17 @@ export class BftOrderers extends LoadedOrderers {
   }
 
   /** Consenters are numbered from 1, in the order of the layout. */
-  idOf(host: string): number {
-    return this.network.ordering.orderers.findIndex((one) => one.host === host) + 1;
+  hostOf(id: number | null): string {
+    return this.network.ordering.orderers[(id ?? 0) - 1]?.host ?? `unknown consenter ${id}`;
   }
 
-  /** The metadata of an orderer's newest block. */
-  async position(host: string): Promise<ViewMetadata> {
-    return viewMetadataOf((await this.ledger(host)).at(-1) as BlockView);
+  signersOf({ signatures }: BlockView): readonly string[] {
+    return signatures.map(({ consenterId }) => this.hostOf(consenterId));
+  }
+
+  /** The view of an orderer's newest block. */
+  async view(host: string): Promise<number> {
+    return (await this.ledger(host)).at(-1)?.viewMetadata?.view ?? 0;
   }
 
   /** Waits until an orderer has the transaction in a block. */
@@ -49,26 +55,53 @@ export class BftOrderers extends LoadedOrderers {
     await until(`${host} has transaction ${txId}`, async () => (await this.ordered(host)).includes(txId));
   }
 
-  protected consensusMetadata(block: BlockView): readonly Uint8Array[] {
-    return [signedMetadataOf(block)];
+  /**
+   * Orders one block at a time, each when all members have the previous one. A Go orderer ignores proposals while it pulls blocks, so on a
+   * busy machine it never catches up under load.
+   */
+  async stepUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
+    await this.withoutLoad(async () => {
+      for (let step = 0; step === 0 || !(await holds()); step++) {
+        if (step === MAX_STEPS) {
+          throw new Error(`not within ${MAX_STEPS} blocks: ${what}`);
+        }
+        const txId = await this.submit(this.members);
+        for (const host of this.members) {
+          await this.orders(host, txId);
+        }
+      }
+    });
   }
-}
 
-export function viewMetadataOf(block: BlockView): ViewMetadata {
-  return decodeViewMetadata(signedMetadataOf(block));
-}
+  /** Waits until each of these orderers has signed a new block of another kind of orderer, which has therefore accepted its vote. */
+  async vote(signers: readonly string[]): Promise<void> {
+    const { height } = await this.channel(this.members[0] as string);
+    const missing = new Set(signers);
+    await this.stepUntil(`${signers.join(', ')} vote`, async () => {
+      for (const host of this.members) {
+        const seen = (await this.ledger(host)).slice(height).flatMap((block) => this.signersOf(block));
+        seen
+          .filter((one) => this.network.makerOf(one) !== this.network.makerOf(host))
+          .forEach((one) => missing.delete(one));
+      }
+      return missing.size === 0;
+    });
+  }
 
-/** IDs of the consenters that have signed this copy of a block. */
-export function signersOf(block: BlockView): readonly number[] {
-  return signaturesOf(block)
-    .getSignaturesList()
-    .map((one) => common.IdentifierHeader.deserializeBinary(one.getIdentifierHeader_asU8()).getIdentifier());
-}
+  /** Stops the load, and waits until an orderer has each transaction that that many orderers accepted. */
+  async ordersAllAccepted(host: string, quorum: number): Promise<void> {
+    await this.stopLoad();
+    const copies = Map.groupBy([...this.accepted.values()].flat(), (txId) => txId);
+    const promised = [...copies].filter(([, { length }]) => length >= quorum).map(([txId]) => txId);
+    await until(`${host} has all ${promised.length} accepted transactions`, async () => {
+      const ordered = new Set(await this.ordered(host));
+      return promised.length > 0 && promised.every((txId) => ordered.has(txId));
+    });
+  }
 
-function signedMetadataOf(block: BlockView): Uint8Array {
-  return common.OrdererBlockMetadata.deserializeBinary(signaturesOf(block).getValue_asU8()).getConsenterMetadata_asU8();
-}
-
-function signaturesOf({ metadata }: BlockView): common.Metadata {
-  return common.Metadata.deserializeBinary(metadata[common.BlockMetadataIndex.SIGNATURES] as Uint8Array);
+  /** Raft's, in the blocks before a migration, may differ. */
+  protected consensusMetadata({ metadata, signatures }: BlockView): readonly Uint8Array[] {
+    const signed = common.Metadata.deserializeBinary(metadata[common.BlockMetadataIndex.SIGNATURES] as Uint8Array);
+    return signatures.length > 1 ? [signed.getValue_asU8()] : [];
+  }
 }

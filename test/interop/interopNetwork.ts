@@ -7,6 +7,7 @@ import { createNetwork } from '#localnet/createNetwork.ts';
 import type { Layout, OrdererLayout, OrganizationLayout, PeerLayout } from '#localnet/layout.ts';
 import type { MemberPaths } from '#localnet/material/materialPaths.ts';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
+import { accepts } from '#localnet/ports.ts';
 import { remakeGenesis, remakeWithGo, writeConfigtx } from './goMaterial.ts';
 import { completeForGo } from './goPeerConfig.ts';
 import { type CommandResult, type Environment, goEnvironment, type GoTools } from './goTools.ts';
@@ -92,11 +93,15 @@ export class InteropNetwork implements AsyncDisposable {
     return this.layout.organizations.flatMap(({ peers, orderers }) => [...orderers, ...peers].map(({ host }) => host));
   }
 
+  makerOf(host: string): Maker {
+    return this.#makers[host] ?? 'ours';
+  }
+
   /** Starts a node; resolves when it answers. */
   async startNode(host: string): Promise<void> {
     const paths = this.folder.node(host);
     const orderer = this.ordering.orderers.find((one) => one.host === host);
-    const maker = this.#makers[host] ?? 'ours';
+    const maker = this.makerOf(host);
     mkdirSync(dirname(paths.log), { recursive: true });
     if (maker === 'go' && orderer === undefined) {
       completeForGo(paths.folder);
@@ -126,6 +131,8 @@ export class InteropNetwork implements AsyncDisposable {
       if (child.exitCode !== null) {
         throw new Error(`${host} ended with ${child.exitCode}: ${this.log(host).slice(-4000)}`, { cause: 'final' });
       }
+      // Far cheaper than one of Go's commands, which would take the CPU from the starting nodes.
+      await accepts(orderer?.adminPort ?? this.#peer(host)[1].port);
       const { status } = await (orderer === undefined
         ? this.peerOf(host).attempt(['channel', 'list'])
         : this.osnadmin(['list'], orderer));

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { hex } from '#base/bytes.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
 import type { ConsenterProfile } from '#localnet/genesis/channelProfile.ts';
-import type { ConfigChange } from '#localnet/growth/ordererConfig.ts';
+import { type ConfigChange, endpointChange } from '#localnet/growth/ordererConfig.ts';
 import { signedUpdate } from '#localnet/growth/signedUpdate.ts';
 import type { OrdererLayout } from '#localnet/layout.ts';
 import { consenterProfile } from '#localnet/orderers.ts';
@@ -16,14 +16,21 @@ import { deliverBlocks } from '#node/deliver/deliverClient.ts';
 import { connect } from '#node/grpc/grpcClient.ts';
 import { lastConfigOf } from '#node/orderer/blockWriter.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
+import { chainInfo, reaches } from './channel.ts';
 import { CHANNEL } from './interopLayout.ts';
 import type { InteropNetwork } from './interopNetwork.ts';
 import { until } from './until.ts';
 
 /** Gives an envelope about the size of a transaction with two endorsements. */
 const RESULT = { payload: new Uint8Array(2000), endorsements: [] };
-const PAUSE_MS = 50;
 const RESEND_MS = 5000;
+
+interface Load {
+  /** Whether a transaction goes to one consenter or to all. */
+  readonly receivers: 'one' | 'all';
+  /** Between two transactions for an orderer. */
+  readonly pauseMs: number;
+}
 
 /** Drives the orderers of a network, whoever made them, by their host names. Each gets transactions all the time. */
 export abstract class LoadedOrderers implements AsyncDisposable {
@@ -39,15 +46,16 @@ export abstract class LoadedOrderers implements AsyncDisposable {
   readonly #ledgers = new Map<string, BlockView[]>();
   #isPaused = false;
 
-  /** @param receivers whether a transaction goes to one consenter or to all */
-  constructor(network: InteropNetwork, members: readonly string[], receivers: 'one' | 'all') {
+  constructor(network: InteropNetwork, members: readonly string[], { receivers, pauseMs }: Load) {
     this.members = members;
     this.network = network;
     this.#connections = new NetworkConnections(network, { connect });
     this.#user = this.#connections.signer(network.organization('Org1'), 'User1');
     const hosts = network.ordering.orderers.map(({ host }) => host);
     hosts.forEach((host) => this.accepted.set(host, []));
-    this.#senders = (receivers === 'all' ? [hosts] : hosts.map((host) => [host])).map((some) => this.#send(some));
+    this.#senders = (receivers === 'all' ? [hosts] : hosts.map((host) => [host])).map((some) =>
+      this.#send(some, pauseMs),
+    );
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -62,11 +70,12 @@ export abstract class LoadedOrderers implements AsyncDisposable {
 
   /** On a busy machine, an orderer that starts or onboards under load falls further behind than it catches up. */
   async withoutLoad(during: () => Promise<void>): Promise<void> {
+    const wasPaused = this.#isPaused;
     this.#isPaused = true;
     try {
       await during();
     } finally {
-      this.#isPaused = false;
+      this.#isPaused = wasPaused;
     }
   }
 
@@ -151,6 +160,28 @@ export abstract class LoadedOrderers implements AsyncDisposable {
     }
   }
 
+  /** Waits until the peers have the blocks that this orderer has now. @throws Error if the hash of a peer's newest block differs */
+  async comparePeers(host: string, peers: readonly string[]): Promise<void> {
+    for (const peer of peers) {
+      await reaches(this.network.peerOf(peer), (await this.channel(host)).height);
+      const { height, currentBlockHash } = await chainInfo(this.network.peerOf(peer));
+      await until(`${host} has ${height} blocks`, async () => (await this.channel(host)).height >= height);
+      if (Buffer.from((await this.ledger(host))[height - 1]?.hash ?? []).toString('base64') !== currentBlockHash) {
+        throw new Error(`block ${height - 1} of ${peer} differs from that of ${host}`);
+      }
+    }
+  }
+
+  /** Lists only these orderers for peers. */
+  endpoints(hosts: readonly string[]): ConfigChange {
+    const { mspId, orderers } = this.network.ordering;
+    const changes = orderers.map(({ host }) => endpointChange(mspId, this.address(host), hosts.includes(host)));
+    return (config) => {
+      const next = changes.reduce((current, change) => change(current) ?? current, config);
+      return next === config ? null : next;
+    };
+  }
+
   async configBlock(host: string): Promise<BlockView> {
     const blocks = await this.ledger(host);
     return blocks[lastConfigOf(blocks.at(-1) as BlockView)] as BlockView;
@@ -193,14 +224,14 @@ export abstract class LoadedOrderers implements AsyncDisposable {
   /** What all orderers must have in common in a block, beside its header and data. */
   protected abstract consensusMetadata(block: BlockView): readonly Uint8Array[];
 
-  async #send(hosts: readonly string[]): Promise<void> {
+  async #send(hosts: readonly string[], pauseMs: number): Promise<void> {
     while (!this.#stopping.signal.aborted) {
       const members = hosts.filter((host) => this.members.includes(host));
       if (!this.#isPaused && members.length > 0) {
         // Without SUCCESS, nothing was promised.
         await this.submit(members).catch(() => {});
       }
-      await delay(PAUSE_MS);
+      await delay(pauseMs);
     }
   }
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { type ConfigChange, consenterChange, endpointChange } from '#localnet/growth/ordererConfig.ts';
+import { consenterChange } from '#localnet/growth/ordererConfig.ts';
 import { HOST } from '#localnet/ports.ts';
 import { readSigner } from '#node/msp/mspFolder.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { freePort } from '#test/chaincode/freePort.ts';
-import { chainInfo, joinPeers, reaches } from './channel.ts';
+import { joinPeers } from './channel.ts';
 import { type Environment, GoTools } from './goTools.ts';
 import { CHANNEL, type Maker, ordererHosts } from './interopLayout.ts';
 import { InteropNetwork } from './interopNetwork.ts';
@@ -77,14 +77,14 @@ describe.each(cases.map((one) => [one.title, one] as const))(
     it('delivers to peers of both kinds from each orderer', async () => {
       await joinPeers(network, ...Object.keys(PEERS));
       for (const host of orderers.members) {
-        await orderers.update(host, endpoints([host]));
+        await orderers.update(host, orderers.endpoints([host]));
         for (const peer of Object.keys(PEERS)) {
           await until(`${peer} gets its blocks from ${host}`, async () => isSignedBy(await newestBlock(peer), host));
           const block = await newestBlock(peer);
           expect(block.hash).toEqual((await orderers.ledger(host))[block.number]?.hash);
         }
       }
-      await orderers.update(SINGLE, endpoints(Object.keys(makers)));
+      await orderers.update(SINGLE, orderers.endpoints(Object.keys(makers)));
     });
 
     it.each([SINGLE, FIRST, SECOND])('orders the transactions of all three while %s leads', async (host) => {
@@ -188,25 +188,8 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       const ordered = (await orderers.ordered(SINGLE)).filter((txId) => txId !== '');
       const distinct = new Set(ordered);
       expect(ordered.length - distinct.size).toBeLessThan(ordered.length / 100);
-      for (const peer of Object.keys(PEERS)) {
-        await reaches(network.peerOf(peer), (await orderers.channel(SINGLE)).height);
-        const { height, currentBlockHash } = await chainInfo(network.peerOf(peer));
-        expect(Buffer.from((await orderers.ledger(SINGLE))[height - 1]?.hash ?? []).toString('base64')).toBe(
-          currentBlockHash,
-        );
-      }
+      await orderers.comparePeers(SINGLE, Object.keys(PEERS));
     });
-
-    /** Lists these orderers for peers. */
-    function endpoints(hosts: readonly string[]): ConfigChange {
-      return (config) => {
-        const changes = Object.keys(makers).map((one) =>
-          endpointChange(network.ordering.mspId, orderers.address(one), hosts.includes(one)),
-        );
-        const next = changes.reduce((current, change) => change(current) ?? current, config);
-        return next === config ? null : next;
-      };
-    }
 
     async function newestBlock(peer: string): Promise<BlockView> {
       const file = network.file('newest.block');

@@ -11,7 +11,7 @@ const BEHIND_BLOCKS = 10;
 
 export class RaftOrderers extends LoadedOrderers {
   constructor(network: InteropNetwork, members: readonly string[]) {
-    super(network, members, 'one');
+    super(network, members, { receivers: 'one', pauseMs: 50 });
   }
 
   /** `consensus_etcdraft_NAME`; 0 if the orderer does not have it. */

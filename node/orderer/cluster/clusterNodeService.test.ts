@@ -75,7 +75,7 @@ async function start(id: number, tls = issue()): Promise<TestNode> {
 }
 
 /** Two members of channel `one`. */
-async function members() {
+async function twoMembers() {
   const [sender, receiver] = [await start(1), await start(2)];
   const both = [sender.member, receiver.member];
   return { sender, receiver, both, channel: sender.open(both), theirs: receiver.open(both) };
@@ -122,7 +122,7 @@ async function outcome(stream: FrameStream): Promise<string> {
 
 describe('messages between BFT consenters', () => {
   it('arrive in order with their sender and channel, over one connection', async () => {
-    const { sender, receiver, both, channel } = await members();
+    const { sender, receiver, both, channel } = await twoMembers();
     receiver.open(both, 'two');
     for (const payload of [Buffer.from('a'), new Uint8Array(5_000_000), Buffer.from('c')]) {
       channel.sendConsensus(2, payload);
@@ -136,7 +136,7 @@ describe('messages between BFT consenters', () => {
   });
 
   it('wait while the handler has no room, without delaying the other kind', async () => {
-    const { receiver, channel } = await members();
+    const { receiver, channel } = await twoMembers();
     const room = Promise.withResolvers<void>();
     receiver.room = room.promise;
     await Promise.all(['a', 'b'].map((text) => channel.submit(2, Buffer.from(text))));
@@ -149,7 +149,7 @@ describe('messages between BFT consenters', () => {
   });
 
   it('reach a chain that has restarted on the stream that was open before', async () => {
-    const { sender, receiver, both } = await members();
+    const { sender, receiver, both } = await twoMembers();
     const stream = await introduced(await dial(receiver), sender.signer);
     await say(stream, 'a');
     await until(() => receiver.received.length === 1);
@@ -159,13 +159,20 @@ describe('messages between BFT consenters', () => {
   });
 
   it('are refused for an unknown member, and beyond 128 MiB of envelopes for one member', async () => {
-    const { channel } = await members();
+    const { channel } = await twoMembers();
     expect(channel.sendConsensus(3, Buffer.from('a'))).toBe(false);
     await expect(channel.submit(1, Buffer.from('a'))).rejects.toThrow('node 1 is not a consenter of channel one');
     const large = new Uint8Array(1024 * 1024);
     const sent = Array.from({ length: 129 }, () => channel.submit(2, large));
     void Promise.allSettled(sent);
     await expect(sent.at(-1)).rejects.toThrow('128 envelopes wait already');
+  });
+
+  it('are refused by an orderer that has not joined the channel, and the sender says where to look', async () => {
+    const [sender, receiver] = [await start(1), await start(2)];
+    sender.open([receiver.member]).sendConsensus(2, Buffer.from('a'));
+    await until(() => sender.warnings.length > 0);
+    expect(sender.warnings).toEqual([expect.stringMatching(/access denied.*its log has the reason/)]);
   });
 
   it("are not sent to a server whose certificate is not from the member's organisation", async () => {
@@ -204,7 +211,7 @@ describe("the first message of a BFT consenter's stream", () => {
   });
 
   it('is refused on another connection, also with the binding of that connection', async () => {
-    const { sender, receiver } = await members();
+    const { sender, receiver } = await twoMembers();
     const [own, other] = [await dial(receiver), await dial(receiver)];
     const [original, replay, rebound] = [own.stream(STEP), other.stream(STEP), other.stream(STEP)];
     const auth = await signed(original, sender.signer);
@@ -226,7 +233,7 @@ describe("the first message of a BFT consenter's stream", () => {
     ['a consensus message', Buffer.concat(encodeNodeConsensus(Buffer.from('a')))],
     ['not protobuf', Uint8Array.of(0xff)],
   ])('is refused if it is %s', async (_, first) => {
-    const { receiver } = await members();
+    const { receiver } = await twoMembers();
     const stream = (await dial(receiver)).stream(STEP);
     await stream.send(first);
     expect(await outcome(stream)).toBe(DENIED);
@@ -239,7 +246,7 @@ describe("an authenticated BFT consenter's stream", () => {
     ['is removed', () => []],
     ['gets a new key', (member: BftMember) => [{ ...member, identity: Buffer.from(issue().certificatePem) }]],
   ])('ends when the member %s, and a new one is refused', async (_, next) => {
-    const { sender, receiver, theirs } = await members();
+    const { sender, receiver, theirs } = await twoMembers();
     const client = await dial(receiver);
     const stream = await introduced(client, sender.signer);
     await say(stream, 'a');
@@ -251,7 +258,7 @@ describe("an authenticated BFT consenter's stream", () => {
   });
 
   it('ends when the member opens four newer ones, also while its handler has no room', async () => {
-    const { sender, receiver } = await members();
+    const { sender, receiver } = await twoMembers();
     const client = await dial(receiver);
     const streams: FrameStream[] = [];
     receiver.room = new Promise(() => {});
@@ -265,7 +272,7 @@ describe("an authenticated BFT consenter's stream", () => {
   });
 
   it('cannot change its sender with a second authentication', async () => {
-    const { sender, receiver } = await members();
+    const { sender, receiver } = await twoMembers();
     const stream = await introduced(await dial(receiver), sender.signer);
     await stream.send(encodeAuthRequest(await signed(stream, sender.signer)));
     expect(await outcome(stream)).toContain('neither a Submit nor a Consensus request');

@@ -1,5 +1,6 @@
 import { formatMillis } from '#base/duration.ts';
 import { framedTogether, sizeOf } from '#node/grpc/messageReader.ts';
+import { RpcError } from '#node/grpc/rpcError.ts';
 import type { HistogramSeries } from '#node/metrics/heldSeries.ts';
 import { OrdererError, textOfError } from '../ordererError.ts';
 import type { StreamKind } from './cluster.ts';
@@ -12,6 +13,8 @@ import type { MessageParts } from './stepRequest.ts';
 const BATCH_BYTES = 1024 * 1024;
 /** How long a stream that is closed may take to deliver its last messages. */
 const LINGER_MS = 1000;
+/** A BFT consenter does not say why it refuses a stream. */
+const DENIED_HINT = '. That is expected until it has joined the channel. Otherwise, its log has the reason';
 
 export interface EgressOptions {
   readonly channelId: string;
@@ -247,7 +250,8 @@ export class EgressStream implements EgressQueue {
   }
 
   #fail(reason: unknown): void {
-    const error = this.#unavailable(textOfError(reason), reason);
+    const isDenied = reason instanceof RpcError && reason.status === 'UNAUTHENTICATED';
+    const error = this.#unavailable(`${textOfError(reason)}${isDenied ? DENIED_HINT : ''}`, reason);
     this.#discard(error);
     if (this.#closing === null) {
       this.#warn(error.message);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ProtoError } from '#node/protos/protoError.ts';
 import { WireWriter } from '#node/protos/wireWriter.ts';
@@ -18,6 +18,18 @@ const fromGo = (type: string): Uint8Array => GO_BFT.messages.get(type) as Uint8A
 const isSame = (one: Uint8Array, other: Uint8Array): boolean => Buffer.compare(one, other) === 0;
 const inField = (field: number, write: (writer: WireWriter) => unknown): Uint8Array =>
   new WireWriter().message(field, write).finish();
+
+/** Null after a ProtoError. */
+function encodedAgain(bytes: Uint8Array): Uint8Array | null {
+  try {
+    return encodeMessage(decodeMessage(bytes));
+  } catch (error) {
+    if (error instanceof ProtoError) {
+      return null;
+    }
+    throw error;
+  }
+}
 
 describe("SmartBFT's messages from Go", () => {
   it('are decoded and encoded to the same bytes, in all ten types', () => {
@@ -100,13 +112,8 @@ describe('a message of a lying consenter', () => {
       fc.property(types, changes, (type, some) => {
         const bytes = fromGo(type).slice();
         some.forEach(([at, value]) => (bytes[at % bytes.length] = value));
-        let encoded: Uint8Array;
-        try {
-          encoded = encodeMessage(decodeMessage(bytes));
-        } catch (error) {
-          return error instanceof ProtoError;
-        }
-        return isSame(encodeMessage(decodeMessage(encoded)), encoded);
+        const encoded = encodedAgain(bytes);
+        expect(encoded === null || isSame(encodeMessage(decodeMessage(encoded)), encoded)).toBe(true);
       }),
     );
   });

@@ -76,7 +76,7 @@ const CONTENTS: { readonly [Type in Message['type']]: Schema<Content<Type>> } = 
   newView: new Schema<Content<'newView'>>('NewView', { signedViewData: repeated(2, SIGNED_VIEW_DATA) }),
   heartBeat: new Schema<Content<'heartBeat'>>('HeartBeat', { view: uint64(1), seq: uint64(2) }),
   heartBeatResponse: new Schema<Content<'heartBeatResponse'>>('HeartBeatResponse', { view: uint64(1) }),
-  stateTransferRequest: new Schema<Content<'stateTransferRequest'>>('StateTransferRequest', {}),
+  stateTransferRequest: new Schema<object>('StateTransferRequest', {}),
   stateTransferResponse: new Schema<Content<'stateTransferResponse'>>('StateTransferResponse', {
     viewNum: uint64(1),
     sequence: uint64(2),
