@@ -1,4 +1,4 @@
-import { between, overlaps, SECOND } from '../evidence/time.ts';
+import { between, overlaps, type Period, SECOND } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
 import type { Outage } from '../nodes/outages.ts';
 import { consentersOf, quorumOf } from '../ordering/consenters.ts';
@@ -26,7 +26,9 @@ export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[],
   const consenters = consentersOf(timeline, channel).at(at);
   const away = consenters.filter(
     (id) =>
-      outages.some((outage) => outage.node === id && overlaps(outage, period)) ||
+      outages.some(
+        (outage) => outage.node === id && overlaps(id === suspect ? untilRestart(outage) : outage, period),
+      ) ||
       // A restart may be too quick for an outage, and still loses the requests.
       timeline.node(id).starts.some((start, index) => index > 0 && start.at > period.from && start.at <= at),
   );
@@ -39,4 +41,10 @@ export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[],
     !away.includes(reporter) &&
     consenters.length - away.length >= quorumOf(consenters.length, true)
   );
+}
+
+/** The outage of a stopped leader lasts until its next block, which a censor never proposes. The reporter has heard it since its start. */
+function untilRestart({ from, to, starts, symptoms }: Outage): Period {
+  const start = starts.at(-1);
+  return { from, to: start !== undefined && symptoms.every(({ at }) => at <= start) ? start : to };
 }
