@@ -37,6 +37,7 @@ export class BftChain {
   /** A proposal is encoded once for the log and for all consenters, and a received one not at all. */
   readonly #encoded = new WeakMap<Message, Uint8Array>();
   #draining: Promise<void> | null = null;
+  #recalling: Promise<void> | undefined;
   #timer: Timer | null = null;
   #timerDueAt = Infinity;
   #now = 0;
@@ -92,6 +93,7 @@ export class BftChain {
     metrics.committedBlock.set(support.height - 1);
     this.#configure();
     this.#input(() => {});
+    this.#recalling = this.#ledger.recall((ids) => this.#input(() => this.#node.recallRequests(ids)) ?? false);
   }
 
   /** Sends the pool to the leader, because a client may have given its request to this orderer alone. */
@@ -109,6 +111,7 @@ export class BftChain {
     this.#link.close();
     this.#context.metrics.isLeader.set(0);
     await this.#draining;
+    await this.#recalling;
     await this.#tasks.close();
   }
 

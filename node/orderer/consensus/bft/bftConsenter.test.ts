@@ -7,6 +7,7 @@ import { OrdererNetwork, type TestChannelOptions } from '#test/kit/orderer/order
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { until } from '#test/kit/until.ts';
 import type { Orderer, OrdererModules } from '../../orderer.ts';
+import { BftLedger } from './bftLedger.ts';
 import { BftLog } from './bftLog.ts';
 
 const network = new OrdererNetwork();
@@ -48,6 +49,19 @@ describe('a BFT consenter', () => {
     for (const name of ['cluster_size', 'committed_block_number', 'is_leader', 'leader_id']) {
       expect(metrics).toContain(`consensus_BFT_${name}{channel="mychannel"} 1`);
     }
+  });
+
+  it('refuses a request that it has ordered before a restart', async () => {
+    await start({ maxMessageCount: 1 });
+    const sent = [network.transaction(), network.transaction()];
+    await broadcast(orderer, sent);
+    await blockOf(orderer, 2);
+    await orderer.close();
+    const recall = vi.spyOn(BftLedger.prototype, 'recall');
+    orderer = await openOrderer(folder.path, network);
+    await until(() => recall.mock.results.length > 0);
+    await recall.mock.results[0]?.value;
+    expect(await Promise.all(sent.map(answer))).toEqual(sent.map(() => refused('request already processed')));
   });
 
   it('lets requests wait in their order while the pool is full, and refuses them after 5 seconds', async () => {

@@ -1,10 +1,11 @@
+import { setImmediate } from 'node:timers/promises';
 import type { ChannelBundle } from '#node/channel/bundle.ts';
 import { sameBytes } from '#node/channel/configGroup.ts';
 import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import type { Signer } from '#node/crypto/sign.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { lastConfigOf } from '../../blockWriter.ts';
-import { OrdererError } from '../../ordererError.ts';
+import { OrdererError, textOfError } from '../../ordererError.ts';
 import { microsecondsSince } from '../chainLog.ts';
 import { hasPublicKeyOf } from '../raftMetadata.ts';
 import { RetriedWrites } from '../retriedWrites.ts';
@@ -24,6 +25,8 @@ export interface LedgerListener {
 
 /** Under load the others are always a little ahead, so a synchronisation does not wait for a round without blocks. */
 const MAX_SYNC_ROUNDS = 10;
+/** How much of the ledger a start reads for the IDs of ordered requests. */
+const MAX_RECALL_BYTES = 512 * 1024 * 1024;
 
 /** The ID under which a configuration lists the key with which this orderer signs; null if it does not. */
 export function consenterIdOf({ orderer }: ChannelBundle, { certificate }: Signer): number | null {
@@ -109,6 +112,24 @@ export class BftLedger {
     }
     if (support.height > from) {
       log.info(`Synchronized with the cluster, fetched blocks [${from}] to [${support.height - 1}]`);
+    }
+  }
+
+  /** Gives the requests of the blocks that the ledger has now, newest block first, until `onBlock` returns false. It never rejects. */
+  async recall(onBlock: (requestIds: readonly string[]) => boolean): Promise<void> {
+    const { support, signal, log } = this.#context;
+    try {
+      for (let number = support.height - 1, bytes = 0; number > 0 && bytes < MAX_RECALL_BYTES; number--) {
+        const block = await support.block(number);
+        if (block === null || signal.aborted || !onBlock(block.envelopes.map(requestIdOf))) {
+          return;
+        }
+        bytes += block.bytes.length;
+        // A read may resolve at once, and consensus must go on meanwhile.
+        await setImmediate();
+      }
+    } catch (error) {
+      log.warn(`Failed to read earlier blocks, so their transactions may be ordered again: ${textOfError(error)}`);
     }
   }
 

@@ -161,6 +161,10 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     this.#pool.removeOrdered(ids);
   }
 
+  recallRequests(ids: readonly string[]): boolean {
+    return this.#pool.recall(ids);
+  }
+
   ready(): Ready<R> | null {
     if (!this.#state.removed) {
       this.#advance();

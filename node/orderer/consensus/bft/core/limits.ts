@@ -6,7 +6,7 @@ export const MAX_VOTES_PER_SENDER = 64;
 export const MAX_DIGEST_LENGTH = 64;
 export const MAX_SIGNATURE_BYTES = 8 * 1024;
 export const MAX_REASON_LENGTH = 200;
-/** The IDs of ordered requests that are remembered, at least. At most twice as many are. */
+/** The IDs of ordered requests that are refused as duplicates. At most twice as many are in memory. */
 export const REMEMBERED_REQUESTS = 50_000;
 
 const MIN_POOL_BYTES = 256 * 1024 * 1024;

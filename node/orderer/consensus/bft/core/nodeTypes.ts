@@ -296,6 +296,8 @@ export interface BftMachine<R extends Request = Request> {
   pending(): R[];
   /** Reports the requests of a block that `sync` has appended. */
   removeRequests(ids: readonly string[]): void;
+  /** Reports the requests of a block from before the start, newest block first. @returns whether it needs the block before too */
+  recallRequests(ids: readonly string[]): boolean;
   /** Null if there is nothing to do. */
   ready(): Ready<R> | null;
   status(): BftStatus;

@@ -1,7 +1,8 @@
-import { maxPoolBytes, maxProposalBytes, REMEMBERED_REQUESTS } from './limits.ts';
+import { maxPoolBytes, maxProposalBytes } from './limits.ts';
 import { NO_NODE } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request, SubmitResult } from './nodeTypes.ts';
+import { OrderedIds } from './orderedIds.ts';
 
 export interface Pooled<R extends Request> {
   request: R;
@@ -25,8 +26,7 @@ export class RequestPool<R extends Request> {
   readonly #forwarded = new Set<Pooled<R>>();
   readonly #forwardedTwice = new Set<Pooled<R>>();
   readonly #overdue = new Set<Pooled<R>>();
-  #ordered = new Set<string>();
-  #orderedEarlier = new Set<string>();
+  readonly #ordered = new OrderedIds();
   #bytes = 0;
   #isolated = 0;
   #stale = false;
@@ -64,7 +64,7 @@ export class RequestPool<R extends Request> {
     if (this.#entries.has(request.id)) {
       return 'exists';
     }
-    if (this.#ordered.has(request.id) || this.#orderedEarlier.has(request.id)) {
+    if (this.#ordered.has(request.id)) {
       return 'processed';
     }
     const usage = this.#usage.get(source) ?? { count: 0, bytes: 0 };
@@ -110,11 +110,19 @@ export class RequestPool<R extends Request> {
         this.#newestOrdered = Math.max(this.#newestOrdered, entry.arrivedAt);
         this.#remove(entry);
       }
-      if (this.#ordered.size >= REMEMBERED_REQUESTS) {
-        [this.#orderedEarlier, this.#ordered] = [this.#ordered, new Set()];
-      }
       this.#ordered.add(id);
     }
+  }
+
+  /** @returns whether it needs the block before too */
+  recall(ids: readonly string[]): boolean {
+    return ids.toReversed().every((id) => {
+      const entry = this.#entries.get(id);
+      if (entry !== undefined) {
+        this.#remove(entry);
+      }
+      return this.#ordered.addEarlier(id);
+    });
   }
 
   /**
