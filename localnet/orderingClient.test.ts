@@ -12,6 +12,7 @@ function clientOf(behaviours: Behaviour[]) {
   const asked: number[] = [];
   const orderers = behaviours.map((_, index) => ({
     address: `orderer${index}`,
+    sendAlone: () => Promise.reject(new Error('only for BFT')),
     async send(): Promise<void> {
       asked.push(index);
       const status = behaviours[index] as Behaviour;

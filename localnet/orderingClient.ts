@@ -56,12 +56,12 @@ export class OrderingClient {
   async #sendToQuorum(envelope: Uint8Array, signal?: AbortSignal): Promise<void> {
     const deadline = Date.now() + GIVE_UP_MS;
     let accepted: readonly Orderer[] = [];
-    for (;;) {
+    for (let isRepeat = false; ; isRepeat = true) {
       const { orderers } = this.#service();
       const quorum = bftQuorum(orderers.length);
       const before = accepted;
       const others = orderers.filter((one) => !before.includes(one));
-      const round = await abortable(this.#quorum.send(envelope, others, quorum - before.length), signal);
+      const round = await abortable(this.#quorum.send(envelope, others, quorum - before.length, isRepeat), signal);
       accepted = [...before, ...round.accepted];
       if (accepted.length >= quorum) {
         this.lastRefusal = null;

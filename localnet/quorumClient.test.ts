@@ -32,9 +32,14 @@ function envelopeOf(channelId: string): Uint8Array {
 
 function clientOf(behaviours: Behaviour[]) {
   const asked: number[] = [];
+  const askedAlone: number[] = [];
   const resumed = Promise.withResolvers<void>();
   const orderers = behaviours.map((_, index) => ({
     address: `orderer${index}`,
+    sendAlone(): Promise<void> {
+      askedAlone.push(index);
+      return this.send();
+    },
     async send(): Promise<void> {
       asked.push(index);
       const behaviour = behaviours[index] as Behaviour;
@@ -51,7 +56,7 @@ function clientOf(behaviours: Behaviour[]) {
     await vi.advanceTimersByTimeAsync(waitMs);
     return outcome;
   };
-  return { asked, send, resume: resumed.resolve };
+  return { asked, askedAlone, send, resume: resumed.resolve };
 }
 
 it('sends to all orderers of a BFT channel, and to one of another channel', async () => {
@@ -76,13 +81,14 @@ it('fails at once if so many orderers reject the transaction that no quorum rema
   expect(await clientOf(['rejects', 'rejects', 'accepts', 'accepts']).send()).toMatch(/FORBIDDEN/);
 });
 
-it('repeats the transaction only for orderers that have not accepted it', async () => {
+it('repeats the transaction only for orderers that have not accepted it, and on streams of its own', async () => {
   const behaviours: Behaviour[] = ['accepts', 'accepts', 'full', 'dead'];
-  const { asked, send } = clientOf(behaviours);
+  const { asked, askedAlone, send } = clientOf(behaviours);
   const outcome = send(200);
   behaviours[2] = 'accepts';
   expect(await outcome).toBe('accepted');
   expect(asked).toEqual([0, 1, 2, 3, 2, 3]);
+  expect(askedAlone).toEqual([2, 3]);
 });
 
 it('gives up with the count and the reasons if no quorum accepts', async () => {

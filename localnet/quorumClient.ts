@@ -3,7 +3,7 @@ import type { Broadcaster } from '#node/client/broadcast.ts';
 import { ClientError } from '#node/client/clientError.ts';
 import { isKnownRequest } from '#node/client/knownRequest.ts';
 
-export type Orderer = Pick<Broadcaster, 'address' | 'send'>;
+export type Orderer = Pick<Broadcaster, 'address' | 'send' | 'sendAlone'>;
 
 /** After this time without a response, the orderer may be paused. */
 export const RESPONSE_MS = 5000;
@@ -19,8 +19,11 @@ export class QuorumClient {
   /** The calls without a response, and the time of the last response or else of the first of them. */
   readonly #waiting = new WeakMap<Orderer, { calls: number; since: number }>();
 
-  /** Resolves as soon as `needed` have accepted. The others still get the transaction, because any of them may be the leader. */
-  send(envelope: Uint8Array, orderers: readonly Orderer[], needed: number): Promise<Round> {
+  /**
+   * Resolves as soon as `needed` have accepted. The others still get the transaction, because any of them may be the leader.
+   * @param isRepeat the orderers may refuse it as known, which would end a shared stream for all other transactions
+   */
+  send(envelope: Uint8Array, orderers: readonly Orderer[], needed: number, isRepeat: boolean): Promise<Round> {
     const { promise, resolve } = Promise.withResolvers<Round>();
     const [accepted, errors]: [Orderer[], unknown[]] = [[], []];
     const unanswered = new Set(orderers);
@@ -31,7 +34,7 @@ export class QuorumClient {
     const timer = setTimeout(() => finish([...unanswered].map(noResponse)), RESPONSE_MS);
     const ask = async (orderer: Orderer): Promise<void> => {
       try {
-        await this.#sendTo(orderer, envelope);
+        await this.#sendTo(orderer, envelope, isRepeat);
         accepted.push(orderer);
       } catch (error) {
         errors.push(error);
@@ -48,7 +51,7 @@ export class QuorumClient {
   }
 
   /** An orderer that is silent gets nothing until it responds again. Its stream would otherwise queue the whole load. */
-  async #sendTo(orderer: Orderer, envelope: Uint8Array): Promise<void> {
+  async #sendTo(orderer: Orderer, envelope: Uint8Array, isRepeat: boolean): Promise<void> {
     const waiting = this.#waiting.get(orderer) ?? { calls: 0, since: 0 };
     this.#waiting.set(orderer, waiting);
     if (waiting.calls === 0) {
@@ -58,7 +61,7 @@ export class QuorumClient {
     }
     waiting.calls++;
     try {
-      await orderer.send(envelope);
+      await (isRepeat ? orderer.sendAlone(envelope) : orderer.send(envelope));
     } catch (error) {
       if (!(error instanceof ClientError && error.status === 'SERVICE_UNAVAILABLE' && isKnownRequest(error.message))) {
         throw error;

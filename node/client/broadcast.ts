@@ -48,6 +48,11 @@ export class Broadcaster {
     await (signal === undefined ? promise : orAborted(promise, signal));
   }
 
+  /** Like `send`, on a stream of its own. An orderer ends a stream at its first refusal, and leaves the transactions behind it unanswered. */
+  sendAlone(envelope: Uint8Array): Promise<void> {
+    return this.#closed ? this.send(envelope) : broadcast(this.#client, envelope);
+  }
+
   /** Rejects the calls that still wait for a response. */
   close(): void {
     this.#closed = true;
