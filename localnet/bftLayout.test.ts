@@ -62,6 +62,8 @@ it.each([
   [4, 'consensus: bft, bft: { decisionsPerLeader: 5 }', /needs leaderRotation: true/],
   [4, 'consensus: bft, bft: { viewChangeTimeout: soon }', /channels \(c\): bft: .*ViewChangeTimeout/],
   [4, 'consensus: bft, bft: { requestComplainTimeout: 1s }', /channels \(c\): bft: .*RequestForwardTimeout/],
+  [4, 'consensus: bft, bft: { requestBatchMaxInterval: 30s }', /Set requestBatchMaxInterval below/],
+  [4, 'consensus: bft, bft: { leaderHeartbeatCount: 1 }', /Set leaderHeartbeatCount to 2/],
   [4, 'migratedTo: bft', /Use consensus: bft instead/],
 ])('refuses a layout with %i orderers and %s', async (orderers, keys, message) => {
   const path = join(parent.path, 'refused');

@@ -9,12 +9,25 @@ import { NetworkError } from './networkError.ts';
 export function checkOrdering(bundle: ChannelBundle): void {
   const type = bundle.orderer?.consensusType;
   if (type === 'BFT') {
-    checkKey(bundle, 'bft', checkedBftConfig);
+    checkKey(bundle, 'bft', checkBft);
   } else {
     checkKey(bundle, 'raft', checkedRaftMetadata);
   }
   if (type === 'kafka') {
     checkKey(bundle, 'brokers', brokersOf);
+  }
+}
+
+/** Orderers accept these options, and then replace one honest leader after the other. */
+function checkBft(bundle: ChannelBundle): void {
+  const { options } = checkedBftConfig(bundle);
+  if (options.requestBatchMaxInterval >= options.requestForwardTimeout + options.requestComplainTimeout) {
+    throw new Error(
+      'followers would replace each leader while it fills a block. Set requestBatchMaxInterval below requestForwardTimeout plus requestComplainTimeout',
+    );
+  }
+  if (options.leaderHeartbeatCount < 2) {
+    throw new Error('each heartbeat would come too late. Set leaderHeartbeatCount to 2 or more');
   }
 }
 

@@ -148,6 +148,13 @@ describe('a BFT follower', () => {
     expect(cluster.chain(1)).toEqual(['other', 'censored']);
   });
 
+  it('does not report a leader as active that may still wait for a full batch', () => {
+    const cluster = new ScriptedCluster(4, { requestBatchMaxInterval: 10 * OVERDUE_MS });
+    cluster.submit('a');
+    cluster.run(1000 + OVERDUE_MS);
+    expect(cluster.events(3, 'complained')[0]).toMatchObject({ reason: 'requestTimeout', leaderActive: false });
+  });
+
   it('does not report a leader as active that was down for both forwards and has returned', () => {
     const cluster = new ScriptedCluster(4, { leaderHeartbeatTimeout: 10_000, leaderHeartbeatCount: 50 });
     cluster.silent.add(1);

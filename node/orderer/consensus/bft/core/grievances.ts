@@ -29,6 +29,9 @@ export function complaintEvent<R extends Request>(evidence: Evidence<R>, reason:
   const overdue = reason === 'requestTimeout' ? pool.overdue : undefined;
   // A leader whose proposal lacks a quorum cannot propose the next requests.
   const free = reason !== 'heartbeatTimeout' && !state.changingView && !round.stuck;
+  const since = overdue?.forwardedAt ?? now;
+  // The configuration may allow a leader to wait for a full batch for longer than its followers do.
+  const mayWait = overdue !== undefined && now - since <= state.options.requestBatchMaxInterval;
   return {
     type: 'complained',
     view,
@@ -36,7 +39,7 @@ export function complaintEvent<R extends Request>(evidence: Evidence<R>, reason:
     leader: state.leaderOf(view),
     reason,
     request: overdue?.request ?? null,
-    leaderActive: free && leaderWatch.activeSince(overdue?.forwardedAt ?? now),
+    leaderActive: free && !mayWait && leaderWatch.activeSince(since),
     decisionsSince: overdue === undefined ? 0 : seq - overdue.forwardedAtSeq,
     overtaken: overdue !== undefined && pool.overtaken(overdue),
     waitedMs: overdue === undefined ? 0 : now - overdue.arrivedAt,
