@@ -61,6 +61,21 @@ test('claims no Raft term, no copy, no clock error and no slow orderer for a tra
   expect([state, clockOffsets]).toEqual(['valid', {}]);
 });
 
+test('counts the time in the pool from the response that accepted the transaction, not from an earlier refusal', () => {
+  const refusals = BFT_RECORDS.filter(({ record }) => record.ftl.point === 'broadcast.response').map(
+    ({ record }, index): StoredRecord => ({
+      id: `${index}`.padStart(16, 'e'),
+      record: {
+        ...record,
+        '@timestamp': new Date(Date.parse(record['@timestamp']) - 5000).toISOString(),
+        ftl: { ...record.ftl, status: 503 },
+      },
+    }),
+  );
+  const held = (records: StoredRecord[]) => bftTrace(records).edges.flatMap((edge) => edge.held?.durationUs ?? []);
+  expect(held([...refusals, ...BFT_RECORDS])).toEqual(held([...BFT_RECORDS]));
+});
+
 const isOtherCall = (one: StoredRecord) =>
   one.record.ftl.point === 'gateway.submit' || (one.record.ftl.point.startsWith('broadcast.') && !isBy(one, 1));
 

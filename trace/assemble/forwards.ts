@@ -67,7 +67,11 @@ export function forwardEdges(evidence: Evidence): EdgeDraft[] {
 
 /** A BFT orderer forwards only what has not reached a block in time. Each view starts its timer again, so it may have waited longer. */
 function overdueEdge({ tx }: Evidence, item: Item, leader: Identity): EdgeDraft {
-  const accepted = tx.find(({ point, clock }) => point === 'broadcast.response' && clock?.id === item.clock?.id);
+  // A refusal puts nothing into the pool, and an orderer accepts a transaction again only if its pool has lost it.
+  const accepted = tx.findLast(
+    ({ point, ftl, clock, at }) =>
+      point === 'broadcast.response' && ftl.status === 200 && clock?.id === item.clock?.id && at <= item.at,
+  );
   const draft = draftEdge('forward', item.clock, leader, 'record');
   draft.start = item;
   draft.held = { reason: 'overdue', durationUs: Math.max(item.ftl.duration_us ?? 0, item.at - (accepted ?? item).at) };
