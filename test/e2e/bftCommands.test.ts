@@ -64,7 +64,10 @@ async function recorded(hosts: readonly string[], text: string): Promise<void> {
 
 const orderers = (): string[] => allOrderers(folder.read()).map(({ orderer }) => orderer.host);
 const leader = (): Promise<string | null> => consensusLeader(folder.read(), 'mychannel').catch(() => null);
-const replaced = (host: string): Promise<void> => expect.poll(leader, PATIENTLY).not.toBe(host);
+
+async function replaced(host: string): Promise<void> {
+  await expect.poll(leader, PATIENTLY).not.toBe(host);
+}
 
 beforeAll(async () => {
   requireProgram('openssl');
