@@ -41,6 +41,7 @@ export class ConsenterEvents {
   #leader = 0;
   #term = 0;
   #changedAt = performance.now();
+  #proposedAt: number | null = null;
   #behind: string | null = null;
   #stop: { readonly problem: NodeProblem; readonly repeat: NodeJS.Timeout } | null = null;
 
@@ -134,11 +135,9 @@ export class ConsenterEvents {
     }
   }
 
-  /** BFT: a proposal of that time lacks votes. A consenter that failed just before it was not missed then. */
-  expectUnheardSince(proposedAt: number): void {
-    for (const other of this.#others.values().filter(({ heardAt }) => heardAt < proposedAt)) {
-      other.expectedAt ??= proposedAt;
-    }
+  /** BFT: whether a proposal waits for votes. If it waits for long, a consenter that failed just before it is missed too. */
+  proposalWaits(isWaiting: boolean): void {
+    this.#proposedAt = isWaiting ? performance.now() : null;
   }
 
   /** BFT: the leader's heartbeats have ceased. */
@@ -226,6 +225,12 @@ export class ConsenterEvents {
     if (this.#leader === 0 && this.#others.size > 0 && this.#electionTimeoutMs < Infinity) {
       const error = `no Raft leader for ${formatMillis(Math.round(now - this.#changedAt))}`;
       this.#problems.failed('leader', this.#problem('no_leader'), error);
+    }
+    const proposedAt = this.#proposedAt;
+    if (proposedAt !== null && now - proposedAt > VOTE_LEAD_MS) {
+      for (const other of this.#others.values().filter(({ heardAt }) => heardAt < proposedAt)) {
+        other.expectedAt ??= proposedAt;
+      }
     }
     const limit = this.#electionTimeoutMs * (this.#leader === 0 ? LEADERLESS_TIMEOUTS : 1);
     for (const [id, { key, problem, heardAt, error, expectedAt }] of this.#others) {

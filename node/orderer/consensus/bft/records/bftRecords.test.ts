@@ -243,8 +243,6 @@ test('reports the consenters that failed just before a proposal once it has wait
   await vi.advanceTimersByTimeAsync(1000);
   records.event(proposed(1));
   records.heard(1);
-  await vi.advanceTimersByTimeAsync(10_000);
-  records.event(complained('requestTimeout'));
-  await vi.advanceTimersByTimeAsync(5000);
+  await vi.advanceTimersByTimeAsync(7000);
   expect(problems).toEqual(['consenter_unreachable c/3 began', 'consenter_unreachable c/4 began']);
 });

@@ -34,8 +34,6 @@ export class BftRecords {
   /** The sequence of the block `#firstNumber`. */
   #firstSeq: number | null = null;
   #forwardTimeoutMs = 0;
-  /** When the proposal arrived that has not been decided yet. */
-  #proposedAt: number | null = null;
 
   /** @param node this orderer's consenter ID @param height of the ledger that the state machine starts from */
   constructor(
@@ -71,13 +69,13 @@ export class BftRecords {
   event(event: BftEvent): void {
     switch (event.type) {
       case 'proposed':
-        this.#proposedAt = performance.now();
+        this.#consenter.proposalWaits(true);
         this.#consenter.expectAll();
         return this.#blocks.proposed(event);
       case 'prepared':
         return this.#blocks.prepared(event);
       case 'decided':
-        this.#proposedAt = null;
+        this.#consenter.proposalWaits(false);
         this.#leaders.decided(event);
         return this.#blocks.decided(event);
       case 'requestForwarded':
@@ -92,7 +90,7 @@ export class BftRecords {
         this.#consenter.expectAll();
         return this.#leaders.viewChangeBegun(event);
       case 'viewChangeEnded':
-        this.#proposedAt = null;
+        this.#consenter.proposalWaits(false);
         return this.#leaders.viewChangeEnded(event);
       case 'leaderChanged':
         this.#firstSeq ??= event.seq;
@@ -111,7 +109,9 @@ export class BftRecords {
         this.#firstSeq ??= event.seq;
         return event.reason === 'behind' ? this.#consenter.behind(null) : undefined;
       case 'syncEnded':
-        this.#proposedAt = event.decisions > 0 ? null : this.#proposedAt;
+        if (event.decisions > 0) {
+          this.#consenter.proposalWaits(false);
+        }
         return this.#consenter.caughtUp();
       // The block names its signers, the new view those that complained, and `configure` the consenters.
       case 'committed':
@@ -159,9 +159,6 @@ export class BftRecords {
     this.#leaders.complained(event);
     if (reason === 'heartbeatTimeout') {
       this.#consenter.expectedSinceHeard(leader);
-    }
-    if (this.#proposedAt !== null) {
-      this.#consenter.expectUnheardSince(this.#proposedAt);
     }
     if (request === null || request.isolated) {
       return;
