@@ -1,3 +1,4 @@
+import { BEFORE_START_MS } from '../topology/consensusLeaders.ts';
 import type { Draft } from './draft.ts';
 import { between, endOf, isoOf, isWithin, lastUntil, type Period, SECOND } from './evidence/time.ts';
 import type { Timeline } from './evidence/timeline.ts';
@@ -65,8 +66,7 @@ function periodsOf(
       return null;
     }
     const view = lastUntil(views, at);
-    // A BFT orderer names its leader just before it records its start.
-    if (view === undefined || view.isRotating || view.at < (lastUntil(starts, at)?.at ?? 0) - SECOND) {
+    if (view === undefined || view.isRotating || view.at < (lastUntil(starts, at)?.at ?? 0) - BEFORE_START_MS) {
       return 'running';
     }
     return view.leader === null ? 'no_leader' : view.leader === id ? 'leader' : 'follower';

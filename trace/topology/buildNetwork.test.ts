@@ -156,6 +156,13 @@ test("ignores a restarted BFT orderer's claim to lead in an old view", () => {
   ]);
 });
 
+test('continues the leadership of a restarted BFT orderer that names itself just before its start', () => {
+  expect(terms([view(0, O1, 1, 1, 0), view(19.9, O1, 1, 1, 0), start(20, O1)])).toEqual([
+    [O1.id, 0, 20],
+    [O1.id, 20, null],
+  ]);
+});
+
 test('keeps peers with the same name apart by the MSP suffix of the name', () => {
   const built = buildNetwork(['A', 'B'].map((msp) => fact({ ...peer(`peer0@${msp}`), msp })));
   expect(built.nodes.map(({ id }) => id)).toEqual(['A/peer0', 'B/peer0']);

@@ -7,6 +7,8 @@ import { type LeaderReport, silenceBegan } from './leaderReports.ts';
 const TOGETHER_MS = 6000;
 /** A leader that wakes up is followed for a moment, until it learns of the election that it missed. */
 const MIN_RESUMED_MS = 1000;
+/** A BFT orderer names its leader when it opens the channel, at most this long before it records its start. */
+export const BEFORE_START_MS = 1000;
 
 interface Term {
   readonly leader: Identity;
@@ -75,8 +77,14 @@ export function consensusTerms(
     former = leader.id;
   };
 
+  const timeOf = ({ at, observer, view }: LeaderReport): string => {
+    const start = view === undefined ? undefined : startsOf(observer).find((one) => one > at);
+    return start !== undefined && Date.parse(start) - Date.parse(at) <= BEFORE_START_MS ? start : at;
+  };
+
   for (const report of reports) {
-    const { at, observer, leader, view } = report;
+    const { observer, leader, view } = report;
+    const at = timeOf(report);
     // A BFT node that was down first reports its old view.
     if (view !== undefined && view < newestView) {
       continue;
