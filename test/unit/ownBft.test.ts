@@ -61,6 +61,8 @@ test('claims no Raft term, no copy, no clock error and no slow orderer for a tra
   expect([state, clockOffsets]).toEqual(['valid', {}]);
 });
 
+const held = (records: StoredRecord[]) => bftTrace(records).edges.flatMap((edge) => edge.held?.durationUs ?? []);
+
 test('counts the time in the pool from the response that accepted the transaction, not from an earlier refusal', () => {
   const refusals = BFT_RECORDS.filter(({ record }) => record.ftl.point === 'broadcast.response').map(
     ({ record }, index): StoredRecord => ({
@@ -72,7 +74,6 @@ test('counts the time in the pool from the response that accepted the transactio
       },
     }),
   );
-  const held = (records: StoredRecord[]) => bftTrace(records).edges.flatMap((edge) => edge.held?.durationUs ?? []);
   expect(held([...refusals, ...BFT_RECORDS])).toEqual(held([...BFT_RECORDS]));
 });
 
