@@ -1,9 +1,10 @@
 import { defineTexts, paragraph } from '../texts/templates.ts';
 import { absorb, type Draft, nodeList, uniqueIds } from './draft.ts';
-import { durationValue, endOf, isWithin, laterEnd, MINUTE, overlaps, SECOND } from './evidence/time.ts';
+import { between, durationValue, endOf, isWithin, laterEnd, MINUTE, overlaps, SECOND } from './evidence/time.ts';
 import type { Timeline } from './evidence/timeline.ts';
 import type { IncidentKind } from './kinds.ts';
 import type { NodeDraft } from './nodes/nodeIncidents.ts';
+import { beganWithStop } from './nodes/outages.ts';
 import { REMEDIES } from './nodes/outageTexts.ts';
 import { NEVER_HAD_LEADER, type NoLeaderDraft } from './ordering/noLeader.ts';
 import { gapAround } from './ordering/terms.ts';
@@ -207,6 +208,29 @@ const isOwnReturn = (draft: Draft, period: NoLeaderDraft): boolean =>
   isWithin(period.from, draft) &&
   period.affectedNodes!.every((node) => draft.nodes.includes(node));
 
+/** The orderer failed only when the channel had a leader again. It says so itself, or it wrote a block in between. */
+function hasFailedAfter(timeline: Timeline, draft: Draft, period: NoLeaderDraft): boolean {
+  if (!('outage' in draft) || draft.from <= endOf(period) + SECOND) {
+    return false;
+  }
+  const { outage } = draft as NodeDraft;
+  const work = between(timeline.node(outage.node).work, period.from, outage.from);
+  return beganWithStop(outage) || work.some(({ block }) => block.at > period.from);
+}
+
+/** The reports of misbehaviour led to this view change, whichever orderer was restarted shortly before or after it. */
+const ledToViewChange = ({ accusation, channel, evidence }: Draft, period: NoLeaderDraft): boolean =>
+  accusation !== undefined &&
+  accusation.basis !== 'reported' &&
+  channel === period.channel &&
+  evidence.some(({ at }) => Math.abs(at - period.from) <= 2 * SECOND);
+
+/** Whether no other incident is known to be the cause, by the first of these rules that any incident meets. */
+function isPreferred(draft: Draft, drafts: readonly Draft[], period: NoLeaderDraft): boolean {
+  const rule = [isOwnReturn, ledToViewChange].find((isCause) => drafts.some((other) => isCause(other, period)));
+  return rule?.(draft, period) ?? true;
+}
+
 /** A channel loses its leader because of an orderer's failure or certificate. That incident lasts until the channel works again. */
 export function withLeaderlessTimes(
   timeline: Timeline,
@@ -223,7 +247,8 @@ export function withLeaderlessTimes(
       cause.kind !== 'limit_reached' &&
       (cause.channel ?? period.channel) === period.channel &&
       isWithin(period.from, cause, NOTICE_MS, AFTERMATH_MS) &&
-      (isOwnReturn(cause, period) || !drafts.some((other) => isOwnReturn(other, period))),
+      !hasFailedAfter(timeline, cause, period) &&
+      isPreferred(cause, drafts, period),
     (cause, period) => {
       const merged = { ...absorb(cause, period), from: Math.min(cause.from, period.from) };
       if (period.isLed || (cause.kind === 'orderer_removed' && period.needsTransactions === true)) {

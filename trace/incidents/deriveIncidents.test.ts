@@ -152,6 +152,21 @@ describe('a peer that runs but does not commit', () => {
     expect(incidents[0]?.accusation).toMatchObject({ basis: 'reported', suspect: O1.id, reporters: [P12.id] });
   });
 
+  test('keeps a report of withheld blocks if the orderer is restarted after it', async () => {
+    const scenario = new Scenario()
+      .blocks(0, 20)
+      .blocks(20, 30, { timeOf: until(P12, 52) })
+      .report(50, P12, 'delivery_refused', 'Block censorship detected, block source endpoint: localhost:7050', O1)
+      .report(56, O1, 'stopped', STOP)
+      .report(57, P01, 'orderer_unreachable', REFUSED, O1)
+      .start(62, O1)
+      .blocks(64, 90);
+    expect(await found(scenario)).toEqual([
+      ['peer_censored', [], 20, 52],
+      ['node_down', [O1.id], 56, 64],
+    ]);
+  });
+
   test('names a full disk', async () => {
     const error = 'write /var/hyperledger/production/ledgersData/blockfile_000000: no space left on device';
     const scenario = new Scenario()

@@ -290,21 +290,27 @@ function stuck(known: Case): Diagnosis | null {
   // A later stop does not explain it.
   const reason =
     own.find(({ message }) => specific(causeOf(message)) !== null) ?? own.find(({ kind }) => kind !== 'stopped');
-  const calls = between(timeline.reports, outage.from - 5 * SECOND, endOf(outage)).filter(
-    (one) => one.node === outage.node && !one.isEnd && CONNECTION_PROBLEMS.has(one.kind),
+  const problems = between(timeline.reports, outage.from - 5 * SECOND, endOf(outage)).filter(
+    ({ kind, isEnd }) => !isEnd && CONNECTION_PROBLEMS.has(kind),
   );
+  const calls = problems.filter((one) => one.node === outage.node);
   const progress = lag === undefined ? null : progressOf(known, lag);
   if (calls.length > 0 && (reason === undefined || reason.kind === 'behind')) {
     const called = uniqueIds(calls.map(({ other }) => other));
     const isOrderer = timeline.names.kindOf(outage.node) === 'orderer';
     const others = called.length > 0 ? nodeList(called) : isOrderer ? TITLES.orderers() : TITLES.ordering();
-    const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({ node, others });
+    // One of FTL's consenters misses only those from which it expects a message, so their reports count too.
+    const callers = problems.flatMap((one) =>
+      one.kind === 'consenter_unreachable' && one.source === 'node' && one.other === outage.node ? one.node : [],
+    );
+    const apart = { node, others: called.length > 0 ? nodeList(uniqueIds([...called, ...callers])) : others };
+    const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)(apart);
     const cause = paragraph(
       CAUSES.cutOff({ node, others }),
       progress,
       explained(specific(causeOf(calls[0]!.message)), calls[0]!),
     );
-    return { kind: 'node_cut_off', title, cause, remedy: REMEDIES.network({ node, others }) };
+    return { kind: 'node_cut_off', title, cause, remedy: REMEDIES.network(apart) };
   }
   const cause = reason === undefined ? null : specific(causeOf(reason.message));
   const lastLife = timeline.node(outage.node).life.at(-1)?.at ?? outage.from;

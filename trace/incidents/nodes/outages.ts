@@ -16,6 +16,10 @@ export interface Outage extends Period {
   readonly isBrief: boolean;
 }
 
+/** The node itself said when the outage began. Other outages are noticed some seconds late. */
+export const beganWithStop = ({ symptoms: [first] }: Outage): boolean =>
+  first?.type === 'own' && first.report.kind === 'stopped';
+
 /** Symptoms that prove nothing are forgotten after this time. */
 const FORGET_MS = MINUTE;
 /** gRPC waits up to this long before it connects again. */

@@ -171,7 +171,9 @@ function* reported(timeline: Timeline): Generator<Raw> {
         yield [leader, { ...common, at: since, failure: 'inactive' }];
       }
     } else if (other !== null && isCensorship(report)) {
-      yield [other, { ...common, failure: 'silent' }];
+      if (!hadMissingBlock(timeline, other, report)) {
+        yield [other, { ...common, failure: 'silent' }];
+      }
     } else if (other !== null && ABOUT_OTHERS.has(kind) && !refusesIdentity(report)) {
       const failure = failureOf(message) ?? (source === 'node' ? 'silent' : null);
       if (failure !== null && (kind !== 'handshake_failed' || failure === 'silent')) {
@@ -219,6 +221,12 @@ export const isRequestTimeout = ({ message }: Report): boolean => message.includ
 
 export const isCensorship = ({ kind, message }: Report): boolean =>
   kind === 'delivery_refused' && /censorship/i.test(message);
+
+/** The orderer had the latest block, which the peer lacked. The peer's report is then not the start of an outage that may follow. */
+function hadMissingBlock(timeline: Timeline, orderer: string, { at, node: peer, channel }: Report): boolean {
+  const times = lastUntil(timeline.blocks(channel ?? ''), at - BRIEF_MS)?.times;
+  return (times?.get(orderer) ?? Infinity) <= at && (times?.get(peer) ?? Infinity) > at;
+}
 
 function* lostLeaders(timeline: Timeline): Generator<Raw> {
   const leaders = new Map<string, string | null>();

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { BftScenario, consenter } from '#test/kit/trace/bftScenario.ts';
+import { secondOf } from '#test/kit/trace/scenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { render } from '../../texts/render.ts';
 
@@ -34,4 +35,60 @@ test('does not end the incident of a BFT leader because a starting orderer takes
     .add(40, consenter(3), { point: 'leader.consensus', consensus: { node: 3, leader: 1, view: 0 } })
     .add(60, consenter(2), { point: 'node.identity' });
   expect(await titlesOf(scenario)).toEqual(['Leader orderer1.example.com is unreachable']);
+});
+
+/** Consenter 1 is replaced at second 40. No block is made between second 18 and 41. */
+function replaced(): BftScenario {
+  const scenario = new BftScenario().blocks(0, 20).blocks(41, 42).blocks(52, 80);
+  const error = 'view change to view 1: a quorum has complained about leader 1';
+  for (const node of [2, 3, 4]) {
+    const consensus = { node, leader: 2, view: 1 };
+    scenario
+      .add(40, consenter(node), { point: 'node.event', event: 'no_leader', stage: 'began', error })
+      .add(40.1, consenter(node), { point: 'leader.consensus', stage: 'view_change', consensus });
+  }
+  return scenario;
+}
+
+/** Consenter 1 is away for 6 seconds. */
+function restarted(scenario: BftScenario, second: number): BftScenario {
+  const probe = { point: 'node.event', event: 'not_answering', sender: consenter(1).full } as const;
+  return scenario
+    .add(second, consenter(1), { point: 'node.event', event: 'stopped', stage: 'began' })
+    .add(second + 1, null, { ...probe, stage: 'began', error: 'connection refused' })
+    .add(second + 6, consenter(1), { point: 'node.start' })
+    .add(second + 6, null, { ...probe, stage: 'ended' });
+}
+
+async function periodsOf({ records }: BftScenario) {
+  return (await incidentsOf(records)).incidents.map(({ kind, from, to }) => [kind, secondOf(from), secondOf(to)]);
+}
+
+test('does not date the stop of an orderer back to a view change that ended before it', async () => {
+  expect(await periodsOf(restarted(replaced(), 44))).toEqual([['node_down', 44, 50]]);
+});
+
+test('gives a view change to the reports that led to it, and not to an outage that ended before', async () => {
+  const complaint = { kind: 'request_not_ordered', waited_us: 7e6, silent_us: 1e6, number: 11 } as const;
+  const scenario = restarted(replaced(), 22)
+    .accuse(5, [2, 3], { kind: 'invalid_proposal' }, 'bad signature')
+    .accuse(40, [2, 3], complaint);
+  expect(await periodsOf(scenario)).toEqual([
+    ['invalid_proposal', 5, null],
+    ['node_down', 22, 28],
+  ]);
+});
+
+test('names all consenters that lost an isolated orderer, also those that it did not miss itself', async () => {
+  const scenario = new BftScenario().blocks(0, 20).blocks(20, 60, [2, 3, 4]);
+  const report = { point: 'node.event', event: 'consenter_unreachable', stage: 'began' } as const;
+  for (const node of [2, 3, 4]) {
+    scenario.add(24, consenter(node), { ...report, receiver: consenter(1).full, error: 'no response' });
+  }
+  for (const second of [25, 59]) {
+    scenario.add(second, consenter(1), { ...report, receiver: consenter(3).full, error: 'no response' });
+  }
+  expect(await titlesOf(scenario)).toEqual([
+    'orderer1.example.com is cut off from orderer2.example.com, orderer3.example.com and orderer4.example.com',
+  ]);
 });

@@ -2,7 +2,7 @@ import type { Draft, Fit } from '../draft.ts';
 import { failureOf } from '../evidence/failures.ts';
 import { endOf, isWithin, type Period, SECOND } from '../evidence/time.ts';
 import { DELAYED_US } from '../evidence/troubledTransaction.ts';
-import { BACKOFF_MS, type Outage } from '../nodes/outages.ts';
+import { BACKOFF_MS, beganWithStop, type Outage } from '../nodes/outages.ts';
 import { LACKS_CHANNEL } from '../nodes/symptoms.ts';
 import type { ReadTransaction } from '../readTransaction.ts';
 
@@ -53,7 +53,9 @@ export function fitOfOrderer(outage: Outage, led: readonly string[]): Draft['fit
   const takeOvers = led.map((channel) => fitOfStandstill(channel, { from: outage.from, to: outage.from }));
   return (transaction): Fit | null => {
     const at = submittedAt(transaction);
-    if (!isWithin(at, outage, UNNOTICED_MS, BACKOFF_MS)) {
+    const wasCommittedBefore =
+      beganWithStop(outage) && transaction.summary.state === 'valid' && transaction.endedAt < outage.from;
+    if (wasCommittedBefore || !isWithin(at, outage, UNNOTICED_MS, BACKOFF_MS)) {
       return null;
     }
     const isDuring = isWithin(at, outage, UNNOTICED_MS);
