@@ -337,7 +337,7 @@ describe('cluster settings', () => {
   };
 
   it("use the general listener and its certificate by default, and Fabric's defaults for 0", () => {
-    const { maxReceiveBytes: _receive, maxSendBytes: _send, ...defaults } = CLUSTER_DEFAULTS;
+    const { maxReceiveBytes: _receive, maxSendBytes: _send, timeWindowMs: _window, ...defaults } = CLUSTER_DEFAULTS;
     const expected = { ...defaults, listener: null, tls: true, clientCertificate: pair('general') };
     expect(cluster('')).toEqual(expected);
     expect(cluster('RPCTimeout: 0s, SendBufferSize: 0, ListenPort: 0, ListenAddress: , ClientCertificate: ')).toEqual(
