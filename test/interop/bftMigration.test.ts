@@ -127,7 +127,9 @@ describe.each(bft.cases)(
     });
 
     it('deliver the chain to peers of both kinds, at last only from ours, and to our removed orderer', async () => {
-      await orderers.update(GO_1, orderers.endpoints([OURS_1, OURS_3]));
+      // Once removed, it keeps its streams open without blocks. A Go peer that has joined the channel as one of Raft would wait there.
+      await network.stopNode(GO_2);
+      await orderers.update(OURS_1, orderers.endpoints([OURS_1, OURS_3]));
       await orderers.grows(OURS_1, 3);
       await orderers.stopLoad();
       await orderers.comparePeers(OURS_1, Object.keys(PEERS));
