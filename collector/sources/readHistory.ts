@@ -75,11 +75,12 @@ export class ReadHistory {
 
   /** Returns the rotated files that have not been read, oldest first; null if files are being renamed. */
   async unread(current: FileInfo | null): Promise<FileInfo[] | null> {
-    const rotated = await this.rotated();
+    const began = this.hasBegun || current !== null;
+    // Thousands of new files would each list their folder in vain.
+    const rotated = began || this.#options.members.size > 0 ? await this.rotated() : [];
     if (rotated === null) {
       return null;
     }
-    const began = this.hasBegun || current !== null;
     const unread = rotated.filter((look) => {
       if (this.has(look)) {
         return false;
