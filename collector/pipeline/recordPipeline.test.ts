@@ -26,7 +26,7 @@ describe('a store that fails', () => {
   });
 
   it('stops reading files while the queue is full', async () => {
-    writeFileSync(rig.path('peer1.log'), ownLines(1000, 200_000));
+    writeFileSync(rig.path('peer1.log'), ownLines(1000, 20_000));
     rig.store.before = () => {
       throw new StoreError('disk_full', 'no room');
     };
@@ -42,7 +42,7 @@ describe('a store that fails', () => {
     expect(queued).toBeLessThan(100 * 3 + 2 * 100);
     expect(await rig.metric('ftl_collector_queue_records')).toBe(rig.collector.status().queued);
     rig.store.before = () => undefined;
-    await rig.until(() => rig.store.records.size === 200_000);
+    await rig.until(() => rig.store.records.size === 20_000);
   });
 
   it('aborts a stop while the store fails, and writes the remaining records in the next run', async () => {

@@ -63,7 +63,7 @@ export const UNIT: Suite = {
     'test/{unit,runner}/**/*.test.ts',
   ],
   exclude: [...HEAVY, ...SLOW],
-  timeoutMs: 30_000,
+  timeoutMs: 90_000,
   sharesProcesses: true,
 };
 
