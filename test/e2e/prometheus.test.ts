@@ -40,8 +40,6 @@ const GO_ONLY: Readonly<Record<string, string>> = {
 const SELDOM = /gossip_privdata_(?:send|reconciliation)_duration/;
 /** What neither a live network nor recorded nodes tell, and why; Fabric's reference has it. */
 const NOWHERE: Readonly<Record<string, string>> = {
-  consensus_BFT_is_leader: 'the recorded network orders by Raft',
-  consensus_BFT_cluster_size: 'the recorded network orders by Raft',
   ftl_network_up: 'FTL exports it only for networks with a name',
   ftl_otlp_export_failing: 'FTL exports it only with otlpExport',
   ftl_otlp_export_rejected_traces_total: 'FTL exports it only with otlpExport',
