@@ -1,17 +1,15 @@
 import type { PartialIdentity } from '#trace/identity.ts';
-import { refreshPass } from '#store/summaryLoop.ts';
 import { createContext } from './context.ts';
-import { codeOf } from './errors.ts';
 import { removeCollectorMetrics } from './metrics.ts';
 import { type NodeEntry, nodeRecords, selfOf } from './nodesFile.ts';
 import { type CollectorModules, type ImportOptions, pick } from './options.ts';
 import { LOG_END_PREFIX, logEndKey, readLogEnds } from '#trace/checkpoints/logEnds.ts';
-import { storeFailure } from './pipeline/storeFailure.ts';
-import type { RecordStore } from './pipeline/storeWriter.ts';
+import { WRITER_DEFAULTS } from './pipeline/storeWriter.ts';
 import { FILE_TAIL_DEFAULTS } from './sources/fileTail.ts';
 import { type ImportedFiles, importFiles } from './sources/importFiles.ts';
 import { listFiles } from './sources/listFiles.ts';
 import { streamPathOf } from './sources/rotation.ts';
+import { summariseAll } from './summariseAll.ts';
 
 export interface ImportResult extends ImportedFiles {
   readonly added: number;
@@ -30,9 +28,8 @@ const IMPORT_GIVE_UP_MS = 60_000;
 export async function importAll(options: ImportOptions, modules: CollectorModules): Promise<ImportResult> {
   // Update the summaries once at the end, because the records of a trace come from several files.
   const summaries = { wake: () => {}, idle: true };
-  const context = createContext(options, { ...modules, summaries }, () => [], {
-    giveUpMs: options.giveUpMs ?? IMPORT_GIVE_UP_MS,
-  });
+  const giveUpMs = options.giveUpMs ?? IMPORT_GIVE_UP_MS;
+  const context = createContext(options, { ...modules, summaries }, () => [], { giveUpMs });
   const { pipeline, deadLetters, nodes } = context;
   const abort = () => pipeline.abort();
   options.signal?.addEventListener('abort', abort, { once: true });
@@ -57,7 +54,8 @@ export async function importAll(options: ImportOptions, modules: CollectorModule
       context,
     );
     await pipeline.drain();
-    await summarise(modules.store);
+    const backoffMs = options.retryMs ?? WRITER_DEFAULTS.backoffMs;
+    await summariseAll({ ...WRITER_DEFAULTS, backoffMs, giveUpMs }, modules, options.signal);
     return { ...files, ...pipeline.totals, deadLetters: deadLetters.count };
   } catch (error) {
     pipeline.abort();
@@ -65,19 +63,6 @@ export async function importAll(options: ImportOptions, modules: CollectorModule
   } finally {
     options.signal?.removeEventListener('abort', abort);
     removeCollectorMetrics(modules.registry);
-  }
-}
-
-async function summarise(store: RecordStore): Promise<void> {
-  try {
-    for (let remaining = 1; remaining > 0; ) {
-      ({ remaining } = await refreshPass(store));
-    }
-  } catch (error) {
-    if (codeOf(error) === 'not_assembled') {
-      throw error;
-    }
-    throw storeFailure('All records are stored, but not all traces are summarised', error);
   }
 }
 

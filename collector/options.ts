@@ -73,7 +73,7 @@ export interface CollectorOptions extends CommonOptions {
 export interface ImportOptions extends CommonOptions {
   /** Log and block files, detected by content: files, globs, and folders including subfolders. */
   readonly paths: readonly string[];
-  /** Time after which the import fails if the store does not accept records, in milliseconds (60,000). */
+  /** Time after which the import fails if the store does not accept records or summaries, in milliseconds (60,000). */
   readonly giveUpMs?: number;
   readonly onProgress?: (progress: ImportProgress) => void;
   readonly signal?: AbortSignal;

@@ -121,7 +121,7 @@ export class StoreWriter {
           throw storeFailure(`The store refused all writes for ${formatMillis(this.#options.giveUpMs)}`, error);
         }
         metrics.retries.inc();
-        const delay = Math.min(this.#options.maxBackoffMs, this.#options.backoffMs * 2 ** Math.min(attempt, 16));
+        const delay = backoffAfter(attempt, this.#options);
         const reason = messageOf(error);
         // Warn only once per cause.
         if (reason === told) {
@@ -165,6 +165,11 @@ export class StoreWriter {
     const second = await this.#append(records.slice(middle), checkpoints);
     return { added: first.added + second.added, known: first.known + second.known };
   }
+}
+
+/** The pause after a failed attempt, in milliseconds. The first has the number 0. */
+export function backoffAfter(attempt: number, { backoffMs, maxBackoffMs }: WriterOptions): number {
+  return Math.min(maxBackoffMs, backoffMs * 2 ** Math.min(attempt, 16));
 }
 
 /** Resolves after `ms`, or immediately when aborted. */

@@ -1,10 +1,8 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record.ts';
 import { StoreError } from '../errors.ts';
 import type { AppendResult } from '../traceStore.ts';
 import { writeCheckpoints } from './checkpoints.ts';
-import { itemError } from './clientErrors.ts';
 import { type StoredContents, writeContents } from './contents.ts';
 import type { Parts } from './parts.ts';
 import { needsWrapping, wrap } from './recordDocument.ts';
@@ -17,9 +15,6 @@ const AT_ONCE = 4;
 /** Maximum length of a request in characters, and minimum length before a batch is split into several. */
 const LONGEST_REQUEST = 2 << 20;
 const SHORTEST_REQUEST = 128 << 10;
-/** Number of retries for items that were rejected because the cluster is overloaded. */
-const ATTEMPTS = 5;
-const FIRST_PAUSE_MS = 100;
 const MOST_HALF_DONE = 100_000;
 
 /** A document to be sent. */
@@ -115,15 +110,15 @@ export class Appender {
   async #send(index: string, chunk: readonly Item[]): Promise<number> {
     const { cluster } = this.#parts;
     let added = 0;
-    let rest = chunk;
-    for (let attempt = 0; ; attempt++) {
-      const { items, repeated } = await cluster.bulk(rest.map(({ line }) => line).join(''), index, {
+    for (let rest = chunk; rest.length > 0; ) {
+      const items = await cluster.bulk(rest.map(({ line }) => line).join(''), index, {
         isAlias: index === cluster.names.records,
       });
       const again: Item[] = [];
       let refusal: StoreError | null = null;
       for (const [n, item] of rest.entries()) {
-        const { status, error } = items[n] ?? { status: 500 };
+        const answer = items[n] ?? { status: 500 };
+        const { status, error, repeated = false } = answer;
         if (status < 300) {
           added++;
           this.#now.add(item.id);
@@ -148,24 +143,16 @@ export class Appender {
             `Record ${item.id} cannot be stored: ${error?.reason ?? 'no reason given'}.`,
           );
         } else {
-          refusal ??= itemError(status, error, cluster.connection.location);
-          if (refusal.code !== 'busy') {
-            throw refusal;
-          }
-          again.push(item);
+          refusal ??= cluster.errorOf(answer);
         }
       }
-      if (again.length === 0) {
-        return added;
-      }
+      // Only now, so that the records which were written count as new when the batch is repeated.
       if (refusal !== null) {
-        if (attempt >= ATTEMPTS) {
-          throw refusal;
-        }
-        await delay(FIRST_PAUSE_MS * 2 ** attempt * (0.5 + Math.random() / 2));
+        throw refusal;
       }
       rest = again;
     }
+    return added;
   }
 }
 

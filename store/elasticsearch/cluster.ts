@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { StoreError } from '../errors.ts';
 import { itemError, partIsAway } from './clientErrors.ts';
 import type { Connection } from './connection.ts';
@@ -56,16 +55,13 @@ interface WirePart extends WireAnswer {
 export interface BulkItem {
   readonly status: number;
   readonly error?: { readonly type?: string; readonly reason?: string };
+  /** An earlier attempt may have succeeded without a response. */
+  readonly repeated?: true;
 }
 
 interface BulkOptions {
   /** The index must be an alias. */
   readonly isAlias?: boolean;
-}
-
-interface BulkAnswer {
-  readonly items: readonly BulkItem[];
-  readonly repeated: boolean;
 }
 
 interface Request {
@@ -91,9 +87,6 @@ const WHOLE = { allow_partial_search_results: false } as const;
 /** Maximum number of hits per search. */
 export const PAGE = 5000;
 const KEEP_ALIVE = '1m';
-/** Number of retries for actions that were rejected because the cluster is overloaded. The last pause takes about three seconds. */
-const ATTEMPTS = 6;
-const FIRST_PAUSE_MS = 50;
 
 /**
  * The few requests that the store uses. Also keeps track of the indices with writes of this process that are not yet visible to searches.
@@ -226,11 +219,45 @@ export class Cluster {
   }
 
   /**
-   * Runs actions on one index or alias, or on those that the actions name themselves. Returns one item per action, in order. `repeated` is
-   * true if an earlier attempt of the same request may have succeeded without a response. A request that is too long for a proxy in front
-   * of the cluster is split. An action that is too long by itself gets the status 413.
+   * Runs actions on one index or alias, or on those that the actions name themselves. Returns one item per action, in order. Actions that
+   * an overloaded cluster rejects are retried until it has accepted none of them for as long as a request is retried. They then keep their
+   * status. An action that is too long for a proxy in front of the cluster gets the status 413.
+   * @throws StoreError
    */
-  async bulk(lines: string, index: string, options: BulkOptions = {}): Promise<BulkAnswer> {
+  async bulk(lines: string, index: string, options: BulkOptions = {}): Promise<readonly BulkItem[]> {
+    let since = performance.now();
+    const items = await this.#bulkOnce(lines, index, options);
+    let actions: string[] | undefined;
+    let rest = [...items.keys()].filter((n) => this.#isRejected(items[n]!));
+    for (let attempt = 0, sent = items.length; rest.length > 0; attempt++) {
+      if (rest.length < sent) {
+        [attempt, since] = [0, performance.now()];
+      }
+      if (!(await this.connection.waitToRetry(attempt, since))) {
+        break;
+      }
+      const all = (actions ??= actionsOf(lines));
+      const answers = await this.#bulkOnce(rest.map((n) => all[n]).join(''), index, options);
+      for (const [at, n] of rest.entries()) {
+        items[n] = { ...(answers[at] ?? { status: 500 }), ...(items[n]?.repeated && { repeated: true }) };
+      }
+      sent = rest.length;
+      rest = rest.filter((n) => this.#isRejected(items[n]!));
+    }
+    return items;
+  }
+
+  #isRejected(item: BulkItem): boolean {
+    return !isDone(item) && this.errorOf(item).code === 'busy';
+  }
+
+  /** The error for an action that has failed. */
+  errorOf({ status, error }: BulkItem): StoreError {
+    return itemError(status, error, this.connection.location);
+  }
+
+  /** A request that is too long for a proxy is split. */
+  async #bulkOnce(lines: string, index: string, options: BulkOptions): Promise<BulkItem[]> {
     this.#unseen.add(index);
     let attempts = 0;
     const { statusCode, body } = await this.connection.run(async (client) => {
@@ -252,25 +279,23 @@ export class Cluster {
     if (statusCode === 413) {
       return this.#bulkInParts(lines, index, options);
     }
-    return { items: body.items.map((item) => Object.values(item)[0] as BulkItem), repeated: attempts > 1 };
+    const items = body.items.map((item) => Object.values(item)[0] as BulkItem);
+    return attempts > 1 ? items.map((item) => ({ ...item, repeated: true })) : items;
   }
 
-  async #bulkInParts(lines: string, index: string, options: BulkOptions): Promise<BulkAnswer> {
+  async #bulkInParts(lines: string, index: string, options: BulkOptions): Promise<BulkItem[]> {
     const actions = actionsOf(lines);
     if (actions.length < 2) {
       const reason = `a request of ${lines.length} characters is longer than what is let through to Elasticsearch (client_max_body_size of a proxy, http.max_content_length)`;
-      return { items: actions.map(() => ({ status: 413, error: { type: 'too_large', reason } })), repeated: false };
+      return actions.map(() => ({ status: 413, error: { type: 'too_large', reason } }));
     }
     const middle = actions.length >> 1;
-    const first = await this.bulk(actions.slice(0, middle).join(''), index, options);
-    const second = await this.bulk(actions.slice(middle).join(''), index, options);
-    return { items: [...first.items, ...second.items], repeated: first.repeated || second.repeated };
+    const first = await this.#bulkOnce(actions.slice(0, middle).join(''), index, options);
+    const second = await this.#bulkOnce(actions.slice(middle).join(''), index, options);
+    return [...first, ...second];
   }
 
-  /**
-   * Runs actions that must all succeed, or whose work must already be done (the document exists, has a newer version, or is deleted).
-   * Actions that are rejected because the cluster is overloaded are retried with increasing pauses.
-   */
+  /** Runs actions that must all succeed, or whose work must already be done (the document exists, has a newer version, or is deleted). */
   async write(lines: string, touched: readonly string[]): Promise<readonly BulkItem[]> {
     const [index] = touched;
     if (lines === '' || index === undefined) {
@@ -279,32 +304,12 @@ export class Cluster {
     for (const other of touched) {
       this.#unseen.add(other);
     }
-    const actions = actionsOf(lines);
-    const done: BulkItem[] = [];
-    let rest = [...actions.keys()];
-    for (let attempt = 0; ; attempt++) {
-      const { items } = await this.bulk(
-        rest.length === actions.length ? lines : rest.map((n) => actions[n]).join(''),
-        index,
-      );
-      let refusal: StoreError | null = null;
-      for (const [at, { status, error }] of items.entries()) {
-        const item = { status, ...(error !== undefined && { error }) };
-        done[rest[at] ?? 0] = item;
-        if (isDone(item)) {
-          continue;
-        }
-        refusal = itemError(status, error, this.connection.location);
-        if (refusal.code !== 'busy' || attempt >= ATTEMPTS) {
-          throw refusal;
-        }
-      }
-      if (refusal === null) {
-        return done;
-      }
-      await delay(FIRST_PAUSE_MS * 2 ** attempt * (0.5 + Math.random() / 2));
-      rest = rest.filter((n) => !isDone(done[n] ?? { status: 500 }));
+    const items = await this.bulk(lines, index);
+    const failed = items.find((item) => !isDone(item));
+    if (failed !== undefined) {
+      throw this.errorOf(failed);
     }
+    return items;
   }
 
   /** Counts a write of another process as one of this process. */

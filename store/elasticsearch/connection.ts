@@ -80,16 +80,26 @@ export class Connection {
         if (this.closed) {
           throw closedError();
         }
-        const pause = pauseBefore(attempt + 1);
         // A node that rejects a request is reachable.
         this.#hasAnswered ||= error instanceof errors.ResponseError;
-        const patience = this.#hasAnswered ? this.#retryMs : this.#connectMs;
-        if (!isPassing(error) || performance.now() + pause > start + patience) {
+        if (!isPassing(error) || !(await this.waitToRetry(attempt, start))) {
           throw asStoreError(error, this.location, this.#secrets);
         }
-        await delay(pause, undefined, { signal: this.#closing.signal }).catch(() => undefined);
       }
     }
+  }
+
+  /**
+   * Pauses after a failed attempt, the longer the more have failed. Returns false at once if the time for retries is up.
+   * @param since when the first of these attempts began (`performance.now`)
+   */
+  async waitToRetry(attempt: number, since: number): Promise<boolean> {
+    const pause = pauseBefore(attempt + 1);
+    if (performance.now() + pause > since + (this.#hasAnswered ? this.#retryMs : this.#connectMs)) {
+      return false;
+    }
+    await delay(pause, undefined, { signal: this.#closing.signal }).catch(() => undefined);
+    return true;
   }
 
   /** Running requests fail with `closed`. */

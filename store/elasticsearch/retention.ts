@@ -1,7 +1,6 @@
 import { effectOfDroppedEvents } from '../core/factEffects.ts';
 import { needsFull, needsShortened, retentionTime } from '../core/retention.ts';
 import { readFollower } from './changes.ts';
-import { itemError } from './clientErrors.ts';
 import type { Cluster, Hit } from './cluster.ts';
 import {
   aboutBlocks,
@@ -213,12 +212,13 @@ class Dropper {
 
 /** Returns the number of deleted records. Documents in `blocks` are not counted. */
 async function deleteDocuments(cluster: Cluster, lines: readonly string[], blocks: string): Promise<number> {
-  const { items } = await cluster.bulk(`${lines.join('\n')}\n`, blocks);
+  const items = await cluster.bulk(`${lines.join('\n')}\n`, blocks);
   let records = 0;
-  for (const [n, { status, error }] of items.entries()) {
+  for (const [n, item] of items.entries()) {
+    const { status } = item;
     // Another process may have deleted the document at the same time.
     if (status >= 300 && status !== 404) {
-      throw itemError(status, error, cluster.connection.location);
+      throw cluster.errorOf(item);
     }
     if (status < 300 && lines[n]?.includes(`"_index":"${blocks}"`) === false) {
       records++;

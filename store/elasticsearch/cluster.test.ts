@@ -1,0 +1,66 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { parseElasticsearchUrl } from './address.ts';
+import { type BulkItem, Cluster } from './cluster.ts';
+import { Connection } from './connection.ts';
+import { indexNames } from './indices.ts';
+
+const DONE = { status: 200 };
+const REJECTED = { status: 429, error: { type: 'es_rejected_execution_exception', reason: 'the queue is full' } };
+const DISK_FULL = { status: 429, error: { type: 'cluster_block_exception', reason: 'flood-stage watermark' } };
+
+const deletions = (ids: string) => Array.from(ids, (id) => `{"delete":{"_id":"${id}"}}\n`).join('');
+
+/** Each request takes 10 s of a virtual clock, of the 15 s for which one is retried. `requests` has the IDs of each. */
+async function slowCluster(answer: (position: number, request: number) => BulkItem) {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  const requests: string[] = [];
+  const server = createServer((request, response) => {
+    void text(request).then((body) => {
+      const ids = body.match(/(?<="_id":")\w/g) ?? [];
+      const items = ids.map((_, position) => ({ delete: answer(position, requests.length) }));
+      requests.push(ids.join(''));
+      vi.advanceTimersByTime(10_000);
+      response.writeHead(200, { 'content-type': 'application/json', 'x-elastic-product': 'Elasticsearch' });
+      return response.end(JSON.stringify({ items }));
+    });
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const { port } = server.address() as AddressInfo;
+  const connection = new Connection(parseElasticsearchUrl(`elasticsearch:http://127.0.0.1:${port}`));
+  onTestFinished(async () => {
+    vi.useRealTimers();
+    await connection.close();
+    server.close();
+  });
+  return { cluster: new Cluster(connection, indexNames()), requests };
+}
+
+test('sends only the rejected actions again, for as long as a busy cluster accepts some', async () => {
+  const { cluster, requests } = await slowCluster((position) => (position === 0 ? DONE : REJECTED));
+  expect(await cluster.write(deletions('abcdefgh'), ['ftl-state'])).toEqual(Array.from({ length: 8 }, () => DONE));
+  expect(requests).toEqual(['abcdefgh', 'bcdefgh', 'cdefgh', 'defgh', 'efgh', 'fgh', 'gh', 'h']);
+});
+
+test('returns the answers to retried actions in the order of the actions', async () => {
+  const missing = { status: 404 };
+  const { cluster } = await slowCluster((position, request) =>
+    request > 0 ? missing : position === 1 ? REJECTED : DONE,
+  );
+  expect(await cluster.bulk(deletions('abc'), 'ftl-state')).toEqual([DONE, missing, DONE]);
+});
+
+test('fails with busy when the cluster has accepted no action for the time of retries', async () => {
+  const { cluster, requests } = await slowCluster(() => REJECTED);
+  await expect(cluster.write(deletions('ab'), ['ftl-state'])).rejects.toMatchObject({ code: 'busy' });
+  expect(requests).toEqual(['ab', 'ab']);
+});
+
+test('does not retry actions that a full disk rejects with the same status', async () => {
+  const { cluster, requests } = await slowCluster(() => DISK_FULL);
+  await expect(cluster.write(deletions('ab'), ['ftl-state'])).rejects.toMatchObject({ code: 'disk_full' });
+  expect(requests).toEqual(['ab']);
+});
