@@ -1,47 +1,29 @@
 import { formatMillis } from '#base/duration.ts';
 import type { NodeEventKind } from '#trace/nodeEvents.ts';
 import { NodeProblems } from './nodeProblems.ts';
+import { type ConsenterAddress, OtherConsenters } from './otherConsenters.ts';
 import type { NodeProblem, Tracer } from './tracer.ts';
-
-export interface ConsenterAddress {
-  readonly id: number;
-  /** `host:port`. */
-  readonly endpoint: string;
-}
-
-interface Other {
-  readonly key: string;
-  readonly problem: () => NodeProblem;
-  /** Time of its last message. */
-  heardAt: number;
-  /** Why sending to it has failed since then. */
-  error: string | null;
-  /** BFT: since when a message of it is due. */
-  expectedAt: number | null;
-}
 
 /** Without a leader, consenters call each other only once in one or two election timeouts. */
 const LEADERLESS_TIMEOUTS = 3;
 const REPEAT_MS = 60_000;
-/** The votes of others can arrive this long before an orderer has verified the proposal itself. */
-const VOTE_LEAD_MS = 2000;
 
 /**
  * Turns what the Raft consenter of one channel sees into `leader.consensus` and `node.event` records, of the same kinds that the logs of
- * Go's orderers give. No method throws, and `leader` and `heard` are cheap enough for each message. A BFT consenter uses it for all but
- * its leaders.
+ * Go's orderers give. No method throws, and `leader` and `heard` are cheap enough for each message. Consenters of other types use it only
+ * to report their own state, and do not call `configure`.
  */
 export class ConsenterEvents {
   readonly #tracer: Pick<Tracer, 'nodeEvent' | 'leaderConsensus'>;
   readonly #channelId: string;
   readonly #node: number;
   readonly #problems: NodeProblems;
-  readonly #others = new Map<number, Other>();
-  #electionTimeoutMs = Infinity;
+  /** The suspicion is why sending has failed. */
+  readonly #others: OtherConsenters<string>;
+  #electionTimeoutMs = 0;
   #leader = 0;
   #term = 0;
   #changedAt = performance.now();
-  #proposedAt: number | null = null;
   #behind: string | null = null;
   #stop: { readonly problem: NodeProblem; readonly repeat: NodeJS.Timeout } | null = null;
 
@@ -51,38 +33,20 @@ export class ConsenterEvents {
     this.#channelId = channelId;
     this.#node = node;
     this.#problems = new NodeProblems(tracer);
+    this.#others = new OtherConsenters(tracer, this.#problems, channelId, node);
     this.#problems.watch(() => Promise.resolve(this.#check()));
   }
 
   /**
    * At the start, and after each configuration block.
    * @param consenters all of them, with this one
-   * @param electionTimeoutMs Infinity with BFT
    */
   configure(consenters: readonly ConsenterAddress[], electionTimeoutMs: number): void {
-    const wasCluster = this.#others.size > 0;
+    const wasCluster = this.#others.byId.size > 0;
     this.#electionTimeoutMs = electionTimeoutMs;
-    for (const [id, { key, problem }] of this.#others) {
-      if (!consenters.some((one) => one.id === id)) {
-        this.#others.delete(id);
-        this.#problems.forget(key);
-        const error = `a configuration update removed consenter ${id}`;
-        this.#tracer.nodeEvent({ ...problem(), event: 'consenter_removed' }, 'began', error);
-      }
-    }
-    for (const { id, endpoint } of consenters.filter((one) => one.id !== this.#node)) {
-      const other = { kind: 'orderer', address: endpoint, seat: `${this.#channelId}/${id}` } as const;
-      this.#others.set(id, {
-        key: `consenter ${id}`,
-        heardAt: performance.now(),
-        error: null,
-        expectedAt: null,
-        ...this.#others.get(id),
-        problem: () => ({ ...this.#problem('consenter_unreachable'), other }),
-      });
-    }
+    this.#others.configure(consenters);
     // The records of blocks differ between one orderer and a cluster.
-    if (this.#leader !== 0 && wasCluster !== this.#others.size > 0) {
+    if (this.#leader !== 0 && wasCluster !== this.#others.byId.size > 0) {
       this.#recordLeader();
     }
   }
@@ -93,7 +57,7 @@ export class ConsenterEvents {
       return;
     }
     const now = performance.now();
-    const silenceMs = leader === 0 ? now - (this.#others.get(this.#leader)?.heardAt ?? now) : 0;
+    const silenceMs = leader === 0 ? now - (this.#others.byId.get(this.#leader)?.heardAt ?? now) : 0;
     this.#leader = leader;
     this.#term = term;
     this.#changedAt = now;
@@ -104,55 +68,24 @@ export class ConsenterEvents {
       const error = `no Raft leader: the last one has been silent for ${formatMillis(Math.round(silenceMs))}`;
       this.#problems.began('leader', this.#problem('no_leader'), error);
     }
-    if (leader !== 0 && this.#others.size > 0) {
+    if (leader !== 0 && this.#others.byId.size > 0) {
       this.#problems.works('leader', () => this.#problem('no_leader'));
     }
     if (this.#isFollower) {
-      this.#others.forEach(({ key }) => this.#problems.forget(key));
+      this.#others.forget();
     }
   }
 
   /** A message came from another consenter. */
   heard(id: number): void {
-    const other = this.#others.get(id);
-    if (other !== undefined) {
-      other.heardAt = performance.now();
-      other.error = null;
-      other.expectedAt = null;
-      this.#problems.works(other.key, other.problem);
-    }
-  }
-
-  /** BFT: every consenter must vote now. While nothing is to be agreed, only the leader speaks. */
-  expectAll(): void {
-    const now = performance.now();
-    for (const other of this.#others.values()) {
-      const silenceMs = now - other.heardAt;
-      if (silenceMs > VOTE_LEAD_MS) {
-        // After a longer silence, the channel was idle, and the consenter may have failed only just now.
-        other.expectedAt ??= silenceMs < 2 * VOTE_LEAD_MS ? other.heardAt : now;
-      }
-    }
-  }
-
-  /** BFT: whether a proposal waits for votes. If it waits for long, a consenter that failed just before it is missed too. */
-  proposalWaits(isWaiting: boolean): void {
-    this.#proposedAt = isWaiting ? performance.now() : null;
-  }
-
-  /** BFT: the leader's heartbeats have ceased. */
-  expectedSinceHeard(leader: number): void {
-    const other = this.#others.get(leader);
-    if (other !== undefined) {
-      other.expectedAt = other.heardAt;
-    }
+    this.#others.heard(id);
   }
 
   /** A connection or stream to another consenter failed. @param error names the consenter */
   sendFailed(id: number, error: string): void {
-    const other = this.#others.get(id);
+    const other = this.#others.byId.get(id);
     if (other !== undefined) {
-      other.error = error;
+      other.suspicion = error;
     }
   }
 
@@ -182,7 +115,7 @@ export class ConsenterEvents {
       const repeat = setInterval(() => this.#tracer.nodeEvent(problem, 'lasts', error), REPEAT_MS).unref();
       this.#stop = { problem, repeat };
       this.#problems.forget('leader');
-      this.#others.forEach(({ key }) => this.#problems.forget(key));
+      this.#others.forget();
     }
   }
 
@@ -209,7 +142,11 @@ export class ConsenterEvents {
   }
 
   #recordLeader(silenceUs?: number): void {
-    const raft = { term: this.#term, consenters: this.#others.size + 1, ...(silenceUs !== undefined && { silenceUs }) };
+    const raft = {
+      term: this.#term,
+      consenters: this.#others.byId.size + 1,
+      ...(silenceUs !== undefined && { silenceUs }),
+    };
     this.#tracer.leaderConsensus(this.#channelId, this.#node, this.#leader, raft);
   }
 
@@ -222,27 +159,21 @@ export class ConsenterEvents {
     if (this.#behind !== null) {
       this.#problems.failed('behind', this.#problem('behind'), this.#behind);
     }
-    if (this.#leader === 0 && this.#others.size > 0 && this.#electionTimeoutMs < Infinity) {
+    if (this.#leader === 0 && this.#others.byId.size > 0) {
       const error = `no Raft leader for ${formatMillis(Math.round(now - this.#changedAt))}`;
       this.#problems.failed('leader', this.#problem('no_leader'), error);
     }
-    const proposedAt = this.#proposedAt;
-    if (proposedAt !== null && now - proposedAt > VOTE_LEAD_MS) {
-      for (const other of this.#others.values().filter(({ heardAt }) => heardAt < proposedAt)) {
-        other.expectedAt ??= proposedAt;
-      }
-    }
     const limit = this.#electionTimeoutMs * (this.#leader === 0 ? LEADERLESS_TIMEOUTS : 1);
-    for (const [id, { key, problem, heardAt, error, expectedAt }] of this.#others) {
+    for (const [id, other] of this.#others.byId) {
       // Followers do not talk to each other.
       if (this.#isFollower && id !== this.#leader) {
         continue;
       }
-      const silenceMs = Math.round(now - (expectedAt ?? Math.max(heardAt, this.#changedAt)));
-      if (error !== null) {
-        this.#problems.failed(key, problem(), error);
-      } else if (silenceMs > (expectedAt === null ? limit : VOTE_LEAD_MS)) {
-        this.#problems.failed(key, problem(), `consenter ${id} has not responded for ${formatMillis(silenceMs)}`);
+      const silenceMs = Math.round(now - Math.max(other.heardAt, this.#changedAt));
+      if (other.suspicion !== null) {
+        this.#others.failed(other, other.suspicion);
+      } else if (silenceMs > limit) {
+        this.#others.silent(other, silenceMs);
       }
     }
   }

@@ -246,3 +246,16 @@ test('reports the consenters that failed just before a proposal once it has wait
   await vi.advanceTimersByTimeAsync(7000);
   expect(problems).toEqual(['consenter_unreachable c/3 began', 'consenter_unreachable c/4 began']);
 });
+
+test('misses no votes while it is stopped by its own fault', async () => {
+  start(2);
+  await vi.advanceTimersByTimeAsync(1000);
+  records.event(proposed(1));
+  records.stopped('ENOSPC');
+  await vi.advanceTimersByTimeAsync(7000);
+  expect(problems).toEqual(['disk_full began']);
+  records.resumed();
+  [1, 3].forEach((id) => records.heard(id));
+  await vi.advanceTimersByTimeAsync(7000);
+  expect(problems.slice(1)).toEqual(['disk_full ended', 'consenter_unreachable c/4 began']);
+});

@@ -1,10 +1,12 @@
 import type { BlockView } from '#node/protos/blockView.ts';
-import { type ConsenterAddress, ConsenterEvents } from '#node/tracing/consenterEvents.ts';
+import { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
+import type { ConsenterAddress } from '#node/tracing/otherConsenters.ts';
 import type { ConsensusFields, Tracer } from '#node/tracing/tracer.ts';
 import type { BftEvent, BftOptions, Request } from '../core/nodeTypes.ts';
 import { BlockRecords } from './blockRecords.ts';
 import { LeaderRecords } from './leaderRecords.ts';
 import { MisbehaviourRecords } from './misbehaviourRecords.ts';
+import { MissedVotes } from './missedVotes.ts';
 import { RecordBudget } from './recordBudget.ts';
 import { type EventOf, type RecordContext, toMicros } from './recordContext.ts';
 
@@ -20,12 +22,13 @@ const DROP_ERRORS = {
 } as const;
 
 /**
- * Turns what the BFT consenter of one channel sees into records. While all is well, that is one record for each block, and one more from
+ * Turns what the BFT consenter of one channel sees into records. Without faults, that is one record for each block, and one more from
  * its proposer.
  */
 export class BftRecords {
   readonly #context: RecordContext;
   readonly #consenter: ConsenterEvents;
+  readonly #votes: MissedVotes;
   readonly #blocks: BlockRecords;
   readonly #leaders: LeaderRecords;
   readonly #misbehaviour: MisbehaviourRecords;
@@ -44,6 +47,7 @@ export class BftRecords {
   ) {
     this.#firstNumber = height;
     this.#consenter = new ConsenterEvents(tracer, channelId, node);
+    this.#votes = new MissedVotes(tracer, channelId, node);
     this.#context = {
       channelId,
       node,
@@ -60,7 +64,7 @@ export class BftRecords {
     consenters: readonly ConsenterAddress[],
     options: Pick<BftOptions, 'decisionsPerLeader' | 'requestForwardTimeout'>,
   ): void {
-    this.#consenter.configure(consenters, Infinity);
+    this.#votes.configure(consenters);
     this.#leaders.configure(options.decisionsPerLeader);
     this.#forwardTimeoutMs = options.requestForwardTimeout;
   }
@@ -69,13 +73,13 @@ export class BftRecords {
   event(event: BftEvent): void {
     switch (event.type) {
       case 'proposed':
-        this.#consenter.proposalWaits(true);
-        this.#consenter.expectAll();
+        this.#votes.proposalWaits(true);
+        this.#votes.expectAll();
         return this.#blocks.proposed(event);
       case 'prepared':
         return this.#blocks.prepared(event);
       case 'decided':
-        this.#consenter.proposalWaits(false);
+        this.#votes.proposalWaits(false);
         this.#leaders.decided(event);
         return this.#blocks.decided(event);
       case 'requestForwarded':
@@ -86,11 +90,11 @@ export class BftRecords {
         return this.#complained(event);
       case 'viewChangeBegun':
         // Requests may time out before heartbeats do. A leader that still runs answers the complaints at once.
-        this.#consenter.expectedSinceHeard(event.leader);
-        this.#consenter.expectAll();
+        this.#votes.expectedSinceHeard(event.leader);
+        this.#votes.expectAll();
         return this.#leaders.viewChangeBegun(event);
       case 'viewChangeEnded':
-        this.#consenter.proposalWaits(false);
+        this.#votes.proposalWaits(false);
         return this.#leaders.viewChangeEnded(event);
       case 'leaderChanged':
         this.#firstSeq ??= event.seq;
@@ -110,7 +114,7 @@ export class BftRecords {
         return event.reason === 'behind' ? this.#consenter.behind(null) : undefined;
       case 'syncEnded':
         if (event.decisions > 0) {
-          this.#consenter.proposalWaits(false);
+          this.#votes.proposalWaits(false);
         }
         return this.#consenter.caughtUp();
       // The block names its signers, the new view those that complained, and `configure` the consenters.
@@ -127,7 +131,7 @@ export class BftRecords {
 
   /** A message came from another consenter. */
   heard(id: number): void {
-    this.#consenter.heard(id);
+    this.#votes.heard(id);
     this.#leaders.heard(id);
   }
 
@@ -138,19 +142,23 @@ export class BftRecords {
 
   stopped(error: string): void {
     this.#consenter.stopped(error);
+    this.#votes.stopped();
   }
 
   resumed(): void {
     this.#consenter.resumed();
+    this.#votes.resumed();
   }
 
   evicted(): void {
     this.#leaders.close();
+    this.#votes.close();
     this.#consenter.evicted();
   }
 
   close(): void {
     this.#leaders.close();
+    this.#votes.close();
     this.#consenter.close();
   }
 
@@ -158,7 +166,7 @@ export class BftRecords {
     const { reason, request, leader, leaderActive, overtaken, decisionsSince } = event;
     this.#leaders.complained(event);
     if (reason === 'heartbeatTimeout') {
-      this.#consenter.expectedSinceHeard(leader);
+      this.#votes.expectedSinceHeard(leader);
     }
     if (request === null || request.isolated) {
       return;
