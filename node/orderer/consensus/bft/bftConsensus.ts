@@ -13,7 +13,7 @@ import { BFT, checkedBftConfig, validateMigration } from './bftConfig.ts';
 import { BftConsenter } from './bftConsenter.ts';
 import type { BftIntake } from './bftContext.ts';
 import { consenterIdOf } from './bftLedger.ts';
-import { BftLog } from './bftLog.ts';
+import { BftLog, checkGoLog } from './bftLog.ts';
 import { type BftMetrics, bftMetrics } from './bftMetrics.ts';
 import { BftRecords } from './records/bftRecords.ts';
 
@@ -69,7 +69,10 @@ export class BftConsensus implements ConsensusType {
     const { cluster, signer, tracer, clock = CONSENTER_CLOCK, admits = () => true } = this.#modules;
     const { channelId, bundle } = support;
     const id = consenterIdOf(bundle, signer) as number;
-    const { log: wal, saved } = await BftLog.open(join(this.#options.walFolder, channelId));
+    const log = logOfChannel(this.#modules.log, channelId, id);
+    const folder = join(this.#options.walFolder, channelId);
+    await checkGoLog(folder, bundle.orderer?.consenters.length === 1, (message) => log.warn(message));
+    const { log: wal, saved } = await BftLog.open(folder);
     return new BftConsenter(
       {
         id,
@@ -78,7 +81,7 @@ export class BftConsensus implements ConsensusType {
         clock,
         admits,
         retryMs: this.#options.retryMs,
-        log: logOfChannel(this.#modules.log, channelId, id),
+        log,
         records: new BftRecords(tracer, channelId, id, support.height),
         metrics: this.#metricsOf(channelId),
       },

@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Registry } from 'prom-client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { EnvelopeView } from '#node/protos/envelopeView.ts';
@@ -62,6 +64,17 @@ describe('a BFT consenter', () => {
     await until(() => recall.mock.results.length > 0);
     await recall.mock.results[0]?.value;
     expect(await Promise.all(sent.map(answer))).toEqual(sent.map(() => refused('request already processed')));
+  });
+
+  it('warns of the write-ahead log of a Go orderer, and continues as the only consenter', async () => {
+    await start({});
+    await orderer.close();
+    writeFileSync(join(folder.path, 'pending', 'mychannel', '0000000000000001.wal'), 'Go');
+    const bftLog = { info: vi.fn(), warn: vi.fn() };
+    orderer = await openOrderer(folder.path, network, {}, { bftLog });
+    expect(bftLog.warn).toHaveBeenCalledWith(expect.stringContaining('the write-ahead log of a Go BFT orderer'));
+    expect(await answer(network.transaction())).toEqual(SUCCESS);
+    await blockOf(orderer, 1);
   });
 
   it('lets requests wait in their order while the pool is full, and refuses them after 5 seconds', async () => {

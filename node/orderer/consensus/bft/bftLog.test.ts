@@ -1,8 +1,8 @@
-import { appendFileSync, readdirSync } from 'node:fs';
+import { appendFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { BftLog } from './bftLog.ts';
+import { BftLog, checkGoLog } from './bftLog.ts';
 import { encodeMessage } from './core/wire.ts';
 
 const complaint = (nextView: number) => ({ type: 'viewChange', nextView, reason: '' }) as const;
@@ -22,4 +22,14 @@ it('keeps the records of a BFT consenter over restarts until a later save supers
   expect(await restartAndSave(3, true)).toEqual([complaint(1), complaint(2)]);
   expect(await restartAndSave(4, false)).toEqual([complaint(3)]);
   expect(await restartAndSave(5, false)).toEqual([complaint(3), complaint(4)]);
+});
+
+it("refuses the log of a Go BFT orderer in a cluster, and ignores that of Go's Raft", async () => {
+  using folder = temporaryFolder();
+  const warn = vi.fn();
+  writeFileSync(join(folder.path, '0000000000000000-0000000000000000.wal'), '');
+  await checkGoLog(folder.path, false, warn);
+  writeFileSync(join(folder.path, '0000000000000001.wal'), '');
+  await expect(checkGoLog(folder.path, false, warn)).rejects.toThrow(/Go BFT orderer .* move the \*\.wal files away/);
+  expect(warn).not.toHaveBeenCalled();
 });
