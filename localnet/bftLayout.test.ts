@@ -64,6 +64,8 @@ it.each([
   [4, 'consensus: bft, bft: { requestComplainTimeout: 1s }', /channels \(c\): bft: .*RequestForwardTimeout/],
   [4, 'consensus: bft, bft: { requestBatchMaxInterval: 30s }', /Set requestBatchMaxInterval below/],
   [4, 'consensus: bft, bft: { leaderHeartbeatCount: 1 }', /Set leaderHeartbeatCount to 2/],
+  [4, 'consensus: bft, bft: { requestMaxBytes: 10 }', /above 10 bytes.* Set requestMaxBytes to at least \d{5},/],
+  [4, 'consensus: bft, batch: { absoluteMaxBytes: 12000, preferredMaxBytes: 9000 }', /Set batch.absoluteMaxBytes to/],
   [4, 'migratedTo: bft', /Use consensus: bft instead/],
 ])('refuses a layout with %i orderers and %s', async (orderers, keys, message) => {
   const path = join(parent.path, 'refused');

@@ -1,4 +1,5 @@
 import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { encodeConfig } from '#node/channel/configGroup.ts';
 import { checkedBftConfig } from '#node/orderer/consensus/bft/bftConfig.ts';
 import { brokersOf } from '#node/orderer/consensus/kafka/kafkaConsensus.ts';
 import { checkedRaftMetadata } from '#node/orderer/consensus/raftMetadata.ts';
@@ -18,9 +19,19 @@ export function checkOrdering(bundle: ChannelBundle): void {
   }
 }
 
-/** Orderers accept these options, and then replace one honest leader after the other. */
+/** An update carries the whole configuration, and the changes with their signatures. */
+const UPDATE_SIZE_FACTOR = 2;
+
+/** Orderers accept these options, and then refuse requests or replace one honest leader after the other. */
 function checkBft(bundle: ChannelBundle): void {
   const { options } = checkedBftConfig(bundle);
+  const minKiB = Math.ceil((UPDATE_SIZE_FACTOR * encodeConfig(bundle.config).length) / 1024);
+  if (options.requestMaxBytes < minKiB * 1024) {
+    const key = options.requestMaxBytes < options.requestBatchMaxBytes ? 'requestMaxBytes' : 'batch.absoluteMaxBytes';
+    throw new Error(
+      `orderers would refuse every request above ${options.requestMaxBytes} bytes, also the configuration update that raises this limit. Set ${key} to at least ${minKiB * 1024}, or remove it`,
+    );
+  }
   if (options.requestBatchMaxInterval >= options.requestForwardTimeout + options.requestComplainTimeout) {
     throw new Error(
       'followers would replace each leader while it fills a block. Set requestBatchMaxInterval below requestForwardTimeout plus requestComplainTimeout',
