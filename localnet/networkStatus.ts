@@ -1,7 +1,7 @@
 import { ordererChannel, ordererChannels } from '#node/client/participation.ts';
 import { chainInfo, committedChaincodes, joinedChannels } from '#node/client/systemChaincodes.ts';
 import { textOfError } from '#node/util/errorText.ts';
-import { isLeader, isRaftLeader } from './chaos/consensusLeader.ts';
+import { type LeaderClaim, leaderClaim, supportedLeader } from './chaos/consensusLeader.ts';
 import { type Connect, NetworkConnections } from './connections.ts';
 import { isOnKafka } from './kafkaChannels.ts';
 import type { OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
@@ -23,7 +23,7 @@ export interface ChannelStatus {
   /** Of an orderer, as its participation API reports them, such as `consenter` and `active`. */
   readonly consensusRelation?: string;
   readonly status?: string;
-  /** Whether an orderer is the Raft or BFT leader. */
+  /** Whether an orderer is the Raft or BFT leader. False for one that claims so against the other orderers. */
   readonly leader?: boolean;
   /** Whether an orderer takes transactions, for a consenter of a channel on Kafka. */
   readonly kafka?: boolean;
@@ -57,9 +57,10 @@ export async function networkStatus(
 ): Promise<readonly NodeStatus[]> {
   const layout = folder.read();
   const connections = new NetworkConnections({ folder, layout }, modules);
+  const claims: OrdererClaim[] = [];
   try {
     const nodes = layout.organizations.flatMap((organization) => [
-      ...organization.orderers.map((orderer) => ordererStatus(folder, organization, orderer, connections)),
+      ...organization.orderers.map((orderer) => ordererStatus(folder, organization, orderer, connections, claims)),
       ...organization.peers.map((peer) => peerStatus(folder, organization, peer, connections)),
     ]);
     const services = layout.chaincodes
@@ -73,17 +74,31 @@ export async function networkStatus(
           operations: null,
         }),
       );
-    return await Promise.all([...nodes, ...services]);
+    return (await Promise.all([...nodes, ...services])).map((node) => withLeaders(node, claims));
   } finally {
     await connections.close();
   }
 }
 
+interface OrdererClaim extends LeaderClaim {
+  readonly host: string;
+  readonly channelId: string;
+}
+
+function withLeaders(node: NodeStatus, claims: readonly OrdererClaim[]): NodeStatus {
+  const leads = (name: string): boolean =>
+    supportedLeader(claims.filter(({ channelId }) => channelId === name))?.host === node.name;
+  const channels = node.channels.map((one) => (one.leader === true ? { ...one, leader: leads(one.name) } : one));
+  return { ...node, channels };
+}
+
+/** @param claims receives what the orderer says about the leader of each channel */
 function ordererStatus(
   folder: NetworkFolder,
   organization: OrganizationLayout,
   orderer: OrdererLayout,
   connections: NetworkConnections,
+  claims: OrdererClaim[],
 ): Promise<NodeStatus> {
   const ask = async (): Promise<readonly ChannelStatus[]> => {
     const address = connections.participation(organization, orderer);
@@ -94,9 +109,10 @@ function ordererStatus(
         const isConsenter = info.consensusRelation === 'consenter';
         const channel = connections.layout.channels.find((one) => one.name === name);
         const beganOnKafka = channel?.consensus === 'kafka' && channel.migratedTo === undefined;
-        const leader = await (channel === undefined ? isRaftLeader(orderer, name) : isLeader(orderer, channel));
+        const claim = await leaderClaim(connections.layout, orderer, name);
+        claims.push({ ...claim, host: orderer.host, channelId: name });
         const kafka = isConsenter && beganOnKafka ? await isOnKafka(orderer, name) : null;
-        return { ...unknown, ...info, leader, ...(kafka !== null && { kafka }) };
+        return { ...unknown, ...info, leader: claim.leads, ...(kafka !== null && { kafka }) };
       } catch (error) {
         return { ...unknown, error: textOfError(error) };
       }

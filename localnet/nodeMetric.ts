@@ -9,11 +9,16 @@ export async function channelMetric(
   channelId: string,
   timeoutMs: number,
 ): Promise<number | null> {
+  return metricIn(await nodeMetrics(address, timeoutMs), name, channelId);
+}
+
+/** @returns all metrics of a node, in the text format of Prometheus; empty if it does not respond */
+export async function nodeMetrics(address: string, timeoutMs: number): Promise<string> {
   try {
     const response = await fetch(`http://${address}/metrics`, { signal: AbortSignal.timeout(timeoutMs) });
-    return metricIn(await response.text(), name, channelId);
+    return await response.text();
   } catch {
-    return null;
+    return '';
   }
 }
 

@@ -184,7 +184,7 @@ function downCommand(): Command {
 
 function statusCommand(): Command {
   const command = new Command('status')
-    .description('Show the process, channels, block heights and chaincodes of each node, and the Raft leaders')
+    .description('Show the process, channels, block heights and chaincodes of each node, and the Raft or BFT leaders')
     .addOption(folderOption())
     .addOption(jsonOption())
     .addHelpText(

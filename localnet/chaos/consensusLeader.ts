@@ -1,11 +1,23 @@
 import { isBft } from '../bftLayout.ts';
 import type { ChannelLayout, Layout, OrdererLayout } from '../layout.ts';
 import { NetworkError } from '../networkError.ts';
-import { channelMetric } from '../nodeMetric.ts';
+import { channelMetric, metricIn, nodeMetrics } from '../nodeMetric.ts';
 import { allOrderers } from '../orderers.ts';
 import { HOST } from '../ports.ts';
 
 const ASK_MS = 2000;
+
+type MetricsType = 'BFT' | 'etcdraft';
+
+/** What one orderer says about the leader of a channel. */
+export interface LeaderClaim {
+  readonly leads: boolean;
+  /** The consenter ID of its leader. Raft has no such metric. */
+  readonly leaderId: number | null;
+}
+
+/** A channel that the layout does not have counts as Raft's. */
+const typeOf = (channel?: ChannelLayout): MetricsType => (channel !== undefined && isBft(channel) ? 'BFT' : 'etcdraft');
 
 /** Returns an orderer's `consensus_etcdraft_NAME` for a channel; null if it does not respond. */
 export function raftMetric({ operationsPort }: OrdererLayout, name: string, channelId: string): Promise<number | null> {
@@ -22,12 +34,44 @@ export function consensusMetric(
   name: 'is_leader' | 'cluster_size',
   channel: ChannelLayout,
 ): Promise<number | null> {
-  const metric = `consensus_${isBft(channel) ? 'BFT' : 'etcdraft'}_${name}`;
+  const metric = `consensus_${typeOf(channel)}_${name}`;
   return channelMetric(`${HOST}:${operationsPort}`, metric, channel.name, ASK_MS);
 }
 
 export async function isLeader(orderer: OrdererLayout, channel: ChannelLayout): Promise<boolean> {
   return (await consensusMetric(orderer, 'is_leader', channel)) === 1;
+}
+
+export async function leaderClaim(
+  { channels }: Pick<Layout, 'channels'>,
+  { operationsPort }: OrdererLayout,
+  channelId: string,
+): Promise<LeaderClaim> {
+  const channel = channels.find(({ name }) => name === channelId);
+  return claimIn(await nodeMetrics(`${HOST}:${operationsPort}`, ASK_MS), typeOf(channel), channelId);
+}
+
+/** @param metrics in the text format of Prometheus */
+export function claimIn(metrics: string, type: MetricsType, channelId: string): LeaderClaim {
+  return {
+    leads: metricIn(metrics, `consensus_${type}_is_leader`, channelId) === 1,
+    leaderId: metricIn(metrics, `consensus_${type}_leader_id`, channelId) || null,
+  };
+}
+
+/**
+ * A leader that is cut off does not learn that the others have replaced it. So a claim to lead counts only if no other leader has more
+ * orderers behind it.
+ *
+ * @param claims of all orderers of one channel
+ * @returns null if no claim counts, or several do
+ */
+export function supportedLeader<Claim extends LeaderClaim>(claims: readonly Claim[]): Claim | null {
+  const support = ({ leaderId }: Claim): number =>
+    leaderId === null ? 0 : claims.filter((one) => one.leaderId === leaderId).length;
+  const most = Math.max(...claims.map(support));
+  const [leader = null, ...rivals] = claims.filter((one) => one.leads && support(one) === most);
+  return rivals.length === 0 ? leader : null;
 }
 
 /**
@@ -43,28 +87,31 @@ export async function consensusLeader(
   if (channel === undefined) {
     throw new NetworkError('not_found', `this network has no channel ${channelId}`);
   }
-  const answers = await Promise.all(
-    allOrderers(layout).map(async ({ orderer }) => ((await isLeader(orderer, channel)) ? [orderer.host] : [])),
+  const claims = await Promise.all(
+    allOrderers(layout).map(async ({ orderer }) => ({
+      host: orderer.host,
+      ...(await leaderClaim(layout, orderer, channelId)),
+    })),
   );
-  const leaders = answers.flat();
-  const [leader] = leaders;
-  if (leader === undefined && channel.consensus === 'kafka' && !isBft(channel)) {
+  const leader = supportedLeader(claims);
+  if (leader !== null) {
+    return leader.host;
+  }
+  const claimants = claims.filter(({ leads }) => leads).map(({ host }) => host);
+  if (claimants.length > 1) {
+    throw new NetworkError(
+      'not_found',
+      `${claimants.join(' and ')} both lead channel ${channelId} at the moment. Try again`,
+    );
+  }
+  if (channel.consensus === 'kafka' && !isBft(channel)) {
     throw new NetworkError(
       'not_found',
       `no orderer leads channel ${channelId}. A channel on Kafka has no leader, so name an orderer instead`,
     );
   }
-  if (leader === undefined) {
-    throw new NetworkError(
-      'not_found',
-      `no orderer leads channel ${channelId} at the moment. Try again when ${isBft(channel) ? 'a quorum of the orderers has changed the view' : 'a majority of the orderers has elected one'}`,
-    );
-  }
-  if (leaders.length > 1) {
-    throw new NetworkError(
-      'not_found',
-      `${leaders.join(' and ')} both lead channel ${channelId} at the moment. Try again`,
-    );
-  }
-  return leader;
+  throw new NetworkError(
+    'not_found',
+    `no orderer leads channel ${channelId} at the moment. Try again when ${isBft(channel) ? 'a quorum of the orderers has changed the view' : 'a majority of the orderers has elected one'}`,
+  );
 }
