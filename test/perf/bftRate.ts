@@ -16,6 +16,7 @@ import { joinOrderer } from '../interop/channel.ts';
 import { GoTools } from '../interop/goTools.ts';
 import { CHANNEL, type Maker, ordererHosts } from '../interop/interopLayout.ts';
 import { InteropNetwork } from '../interop/interopNetwork.ts';
+import { median } from './median.ts';
 import { residentMb, treeCpuMs } from './processUse.ts';
 
 const { values } = parseArgs({
@@ -108,11 +109,6 @@ async function start(go: GoTools, maker: Maker) {
   };
   await run(WARM_UP);
   return { name: maker === 'go' ? `Go ${go.release}` : 'FTL', run, runs: [] as Figures[] };
-}
-
-function median(numbers: readonly number[]): number {
-  const sorted = numbers.toSorted((a, b) => a - b);
-  return (sorted[(sorted.length - 1) >> 1]! + sorted[sorted.length >> 1]!) / 2;
 }
 
 const sides = [await start(tools, 'go'), await start(tools, 'ours')];

@@ -6,6 +6,7 @@ import { ReadOnlyBlockStore } from '#node/ledger/blocks/goLedger.ts';
 import { encodeRecord } from '#node/ledger/blocks/blockRecord.ts';
 import { type BlockDurability, BlockStore } from '#node/ledger/blocks/blockStore.ts';
 import { generatedChain, generatedTxId } from '#test/kit/blocks/generatedChain.ts';
+import { median } from './median.ts';
 
 /**
  * What storing and finding blocks costs, over a generated chain (blocks of 100 transactions of 3.5 kB): blocks and MB a second,
@@ -113,7 +114,6 @@ for (let round = 0; round <= rounds; round++) {
   }
 }
 
-const median = (values: readonly number[]) => values.toSorted((a, b) => a - b)[values.length >> 1] as number;
 console.log(
   `${count} blocks of ${TRANSACTIONS} transactions, ${(bytes / 1e6).toFixed(1)} MB; medians of ${rounds} rounds`,
 );

@@ -2,6 +2,7 @@ import { common, ledger, msp, peer } from '@hyperledger/fabric-protos';
 import { BlockSource } from '#collector/blocks/blockSource.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { vendoredBlocks, VERSIONS } from '#test/kit/blocks/recordedBlocks.ts';
+import { median } from './median.ts';
 
 /**
  * What decoding a block costs, in CPU-microseconds a transaction, over the vendored blocks of real networks (without the rare
@@ -92,10 +93,10 @@ for (let round = -10; round < rounds; round++) {
 }
 
 console.log(`${blocks.length} blocks, ${transactions} transactions, ${rounds} rounds (${sink} things seen)`);
-const medians = times.map((list) => list.toSorted((a, b) => a - b)[Math.floor(list.length / 2)] as number);
+const medians = times.map(median);
 for (const [which, [name]] of contenders.entries()) {
-  const median = medians[which] as number;
+  const micros = medians[which] as number;
   console.log(
-    `${name.padEnd(26)} ${(median / transactions).toFixed(1).padStart(7)} CPU-µs a transaction   × ${(median / (medians[0] as number)).toFixed(2)}`,
+    `${name.padEnd(26)} ${(micros / transactions).toFixed(1).padStart(7)} CPU-µs a transaction   × ${(micros / (medians[0] as number)).toFixed(2)}`,
   );
 }

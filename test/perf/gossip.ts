@@ -13,6 +13,7 @@ import { liveBytes } from '../kit/gossip/liveBytes.ts';
 import { ScriptedMember } from '../kit/gossip/scriptedMember.ts';
 import type { SimulatedPeer } from '../kit/gossip/simulatedPeer.ts';
 import { CHANNEL, Simulation } from '../kit/gossip/simulation.ts';
+import { median } from './median.ts';
 
 const { values } = parseArgs({
   options: {
@@ -34,10 +35,6 @@ const BLOCK_EVERY_MS = 10_000;
 
 function print(text: string): void {
   process.stdout.write(`${text}\n`);
-}
-
-function median(numbers: readonly number[]): number {
-  return numbers.toSorted((one, other) => one - other)[Math.floor(numbers.length / 2)] ?? Number.NaN;
 }
 
 /** A block of this size whose bytes differ from those of others. */

@@ -27,6 +27,7 @@ import { runningProcess } from '#localnet/processes.ts';
 import { upNetwork } from '#localnet/upNetwork.ts';
 import type { LoadResult, LoadRun } from './networkLoad.ts';
 import { type ProcessUse, processUse, residentMb, THREADS, totalOf } from './processUse.ts';
+import { median } from './median.ts';
 
 const { values } = parseArgs({
   options: {
@@ -177,14 +178,6 @@ const COMPARED: readonly (readonly [string, (measured: Measured) => number])[] =
   ['nodes, CPU', ({ use }) => totalOf(use.peers) + totalOf(use.orderer)],
   ['time', ({ seconds }) => seconds],
 ];
-
-function median(numbers: readonly number[]): number {
-  const sorted = numbers.toSorted((a, b) => a - b);
-  const middle = Math.floor(sorted.length / 2);
-  return sorted.length % 2 === 1
-    ? (sorted[middle] as number)
-    : ((sorted[middle - 1] as number) + (sorted[middle] as number)) / 2;
-}
 
 function spread(numbers: readonly number[], digits: number): string {
   const [least, most] = [Math.min(...numbers), Math.max(...numbers)];
