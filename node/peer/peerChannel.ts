@@ -39,6 +39,6 @@ export interface PeerChannels {
   readonly joiningFromSnapshot: string | null;
 }
 
-/** What clients are told by a channel that has a `failure`. */
+/** The error that clients get from a channel that has a `failure`. */
 export const stoppedChannelText = ({ channelId, failure }: PeerChannel): string =>
   `channel '${channelId}' has stopped committing blocks: ${failure}`;

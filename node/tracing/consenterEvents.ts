@@ -151,7 +151,7 @@ export class ConsenterEvents {
   }
 
   #check(): void {
-    // A consenter that stands still hears nobody, by its own fault.
+    // A stopped consenter receives no messages, by its own fault.
     if (this.#stop !== null) {
       return;
     }

@@ -93,7 +93,7 @@ it('migrates a channel from Raft to BFT, and then commits through the gateway', 
   expect((await network('status')).match(/^orderer\d.* mychannel \d+ blocks leader$/gm)).toHaveLength(1);
 });
 
-it('tells each lie of an orderer as an incident, and commits all transactions', { timeout: 400_000 }, async () => {
+it('reports each lie of an orderer as an incident, and commits all transactions', { timeout: 400_000 }, async () => {
   const liars: string[] = [];
   for (const misbehaviour of ['censor', 'forge', 'equivocate', 'withhold']) {
     await expect.poll(leader, PATIENTLY).not.toBeNull();

@@ -32,7 +32,7 @@ interface Load {
   readonly pauseMs: number;
 }
 
-/** Drives the orderers of a network, whoever made them, by their host names. Each gets transactions all the time. */
+/** Drives the orderers of a network, Go's or FTL's, by their host names. Each gets transactions all the time. */
 export abstract class LoadedOrderers implements AsyncDisposable {
   /** IDs of the transactions that each orderer has answered with SUCCESS. */
   readonly accepted = new Map<string, string[]>();

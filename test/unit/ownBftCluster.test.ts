@@ -25,7 +25,7 @@ async function incidentsIn(path: string): Promise<Incident[]> {
 const idOf = (number: number): string => `OrdererMSP/orderer${number}.example.com`;
 const titleOf = ({ title }: Incident): string => render(title).en.replaceAll('.example.com', '');
 
-test("tells each kill and freeze of FTL's BFT orderers as one incident that has ended and accuses nobody", async () => {
+test("reports each kill and freeze of FTL's BFT orderers as one incident that has ended and accuses nobody", async () => {
   const incidents = await incidentsIn('failures');
   expect(incidents.map(titleOf)).toEqual([
     expect.stringMatching(/orderer0 was down$/),
@@ -36,7 +36,7 @@ test("tells each kill and freeze of FTL's BFT orderers as one incident that has 
   expect(incidents.filter(({ to, accusation }) => to === null || accusation !== undefined)).toEqual([]);
 });
 
-test("tells each lie of one of FTL's BFT orderers as one incident, and proves only the equivocation", async () => {
+test("reports each lie of one of FTL's BFT orderers as one incident, and proves only the equivocation", async () => {
   // `ftl network chaos` restarts an orderer to make it lie.
   const incidents = (await incidentsIn('lies')).filter(({ kind }) => kind !== 'node_down');
   expect(incidents.map(({ kind, nodes, accusation }) => [kind, nodes, accusation?.basis, accusation?.suspect])).toEqual(

@@ -138,7 +138,7 @@ describe('a peer that runs but does not commit', () => {
     ]);
   });
 
-  test('tells whom it reports for censorship, if that orderer worked, and puts nobody at fault', async () => {
+  test('names the orderer that it reports for censorship, if that one worked, and puts no node at fault', async () => {
     const scenario = new Scenario().blocks(0, 20).blocks(20, 80, { timeOf: until(P12, 52) });
     scenario.report(
       50,

@@ -14,7 +14,7 @@ export interface BftMember {
 
 /**
  * Receives a BFT channel's messages. The sender is authenticated, the content is not checked. The bytes are views of the network's buffers,
- * which nobody changes. An error ends the sender's stream with the error's message, and the messages behind it on that stream are lost.
+ * which must not be changed. An error ends the sender's stream with the error's message, and the messages behind it on that stream are lost.
  * While a returned promise is pending, the sender's next message of that kind waits. Return nothing while there is room.
  */
 export interface BftClusterHandler {

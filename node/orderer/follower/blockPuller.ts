@@ -206,7 +206,7 @@ export class BlockPuller {
     }
   }
 
-  /** Nobody signs a genesis block, and a false one would end the onboarding for good. So more orderers must show it than can lie. */
+  /** A genesis block is not signed, and a false one would end the onboarding for good. So more orderers must show it than can lie. */
   async *#agreedGenesis(problems: Problems, signal: AbortSignal): AsyncGenerator<BlockView, boolean> {
     const endpoints = this.#endpoints();
     const needed = toleratedFaults(endpoints.length) + 1;

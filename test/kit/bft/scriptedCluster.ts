@@ -93,7 +93,7 @@ export class ScriptedCluster {
   #member(id: number): Member {
     const member = this.#members.get(id);
     if (member === undefined) {
-      throw new Error(`there is no consenter ${id}`);
+      throw new Error(`consenter ${id} does not exist`);
     }
     return member;
   }

@@ -46,7 +46,7 @@ describe('two commit signatures of one consenter', () => {
     expect(await found(scenario)).toEqual(['error equivocation, at fault [1], proved of 1 by 2,3,4, open']);
   });
 
-  test('accuse their signer, whoever the report names and whichever consenter ID its author claims', async () => {
+  test("accuse their signer, regardless of the report's suspect and of the consenter ID that its author claims", async () => {
     const scenario = paused()
       .accuse(20, [2], { suspect: 3, ...pair() })
       .add(21, consenter(3), { point: 'leader.consensus', consensus: { node: 1, leader: 1 } });

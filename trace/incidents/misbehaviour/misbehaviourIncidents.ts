@@ -16,7 +16,7 @@ import { CAUSES, OBSERVATIONS, REMEDIES, TITLES } from './texts.ts';
 /** Reports this close belong to one incident. It stays open for as long, because a view change may be over before an alert fires. */
 const QUIET_MS = 2 * MINUTE;
 
-/** The reports of an incident are told by the first of these kinds among them. */
+/** The first of these kinds among its reports describes an incident. */
 const BY_WEIGHT: readonly MisbehaviourKind[] = [
   'conflicting_commits',
   'second_proposal',
@@ -66,7 +66,7 @@ function incidentsOfChannel(
   ];
 }
 
-/** The word of a node that is not a consenter does not count. A proof counts whoever has it. */
+/** Only the reports of consenters count. A proof counts from any node. */
 function isRelevant(timeline: Timeline, outages: readonly Outage[], claim: Claim): boolean {
   const { at, channel, reporter, suspect, misbehaviour } = claim;
   return (

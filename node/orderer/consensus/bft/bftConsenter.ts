@@ -18,7 +18,7 @@ const POLL_MS = 10;
 
 /** The consenter of one channel as the orderer sees it: what it accepts, its health, and its start and stop. `BftChain` does the work. */
 export class BftConsenter implements Consenter {
-  /** As in Fabric, Deliver goes on without a leader. Clients compare orderers, and a view change may need blocks from this one. */
+  /** As in Fabric, Deliver continues without a leader. Clients compare orderers, and a view change may need blocks from this one. */
   readonly unavailable = null;
   readonly #context: BftContext;
   readonly #modules: BftChainModules;
@@ -115,7 +115,7 @@ export class BftConsenter implements Consenter {
     let waitedMs = 0;
     while (chain.status.poolCount > 0 && waitedMs < HAND_OVER_MS && !signal.aborted) {
       await pause(clock, POLL_MS, signal);
-      // Nobody else has the requests of the only consenter, so it goes on for as long as it makes progress.
+      // The only consenter has the only copy of its requests, so it continues for as long as it makes progress.
       waitedMs = chain.isAlone && support.height > height ? 0 : waitedMs + POLL_MS;
       ({ height } = support);
     }

@@ -100,7 +100,7 @@ export class BftLedger {
         this.#listener.onPulled(block.envelopes.map(requestIdOf));
         this.#appended(block, started);
       } catch (error) {
-        // The block is in the ledger, so a retry would go on without its configuration.
+        // The block is in the ledger, so a retry would continue without its configuration.
         fail(error);
       }
       started = performance.now();
@@ -125,7 +125,7 @@ export class BftLedger {
           return;
         }
         bytes += block.bytes.length;
-        // A read may resolve at once, and consensus must go on meanwhile.
+        // A read may resolve at once, and consensus must continue meanwhile.
         await setImmediate();
       }
     } catch (error) {

@@ -5,7 +5,7 @@ import { criticalPath, timelineOf } from './timeline.ts';
 
 const trace = bftTrace();
 
-test('tells forwards, complaints and the view change of BFT in order of time', () => {
+test('lists forwards, complaints and the view change of BFT in order of time', () => {
   const told = sentencesOf(trace).map(({ text }) => text);
   expect(told.filter((text) => /leader/.test(text)).slice(2)).toEqual([
     'orderer2 forwarded it to orderer1, the leader. It had waited 2.06 s for a block.',

@@ -158,7 +158,7 @@ export function timelineOf(trace: Trace, others: readonly Period[] = [], pixels 
       ({ edge }) => edge.point === 'broadcast' && edge.to === id && toneOfEdge(edge) !== 'bad',
     );
     const waits: Omit<Wait, 'lane'>[] = [];
-    // A BFT orderer has a leader, and goes on waiting for the block after it has forwarded the transaction.
+    // A BFT orderer has a leader, and still waits for the block after it has forwarded the transaction.
     const forwards = spans.filter(({ edge }) => edge.point === 'forward' && edge.held?.reason !== 'overdue');
     const last = forwards.at(-1);
     // Until its last forward, the orderer that accepted the transaction had no leader that would order it.

@@ -41,7 +41,7 @@ export class LeaderRecords {
   /** A configuration has turned rotation on or off, and the next leader is not known yet. */
   #mayBeOutdated = false;
   #change: ViewChange | null = null;
-  /** Why there is no leader, and the one whose silence is the reason. */
+  /** Why the channel lacks a leader, and the consenter whose silence is the reason. */
   #lack: { readonly error: string; readonly silent: number } | null = null;
 
   constructor(context: RecordContext, tracer: Pick<Tracer, 'nodeEvent'>) {
