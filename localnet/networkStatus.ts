@@ -1,7 +1,7 @@
 import { ordererChannel, ordererChannels } from '#node/client/participation.ts';
 import { chainInfo, committedChaincodes, joinedChannels } from '#node/client/systemChaincodes.ts';
 import { textOfError } from '#node/util/errorText.ts';
-import { type LeaderClaim, leaderClaim, supportedLeader } from './chaos/consensusLeader.ts';
+import { leaderClaim, type OrdererClaim, supportedLeader } from './chaos/consensusLeader.ts';
 import { type Connect, NetworkConnections } from './connections.ts';
 import { isOnKafka } from './kafkaChannels.ts';
 import type { OrdererLayout, OrganizationLayout, PeerLayout } from './layout.ts';
@@ -80,11 +80,6 @@ export async function networkStatus(
   }
 }
 
-interface OrdererClaim extends LeaderClaim {
-  readonly host: string;
-  readonly channelId: string;
-}
-
 function withLeaders(node: NodeStatus, claims: readonly OrdererClaim[]): NodeStatus {
   const leads = (name: string): boolean =>
     supportedLeader(claims.filter(({ channelId }) => channelId === name))?.host === node.name;
@@ -110,7 +105,7 @@ function ordererStatus(
         const channel = connections.layout.channels.find((one) => one.name === name);
         const beganOnKafka = channel?.consensus === 'kafka' && channel.migratedTo === undefined;
         const claim = await leaderClaim(connections.layout, orderer, name);
-        claims.push({ ...claim, host: orderer.host, channelId: name });
+        claims.push(claim);
         const kafka = isConsenter && beganOnKafka ? await isOnKafka(orderer, name) : null;
         return { ...unknown, ...info, leader: claim.leads, ...(kafka !== null && { kafka }) };
       } catch (error) {

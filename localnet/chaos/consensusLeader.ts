@@ -16,6 +16,11 @@ export interface LeaderClaim {
   readonly leaderId: number | null;
 }
 
+export interface OrdererClaim extends LeaderClaim {
+  readonly host: string;
+  readonly channelId: string;
+}
+
 /** A channel that the layout does not have counts as Raft's. */
 const typeOf = (channel?: ChannelLayout): MetricsType => (channel !== undefined && isBft(channel) ? 'BFT' : 'etcdraft');
 
@@ -44,11 +49,12 @@ export async function isLeader(orderer: OrdererLayout, channel: ChannelLayout): 
 
 export async function leaderClaim(
   { channels }: Pick<Layout, 'channels'>,
-  { operationsPort }: OrdererLayout,
+  { host, operationsPort }: OrdererLayout,
   channelId: string,
-): Promise<LeaderClaim> {
+): Promise<OrdererClaim> {
   const channel = channels.find(({ name }) => name === channelId);
-  return claimIn(await nodeMetrics(`${HOST}:${operationsPort}`, ASK_MS), typeOf(channel), channelId);
+  const metrics = await nodeMetrics(`${HOST}:${operationsPort}`, ASK_MS);
+  return { host, channelId, ...claimIn(metrics, typeOf(channel), channelId) };
 }
 
 /** @param metrics in the text format of Prometheus */
@@ -87,12 +93,7 @@ export async function consensusLeader(
   if (channel === undefined) {
     throw new NetworkError('not_found', `this network has no channel ${channelId}`);
   }
-  const claims = await Promise.all(
-    allOrderers(layout).map(async ({ orderer }) => ({
-      host: orderer.host,
-      ...(await leaderClaim(layout, orderer, channelId)),
-    })),
-  );
+  const claims = await Promise.all(allOrderers(layout).map(({ orderer }) => leaderClaim(layout, orderer, channelId)));
   const leader = supportedLeader(claims);
   if (leader !== null) {
     return leader.host;

@@ -64,7 +64,7 @@ export function checkBftConfig(root: ConfigGroup): void {
     .map((one) => ({ mspId: one.getMspId(), identity: one.getIdentity_asU8() }));
   const policy = group.policies.get('BlockValidation')?.policy ?? null;
   if (policy === null) {
-    throw new ChannelError('bad_consenters', PATH, 'there is none', {
+    throw new ChannelError('bad_consenters', PATH, 'the policy is missing', {
       words: "block validation policy is not found in the policies of 'Orderer' group",
     });
   }

@@ -70,7 +70,7 @@ describe('a BFT consenter', () => {
     await start({});
     await orderer.close();
     writeFileSync(join(folder.path, 'pending', 'mychannel', '0000000000000001.wal'), 'Go');
-    const bftLog = { info: vi.fn(), warn: vi.fn() };
+    const bftLog = { info: vi.fn<(message: string) => void>(), warn: vi.fn<(message: string) => void>() };
     orderer = await openOrderer(folder.path, network, {}, { bftLog });
     expect(bftLog.warn).toHaveBeenCalledWith(expect.stringContaining('the write-ahead log of a Go BFT orderer'));
     expect(await answer(network.transaction())).toEqual(SUCCESS);

@@ -26,7 +26,7 @@ it('keeps the records of a BFT consenter over restarts until a later save supers
 
 it("refuses the log of a Go BFT orderer in a cluster, and ignores that of Go's Raft", async () => {
   using folder = temporaryFolder();
-  const warn = vi.fn();
+  const warn = vi.fn<(message: string) => void>();
   writeFileSync(join(folder.path, '0000000000000000-0000000000000000.wal'), '');
   await checkGoLog(folder.path, false, warn);
   writeFileSync(join(folder.path, '0000000000000001.wal'), '');
