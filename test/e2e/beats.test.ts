@@ -77,7 +77,7 @@ async function connected(port: number): Promise<LumberjackClient> {
 }
 
 /** All files' events as a Filebeat reads them: some of each file in turn. Halfway, it gets a new container, and with it a new host name. */
-function eventsOf(logs: string): object[] {
+function eventsByContainer(logs: string): object[][] {
   const files = readdirSync(logs).map((name) =>
     filebeatEvents(gunzipSync(readFileSync(join(logs, name))), `/var/log/fabric/${basename(name, '.gz')}`),
   );
@@ -87,12 +87,10 @@ function eventsOf(logs: string): object[] {
       events.push(...file.slice(at, at + 300));
     }
   }
-  return events.map((event, index) =>
-    Object.assign(event, {
-      host: { name: index < events.length / 2 ? '3f2a9c1d7b40' : '91c07e5ab2d8' },
-      agent: { id: '7d1f0c52-9a3e-4b6d-8c21-5e4f3a2b1c0d' },
-    }),
-  );
+  const agent = { id: '7d1f0c52-9a3e-4b6d-8c21-5e4f3a2b1c0d' };
+  const sentBy = (name: string, part: object[]) => part.map((event) => Object.assign(event, { host: { name }, agent }));
+  const half = Math.ceil(events.length / 2);
+  return [sentBy('3f2a9c1d7b40', events.slice(0, half)), sentBy('91c07e5ab2d8', events.slice(half))];
 }
 
 describe('logs that are shipped with the Beats protocol', () => {
@@ -106,7 +104,8 @@ describe('logs that are shipped with the Beats protocol', () => {
 
       const shipped = `sqlite:${join(folder, `${recording}-shipped.db`)}`;
       const port = await freePort();
-      const events = eventsOf(logs);
+      const containers = eventsByContainer(logs);
+      const events = containers.flat();
       let collector = new Collector(shipped, port);
       const kills = [0.1, 0.25, 0.4, 0.55, 0.7, 0.9].map((share) => Math.floor(share * events.length));
       let restarting = Promise.resolve();
@@ -114,20 +113,20 @@ describe('logs that are shipped with the Beats protocol', () => {
         await collector.kill();
         collector = new Collector(shipped, port);
       };
-      await ship(events, {
-        port,
-        tls: TRUSTED,
-        workers: 3,
-        windowSize: 250,
-        onAcknowledged: (acknowledged) => {
-          // What was acknowledged last has left, the next windows are on their way.
-          if (kills.length === 0 || acknowledged < kills[0]!) {
-            return;
-          }
-          kills.shift();
-          restarting = restarting.then(killAndRestart);
-        },
-      });
+      let earlier = 0;
+      const onAcknowledged = (acknowledged: number) => {
+        // What was acknowledged last has left, the next windows are on their way.
+        if (kills.length === 0 || earlier + acknowledged < kills[0]!) {
+          return;
+        }
+        kills.shift();
+        restarting = restarting.then(killAndRestart);
+      };
+      // The old container has stopped before the new one sends, so their windows cannot overtake each other.
+      for (const part of containers) {
+        await ship(part, { port, tls: TRUSTED, workers: 3, windowSize: 250, onAcknowledged });
+        earlier += part.length;
+      }
       await restarting;
       expect(kills).toEqual([]);
       // What came last, sent once more, shows that the collector is there again.

@@ -83,6 +83,10 @@ class Worker {
       while (!this.#turn.hasCome(window)) {
         await delay(1);
       }
+      if (client.closed) {
+        this.#client = null;
+        return 0;
+      }
       this.#turn.unsent.delete(window);
       const before = client.acks.length;
       try {
