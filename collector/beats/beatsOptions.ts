@@ -36,7 +36,7 @@ export interface BeatsOptions extends BeatsListen {
   readonly keepAliveMs: number;
   /** Time without data after which an idle connection is closed, in milliseconds (5 minutes). */
   readonly idleMs: number;
-  /** How long lines wait for earlier lines on another connection, in milliseconds (250). */
+  /** Minimum time that lines wait for earlier lines on another connection, in milliseconds (250). */
   readonly orderMs: number;
 }
 

@@ -113,14 +113,17 @@ export class BeatsStream {
     this.#intake.endChunk();
   }
 
-  #pass({ line, window }: Arrival): void {
+  /** Returns false for a repeated line. */
+  #pass({ line, window }: Arrival): boolean {
     const { file, offset, size, text } = line;
+    let isNew = true;
     if (offset === undefined) {
       this.#add(text, undefined, () => undefined);
     } else {
       const mark = markOf(file, offset, text);
       const isBack = this.#end !== null && offset < this.#end;
       if (isBack && this.#sent.has(mark)) {
+        isNew = false;
         this.#options.onRepeated();
       } else {
         // These are lines of another file, a rewritten file, or old lines. They may be older than the previous ones.
@@ -139,6 +142,7 @@ export class BeatsStream {
       }
     }
     window.release();
+    return isNew;
   }
 
   /**

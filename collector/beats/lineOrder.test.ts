@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { range } from '#test/kit/collector/collectorRig.ts';
 import { type Arrival, type HoldBudget, LineOrder } from './lineOrder.ts';
 import { Peer, type Progress } from './peer.ts';
@@ -34,7 +34,12 @@ class Bed {
   constructor(holdMs: number, next: number | null = null) {
     this.order = new LineOrder(
       { holdMs, budget: this.budget },
-      ({ line }) => this.came.push((line.offset ?? -SIZE) / SIZE),
+      ({ line }) => {
+        const index = (line.offset ?? -SIZE) / SIZE;
+        const isNew = !this.came.includes(index);
+        this.came.push(index);
+        return isNew;
+      },
       next,
     );
   }
@@ -42,14 +47,6 @@ class Bed {
   take(indexes: readonly number[], others = true, more: Partial<ShippedLine> = {}): void {
     for (const index of indexes) {
       this.order.take(arrival(index, this.peer, more), others);
-    }
-  }
-
-  async until(condition: () => boolean): Promise<void> {
-    while (!condition()) {
-      await new Promise((wake) => {
-        setTimeout(wake, 2);
-      });
     }
   }
 }
@@ -64,6 +61,9 @@ class Connection implements Progress {
 const FOREVER = 1_000_000;
 
 describe('LineOrder', () => {
+  beforeEach(() => void vi.useFakeTimers());
+  afterEach(() => void vi.useRealTimers());
+
   it('lets pass what follows, at once', () => {
     const bed = new Bed(FOREVER);
     bed.take(range(0, 5));
@@ -115,25 +115,44 @@ describe('LineOrder', () => {
     expect(bed.came).toEqual([2, -1, 9]);
   });
 
-  it('waits a moment for what does not come, then goes on in order', async () => {
+  it('skips a gap after a short wait if the sender has one connection', () => {
     const bed = new Bed(5, 0);
     bed.take([0, 7, 8, 4, 5]);
     expect(bed.came).toEqual([0]);
-    await bed.until(() => bed.came.length === 5);
+    vi.advanceTimersByTime(5);
     expect(bed.came).toEqual([0, 4, 5, 7, 8]);
     bed.take([9]);
     expect(bed.came.at(-1)).toBe(9);
   });
 
-  it('waits for what its sender is in the middle of sending, however long it takes', async () => {
-    const bed = new Bed(1, 0);
-    const other = new Connection();
-    bed.peer.add(other);
-    bed.take([5, 6]);
-    await bed.until(() => !bed.order.holds || other.rests > 0 || performance.now() > 0);
-    for (let turn = 0; turn < 20; turn++) {
-      await new Promise((wake) => setTimeout(wake, 1));
+  it('waits long for an idle connection until the sender has skipped lines once', () => {
+    const bed = new Bed(250, 0);
+    for (const connection of [new Connection(), new Connection()]) {
+      connection.isResting = true;
+      bed.peer.add(connection);
     }
+    bed.take([1]);
+    vi.advanceTimersByTime(9000);
+    bed.take([0, 3]);
+    vi.advanceTimersByTime(9000);
+    expect(bed.came).toEqual([0, 1]);
+    vi.advanceTimersByTime(1250);
+    bed.take([5]);
+    vi.advanceTimersByTime(250);
+    expect(bed.came).toEqual([0, 1, 3, 5]);
+  });
+
+  it('does not wait for the acknowledged lines between a repeated window and a new one', () => {
+    const bed = new Bed(FOREVER, 0);
+    bed.take([0, 1, 2, 0, 3]);
+    expect(bed.came).toEqual([0, 1, 2, 0, 3]);
+  });
+
+  it('waits for a window that is still being received', () => {
+    const bed = new Bed(5, 0);
+    bed.peer.add(new Connection());
+    bed.take([5, 6]);
+    vi.advanceTimersByTime(500);
     expect(bed.came).toEqual([]);
     bed.take(range(0, 5));
     expect(bed.came).toEqual(range(0, 7));
@@ -143,16 +162,14 @@ describe('LineOrder', () => {
     ['rests', (other: Connection) => (other.rests += 1)],
     ['has received two more windows', (other: Connection) => (other.windows += 2)],
     ['is closed', (other: Connection) => (other.isClosed = true)],
-  ])('goes on when the other connection %s', async (_, move) => {
-    const bed = new Bed(1, 0);
+  ])('skips a gap when the other connection %s', (_, move) => {
+    const bed = new Bed(5, 0);
     const other = new Connection();
     bed.peer.add(other);
     bed.take([5, 6]);
-    for (let turn = 0; turn < 10; turn++) {
-      await new Promise((wake) => setTimeout(wake, 1));
-    }
+    vi.advanceTimersByTime(50);
     move(other);
-    await bed.until(() => bed.came.length === 2);
+    vi.advanceTimersByTime(1);
     expect(bed.came).toEqual([5, 6]);
   });
 

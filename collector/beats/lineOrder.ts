@@ -9,6 +9,9 @@ export interface Arrival {
   readonly peer: Peer;
 }
 
+/** Receives the lines in order. Returns false for a repeated line. */
+type Release = (arrival: Arrival) => boolean;
+
 export interface OrderOptions {
   /** Minimum time that a line waits for earlier ones, in milliseconds. */
   readonly holdMs: number;
@@ -26,25 +29,28 @@ export interface HoldBudget {
 const LOOKS = 5;
 /** Maximum wait for a window, in multiples of `holdMs`. */
 const MAX_PATIENCE = 120;
+/** Wait at the first gap of a sender with several connections, in multiples of `holdMs`. */
+const FIRST_GAP_PATIENCE = 40;
 
 /**
  * Restores the order of lines if the sender uses several connections (Filebeat's `worker`, `loadbalance`), because a later part of the file
  * may arrive first. A line after a gap waits until the gap is filled, or for a short time, and until the sender's current windows are
- * received. Gaps are normal, because senders may filter lines.
+ * received. The time is short because senders may filter lines. Until a sender has done so, a gap more likely means a slow connection.
  */
 export class LineOrder {
   readonly #options: OrderOptions;
-  readonly #release: (arrival: Arrival) => void;
+  readonly #release: Release;
   /** Waiting lines by offset. */
   #held: Arrival[] = [];
   #heldLength = 0;
   #timer: NodeJS.Timeout | undefined;
+  #waits = 0;
   #looks = 0;
   #arrived: (() => boolean) | null = null;
   /** Expected offset of the next line; null if unknown. */
   #next: number | null;
 
-  constructor(options: OrderOptions, release: (arrival: Arrival) => void, next: number | null) {
+  constructor(options: OrderOptions, release: Release, next: number | null) {
     this.#options = options;
     this.#release = release;
     this.#next = next;
@@ -85,8 +91,8 @@ export class LineOrder {
 
   #pass(arrival: Arrival): void {
     const { offset, size } = arrival.line;
-    this.#release(arrival);
-    if (offset !== undefined) {
+    // The sender does not repeat the acknowledged lines that follow a repeated one, so nothing must wait for them.
+    if (this.#release(arrival) && offset !== undefined) {
       this.#next = offset + (size ?? 1);
     }
   }
@@ -136,8 +142,14 @@ export class LineOrder {
   }
 
   #look(): void {
+    const { peer } = this.#held[0]!;
+    if (peer.size > 1 && !peer.skipsLines) {
+      peer.skipsLines = ++this.#waits >= FIRST_GAP_PATIENCE;
+      this.#timer = setTimeout(() => this.#look(), this.#options.holdMs);
+      return;
+    }
     if (this.#looks === 0) {
-      this.#arrived = this.#held[0]!.peer.underWay();
+      this.#arrived = peer.underWay();
     }
     if (this.#arrived === null || this.#arrived() || ++this.#looks > MAX_PATIENCE * LOOKS) {
       this.releaseAll();
@@ -149,6 +161,7 @@ export class LineOrder {
   #disarm(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
+    this.#waits = 0;
     this.#looks = 0;
     this.#arrived = null;
   }

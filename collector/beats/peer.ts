@@ -11,6 +11,8 @@ export interface Progress {
 
 /** The connections from one address. They usually belong to one sender, which may distribute the lines of a file over them. */
 export class Peer {
+  /** Whether the sender has left a gap in a file that none of its connections filled. */
+  skipsLines = false;
   readonly #connections = new Set<Progress>();
 
   get size(): number {
