@@ -27,7 +27,7 @@ export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[],
   const away = consenters.filter(
     (id) =>
       outages.some(
-        (outage) => outage.node === id && overlaps(id === suspect ? untilRestart(outage) : outage, period),
+        (outage) => outage.node === id && overlaps(id === suspect ? untilRestart(outage, consenters) : outage, period),
       ) ||
       // A restart may be too quick for an outage, and still loses the requests.
       timeline.node(id).starts.some((start, index) => index > 0 && start.at > period.from && start.at <= at),
@@ -43,8 +43,12 @@ export function couldHaveOrdered(timeline: Timeline, outages: readonly Outage[],
   );
 }
 
-/** The outage of a stopped leader lasts until its next block, which a censor never proposes. The reporter has heard it since its start. */
-function untilRestart({ from, to, starts, symptoms }: Outage): Period {
+/**
+ * The outage of a stopped leader lasts until its next block, which a censor never proposes. The reporter has heard it since its start.
+ * Peers report a lost connection some seconds late, and that says nothing about consensus.
+ */
+function untilRestart({ from, to, starts, symptoms }: Outage, consenters: readonly string[]): Period {
   const start = starts.at(-1);
-  return { from, to: start !== undefined && symptoms.every(({ at }) => at <= start) ? start : to };
+  const relevant = symptoms.filter((one) => one.type !== 'complaint' || consenters.includes(one.by));
+  return { from, to: start !== undefined && relevant.every(({ at }) => at <= start) ? start : to };
 }

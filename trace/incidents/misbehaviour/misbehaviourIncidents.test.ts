@@ -154,6 +154,19 @@ describe('a complaint about a transaction', () => {
     expect(await found(scenario)).toEqual([]);
   });
 
+  test.each([
+    ['a peer', true, P01, 'orderer_unreachable'],
+    ['a consenter', false, consenter(4), 'consenter_unreachable'],
+  ] as const)('counts just after a restart of the leader, which %s still misses: %s', async (_, counts, by, event) => {
+    const problem = { point: 'node.event', stage: 'began' } as const;
+    const scenario = paused()
+      .add(18, consenter(1), { ...problem, event: 'stopped' })
+      .add(20, consenter(1), { point: 'node.start' })
+      .add(21, by, { ...problem, event, receiver: consenter(1).full, error: 'no response' })
+      .accuse(28, [2, 3], { ...complaint, waited_us: 7.5e6 });
+    expect((await found(scenario)).some((one) => one.includes('transaction_censored'))).toBe(counts);
+  });
+
   test('is not misbehaviour if its author lacks blocks', async () => {
     expect(await found(paused().accuse(28, [2], { ...complaint, number: 8 }))).toEqual([]);
   });
