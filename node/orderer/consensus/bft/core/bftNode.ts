@@ -34,7 +34,7 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
   #round: Round<R>;
   /** For this round and the one before. */
   #watches: readonly [EquivocationWatch<R>, EquivocationWatch<R>?];
-  /** Of a proposal of an earlier view that this node has voted for. Its commits may still arrive. */
+  /** Of a proposal that this node has voted for outside this round. Its commits may still arrive. */
   #leftOver: CommitPhase<R> | null = null;
   #thawedAt = Number.NEGATIVE_INFINITY;
 
@@ -363,9 +363,9 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
   }
 
   #keepLeftOver(): void {
-    const { inFlight, view } = this.#state;
-    const earlier = inFlight !== null && inFlight.prePrepare.view !== view;
-    this.#leftOver = earlier ? new CommitPhase(this.#state, this.#votes, inFlight.prePrepare, inFlight.digest) : null;
+    const { inFlight } = this.#state;
+    const apart = inFlight !== null && this.#round.commitPhase === null;
+    this.#leftOver = apart ? new CommitPhase(this.#state, this.#votes, inFlight.prePrepare, inFlight.digest) : null;
   }
 
   /** A node that pulls blocks, or has yet to read what arrived while it was frozen, cannot judge its leader. */

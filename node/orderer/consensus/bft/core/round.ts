@@ -42,7 +42,8 @@ export class Round<R extends Request> {
     this.#proposedAt = state.now;
     this.#resend = new ResendTimer(state.now);
     const { inFlight } = state;
-    if (inFlight?.prePrepare.view === this.view) {
+    // A proposal that a view change brought only claims its view. This round's leader may never have made it.
+    if (inFlight?.prePrepare.view === this.view && inFlight.votedIn === this.view) {
       this.commitPhase = new CommitPhase(state, votes, inFlight.prePrepare, inFlight.digest);
       this.prepared = inFlight.commit !== null;
     }

@@ -79,6 +79,29 @@ describe('a BFT view change', () => {
   });
 });
 
+describe('BFT consenters that have signed different proposals for one block', () => {
+  it('wait while the fourth is away, and finish the later proposal when it returns', () => {
+    const cluster = new ScriptedCluster();
+    // Only 4 signs the proposal of view 0, and view 1 starts without its view data. Only 3 signs the proposal of view 1.
+    cluster.loses = ({ from, to, message }) => {
+      if (message.type === 'prepare') {
+        return message.view === 0 ? to !== 4 : to === 1 || (from === 1 && to !== 3);
+      }
+      return from === 4 && (message.type === 'commit' || message.type === 'viewData');
+    };
+    cluster.submit('a');
+    cluster.run(4000);
+    cluster.silent.add(1);
+    cluster.loses = () => false;
+    cluster.run(10_000);
+    expect([2, 3, 4].map((id) => cluster.chain(id))).toEqual([[], [], []]);
+    expect(cluster.events(2, 'viewChangeBegun').length).toBeGreaterThan(2);
+    cluster.silent.clear();
+    cluster.run(10_000);
+    expect(cluster.events(4, 'decided')).toMatchObject([{ view: 1, signers: [1, 2, 3] }]);
+  });
+});
+
 describe('a BFT node with a lying next leader', () => {
   const [one, other] = [firstProposal('a'), firstProposal('b', { viewId: 1 })];
 
@@ -127,6 +150,17 @@ describe('a BFT node with a lying next leader', () => {
     [1, 2, 4].forEach((from) => cluster.inject(from, [3], commitOf(from, other, 1)));
     expect(signedDigests(cluster, 3)).toEqual(new Set([commitOf(3, one).digest]));
     expect(cluster.chain(3)).toEqual(['b']);
+  });
+
+  it('does not blame the last leader for an invented proposal in flight after a restart', () => {
+    const cluster = new ScriptedCluster();
+    cluster.silent.add(1).add(2).add(4);
+    const invented = viewDataOf(2, { inFlightProposal: firstProposal('b'), inFlightPrepared: true });
+    cluster.inject(2, [3], newViewOf(invented, viewDataOf(1), viewDataOf(4)));
+    cluster.restart(3);
+    cluster.inject(1, [3], prePrepareOf(one));
+    cluster.inject(4, [3], commitOf(4, one));
+    expect([...cluster.events(3, 'secondProposal'), ...cluster.events(3, 'digestMismatch')]).toEqual([]);
   });
 
   it('signs no proposal in flight that the leader has shown to it alone', () => {
