@@ -5,6 +5,7 @@ import type {
   Prepare,
   Proposal,
   Signature,
+  ViewData,
 } from '#node/orderer/consensus/bft/core/messages.ts';
 import type { BftConfig, BftEvent } from '#node/orderer/consensus/bft/core/nodeTypes.ts';
 import { decodeViewData } from '#node/orderer/consensus/bft/core/wire.ts';
@@ -26,7 +27,9 @@ export class BftInvariants {
   /** After each block. */
   readonly #configs: BftConfig[];
   readonly #liars: ReadonlySet<number>;
-  /** The honest signers, by sequence and signed content. */
+  /** Of the longest ledger of an honest consenter. */
+  #honestHeight = 1;
+  /** By sequence and signed content. Of a liar, it has only what its core has signed. */
   readonly #signers = new Map<number, Map<string, Set<number>>>();
   /** By sequence, the content that has a quorum of signatures once the liars add theirs. A peer would accept that block. */
   readonly #certified = new Map<number, { readonly content: string; readonly byView: number }>();
@@ -52,12 +55,18 @@ export class BftInvariants {
     return this.#configs.at(-1) as BftConfig;
   }
 
-  /** Whether honest consenters have signed different proposals for the next block, so that none gets a quorum without a faulty one. */
-  get areSignaturesSplit(): boolean {
-    const honest = this.config.nodes.filter((id) => !this.#liars.has(id));
-    const camps = [...(this.#signers.get(this.chain.length)?.values() ?? [])].map(({ size }) => size);
-    const undecided = honest.length - camps.reduce((sum, size) => sum + size, 0);
-    return camps.length > 1 && Math.max(...camps) + undecided < quorumSize(this.config.nodes.length);
+  /**
+   * Whether so many of these consenters have signed different proposals that they can complete none without a second
+   * signature. It is about the first block that no honest consenter has, because a liar may keep one to itself.
+   */
+  areSignaturesSplit(among: 'honest' | 'all'): boolean {
+    const { nodes } = this.#configs[this.#honestHeight - 1] as BftConfig;
+    const voters = nodes.filter((id) => among === 'all' || !this.#liars.has(id));
+    const camps = [...(this.#signers.get(this.#honestHeight)?.values() ?? [])];
+    const undecided = (id: number) => !camps.some((camp) => camp.has(id));
+    const reach = (camp: ReadonlySet<number>) => voters.filter((id) => camp.has(id) || undecided(id)).length;
+    const contested = camps.filter((camp) => voters.some((id) => camp.has(id)));
+    return contested.length > 1 && camps.every((camp) => reach(camp) < quorumSize(nodes.length));
   }
 
   /** Liars run the real core, so their ledgers are checked too. */
@@ -79,6 +88,9 @@ export class BftInvariants {
       blocks.requestIdsOf(proposal).forEach((requestId) => this.ordered.add(requestId));
     } else if (blocks.contentOf(known) !== blocks.contentOf(proposal)) {
       throw new Error(`node ${id} appended another block ${height} than others`);
+    }
+    if (!this.#liars.has(id)) {
+      this.#honestHeight = Math.max(this.#honestHeight, height + 1);
     }
     valid.filter(({ signer }) => !this.#liars.has(signer)).forEach((signature) => this.#published(signature));
   }
@@ -108,6 +120,9 @@ export class BftInvariants {
       );
     }
     if (this.#liars.has(id)) {
+      if (message.type === 'commit') {
+        this.#addSigner(message.seq, message.signature);
+      }
       return;
     }
     if (message.type === 'prepare' || message.type === 'commit') {
@@ -121,8 +136,7 @@ export class BftInvariants {
       }
       this.#once(`node ${id} prepared two proposals in view ${message.view} for ${message.seq}`, message.digest);
     } else if (message.type === 'viewData') {
-      const { nextView } = decodeViewData(message.rawViewData);
-      this.#promisedViews.set(id, Math.max(nextView, this.#promisedViews.get(id) ?? 0));
+      this.#testified(id, decodeViewData(message.rawViewData));
     } else if (message.type === 'prePrepare') {
       const content = blocks.contentOf(message.proposal);
       this.#once(`node ${id} made two proposals in view ${message.view} for ${message.seq}`, content);
@@ -156,6 +170,17 @@ export class BftInvariants {
     }
   }
 
+  #testified(id: number, { nextView, lastDecision, inFlightProposal, inFlightPrepared }: ViewData): void {
+    this.#promisedViews.set(id, Math.max(nextView, this.#promisedViews.get(id) ?? 0));
+    const seq = blocks.numberOf(lastDecision ?? blocks.GENESIS.proposal) + 1;
+    const admitted = inFlightProposal !== null && inFlightPrepared ? blocks.contentOf(inFlightProposal) : null;
+    for (const [content, signers] of this.#signers.get(seq) ?? []) {
+      if (signers.has(id) && content !== admitted) {
+        throw new Error(`the view data of node ${id} hides its signature for ${seq}`);
+      }
+    }
+  }
+
   #voted(id: number, { type, digest, seq }: Prepare | Commit): void {
     const voters = (this.#voters.get(digest) ?? new Set<number>()).add(id);
     this.#voters.set(digest, voters);
@@ -176,6 +201,15 @@ export class BftInvariants {
     this.#statements.set(violation, statement);
   }
 
+  /** @returns all signers of the same content */
+  #addSigner(seq: number, { signer, msg }: Signature): ReadonlySet<number> {
+    const content = blocks.textOf(msg);
+    const byContent = this.#signers.get(seq) ?? new Map<string, Set<number>>();
+    const signers = (byContent.get(content) ?? new Set<number>()).add(signer);
+    this.#signers.set(seq, byContent.set(content, signers));
+    return signers;
+  }
+
   /** The signature of an honest consenter has left it. */
   #published(signature: Signature): void {
     if (this.#seen.has(signature)) {
@@ -186,13 +220,10 @@ export class BftInvariants {
     if (signed === null) {
       throw new Error(`node ${signature.signer} sent an invalid signature`);
     }
-    const { view, seq, header } = signed;
-    this.#once(`node ${signature.signer} signed two headers in view ${view} for ${seq}`, blocks.textOf(header));
+    const { seq } = signed;
     const content = blocks.textOf(signature.msg);
-    const byContent = this.#signers.get(seq) ?? new Map<string, Set<number>>();
-    const signers = (byContent.get(content) ?? new Set<number>()).add(signature.signer);
-    this.#signers.set(seq, byContent.set(content, signers));
-    if (this.#isQuorumWithLiars(signers, seq)) {
+    this.#once(`node ${signature.signer} signed two proposals for ${seq}`, content);
+    if (this.#isQuorumWithLiars(this.#addSigner(seq, signature), seq)) {
       const certified = this.#certified.get(seq) ?? { content, byView: this.highestView };
       if (certified.content !== content) {
         throw new Error(`two blocks ${seq} have a quorum of signatures, if the liars sign both`);
