@@ -155,7 +155,7 @@ export class ViewChange<R extends Request> {
     return view > this.#state.view && view >= this.#state.target && view !== this.#opening?.view;
   }
 
-  /** View data is made anew after each decision, because a Go leader ignores that of a consenter that is behind. */
+  /** View data is signed again after each decision, because a Go leader ignores that of a consenter that is behind. */
   #signOwn(): void {
     const state = this.#state;
     const { target: view, seq, last, inFlight } = state;
