@@ -7,6 +7,7 @@ import { BlockMaker } from '#test/kit/blocks/signedBlocks.ts';
 import { channelConfig, genesisEnvelope, makeOrganization } from '#test/kit/channel/signedChannel.ts';
 import { until } from '#test/kit/until.ts';
 import { BlocksProvider, type BlocksProviderOptions, type ProviderEvent } from './blocksProvider.ts';
+import { type CensorshipModules, watchForCensorship } from './censorshipMonitor.ts';
 import { HeaderReceiver } from './headerReceiver.ts';
 import { ordererEndpoints } from './ordererEndpoints.ts';
 import { MemoryChain } from '#test/kit/orderer/memoryChain.ts';
@@ -238,6 +239,45 @@ describe('an orderer of a BFT service that keeps blocks back', () => {
     await peer.end();
   });
 
+  /** Another orderer proves the blocks 1 to 11, one every 10 ms of a virtual clock. The timeout is 35 ms. */
+  function watchBusyChannel(nextAt: (time: number) => number): Promise<string | null> {
+    const stop = new AbortController();
+    let time = 0;
+    let checked = Promise.withResolvers<void>();
+    const bundle = bundleOf(['other:7050'], 'BFT');
+    const modules: CensorshipModules = {
+      others: ordererEndpoints(bundle),
+      bundle: () => bundle,
+      now: () => time,
+      progress() {
+        checked.resolve();
+        return { next: nextAt(time), waitingSince: 0 };
+      },
+      async *headers(_, from, signal) {
+        signal.addEventListener('abort', () => checked.resolve());
+        for (const block of BLOCKS.slice(from)) {
+          yield BlockView.fromBytes(block);
+          if (signal.aborted) {
+            return;
+          }
+          checked = Promise.withResolvers();
+          await checked.promise;
+          time += 10;
+        }
+        stop.abort();
+      },
+    };
+    return watchForCensorship({ timeoutMs: 35, minRetryMs: 1, maxRetryMs: 1 }, modules, stop.signal);
+  }
+
+  it('is detected although the others prove new blocks more often than the timeout', async () => {
+    expect(await watchBusyChannel(() => 1)).toMatch(/^other:7050 has block \d, but block 1 was not received within/);
+  });
+
+  it('is not suspected while it sends blocks, although the others are always ahead', async () => {
+    expect(await watchBusyChannel((time) => 1 + Math.floor(time / 20))).toBeNull();
+  });
+
   it('is not left for one that feigns blocks', async () => {
     const receiver = new HeaderReceiver(bundleOf(['orderer:7050'], 'BFT'));
     const forger = new BlockMaker(org1.node);
@@ -245,7 +285,7 @@ describe('an orderer of a BFT service that keeps blocks back', () => {
     async function* headers() {
       yield forged[1] as BlockView;
     }
-    const follow = receiver.follow(headers(), 1, bundleOf(['orderer:7050']), Date.now);
+    const follow = receiver.follow(headers(), 1, bundleOf(['orderer:7050']));
     await expect(follow).rejects.toMatchObject({ code: 'block_signature' });
     expect(receiver.last).toBeNull();
   });

@@ -41,14 +41,17 @@ export async function watchForCensorship(
   signal.addEventListener('abort', stop, { once: true });
   const seen = modules.others.map((endpoint) => ({ endpoint, receiver: new HeaderReceiver(modules.bundle()) }));
   const receiving = seen.map((one) => receive(one, options, modules, done.signal));
+  /** The missing block, and when it was first proved. Later headers must not restart the time, or a busy channel would hide the orderer. */
+  let missing = { number: -1, since: 0 };
   try {
     while (!signal.aborted) {
       const { next, waitingSince } = modules.progress();
-      const ahead = seen.find(({ receiver: { last } }) => {
-        const since = Math.max(waitingSince ?? Number.POSITIVE_INFINITY, last?.at ?? 0);
-        return last !== null && last.number >= next && modules.now() - since > options.timeoutMs;
-      });
-      if (ahead !== undefined) {
+      const ahead = seen.find(({ receiver: { last } }) => last !== null && last.number >= next);
+      if (ahead !== undefined && missing.number !== next) {
+        missing = { number: next, since: modules.now() };
+      }
+      const since = Math.max(waitingSince ?? Number.POSITIVE_INFINITY, missing.since);
+      if (ahead !== undefined && modules.now() - since > options.timeoutMs) {
         const { address } = ahead.endpoint;
         return `${address} has block ${ahead.receiver.last?.number}, but block ${next} was not received within ${formatMillis(options.timeoutMs)}`;
       }
@@ -74,7 +77,7 @@ async function receive(
     const before = receiver.last;
     const from = Math.max(modules.progress().next, (before?.number ?? -1) + 1);
     try {
-      await receiver.follow(modules.headers(endpoint, from, signal), from, modules.bundle(), modules.now);
+      await receiver.follow(modules.headers(endpoint, from, signal), from, modules.bundle());
     } catch {
       // An orderer that sends invalid headers is treated like one that is unreachable.
     }

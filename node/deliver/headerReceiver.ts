@@ -3,11 +3,9 @@ import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import { verifyBlockSignatures } from '#node/commit/verifyBlock.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 
-/** The last header that an orderer proved, and when it arrived. */
+/** The last header that an orderer proved. */
 export interface SeenHeader {
   readonly number: number;
-  /** Milliseconds since 1970. */
-  readonly at: number;
 }
 
 /**
@@ -32,12 +30,7 @@ export class HeaderReceiver {
    * @param from number of the first header, which `bundle` applies to, or a later configuration received here
    * @throws CommitError, ChannelError, Error for an invalid header; errors of the source
    */
-  async follow(
-    headers: AsyncIterable<BlockView>,
-    from: number,
-    bundle: ChannelBundle,
-    now: () => number,
-  ): Promise<void> {
+  async follow(headers: AsyncIterable<BlockView>, from: number, bundle: ChannelBundle): Promise<void> {
     if (bundle.sequence > this.#bundle.sequence) {
       this.#bundle = bundle;
     }
@@ -51,7 +44,7 @@ export class HeaderReceiver {
         }
         this.#bundle = ChannelBundle.fromBlock(header);
       }
-      this.#last = { number: header.number, at: now() };
+      this.#last = { number: header.number };
       this.#hash = header.hash;
       expected++;
     }
