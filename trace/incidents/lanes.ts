@@ -42,7 +42,13 @@ function periodsOf(
   outages: readonly NodeDraft[],
 ): Lane['periods'] {
   const { life, starts } = timeline.node(id);
-  const views = timeline.views.filter((view) => view.orderer === id && view.channel === channel);
+  const ofChannel = timeline.views.filter((view) => view.channel === channel);
+  const views = ofChannel.filter(({ orderer }) => orderer === id);
+  const bftViews = ofChannel.filter(({ bftView }) => bftView !== null);
+  // A BFT orderer names a leader only when a view begins. It reports the view change before that as a problem.
+  const viewChanges = (bftViews.length === 0 ? [] : timeline.reports).filter(
+    (one) => one.kind === 'no_leader' && one.source === 'node' && one.node === id && one.channel === channel,
+  );
   const absences = outages
     .filter(({ outage, kind }) => outage.node === id && kind !== 'peer_behind' && kind !== 'node_cut_off')
     .map(({ outage, kind }) => {
@@ -69,9 +75,18 @@ function periodsOf(
     if (view === undefined || view.isRotating || view.at < (lastUntil(starts, at)?.at ?? 0) - BEFORE_START_MS) {
       return 'running';
     }
+    const change = lastUntil(viewChanges, at);
+    if (change?.isEnd === false && change.at > view.at) {
+      return 'no_leader';
+    }
+    // A BFT orderer starts in its old view, and learns only later that the others have left it.
+    const { bftView } = view;
+    if (bftView !== null && bftViews.some((other) => other.at < view.at && other.bftView! > bftView)) {
+      return 'running';
+    }
     return view.leader === null ? 'no_leader' : view.leader === id ? 'leader' : 'follower';
   };
-  const changes = [...views, ...starts, ...life.slice(0, 1)]
+  const changes = [...views, ...viewChanges, ...starts, ...life.slice(0, 1)]
     .map(({ at }) => at)
     .concat(
       lastLife,

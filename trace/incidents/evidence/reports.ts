@@ -27,6 +27,8 @@ export interface LeaderView {
   readonly isRotating: boolean;
   /** The orderer has heard from this leader. One of FTL's BFT orderers also computes a leader from its ledger when it starts. */
   readonly isHeard: boolean;
+  /** The number of the BFT view. Only FTL's own orderers report it. */
+  readonly bftView: number | null;
   readonly record: string;
 }
 
@@ -71,6 +73,8 @@ export function leaderViewsOf({ facts }: Network, names: NodeNames): LeaderView[
     const leader = number === 0 ? null : number === node ? orderer : names.ofSeat(channel, number);
     const isRotating = consensus.rotation !== undefined;
     const isHeard = source === 'log' || consensus.view === undefined || stage === 'view_change';
-    return [{ at: Date.parse(record['@timestamp']), orderer, channel, leader, isRotating, isHeard, record: id }];
+    const bftView = source === 'log' ? null : (consensus.view ?? null);
+    const at = Date.parse(record['@timestamp']);
+    return [{ at, orderer, channel, leader, isRotating, isHeard, bftView, record: id }];
   });
 }
