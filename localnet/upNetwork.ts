@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { joinOrderer, ordererChannel, ordererChannels } from '#node/client/participation.ts';
 import { awaitGateways } from './awaitGateways.ts';
 import { undoChaos } from './chaos/undoChaos.ts';
@@ -41,6 +41,7 @@ export interface UpModules {
  */
 export async function upNetwork(options: UpOptions, modules: UpModules, signal: AbortSignal): Promise<Layout> {
   const layout = options.folder.read();
+  requireGenesisBlocks(options.folder, layout);
   completeProfiles(options.folder, layout);
   return withStartContext({ ...options, layout }, modules, signal, async (context) => {
     const { folder, connections, onProgress } = context;
@@ -72,6 +73,17 @@ export async function upNetwork(options: UpOptions, modules: UpModules, signal: 
     onProgress('ready');
     return after;
   });
+}
+
+/** Only `create` writes them, but users add channels to `network.yaml`. @throws NetworkError `not_found` */
+function requireGenesisBlocks(folder: NetworkFolder, { channels }: Layout): void {
+  const added = channels.find(({ name }) => !existsSync(folder.genesisBlock(name)));
+  if (added !== undefined) {
+    throw new NetworkError(
+      'not_found',
+      `channel ${added.name} has no genesis block ${folder.genesisBlock(added.name)}. Channels cannot be added to an existing network: remove it from ${folder.layout}, or create a new network with it`,
+    );
+  }
 }
 
 /** Names each channel that has failed on an orderer. The others may still have a quorum, so this is a warning and never throws. */
