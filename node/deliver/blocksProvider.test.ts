@@ -227,6 +227,37 @@ describe('blocks from the ordering service', () => {
   });
 });
 
+/** Another orderer proves the blocks 1 to 11, one every 10 ms of a virtual clock. The timeout is 35 ms. */
+function watchBusyChannel(nextAt: (time: number) => number): Promise<string | null> {
+  const stop = new AbortController();
+  let time = 0;
+  let checked = Promise.withResolvers<void>();
+  const bundle = bundleOf(['other:7050'], 'BFT');
+  const modules: CensorshipModules = {
+    others: ordererEndpoints(bundle),
+    bundle: () => bundle,
+    now: () => time,
+    progress() {
+      checked.resolve();
+      return { next: nextAt(time), waitingSince: 0 };
+    },
+    async *headers(_, from, signal) {
+      signal.addEventListener('abort', () => checked.resolve());
+      for (const block of BLOCKS.slice(from)) {
+        yield BlockView.fromBytes(block);
+        if (signal.aborted) {
+          return;
+        }
+        checked = Promise.withResolvers();
+        await checked.promise;
+        time += 10;
+      }
+      stop.abort();
+    },
+  };
+  return watchForCensorship({ timeoutMs: 35, minRetryMs: 1, maxRetryMs: 1 }, modules, stop.signal);
+}
+
 describe('an orderer of a BFT service that keeps blocks back', () => {
   it('is left when another proves that there are more', async () => {
     await using silent = await deliveringOrderer(chainOf(3));
@@ -238,37 +269,6 @@ describe('an orderer of a BFT service that keeps blocks back', () => {
     expect(peer.senders.slice(3)).toEqual(Array.from({ length: 3 }, () => honest.address));
     await peer.end();
   });
-
-  /** Another orderer proves the blocks 1 to 11, one every 10 ms of a virtual clock. The timeout is 35 ms. */
-  function watchBusyChannel(nextAt: (time: number) => number): Promise<string | null> {
-    const stop = new AbortController();
-    let time = 0;
-    let checked = Promise.withResolvers<void>();
-    const bundle = bundleOf(['other:7050'], 'BFT');
-    const modules: CensorshipModules = {
-      others: ordererEndpoints(bundle),
-      bundle: () => bundle,
-      now: () => time,
-      progress() {
-        checked.resolve();
-        return { next: nextAt(time), waitingSince: 0 };
-      },
-      async *headers(_, from, signal) {
-        signal.addEventListener('abort', () => checked.resolve());
-        for (const block of BLOCKS.slice(from)) {
-          yield BlockView.fromBytes(block);
-          if (signal.aborted) {
-            return;
-          }
-          checked = Promise.withResolvers();
-          await checked.promise;
-          time += 10;
-        }
-        stop.abort();
-      },
-    };
-    return watchForCensorship({ timeoutMs: 35, minRetryMs: 1, maxRetryMs: 1 }, modules, stop.signal);
-  }
 
   it('is detected although the others prove new blocks more often than the timeout', async () => {
     expect(await watchBusyChannel(() => 1)).toMatch(/^other:7050 has block \d, but block 1 was not received within/);
