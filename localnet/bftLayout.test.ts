@@ -91,11 +91,18 @@ it('changes the block validation policy with the consenters, and does not reuse 
 });
 
 it.each([
-  ['remove the fourth orderer', () => removeOrderer({ ...options, name: 'orderer3' }, modules, signal), /at least 4/],
+  ['shrink a rotating channel', () => removeOrderer({ ...options, name: 'orderer3' }, modules, signal), /rotates/],
   ['update a rotating channel', () => addOrderer({ ...options, organization: null }, modules, signal), /rotates/],
   ['leave BFT', () => migrateChannel({ ...options, name: 'fixed' }, modules, signal), /no migration from BFT/],
   ['take IDs to BFT', () => migrateChannel({ ...options, name: 'byid', to: 'bft' }, modules, signal), /orders by ID/],
 ])('refuses to %s, and keeps the layout', async (_, command, message) => {
   await expect(command()).rejects.toThrow(message);
   expect(folder.read()).toEqual(layout);
+});
+
+it('refuses to remove the fourth orderer of a BFT channel', async () => {
+  const four = new NetworkFolder(join(parent.path, 'four'));
+  await createNetwork(four.path, '{ orderers: 4, channels: [{ name: c, consensus: bft }] }');
+  const removing = removeOrderer({ ...options, folder: four, name: 'orderer3' }, modules, signal);
+  await expect(removing).rejects.toThrow(/at least 4/);
 });

@@ -32,6 +32,7 @@ export async function removeOrderer(
   if (found.orderer.change === undefined) {
     requireNoOrdererChange(before);
   }
+  requireUpdatable(before.channels);
   if (found.organization.orderers.length === 1) {
     throw new NetworkError(
       'refused',
@@ -45,7 +46,6 @@ export async function removeOrderer(
       `channel ${bft.name} needs at least ${MIN_BFT_ORDERERS} orderers for BFT. Run \`ftl network add-orderer\` first`,
     );
   }
-  requireUpdatable(before.channels);
   await requireRunning(folder, before);
   const layout = withOrderer(before, name, 'leaving');
   folder.save(layout);
