@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { COMPLETE } from '#test/kit/server/sampleRecords.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { TraceListQuery } from './traces/schemas.ts';
 
 let server: TestServer;
@@ -64,7 +65,7 @@ it('responds to arbitrary paths and queries without an internal error or a stack
       expect(expected).toContain(response.status);
       expect(body).not.toMatch(/node_modules|\bat .*\.ts:\d+|SQLITE/);
     }),
-    { numRuns: 400 },
+    { numRuns: runs(400) },
   );
   expect(server.log.filter((line) => line['msg'] === 'request failed')).toEqual([]);
 });

@@ -6,6 +6,7 @@ import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { common } from '@hyperledger/fabric-protos';
 import { vendoredBlocks, VERSIONS } from '#test/kit/blocks/recordedBlocks.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { blockFileKind, readBlockFile } from './blockFile.ts';
 import { looksLikeBlock } from './looksLikeBlock.ts';
 import { firstEnvelope, realBlock } from '#test/kit/blocks/changedBlock.ts';
@@ -25,6 +26,7 @@ describe('looksLikeBlock', () => {
         block.getHeader()?.setNumber(Math.abs(number));
         expect(looksLikeBlock(block.serializeBinary())).toBe(true);
       }),
+      { numRuns: runs(100) },
     );
   });
 

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
+import { IS_LONG, sampled } from '#test/kit/setup/testRuns.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { interceptApi } from './apiRequests.ts';
 import { launchChromium } from './chromium.ts';
@@ -97,13 +98,13 @@ test('covers every route of the app with a test address', () => {
 });
 
 test.concurrent.for([
-  // Accessibility is checked at the last width.
-  { locale: 'en-GB', colorScheme: 'light', widths: [1920, 1280, 390] },
-  { locale: 'zh-CN', colorScheme: 'dark', widths: [1920, 390, 1280] },
+  // Accessibility is checked at the last width. In the short form, each page is opened in one of the two.
+  { locale: 'en-GB', colorScheme: 'light', widths: [1920, 1280, 390], half: 0 },
+  { locale: 'zh-CN', colorScheme: 'dark', widths: [1920, 390, 1280], half: 1 },
 ] as const)(
   'each page fits and is accessible in $locale, $colorScheme',
   { timeout: 600_000 },
-  async ({ locale, colorScheme, widths }) => {
+  async ({ locale, colorScheme, widths, half }) => {
     await using opened = await openPage(browser, ftl.url, { locale, colorScheme });
     const { page, complaints } = opened;
     const problems: string[] = [];
@@ -112,7 +113,7 @@ test.concurrent.for([
         problems.push(`${response.url()} is answered with ${response.status()}`);
       }
     });
-    for (const address of Object.values(ADDRESSES)) {
+    for (const address of sampled(Object.values(ADDRESSES), 2, half)) {
       const path = address(example);
       await page.goto(new URL(path, ftl.url).href);
       await page.locator('main :is(h1, h2)').first().waitFor();
@@ -142,9 +143,13 @@ test.concurrent.for([
 /** These pages need nothing of the server. */
 const WITHOUT_SERVER = new Set(['/trace-file', '/runbooks/:name', '/sign-in', '*']);
 
-/** Opens all pages, several at a time, because they mostly wait. */
-async function visitAll(url: string, visit: (page: Page, path: string, route: string) => Promise<void>): Promise<void> {
-  const left = Object.entries(ADDRESSES);
+/** Opens all pages, several at a time, because they mostly wait. In the short form, each of the three tests opens another third. */
+async function visitAll(
+  url: string,
+  third: 0 | 1 | 2,
+  visit: (page: Page, path: string, route: string) => Promise<void>,
+): Promise<void> {
+  const left = sampled(Object.entries(ADDRESSES), 3, third);
   const tab = async (): Promise<void> => {
     await using opened = await openPage(browser, url);
     for (let next = left.pop(); next !== undefined; next = left.pop()) {
@@ -152,7 +157,7 @@ async function visitAll(url: string, visit: (page: Page, path: string, route: st
       await visit(opened.page, address(example), route);
     }
   };
-  await Promise.all(Array.from({ length: 4 }, tab));
+  await Promise.all(Array.from({ length: IS_LONG ? 4 : 2 }, tab));
 }
 
 const crashed = (page: Page): Promise<number> =>
@@ -160,7 +165,7 @@ const crashed = (page: Page): Promise<number> =>
 
 test('each page says that the server does not respond', { timeout: 300_000 }, async () => {
   const problems: string[] = [];
-  await visitAll(ftl.url, async (page, path, route) => {
+  await visitAll(ftl.url, 1, async (page, path, route) => {
     await using _ = await interceptApi(page, async () => 'fail');
     await page.goto(new URL(path, ftl.url).href);
     const said = page.getByRole(WITHOUT_SERVER.has(route) ? 'heading' : 'alert');
@@ -179,7 +184,7 @@ test('renders every page with an empty store', { timeout: 300_000 }, async () =>
   const empty = await startFtl({ imports: [] });
   try {
     const problems: string[] = [];
-    await visitAll(empty.url, async (page, path) => {
+    await visitAll(empty.url, 0, async (page, path) => {
       await page.goto(new URL(path, empty.url).href);
       await page.locator('main :is(h1, h2)').first().waitFor();
       await page.locator('main .ant-skeleton').first().waitFor({ state: 'detached' });
@@ -202,7 +207,7 @@ test('shows a placeholder on every page while the server is slow, then renders t
   const partial = await startFtl({ imports: globSync(inRepository('recording/logs/peer0.org1.*')) });
   try {
     const problems: string[] = [];
-    await visitAll(partial.url, async (page, path, route) => {
+    await visitAll(partial.url, 2, async (page, path, route) => {
       const slow = Promise.withResolvers<'continue'>();
       await using _ = await interceptApi(page, () => slow.promise);
       await page.goto(new URL(path, partial.url).href);

@@ -24,11 +24,12 @@ import { startCollector } from '#collector/collector.ts';
 import { ownLine } from '#test/kit/collector/collectorRig.ts';
 import { MemoryRecords } from '#test/kit/collector/memoryRecords.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 
 const CHILD = fileURLToPath(new URL('collectorChild.ts', import.meta.url));
 /** In all; `FTL_TEST_KILLS=200` for the record. */
-const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? 18);
+const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? runs(18));
 const ROUNDS = Math.max(110, KILLS * 6);
 const ROTATIONS = 11;
 

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { TraceList } from '#server/traces/schemas.ts';
+import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { type Finished, runFtl } from '../kit/processes/ftlProcess.ts';
 import { type Npm, npmWith } from '../kit/processes/npm.ts';
 import { type PackageRegistry, startPackageRegistry } from '../kit/processes/packageRegistry.ts';
@@ -64,16 +65,23 @@ async function showTraces(command: string, sample: keyof typeof CHAINCODES): Pro
 /** Much of npm's work is unpacking, which a busy machine may take its time for. */
 const PATIENCE = { timeout: 600_000 };
 
-test('shows traces after a global install of the `npm pack` archive', PATIENCE, async () => {
-  const archive = (await npm(CHECKOUT, 'pack', '--pack-destination', folder)).trim().split('\n').at(-1) ?? '';
-  const everywhere = join(folder, 'everywhere');
-  await npm(folder, 'install', '--global', '--prefix', everywhere, join(folder, archive));
-  const command = join(everywhere, 'bin/ftl');
-  expect(await showTraces(command, 'assets')).toMatchObject({ status: 0, signal: null });
-  // The verifier runs in a thread, whose module the build must find too.
-  const evidence = join(CHECKOUT, 'test/vectors/evidence/transaction-1.zip');
-  expect(await runFtl(['evidence', 'verify', evidence], { command })).toMatchObject({ status: 0, stderr: '' });
-});
+test(
+  'shows traces and provides type declarations after a global install of the `npm pack` archive',
+  PATIENCE,
+  async () => {
+    const archive = (await npm(CHECKOUT, 'pack', '--pack-destination', folder)).trim().split('\n').at(-1) ?? '';
+    const everywhere = join(folder, 'everywhere');
+    await npm(folder, 'install', '--global', '--prefix', everywhere, join(folder, archive));
+    const command = join(everywhere, 'bin/ftl');
+    expect(await showTraces(command, 'assets')).toMatchObject({ status: 0, signal: null });
+    expect(await showTraces(command, 'fabcoin')).toMatchObject({ status: 0, signal: null });
+    // From here, the package and its dependencies are found as from a project.
+    expect(checkExamples(newProject(join(everywhere, 'lib/node_modules/fabric-ftl/project')))).toBe('');
+    // The verifier runs in a thread, whose module the build must find too.
+    const evidence = join(CHECKOUT, 'test/vectors/evidence/transaction-1.zip');
+    expect(await runFtl(['evidence', 'verify', evidence], { command })).toMatchObject({ status: 0, stderr: '' });
+  },
+);
 
 /** Checks the examples of the docs as TypeScript of a project that has FTL installed. */
 function checkExamples(project: string): string {
@@ -91,25 +99,62 @@ function checkExamples(project: string): string {
   return spawnSync(process.execPath, [tsc, '-p', project], { encoding: 'utf8' }).stdout;
 }
 
-test('shows traces of Fabcoin and provides type declarations after an install from a git URL', PATIENCE, async () => {
-  const sources = join(folder, 'sources');
-  cpSync(CHECKOUT, sources, { recursive: true, filter: (path) => !NOT_CLONED.has(path) });
-  // The registry packs anew what was installed: other bytes.
-  const lock = join(sources, 'package-lock.json');
-  writeFileSync(lock, readFileSync(lock, 'utf8').replaceAll(/\n *"integrity": "[^"]*",?/g, ''));
+function newProject(path: string): string {
+  mkdirSync(path);
+  writeFileSync(join(path, 'package.json'), '{ "type": "module" }');
+  return path;
+}
+
+/** Commits the files of a folder, and returns a new project that has installed them from the git URL. */
+async function installFromGit(sources: string): Promise<string> {
   const git = (...args: readonly string[]) => execFileSync('git', args, { cwd: sources });
   git('init', '--quiet');
   git('config', 'core.compression', '0');
   git('config', 'pack.window', '0');
   git('add', '--all');
   git('-c', 'user.name=FTL', '-c', 'user.email=ftl@example.com', 'commit', '--quiet', '--message', 'Sources');
-  const project = join(folder, 'project');
-  mkdirSync(project);
-  writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
+  const project = newProject(`${sources}-project`);
   await npm(project, 'install', `git+file://${sources}`);
-  expect(checkExamples(project)).toBe('');
-  expect(await showTraces(join(project, 'node_modules/.bin/ftl'), 'fabcoin')).toMatchObject({
-    status: 0,
-    signal: null,
+  return project;
+}
+
+test(
+  'npm builds during an install from a git URL, under a fitting Node, and installs the result',
+  PATIENCE,
+  async () => {
+    const sources = join(folder, 'outline');
+    for (const path of ['bin', 'build/prepare.js', '.gitignore', '.npmrc']) {
+      cpSync(join(CHECKOUT, path), join(sources, path), { recursive: true });
+    }
+    // The whole build, and the packages that it needs, take minutes. The test of the container image runs it on bare sources.
+    const manifest = JSON.parse(readFileSync(join(CHECKOUT, 'package.json'), 'utf8')) as object;
+    const outline = { ...manifest, dependencies: {}, peerDependencies: {}, devDependencies: { vite: '*' } };
+    writeFileSync(join(sources, 'package.json'), JSON.stringify(outline));
+    writeFileSync(
+      join(sources, 'build/build.ts'),
+      `import { mkdirSync, writeFileSync } from 'node:fs';
+    const code: string = 'export const main = () => 7;';
+    mkdirSync('dist', { recursive: true });
+    writeFileSync('dist/cli.js', code);`,
+    );
+    const command = join(await installFromGit(sources), 'node_modules/.bin/ftl');
+    expect(await runFtl([], { command })).toMatchObject({ status: 7, stderr: '' });
+  },
+);
+
+// oxlint-disable-next-line vitest/no-conditional-tests -- the runner counts a skip as a failure
+if (IS_LONG) {
+  test('shows traces and provides type declarations after an install from a git URL', PATIENCE, async () => {
+    const sources = join(folder, 'sources');
+    cpSync(CHECKOUT, sources, { recursive: true, filter: (path) => !NOT_CLONED.has(path) });
+    // The registry packs anew what was installed: other bytes.
+    const lock = join(sources, 'package-lock.json');
+    writeFileSync(lock, readFileSync(lock, 'utf8').replaceAll(/\n *"integrity": "[^"]*",?/g, ''));
+    const project = await installFromGit(sources);
+    expect(checkExamples(project)).toBe('');
+    expect(await showTraces(join(project, 'node_modules/.bin/ftl'), 'fabcoin')).toMatchObject({
+      status: 0,
+      signal: null,
+    });
   });
-});
+}

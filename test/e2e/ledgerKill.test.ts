@@ -5,13 +5,14 @@ import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { BlockView } from '#node/protos/blockView.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { verifyFolder } from '../../cli/ledger/verifyFolder.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { commitAll, hex, recordedChain, stateOf, testLedger } from '../unit/commitBlocks.ts';
 import { EXPIRY_CHANNEL, expiryBlocks } from '../unit/expiryChain.ts';
 
 /** Kills in all; `FTL_TEST_KILLS=200` for the record. */
-const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? 12);
+const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? 4 * runs(3));
 const CHILD = resolve(import.meta.dirname, 'ledgerChild.ts');
 
 /** What an import is to lead to. */

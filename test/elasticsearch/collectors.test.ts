@@ -6,6 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, expect, inject, test } from 'vitest';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { type Finished, finished, spawnFtl } from '../kit/processes/ftlProcess.ts';
 import { apiAnswers } from './apiAnswers.ts';
 import { contentsOf } from './contents.ts';
@@ -13,7 +14,7 @@ import { storePlace } from './freshStore.ts';
 import { expectedContents, importInto, writeOwnLogs } from './ownLogs.ts';
 import { watchedCluster } from './watchedCluster.ts';
 
-const KILLS = 3;
+const KILLS = IS_LONG ? 3 : 2;
 const folder = mkdtempSync(join(tmpdir(), 'ftl-collectors-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -40,7 +41,7 @@ async function untilStored(store: TraceStore, records: number, ended: Promise<Fi
 
 test('loses and duplicates no record when collectors are killed with kill -9 and restarted', async () => {
   // More than the killed collectors can write, which is a batch of 5,000 each.
-  const logs = writeOwnLogs(join(folder, 'killed'), 16_000);
+  const logs = writeOwnLogs(join(folder, 'killed'), 5000 * KILLS + 1000);
   const expected = await expectedContents(logs);
   const place = storePlace(inject('elasticsearchUrl'));
   const cluster = await watchedCluster(inject('elasticsearchUrl'));
@@ -65,7 +66,7 @@ test('loses and duplicates no record when collectors are killed with kill -9 and
 });
 
 test('gives the same API responses as SQLite when two collectors each import half of the logs', async () => {
-  const recording = join(import.meta.dirname, '../../recording');
+  const recording = join(import.meta.dirname, IS_LONG ? '../../recording' : '../vectors/fabric-v2.5.9');
   const logs = readdirSync(join(recording, 'logs'))
     .toSorted()
     .map((name) => join(recording, 'logs', name));

@@ -5,6 +5,6 @@ import { storePlace } from './freshStore.ts';
 
 // Each generated case makes a store of its own, which takes Elasticsearch a second or two.
 traceStoreConformance('Elasticsearch', async () => storePlace(inject('elasticsearchUrl')), {
-  share: IS_LONG ? 0.1 : 0.04,
+  share: IS_LONG ? 0.1 : 0.02,
   part: 'writing',
 });

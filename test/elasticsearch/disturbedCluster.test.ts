@@ -6,11 +6,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { StoreError } from '#store/errors.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { contentsOf } from './contents.ts';
 import { expectedContents, importInto, writeOwnLogs } from './ownLogs.ts';
 
-const KILLS = 2;
+const KILLS = IS_LONG ? 2 : 1;
 const folder = mkdtempSync(join(tmpdir(), 'ftl-disturbed-'));
 let node: ElasticsearchNode;
 
@@ -97,9 +98,9 @@ function observed(
 
 const nothing = () => undefined;
 
-test('loses and duplicates no record when Elasticsearch is killed repeatedly during an import', async () => {
-  // At least four batches.
-  const logs = writeOwnLogs(join(folder, 'killed'), 16_000);
+test('loses and duplicates no record when Elasticsearch is killed during an import', async () => {
+  // At least two batches of 5,000 for each kill.
+  const logs = writeOwnLogs(join(folder, 'killed'), 8000 * KILLS);
   let killed = 0;
   const kill = async () => {
     await delay(killed * 15);
@@ -116,7 +117,8 @@ test('loses and duplicates no record when Elasticsearch is killed repeatedly dur
 });
 
 test('fails with disk_full on a full disk, and resumes without loss when space is freed', async () => {
-  const logs = writeOwnLogs(join(folder, 'full'), 10_000);
+  // The disk fills during the second batch, so there must be a third.
+  const logs = writeOwnLogs(join(folder, 'full'), 10_500);
   const store = await openStore(`elasticsearch:${node.url}/full`);
   const codes: string[] = [];
   let freed: Promise<unknown> | undefined;

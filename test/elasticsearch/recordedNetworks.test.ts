@@ -7,6 +7,7 @@ import { expect, inject, test } from 'vitest';
 import { importAll } from '#collector/importAll.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { apiAnswers } from './apiAnswers.ts';
 import { storePlace } from './freshStore.ts';
 
@@ -20,8 +21,8 @@ async function importInto(store: TraceStore, folder: string): Promise<readonly [
   return [added, known];
 }
 
-// collectors.test.ts compares the large recording.
-test.each(['fabric-v2.5.9', 'field-two-channels'])(
+// collectors.test.ts compares another recording: the large one in the long form, otherwise that of v2.5.9.
+test.each(IS_LONG ? ['fabric-v2.5.9', 'field-two-channels'] : ['field-two-channels'])(
   '%s: gives identical API responses from Elasticsearch and SQLite',
   async (recording) => {
     const folder = join(import.meta.dirname, '../vectors', recording);

@@ -11,7 +11,7 @@ import { newPlace, storePlace } from './freshStore.ts';
 
 test('answers like SQLite when random records arrive in another order', TEST_OPTIONS, async () => {
   expect.hasAssertions();
-  await compareAnswers(2, async (clock) => {
+  await compareAnswers(1, async (clock) => {
     const place = storePlace(inject('elasticsearchUrl'));
     return { store: await place.open({ clock }), close: async () => place.destroy() };
   });

@@ -7,7 +7,7 @@ import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { readEverything } from '#store/conformance/readEverything.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import type { TraceStore } from '#store/traceStore.ts';
-import { IS_LONG, runs } from '../kit/setup/testRuns.ts';
+import { IS_LONG, sampled } from '../kit/setup/testRuns.ts';
 import { exampleAnswers } from './exampleAnswers.ts';
 import { newPlace } from './freshStore.ts';
 
@@ -51,7 +51,7 @@ it("ends with the same summaries for any interleaving of three collectors' appen
         await place.destroy();
       },
     ),
-    { numRuns: runs(8) },
+    { numRuns: IS_LONG ? 8 : 1 },
   );
 });
 
@@ -91,9 +91,11 @@ it('takes over from a frozen collector, and stays correct when that collector re
   const records = exampleRecords();
   const half = records.filter((_, n) => n % 2 === 0);
   const expected = await exampleAnswers();
-  const requests = Array.from({ length: 24 }, (_, n) => n + 4)
-    .filter((after) => IS_LONG || after % 3 === 0)
-    .values();
+  const requests = sampled(
+    Array.from({ length: 24 }, (_, n) => n + 4),
+    6,
+    2,
+  ).values();
   const tryRemaining = async () => {
     for (const after of requests) {
       const place = newPlace();

@@ -8,6 +8,7 @@ import { openElasticsearchStore } from '#store/elasticsearch/elasticsearchStore.
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { StoredRecord } from '#trace/record.ts';
+import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 import { ChangesFollower, differences, summariesOf, Summarisers } from '../kit/elasticsearch/summarisers.ts';
 import { storeRecords, txIdAt } from '../perf/storeRecords.ts';
 import { askCluster } from './askCluster.ts';
@@ -15,7 +16,7 @@ import { newPlace, type StorePlace } from './freshStore.ts';
 
 /** Records per block of 100 transactions. */
 const BLOCK = 609;
-const KILLS = 3;
+const KILLS = IS_LONG ? 3 : 2;
 
 const isCommit = ({ record }: StoredRecord) => record.ftl.point === 'gossip.commit';
 

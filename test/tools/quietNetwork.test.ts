@@ -8,6 +8,7 @@ import { stringify } from 'yaml';
 import { recordedBody } from '#test/kit/monitoring/operationsBodies.ts';
 import { requireProgram } from '#test/kit/setup/needs.ts';
 import { yamlFiles } from '#test/kit/monitoring/ruleFiles.ts';
+import { IS_LONG } from '#test/kit/setup/testRuns.ts';
 
 const run = promisify(execFile);
 
@@ -118,8 +119,11 @@ const network = (fate: Fate): Node[] => [
   { name: 'orderer2', msp: 'OrdererMSP', kind: 'orderer', fate: 'stays', leads: false },
 ];
 
+/** Until `EVENT`, each of these is also a network in which all nodes stay. */
+const CHANGES = ['misses a scrape', 'is restarted', 'is no target any more'] as const;
+
 describe(`a network of Go’s nodes that has nothing to do`, () => {
-  it.each(['stays', 'misses a scrape', 'is restarted', 'is no target any more'] as const)(
+  it.each<Fate>(IS_LONG ? ['stays', ...CHANGES] : CHANGES)(
     'gives no alarm when one of them %s',
     { timeout: 120_000 },
     async (fate) => {

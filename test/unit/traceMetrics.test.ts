@@ -10,6 +10,7 @@ import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { Trace } from '#trace/trace.ts';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { recordsOf } from './assembleRecorded.ts';
 
 const RECORDING = fileURLToPath(new URL('../../recording', import.meta.url));
@@ -156,7 +157,7 @@ describe('on the recorded network', () => {
 
   test('counts a trace once however often it changes', async () => {
     const { feed, look, read, store } = await watch();
-    await feed(records, 23, 20 * SECOND);
+    await feed(records, runs(23), 20 * SECOND);
     await look(10 * SECOND);
     expect(Object.fromEntries(await read('ftl_transactions_total'))).toEqual(codesOfBlocks());
     const before = await read('ftl_stage_duration_seconds');

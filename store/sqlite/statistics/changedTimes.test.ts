@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { runs } from '#test/kit/setup/testRuns.ts';
 import { blockRecords, exampleRecords, START, txIdOf } from '../../conformance/exampleRecords.ts';
 import { BREAKDOWNS, type StatisticsQuery } from '#trace/statistics.ts';
 import { openSqliteStore } from '../sqliteStore.ts';
@@ -58,6 +59,6 @@ test('gives the same statistics and activity as a new reader, whatever another p
         rmSync(folder, { recursive: true });
       }
     }),
-    { numRuns: 5 },
+    { numRuns: runs(5) },
   );
 }, 60_000);

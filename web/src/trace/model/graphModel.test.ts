@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Edge, Trace } from '../../shared/api/types.ts';
+import { runs } from '../../../../test/kit/setup/testRuns.ts';
 import { endorsementFailed, fixtures, mvccConflict, validMissingPeer } from '../../../../test/kit/web/fixtures.ts';
 import { layoutFolded } from './foldedLayout.ts';
 import { foldTrace } from './foldTrace.ts';
@@ -98,7 +99,7 @@ test('whatever the evidence holds, every hand-over has a route, a sentence and, 
       const { rows, untimed } = timelineOf(trace);
       expect(rows.flatMap((row) => row.bars).length + untimed.length).toBe(list.length);
     }),
-    { numRuns: 300 },
+    { numRuns: runs(300) },
   );
 });
 
