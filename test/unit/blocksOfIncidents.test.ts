@@ -3,6 +3,7 @@ import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { importAll } from '#collector/importAll.ts';
+import { importedRecording } from '#test/kit/collector/importedRecording.ts';
 import { allTraces } from '#test/truth/measure.ts';
 import { assemble } from '#trace/assemble/assemble.ts';
 import { compareLedgers } from '#trace/ledgers/compareLedgers.ts';
@@ -47,7 +48,10 @@ function storeOf(...files: readonly string[]): Promise<TraceStore> {
 
 const secondsBetween = (from: string, to: string | null) => (Date.parse(to ?? '') - Date.parse(from)) / 1000;
 
-const whole = (recording = 'fabric-incidents') => storeOf(`${recording}/logs`, `${recording}/blocks`);
+function whole(recording = 'fabric-incidents'): Promise<TraceStore> {
+  stores.set(recording, stores.get(recording) ?? importedRecording(recording));
+  return stores.get(recording)!;
+}
 
 const traces = new Map<string, Promise<Trace[]>>();
 function tracesOfAll(recording = 'fabric-incidents'): Promise<Trace[]> {

@@ -3,6 +3,7 @@ import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { importAll } from '#collector/importAll.ts';
+import { importedRecording } from '#test/kit/collector/importedRecording.ts';
 import { allTraces } from '#test/truth/measure.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -71,7 +72,8 @@ describe('findings about broken networks', () => {
 describe('problems of nodes in the traces of a recording with incidents', () => {
   let traces: Trace[];
   beforeAll(async () => {
-    const store = await imported('fabric-incidents');
+    const store = await importedRecording('fabric-incidents');
+    stores.push(store);
     traces = await Promise.all((await allTraces(store)).map(async (key) => (await store.trace(key))!));
   });
 

@@ -3,6 +3,7 @@ import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { describe, expect, test } from 'vitest';
 import { importAll } from '#collector/importAll.ts';
+import { importedRecording } from '#test/kit/collector/importedRecording.ts';
 import { INCIDENT_RECORDINGS } from '#test/truth/cuts/recording.ts';
 import { incidentsOf, settle } from '#test/truth/incidents/incidentsOf.ts';
 import type { Incident, IncidentReport } from '#trace/incidents/incident.ts';
@@ -10,6 +11,7 @@ import type { IncidentKind } from '#trace/incidents/kinds.ts';
 import { readIncidents } from '#trace/incidents/readIncidents.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import { openStore } from '#store/openStore.ts';
+import type { TraceStore } from '#store/traceStore.ts';
 import { render } from '#trace/texts/render.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 
@@ -24,14 +26,20 @@ const imports = new Map<string, Promise<Imported>>();
 function imported(folder: string, files?: readonly string[]): Promise<Imported> {
   const names = files ?? readdirSync(vectorPath(folder)).filter((name) => /^(logs|blocks)$|\.log$/.test(name));
   const key = `${folder} ${names.join()}`;
-  imports.set(key, imports.get(key) ?? importFiles(names.map((name) => vectorPath(folder, name))));
+  const isWhole = names.includes('logs') && names.includes('blocks');
+  const open = () => (isWhole ? importedRecording(folder) : importFiles(names.map((name) => vectorPath(folder, name))));
+  imports.set(key, imports.get(key) ?? open().then(readAndClose));
   return imports.get(key)!;
 }
 
-async function importFiles(paths: readonly string[]): Promise<Imported> {
+async function importFiles(paths: readonly string[]): Promise<TraceStore> {
   const store = await openStore('sqlite::memory:');
+  await importAll({ paths }, { store, registry: new Registry(), logger: pino({ level: 'silent' }) });
+  return store;
+}
+
+async function readAndClose(store: TraceStore): Promise<Imported> {
   try {
-    await importAll({ paths }, { store, registry: new Registry(), logger: pino({ level: 'silent' }) });
     await settle(store);
     const { items } = await store.traces({ limit: 1000 });
     const { records } = await store.exportRecords(null, { limit: 5000 });

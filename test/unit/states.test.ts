@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { importedRecording } from '#test/kit/collector/importedRecording.ts';
 import { codesOf, importCase, messagesOf } from '#test/truth/fieldCases/importCase.ts';
 import type { TxState } from '#trace/states.ts';
 import type { Trace } from '#trace/trace.ts';
@@ -61,7 +62,9 @@ describe.for<[string, Record<string, number>]>([
   ],
 ])('%s', ([recording, expected]) => {
   it('gives each transaction the state that its client saw, as far as the evidence shows it', async () => {
-    const { summaries } = await importCase(['logs', 'blocks'].map((part) => vectorPath(recording, part)));
+    const store = await importedRecording(recording);
+    const { items: summaries } = await store.traces({ limit: 1000 });
+    await store.close();
     expect(differences(recording, (txId) => summaries.find((one) => txId.startsWith(one.txId)))).toEqual(expected);
   });
 

@@ -1,6 +1,5 @@
-import { createHash } from 'node:crypto';
-import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { fillOnce } from '../fillOnce.ts';
 import { SHIPPED_RECORDING, VECTORS } from '../setup/vectorPath.ts';
 import { runFtl } from './ftlProcess.ts';
 
@@ -16,24 +15,8 @@ async function runImport(folder: string, files: readonly string[]): Promise<void
 
 /** Fills a new store as `ftl import` does. A suite imports each recording once, and its files get copies. */
 export async function importInto(folder: string, files: readonly string[]): Promise<void> {
-  const scratch = process.env['TEST_SCRATCH'];
-  if (scratch === undefined || !files.every((file) => file.startsWith(VECTORS) || file.startsWith(SHIPPED_RECORDING))) {
-    await runImport(folder, files);
-    return;
-  }
-  const imported = join(
-    scratch,
-    `imported-${createHash('sha256').update(files.join('\n')).digest('hex').slice(0, 16)}`,
-  );
-  if (!existsSync(imported)) {
-    const work = mkdtempSync(`${imported}-`);
-    await runImport(work, files);
-    try {
-      renameSync(work, imported);
-    } catch {
-      // Another test file was first.
-      rmSync(work, { recursive: true });
-    }
-  }
-  cpSync(imported, folder, { recursive: true });
+  const isUnchanging = files.every((file) => file.startsWith(VECTORS) || file.startsWith(SHIPPED_RECORDING));
+  await (isUnchanging
+    ? fillOnce(folder, files.join('\n'), (work) => runImport(work, files))
+    : runImport(folder, files));
 }

@@ -1,0 +1,24 @@
+import { createHash } from 'node:crypto';
+import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** Fills a folder. A suite does this once for each key, and its files get copies. */
+export async function fillOnce(folder: string, key: string, fill: (folder: string) => Promise<void>): Promise<void> {
+  const scratch = process.env['TEST_SCRATCH'];
+  if (scratch === undefined) {
+    await fill(folder);
+    return;
+  }
+  const filled = join(scratch, `filled-${createHash('sha256').update(key).digest('hex').slice(0, 16)}`);
+  if (!existsSync(filled)) {
+    const work = mkdtempSync(`${filled}-`);
+    await fill(work);
+    try {
+      renameSync(work, filled);
+    } catch {
+      // Another test file was first.
+      rmSync(work, { recursive: true });
+    }
+  }
+  cpSync(filled, folder, { recursive: true });
+}
