@@ -10,6 +10,7 @@ import { type Finished, finished, runFtl, spawnFtl } from '../kit/processes/ftlP
 import { filebeatEvents, LumberjackClient, lumberjack } from '../kit/collector/lumberjackClient.ts';
 import { ship } from '../kit/collector/lumberjackShipper.ts';
 import { tlsMaterial } from '../kit/organization/tlsMaterial.ts';
+import { sampled } from '../kit/setup/testRuns.ts';
 import { allTraces, recordingFolder } from '../truth/measure.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ftl-beats-'));
@@ -94,7 +95,7 @@ function eventsByContainer(logs: string): object[][] {
 }
 
 describe('logs that are shipped with the Beats protocol', () => {
-  it.each(['fabric-v3.1.5', 'fabric-v2.5.9'] as const)(
+  it.each(sampled(['fabric-v2.5.9', 'fabric-v3.1.5'] as const, 2))(
     'gives the same traces as an import of %s despite a new host name and repeated kills',
     async (recording) => {
       const logs = join(recordingFolder(recording), 'logs');
