@@ -215,10 +215,7 @@ async function makeDo(network: InteropNetwork): Promise<void> {
   await network.ordererAdmin.run('channel', 'update', '-f', update, '-c', CHANNEL, ...network.ordererFlags);
   const details = ['--transient', JSON.stringify({ details: Buffer.from('rusty').toString('base64') })];
   await invoke(network, [PEER1], 'assets', ['SetDetails', 'car'], details);
-  const racers = Array.from({ length: 4 }, (_, index) =>
-    invoke(network, [PEER1], 'assets', ['CreateAsset', 'van', `racer${index}`, '1']).catch(() => null),
-  );
-  expect((await Promise.all(racers)).filter((result) => result !== null)).toHaveLength(1);
+  await causeConflict(network);
   for (const [name, ...args] of [
     ['assets', 'ReadAsset', 'nothing'],
     ['assets', 'Wait', 'late', '6000'],
@@ -226,6 +223,19 @@ async function makeDo(network: InteropNetwork): Promise<void> {
   ] as const) {
     await expect(query(network, PEER1, name, args)).rejects.toThrow('chaincode');
   }
+}
+
+/** On a busy machine, the first racer can commit before the others are endorsed. They are then refused, which is no conflict. */
+async function causeConflict(network: InteropNetwork): Promise<void> {
+  for (let round = 0; round < 10; round++) {
+    const racers = Array.from({ length: 4 }, (_, index) =>
+      invoke(network, [PEER1], 'assets', ['CreateAsset', `van${round}`, `racer${index}`, '1']).catch(String),
+    );
+    if ((await Promise.all(racers)).some((output) => output.includes('MVCC_READ_CONFLICT'))) {
+      return;
+    }
+  }
+  throw new Error('ten races gave no read conflict');
 }
 
 /** Waits until each peer knows the other of its organisation, which takes its private data, and each organisation has its leader. */
