@@ -120,7 +120,8 @@ it("runs the samples' Node asset-transfer-events in a container", needs('FABRIC_
     await network.call('CreateAsset', 'asset7', 'green', '7', 'Ann', '700');
     await network.call('TransferAsset', 'asset7', 'Bob');
     expect(JSON.parse(await network.call('ReadAsset', 'asset7'))).toMatchObject({ Owner: 'Bob', Color: 'green' });
-    expect(await engine.containers()).toEqual([expect.stringMatching(/^ftl-peer0\.org1\S+-sample_1\.0-[0-9a-f]{64}$/)]);
+    const name = /^ftl-[0-9a-f]{8}-peer0\.org1\S+-sample_1\.0-[0-9a-f]{64}$/;
+    expect(await engine.containers()).toEqual([expect.stringMatching(name)]);
   }
   expect(await engine.containers()).toEqual([]);
 });
