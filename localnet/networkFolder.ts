@@ -54,7 +54,7 @@ export class NetworkFolder {
       log: join(folder, 'log', 'node.log'),
       records: join(folder, 'log', `${host}.ndjson`),
       pid: join(folder, 'process.json'),
-      cuts: join(folder, 'cuts.json'),
+      cuts: join(folder, 'cuts.jsonl'),
     };
   }
 

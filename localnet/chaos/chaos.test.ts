@@ -12,8 +12,8 @@ import { layoutWith } from '../ports.ts';
 import { isPaused } from '../processIdentity.ts';
 import { logTail, runningProcess, startProcess, stopProcess } from '../processes.ts';
 import { chaosStatus } from './chaosStatus.ts';
-import { cutsVariable } from './connectionCuts.ts';
-import { connectedNodes, forgetCuts, healCuts, setCut } from './cutNodes.ts';
+import { cutsVariable, readCuts } from './connectionCuts.ts';
+import { connectedNodes, forgetCuts, healCuts, setCut, whileCut } from './cutNodes.ts';
 import { killNode, pauseNode, resumeNode } from './disturbNode.ts';
 import { findNode } from './findNode.ts';
 import { undoChaos } from './undoChaos.ts';
@@ -35,6 +35,8 @@ afterEach(async () => {
   await Promise.all([ONE, OTHER].map((name) => stopProcess(folder.node(name).pid, 10_000)));
   rmSync(folder.path, { recursive: true, force: true });
 });
+
+const node = (name: string) => findNode(connectedNodes(layout), name);
 
 /** A process in the place of a node. */
 async function start(name: string, script = 'setInterval(() => {}, 1000)') {
@@ -111,6 +113,25 @@ it('closes and refuses connections between two nodes until the partition is heal
   forgetCuts(folder, layout);
   sockets.forEach((socket) => socket.destroy());
   server.close();
+});
+
+it('confirms and keeps each of the cuts that are made at one node at the same time', async () => {
+  await start(ONE);
+  const others = [OTHER, 'peer0.org2', 'peer1.org2'].map(node);
+  others.forEach(({ name }) => mkdirSync(folder.node(name).folder, { recursive: true }));
+  await Promise.all(others.map((other) => setCut(folder, [node(ONE), other], true)));
+  expect((await chaosStatus(folder, layout)).cut).toEqual(others.map(({ name }) => [ONE, name]));
+});
+
+it('ends only its own cuts after a temporary cut, not those from before or from meanwhile', async () => {
+  await start(ONE);
+  const meanwhile = node('peer0.org2');
+  mkdirSync(folder.node(meanwhile.name).folder, { recursive: true });
+  await setCut(folder, [node(ONE), node(OTHER)], true);
+  await whileCut(folder, [node(ONE)], [node(OTHER), node('orderer')], () =>
+    setCut(folder, [node(ONE), meanwhile], true),
+  );
+  expect(readCuts(folder.node(ONE).cuts).nodes.map(({ name }) => name)).toEqual([OTHER, meanwhile.name]);
 });
 
 it('finds a node by a unique part of its name', () => {

@@ -1,18 +1,21 @@
-import { readFileSync, watchFile, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, watchFile, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import * as z from 'zod';
 
 const VARIABLE = 'FTL_NETWORK_CUTS';
 const LOOK_MS = 200;
 
-/** The nodes that a node cannot connect to. */
-const cutsFile = z.object({
-  /** Changes with each change of the file. */
-  revision: z.string(),
-  nodes: z.array(z.object({ name: z.string(), port: z.int() })),
-});
+/** A line of a node's file with cuts. Commands only append to it, so those that run at the same time do not undo each other's cuts. */
+const cutChange = z.object({ name: z.string(), port: z.int(), isCut: z.boolean() });
 
-export type ConnectionCuts = z.output<typeof cutsFile>;
+type CutChange = z.output<typeof cutChange>;
+
+export interface ConnectionCuts {
+  /** The number of changes so far. */
+  readonly revision: number;
+  /** The nodes that this node cannot connect to. */
+  readonly nodes: readonly CutChange[];
+}
 
 /** Tells a node's process the file with its cuts. */
 export function cutsVariable(file: string): Readonly<Record<string, string>> {
@@ -24,12 +27,30 @@ export function appliedFile(file: string): string {
   return `${file}.applied`;
 }
 
-/** Returns the content of a file with cuts; null if there is none. */
-export function readCuts(file: string): ConnectionCuts | null {
+export function appendCuts(file: string, changes: readonly CutChange[]): void {
+  // The first line break ends a line that a full disk has cut short.
+  appendFileSync(file, `\n${changes.map((change) => JSON.stringify(change)).join('\n')}\n`);
+}
+
+export function readCuts(file: string): ConnectionCuts {
+  const changes = linesOf(file).flatMap(changeIn);
+  const latest = new Map(changes.map((change) => [change.name, change]));
+  return { revision: changes.length, nodes: [...latest.values()].filter(({ isCut }) => isCut) };
+}
+
+function linesOf(file: string): readonly string[] {
   try {
-    return cutsFile.safeParse(JSON.parse(readFileSync(file, 'utf8'))).data ?? null;
+    return readFileSync(file, 'utf8').split('\n').filter(Boolean);
   } catch {
-    return null;
+    return [];
+  }
+}
+
+function changeIn(line: string): readonly CutChange[] {
+  try {
+    return [cutChange.parse(JSON.parse(line))];
+  } catch {
+    return [];
   }
 }
 
@@ -47,8 +68,8 @@ export function followCuts(): void {
   const guard = new ConnectionGuard();
   const apply = (): void => {
     const cuts = readCuts(file);
-    guard.refuse(new Set(cuts?.nodes.map(({ port }) => port)));
-    if (cuts !== null) {
+    guard.refuse(new Set(cuts.nodes.map(({ port }) => port)));
+    if (cuts.revision > 0) {
       confirm(appliedFile(file), cuts.revision);
     }
   };
@@ -56,9 +77,9 @@ export function followCuts(): void {
   apply();
 }
 
-function confirm(file: string, revision: string): void {
+function confirm(file: string, revision: number): void {
   try {
-    writeFileSync(file, revision);
+    writeFileSync(file, String(revision));
   } catch {
     // The disk may be full. The command that waits for the confirmation reports that it is missing.
   }

@@ -1,12 +1,11 @@
-import { randomUUID } from 'node:crypto';
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Layout } from '../layout.ts';
 import { NetworkError } from '../networkError.ts';
 import type { NetworkFolder } from '../networkFolder.ts';
 import { isPaused } from '../processIdentity.ts';
 import { runningProcess } from '../processes.ts';
-import { appliedFile, type ConnectionCuts, readCuts } from './connectionCuts.ts';
+import { appendCuts, appliedFile, readCuts } from './connectionCuts.ts';
 
 const APPLY_MS = 10_000;
 const POLL_MS = 50;
@@ -43,16 +42,7 @@ export async function setCut(
   [one, other]: readonly [ConnectedNode, ConnectedNode],
   isCut: boolean,
 ): Promise<void> {
-  const changed = [
-    [one, other],
-    [other, one],
-  ] as const;
-  await Promise.all(
-    changed.map(([node, target]) => {
-      const others = cutsOf(folder, node.name).filter(({ name }) => name !== target.name);
-      return writeCuts(folder, node.name, isCut ? [...others, target] : others);
-    }),
-  );
+  await Promise.all([changeCuts(folder, one.name, [other], isCut), changeCuts(folder, other.name, [one], isCut)]);
 }
 
 /** Makes some nodes refuse their connections to others until `during` has settled. Earlier cuts remain. */
@@ -62,19 +52,23 @@ export async function whileCut(
   targets: readonly ConnectedNode[],
   during: () => Promise<void>,
 ): Promise<void> {
-  const before = nodes.map(({ name }) => ({ name, cuts: cutsOf(folder, name) }));
+  const added = nodes.map(({ name }) => {
+    const before = new Set(cutsOf(folder, name).map((other) => other.name));
+    return { name, others: targets.filter((target) => !before.has(target.name)) };
+  });
+  const change = (isCut: boolean) =>
+    Promise.all(added.map(({ name, others }) => changeCuts(folder, name, others, isCut)));
   try {
-    await Promise.all(before.map(({ name, cuts }) => writeCuts(folder, name, [...cuts, ...targets])));
+    await change(true);
     await during();
   } finally {
-    await Promise.all(before.map(({ name, cuts }) => writeCuts(folder, name, cuts)));
+    await change(false);
   }
 }
 
 /** Restores all connections. @throws NetworkError `not_ready` if a node does not apply the change */
 export async function healCuts(folder: NetworkFolder, layout: Pick<Layout, 'organizations'>): Promise<void> {
-  const cut = connectedNodes(layout).filter(({ name }) => cutsOf(folder, name).length > 0);
-  await Promise.all(cut.map(({ name }) => writeCuts(folder, name, [])));
+  await Promise.all(connectedNodes(layout).map(({ name }) => changeCuts(folder, name, cutsOf(folder, name), false)));
 }
 
 /** Removes the files of all cuts, for a network that is not running. */
@@ -86,17 +80,27 @@ export function forgetCuts(folder: NetworkFolder, layout: Pick<Layout, 'organiza
   }
 }
 
-function cutsOf(folder: NetworkFolder, name: string): ConnectionCuts['nodes'] {
-  return readCuts(folder.node(name).cuts)?.nodes ?? [];
+function cutsOf(folder: NetworkFolder, name: string): readonly ConnectedNode[] {
+  return readCuts(folder.node(name).cuts).nodes;
 }
 
-async function writeCuts(folder: NetworkFolder, name: string, nodes: readonly ConnectedNode[]): Promise<void> {
+async function changeCuts(
+  folder: NetworkFolder,
+  name: string,
+  others: readonly ConnectedNode[],
+  isCut: boolean,
+): Promise<void> {
+  if (others.length === 0) {
+    return;
+  }
   const { cuts: file, pid: pidFile } = folder.node(name);
-  const revision = randomUUID();
-  writeFileSync(`${file}.partial`, JSON.stringify({ revision, nodes }));
-  renameSync(`${file}.partial`, file);
+  appendCuts(
+    file,
+    others.map((other) => ({ name: other.name, port: other.port, isCut })),
+  );
+  const { revision } = readCuts(file);
   const deadline = Date.now() + APPLY_MS;
-  while (appliedRevision(file) !== revision) {
+  while (appliedRevision(file) < revision) {
     const pid = await runningProcess(pidFile);
     // The node applies the file when it runs again.
     if (pid === null || (await isPaused(pid))) {
@@ -112,10 +116,10 @@ async function writeCuts(folder: NetworkFolder, name: string, nodes: readonly Co
   }
 }
 
-function appliedRevision(file: string): string | null {
+function appliedRevision(file: string): number {
   try {
-    return readFileSync(appliedFile(file), 'utf8');
+    return Number(readFileSync(appliedFile(file), 'utf8'));
   } catch {
-    return null;
+    return 0;
   }
 }
