@@ -12,7 +12,7 @@ import {
   stat,
   writeFile,
 } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { ChaincodeError } from '../chaincodeError.ts';
 import { readTar } from '../packages/tarArchive.ts';
 import { Access, deniedBy } from './access.ts';
@@ -43,7 +43,7 @@ export async function builtBy(folder: string): Promise<string | null> {
 
 /**
  * Builds in a temporary folder and moves it into place when it is complete, so that an interrupted build leaves nothing that looks like a
- * complete one.
+ * complete one. Removes the temporary folders of builds during which the peer was killed.
  * @param make returns false if there is nothing to keep
  * @returns whether a build exists now
  */
@@ -53,7 +53,7 @@ export async function buildInto(
   make: (scratch: string) => Promise<boolean>,
 ): Promise<boolean> {
   await mkdir(dirname(folder), { recursive: true });
-  const scratch = await mkdtemp(`${folder}.part-`);
+  const scratch = await onlyTemporaryFolder(dirname(folder), `${basename(folder)}.part-`);
   try {
     await chmod(scratch, 0o755);
     if (!(await make(scratch))) {
@@ -124,21 +124,24 @@ export async function own(path: string, user: ProcessUser | null): Promise<void>
   }
 }
 
-const LAUNCH = 'launch-';
-
 /**
  * Creates a folder for the settings of one launch, which only its user can open. Removes folders that launches left behind when the peer
  * was killed.
  */
 export async function launchFolder(build: string, user: ProcessUser | null): Promise<string> {
-  for (const name of await readdir(build)) {
-    if (name.startsWith(LAUNCH)) {
-      await rm(join(build, name), { recursive: true, force: true });
-    }
-  }
-  const folder = await mkdtemp(join(build, LAUNCH));
+  const folder = await onlyTemporaryFolder(build, 'launch-');
   await own(folder, user);
   return folder;
+}
+
+/** Creates a temporary folder, and removes earlier ones with the same prefix. */
+async function onlyTemporaryFolder(parent: string, prefix: string): Promise<string> {
+  for (const name of await readdir(parent)) {
+    if (name.startsWith(prefix)) {
+      await rm(join(parent, name), { recursive: true, force: true });
+    }
+  }
+  return mkdtemp(join(parent, prefix));
 }
 
 /** @throws ChaincodeError `launch_failed` if a parent folder denies this user access */

@@ -19,8 +19,6 @@ export interface ChildOptions {
   /** Null for the peer's own user. */
   readonly user: ProcessUser | null;
   readonly onLine?: (line: string) => void;
-  /** Whether it ends with the peer even when the peer is killed. Default false. */
-  readonly guarded?: boolean;
   /** Awaited before `exited` resolves. */
   readonly cleanUp?: () => Promise<void>;
 }
@@ -28,13 +26,10 @@ export interface ChildOptions {
 /** Time between SIGTERM and SIGKILL. Fabric's external launcher waits as long. */
 const TERM_MS = 5000;
 
-/**
- * Replaces itself with the program, and leaves one process behind that waits for the end of its input, which the peer holds open. When the
- * peer ends, for any reason, the whole process group ends.
- */
-const GUARD = 'exec 3<&0; (read -r _ <&3; kill -KILL 0) >/dev/null 2>&1 & exec 3<&-; exec "$0" "$@" </dev/null';
+/** Waits for the end of its input, which the peer holds open, and then kills a process group. */
+const GUARD = 'read -r _; kill -s KILL -- "-$0"';
 
-/** A program that the peer started, with its child processes. They end together. */
+/** A program that the peer started, with its child processes. They end together, and also when the peer is killed. */
 export class ChildSession implements RunningChaincode {
   /** Resolves when it has ended, with the exit code or the signal's name. */
   readonly exited: Promise<number | string>;
@@ -45,11 +40,13 @@ export class ChildSession implements RunningChaincode {
   private constructor(child: ChildProcess, { onLine, cleanUp }: ChildOptions) {
     this.#output = new OutputTail(onLine);
     this.#child = child;
+    const guard = startGuard(child);
     const exited = new Promise<number | string>((resolve) => {
       child.once('exit', (code, signal) => {
         // Processes that it left behind end with it, and release its output.
         this.#signal('SIGKILL');
         this.#hasExited = true;
+        guard?.kill('SIGKILL');
         child.once('close', () => resolve(code ?? signal ?? -1));
       });
     });
@@ -57,7 +54,6 @@ export class ChildSession implements RunningChaincode {
       await cleanUp?.().catch(() => {});
       return code;
     });
-    child.stdin?.on('error', () => {});
     for (const stream of [child.stdout, child.stderr]) {
       this.#output.follow(stream as Readable);
     }
@@ -65,16 +61,12 @@ export class ChildSession implements RunningChaincode {
 
   /** @throws ChaincodeError `launch_failed` if the program does not exist */
   static async start(options: ChildOptions): Promise<ChildSession> {
-    const guarded = options.guarded === true && process.platform !== 'win32';
-    const [command, args] = guarded
-      ? ['/bin/sh', ['-c', GUARD, options.command, ...options.args]]
-      : [options.command, options.args];
     let child: ChildProcess;
     try {
-      child = spawn(command, args, {
+      child = spawn(options.command, options.args, {
         cwd: options.cwd,
         env: options.environment,
-        stdio: [guarded ? 'pipe' : 'ignore', 'pipe', 'pipe'],
+        stdio: ['ignore', 'pipe', 'pipe'],
         // Its own process group, so that one signal reaches all its child processes.
         detached: true,
         ...options.user,
@@ -127,4 +119,18 @@ export class ChildSession implements RunningChaincode {
       // It has ended in the meantime.
     }
   }
+}
+
+/** Starts a process that ends a program's process group when the peer ends, for any reason. Null without a program or a shell. */
+function startGuard({ pid }: ChildProcess): ChildProcess | null {
+  if (pid === undefined || process.platform === 'win32') {
+    return null;
+  }
+  // In a group of its own, so that it outlives a signal to the peer's group.
+  return spawn('/bin/sh', ['-c', GUARD, String(pid)], {
+    cwd: '/',
+    env: {},
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  }).on('error', () => {});
 }

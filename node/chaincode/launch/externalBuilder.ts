@@ -93,7 +93,6 @@ export class ExternalBuilder {
         environment: this.#environment,
         user: null,
         onLine,
-        guarded: true,
         cleanUp: remove,
       });
     } catch (error) {

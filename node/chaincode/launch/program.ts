@@ -54,7 +54,6 @@ async function startProgram(
     return await ChildSession.start({
       ...options,
       environment: { ...options.environment, ...variables, HOME: folder },
-      guarded: true,
       cleanUp: remove,
     });
   } catch (error) {
