@@ -16,8 +16,8 @@ export const COUCHDB: Subject = {
         'Attempt 3 of 4 returned error: Post "http://couchdb0:5984/trade_basic/_all_docs": dial tcp 172.20.0.5:5984: connect: connection refused. Retrying couchdb request in 500ms',
       title: ['The peer cannot reach CouchDB', '节点无法连接 CouchDB'],
       cause: [
-        'CouchDB did not answer the peer. It is down, frozen or overloaded, or its address is wrong. A peer that cannot commit a block for this reason exits.',
-        'CouchDB 未响应节点。它已停止、卡住或过载，或者地址有误。因此无法提交区块的节点会退出。',
+        'CouchDB did not answer the peer. It is down, frozen or overloaded, or its address is wrong. If it cannot commit a block for this reason, Go’s peer exits and FTL’s waits.',
+        'CouchDB 未响应节点。它已停止、卡住或过载，或者地址有误。若因此无法提交区块，Go 节点会退出，FTL 节点会等待。',
       ],
       remedy: [
         'Start CouchDB and test it from the peer’s machine with `curl http://HOST:5984/_up`. Check `ledger.state.couchDBConfig.couchDBAddress`. Then start the peer if it has exited.',

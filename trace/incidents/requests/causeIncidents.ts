@@ -58,7 +58,8 @@ export function causeIncidents(
   transactions: readonly ReadTransaction[],
   outages: readonly Outage[],
 ): Draft[] {
-  const all = withoutMissingPeers(timeline, reportedCauses(timeline, transactions), outages);
+  const reported = reportedCauses(timeline, transactions).filter((one) => !waitsForDatabase(one, outages));
+  const all = withoutMissingPeers(timeline, reported, outages);
   return [...Map.groupBy(all, (one) => subjectOf(one, all))].flatMap(([subject, causes]) => {
     const drafts: Draft[] = [];
     let current: ReportedCause[] = [];
@@ -76,6 +77,16 @@ export function causeIncidents(
     return drafts;
   });
 }
+
+/** A chaincode cannot respond while its peer cannot read the state. */
+const waitsForDatabase = ({ report }: ReportedCause, outages: readonly Outage[]): boolean =>
+  report.kind === 'chaincode_overdue' &&
+  outages.some(
+    (outage) =>
+      outage.node === report.node &&
+      isWithin(report.at, outage) &&
+      outage.symptoms.some((one) => one.type === 'own' && one.report.kind === 'state_database_unreachable'),
+  );
 
 /** Errors with the same subject have the same cause. */
 function subjectOf(reported: ReportedCause, all: readonly ReportedCause[]): string {
