@@ -72,6 +72,7 @@ function fold<Consequence extends Draft>(
 /** The node ran, and only lacked blocks. */
 const isStarved = ({ outage }: NodeDraft): boolean =>
   outage.starts.length === 0 &&
+  outage.isIsolated !== true &&
   outage.symptoms.every((one) => one.type === 'lag' || (one.type === 'own' && one.report.kind === 'behind'));
 
 /** A node that gets no blocks from a failed orderer or gossip leader is not at fault. */
@@ -248,6 +249,8 @@ export function withLeaderlessTimes(
       (cause.channel ?? period.channel) === period.channel &&
       isWithin(period.from, cause, NOTICE_MS, AFTERMATH_MS) &&
       !hasFailedAfter(timeline, cause, period) &&
+      // A brief restart may not be shown, and must not take the complaints about a named leader with it.
+      !(cause.needsTransactions === true && period.nodes.length > 0) &&
       isPreferred(cause, drafts, period),
     (cause, period) => {
       const merged = { ...absorb(cause, period), from: Math.min(cause.from, period.from) };

@@ -262,6 +262,7 @@ function frozen({ timeline, outage, own, probes, complaints, node, subject, isOp
     !next.isStart &&
     next.at - outage.from >= 7 * SECOND &&
     isMissed &&
+    outage.isIsolated !== true &&
     !own.some(({ at }) => at < next.at)
   ) {
     const cause = CAUSES.froze({ node, time, until: timeValue(next.at) });

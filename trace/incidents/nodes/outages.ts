@@ -2,6 +2,7 @@ import { isOfLostProcess } from '../evidence/failures.ts';
 import { between, endOf, firstAfter, lastUntil, MINUTE, type Period, SECOND } from '../evidence/time.ts';
 import type { NodeHistory, Timeline } from '../evidence/timeline.ts';
 import type { ReadTransaction } from '../readTransaction.ts';
+import { withIsolation } from './isolation.ts';
 import { type Recovery, recoveryOf } from './recovery.ts';
 import { type Complaint, STARTUP_MS, type Symptom, symptomsOf } from './symptoms.ts';
 
@@ -14,6 +15,8 @@ export interface Outage extends Period {
   readonly starts: readonly number[];
   /** It was so short that it matters only if it cost a transaction. */
   readonly isBrief: boolean;
+  /** It ran, and it and another consenter missed each other. */
+  readonly isIsolated?: true;
 }
 
 /** The node itself said when the outage began. Other outages are noticed some seconds late. */
@@ -43,7 +46,7 @@ function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly
   const close = (): void => {
     const outage = current.length === 0 ? null : judge(timeline, node, current, recoveryOf(timeline, node, current));
     if (outage !== null) {
-      outages.push(outage);
+      outages.push(withIsolation(timeline, outage, outages.at(-1)));
     }
     current = [];
   };

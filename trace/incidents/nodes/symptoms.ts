@@ -94,7 +94,8 @@ export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransa
       !isRemoved &&
       !hasThawed(timeline, complaint, lags.get(complaint.by) ?? []) &&
       !isRefuted(timeline, node, complaint) &&
-      !isIgnoredBy(timeline, node, complaint)
+      !isIgnoredBy(timeline, node, complaint) &&
+      !wentOnWithout(timeline, node, complaint)
     ) {
       add(node, { ...complaint, type: 'complaint', isEarly: complaint.isEarly || isEarly(timeline, node, complaint) });
     }
@@ -321,6 +322,22 @@ function isRefuted(timeline: Timeline, node: string, { at, failure }: Pick<Compl
     return false;
   }
   return isOfLostProcess(failure) || next.at - at < BRIEF_MS;
+}
+
+/**
+ * A BFT consenter that is cut off misses all others, which write no record while they wait for it. If the same process then helps to
+ * make the next block, and the consenter that misses it does not, it has not failed.
+ */
+function wentOnWithout(timeline: Timeline, node: string, { by, channel, source, isStanding, seen }: Raw[1]): boolean {
+  if (source !== 'node' || !isStanding || channel === null || !consentersOf(timeline, channel).isBft) {
+    return false;
+  }
+  const block = firstAfter(timeline.blocks(channel), seen.at);
+  if (block === undefined) {
+    return false;
+  }
+  const tookPart = (id: string) => (block.times.get(id) ?? Infinity) <= block.at + BRIEF_MS;
+  return tookPart(node) && !tookPart(by) && timeline.ranThrough(node, seen.at, block.at - SECOND);
 }
 
 /** The other peer has responded, with a certificate that is not valid. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { BftScenario, consenter } from '#test/kit/trace/bftScenario.ts';
+import { exampleNode } from '#test/kit/trace/exampleNetwork.ts';
 import { secondOf } from '#test/kit/trace/scenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { render } from '../../texts/render.ts';
@@ -91,4 +92,69 @@ test('names all consenters that lost an isolated orderer, also those that it did
   expect(await titlesOf(scenario)).toEqual([
     'orderer1.example.com is cut off from orderer2.example.com, orderer3.example.com and orderer4.example.com',
   ]);
+});
+
+/** Consenter 1 leads, and is cut off from second 19 to 60. The others replace it at second 40, and miss it only then. */
+function isolated(): BftScenario {
+  const scenario = new BftScenario().blocks(0, 20).blocks(41, 60, [2, 3, 4]).blocks(61, 80);
+  for (const node of [1, 2, 3, 4]) {
+    scenario
+      .add(-90, consenter(node), { point: 'leader.consensus', consensus: { node, leader: 1, view: 0 } })
+      .add(40, consenter(node), {
+        point: 'leader.complaint',
+        stage: 'request',
+        consensus: { node, leader: 1, view: 0 },
+      });
+  }
+  for (const node of [2, 3, 4]) {
+    missed(scenario, { by: 1, other: node, from: 25, to: 60, silence: 5 });
+    missed(scenario, { by: node, other: 1, from: 44, to: 60, silence: 25 });
+  }
+  return scenario;
+}
+
+function missed(scenario: BftScenario, link: Record<'by' | 'other' | 'from' | 'to' | 'silence', number>): BftScenario {
+  const report = { point: 'node.event', event: 'consenter_unreachable', receiver: consenter(link.other).full } as const;
+  const error = `consenter ${link.other} has not responded for ${link.silence} s`;
+  return scenario
+    .add(link.from, consenter(link.by), { ...report, stage: 'began', error })
+    .add(link.to, consenter(link.by), { ...report, stage: 'ended' });
+}
+
+test('tells a BFT leader that misses the others before they miss it as cut off, not as frozen', async () => {
+  expect(await periodsOf(isolated())).toEqual([['node_cut_off', 25, 60]]);
+});
+
+test('does not blame the followers whose votes another one misses while the BFT leader is cut off', async () => {
+  const scenario = isolated();
+  for (const other of [2, 4]) {
+    missed(scenario, { by: 3, other, from: 25, to: 40, silence: 5 });
+    // Under load, a follower that waits still writes records.
+    for (let second = 20; second < 40; second += 2) {
+      scenario.add(second, consenter(other), {
+        point: 'leader.consensus',
+        consensus: { node: other, leader: 1, view: 0 },
+      });
+    }
+  }
+  expect(await periodsOf(scenario)).toEqual([['node_cut_off', 25, 60]]);
+});
+
+test('does not call a chaincode unavailable while its peer waits for the state database', async () => {
+  const peer = exampleNode('peer', 'Org1MSP', 'peer0.org1.example.com', 7061);
+  const chaincode = {
+    point: 'node.event',
+    event: 'chaincode_overdue',
+    receiver: { kind: 'chaincode', name: 'assets' },
+  } as const;
+  const database = { point: 'node.event', event: 'state_database_unreachable' } as const;
+  const scenario = new BftScenario()
+    .blocks(0, 60)
+    .add(20, peer, {
+      ...database,
+      stage: 'began',
+      error: 'http error calling couchdb at 127.0.0.1:5984: connection refused',
+    })
+    .add(25, peer, { ...chaincode, stage: 'began', error: 'transaction 27d2780c has waited for it for 5 s' });
+  expect((await periodsOf(scenario)).map(([kind]) => kind)).toEqual(['state_database_unavailable']);
 });

@@ -108,8 +108,9 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
   };
 }
 
-/** Only BFT has loggers of that name, and gateways that need several orderers. */
-const showsBft = ({ evidence: { network, transactions } }: Timeline, channel: string): boolean =>
+/** Only BFT has views, loggers of that name, and gateways that need several orderers. */
+const showsBft = ({ evidence: { network, transactions }, views }: Timeline, channel: string): boolean =>
+  views.some((view) => view.channel === channel && view.bftView !== null) ||
   network.facts.some(({ record }) => record.ftl.channel === channel && /bft/i.test(record['log.logger'] ?? '')) ||
   transactions.some(
     ({ summary, details }) =>
