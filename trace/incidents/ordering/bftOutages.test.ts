@@ -97,6 +97,9 @@ test('names all consenters that lost an isolated orderer, also those that it did
 /** Consenter 1 leads, and is cut off from second 19 to 60. The others replace it at second 40, and miss it only then. */
 function isolated(): BftScenario {
   const scenario = new BftScenario().blocks(0, 20).blocks(41, 60, [2, 3, 4]).blocks(61, 80);
+  for (let number = 11; number <= 20; number++) {
+    scenario.add(60, consenter(1), { point: 'order.block', stage: 'written', block: { number } });
+  }
   for (const node of [1, 2, 3, 4]) {
     scenario
       .add(-90, consenter(node), { point: 'leader.consensus', consensus: { node, leader: 1, view: 0 } })
