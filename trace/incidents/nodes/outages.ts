@@ -2,7 +2,7 @@ import { isOfLostProcess } from '../evidence/failures.ts';
 import { between, endOf, firstAfter, lastUntil, MINUTE, type Period, SECOND } from '../evidence/time.ts';
 import type { NodeHistory, Timeline } from '../evidence/timeline.ts';
 import type { ReadTransaction } from '../readTransaction.ts';
-import { withIsolation } from './isolation.ts';
+import { isolatedSince } from './isolation.ts';
 import { type Recovery, recoveryOf } from './recovery.ts';
 import { type Complaint, STARTUP_MS, type Symptom, symptomsOf } from './symptoms.ts';
 
@@ -46,7 +46,9 @@ function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly
   const close = (): void => {
     const outage = current.length === 0 ? null : judge(timeline, node, current, recoveryOf(timeline, node, current));
     if (outage !== null) {
-      outages.push(withIsolation(timeline, outage, outages.at(-1)));
+      const after = outages.at(-1)?.to ?? -Infinity;
+      const since = outage.starts.length > 0 ? null : isolatedSince(timeline, node.id, outage, after);
+      outages.push(since === null ? outage : { ...outage, from: since, isIsolated: true });
     }
     current = [];
   };
