@@ -288,7 +288,7 @@ export const POINTS = {
     writtenBy: 'any node',
     hop: '(none)',
     meaning:
-      'The node reported a problem (`event`, `error`). `stage`: `began`, `lasts` or `ended`. `receiver` is the other node, if known. For `unrecognised`, `duplicates` counts the earlier lines with the same words.',
+      'The node reported a problem (`event`, `error`). `stage`: `began`, `lasts` or `ended`. `receiver` is the other node, if known. In a Go orderer’s complaint about a request, `duration_us` is the time since it forwarded it. For `unrecognised`, `duplicates` counts the earlier lines with the same words.',
   },
   'consensus.misbehaviour': {
     scope: 'network',

@@ -45,6 +45,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
     let network: InteropNetwork;
     let orderers: RaftOrderers;
     let spareSettings: Environment = {};
+    const snapshotsOf = (host: string): number => network.log(host).match(CAUGHT_UP[makers[host]!])?.length ?? 0;
 
     beforeAll(async () => {
       network = stack.use(
@@ -101,10 +102,9 @@ describe.each(cases.map((one) => [one.title, one] as const))(
     it.each([
       [pair, single, SECOND, SINGLE],
       [single, pair, SINGLE, FIRST],
-    ])('sends a snapshot from %s to %s', async (_from, to, leader, follower) => {
-      const snapshots = (): number => network.log(follower).match(CAUGHT_UP[to])?.length ?? 0;
+    ])('sends a snapshot from %s to %s', async (_from, _to, leader, follower) => {
       await orderers.elect(leader);
-      const before = snapshots();
+      const before = snapshotsOf(follower);
       await network.stopNode(follower);
       const missed = (await orderers.channel(leader)).height + BEYOND_KEPT_ENTRIES;
       await until(
@@ -114,7 +114,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       await orderers.withoutLoad(() => network.startNode(follower));
       await orderers.ordersForAll(10);
       await orderers.compareLedgers();
-      expect(snapshots()).toBeGreaterThan(before);
+      expect(snapshotsOf(follower)).toBeGreaterThan(before);
       expect(await orderers.leader()).toBe(leader);
     });
 
@@ -154,6 +154,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
     it('removes the leader, which is of the other kind and becomes a follower', async () => {
       expect(await orderers.leader()).toBe(FIRST);
       orderers.members = [SINGLE, SECOND, SPARE];
+      const snapshotsBefore = orderers.members.map(snapshotsOf);
       await orderers.update(SINGLE, consenterChange(orderers.consenter(FIRST), false));
       await until(
         `${FIRST} is a follower`,
@@ -163,9 +164,13 @@ describe.each(cases.map((one) => [one.title, one] as const))(
       await orderers.grows(FIRST, 3);
       // Go's followers deliver nothing.
       await orderers.compareLedgers(pair === 'ours' ? Object.keys(makers) : orderers.members);
-      expect(await Promise.all(orderers.members.map((host) => orderers.metric(host, 'cluster_size')))).toEqual([
-        3, 3, 3,
-      ]);
+      // Go sets its gauge when it applies the change, and not when a snapshot takes it past the change.
+      const counting = orderers.members.filter(
+        (host, index) => makers[host] === 'ours' || snapshotsOf(host) === snapshotsBefore[index],
+      );
+      for (const host of counting) {
+        expect(await orderers.metric(host, 'cluster_size'), network.log(host).slice(-4000)).toBe(3);
+      }
     });
 
     it('orders the transactions of all three while the added orderer leads', async () => {

@@ -1,6 +1,18 @@
 import { defineTexts, paragraph } from '../texts/templates.ts';
+import type { Text } from '../texts/text.ts';
 import { absorb, type Draft, nodeList, uniqueIds } from './draft.ts';
-import { between, durationValue, endOf, isWithin, laterEnd, MINUTE, overlaps, SECOND } from './evidence/time.ts';
+import {
+  between,
+  durationValue,
+  endOf,
+  isWithin,
+  lastUntil,
+  laterEnd,
+  MINUTE,
+  overlaps,
+  type Period,
+  SECOND,
+} from './evidence/time.ts';
 import type { Timeline } from './evidence/timeline.ts';
 import type { IncidentKind } from './kinds.ts';
 import type { NodeDraft } from './nodes/nodeIncidents.ts';
@@ -15,6 +27,7 @@ const TEXTS = defineTexts('incident.consequence', {
     '通道 {channel} 没有领导者，因此无法排序。',
   ],
   hadNoLeader: ['The channel {channel} had no leader for {time}.', '通道 {channel} 曾有 {time} 没有领导者。'],
+  stood: ['The channel {channel} ordered nothing for {time}.', '通道 {channel} 曾有 {time} 未对任何交易排序。'],
   behind: ['{nodes} are behind', '{nodes} 落后'],
   fellBehind: ['{nodes} fell behind', '{nodes} 曾落后'],
   together: [
@@ -232,6 +245,24 @@ function isPreferred(draft: Draft, drafts: readonly Draft[], period: NoLeaderDra
   return rule?.(draft, period) ?? true;
 }
 
+/** How long the channel did not work. Null if that was too short to tell. */
+function pastStandstill(timeline: Timeline, cause: Draft, period: NoLeaderDraft): Text | null {
+  const { channel, waitingSince } = period;
+  const tell = (text: typeof TEXTS.hadNoLeader, gap: Period) => {
+    const time = Math.min(endOf(gap), timeline.at) - gap.from;
+    return time >= NOTICE_MS ? text({ channel, time: durationValue(time) }) : null;
+  };
+  // A leader that misbehaves is in office until the view change. So is a failed one whose followers wait for their requests.
+  if (cause.accusation !== undefined) {
+    return tell(TEXTS.hadNoLeader, period);
+  }
+  if (waitingSince === undefined) {
+    return tell(TEXTS.hadNoLeader, gapAround(timeline, channel, period));
+  }
+  const lastBlock = lastUntil(timeline.blocks(channel), period.from)?.at ?? -Infinity;
+  return tell(TEXTS.stood, { from: Math.max(lastBlock, Math.min(cause.from, waitingSince)), to: period.to });
+}
+
 /** A channel loses its leader because of an orderer's failure or certificate. That incident lasts until the channel works again. */
 export function withLeaderlessTimes(
   timeline: Timeline,
@@ -257,23 +288,19 @@ export function withLeaderlessTimes(
       if (period.isLed || (cause.kind === 'orderer_removed' && period.needsTransactions === true)) {
         return merged;
       }
-      const { channel, to, hasNeverHadOne } = period;
+      const { channel, to, hasNeverHadOne, waitingSince } = period;
       const isLasting = to === null && (period.needsTransactions !== true || hasNeverHadOne);
-      // A leader that misbehaves is in office until the view change.
-      const gap = cause.accusation === undefined ? gapAround(timeline, channel, period) : period;
-      const time = Math.min(endOf(gap), timeline.at) - gap.from;
       const sentence = hasNeverHadOne
         ? NEVER_HAD_LEADER
         : isLasting
           ? TEXTS.noLeader({ channel })
-          : time >= NOTICE_MS
-            ? TEXTS.hadNoLeader({ channel, time: durationValue(time) })
-            : null;
+          : pastStandstill(timeline, cause, period);
       return {
         ...merged,
         channel: cause.channel ?? (OF_CERTIFICATES.has(cause.kind) ? channel : null),
         to: laterEnd(cause.to, to),
-        ...(period.isNoticedLate && cause.kind !== 'quorum_lost' && { isNoticedLate: true }),
+        ...(waitingSince !== undefined &&
+          cause.kind !== 'quorum_lost' && { waitingSince: Math.min(waitingSince, cause.waitingSince ?? Infinity) }),
         ...(sentence !== null &&
           cause.severity !== 'critical' && { cause: paragraph(cause.cause, sentence), severity: 'critical' }),
       };

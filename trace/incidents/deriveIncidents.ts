@@ -97,7 +97,7 @@ function incidentOf(draft: Draft, { affected, firstAt }: Ties): Omit<Incident, '
     channel,
     nodes,
     ...(accusation !== undefined && { accusation }),
-    from: isoOf(draft.isNoticedLate ? Math.min(from, firstAt) : from),
+    from: isoOf(draft.waitingSince === undefined ? from : Math.min(from, draft.waitingSince, firstAt)),
     to: to === null ? null : isoOf(Math.max(from, to)),
     relapses,
     title,

@@ -35,8 +35,8 @@ export interface Draft
   readonly subject?: string;
   /** Too short to be an incident unless it cost a transaction. */
   readonly needsTransactions?: boolean;
-  /** Its first evidence is the first transaction that it affected, and not the first report. */
-  readonly isNoticedLate?: true;
+  /** It was reported only when a timer expired. It began at this time, or with an earlier transaction that it affected. */
+  readonly waitingSince?: number;
   /** How long after its end it may still affect transactions, if that is more than a few minutes. */
   readonly reachMs?: number;
   readonly fit: (transaction: ReadTransaction) => Fit | null;

@@ -19,6 +19,8 @@ export interface NodeProblem {
   readonly receiver?: PartialIdentity | undefined;
   /** The node's message. */
   readonly error?: string;
+  /** How long the node had waited before it reported the problem. */
+  readonly waitedMs?: number;
   /** The certificate of a refused caller. */
   readonly certificate?: RefusedCertificate | undefined;
 }
@@ -86,7 +88,7 @@ function keyOf({ event, channel, receiver, error }: NodeProblem): string {
 }
 
 function tell(entry: Told, state: FabricState, trouble: NodeProblem, stage: string): TraceRecord {
-  const { event, channel, receiver, error, certificate } = trouble;
+  const { event, channel, receiver, error, waitedMs, certificate } = trouble;
   return makeRecord(entry, state, 'node.event', {
     ...(channel === undefined || channel === '' ? {} : { channel }),
     sender: state.self(),
@@ -94,6 +96,7 @@ function tell(entry: Told, state: FabricState, trouble: NodeProblem, stage: stri
     event,
     stage,
     ...(error === undefined || error === '' ? {} : { error }),
+    ...(waitedMs === undefined ? {} : { duration_us: waitedMs * 1000 }),
     ...(certificate === undefined ? {} : { refused_certificate: certificate }),
   });
 }

@@ -30,6 +30,7 @@ const full: Snapshot = {
   leads: [['c', 'static']],
   orderers: [['c', 'o:1']],
   pulling: [{ channel: 'c', sources: ['o:1'], next: 0, waits: true }],
+  overdue: [['c', { request: 'aa bb', time: 1 }]],
   failures: [{ channel: 'c', chaincode: 'cc', reason: 'x' }],
   refusals: [['aa', 'x']],
   ran: [['c/aa', 'cc']],
@@ -70,6 +71,7 @@ describe('what earlier lines said', () => {
     expect(Object.fromEntries(maps.map(([name, map]) => [name, (map as { size: number }).size]))).toEqual({
       subjects: 128,
       timedOut: 64,
+      overdue: 64,
       ambiguous: 128,
       arrivals: 32,
       broadcasts: 64,

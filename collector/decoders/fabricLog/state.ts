@@ -16,6 +16,7 @@ import {
   type Forwarded,
   type OpenSubmit,
   type OpenProposal,
+  type Overdue,
   type PendingBroadcast,
   type PendingStart,
   type Pull,
@@ -75,6 +76,8 @@ export class FabricState {
   readonly consenters: BoundedMap<string, number>;
   /** Channels in which the orderer's election timeout has passed since the last change of the leader. */
   readonly timedOut: BoundedMap<string, true>;
+  /** The first request that a BFT follower has forwarded since its last block, by channel. */
+  readonly overdue: BoundedMap<string, Overdue>;
   /** Failures that were logged with a transaction ID, and will be logged again without one. */
   failures: readonly Failure[];
   /** Failed requests of running chaincode, by transaction ID prefix. */
@@ -135,6 +138,7 @@ export class FabricState {
       64,
       from.timedOut?.map((channel) => [channel, true]),
     );
+    this.overdue = new BoundedMap(64, from.overdue);
     this.failures = from.failures ?? [];
     this.refusals = new BoundedMap(16, from.refusals);
     this.ran = new BoundedMap(64, from.ran);
@@ -186,6 +190,7 @@ export class FabricState {
       consenters: this.consenters.entries(),
       seen: this.seen.entries().map(([key]) => key),
       ...(this.timedOut.size === 0 ? {} : { timedOut: this.timedOut.entries().map(([channel]) => channel) }),
+      ...(this.overdue.size === 0 ? {} : { overdue: this.overdue.entries() }),
       ...(this.failures.length === 0 ? {} : { failures: [...this.failures] }),
       ...(this.refusals.size === 0 ? {} : { refusals: this.refusals.entries() }),
       ...(this.ran.size === 0 ? {} : { ran: this.ran.entries() }),
@@ -267,6 +272,7 @@ export class FabricState {
     this.orderers.clear();
     this.pulling = [];
     this.timedOut.clear();
+    this.overdue.clear();
     this.failures = [];
     this.refusals.clear();
     this.ran.clear();

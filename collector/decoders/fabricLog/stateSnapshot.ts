@@ -56,6 +56,10 @@ const Failure = z.object({
 });
 export type Failure = z.infer<typeof Failure>;
 
+/** A request that a BFT follower forwarded to the leader at `time`. */
+const Overdue = z.object({ request: z.string(), time: z.number() });
+export type Overdue = z.infer<typeof Overdue>;
+
 /** An error that a chaincode returned, and its container. */
 const Answer = z.object({ container: z.string(), error: z.string() });
 export type Answer = z.infer<typeof Answer>;
@@ -153,6 +157,7 @@ export const Snapshot = z.object({
   heights: Counts,
   consenters: Counts,
   timedOut: z.array(z.string()).optional(),
+  overdue: z.array(z.tuple([z.string(), Overdue])).optional(),
   seen: z.array(z.string()),
   failures: z.array(Failure).optional(),
   refusals: Names.optional(),

@@ -12,6 +12,8 @@ export interface Report {
   readonly other: string | null;
   readonly isEnd: boolean;
   readonly message: string;
+  /** How long the node had waited before it reported this, if it says so. */
+  readonly waitedMs?: number;
   readonly record: string;
   /** FTL's own nodes and its probes report the end of each problem. Go's logs often do not. */
   readonly source: 'log' | 'node' | 'probe';
@@ -32,10 +34,19 @@ export interface LeaderView {
   readonly record: string;
 }
 
+/** One of FTL's BFT orderers asked to replace a leader. */
+export interface LeaderComplaint {
+  readonly at: number;
+  readonly orderer: string;
+  readonly channel: string;
+  readonly leader: string;
+  readonly reason: string | undefined;
+}
+
 /** Sorted by time. */
 export function reportsOf({ facts }: Network, names: NodeNames): Report[] {
   return facts.flatMap(({ id, record }): Report[] => {
-    const { point, event, sender, receiver, channel, stage, error, source } = record.ftl;
+    const { point, event, sender, receiver, channel, stage, error, source, duration_us } = record.ftl;
     if (point !== 'node.event' || event === undefined || error === NO_LONGER_ATTEMPTED) {
       return [];
     }
@@ -48,6 +59,7 @@ export function reportsOf({ facts }: Network, names: NodeNames): Report[] {
         other: receiver === undefined ? null : names.of(receiver),
         isEnd: stage === 'ended',
         message: error ?? '',
+        ...(duration_us !== undefined && { waitedMs: duration_us / 1000 }),
         record: id,
         source: source === 'log' ? 'log' : record['service.node.name'] === undefined ? 'probe' : 'node',
       },
@@ -76,5 +88,19 @@ export function leaderViewsOf({ facts }: Network, names: NodeNames): LeaderView[
     const bftView = source === 'log' ? null : (consensus.view ?? null);
     const at = Date.parse(record['@timestamp']);
     return [{ at, orderer, channel, leader, isRotating, isHeard, bftView, record: id }];
+  });
+}
+
+/** Sorted by time. */
+export function leaderComplaintsOf({ facts }: Network, names: NodeNames): LeaderComplaint[] {
+  return facts.flatMap(({ record }): LeaderComplaint[] => {
+    const { point, stage: reason, channel, sender, consensus } = record.ftl;
+    if (point !== 'leader.complaint' || channel === undefined || consensus?.leader === undefined) {
+      return [];
+    }
+    const at = Date.parse(record['@timestamp']);
+    return [
+      { at, orderer: names.ofWriter(record, sender), channel, leader: names.ofSeat(channel, consensus.leader), reason },
+    ];
   });
 }

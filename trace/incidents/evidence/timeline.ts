@@ -1,7 +1,14 @@
 import { channelBlocks, type ClockOffset, type OrderedBlock } from './channelBlocks.ts';
 import type { IncidentEvidence } from './evidence.ts';
 import { NodeNames } from './nodeNames.ts';
-import { type LeaderView, leaderViewsOf, type Report, reportsOf } from './reports.ts';
+import {
+  type LeaderComplaint,
+  leaderComplaintsOf,
+  type LeaderView,
+  leaderViewsOf,
+  type Report,
+  reportsOf,
+} from './reports.ts';
 import { between, byTime, firstAfter, lastUntil, SECOND } from './time.ts';
 
 export interface Moment {
@@ -46,6 +53,7 @@ export class Timeline {
   readonly names: NodeNames;
   readonly reports: readonly Report[];
   readonly views: readonly LeaderView[];
+  readonly complaints: readonly LeaderComplaint[];
   readonly clockOffsets: ClockOffset[] = [];
   /** By channel, ascending by number and therefore by time. */
   readonly #blocks = new Map<string, readonly OrderedBlock[]>();
@@ -61,6 +69,7 @@ export class Timeline {
     );
     this.reports = reportsOf(evidence.network, this.names);
     this.views = leaderViewsOf(evidence.network, this.names);
+    this.complaints = leaderComplaintsOf(evidence.network, this.names);
     this.#addFacts();
     this.#addTransactions();
     this.#addBlocks();

@@ -282,7 +282,7 @@ const CONNECTION_PROBLEMS = new Set(['orderer_unreachable', 'consenter_unreachab
 
 /** It runs, but does not get or does not commit blocks. */
 function stuck(known: Case): Diagnosis | null {
-  const { timeline, outage, own, complaints, probes, lags, node, isOpen } = known;
+  const { timeline, outage, own, complaints, probes, lags, node, subject, isOpen } = known;
   const lag = lags.find(({ isProved }) => isProved);
   const isAlive = timeline.nextLife(outage.node, outage.from + 2 * SECOND) !== null;
   if (own.length === 0 && (lag === undefined || (!isAlive && complaints.length + probes.length > 0))) {
@@ -305,7 +305,7 @@ function stuck(known: Case): Diagnosis | null {
       one.kind === 'consenter_unreachable' && one.source === 'node' && one.other === outage.node ? one.node : [],
     );
     const apart = { node, others: called.length > 0 ? nodeList(uniqueIds([...called, ...callers])) : others };
-    const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)(apart);
+    const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({ ...apart, node: subject });
     const cause = paragraph(
       CAUSES.cutOff({ node, others }),
       progress,

@@ -1,6 +1,7 @@
 import { isOfLostProcess } from '../evidence/failures.ts';
 import { between, endOf, firstAfter, lastUntil, MINUTE, type Period, SECOND } from '../evidence/time.ts';
 import type { NodeHistory, Timeline } from '../evidence/timeline.ts';
+import { consentersOf } from '../ordering/consenters.ts';
 import type { ReadTransaction } from '../readTransaction.ts';
 import { isolatedSince } from './isolation.ts';
 import { type Recovery, recoveryOf } from './recovery.ts';
@@ -179,6 +180,9 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
     const silence = next.at - (lastUntil(node.life, complaints[0]!.at)?.at ?? outage.from);
     return hasLostIt && silence >= MIN_SILENCE_MS;
   }
+  if (areOnlyBrokenStreams(timeline, node, complaints)) {
+    return false;
+  }
   // A leader that nobody misses afterwards may just have lost an election.
   const certain = complaints.filter(({ seen }) => seen.text.id !== 'incident.symptom.lostLeader');
   if (certain.length === 0) {
@@ -191,6 +195,20 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
     certain.some(({ failure, isStanding }) => failure === 'refused' || failure === 'unresolved' || isStanding) ||
     new Set(certain.map(({ by }) => by)).size > 1 ||
     certain.at(-1)!.at - certain[0]!.at >= MIN_OUTAGE_MS
+  );
+}
+
+/** Go's BFT orderers call again with their next message and report a refusal, or miss the heartbeats. A quick restart gives neither. */
+function areOnlyBrokenStreams(
+  timeline: Timeline,
+  { channels }: NodeHistory,
+  complaints: readonly Complaint[],
+): boolean {
+  const joined = channels.size > 0 ? [...channels] : timeline.channels;
+  return (
+    joined.length > 0 &&
+    joined.every((channel) => consentersOf(timeline, channel).isBft) &&
+    complaints.every(({ isOfStream }) => isOfStream === true)
   );
 }
 

@@ -10,6 +10,7 @@ import { consentersOf } from '../ordering/consenters.ts';
 import { termBefore } from '../ordering/terms.ts';
 import type { ReadTransaction } from '../readTransaction.ts';
 import { type Lag, lagsOf } from './lags.ts';
+import { onlyWaited } from './waitingConsenters.ts';
 
 const TEXTS = defineTexts('incident.symptom', {
   lostLeader: ['{node} lost its leader {leader}', '{node} 失去了领导者 {leader}'],
@@ -33,6 +34,8 @@ export interface Complaint {
   readonly isStanding: boolean;
   /** It is the error of a gateway's call for one transaction. */
   readonly isOfCall?: true;
+  /** A stream between orderers had ended at some time before. */
+  readonly isOfStream?: true;
   readonly seen: Seen;
 }
 
@@ -95,7 +98,7 @@ export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransa
       !hasThawed(timeline, complaint, lags.get(complaint.by) ?? []) &&
       !isRefuted(timeline, node, complaint) &&
       !isIgnoredBy(timeline, node, complaint) &&
-      !wentOnWithout(timeline, node, complaint)
+      !isOfWaitingConsenter(timeline, node, complaint)
     ) {
       add(node, { ...complaint, type: 'complaint', isEarly: complaint.isEarly || isEarly(timeline, node, complaint) });
     }
@@ -192,6 +195,7 @@ function* reported(timeline: Timeline): Generator<Raw> {
             failure,
             isStanding,
             isEarly: message.includes('PKI-ID: <nil>'),
+            ...(message.endsWith(' but failed due to EOF') && { isOfStream: true }),
           },
         ];
       }
@@ -324,21 +328,12 @@ function isRefuted(timeline: Timeline, node: string, { at, failure }: Pick<Compl
   return isOfLostProcess(failure) || next.at - at < BRIEF_MS;
 }
 
-/**
- * A BFT consenter that is cut off misses all others, which write no record while they wait for it. If the same process then helps to
- * make the next block, and the consenter that misses it does not, it has not failed.
- */
-function wentOnWithout(timeline: Timeline, node: string, { by, channel, source, isStanding, seen }: Raw[1]): boolean {
-  if (source !== 'node' || !isStanding || channel === null || !consentersOf(timeline, channel).isBft) {
-    return false;
-  }
-  const block = firstAfter(timeline.blocks(channel), seen.at);
-  if (block === undefined) {
-    return false;
-  }
-  const tookPart = (id: string) => (block.times.get(id) ?? Infinity) <= block.at + BRIEF_MS;
-  return tookPart(node) && !tookPart(by) && timeline.ranThrough(node, seen.at, block.at - SECOND);
-}
+const isOfWaitingConsenter = (
+  timeline: Timeline,
+  node: string,
+  { by, channel, source, isStanding, seen }: Raw[1],
+): boolean =>
+  source === 'node' && isStanding && channel !== null && onlyWaited(timeline, { at: seen.at, by, node, channel });
 
 /** The other peer has responded, with a certificate that is not valid. */
 const refusesIdentity = ({ message }: Report): boolean => message.includes('unacceptable identity');

@@ -39,8 +39,9 @@ test('does not end the incident of a BFT leader because a starting orderer takes
 });
 
 /** Consenter 1 is replaced at second 40. No block is made between second 18 and 41. */
-function replaced(): BftScenario {
-  const scenario = new BftScenario().blocks(0, 20).blocks(41, 42).blocks(52, 80);
+const replaced = (): BftScenario => replacing(new BftScenario().blocks(0, 20).blocks(41, 42).blocks(52, 80));
+
+function replacing(scenario: BftScenario): BftScenario {
   const error = 'view change to view 1: a quorum has complained about leader 1';
   for (const node of [2, 3, 4]) {
     const consensus = { node, leader: 2, view: 1 };
@@ -141,6 +142,20 @@ test('does not blame the followers whose votes another one misses while the BFT 
     }
   }
   expect(await periodsOf(scenario)).toEqual([['node_cut_off', 25, 60]]);
+});
+
+test('does not tell a lost quorum if the last proposal of a cut-off BFT leader reached one follower on an idle channel', async () => {
+  const scenario = isolated();
+  for (const other of [2, 4]) {
+    missed(scenario, { by: 3, other, from: 25, to: 40, silence: 5 });
+  }
+  expect(await periodsOf(scenario)).toEqual([['node_cut_off', 25, 60]]);
+});
+
+test('says how long a channel ordered nothing until its cut-off BFT leader was replaced', async () => {
+  const [incident] = (await incidentsOf(replacing(isolated()).records)).incidents;
+  expect(render(incident!.title).en).toMatch(/^Leader orderer1.example.com was cut off/);
+  expect(render(incident!.cause).en).toMatch(/The channel \S+ ordered nothing for 16 s\.$/);
 });
 
 test('does not call a chaincode unavailable while its peer waits for the state database', async () => {

@@ -1,7 +1,7 @@
 import { defineTexts, paragraph } from '../../texts/templates.ts';
 import { type Draft, nodeList, type Seen, seenIn, uniqueIds } from '../draft.ts';
 import type { Report } from '../evidence/reports.ts';
-import { lastUntil, SECOND, timeValue } from '../evidence/time.ts';
+import { between, lastUntil, SECOND, timeValue } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
 import { STABLE_MS } from '../nodes/recovery.ts';
 import { isRequestTimeout, STARTUP_MS } from '../nodes/symptoms.ts';
@@ -169,18 +169,10 @@ function noLeader(timeline: Timeline, channel: string, signs: readonly Report[],
 }
 
 /** The complaints of FTL's BFT orderers about requests that led to a view change at this time. */
-function recordedComplaints({ evidence, names }: Timeline, channel: string, changedAt: number) {
-  return evidence.network.facts.flatMap(({ record }) => {
-    const { point, stage, channel: own, sender, consensus } = record.ftl;
-    if (point !== 'leader.complaint' || stage !== 'request' || own !== channel) {
-      return [];
-    }
-    const at = Date.parse(record['@timestamp']);
-    return Math.abs(at - changedAt) > 2 * SECOND
-      ? []
-      : { at, node: names.ofWriter(record, sender), number: consensus?.leader };
-  });
-}
+const recordedComplaints = ({ complaints }: Timeline, channel: string, changedAt: number) =>
+  between(complaints, changedAt - 2 * SECOND, changedAt + 2 * SECOND).filter(
+    (one) => one.reason === 'request' && one.channel === channel,
+  );
 
 /** BFT's followers name a leader that runs but leaves their requests unordered. */
 function stalledLeader(
@@ -189,22 +181,22 @@ function stalledLeader(
   signs: readonly Report[],
   isOpen: boolean,
 ): Partial<Omit<Draft, 'channel'>> {
-  const logged = signs
-    .filter(isRequestTimeout)
-    .map(({ at, node, message }) => ({ at, node, number: /complaining about leader: (\d+)/.exec(message)?.[1] }));
+  const logged = signs.filter(isRequestTimeout).flatMap(({ at, node, message }) => {
+    const seat = /complaining about leader: (\d+)/.exec(message)?.[1];
+    return seat === undefined ? [] : { at, orderer: node, leader: timeline.names.ofSeat(channel, Number(seat)) };
+  });
   const complaints = logged.length > 0 ? logged : recordedComplaints(timeline, channel, signs[0]!.at);
-  const number = complaints[0]?.number;
-  if (number === undefined) {
+  if (complaints[0] === undefined) {
     return {};
   }
-  const leader = { node: timeline.names.ofSeat(channel, Number(number)) };
-  const nodes = nodeList(uniqueIds(complaints.map(({ node }) => node)));
+  const leader = { node: complaints[0].leader };
+  const nodes = nodeList(uniqueIds(complaints.map(({ orderer }) => orderer)));
   return {
     // FTL's orderers report a leader that they can blame in a record of its own.
     ...(logged.length > 0 && { nodes: [leader.node], needsTransactions: false }),
-    isNoticedLate: true,
+    waitingSince: signs.reduce((first, { at, waitedMs = 0 }) => Math.min(first, at - waitedMs), Infinity),
     title: (isOpen ? TEXTS.stalled : TEXTS.hadStalled)({ leader, channel }),
-    cause: TEXTS.complained({ nodes, leader, time: timeValue(complaints[0]!.at) }),
+    cause: TEXTS.complained({ nodes, leader, time: timeValue(complaints[0].at) }),
     remedy: TEXTS.askLeader({ leader }),
   };
 }

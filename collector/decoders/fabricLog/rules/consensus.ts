@@ -158,6 +158,7 @@ function bftWritten(entry: Entry, state: FabricState): Outcome {
     return 'unreadable';
   }
   noteWriting(state, number, channel);
+  state.overdue.delete(channel);
   if (node !== undefined) {
     state.consenters.set(channel, node);
   }

@@ -1,4 +1,5 @@
 import type { LoggerRules } from '../rule.ts';
+import { complaintRule, forwardRule } from './bftRequests.ts';
 import { activeNodesRule, consenterRule, failedSendRule, firstElectionRule, removalRule } from './consenters.ts';
 import { eventRule } from './eventRule.ts';
 import { exitRule } from './panic.ts';
@@ -6,6 +7,7 @@ import { exitRule } from './panic.ts';
 /** Rules for problems of the ordering service (orderer/consensus, orderer/common/cluster). */
 
 const CONSENTER = /(?:connection to \d+\(|to \S+\(|connecting to |from )(?<address>[^\s(),]+:\d+)/;
+const BROKEN_STREAM = /^Failed sending to \d+: EOF\b/;
 const IN_CHANNEL = /channel:? (?<channel>[^\s)\]]+)/;
 
 const clusterRules: LoggerRules = {
@@ -52,9 +54,12 @@ const bftRules: LoggerRules = {
   rules: [
     eventRule({ starts: 'Heartbeat timeout (', has: ' expired; last heartbeat was observed ', event: 'no_leader' }),
     eventRule({ starts: 'Heartbeat timeout expired, complaining about leader', event: 'no_leader' }),
-    eventRule({ starts: 'Request ', has: ' leader-forwarding timeout expired, complaining ', event: 'no_leader' }),
+    forwardRule,
+    complaintRule,
     eventRule({ starts: 'Halting chain.', event: 'channel_stopped' }),
     eventRule({ starts: 'Evicted in reconfiguration, shutting down', event: 'configuration' }),
+    // A broken stream gives its error once more at the next message, which may be hours later. `Send of` has reported it.
+    { starts: 'Failed sending to ', wanted: (line, at) => BROKEN_STREAM.test(line.slice(at)), apply: () => undefined },
     consenterRule('Failed sending to '),
   ],
 };

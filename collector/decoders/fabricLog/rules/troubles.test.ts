@@ -204,6 +204,15 @@ describe('a node tells of itself', () => {
     expect(told(logger, began, ended)).toEqual([`${event} began c`, `${event} ended c`]);
   });
 
+  it('of a broken stream to a consenter once, so that the refusal of the next call is not hidden', () => {
+    const lines: Line[] = [
+      ['Failed sending to 3: EOF', c],
+      ['Failed sending to 3: dial tcp 172.20.0.13:7050: connect: connection refused', c],
+    ];
+    const events = ftlOfAllFormats(entries('orderer.consensus.smartbft.egress', lines));
+    expect(events.flatMap(({ error }) => error ?? [])).toEqual([lines[1]![0]]);
+  });
+
   it('which peers it reaches again', () => {
     const down = entries('gossip.comm', [
       ["p1.one:7051, PKIid:aa isn't responsive: EOF"],
