@@ -18,6 +18,7 @@ import type { IncidentKind } from './kinds.ts';
 import type { NodeDraft } from './nodes/nodeIncidents.ts';
 import { beganWithStop } from './nodes/outages.ts';
 import { REMEDIES } from './nodes/outageTexts.ts';
+import { isOfLag } from './nodes/symptoms.ts';
 import { NEVER_HAD_LEADER, type NoLeaderDraft } from './ordering/noLeader.ts';
 import { gapAround } from './ordering/terms.ts';
 
@@ -84,9 +85,7 @@ function fold<Consequence extends Draft>(
 
 /** The node ran, and only lacked blocks. */
 const isStarved = ({ outage }: NodeDraft): boolean =>
-  outage.starts.length === 0 &&
-  outage.isIsolated !== true &&
-  outage.symptoms.every((one) => one.type === 'lag' || (one.type === 'own' && one.report.kind === 'behind'));
+  outage.starts.length === 0 && outage.isIsolated !== true && outage.symptoms.every(isOfLag);
 
 /** A node that gets no blocks from a failed orderer or gossip leader is not at fault. */
 export function withoutStarvedNodes(timeline: Timeline, drafts: readonly NodeDraft[]): NodeDraft[] {

@@ -21,6 +21,7 @@ import { lastingRefusalIncidents } from './nodes/lastingRefusals.ts';
 import { nodeIncident } from './nodes/nodeIncidents.ts';
 import { outagesOf } from './nodes/outages.ts';
 import { stoppedNetworkIncidents } from './nodes/stoppedNetwork.ts';
+import { cutIncidents } from './ordering/cutIncidents.ts';
 import { followerIncidents } from './ordering/followers.ts';
 import { noLeaderIncidents } from './ordering/noLeader.ts';
 import { withLostQuorums } from './ordering/quorum.ts';
@@ -48,7 +49,13 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
     outages.map((outage) => nodeIncident(timeline, outage)),
   );
   const found = [
-    ...withCommonLags(withLostQuorums(timeline, ofNodes)),
+    ...withCommonLags(
+      withLostQuorums(
+        timeline,
+        ofNodes.filter(({ outage }) => outage.isIsolated !== true),
+      ),
+    ),
+    ...cutIncidents(timeline, ofNodes),
     ...brokenLinkIncidents(timeline, outages),
     ...lastingRefusalIncidents(timeline),
     ...censorshipIncidents(timeline, outages),

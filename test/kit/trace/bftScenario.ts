@@ -80,6 +80,37 @@ export class BftScenario {
     return this;
   }
 
+  /** A consenter writes blocks that it has fetched from the others. */
+  pull(second: number, id: number, first: number, last: number): this {
+    for (let number = first; number <= last; number++) {
+      this.add(second, consenter(id), { point: 'order.block', stage: 'written', block: { number } });
+    }
+    return this;
+  }
+
+  /** Consenters 2 to 4 replace the leader 1 by 2. @param reason of their complaints, if those are recorded */
+  replace(second: number, reason?: 'request'): this {
+    const error = 'view change to view 1: a quorum has complained about leader 1';
+    for (const node of [2, 3, 4]) {
+      if (reason !== undefined) {
+        const consensus = { node, leader: 1, view: 0 };
+        this.add(second, consenter(node), { point: 'leader.complaint', stage: reason, consensus });
+      }
+      const consensus = { node, leader: 2, view: 1 };
+      this.add(second, consenter(node), { point: 'node.event', event: 'no_leader', stage: 'began', error });
+      this.add(second + 0.1, consenter(node), { point: 'leader.consensus', stage: 'view_change', consensus });
+    }
+    return this;
+  }
+
+  /** A consenter does not hear another one in this period, and reports that after 5 seconds. */
+  miss(by: number, other: number, from: number, to: number | null): this {
+    const report = { point: 'node.event', event: 'consenter_unreachable', receiver: consenter(other).full } as const;
+    const error = `consenter ${other} has not responded for 5 s`;
+    this.add(from + 5, consenter(by), { ...report, stage: 'began', error });
+    return to === null ? this : this.add(to, consenter(by), { ...report, stage: 'ended' });
+  }
+
   /** By default about consenter 1 and block 10. */
   accuse(second: number, reporters: readonly number[], claim: Partial<Misbehaviour>, error?: string): this {
     const misbehaviour: Misbehaviour = { kind: 'conflicting_commits', suspect: 1, view: 0, number: 10, ...claim };

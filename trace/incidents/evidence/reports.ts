@@ -1,6 +1,7 @@
 import type { Network } from '../../topology/network.ts';
 import { NO_LONGER_ATTEMPTED, type NodeEventKind } from '../../nodeEvents.ts';
 import type { NodeNames } from './nodeNames.ts';
+import { MINUTE, SECOND } from './time.ts';
 
 /** One record of a problem or of its end. Unlike a `NodeEvent`, it keeps the time and the words of each occurrence. */
 export interface Report {
@@ -17,6 +18,15 @@ export interface Report {
   readonly record: string;
   /** FTL's own nodes and its probes report the end of each problem. Go's logs often do not. */
   readonly source: 'log' | 'node' | 'probe';
+}
+
+const HEARTBEAT_AGE = /last heartbeat was observed (?:(\d+)m)?([\d.]+)s ago/;
+const SILENCE = /^consenter \d+ has not responded for (?:(\d+) min )?([\d.]+) s$/;
+
+/** How long a consenter had not heard the other when it reported that; null if it does not say. */
+export function silenceOf({ message }: Report): number | null {
+  const [, minutes = 0, seconds] = HEARTBEAT_AGE.exec(message) ?? SILENCE.exec(message) ?? [];
+  return seconds === undefined ? null : Number(minutes) * MINUTE + Number(seconds) * SECOND;
 }
 
 /** What an orderer took for the leader from a time on. */

@@ -15,7 +15,7 @@ import {
 } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
 import { consentersOf } from '../ordering/consenters.ts';
-import { ledChannels } from './nodeIncidents.ts';
+import { wereCut } from '../ordering/cuts.ts';
 import { BACKOFF_MS, type Outage } from './outages.ts';
 import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
 
@@ -43,8 +43,7 @@ const MIN_BREAK_MS = 3 * SECOND;
 
 /** Connections that fail although both nodes run. */
 export function brokenLinkIncidents(timeline: Timeline, outages: readonly Outage[]): Draft[] {
-  const links = linksOf(timeline).filter((link) => {
-    const { caller, called, from, to, reports } = link;
+  const links = linksOf(timeline).filter(({ caller, called, from, to, reports }) => {
     const reach = reports[0]!.source === 'log' ? BACKOFF_MS : 2 * SECOND;
     const isExplained = outages.some(
       (outage) =>
@@ -54,7 +53,7 @@ export function brokenLinkIncidents(timeline: Timeline, outages: readonly Outage
     );
     return (
       !isExplained &&
-      !hadNothingToVoteOn(timeline, outages, link) &&
+      !wereCut(timeline, caller, called, from) &&
       !timeline.channels.some((channel) => consentersOf(timeline, channel).isRemovedAt(called, from + SECOND))
     );
   });
@@ -70,19 +69,6 @@ export function brokenLinkIncidents(timeline: Timeline, outages: readonly Outage
     }
   }
   return groups.map((group) => incidentOf(timeline, group));
-}
-
-/** The last proposal of a failing BFT leader may reach only one follower, which then misses the votes of the others until a view change. */
-function hadNothingToVoteOn(timeline: Timeline, outages: readonly Outage[], { from, to, reports }: Link): boolean {
-  const { kind, channel, source } = reports[0]!;
-  return (
-    kind === 'consenter_unreachable' &&
-    source === 'node' &&
-    channel !== null &&
-    consentersOf(timeline, channel).isBft &&
-    (to ?? Infinity) <= (timeline.blockAfter(channel, from) ?? Infinity) &&
-    outages.some((outage) => isWithin(from, outage, 15 * SECOND) && ledChannels(timeline, outage).includes(channel))
-  );
 }
 
 function linksOf(timeline: Timeline): Link[] {

@@ -265,7 +265,8 @@ function frozen({ timeline, outage, own, probes, complaints, node, subject, isOp
     outage.isIsolated !== true &&
     !own.some(({ at }) => at < next.at)
   ) {
-    const cause = CAUSES.froze({ node, time, until: timeValue(next.at) });
+    // On an idle channel, others hear it long before it has something to record.
+    const cause = CAUSES.froze({ node, time, until: timeValue(Math.min(next.at, endOf(outage))) });
     return {
       kind: 'node_frozen',
       title: TITLES.froze({ node: subject }),
@@ -291,27 +292,21 @@ function stuck(known: Case): Diagnosis | null {
   // A later stop does not explain it.
   const reason =
     own.find(({ message }) => specific(causeOf(message)) !== null) ?? own.find(({ kind }) => kind !== 'stopped');
-  const problems = between(timeline.reports, outage.from - 5 * SECOND, endOf(outage)).filter(
-    ({ kind, isEnd }) => !isEnd && CONNECTION_PROBLEMS.has(kind),
+  const calls = between(timeline.reports, outage.from - 5 * SECOND, endOf(outage)).filter(
+    (one) => one.node === outage.node && !one.isEnd && CONNECTION_PROBLEMS.has(one.kind),
   );
-  const calls = problems.filter((one) => one.node === outage.node);
-  const progress = lag === undefined ? null : progressOf(known, lag);
+  const progress = lateBlocks(timeline, outage);
   if (calls.length > 0 && (reason === undefined || reason.kind === 'behind')) {
     const called = uniqueIds(calls.map(({ other }) => other));
     const isOrderer = timeline.names.kindOf(outage.node) === 'orderer';
     const others = called.length > 0 ? nodeList(called) : isOrderer ? TITLES.orderers() : TITLES.ordering();
-    // One of FTL's consenters misses only those from which it expects a message, so their reports count too.
-    const callers = problems.flatMap((one) =>
-      one.kind === 'consenter_unreachable' && one.source === 'node' && one.other === outage.node ? one.node : [],
-    );
-    const apart = { node, others: called.length > 0 ? nodeList(uniqueIds([...called, ...callers])) : others };
-    const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({ ...apart, node: subject });
+    const title = (isOpen ? TITLES.cutOff : TITLES.wasCutOff)({ node: subject, others });
     const cause = paragraph(
       CAUSES.cutOff({ node, others }),
       progress,
       explained(specific(causeOf(calls[0]!.message)), calls[0]!),
     );
-    return { kind: 'node_cut_off', title, cause, remedy: REMEDIES.network(apart) };
+    return { kind: 'node_cut_off', title, cause, remedy: REMEDIES.network({ node, others }) };
   }
   const cause = reason === undefined ? null : specific(causeOf(reason.message));
   const lastLife = timeline.node(outage.node).life.at(-1)?.at ?? outage.from;
@@ -339,7 +334,14 @@ function missingOf({ timeline, outage }: Case, { channel }: Lag): Text {
   return count === 1 ? TITLES.oneBlock() : TITLES.blocks({ count });
 }
 
-function progressOf({ timeline, outage, node }: Case, { channel, first, last, until }: Lag): Text {
+/** Which blocks the node lacked; null if that is not proved. */
+export function lateBlocks(timeline: Timeline, outage: Outage): Text | null {
+  const lag = outage.symptoms.flatMap((one) => (one.type === 'lag' && one.lag.isProved ? one.lag : []))[0];
+  if (lag === undefined) {
+    return null;
+  }
+  const { channel, first, last, until } = lag;
+  const node = { node: outage.node };
   const blocks = timeline.blocks(channel).filter(({ number }) => number >= first.number && number <= last.number);
   const lacking = blocks.find(({ times }) => !times.has(outage.node));
   if (until === null && lacking !== undefined) {

@@ -23,7 +23,7 @@ export interface NodeDraft extends Draft {
 }
 
 /** The channels in which the orderer was the leader when it failed. */
-export function ledChannels({ views }: Timeline, { node, from }: Outage): string[] {
+export function ledChannels({ views }: Timeline, { node, from }: Pick<Outage, 'node' | 'from'>): string[] {
   const before = views.filter(({ at, leader }) => at < from && leader !== null);
   return [...Map.groupBy(before, ({ channel }) => channel)].flatMap(([channel, all]) =>
     all.at(-1)!.leader === node && !all.at(-1)!.isRotating ? channel : [],

@@ -1,11 +1,11 @@
 import { isOfLostProcess } from '../evidence/failures.ts';
-import { between, endOf, firstAfter, lastUntil, MINUTE, type Period, SECOND } from '../evidence/time.ts';
+import { between, endOf, firstAfter, isWithin, lastUntil, MINUTE, type Period, SECOND } from '../evidence/time.ts';
 import type { NodeHistory, Timeline } from '../evidence/timeline.ts';
 import { consentersOf } from '../ordering/consenters.ts';
+import { cutsOf, isDuring } from '../ordering/cuts.ts';
 import type { ReadTransaction } from '../readTransaction.ts';
-import { isolatedSince } from './isolation.ts';
 import { type Recovery, recoveryOf } from './recovery.ts';
-import { type Complaint, STARTUP_MS, type Symptom, symptomsOf } from './symptoms.ts';
+import { type Complaint, isOfLag, STARTUP_MS, type Symptom, symptomsOf } from './symptoms.ts';
 
 /** A period in which one node did not work, from the first symptom to the proof of work. */
 export interface Outage extends Period {
@@ -16,7 +16,7 @@ export interface Outage extends Period {
   readonly starts: readonly number[];
   /** It was so short that it matters only if it cost a transaction. */
   readonly isBrief: boolean;
-  /** It ran, and it and another consenter missed each other. */
+  /** It ran, and only lacked blocks because of a cut. */
   readonly isIsolated?: true;
 }
 
@@ -47,9 +47,7 @@ function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly
   const close = (): void => {
     const outage = current.length === 0 ? null : judge(timeline, node, current, recoveryOf(timeline, node, current));
     if (outage !== null) {
-      const after = outages.at(-1)?.to ?? -Infinity;
-      const since = outage.starts.length > 0 ? null : isolatedSince(timeline, node.id, outage, after);
-      outages.push(since === null ? outage : { ...outage, from: since, isIsolated: true });
+      outages.push(isIsolated(timeline, outage) ? { ...outage, isIsolated: true } : outage);
     }
     current = [];
   };
@@ -73,6 +71,22 @@ function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly
   }
   close();
   return outages;
+}
+
+/** A node has caught up this long after a cut, unless something else is wrong with it. */
+const CATCH_UP_MS = 2 * MINUTE;
+
+function isIsolated(timeline: Timeline, outage: Outage): boolean {
+  const { node, from, starts, symptoms } = outage;
+  const cuts = cutsOf(timeline).filter(({ ends }) => ends.includes(node));
+  const end = Math.min(endOf(outage), timeline.at);
+  return (
+    starts.length === 0 &&
+    cuts.some((cut) => isDuring(from, cut)) &&
+    cuts.some((cut) => isWithin(end, cut, 0, CATCH_UP_MS)) &&
+    // Peers report an orderer that lacks blocks.
+    symptoms.every((one) => isOfLag(one) || (one.type === 'complaint' && timeline.names.kindOf(one.by) === 'peer'))
+  );
 }
 
 /** A node that has not reached it since its last outage still has the old connection. */

@@ -3,14 +3,14 @@ import { defineTexts } from '../../texts/templates.ts';
 import { causeOf } from '../causeOf.ts';
 import { type Seen, seenIn } from '../draft.ts';
 import { type Failure, failureOf, isOfLostProcess } from '../evidence/failures.ts';
-import type { Report } from '../evidence/reports.ts';
+import { type Report, silenceOf } from '../evidence/reports.ts';
 import { between, byTime, firstAfter, lastUntil, MINUTE, SECOND } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
 import { consentersOf } from '../ordering/consenters.ts';
+import { wereCut } from '../ordering/cuts.ts';
 import { termBefore } from '../ordering/terms.ts';
 import type { ReadTransaction } from '../readTransaction.ts';
 import { type Lag, lagsOf } from './lags.ts';
-import { onlyWaited } from './waitingConsenters.ts';
 
 const TEXTS = defineTexts('incident.symptom', {
   lostLeader: ['{node} lost its leader {leader}', '{node} 失去了领导者 {leader}'],
@@ -44,6 +44,9 @@ export type Symptom =
   | Complaint
   | { readonly type: 'own' | 'probe'; readonly at: number; readonly report: Report; readonly seen: Seen }
   | { readonly type: 'lag'; readonly at: number; readonly lag: Lag; readonly seen: Seen };
+
+export const isOfLag = (one: Symptom): boolean =>
+  one.type === 'lag' || (one.type === 'own' && one.report.kind === 'behind');
 
 /** Problems with which a node does no work. */
 const OWN: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
@@ -98,7 +101,8 @@ export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransa
       !hasThawed(timeline, complaint, lags.get(complaint.by) ?? []) &&
       !isRefuted(timeline, node, complaint) &&
       !isIgnoredBy(timeline, node, complaint) &&
-      !isOfWaitingConsenter(timeline, node, complaint)
+      !wereCut(timeline, node, complaint.by, complaint.seen.at) &&
+      !wentOnWithout(timeline, node, complaint)
     ) {
       add(node, { ...complaint, type: 'complaint', isEarly: complaint.isEarly || isEarly(timeline, node, complaint) });
     }
@@ -206,17 +210,13 @@ function* reported(timeline: Timeline): Generator<Raw> {
 /** `peer.gossip.aliveExpirationTimeout` by default. */
 const GOSSIP_EXPIRY_MS = 25 * SECOND;
 
-const HEARTBEAT_AGE = /last heartbeat was observed (?:(\d+)m)?([\d.]+)s ago/;
-const SILENCE = /^consenter \d+ has not responded for (?:(\d+) min )?([\d.]+) s$/;
-
 /** Missing heartbeats are reported long after the last one. If the node worked until shortly before the report, that refutes it. */
-function silentSince(timeline: Timeline, node: string, { at, message }: Report): number {
-  const [, minutes = 0, seconds] = HEARTBEAT_AGE.exec(message) ?? SILENCE.exec(message) ?? [];
-  const isGossip = message.startsWith('Closing connection to ');
-  if (seconds === undefined && !isGossip) {
+function silentSince(timeline: Timeline, node: string, report: Report): number {
+  const { at, message } = report;
+  const waited = message.startsWith('Closing connection to ') ? GOSSIP_EXPIRY_MS : silenceOf(report);
+  if (waited === null) {
     return at;
   }
-  const waited = isGossip ? GOSSIP_EXPIRY_MS : Number(minutes) * MINUTE + Number(seconds) * SECOND;
   const last = lastUntil(timeline.node(node).life, at)?.at ?? -Infinity;
   return last > at - waited / 2 ? last : Math.round(Math.max(at - waited, last + 0.2 * SECOND));
 }
@@ -328,12 +328,21 @@ function isRefuted(timeline: Timeline, node: string, { at, failure }: Pick<Compl
   return isOfLostProcess(failure) || next.at - at < BRIEF_MS;
 }
 
-const isOfWaitingConsenter = (
-  timeline: Timeline,
-  node: string,
-  { by, channel, source, isStanding, seen }: Raw[1],
-): boolean =>
-  source === 'node' && isStanding && channel !== null && onlyWaited(timeline, { at: seen.at, by, node, channel });
+/**
+ * A BFT consenter that is cut off misses all others, and Go's write nothing while they wait for it. If the same process then helps to
+ * make the next block, and the consenter that misses it does not, it has not failed.
+ */
+function wentOnWithout(timeline: Timeline, node: string, { by, channel, source, isStanding, seen }: Raw[1]): boolean {
+  if (source !== 'node' || !isStanding || channel === null || !consentersOf(timeline, channel).isBft) {
+    return false;
+  }
+  const block = firstAfter(timeline.blocks(channel), seen.at);
+  if (block === undefined) {
+    return false;
+  }
+  const tookPart = (id: string) => (block.times.get(id) ?? Infinity) <= block.at + BRIEF_MS;
+  return tookPart(node) && !tookPart(by) && timeline.ranThrough(node, seen.at, block.at - SECOND);
+}
 
 /** The other peer has responded, with a certificate that is not valid. */
 const refusesIdentity = ({ message }: Report): boolean => message.includes('unacceptable identity');

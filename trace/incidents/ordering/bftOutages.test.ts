@@ -39,18 +39,7 @@ test('does not end the incident of a BFT leader because a starting orderer takes
 });
 
 /** Consenter 1 is replaced at second 40. No block is made between second 18 and 41. */
-const replaced = (): BftScenario => replacing(new BftScenario().blocks(0, 20).blocks(41, 42).blocks(52, 80));
-
-function replacing(scenario: BftScenario): BftScenario {
-  const error = 'view change to view 1: a quorum has complained about leader 1';
-  for (const node of [2, 3, 4]) {
-    const consensus = { node, leader: 2, view: 1 };
-    scenario
-      .add(40, consenter(node), { point: 'node.event', event: 'no_leader', stage: 'began', error })
-      .add(40.1, consenter(node), { point: 'leader.consensus', stage: 'view_change', consensus });
-  }
-  return scenario;
-}
+const replaced = (): BftScenario => new BftScenario().blocks(0, 20).blocks(41, 42).blocks(52, 80).replace(40);
 
 /** Consenter 1 is away for 6 seconds. */
 function restarted(scenario: BftScenario, second: number): BftScenario {
@@ -81,82 +70,36 @@ test('gives a view change to the reports that led to it, and not to an outage th
   ]);
 });
 
-test('names all consenters that lost an isolated orderer, also those that it did not miss itself', async () => {
-  const scenario = new BftScenario().blocks(0, 20).blocks(20, 60, [2, 3, 4]);
-  const report = { point: 'node.event', event: 'consenter_unreachable', stage: 'began' } as const;
-  for (const node of [2, 3, 4]) {
-    scenario.add(24, consenter(node), { ...report, receiver: consenter(1).full, error: 'no response' });
-  }
-  for (const second of [25, 59]) {
-    scenario.add(second, consenter(1), { ...report, receiver: consenter(3).full, error: 'no response' });
-  }
-  expect(await titlesOf(scenario)).toEqual([
-    'orderer1.example.com is cut off from orderer2.example.com, orderer3.example.com and orderer4.example.com',
-  ]);
+test('does not let a brief restart hide that Go’s followers complained about the same leader', async () => {
+  const scenario = new BftScenario()
+    .blocks(0, 20)
+    .blocks(41, 60)
+    .add(25, consenter(1), { point: 'node.event', event: 'stopped', stage: 'began' })
+    .add(26, consenter(1), { point: 'node.start' })
+    .add(26, consenter(1), { point: 'leader.consensus', consensus: { node: 1, leader: 1, view: 0 } });
+  expect(await periodsOf(complainedInLogs(scenario))).toEqual([['no_leader', 35, 41]]);
 });
 
-/** Consenter 1 leads, and is cut off from second 19 to 60. The others replace it at second 40, and miss it only then. */
-function isolated(): BftScenario {
-  const scenario = new BftScenario().blocks(0, 20).blocks(41, 60, [2, 3, 4]).blocks(61, 80);
-  for (let number = 11; number <= 20; number++) {
-    scenario.add(60, consenter(1), { point: 'order.block', stage: 'written', block: { number } });
-  }
-  for (const node of [1, 2, 3, 4]) {
-    scenario
-      .add(-90, consenter(node), { point: 'leader.consensus', consensus: { node, leader: 1, view: 0 } })
-      .add(40, consenter(node), {
-        point: 'leader.complaint',
-        stage: 'request',
-        consensus: { node, leader: 1, view: 0 },
-      });
-  }
+test('tells no outage of a BFT orderer of which Go’s logs show only a broken stream', async () => {
+  const scenario = new BftScenario().blocks(0, 20, [2, 3, 4]).blocks(41, 60, [2, 3, 4]);
+  const error =
+    'Send of ConsensusRequest for channel  to orderer1.example.com(127.0.0.1:7051) took 1ms but failed due to EOF';
   for (const node of [2, 3, 4]) {
-    missed(scenario, { by: 1, other: node, from: 25, to: 60, silence: 5 });
-    missed(scenario, { by: node, other: 1, from: 44, to: 60, silence: 25 });
+    const fields = { event: 'consenter_unreachable', stage: 'began', receiver: consenter(1).full, error } as const;
+    scenario.add(21, consenter(node), { point: 'node.event', source: 'log', ...fields });
+  }
+  expect(await periodsOf(complainedInLogs(scenario))).toEqual([['no_leader', 35, 41]]);
+});
+
+/** At second 40, two of Go's followers complain about a request that they forwarded 5 seconds before. */
+function complainedInLogs(scenario: BftScenario): BftScenario {
+  const error = 'Request {aa bb} leader-forwarding timeout expired, complaining about leader: 1';
+  for (const node of [2, 3]) {
+    const fields = { event: 'no_leader', stage: 'began', error, duration_us: 5e6 } as const;
+    scenario.add(40, consenter(node), { point: 'node.event', source: 'log', ...fields });
   }
   return scenario;
 }
-
-function missed(scenario: BftScenario, link: Record<'by' | 'other' | 'from' | 'to' | 'silence', number>): BftScenario {
-  const report = { point: 'node.event', event: 'consenter_unreachable', receiver: consenter(link.other).full } as const;
-  const error = `consenter ${link.other} has not responded for ${link.silence} s`;
-  return scenario
-    .add(link.from, consenter(link.by), { ...report, stage: 'began', error })
-    .add(link.to, consenter(link.by), { ...report, stage: 'ended' });
-}
-
-test('tells a BFT leader that misses the others before they miss it as cut off, not as frozen', async () => {
-  expect(await periodsOf(isolated())).toEqual([['node_cut_off', 25, 60]]);
-});
-
-test('does not blame the followers whose votes another one misses while the BFT leader is cut off', async () => {
-  const scenario = isolated();
-  for (const other of [2, 4]) {
-    missed(scenario, { by: 3, other, from: 25, to: 40, silence: 5 });
-    // Under load, a follower that waits still writes records.
-    for (let second = 20; second < 40; second += 2) {
-      scenario.add(second, consenter(other), {
-        point: 'leader.consensus',
-        consensus: { node: other, leader: 1, view: 0 },
-      });
-    }
-  }
-  expect(await periodsOf(scenario)).toEqual([['node_cut_off', 25, 60]]);
-});
-
-test('does not tell a lost quorum if the last proposal of a cut-off BFT leader reached one follower on an idle channel', async () => {
-  const scenario = isolated();
-  for (const other of [2, 4]) {
-    missed(scenario, { by: 3, other, from: 25, to: 40, silence: 5 });
-  }
-  expect(await periodsOf(scenario)).toEqual([['node_cut_off', 25, 60]]);
-});
-
-test('says how long a channel ordered nothing until its cut-off BFT leader was replaced', async () => {
-  const [incident] = (await incidentsOf(replacing(isolated()).records)).incidents;
-  expect(render(incident!.title).en).toMatch(/^Leader orderer1.example.com was cut off/);
-  expect(render(incident!.cause).en).toMatch(/The channel \S+ ordered nothing for 16 s\.$/);
-});
 
 test('does not call a chaincode unavailable while its peer waits for the state database', async () => {
   const peer = exampleNode('peer', 'Org1MSP', 'peer0.org1.example.com', 7061);

@@ -1,4 +1,5 @@
 import { defineTexts, paragraph } from '../../texts/templates.ts';
+import type { Text } from '../../texts/text.ts';
 import { absorb, type Draft, nodeList, uniqueIds } from '../draft.ts';
 import { between, endOf, firstAfter, isWithin, type Period, SECOND, timeValue } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
@@ -110,7 +111,6 @@ interface Standstill {
 /** Periods without a block in which too many orderers were away. */
 function standstills(timeline: Timeline, channel: string, members: readonly NodeDraft[]): Standstill[] {
   const consenters = consentersOf(timeline, channel);
-  const blocks = timeline.blocks(channel);
   const found: Standstill[] = [];
   for (const { from } of members) {
     const count = consenters.at(from).length;
@@ -123,16 +123,12 @@ function standstills(timeline: Timeline, channel: string, members: readonly Node
     if (back === undefined || found.some(({ period }) => isWithin(from, period))) {
       continue;
     }
-    // A block proves a quorum, whatever the outages suggest. The last one may have been agreed just before.
-    const next = timeline.blockAfter(channel, from + 2 * SECOND) ?? Infinity;
-    const isIdle = back !== Infinity && between(blocks, back, back + TOGETHER_MS).length === 0;
-    const to = isIdle ? Math.min(back, next) : next;
-    if (Math.min(to, timeline.at) - from >= (to === Infinity ? 0 : MIN_STANDSTILL_MS)) {
-      const period = { from, to: to === Infinity ? null : to };
+    const period = standstillFrom(timeline, channel, from, back);
+    if (period !== null) {
       found.push({
         period,
         away: members.filter((one) =>
-          one.from > from ? one.from < Math.min(to, back) : isAwayAt(timeline, one, from),
+          one.from > from ? one.from < Math.min(endOf(period), back) : isAwayAt(timeline, one, from),
         ),
       });
     }
@@ -140,11 +136,28 @@ function standstills(timeline: Timeline, channel: string, members: readonly Node
   return found;
 }
 
+/** The time without a block after a quorum was lost; null if it is too short. @param back when enough orderers worked again */
+export function standstillFrom(timeline: Timeline, channel: string, from: number, back: number): Period | null {
+  // A block proves a quorum, whatever the outages suggest. The last one may have been agreed just before.
+  const next = timeline.blockAfter(channel, from + 2 * SECOND) ?? Infinity;
+  const isIdle = back !== Infinity && between(timeline.blocks(channel), back, back + TOGETHER_MS).length === 0;
+  const to = isIdle ? Math.min(back, next) : next;
+  if (to === Infinity) {
+    return timeline.at >= from ? { from, to: null } : null;
+  }
+  return Math.min(to, timeline.at) - from >= MIN_STANDSTILL_MS ? { from, to } : null;
+}
+
+export const lostQuorumTitle = (channel: string, { to }: Period): Text =>
+  (to === null ? TEXTS.title : TEXTS.ended)({ channel });
+
+export const whatFailed = ({ title, from }: Draft): Text => TEXTS.since({ what: title, time: timeValue(from) });
+
 /** Nodes repeat a complaint every minute. */
 const COMPLAINT_HOLDS_MS = 75 * SECOND;
 
 /** An orderer without a log may be back although nothing shows it, so old complaints do not prove that it is still away. */
-function isAwayAt(timeline: Timeline, draft: NodeDraft, at: number): boolean {
+export function isAwayAt(timeline: Timeline, draft: NodeDraft, at: number): boolean {
   const { node, symptoms } = draft.outage;
   const isKnown = (symptom: Symptom) =>
     symptom.type !== 'complaint' || symptom.isStanding || Math.abs(symptom.at - at) < COMPLAINT_HOLDS_MS;
@@ -181,12 +194,12 @@ function lostQuorum(timeline: Timeline, channel: string, period: Period, away: r
     channel,
     nodes,
     ...period,
-    title: (isOpen ? TEXTS.title : TEXTS.ended)({ channel }),
+    title: lostQuorumTitle(channel, period),
     cause: paragraph(
       (!isKnown ? TEXTS.atMost : !isOpen ? TEXTS.responded : responding === 1 ? TEXTS.oneResponds : TEXTS.respond)(
         values,
       ),
-      ...away.map(({ title, from }) => TEXTS.since({ what: title, time: timeValue(from) })),
+      ...away.map(whatFailed),
       consenters.isComplete ? null : TEXTS.asLogged(),
     ),
     remedy: isOpen ? remedy : TEXTS.lookAt({ nodes: nodeList(nodes) }),

@@ -213,6 +213,17 @@ describe('a node tells of itself', () => {
     expect(events.flatMap(({ error }) => error ?? [])).toEqual([lines[1]![0]]);
   });
 
+  it('how long a request had been forwarded when it complains about the same request', () => {
+    const forward = (id: string): Line => [`Request {aa ${id}} timeout expired, forwarding request to leader: 1`, c];
+    const complaint: Line = ['Request {aa 01} leader-forwarding timeout expired, complaining about leader: 1', c];
+    const waited = (...lines: Line[]) =>
+      ftlOfAllFormats(entries('orderer.consensus.smartbft.consensus', lines)).flatMap(({ event, duration_us }) =>
+        event === 'no_leader' ? [duration_us] : [],
+      );
+    expect(waited(forward('01'), forward('02'), complaint)).toEqual([2000]);
+    expect(waited(forward('02'), complaint)).toEqual([undefined]);
+  });
+
   it('which peers it reaches again', () => {
     const down = entries('gossip.comm', [
       ["p1.one:7051, PKIid:aa isn't responsive: EOF"],

@@ -23,6 +23,8 @@ export interface BftChainModules {
 
 const MIN_TICK_MS = 5;
 const MAX_TICK_MS = 100;
+/** Every consenter answers it, whatever its role and view. */
+const QUESTION = encodeMessage({ type: 'stateTransferRequest' });
 
 /** Drives the state machine of one channel: gives it time, messages and requests, and saves, sends and runs what it returns. */
 export class BftChain {
@@ -89,9 +91,10 @@ export class BftChain {
   }
 
   start(): void {
-    const { metrics, support } = this.#context;
+    const { metrics, support, records } = this.#context;
     metrics.committedBlock.set(support.height - 1);
     this.#configure();
+    records.watchConsenters((id) => this.#link.sendConsensus(id, QUESTION));
     this.#input(() => {});
     this.#recalling = this.#ledger.recall((ids) => this.#input(() => this.#node.recallRequests(ids)) ?? false);
   }
@@ -118,7 +121,7 @@ export class BftChain {
   /** @throws ProtoError, which ends the sender's stream */
   #receive(from: number, payload: Uint8Array): undefined {
     const message = decodeMessage(payload);
-    this.#context.records.heard(from);
+    this.#context.records.heard(from, message.type);
     // While nothing can be saved, nothing is sent, and answers would pile up.
     if (this.#saves.failure === null) {
       if (message.type === 'prePrepare') {

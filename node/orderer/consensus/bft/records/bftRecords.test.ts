@@ -39,7 +39,7 @@ function start(node: number, decisionsPerLeader = 0): void {
   const members = [1, 2, 3, 4].map((id) => ({ id, endpoint: `orderer${id}:7050` }));
   records.configure(members, { decisionsPerLeader, requestForwardTimeout: 2000 });
   records.event({ type: 'leaderChanged', ...SLOT, leader: 1, previous: NO_NODE, cause: 'start' });
-  members.forEach(({ id }) => records.heard(id));
+  members.forEach(({ id }) => records.heard(id, 'commit'));
   [written, problems] = [[], []];
 }
 
@@ -182,15 +182,46 @@ test('records a turn of the rotation only before a complaint', () => {
   ]);
 });
 
-test('reports a consenter that does not vote as unreachable, and none in an idle channel', async () => {
+/** The consenters in the returned set answer each question. */
+function answering(...ids: readonly number[]): Set<number> {
+  const running = new Set(ids);
+  records.watchConsenters((id) => running.has(id) && queueMicrotask(() => records.heard(id, 'stateTransferResponse')));
+  return running;
+}
+
+test('reports a consenter of an idle channel as unreachable 5 seconds after a question that it does not answer', async () => {
   start(2);
+  const running = answering(1, 3, 4);
   await vi.advanceTimersByTimeAsync(120_000);
+  running.delete(4);
+  await vi.advanceTimersByTimeAsync(7000);
   expect(problems).toEqual([]);
-  records.event(proposed(1));
-  [1, 3].forEach((id) => records.heard(id));
-  await vi.advanceTimersByTimeAsync(10_000);
-  records.heard(4);
-  expect(problems).toEqual(['consenter_unreachable c/4 began', 'consenter_unreachable c/4 ended']);
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(problems).toEqual(['consenter_unreachable c/4 began']);
+  running.add(4);
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(problems.slice(1)).toEqual(['consenter_unreachable c/4 ended']);
+});
+
+test('asks no consenter whose votes arrive, and counts the silence from its last vote', async () => {
+  start(2);
+  const asked: number[] = [];
+  records.watchConsenters((id) => asked.push(id));
+  for (let second = 0; second < 6; second++) {
+    await vi.advanceTimersByTimeAsync(1000);
+    [1, 3].forEach((id) => records.heard(id, 'commit'));
+  }
+  expect(new Set(asked)).toEqual(new Set([4]));
+  expect(problems).toEqual(['consenter_unreachable c/4 began']);
+});
+
+test('does not take an answer about its state for the return of a leader whose heartbeats have ceased', () => {
+  start(2);
+  records.event(complained('heartbeatTimeout'));
+  records.heard(1, 'stateTransferResponse');
+  expect(problems).toEqual(['no_leader began']);
+  records.heard(1, 'heartBeat');
+  expect(problems).toEqual(['no_leader began', 'no_leader ended']);
 });
 
 test.for([
@@ -238,24 +269,13 @@ test('limits what a liar can make it write, and still records the proof against 
   ]);
 });
 
-test('reports the consenters that failed just before a proposal once it has waited in vain for their votes', async () => {
+test('misses no consenter while it is stopped by its own fault', async () => {
   start(2);
-  await vi.advanceTimersByTimeAsync(1000);
-  records.event(proposed(1));
-  records.heard(1);
-  await vi.advanceTimersByTimeAsync(7000);
-  expect(problems).toEqual(['consenter_unreachable c/3 began', 'consenter_unreachable c/4 began']);
-});
-
-test('misses no votes while it is stopped by its own fault', async () => {
-  start(2);
-  await vi.advanceTimersByTimeAsync(1000);
-  records.event(proposed(1));
+  answering(1, 3);
   records.stopped('ENOSPC');
   await vi.advanceTimersByTimeAsync(7000);
   expect(problems).toEqual(['disk_full began']);
   records.resumed();
-  [1, 3].forEach((id) => records.heard(id));
   await vi.advanceTimersByTimeAsync(7000);
   expect(problems.slice(1)).toEqual(['disk_full ended', 'consenter_unreachable c/4 began']);
 });

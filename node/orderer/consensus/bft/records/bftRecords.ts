@@ -2,13 +2,14 @@ import type { BlockView } from '#node/protos/blockView.ts';
 import { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
 import type { ConsenterAddress } from '#node/tracing/otherConsenters.ts';
 import type { ConsensusFields, Tracer } from '#node/tracing/tracer.ts';
+import type { Message } from '../core/messages.ts';
 import type { BftEvent, BftOptions, Request } from '../core/nodeTypes.ts';
 import { BlockRecords } from './blockRecords.ts';
 import { LeaderRecords } from './leaderRecords.ts';
 import { MisbehaviourRecords } from './misbehaviourRecords.ts';
-import { MissedVotes } from './missedVotes.ts';
 import { RecordBudget } from './recordBudget.ts';
 import { type EventOf, type RecordContext, toMicros } from './recordContext.ts';
+import { SilentConsenters } from './silentConsenters.ts';
 
 /** For each stage of `order.forward`. A leader that does nothing makes every request in the pool overdue. */
 const LATE_REQUESTS_PER_MINUTE = 3000;
@@ -28,7 +29,7 @@ const DROP_ERRORS = {
 export class BftRecords {
   readonly #context: RecordContext;
   readonly #consenter: ConsenterEvents;
-  readonly #votes: MissedVotes;
+  readonly #others: SilentConsenters;
   readonly #blocks: BlockRecords;
   readonly #leaders: LeaderRecords;
   readonly #misbehaviour: MisbehaviourRecords;
@@ -47,7 +48,7 @@ export class BftRecords {
   ) {
     this.#firstNumber = height;
     this.#consenter = new ConsenterEvents(tracer, channelId, node);
-    this.#votes = new MissedVotes(tracer, channelId, node);
+    this.#others = new SilentConsenters(tracer, channelId, node);
     this.#context = {
       channelId,
       node,
@@ -64,7 +65,7 @@ export class BftRecords {
     consenters: readonly ConsenterAddress[],
     options: Pick<BftOptions, 'decisionsPerLeader' | 'requestForwardTimeout'>,
   ): void {
-    this.#votes.configure(consenters);
+    this.#others.configure(consenters);
     this.#leaders.configure(options.decisionsPerLeader);
     this.#forwardTimeoutMs = options.requestForwardTimeout;
   }
@@ -73,13 +74,10 @@ export class BftRecords {
   event(event: BftEvent): void {
     switch (event.type) {
       case 'proposed':
-        this.#votes.proposalWaits(true);
-        this.#votes.expectAll();
         return this.#blocks.proposed(event);
       case 'prepared':
         return this.#blocks.prepared(event);
       case 'decided':
-        this.#votes.proposalWaits(false);
         this.#leaders.decided(event);
         return this.#blocks.decided(event);
       case 'requestForwarded':
@@ -89,12 +87,8 @@ export class BftRecords {
       case 'complained':
         return this.#complained(event);
       case 'viewChangeBegun':
-        // Requests may time out before heartbeats do. A leader that still runs answers the complaints at once.
-        this.#votes.expectedSinceHeard(event.leader);
-        this.#votes.expectAll();
         return this.#leaders.viewChangeBegun(event);
       case 'viewChangeEnded':
-        this.#votes.proposalWaits(false);
         return this.#leaders.viewChangeEnded(event);
       case 'leaderChanged':
         this.#firstSeq ??= event.seq;
@@ -113,9 +107,6 @@ export class BftRecords {
         this.#firstSeq ??= event.seq;
         return event.reason === 'behind' ? this.#consenter.behind(null) : undefined;
       case 'syncEnded':
-        if (event.decisions > 0) {
-          this.#votes.proposalWaits(false);
-        }
         return this.#consenter.caughtUp();
       // The block names its signers, the new view those that complained, and `configure` the consenters.
       case 'committed':
@@ -130,9 +121,18 @@ export class BftRecords {
   }
 
   /** A message came from another consenter. */
-  heard(id: number): void {
-    this.#votes.heard(id);
-    this.#leaders.heard(id);
+  heard(id: number, type: Message['type']): void {
+    const isOfState = type === 'stateTransferRequest' || type === 'stateTransferResponse';
+    this.#others.heard(id, isOfState || type === 'heartBeat');
+    // A leader that only answers questions does not lead.
+    if (!isOfState) {
+      this.#leaders.heard(id);
+    }
+  }
+
+  /** Starts to report consenters that are silent. @param ask sends one of them a question for its state */
+  watchConsenters(ask: (id: number) => void): void {
+    this.#others.watch(ask);
   }
 
   /** This orderer gives up a transaction that it has accepted. */
@@ -142,32 +142,29 @@ export class BftRecords {
 
   stopped(error: string): void {
     this.#consenter.stopped(error);
-    this.#votes.stopped();
+    this.#others.stopped();
   }
 
   resumed(): void {
     this.#consenter.resumed();
-    this.#votes.resumed();
+    this.#others.resumed();
   }
 
   evicted(): void {
     this.#leaders.close();
-    this.#votes.close();
+    this.#others.close();
     this.#consenter.evicted();
   }
 
   close(): void {
     this.#leaders.close();
-    this.#votes.close();
+    this.#others.close();
     this.#consenter.close();
   }
 
   #complained(event: EventOf<'complained'>): void {
-    const { reason, request, leader, leaderActive, overtaken, decisionsSince } = event;
+    const { request, leaderActive, overtaken, decisionsSince } = event;
     this.#leaders.complained(event);
-    if (reason === 'heartbeatTimeout') {
-      this.#votes.expectedSinceHeard(leader);
-    }
     if (request === null || request.isolated) {
       return;
     }

@@ -1,0 +1,104 @@
+import { expect, test } from 'vitest';
+import { BftScenario, consenter } from '#test/kit/trace/bftScenario.ts';
+import { secondOf } from '#test/kit/trace/scenario.ts';
+import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
+import { render } from '../../texts/render.ts';
+import type { Text } from '../../texts/text.ts';
+
+/** Consenter 1 leads. The last block before the trouble is from second 18. */
+function working(): BftScenario {
+  const scenario = new BftScenario().blocks(0, 20);
+  for (const node of [1, 2, 3, 4]) {
+    scenario.add(-90, consenter(node), { point: 'leader.consensus', consensus: { node, leader: 1, view: 0 } });
+  }
+  return scenario;
+}
+
+function cut(scenario: BftScenario, ones: readonly number[], others: readonly number[], to: number | null, from = 19) {
+  for (const one of ones) {
+    for (const other of others) {
+      scenario.miss(one, other, from, to).miss(other, one, from, to);
+    }
+  }
+  return scenario;
+}
+
+const short = (text: Text): string =>
+  render(text)
+    .en.replaceAll('.example.com', '')
+    .replace(/\d\d:\d\d:\d\d\.\d+/g, 'T');
+
+async function told({ records }: BftScenario) {
+  return (await incidentsOf(records)).incidents.map(({ kind, severity, from, to, title, cause }) => ({
+    what: [kind, severity, secondOf(from), secondOf(to), short(title)],
+    cause: short(cause),
+  }));
+}
+
+const whatOf = async (scenario: BftScenario) => (await told(scenario)).map(({ what }) => what);
+
+test('tells a BFT leader that is cut off from all as one incident, with the time in which the channel stood', async () => {
+  const scenario = working().blocks(41, 60, [2, 3, 4]).blocks(61, 80).replace(40, 'request').pull(60, 1, 11, 20);
+  expect(await told(cut(scenario, [1], [2, 3, 4], 60))).toEqual([
+    {
+      what: ['node_cut_off', 'critical', 19, 60, 'Leader orderer1 was cut off from orderer2, orderer3 and orderer4'],
+      cause:
+        'orderer1 had no connection with orderer2, orderer3 and orderer4 from about T on. Both ends ran, and each reported the other. ' +
+        'orderer1 had the blocks 11 to 15 of mychannel up to 19 s late. The channel mychannel ordered nothing for 22 s.',
+    },
+  ]);
+});
+
+test('names only the broken links of a BFT leader that still reaches one follower', async () => {
+  const scenario = working().blocks(41, 80).replace(40, 'request');
+  expect(await whatOf(cut(scenario, [1], [3, 4], 60))).toEqual([
+    ['node_cut_off', 'critical', 19, 60, 'Leader orderer1 was cut off from orderer3 and orderer4'],
+  ]);
+});
+
+test('does not call a cut-off BFT follower frozen, although it writes nothing else', async () => {
+  const scenario = working().blocks(20, 60, [1, 2, 3]).blocks(61, 80).pull(60, 4, 11, 30);
+  expect(await whatOf(cut(scenario, [4], [1, 2, 3], 60))).toEqual([
+    ['node_cut_off', 'error', 19, 60, 'orderer4 was cut off from orderer1, orderer2 and orderer3'],
+  ]);
+});
+
+test('tells two halves of a BFT channel as a lost quorum, while it lasts and afterwards', async () => {
+  expect(await whatOf(cut(working(), [1, 2], [3, 4], null))).toEqual([
+    ['quorum_lost', 'critical', 19, null, 'Nothing can be ordered on mychannel: the quorum is lost'],
+  ]);
+  expect(await told(cut(working().blocks(61, 80).replace(60, 'request'), [1, 2], [3, 4], 60))).toEqual([
+    {
+      what: ['quorum_lost', 'critical', 19, 61, 'The ordering service of mychannel lost its quorum'],
+      cause:
+        '3 of the 4 orderers must all reach each other, and no 3 did. orderer1 had no connection with orderer3 and orderer4 from about T on. ' +
+        'orderer2 had no connection with orderer3 and orderer4 from about T on.',
+    },
+  ]);
+});
+
+test('tells a lost quorum when an orderer fails while two others have long been cut off from each other', async () => {
+  const scenario = cut(working().blocks(20, 100), [2], [3], null);
+  for (const [by, other] of [
+    [2, 3],
+    [3, 2],
+  ] as const) {
+    scenario.miss(by, other, 79, null);
+  }
+  [1, 2, 3].forEach((by) => scenario.miss(by, 4, 99, null));
+  scenario.add(115, consenter(1), { point: 'node.identity' });
+  expect(await whatOf(scenario)).toEqual([
+    ['quorum_lost', 'critical', 99, null, 'Nothing can be ordered on mychannel: the quorum is lost'],
+    ['node_unreachable', 'error', 99, null, 'orderer4 is unreachable'],
+    ['node_cut_off', 'warning', 19, null, 'orderer2 is cut off from orderer3'],
+  ]);
+});
+
+test('tells no cut between an orderer that died with a report open and one that was started afterwards', async () => {
+  const scenario = working()
+    .miss(3, 4, 19, null)
+    .add(30, consenter(4), { point: 'node.start' })
+    .miss(4, 3, 30, null)
+    .add(50, consenter(1), { point: 'node.identity' });
+  expect((await whatOf(scenario)).map(([kind]) => kind)).not.toContain('node_cut_off');
+});
