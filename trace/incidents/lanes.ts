@@ -50,7 +50,10 @@ function periodsOf(
     (one) => one.kind === 'no_leader' && one.source === 'node' && one.node === id && one.channel === channel,
   );
   const absences = outages
-    .filter(({ outage, kind }) => outage.node === id && kind !== 'peer_behind' && kind !== 'node_cut_off')
+    .filter(
+      ({ outage, kind }) =>
+        outage.node === id && outage.isIsolated !== true && kind !== 'peer_behind' && kind !== 'node_cut_off',
+    )
     .map(({ outage, kind }) => {
       const crash = outage.symptoms.find(
         (one) => one.type === 'own' && ['panic', 'start_failed'].includes(one.report.kind),

@@ -262,7 +262,6 @@ function frozen({ timeline, outage, own, probes, complaints, node, subject, isOp
     !next.isStart &&
     next.at - outage.from >= 7 * SECOND &&
     isMissed &&
-    outage.isIsolated !== true &&
     !own.some(({ at }) => at < next.at)
   ) {
     // On an idle channel, others hear it long before it has something to record.

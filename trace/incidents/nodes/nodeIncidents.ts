@@ -25,9 +25,11 @@ export interface NodeDraft extends Draft {
 /** The channels in which the orderer was the leader when it failed. */
 export function ledChannels({ views }: Timeline, { node, from }: Pick<Outage, 'node' | 'from'>): string[] {
   const before = views.filter(({ at, leader }) => at < from && leader !== null);
-  return [...Map.groupBy(before, ({ channel }) => channel)].flatMap(([channel, all]) =>
-    all.at(-1)!.leader === node && !all.at(-1)!.isRotating ? channel : [],
-  );
+  return [...Map.groupBy(before, ({ channel }) => channel)].flatMap(([channel, all]) => {
+    // A BFT orderer starts in its old view.
+    const latest = all.reduce((a, b) => ((b.bftView ?? Infinity) < (a.bftView ?? 0) ? a : b));
+    return latest.leader === node && !latest.isRotating ? channel : [];
+  });
 }
 
 export function nodeIncident(timeline: Timeline, outage: Outage): NodeDraft {

@@ -2,7 +2,7 @@ import { isOfLostProcess } from '../evidence/failures.ts';
 import { between, endOf, firstAfter, isWithin, lastUntil, MINUTE, type Period, SECOND } from '../evidence/time.ts';
 import type { NodeHistory, Timeline } from '../evidence/timeline.ts';
 import { consentersOf } from '../ordering/consenters.ts';
-import { cutsOf, isDuring } from '../ordering/cuts.ts';
+import { cutsOf, isCutAt } from '../ordering/cuts.ts';
 import type { ReadTransaction } from '../readTransaction.ts';
 import { type Recovery, recoveryOf } from './recovery.ts';
 import { type Complaint, isOfLag, STARTUP_MS, type Symptom, symptomsOf } from './symptoms.ts';
@@ -16,7 +16,7 @@ export interface Outage extends Period {
   readonly starts: readonly number[];
   /** It was so short that it matters only if it cost a transaction. */
   readonly isBrief: boolean;
-  /** It ran, and only lacked blocks because of a cut. */
+  /** It only lacked blocks because of a cut. */
   readonly isIsolated?: true;
 }
 
@@ -34,9 +34,18 @@ const MIN_SILENCE_MS = 8 * SECOND;
 /** The outages of all nodes, sorted by start. */
 export function outagesOf(timeline: Timeline, transactions: readonly ReadTransaction[]): Outage[] {
   return [...symptomsOf(timeline, transactions)]
-    .flatMap(([id, symptoms]) => outagesOfNode(timeline, timeline.node(id), symptoms))
+    .flatMap(([id, symptoms]) => {
+      // A node may also fail while it is cut off.
+      const { ofCut = [], own = [] } = Object.groupBy(symptoms, (one) =>
+        isOfCut(timeline, id, one) ? 'ofCut' : 'own',
+      );
+      const node = timeline.node(id);
+      return outagesOfNode(timeline, node, own).concat(outagesOfNode(timeline, node, ofCut).map(asIsolated));
+    })
     .toSorted((a, b) => a.from - b.from || (a.node < b.node ? -1 : 1));
 }
+
+const asIsolated = (outage: Outage): Outage => ({ ...outage, isIsolated: true });
 
 /** Long outages repeat their symptoms, and later ones tell nothing new. */
 const MAX_COMPLAINTS = 200;
@@ -47,7 +56,7 @@ function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly
   const close = (): void => {
     const outage = current.length === 0 ? null : judge(timeline, node, current, recoveryOf(timeline, node, current));
     if (outage !== null) {
-      outages.push(isIsolated(timeline, outage) ? { ...outage, isIsolated: true } : outage);
+      outages.push(outage);
     }
     current = [];
   };
@@ -76,16 +85,18 @@ function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly
 /** A node has caught up this long after a cut, unless something else is wrong with it. */
 const CATCH_UP_MS = 2 * MINUTE;
 
-function isIsolated(timeline: Timeline, outage: Outage): boolean {
-  const { node, from, starts, symptoms } = outage;
-  const cuts = cutsOf(timeline).filter(({ ends }) => ends.includes(node));
-  const end = Math.min(endOf(outage), timeline.at);
+function isOfCut(timeline: Timeline, node: string, symptom: Symptom): boolean {
+  if (!isCutAt(timeline, node, symptom.at)) {
+    return false;
+  }
+  if (symptom.type === 'lag') {
+    const end = symptom.lag.until ?? timeline.at;
+    return cutsOf(timeline).some((cut) => cut.ends.includes(node) && isWithin(end, cut, 0, CATCH_UP_MS));
+  }
+  // Peers report an orderer that lacks blocks.
   return (
-    starts.length === 0 &&
-    cuts.some((cut) => isDuring(from, cut)) &&
-    cuts.some((cut) => isWithin(end, cut, 0, CATCH_UP_MS)) &&
-    // Peers report an orderer that lacks blocks.
-    symptoms.every((one) => isOfLag(one) || (one.type === 'complaint' && timeline.names.kindOf(one.by) === 'peer'))
+    isOfLag(symptom) ||
+    (symptom.type === 'complaint' && symptom.failure === 'silent' && timeline.names.kindOf(symptom.by) === 'peer')
   );
 }
 

@@ -1,6 +1,7 @@
 import { EXITS } from '../../nodeEvents.ts';
 import { between, firstAfter, indexAfter, lastUntil, SECOND } from '../evidence/time.ts';
 import type { NodeHistory, Timeline, Work } from '../evidence/timeline.ts';
+import { isCutAt } from '../ordering/cuts.ts';
 import { channelStopsOf, retiredAt, stoppedUntil } from './channelStops.ts';
 import type { Symptom } from './symptoms.ts';
 
@@ -94,7 +95,9 @@ function contactAfter(
     return null;
   }
   const holdsAt = contact.at + (hasCrashed ? STABLE_MS : contact.source === 'log' ? CONNECTED_MS : 0);
-  return holdsAt > timeline.at || owesBlock(timeline, node, symptoms[0]!.at, holdsAt)
+  // A node that is cut off cannot get its blocks, however well it works.
+  return holdsAt > timeline.at ||
+    (owesBlock(timeline, node, symptoms[0]!.at, holdsAt) && !isCutAt(timeline, node.id, holdsAt))
     ? null
     : { at: contact.at, work: null, holdsAt };
 }

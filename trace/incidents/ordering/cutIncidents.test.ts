@@ -63,6 +63,22 @@ test('does not call a cut-off BFT follower frozen, although it writes nothing el
   ]);
 });
 
+test('tells one cut, and no long outage, if the isolated orderer is restarted during it', async () => {
+  const scenario = working()
+    .blocks(20, 80, [1, 2, 3])
+    .blocks(81, 100)
+    .add(40, consenter(4), { point: 'node.event', event: 'stopped', stage: 'began' })
+    .add(42, consenter(4), { point: 'node.start' })
+    .add(42, consenter(4), { point: 'leader.consensus', consensus: { node: 4, leader: 1, view: 0 } })
+    .pull(80, 4, 11, 40);
+  for (const other of [1, 2, 3]) {
+    scenario.miss(other, 4, 19, 80).miss(4, other, 19, null).miss(4, other, 43, 80);
+  }
+  expect(await whatOf(scenario)).toEqual([
+    ['node_cut_off', 'error', 19, 80, 'orderer4 was cut off from orderer1, orderer2 and orderer3'],
+  ]);
+});
+
 test('tells two halves of a BFT channel as a lost quorum, while it lasts and afterwards', async () => {
   expect(await whatOf(cut(working(), [1, 2], [3, 4], null))).toEqual([
     ['quorum_lost', 'critical', 19, null, 'Nothing can be ordered on mychannel: the quorum is lost'],

@@ -4,6 +4,7 @@ import { absorb, bestFit, type Draft, nodeList, seenIn, uniqueIds } from '../dra
 import { endOf, isWithin, laterEnd, MINUTE, overlaps, runsOf, SECOND, timeValue } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
 import { lateBlocks } from '../nodes/diagnose.ts';
+import { LAG_MS } from '../nodes/lags.ts';
 import { ledChannels, type NodeDraft } from '../nodes/nodeIncidents.ts';
 import { REMEDIES, TITLES } from '../nodes/outageTexts.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
@@ -44,10 +45,7 @@ const TOGETHER_MS = MINUTE;
 export function cutIncidents(timeline: Timeline, drafts: readonly NodeDraft[]): Draft[] {
   const groups: Cut[][] = [];
   for (const cut of cutsOf(timeline)) {
-    const isAkin = (other: Cut) =>
-      overlaps(other, cut) &&
-      cut.from - other.from <= TOGETHER_MS &&
-      (other.channel === cut.channel || other.ends.some((id) => cut.ends.includes(id)));
+    const isAkin = (other: Cut) => beganTogether(other, cut) || continues(other, cut);
     const group = groups.find((all) => all.some(isAkin));
     if (group === undefined) {
       groups.push([cut]);
@@ -69,16 +67,26 @@ export function cutIncidents(timeline: Timeline, drafts: readonly NodeDraft[]): 
         (one) =>
           (one.channel ?? channel) === channel &&
           overlaps(one, quorum) &&
-          one.from >= quorum.from - TOGETHER_MS &&
+          // One that has cost a node its blocks before is an incident of its own.
+          one.from >= quorum.from - (one.severity === 'warning' ? TOGETHER_MS : LAG_MS) &&
           Math.min(endOf(one), timeline.at) <= endOf(quorum) + TOGETHER_MS &&
           (one.to !== null || quorum.to === null),
       );
       parts.forEach((one) => absorbed.add(one));
-      return { ...parts.reduce(absorb, quorum), from: Math.min(quorum.from, ...parts.map(({ from }) => from)) };
+      return parts.reduce(absorb, quorum);
     }),
   );
   return [...incidents.filter((one) => !absorbed.has(one)), ...quorums];
 }
+
+const beganTogether = (first: Cut, next: Cut): boolean =>
+  overlaps(first, next) &&
+  next.from - first.from <= TOGETHER_MS &&
+  (first.channel === next.channel || first.ends.some((id) => next.ends.includes(id)));
+
+/** As after a restart of one end. */
+const continues = (first: Cut, next: Cut): boolean =>
+  first.ends.every((id) => next.ends.includes(id)) && isWithin(next.from, first, 0, 20 * SECOND);
 
 const nodesOf = (cuts: readonly Cut[]): string[] => uniqueIds(cuts.flatMap(({ ends }) => ends));
 const othersOf = (cuts: readonly Cut[], id: string) => nodeList(nodesOf(cuts).filter((other) => other !== id));
@@ -112,7 +120,7 @@ function cutIncident(timeline: Timeline, cuts: readonly Cut[], lagging: readonly
     // Its nodes change with each further report.
     subject: 'cut',
     from,
-    to: lagging.map(({ to }) => to).reduce(laterEnd, healed),
+    to: lagging.map(({ to }) => to ?? healed).reduce(laterEnd, healed),
     ...wordsOf(cuts, centre, centres.length === 1 && led(centres[0]!).length > 0, healed === null),
     cause: paragraph(...sentencesOf(cuts), TEXTS.bothEnds(), ...late),
     evidence: evidenceOf(cuts),
@@ -138,6 +146,8 @@ function wordsOf(
   };
 }
 
+const isApart = (a: Cut, b: Cut): boolean => b.from - a.from > 5 * SECOND || (a.to === null) !== (b.to === null);
+
 /** Names each broken link once, beginning with the node that has lost most. */
 function sentencesOf(cuts: readonly Cut[]): Text[] {
   const ofNode = (id: string) => cuts.filter(({ ends }) => ends.includes(id));
@@ -145,7 +155,6 @@ function sentencesOf(cuts: readonly Cut[]): Text[] {
   if (centre === undefined) {
     return [];
   }
-  const isApart = (a: Cut, b: Cut) => b.from - a.from > 5 * SECOND || (a.to === null) !== (b.to === null);
   return [
     ...runsOf(ofNode(centre), isApart).map((run) =>
       (run[0]!.to === null ? TEXTS.has : TEXTS.had)({

@@ -34,6 +34,9 @@ export function cutsOf(timeline: Timeline): readonly Cut[] {
 export const wereCut = (timeline: Timeline, one: string, other: string, at: number): boolean =>
   cutsOf(timeline).some((cut) => cut.ends.includes(one) && cut.ends.includes(other) && isDuring(at, cut));
 
+export const isCutAt = (timeline: Timeline, node: string, at: number): boolean =>
+  cutsOf(timeline).some((cut) => cut.ends.includes(node) && isDuring(at, cut));
+
 export const isDuring = (at: number, cut: Cut): boolean => isWithin(at, cut, APART_MS, APART_MS);
 
 function findCuts(timeline: Timeline): Cut[] {
