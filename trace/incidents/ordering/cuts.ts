@@ -39,6 +39,8 @@ export const isCutAt = (timeline: Timeline, node: string, at: number): boolean =
 
 export const isDuring = (at: number, cut: Cut): boolean => isWithin(at, cut, APART_MS, APART_MS);
 
+const endsOf = ({ node, other }: Report) => [node, other!].toSorted() as [string, string];
+
 function findCuts(timeline: Timeline): Cut[] {
   const reports = timeline.reports.filter(
     ({ kind, source, other, channel }) =>
@@ -48,7 +50,6 @@ function findCuts(timeline: Timeline): Cut[] {
       channel !== null &&
       consentersOf(timeline, channel).isBft,
   );
-  const endsOf = ({ node, other }: Report) => [node, other!].toSorted() as [string, string];
   return [...Map.groupBy(reports, (one) => `${one.channel}\0${endsOf(one).join('\0')}`).values()]
     .flatMap((all) => {
       const link = { channel: all[0]!.channel!, ends: endsOf(all[0]!) };
