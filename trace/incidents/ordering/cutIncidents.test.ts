@@ -79,6 +79,21 @@ test('tells one cut, and no long outage, if the isolated orderer is restarted du
   ]);
 });
 
+test('keeps two cuts of an idle BFT channel apart, although no election and no block lies between them', async () => {
+  const scenario = cut(cut(working(), [4], [1, 2, 3], 50), [1], [2], 130, 100);
+  const report = { point: 'node.event', event: 'no_leader' } as const;
+  const error = 'Heartbeat timeout expired, complaining about leader: 1';
+  scenario
+    .add(29, consenter(4), { ...report, stage: 'began', error })
+    .add(50, consenter(4), { ...report, stage: 'ended' })
+    .add(110, consenter(2), { ...report, stage: 'began', error })
+    .add(130, consenter(2), { ...report, stage: 'ended' });
+  expect(await whatOf(scenario)).toEqual([
+    ['node_cut_off', 'warning', 100, 130, 'orderer1 was cut off from orderer2'],
+    ['node_cut_off', 'warning', 19, 50, 'orderer4 was cut off from orderer1, orderer2 and orderer3'],
+  ]);
+});
+
 test('tells two halves of a BFT channel as a lost quorum, while it lasts and afterwards', async () => {
   expect(await whatOf(cut(working(), [1, 2], [3, 4], null))).toEqual([
     ['quorum_lost', 'critical', 19, null, 'Nothing can be ordered on mychannel: the quorum is lost'],

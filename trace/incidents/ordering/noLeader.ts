@@ -71,11 +71,11 @@ export function noLeaderIncidents(timeline: Timeline): NoLeaderDraft[] {
     );
     const drafts: NoLeaderDraft[] = [];
     for (let index = 0; index < signs.length; ) {
-      let end = endAfter(timeline, channel, signs[index]!.at);
       const own = [signs[index++]!];
+      let end = endOfSigns(timeline, channel, own);
       for (; index < signs.length && signs[index]!.at <= (end?.holdsAt ?? Infinity); index++) {
         own.push(signs[index]!);
-        end = endAfter(timeline, channel, signs[index]!.at);
+        end = endOfSigns(timeline, channel, own);
       }
       drafts.push(...noLeader(timeline, channel, own, end));
     }
@@ -87,6 +87,25 @@ interface End {
   readonly at: number;
   readonly holdsAt: number;
   readonly seen: readonly Seen[];
+}
+
+function endOfSigns(timeline: Timeline, channel: string, signs: readonly Report[]): End | null {
+  const end = endAfter(timeline, channel, signs.at(-1)!.at);
+  const at = leaderHeardAgain(timeline, channel, signs);
+  return at < (end?.at ?? Infinity) ? { at, holdsAt: at, seen: [] } : end;
+}
+
+/** When FTL's BFT followers heard the same leader again, after which an idle channel has no election and no block. Else infinity. */
+function leaderHeardAgain({ reports, views }: Timeline, channel: string, signs: readonly Report[]): number {
+  if (!signs.every(({ source, message }) => source === 'node' && message.startsWith('Heartbeat timeout expired'))) {
+    return Infinity;
+  }
+  const endOf = (sign: Report): number =>
+    between(reports, sign.at, Infinity).find(
+      (one) => one.isEnd && one.kind === 'no_leader' && one.node === sign.node && one.channel === channel,
+    )?.at ?? Infinity;
+  const at = Math.max(...new Map(signs.map((sign) => [sign.node, sign])).values().map(endOf));
+  return between(views, signs[0]!.at, at + SECOND).some((view) => view.channel === channel) ? Infinity : at;
 }
 
 /** The next block. On an idle channel, an election that lasts is the proof, because it needs a quorum. */
