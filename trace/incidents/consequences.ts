@@ -5,6 +5,7 @@ import {
   between,
   durationValue,
   endOf,
+  groupsOf,
   isWithin,
   lastUntil,
   laterEnd,
@@ -131,22 +132,13 @@ const isPlainLag = (draft: Draft): boolean =>
 
 /** Peers that fall behind together have one cause. */
 export function withCommonLags(drafts: readonly Draft[]): Draft[] {
-  const groups: Draft[][] = [];
-  for (const draft of drafts.filter(isPlainLag)) {
-    const group = groups.find((all) =>
-      all.some(
-        (other) =>
-          other.channel === draft.channel &&
-          isWithin(draft.from, other, 0, AFTERMATH_MS) &&
-          (other.to !== null || draft.from - other.from < MINUTE),
-      ),
-    );
-    if (group === undefined) {
-      groups.push([draft]);
-    } else {
-      group.push(draft);
-    }
-  }
+  const groups = groupsOf(
+    drafts.filter(isPlainLag),
+    (other, draft) =>
+      other.channel === draft.channel &&
+      isWithin(draft.from, other, 0, AFTERMATH_MS) &&
+      (other.to !== null || draft.from - other.from < MINUTE),
+  );
   return [...drafts.filter((draft) => !isPlainLag(draft)), ...groups.map(commonLag)];
 }
 

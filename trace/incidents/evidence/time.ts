@@ -64,3 +64,17 @@ export function runsOf<T>(items: readonly T[], isApart: (before: T, next: T) => 
   }
   return runs;
 }
+
+/** Puts each item of a sorted list into the first group with an earlier item that it belongs to. */
+export function groupsOf<T>(items: readonly T[], belong: (earlier: T, next: T) => boolean): T[][] {
+  const groups: T[][] = [];
+  for (const item of items) {
+    const group = groups.find((all) => all.some((earlier) => belong(earlier, item)));
+    if (group === undefined) {
+      groups.push([item]);
+    } else {
+      group.push(item);
+    }
+  }
+  return groups;
+}

@@ -4,6 +4,7 @@ import { failureOf } from '../evidence/failures.ts';
 import type { Report } from '../evidence/reports.ts';
 import {
   between,
+  groupsOf,
   isWithin,
   laterEnd,
   MINUTE,
@@ -57,17 +58,11 @@ export function brokenLinkIncidents(timeline: Timeline, outages: readonly Outage
       !timeline.channels.some((channel) => consentersOf(timeline, channel).isRemovedAt(called, from + SECOND))
     );
   });
-  const groups: Link[][] = [];
-  for (const link of links.toSorted((a, b) => a.from - b.from)) {
-    const sharesNode = (other: Link) =>
-      [other.caller, other.called].some((id) => id === link.caller || id === link.called);
-    const group = groups.find((all) => all.some((other) => overlaps(other, link) && sharesNode(other)));
-    if (group === undefined) {
-      groups.push([link]);
-    } else {
-      group.push(link);
-    }
-  }
+  const groups = groupsOf(
+    links.toSorted((a, b) => a.from - b.from),
+    (other, link) =>
+      overlaps(other, link) && [other.caller, other.called].some((id) => id === link.caller || id === link.called),
+  );
   return groups.map((group) => incidentOf(timeline, group));
 }
 

@@ -1,7 +1,7 @@
 import { defineTexts, paragraph } from '../../texts/templates.ts';
 import type { Text } from '../../texts/text.ts';
 import { absorb, bestFit, type Draft, nodeList, seenIn, uniqueIds } from '../draft.ts';
-import { endOf, isWithin, laterEnd, MINUTE, overlaps, runsOf, SECOND, timeValue } from '../evidence/time.ts';
+import { endOf, groupsOf, isWithin, laterEnd, MINUTE, overlaps, runsOf, SECOND, timeValue } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
 import { lateBlocks } from '../nodes/diagnose.ts';
 import { LAG_MS } from '../nodes/lags.ts';
@@ -43,16 +43,7 @@ const TOGETHER_MS = MINUTE;
  * @param drafts the outages of all nodes. Those of isolated nodes become part of these incidents
  */
 export function cutIncidents(timeline: Timeline, drafts: readonly NodeDraft[]): Draft[] {
-  const groups: Cut[][] = [];
-  for (const cut of cutsOf(timeline)) {
-    const isAkin = (other: Cut) => beganTogether(other, cut) || continues(other, cut);
-    const group = groups.find((all) => all.some(isAkin));
-    if (group === undefined) {
-      groups.push([cut]);
-    } else {
-      group.push(cut);
-    }
-  }
+  const groups = groupsOf(cutsOf(timeline), (first, next) => beganTogether(first, next) || continues(first, next));
   const { isolated = [], failed = [] } = Object.groupBy(drafts, ({ outage }) =>
     outage.isIsolated === true ? 'isolated' : 'failed',
   );
