@@ -4,6 +4,7 @@ import { failureOf } from '../evidence/failures.ts';
 import type { Report } from '../evidence/reports.ts';
 import {
   between,
+  endOf,
   groupsOf,
   isWithin,
   laterEnd,
@@ -91,9 +92,22 @@ function linksOf(timeline: Timeline): Link[] {
           ? (to ?? timeline.at) - from >= MIN_BREAK_MS
           : last.at - from >= MINUTE - SECOND &&
             between(timeline.node(called).life, from + MIN_BREAK_MS, last.at).length > 0;
-      return isProved ? [{ caller, called, from, to, reports }] : [];
+      return isProved ? withOtherOrderers(timeline, { caller, called, from, to, reports }) : [];
     }),
   );
+}
+
+/** FTL's peers report an orderer only when they reach none of the channel, and name the first. */
+function withOtherOrderers(timeline: Timeline, link: Link): Link[] {
+  const { kind, source, channel } = link.reports[0]!;
+  if (kind !== 'orderer_unreachable' || source !== 'node' || channel === null) {
+    return [link];
+  }
+  const others = consentersOf(timeline, channel)
+    .at(link.from)
+    .filter((id) => id !== link.called && between(timeline.node(id).life, link.from, endOf(link)).length > 0);
+  const { caller, from, to, reports } = link;
+  return [link, ...others.map((called) => ({ caller, called, from, to, reports }))];
 }
 
 function incidentOf(timeline: Timeline, links: readonly Link[]): Draft {
@@ -115,7 +129,7 @@ function incidentOf(timeline: Timeline, links: readonly Link[]): Draft {
     from,
     to,
     affectedNodes: all,
-    evidence: links.flatMap((link) => link.reports.map(seenIn)),
+    evidence: [...new Set(links.flatMap((link) => link.reports))].map(seenIn),
     fit: ({ at, errors, summary }) =>
       (summary.state === 'rejected' || summary.state === 'valid') &&
       isWithin(at, { from, to }, 10 * SECOND) &&
