@@ -20,7 +20,9 @@ import type { NodeDraft } from './nodes/nodeIncidents.ts';
 import { beganWithStop } from './nodes/outages.ts';
 import { REMEDIES } from './nodes/outageTexts.ts';
 import { isOfLag } from './nodes/symptoms.ts';
+import { isOfCuts } from './ordering/cutIncidents.ts';
 import { NEVER_HAD_LEADER, type NoLeaderDraft } from './ordering/noLeader.ts';
+import { didLeaderKeepQuorum, MIN_STALL_MS, orderedNothing } from './ordering/stalls.ts';
 import { gapAround } from './ordering/terms.ts';
 
 const TEXTS = defineTexts('incident.consequence', {
@@ -29,7 +31,6 @@ const TEXTS = defineTexts('incident.consequence', {
     '通道 {channel} 没有领导者，因此无法排序。',
   ],
   hadNoLeader: ['The channel {channel} had no leader for {time}.', '通道 {channel} 曾有 {time} 没有领导者。'],
-  stood: ['The channel {channel} ordered nothing for {time}.', '通道 {channel} 曾有 {time} 未对任何交易排序。'],
   behind: ['{nodes} are behind', '{nodes} 落后'],
   fellBehind: ['{nodes} fell behind', '{nodes} 曾落后'],
   together: [
@@ -236,22 +237,27 @@ function isPreferred(draft: Draft, drafts: readonly Draft[], period: NoLeaderDra
   return rule?.(draft, period) ?? true;
 }
 
+const hadNoLeader = (channel: string, ms: number): Text => TEXTS.hadNoLeader({ channel, time: durationValue(ms) });
+
 /** How long the channel did not work. Null if that was too short to tell. */
 function pastStandstill(timeline: Timeline, cause: Draft, period: NoLeaderDraft): Text | null {
   const { channel, waitingSince } = period;
-  const tell = (text: typeof TEXTS.hadNoLeader, gap: Period) => {
+  const tell = (text: typeof orderedNothing, gap: Period) => {
     const time = Math.min(endOf(gap), timeline.at) - gap.from;
-    return time >= NOTICE_MS ? text({ channel, time: durationValue(time) }) : null;
+    return time >= MIN_STALL_MS ? text(channel, time) : null;
   };
+  if (isOfCuts(cause) && didLeaderKeepQuorum(timeline, channel, period.from)) {
+    return null;
+  }
   // A leader that misbehaves is in office until the view change. So is a failed one whose followers wait for their requests.
   if (cause.accusation !== undefined) {
-    return tell(TEXTS.hadNoLeader, period);
+    return tell(hadNoLeader, period);
   }
   if (waitingSince === undefined) {
-    return tell(TEXTS.hadNoLeader, gapAround(timeline, channel, period));
+    return tell(hadNoLeader, gapAround(timeline, channel, period));
   }
   const lastBlock = lastUntil(timeline.blocks(channel), period.from)?.at ?? -Infinity;
-  return tell(TEXTS.stood, { from: Math.max(lastBlock, Math.min(cause.from, waitingSince)), to: period.to });
+  return tell(orderedNothing, { from: Math.max(lastBlock, Math.min(cause.from, waitingSince)), to: period.to });
 }
 
 /** A channel loses its leader because of an orderer's failure or certificate. That incident lasts until the channel works again. */

@@ -1,7 +1,7 @@
 import { sign } from 'node:crypto';
 import type { Misbehaviour, SignedCommit } from '#trace/misbehaviour.ts';
 import { type Holder, issue } from '../organization/authority.ts';
-import { CHANNEL, type ExampleNode, exampleNode, type Fields, hex, stored, T0 } from './exampleNetwork.ts';
+import { CHANNEL, type ExampleNode, exampleNode, type Fields, hex, P01, stored, T0 } from './exampleNetwork.ts';
 
 /** Consenters 1 to 4, each of its own organisation. */
 export const CONSENTERS = [1, 2, 3, 4].map((id) =>
@@ -78,6 +78,18 @@ export class BftScenario {
       }
     }
     return this;
+  }
+
+  /** A transaction that consenter 2 accepts, and that comes into the next block at `ordered`. */
+  transaction(second: number, ordered: number): this {
+    const id = hex(`transaction ${second}`);
+    const call = { tx_id: id, sender: P01.full, receiver: consenter(2).full };
+    const block = { number: this.#height, hash: hex(`block ${this.#height}`) };
+    const txs = [{ id, type: 'ENDORSER_TRANSACTION', code: 'VALID' }];
+    return this.add(second, consenter(2), { point: 'broadcast.request', ...call })
+      .add(second + 0.01, consenter(2), { point: 'broadcast.response', ...call, status: 200 })
+      .add(ordered, consenter(1), { point: 'order.block', stage: 'created', block, txs: [{ id }] })
+      .add(ordered + 0.1, P01, { point: 'gossip.commit', block, txs, sender: consenter(1).full, receiver: P01.full });
   }
 
   /** A consenter writes blocks that it has fetched from the others. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { BftScenario, consenter } from '#test/kit/trace/bftScenario.ts';
+import { P02 } from '#test/kit/trace/exampleNetwork.ts';
 import { secondOf } from '#test/kit/trace/scenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { render } from '../../texts/render.ts';
@@ -53,6 +54,43 @@ test('names only the broken links of a BFT leader that still reaches one followe
   const scenario = working().blocks(41, 80).replace(40, 'request');
   expect(await whatOf(cut(scenario, [1], [3, 4], 60))).toEqual([
     ['node_cut_off', 'critical', 19, 60, 'Leader orderer1 was cut off from orderer3 and orderer4'],
+  ]);
+});
+
+test('says how long a transaction waited for a cut-off BFT leader that was not replaced, but nothing of an idle channel', async () => {
+  const [busy] = await told(cut(working().transaction(20, 37).blocks(37, 60), [1], [2, 3, 4], 36));
+  expect(busy?.what.slice(0, 2)).toEqual(['node_cut_off', 'critical']);
+  expect(busy?.cause).toMatch(/ The channel mychannel ordered nothing for 17 s\.$/);
+  const [idle] = await told(cut(working().blocks(37, 60), [1], [2, 3, 4], 36));
+  expect(idle?.what.slice(0, 2)).toEqual(['node_cut_off', 'warning']);
+});
+
+test('does not say that a BFT channel had no leader while only one follower missed it', async () => {
+  const error = 'Heartbeat timeout expired, complaining about leader: 1';
+  const consensus = { node: 2, leader: 1, view: 0 };
+  const scenario = cut(working(), [1], [2], 60)
+    .add(33, consenter(2), { point: 'leader.complaint', stage: 'heartbeat', consensus, duration_us: 14e6 })
+    .add(33, consenter(2), { point: 'node.event', event: 'no_leader', stage: 'began', error })
+    .replace(33.1)
+    .blocks(50, 80);
+  expect(await whatOf(scenario)).toEqual([['node_cut_off', 'warning', 19, 60, expect.any(String)]]);
+});
+
+test('does not blame the BFT orderers that only a cut-off one misses, if they go on without it', async () => {
+  const scenario = working().blocks(50, 60, [1, 2, 3]);
+  [1, 2, 3].forEach((other) => scenario.miss(4, other, 19, null));
+  const { incidents } = await incidentsOf(scenario.records);
+  expect(incidents.map(({ nodes }) => nodes)).toEqual([[consenter(4).full.id]]);
+});
+
+test('tells a peer that reaches no orderer as cut off from all, although its report names the first', async () => {
+  const report = { point: 'node.event', event: 'orderer_unreachable', receiver: consenter(1).full } as const;
+  const scenario = working()
+    .blocks(20, 80)
+    .add(30, P02, { ...report, stage: 'began', error: 'no connection to orderer1.example.com:7051: refused' })
+    .add(60, P02, { ...report, stage: 'ended' });
+  expect(await whatOf(scenario)).toEqual([
+    ['node_cut_off', 'warning', 30, 60, 'peer0.org2 was cut off from orderer1, orderer2, orderer3 and orderer4'],
   ]);
 });
 

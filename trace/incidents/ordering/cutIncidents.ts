@@ -11,6 +11,7 @@ import { consentersOf, quorumOf } from './consenters.ts';
 import { type Cut, cutsOf, isDuring } from './cuts.ts';
 import { fitOfStandstill } from './orderingFit.ts';
 import { isAwayAt, lostQuorumTitle, standstillFrom, whatFailed } from './quorum.ts';
+import { orderedNothing, type Stall, stallsAfter } from './stalls.ts';
 
 const TEXTS = defineTexts('incident.cut', {
   title: ['Connections among {nodes} are broken', '{nodes} 之间有连接中断'],
@@ -36,6 +37,8 @@ const TEXTS = defineTexts('incident.cut', {
 
 /** Cuts that begin within this time of each other have one cause. */
 const TOGETHER_MS = MINUTE;
+/** An incident's nodes change with each further report, so they cannot identify it. */
+const SUBJECT = 'cut';
 
 /**
  * Broken connections between BFT consenters, and the quorums that they cost.
@@ -67,8 +70,22 @@ export function cutIncidents(timeline: Timeline, drafts: readonly NodeDraft[]): 
       return parts.reduce(absorb, quorum);
     }),
   );
-  return [...incidents.filter((one) => !absorbed.has(one)), ...quorums];
+  const isOwn = (stall: Stall) => !quorums.some((one) => one.channel === stall.channel && overlaps(one, stall));
+  return [
+    ...incidents.flatMap((one, index) =>
+      absorbed.has(one) ? [] : stallsAfter(timeline, groups[index]!).filter(isOwn).reduce(withStall, one),
+    ),
+    ...quorums,
+  ];
 }
+
+export const isOfCuts = ({ subject }: Draft): boolean => subject === SUBJECT;
+
+const withStall = (draft: Draft, stall: Stall): Draft => ({
+  ...absorb(draft, { evidence: [], nodes: [], fit: fitOfStandstill(stall.channel, stall) }),
+  severity: 'critical',
+  cause: paragraph(draft.cause, orderedNothing(stall.channel, stall.to - stall.from)),
+});
 
 const beganTogether = (first: Cut, next: Cut): boolean =>
   overlaps(first, next) &&
@@ -108,8 +125,7 @@ function cutIncident(timeline: Timeline, cuts: readonly Cut[], lagging: readonly
     channel: channels.length === 1 ? channels[0]! : null,
     nodes: centres.length === 1 ? centres : all,
     affectedNodes: all,
-    // Its nodes change with each further report.
-    subject: 'cut',
+    subject: SUBJECT,
     from,
     to: lagging.map(({ to }) => to ?? healed).reduce(laterEnd, healed),
     ...wordsOf(cuts, centre, centres.length === 1 && led(centres[0]!).length > 0, healed === null),
