@@ -60,7 +60,11 @@ export class LyingLink implements BftChannelCluster {
       }
     }
     const twin = this.#twin;
-    if (message.type === 'prepare' && message.digest === twin?.honestDigest && isDeceived) {
+    if (
+      (message.type === 'prepare' || message.type === 'lock') &&
+      message.digest === twin?.honestDigest &&
+      isDeceived
+    ) {
       return this.#link.sendConsensus(to, encodeMessage({ ...message, digest: twin.digest }));
     }
     if (message.type === 'commit' && message.digest === twin?.honestDigest) {

@@ -1,6 +1,8 @@
+import { proposalDigest } from '#node/orderer/consensus/bft/core/digests.ts';
 import type {
   Commit,
   Decision,
+  Lock,
   Message,
   Prepare,
   Proposal,
@@ -27,19 +29,17 @@ export class BftInvariants {
   /** After each block. */
   readonly #configs: BftConfig[];
   readonly #liars: ReadonlySet<number>;
-  /** Of the longest ledger of an honest consenter. */
-  #honestHeight = 1;
-  /** By sequence and signed content. Of a liar, it has only what its core has signed. */
+  /** By sequence and signed content, the honest consenters that have signed it. */
   readonly #signers = new Map<number, Map<string, Set<number>>>();
-  /** By sequence, the content that has a quorum of signatures once the liars add theirs. A peer would accept that block. */
-  readonly #certified = new Map<number, { readonly content: string; readonly byView: number }>();
+  /** By sequence, the view by which a block had a quorum of signatures once the liars add theirs. A peer would accept it. */
+  readonly #certified = new Map<number, number>();
 
   /** By ID, the view of its latest view data. That is void if it votes in an earlier view afterwards. */
   readonly #promisedViews = new Map<number, number>();
-  /** By digest, the honest consenters that have sent a prepare or a commit. */
+  /** By `ID/sequence`, the digest of its last lock, until it votes for another proposal. */
+  readonly #locks = new Map<string, string>();
+  /** By digest, the honest consenters that have voted for it. */
   readonly #voters = new Map<string, Set<number>>();
-  /** No leader has announced a later view. */
-  #announcedView = 0;
   /** As `ID/view`, who has got a new view message with the genuine view data of a quorum. */
   readonly #convinced = new Set<string>();
   readonly #seen = new WeakSet<Signature>();
@@ -53,20 +53,6 @@ export class BftInvariants {
 
   get config(): BftConfig {
     return this.#configs.at(-1) as BftConfig;
-  }
-
-  /**
-   * Whether so many of these consenters have signed different proposals that they can complete none without a second
-   * signature. It is about the first block that no honest consenter has, because a liar may keep one to itself.
-   */
-  areSignaturesSplit(among: 'honest' | 'all'): boolean {
-    const { nodes } = this.#configs[this.#honestHeight - 1] as BftConfig;
-    const voters = nodes.filter((id) => among === 'all' || !this.#liars.has(id));
-    const camps = [...(this.#signers.get(this.#honestHeight)?.values() ?? [])];
-    const undecided = (id: number) => !camps.some((camp) => camp.has(id));
-    const reach = (camp: ReadonlySet<number>) => voters.filter((id) => camp.has(id) || undecided(id)).length;
-    const contested = camps.filter((camp) => voters.some((id) => camp.has(id)));
-    return contested.length > 1 && camps.every((camp) => reach(camp) < quorumSize(nodes.length));
   }
 
   /** Liars run the real core, so their ledgers are checked too. */
@@ -89,9 +75,6 @@ export class BftInvariants {
     } else if (blocks.contentOf(known) !== blocks.contentOf(proposal)) {
       throw new Error(`node ${id} appended another block ${height} than others`);
     }
-    if (!this.#liars.has(id)) {
-      this.#honestHeight = Math.max(this.#honestHeight, height + 1);
-    }
     valid.filter(({ signer }) => !this.#liars.has(signer)).forEach((signature) => this.#published(signature));
   }
 
@@ -113,26 +96,17 @@ export class BftInvariants {
   sent(id: number, message: Message): void {
     // A leader is the first to act on its new view.
     this.received(id, message);
-    if (message.type === 'newView' && message.signedViewData[0] !== undefined) {
-      this.#announcedView = Math.max(
-        this.#announcedView,
-        decodeViewData(message.signedViewData[0].rawViewData).nextView,
-      );
-    }
     if (this.#liars.has(id)) {
-      if (message.type === 'commit') {
-        this.#addSigner(message.seq, message.signature);
-      }
       return;
     }
-    if (message.type === 'prepare' || message.type === 'commit') {
+    if (message.type === 'prepare' || message.type === 'lock' || message.type === 'commit') {
       this.#voted(id, message);
     }
     if (message.type === 'commit') {
       this.#published(message.signature);
-    } else if (message.type === 'prepare' && !message.assist) {
+    } else if (message.type === 'lock' || (message.type === 'prepare' && !message.assist)) {
       if (message.view < (this.#promisedViews.get(id) ?? 0)) {
-        throw new Error(`node ${id} prepared a proposal in view ${message.view} after it had left that view`);
+        throw new Error(`node ${id} voted for a proposal in view ${message.view} after it had left that view`);
       }
       this.#once(`node ${id} prepared two proposals in view ${message.view} for ${message.seq}`, message.digest);
     } else if (message.type === 'viewData') {
@@ -146,13 +120,8 @@ export class BftInvariants {
   reported(id: number, event: BftEvent): void {
     if (event.type === 'viewChangeBegun') {
       this.highestView = Math.max(this.highestView, event.nextView);
-    } else if (event.type === 'leaderChanged') {
-      this.#announcedView = Math.max(this.#announcedView, event.view);
-    } else if (event.type === 'committed' && (this.#promisedViews.get(id) ?? 0) > this.#announcedView) {
-      throw new Error(`node ${id} signed a proposal for ${event.seq} between its view data and the new view`);
     } else if ((event.type === 'proposed' || event.type === 'viewChangeEnded') && !this.#liars.has(id)) {
-      const certified = this.#certified.get(event.seq);
-      if (certified !== undefined && event.view > certified.byView) {
+      if (event.view > (this.#certified.get(event.seq) ?? Infinity)) {
         throw new Error(`node ${id} is in view ${event.view} without block ${event.seq}, which may be decided`);
       }
     }
@@ -174,6 +143,15 @@ export class BftInvariants {
     this.#promisedViews.set(id, Math.max(nextView, this.#promisedViews.get(id) ?? 0));
     const seq = blocks.numberOf(lastDecision ?? blocks.GENESIS.proposal) + 1;
     const admitted = inFlightProposal !== null && inFlightPrepared ? blocks.contentOf(inFlightProposal) : null;
+    const lock = this.#locks.get(`${id}/${seq}`);
+    // It may have saved a vote for another proposal that it has not sent.
+    if (
+      lock !== undefined &&
+      admitted === null &&
+      (inFlightProposal === null || proposalDigest(inFlightProposal) === lock)
+    ) {
+      throw new Error(`the view data of node ${id} hides its lock for ${seq}`);
+    }
     for (const [content, signers] of this.#signers.get(seq) ?? []) {
       if (signers.has(id) && content !== admitted) {
         throw new Error(`the view data of node ${id} hides its signature for ${seq}`);
@@ -181,11 +159,16 @@ export class BftInvariants {
     }
   }
 
-  #voted(id: number, { type, digest, seq }: Prepare | Commit): void {
+  #voted(id: number, { type, digest, seq }: Prepare | Lock | Commit): void {
     const voters = (this.#voters.get(digest) ?? new Set<number>()).add(id);
     this.#voters.set(digest, voters);
-    if (type === 'commit' && !this.#isQuorumWithLiars(voters, seq)) {
-      throw new Error(`node ${id} signed a proposal for ${seq} that no quorum has prepared`);
+    if (type === 'lock') {
+      this.#locks.set(`${id}/${seq}`, digest);
+    } else if (this.#locks.get(`${id}/${seq}`) !== digest) {
+      this.#locks.delete(`${id}/${seq}`);
+    }
+    if (type !== 'prepare' && !this.#isQuorumWithLiars(voters, seq)) {
+      throw new Error(`node ${id} sent a ${type} for ${seq} that no quorum has prepared`);
     }
   }
 
@@ -222,13 +205,9 @@ export class BftInvariants {
     }
     const { seq } = signed;
     const content = blocks.textOf(signature.msg);
-    this.#once(`node ${signature.signer} signed two proposals for ${seq}`, content);
+    this.#once(`honest nodes signed two proposals for ${seq}`, content);
     if (this.#isQuorumWithLiars(this.#addSigner(seq, signature), seq)) {
-      const certified = this.#certified.get(seq) ?? { content, byView: this.highestView };
-      if (certified.content !== content) {
-        throw new Error(`two blocks ${seq} have a quorum of signatures, if the liars sign both`);
-      }
-      this.#certified.set(seq, certified);
+      this.#certified.set(seq, this.#certified.get(seq) ?? this.highestView);
     }
   }
 }

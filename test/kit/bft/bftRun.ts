@@ -49,41 +49,15 @@ export function runToRecovery(simulation: BftSimulation): Readonly<Record<string
   const owedAtHealing = owed().length;
   // A liar can keep the chain growing, so the others need only reach the height at which nothing was owed.
   let height = Infinity;
-  const recovers = (): boolean => {
-    for (let round = 0; round < ROUNDS_TO_RECOVER; round += 10) {
-      for (let step = 0; step < 10; step++) {
-        simulation.round();
-      }
-      if (height === Infinity && owed().length === 0) {
-        height = invariants.chain.length;
-      }
-      if (simulation.honest.every(({ ledger }) => ledger.length >= height)) {
-        return true;
-      }
+  for (let round = 0; round < ROUNDS_TO_RECOVER; round += 10) {
+    for (let step = 0; step < 10; step++) {
+      simulation.round();
     }
-    return false;
-  };
-  const counts = (splitSignatures: number, splitForGood = 0) => ({
-    ...simulation.counts,
-    blocks: invariants.chain.length - 1,
-    requests: holders.size,
-    owedAtHealing,
-    splitSignatures,
-    splitForGood,
-  });
-  if (recovers()) {
-    return counts(0);
-  }
-  // The only stall that is excused (docs/internals/bft.md). It must end when the faulty consenters follow the protocol.
-  if (invariants.areSignaturesSplit('honest')) {
-    simulation.endLies();
-    if (recovers()) {
-      return counts(1);
+    if (height === Infinity && owed().length === 0) {
+      height = invariants.chain.length;
     }
-    // One that has voted for two proposals may be bound to the wrong one.
-    const votedTwice = [...simulation.faults.values()].some((fault) => fault === 'equivocate' || fault === 'twin');
-    if (votedTwice && invariants.areSignaturesSplit('all')) {
-      return counts(1, 1);
+    if (simulation.honest.every(({ ledger }) => ledger.length >= height)) {
+      return { ...simulation.counts, blocks: invariants.chain.length - 1, requests: holders.size, owedAtHealing };
     }
   }
   const states = simulation.consenters.map(

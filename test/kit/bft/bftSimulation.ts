@@ -133,12 +133,6 @@ export class BftSimulation {
     this.#scenario.observe?.(this.#network.round, 0, 'healed');
   }
 
-  /** The faulty consenters follow the protocol from now on. */
-  endLies(): void {
-    this.#liars.clear();
-    this.#muted = [];
-  }
-
   round(): void {
     const arriving = this.#network.advance();
     if (this.#network.isHealed || this.dice.chance(0.03)) {

@@ -38,11 +38,13 @@ export function floodMessage(signer: number, victim: BftStatus, last: Proposal, 
         lastDecisionSignatures: [],
         inFlightProposal: proposal(),
         inFlightPrepared: true,
+        history: { votedIn: view, lockedIn: view, dissentedIn: view },
       }),
     );
   const message = dice.pick<() => Message>([
     () => ({ type: 'prePrepare', view, seq, proposal: proposal(), prevCommitSignatures: [] }),
     () => ({ type: 'prepare', view, seq, digest: text().slice(0, 64), assist: false }),
+    () => ({ type: 'lock', view, seq, digest: text().slice(0, 64) }),
     () => {
       const signature = blocks.signProposal(signer, proposal());
       return { type: 'commit', view, seq, digest: text().slice(0, 64), signature, assist: false };

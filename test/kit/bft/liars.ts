@@ -89,6 +89,9 @@ function replay({ dice, heard, members, send }: LiarContext): Liar {
   };
 }
 
+/** Two liars would echo each other's locks for ever. */
+const answered = new WeakSet<Message>();
+
 /** Tells each consenter something else: proposals, votes, what it has in flight, and how a view begins. */
 function equivocate({ id, dice, heard, members, send }: LiarContext): Liar {
   const support = dice.pick([0.3, 0.7, 1]);
@@ -113,7 +116,9 @@ function equivocate({ id, dice, heard, members, send }: LiarContext): Liar {
     const invented = known.slice(-1).map((proposal) => invent(proposal, [`own ${dice.below(1000)}`]));
     const inFlightProposal = dice.pick([null, null, ...known.slice(-2), ...invented]);
     const inFlightPrepared = inFlightProposal !== null && dice.chance(0.8);
-    return blocks.signViewData(id, encodeViewData({ ...data, inFlightProposal, inFlightPrepared }));
+    const anyView = () => dice.pick([0, dice.below(data.nextView + 1), 1e9]);
+    const history = dice.pick([null, { votedIn: anyView(), lockedIn: anyView(), dissentedIn: anyView() }]);
+    return blocks.signViewData(id, encodeViewData({ ...data, inFlightProposal, inFlightPrepared, history }));
   }
 
   function falseNewView({ signedViewData }: NewView): NewView {
@@ -153,7 +158,7 @@ function equivocate({ id, dice, heard, members, send }: LiarContext): Liar {
         to.forEach((one) => send(one, { type: 'viewData', ...falseViewData(message) }));
       } else if (message.type === 'newView') {
         to.forEach((one) => send(one, dice.chance(0.2) ? message : falseNewView(message)));
-      } else if (message.type !== 'prepare' && message.type !== 'commit') {
+      } else if (message.type !== 'prepare' && message.type !== 'lock' && message.type !== 'commit') {
         to.forEach((one) => send(one, message));
       }
     },
@@ -161,6 +166,11 @@ function equivocate({ id, dice, heard, members, send }: LiarContext): Liar {
     receive: (from, message) => {
       if (message.type === 'viewChange' && dice.chance(support / 4)) {
         send(from, message);
+      }
+      if (message.type === 'lock' && dice.chance(support) && !answered.has(message)) {
+        const answer = { ...message };
+        answered.add(answer);
+        send(from, answer);
       }
       if ((message.type !== 'prepare' && message.type !== 'commit') || message.assist || !dice.chance(support)) {
         return;

@@ -2,7 +2,15 @@ import type { Message } from '#node/orderer/consensus/bft/core/messages.ts';
 import type { Dice } from '../simulation/dice.ts';
 
 /** The messages whose loss leaves a phase half done, and the share of the addresses that miss them in a storm. */
-const STORM_LOSS = { prePrepare: 0.15, prepare: 0.5, commit: 0.8, viewChange: 0, viewData: 0.2, newView: 0.25 };
+const STORM_LOSS = {
+  prePrepare: 0.15,
+  prepare: 0.5,
+  lock: 0.5,
+  commit: 0.8,
+  viewChange: 0,
+  viewData: 0.2,
+  newView: 0.25,
+};
 
 export const PHASE_MESSAGES = Object.keys(STORM_LOSS) as readonly (keyof typeof STORM_LOSS)[];
 

@@ -38,6 +38,7 @@ export function viewDataOf(signer: number, fields: Partial<ViewData> = {}): Sign
     lastDecisionSignatures: [],
     inFlightProposal: null,
     inFlightPrepared: false,
+    history: null,
   };
   return blocks.signViewData(signer, encodeViewData({ ...data, ...fields }));
 }

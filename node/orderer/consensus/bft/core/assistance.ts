@@ -1,4 +1,4 @@
-import type { Commit, Prepare } from './messages.ts';
+import type { Commit, Lock, Prepare } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
 import { AnswerLimit } from './resendTimer.ts';
@@ -22,10 +22,11 @@ export class Assistance<R extends Request> {
     this.#decidedAt = this.#state.now;
   }
 
-  receive(from: number, vote: Prepare | Commit): void {
+  receive(from: number, vote: Prepare | Lock | Commit): void {
     const state = this.#state;
     const commit = this.#commit;
-    if (commit === null || vote.assist || vote.seq !== commit.seq || vote.digest !== commit.digest) {
+    const isAnswer = vote.type !== 'lock' && vote.assist;
+    if (commit === null || isAnswer || vote.seq !== commit.seq || vote.digest !== commit.digest) {
       return;
     }
     // A Go follower complains when its leader sends it a message of another view.

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { OPTIONS } from '#test/kit/bft/bftSimulation.ts';
-import { configRequestId, FORGED_REQUEST } from '#test/kit/bft/modelBlocks.ts';
+import { configRequestId, FORGED_REQUEST, GENESIS } from '#test/kit/bft/modelBlocks.ts';
 import { ScriptedCluster } from '#test/kit/bft/scriptedCluster.ts';
 import { commitOf, firstProposal, prePrepareOf } from '#test/kit/bft/scriptedMessages.ts';
+import { BftNode } from './bftNode.ts';
 import type { Request } from './nodeTypes.ts';
+import { decodeViewData } from './wire.ts';
 
 const ALL = [1, 2, 3, 4];
 const OVERDUE_MS = OPTIONS.requestForwardTimeout + OPTIONS.requestComplainTimeout + 200;
@@ -27,6 +29,20 @@ describe('a BFT channel with an honest leader', () => {
       expect(cluster.last(id).signatures).toHaveLength(3);
       expect(cluster.node(id).status()).toMatchObject({ seq: 3, poolCount: 0, phase: 'idle' });
     }
+  });
+
+  it("signs only what a quorum has locked, and takes the commit of one of Go's consenters for a lock", () => {
+    const cluster = new ScriptedCluster();
+    const proposal = firstProposal('a');
+    const vote = { view: 0, seq: 1, digest: commitOf(1, proposal).digest };
+    [1, 2, 4].forEach((id) => cluster.silent.add(id));
+    cluster.inject(1, [3], prePrepareOf(proposal));
+    [1, 2, 4].forEach((from) => cluster.inject(from, [3], { type: 'prepare', ...vote, assist: false }));
+    cluster.inject(1, [3], { type: 'lock', ...vote });
+    cluster.inject(2, [3], { type: 'lock', ...vote, view: 1 });
+    expect([cluster.events(3, 'prepared').length, cluster.events(3, 'committed').length]).toEqual([1, 0]);
+    cluster.inject(4, [3], commitOf(4, proposal));
+    expect(cluster.events(3, 'committed')).toHaveLength(1);
   });
 
   it('orders with a single consenter', () => {
@@ -54,7 +70,7 @@ describe('a BFT channel with an honest leader', () => {
     expect(cluster.events(3, 'complained')).toEqual([]);
   });
 
-  it.each(['prePrepare', 'prepare', 'commit'])(
+  it.each(['prePrepare', 'prepare', 'lock', 'commit'])(
     'decides in the same view after each %s was lost and all have restarted',
     (lost) => {
       const cluster = new ScriptedCluster();
@@ -102,6 +118,20 @@ describe('a BFT channel with an honest leader', () => {
     expect(cluster.chain(5)).toEqual(['a', removal, 'b']);
     expect(cluster.events(2, 'requestDropped')).toMatchObject([{ reason: 'revoked', request: { id: rival } }]);
     expect(cluster.node(1).status().phase).toBe('removed');
+  });
+});
+
+describe('a BFT node whose log has a commit without a lock, as in its first format', () => {
+  it('repeats the commit, and reports the proposal as prepared in its view data', () => {
+    const proposal = firstProposal('a');
+    const commit = commitOf(3, proposal);
+    const config = { nodes: ALL, options: OPTIONS, verificationSequence: 0 };
+    const node = new BftNode({ id: 3, config, last: GENESIS, saved: [prePrepareOf(proposal), commit], now: 0 });
+    node.tick(500);
+    expect(node.ready()?.messages.map(({ message }) => message)).toContainEqual(commit);
+    [2, 4].forEach((from) => node.step(from, { type: 'viewChange', nextView: 1, reason: '' }));
+    const task = node.ready()?.tasks.find((one) => one.kind === 'signViewData');
+    expect(decodeViewData(task!.rawViewData).inFlightPrepared).toBe(true);
   });
 });
 

@@ -116,6 +116,7 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
     switch (message.type) {
       case 'prePrepare':
       case 'prepare':
+      case 'lock':
       case 'commit':
         this.#receiveVote(from, message);
         break;

@@ -1,10 +1,10 @@
 import type { Commit, Decision, PrePrepare, Signature } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
-import { ResendTimer } from './resendTimer.ts';
+import { voteOf } from './recovery.ts';
 import type { VoteBuffer } from './voteBuffer.ts';
 
-/** The last phase of one valid proposal: this node's signature, and those of a quorum. It lasts across views. */
+/** The votes for one valid proposal: this node's lock and signature, and the signatures of a quorum. It lasts across views. */
 export class CommitPhase<R extends Request> {
   readonly prePrepare: PrePrepare;
   readonly digest: string;
@@ -14,14 +14,12 @@ export class CommitPhase<R extends Request> {
   readonly #votes: VoteBuffer<R>;
   readonly #checks = new Map<number, Signature | 'open' | 'invalid'>();
   #signing = false;
-  #resend: ResendTimer;
 
   constructor(state: NodeState<R>, votes: VoteBuffer<R>, prePrepare: PrePrepare, digest: string) {
     this.#state = state;
     this.#votes = votes;
     this.prePrepare = prePrepare;
     this.digest = digest;
-    this.#resend = new ResendTimer(state.now);
   }
 
   get commit(): Commit | null {
@@ -29,55 +27,41 @@ export class CommitPhase<R extends Request> {
     return inFlight?.digest === this.digest ? inFlight.commit : null;
   }
 
-  /** This node and those that have prepared the proposal in this view. A commit stands in for a prepare. */
-  supporters(inView: number): number[] {
-    const { view, seq } = this.prePrepare;
-    return this.#state.nodes.filter(
-      (node) =>
-        node === this.#state.id ||
-        this.#votes.find(node, 'prepare', inView, seq)?.digest === this.digest ||
-        this.#votes.find(node, 'commit', view, seq)?.digest === this.digest,
-    );
+  /** This node and those that have prepared the proposal in this view. A later vote stands in for an earlier one. */
+  supporters(view: number): number[] {
+    return this.#state.nodes.filter((node) => this.#hasLocked(node, view) || this.#hasSent(node, 'prepare', view));
   }
 
-  /** Signs the proposal in flight, if it is this one, and sends the commit. */
-  sign(): void {
+  /** Sends this node's furthest vote, if the proposal is in flight. A prepare or a lock counts only in its view. */
+  vote(): void {
+    const { inFlight } = this.#state;
+    if (inFlight?.digest !== this.digest) {
+      return;
+    }
+    const { lock, commit, votedIn } = inFlight;
+    this.#state.broadcast(commit ?? (lock?.view === votedIn ? lock : voteOf(inFlight)));
+  }
+
+  /** Locks the proposal once a quorum has prepared it in the view that this node votes in. Returns the voters then. */
+  lock(view: number): number[] | null {
     const state = this.#state;
-    const { inFlight, target } = state;
-    if (inFlight?.digest !== this.digest || this.#signing) {
-      return;
+    const { inFlight, target, seq, quorum } = state;
+    const isOpen = inFlight?.digest === this.digest && inFlight.commit === null && inFlight.lock?.view !== view;
+    if (!isOpen || inFlight.votedIn !== view || view !== target) {
+      return null;
     }
-    this.#resend = new ResendTimer(state.now);
-    if (inFlight.commit !== null) {
-      state.broadcast(inFlight.commit);
-      return;
+    const voters = this.supporters(view);
+    if (voters.length < quorum) {
+      return null;
     }
-    const { digest } = this;
-    const { view, seq, proposal } = this.prePrepare;
-    this.#signing = true;
-    const done = (signature: Signature): void => {
-      this.#signing = false;
-      // View data may have said meanwhile that this node has not signed.
-      if (state.target !== target || state.inFlight !== inFlight) {
-        return;
-      }
-      const commit: Commit = { type: 'commit', view, seq, digest, signature, assist: false };
-      state.signed(inFlight, commit);
-      state.broadcast(commit);
-      state.out.report({ type: 'committed', view, seq, digest });
-    };
-    state.out.start({ kind: 'signProposal', proposal, done });
-  }
-
-  resend(): void {
-    const { commit } = this;
-    if (commit !== null && this.#resend.due(this.#state.now, this.#state.options.viewChangeResendInterval)) {
-      this.#state.broadcast(commit);
-    }
+    state.locked(inFlight, { type: 'lock', view, seq, digest: this.digest });
+    this.vote();
+    return voters;
   }
 
   /** Verifies as few commits as a quorum needs, and returns the decision once it has one. */
   collect(): Decision | null {
+    this.#sign();
     const { others, quorum, out } = this.#state;
     const { view, seq, proposal } = this.prePrepare;
     const own = this.commit?.signature;
@@ -108,5 +92,44 @@ export class CommitPhase<R extends Request> {
       });
     }
     return null;
+  }
+
+  /** Once a quorum has locked the proposal in one view, every later view must finish it. So no signature is in vain. */
+  #sign(): void {
+    const state = this.#state;
+    const { inFlight, nodes, quorum } = state;
+    if (inFlight?.digest !== this.digest || inFlight.lock === null || inFlight.commit !== null || this.#signing) {
+      return;
+    }
+    const lockedIn = inFlight.lock.view;
+    if (nodes.filter((node) => this.#hasLocked(node, lockedIn)).length < quorum) {
+      return;
+    }
+    const { digest } = this;
+    const { view, seq, proposal } = this.prePrepare;
+    this.#signing = true;
+    const done = (signature: Signature): void => {
+      this.#signing = false;
+      if (state.inFlight !== inFlight || inFlight.commit !== null) {
+        return;
+      }
+      state.signed(inFlight, { type: 'commit', view, seq, digest, signature, assist: false });
+      this.vote();
+      state.out.report({ type: 'committed', view, seq, digest });
+    };
+    state.out.start({ kind: 'signProposal', proposal, done });
+  }
+
+  /** Go's consenters sign where FTL's lock. A commit names the view of its proposal. */
+  #hasLocked(node: number, view: number): boolean {
+    return (
+      node === this.#state.id ||
+      this.#hasSent(node, 'lock', view) ||
+      this.#hasSent(node, 'commit', this.prePrepare.view)
+    );
+  }
+
+  #hasSent(node: number, type: 'prepare' | 'lock' | 'commit', view: number): boolean {
+    return this.#votes.find(node, type, view, this.prePrepare.seq)?.digest === this.digest;
   }
 }

@@ -26,7 +26,7 @@ export class EquivocationWatch<R extends Request> {
   /** `earlier` is the sender's first message of this type for the same view and sequence. */
   observe(from: number, vote: Vote, earlier: Vote | undefined): void {
     const { view, seq, leader } = this.#round;
-    if (vote.view !== view || vote.seq !== seq) {
+    if (vote.view !== view || vote.seq !== seq || vote.type === 'lock') {
       return;
     }
     if (vote.type !== 'prePrepare') {

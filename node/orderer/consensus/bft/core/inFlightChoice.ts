@@ -1,7 +1,14 @@
-import type { Proposal } from './messages.ts';
+import type { Proposal, VoteHistory } from './messages.ts';
+import { reachedBy } from './quorum.ts';
 
 /** What one consenter's view data says about the next decision. */
-export type Testimony = { readonly proposal: Proposal; readonly digest: string; readonly prepared: boolean } | null;
+export type Testimony = {
+  readonly proposal: Proposal;
+  readonly digest: string;
+  /** One of FTL's consenters has locked it, or one of Go's has signed it. */
+  readonly prepared: boolean;
+  readonly history: VoteHistory | null;
+} | null;
 
 export type Choice =
   /** No block can have been decided. The new leader is free. */
@@ -17,7 +24,7 @@ export type Choice =
   | { readonly kind: 'open' };
 
 /**
- * Decides what a new view must finish first. A decided proposal was signed by a quorum, so each quorum of testimonies
+ * Decides what a new view must finish first. A signed proposal was locked by a quorum, so each quorum of testimonies
  * has an honest one that reports it as prepared, which rules out `free` and all other proposals.
  */
 export function chooseInFlight(testimonies: readonly Testimony[], quorum: number, witnesses: number): Choice {
@@ -26,20 +33,28 @@ export function chooseInFlight(testimonies: readonly Testimony[], quorum: number
   const candidates = Array.from(prepared, ([digest, proposal]) => ({
     proposal,
     holders: count((one) => one?.digest === digest),
-    signers: count((one) => one?.digest === digest && one.prepared),
+    lockers: count((one) => one?.digest === digest && one.prepared),
+    allowing: count((one) => !one?.prepared || one.digest === digest || isOutvoted(one, testimonies, witnesses)),
   }));
   const empty = count((one) => one === null);
   const vouched = candidates.find(({ holders }) => holders >= witnesses && holders + empty >= quorum);
   if (vouched !== undefined) {
     return { kind: 'vouched', proposals: [vouched.proposal] };
   }
-  const unsigned = count((one) => !one?.prepared);
-  if (unsigned >= quorum) {
+  if (count((one) => !one?.prepared) >= quorum) {
     return { kind: 'free' };
   }
-  const possible = candidates.filter(({ signers }) => signers + unsigned >= quorum);
-  possible.sort((a, b) => b.signers - a.signers || b.holders - a.holders);
+  const possible = candidates.filter(({ allowing }) => allowing >= quorum);
+  possible.sort((a, b) => b.lockers - a.lockers || b.holders - a.holders);
   return possible.length > 0
     ? { kind: 'unvouched', proposals: possible.map(({ proposal }) => proposal) }
     : { kind: 'open' };
+}
+
+/** An honest consenter voted for another proposal in a later view. It had seen that no quorum shares this lock. */
+function isOutvoted(lock: NonNullable<Testimony>, testimonies: readonly Testimony[], witnesses: number): boolean {
+  const dissents = testimonies.map(
+    (one) => one?.history?.[one.digest === lock.digest ? 'dissentedIn' : 'votedIn'] ?? 0,
+  );
+  return lock.history !== null && reachedBy(witnesses, dissents) > lock.history.lockedIn;
 }

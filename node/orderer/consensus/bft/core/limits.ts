@@ -1,7 +1,7 @@
 import type { Proposal, Signature } from './messages.ts';
 import type { BftOptions } from './nodeTypes.ts';
 
-/** The pre-prepares, prepares and commits that are held for each sender. */
+/** The pre-prepares, prepares, locks and commits that are held for each sender. */
 export const MAX_VOTES_PER_SENDER = 64;
 export const MAX_DIGEST_LENGTH = 64;
 export const MAX_SIGNATURE_BYTES = 8 * 1024;

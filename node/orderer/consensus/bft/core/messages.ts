@@ -38,6 +38,16 @@ export interface ViewMetadata {
   readonly prevCommitSignatureDigest: Uint8Array;
 }
 
+/** The views of a consenter's last votes for one sequence. */
+export interface VoteHistory {
+  /** For its proposal in flight. */
+  readonly votedIn: number;
+  /** Counts only if that proposal is prepared. */
+  readonly lockedIn: number;
+  /** For any other proposal. 0 also if there was none. */
+  readonly dissentedIn: number;
+}
+
 /** What a consenter knows when it leaves a view. */
 export interface ViewData {
   readonly nextView: number;
@@ -45,6 +55,8 @@ export interface ViewData {
   readonly lastDecisionSignatures: readonly Signature[];
   readonly inFlightProposal: Proposal | null;
   readonly inFlightPrepared: boolean;
+  /** Go's consenters neither write nor read it. */
+  readonly history: VoteHistory | null;
 }
 
 export interface SignedViewData {
@@ -71,6 +83,14 @@ export interface Prepare {
   readonly digest: string;
   /** Marks an answer to a consenter that is behind. It is never answered. */
   readonly assist: boolean;
+}
+
+/** The sender has seen a quorum prepare the proposal in this view. Go's consenters send none, and read it as a repeated prepare. */
+export interface Lock {
+  readonly type: 'lock';
+  readonly view: number;
+  readonly seq: number;
+  readonly digest: string;
 }
 
 export interface Commit {
@@ -126,6 +146,7 @@ export interface StateTransferResponse {
 export type Message =
   | PrePrepare
   | Prepare
+  | Lock
   | Commit
   | ViewChange
   | ViewDataMessage
@@ -136,4 +157,4 @@ export type Message =
   | StateTransferResponse;
 
 /** A record of the write-ahead log. Each is a message, so `wire.ts` encodes it. `recovery.ts` says what each means. */
-export type SavedRecord = PrePrepare | Commit | ViewChange | HeartBeat;
+export type SavedRecord = PrePrepare | Prepare | Lock | Commit | ViewChange | HeartBeat;

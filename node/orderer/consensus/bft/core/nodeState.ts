@@ -1,9 +1,9 @@
-import type { Commit, Decision, Message, PrePrepare, SavedRecord, ViewMetadata } from './messages.ts';
+import type { Commit, Decision, Lock, Message, PrePrepare, SavedRecord, ViewMetadata } from './messages.ts';
 import type { BftConfig, BftOptions, BftStart, Request } from './nodeTypes.ts';
 import { Outbox } from './outbox.ts';
 import { metadataOf, NO_METADATA } from './proposals.ts';
 import { faultsOf, quorumOf } from './quorum.ts';
-import { type InFlight, recover } from './recovery.ts';
+import { type InFlight, recover, voteOf } from './recovery.ts';
 import { leaderOf } from './rotation.ts';
 
 /** What all parts of a node share. Each change that must survive a crash is saved here. */
@@ -122,7 +122,8 @@ export class NodeState<R extends Request> {
 
   /**
    * Whether this node may vote for another proposal than the one in flight. It has one vote in each view. And a commit
-   * signature is valid in every view, so a second one for the same sequence could complete a second block.
+   * signature is valid in every view, so a second one for the same sequence could complete a second block. A lock binds
+   * it only through its view data.
    */
   get unbound(): boolean {
     const { inFlight } = this;
@@ -164,8 +165,16 @@ export class NodeState<R extends Request> {
     if (!this.unbound) {
       return;
     }
-    this.#inFlight = { prePrepare, digest, votedIn: this.#target, commit: null };
-    this.out.saveAll([this.#entered(), ...(this.changingView ? [this.#left()] : []), prePrepare]);
+    const before = this.inFlight;
+    const { dissent, lock } = before?.digest === digest ? before : { dissent: before && voteOf(before), lock: null };
+    this.#inFlight = { prePrepare, digest, votedIn: this.#target, dissent, lock, commit: null };
+    const records = [this.#entered(), this.changingView ? this.#left() : null, dissent, lock, prePrepare];
+    this.out.saveAll(records.filter((record) => record !== null));
+  }
+
+  locked(inFlight: InFlight, lock: Lock): void {
+    inFlight.lock = lock;
+    this.out.save(lock);
   }
 
   signed(inFlight: InFlight, commit: Commit): void {

@@ -168,7 +168,7 @@ export type BftEvent<R extends Request = Request> =
       readonly requestIds: readonly string[];
       readonly receivedAt: number;
     })
-  /** A quorum has accepted the proposal. */
+  /** A quorum has accepted the proposal, and this node locks it. */
   | (Slot & { readonly type: 'prepared'; readonly digest: string; readonly voters: readonly number[] })
   /** This node has signed the proposal and sends its commit. */
   | (Slot & { readonly type: 'committed'; readonly digest: string })

@@ -1,5 +1,5 @@
 import { proposalDigest } from './digests.ts';
-import type { Commit, PrePrepare, SavedRecord } from './messages.ts';
+import type { Commit, Lock, Prepare, PrePrepare, SavedRecord, VoteHistory } from './messages.ts';
 
 /** The last proposal that this node voted for. */
 export interface InFlight {
@@ -7,8 +7,20 @@ export interface InFlight {
   readonly digest: string;
   /** The view of the vote. It is later than the proposal's if a view change brought the proposal. */
   readonly votedIn: number;
+  /** The last vote for another proposal with this sequence. */
+  readonly dissent: Prepare | null;
+  lock: Lock | null;
   /** Once it is set, the node votes for no other proposal with this sequence. */
   commit: Commit | null;
+}
+
+export function voteOf({ votedIn: view, prePrepare: { seq }, digest }: InFlight): Prepare {
+  return { type: 'prepare', view, seq, digest, assist: false };
+}
+
+/** What view data says about it. */
+export function historyOf({ votedIn, lock, dissent }: InFlight): VoteHistory {
+  return { votedIn, lockedIn: lock?.view ?? votedIn, dissentedIn: dissent?.view ?? 0 };
 }
 
 export interface Recovered {
@@ -22,7 +34,9 @@ export interface Recovered {
  * | --- | --- |
  * | `heartBeat` | entered this view |
  * | `viewChange` | left all views before this one |
+ * | `prepare` | voted for this proposal before the one that it has now |
  * | `prePrepare` | accepted this proposal |
+ * | `lock` | seen a quorum prepare it |
  * | `commit` | signed it |
  */
 export function recover(saved: readonly SavedRecord[]): Recovered {
@@ -30,7 +44,6 @@ export function recover(saved: readonly SavedRecord[]): Recovered {
   let target = 0;
   let votedIn = 0;
   let prePrepare: PrePrepare | null = null;
-  let commit: Commit | null = null;
   for (const record of saved) {
     if (record.type === 'heartBeat') {
       view = Math.max(view, record.view);
@@ -39,14 +52,22 @@ export function recover(saved: readonly SavedRecord[]): Recovered {
     } else if (record.type === 'prePrepare') {
       prePrepare = record;
       votedIn = Math.max(view, target);
-    } else {
-      commit = record;
     }
   }
   target = Math.max(view, target);
   if (prePrepare === null) {
     return { view, target, inFlight: null };
   }
-  const digest = proposalDigest(prePrepare.proposal);
-  return { view, target, inFlight: { prePrepare, digest, votedIn, commit: commit?.digest === digest ? commit : null } };
+  const { seq, proposal } = prePrepare;
+  const digest = proposalDigest(proposal);
+  const dissent = saved
+    .filter((one) => one.type === 'prepare')
+    .findLast((one) => one.seq === seq && one.digest !== digest);
+  const lock = saved.filter((one) => one.type === 'lock').findLast((one) => one.digest === digest);
+  const commit = saved.filter((one) => one.type === 'commit').findLast((one) => one.digest === digest);
+  return {
+    view,
+    target,
+    inFlight: { prePrepare, digest, votedIn, dissent: dissent ?? null, lock: lock ?? null, commit: commit ?? null },
+  };
 }

@@ -45,7 +45,7 @@ export class Round<R extends Request> {
     // A proposal that a view change brought only claims its view. This round's leader may never have made it.
     if (inFlight?.prePrepare.view === this.view && inFlight.votedIn === this.view) {
       this.commitPhase = new CommitPhase(state, votes, inFlight.prePrepare, inFlight.digest);
-      this.prepared = inFlight.commit !== null;
+      this.prepared = inFlight.lock !== null;
     }
   }
 
@@ -87,22 +87,17 @@ export class Round<R extends Request> {
   resend(): void {
     const state = this.#state;
     const phase = this.commitPhase;
-    if (phase === null || state.changingView) {
+    if (phase === null || state.changingView || !this.#resend.due(state.now, state.options.viewChangeResendInterval)) {
       return;
     }
-    if (this.#resend.due(state.now, state.options.viewChangeResendInterval)) {
-      const supporters = phase.supporters(this.view);
-      const silent = state.others.filter((node) => !supporters.includes(node));
-      // A large proposal takes time to verify, and sending it again would add to the load. But with rotation, a Go
-      // follower drops the first proposal of a turn if it is still writing the block before.
-      if (this.leader === state.id && (this.stuck || state.options.decisionsPerLeader > 0)) {
-        state.out.send(silent, phase.prePrepare);
-      }
-      if (this.#votesFor(phase)) {
-        this.#sendPrepare(phase.digest);
-      }
+    const supporters = phase.supporters(this.view);
+    const silent = state.others.filter((node) => !supporters.includes(node));
+    // A large proposal takes time to verify, and sending it again would add to the load. But with rotation, a Go
+    // follower drops the first proposal of a turn if it is still writing the block before.
+    if (this.leader === state.id && (this.stuck || state.options.decisionsPerLeader > 0)) {
+      state.out.send(silent, phase.prePrepare);
     }
-    phase.resend();
+    phase.vote();
   }
 
   #propose(): void {
@@ -180,28 +175,14 @@ export class Round<R extends Request> {
       return;
     }
     state.accept(prePrepare, digest);
-    this.#sendPrepare(digest);
+    this.commitPhase.vote();
   }
 
   #countPrepares(phase: CommitPhase<R>): void {
-    if (this.prepared || !this.#votesFor(phase)) {
-      return;
+    const voters = phase.lock(this.view);
+    if (voters !== null) {
+      this.prepared = true;
+      this.#state.out.report({ type: 'prepared', view: this.view, seq: this.seq, digest: phase.digest, voters });
     }
-    const { quorum, out } = this.#state;
-    const voters = phase.supporters(this.view);
-    if (voters.length < quorum) {
-      return;
-    }
-    this.prepared = true;
-    out.report({ type: 'prepared', view: this.view, seq: this.seq, digest: phase.digest, voters });
-    phase.sign();
-  }
-
-  #votesFor(phase: CommitPhase<R>): boolean {
-    return !this.#state.changingView && this.#state.inFlight?.digest === phase.digest;
-  }
-
-  #sendPrepare(digest: string): void {
-    this.#state.broadcast({ type: 'prepare', view: this.view, seq: this.seq, digest, assist: false });
   }
 }

@@ -32,8 +32,8 @@ const REACHED = [
 
 describe('the BFT core in a simulation with liars and faults', () => {
   it.each([
-    { size: 4, runs: 20 },
-    { size: 7, runs: 10 },
+    { size: 4, runs: 100 },
+    { size: 7, runs: 30 },
   ])('decides one block a number and orders accepted requests after healing, with $size nodes', ({ size, runs }) => {
     const seeds = simulationSeeds(runs);
     // The simulation checks safety at every step, and throws.
@@ -45,7 +45,6 @@ describe('the BFT core in a simulation with liars and faults', () => {
     }
     // A few runs may lack some kinds of fault.
     expect(seeds.length < runs ? [] : REACHED.filter((name) => !totals.get(name))).toEqual([]);
-    expect(totals.get('splitSignatures')).toBeLessThanOrEqual(1 + seeds.length / 20);
   });
 
   it('repeats a run exactly from its seed', () => {
@@ -59,7 +58,7 @@ describe('the BFT core in a simulation with liars and faults', () => {
 
 function viewData(signer: number, { proposal, signatures }: Decision): Message {
   const data = { nextView: 1, lastDecision: proposal, lastDecisionSignatures: signatures };
-  const rawViewData = encodeViewData({ ...data, inFlightProposal: null, inFlightPrepared: false });
+  const rawViewData = encodeViewData({ ...data, inFlightProposal: null, inFlightPrepared: false, history: null });
   return { type: 'viewData', ...signViewData(signer, rawViewData) };
 }
 

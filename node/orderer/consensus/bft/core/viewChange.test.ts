@@ -25,7 +25,7 @@ describe('a BFT view change', () => {
     expect(cluster.events(4, 'decided')).toMatchObject([{ view: 2, leader: 3 }]);
   });
 
-  it('finishes a proposal that one consenter has signed, also if all restart after leaving the view', () => {
+  it('finishes a proposal that one consenter has locked, also if all restart after leaving the view', () => {
     const cluster = new ScriptedCluster();
     cluster.loses = ({ to, message }) => message.type === 'viewData' || (message.type === 'prepare' && to !== 3);
     cluster.submit('a', [1]);
@@ -40,7 +40,7 @@ describe('a BFT view change', () => {
     expect(cluster.events(4, 'viewChangeEnded')).toMatchObject([{ view: 1, inFlight: true }]);
   });
 
-  it('finishes the signed one of two proposals of a leader that then stays silent', () => {
+  it('finishes the locked one of two proposals of a leader that then stays silent', () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(1);
     cluster.inject(1, [2], prePrepareOf(firstProposal('b')));
@@ -79,26 +79,32 @@ describe('a BFT view change', () => {
   });
 });
 
-describe('BFT consenters that have signed different proposals for one block', () => {
-  it('wait while the fourth is away, and finish the later proposal when it returns', () => {
+describe('BFT consenters that have locked different proposals for one block', () => {
+  it.each([false, true])('finish the later one while the fourth stays away (all restart: %s)', (restarts) => {
     const cluster = new ScriptedCluster();
-    // Only 4 signs the proposal of view 0, and view 1 starts without its view data. Only 3 signs the proposal of view 1.
+    // Only 4 locks the proposal of view 0, and view 1 starts without its view data. Only 3 locks the proposal of view 1.
     cluster.loses = ({ from, to, message }) => {
       if (message.type === 'prepare') {
-        return message.view === 0 ? to !== 4 : to === 1 || (from === 1 && to !== 3);
+        return message.view === 0 ? to !== 4 : to !== 3;
       }
-      return from === 4 && (message.type === 'commit' || message.type === 'viewData');
+      return (
+        message.type === 'lock' ||
+        (to === 4 && message.type === 'prePrepare' && message.view > 0) ||
+        (from === 4 && message.type === 'viewData')
+      );
     };
     cluster.submit('a');
     cluster.run(4000);
+    expect([2, 3, 4].map((id) => cluster.events(id, 'prepared').map(({ view }) => view))).toEqual([[], [1], [0]]);
     cluster.silent.add(1);
-    cluster.loses = () => false;
+    if (restarts) {
+      [2, 3, 4].forEach((id) => cluster.restart(id));
+    }
+    cluster.loses = ({ message }) =>
+      message.type !== 'heartBeat' && 'view' in message && message.view === 1 && message.type !== 'commit';
     cluster.run(10_000);
-    expect([2, 3, 4].map((id) => cluster.chain(id))).toEqual([[], [], []]);
-    expect(cluster.events(2, 'viewChangeBegun').length).toBeGreaterThan(2);
-    cluster.silent.clear();
-    cluster.run(10_000);
-    expect(cluster.events(4, 'decided')).toMatchObject([{ view: 1, signers: [1, 2, 3] }]);
+    expect(cluster.events(4, 'decided')).toMatchObject([{ view: 1, signers: [2, 3, 4] }]);
+    expect(cluster.events(4, 'viewChangeEnded').at(-1)).toMatchObject({ view: 2, inFlight: true });
   });
 });
 
@@ -142,7 +148,7 @@ describe('a BFT node with a lying next leader', () => {
     cluster.silent.add(1).add(2).add(4);
     cluster.inject(1, [3], prePrepareOf(one));
     [1, 2].forEach((from) =>
-      cluster.inject(from, [3], { type: 'prepare', view: 0, seq: 1, digest: commitOf(1, one).digest, assist: false }),
+      cluster.inject(from, [3], { type: 'lock', view: 0, seq: 1, digest: commitOf(1, one).digest }),
     );
     cluster.inject(2, [3], newViewOf(viewDataOf(1), viewDataOf(2), viewDataOf(4)));
     cluster.restart(3);

@@ -4,6 +4,7 @@ import type { NewView, SignedViewData } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
 import { sameBytes } from './proposals.ts';
+import { historyOf } from './recovery.ts';
 import { ReportChecks, type ReportHooks } from './reportChecks.ts';
 import { AnswerLimit, ResendTimer } from './resendTimer.ts';
 import { ViewOpening } from './viewOpening.ts';
@@ -171,7 +172,8 @@ export class ViewChange<R extends Request> {
       lastDecision: last.proposal,
       lastDecisionSignatures: last.signatures,
       inFlightProposal: inFlight?.prePrepare.proposal ?? null,
-      inFlightPrepared: inFlight !== null && inFlight.commit !== null,
+      inFlightPrepared: (inFlight?.lock ?? inFlight?.commit ?? null) !== null,
+      history: inFlight && historyOf(inFlight),
     });
     const done = (signature: Uint8Array): void => {
       own.signed = { rawViewData, signer: state.id, signature };
@@ -205,39 +207,27 @@ export class ViewChange<R extends Request> {
     if (own?.nextView !== state.target) {
       return;
     }
-    const usable = this.#checks.usable([
+    const reports = this.#checks.usable([
       own,
       ...[...this.#reports.values()].filter((one) => one !== own && one.nextView === state.target),
     ]);
-    if (usable.length < state.quorum) {
+    if (reports.length < state.quorum) {
       return;
     }
-    // A leader that has signed a proposal could make no other. A bare quorum with its own view data leaves no choice.
-    const bound = own.inFlight?.prepared === true && this.#choose(usable).kind === 'free';
-    const unsigned = usable.filter((report) => !report.inFlight?.prepared);
-    const reports = bound && unsigned.length >= state.quorum ? [own, ...unsigned].slice(0, state.quorum) : usable;
     const choice = this.#choose(reports);
     if (choice.kind === 'open') {
       return;
     }
     this.#quorumSince ??= state.now;
-    if (state.now - this.#quorumSince < state.options.collectTimeout && this.#worthWaiting(reports, choice)) {
+    // More view data may allow a choice that Go's consenters accept too.
+    const isWorthWaiting = choice.kind === 'unvouched' && reports.length < state.nodes.length;
+    if (isWorthWaiting && state.now - this.#quorumSince < state.options.collectTimeout) {
       return;
     }
     const message: NewView = { type: 'newView', signedViewData: reports.map((report) => report.signed) };
     this.#announced = { view: state.target, at: state.now, message };
     state.broadcast(message);
     this.#accept(reports, choice);
-  }
-
-  /** More view data may allow a choice that Go's consenters accept too, or spare a signer from having to abstain. */
-  #worthWaiting(reports: readonly ViewReport[], choice: Choice): boolean {
-    const { others, seq } = this.#state;
-    const missing = others.filter((node) => !reports.some((report) => report.signed.signer === node));
-    if (choice.kind === 'unvouched') {
-      return missing.length > 0;
-    }
-    return choice.kind === 'free' && missing.some((node) => this.#votes.hasCommitted(node, seq));
   }
 
   /** Returns whether the message is dealt with. One that is not yet convincing may become so after a sync. */

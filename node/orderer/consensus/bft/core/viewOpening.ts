@@ -12,7 +12,7 @@ import type { VoteBuffer } from './voteBuffer.ts';
 /**
  * The time between an accepted new view message and its view, in which the proposal in flight is decided.
  *
- * A lying leader can show each consenter other view data. So this node signs only what a quorum has chosen too, and
+ * A lying leader can show each consenter other view data. So this node locks only what a quorum has chosen too, and
  * says what it has chosen with a prepare of the new view. Go's consenters ignore that prepare, and sign at once.
  */
 export class ViewOpening<R extends Request> {
@@ -27,7 +27,6 @@ export class ViewOpening<R extends Request> {
   readonly #resend: ResendTimer;
   #candidates: readonly Proposal[];
   #checking = false;
-  #prepared = false;
 
   /** `lastSeq` is the highest decision in the view data. */
   constructor(state: NodeState<R>, votes: VoteBuffer<R>, lastSeq: number, choice: Choice) {
@@ -52,22 +51,13 @@ export class ViewOpening<R extends Request> {
     if (this.commitPhase === null) {
       this.#choose();
     }
-    const phase = this.commitPhase;
-    if (phase === null || this.#prepared || !this.#state.maySign(phase.digest)) {
-      return;
-    }
-    if (phase.commit === null && phase.supporters(this.view).length < this.#state.quorum) {
-      return;
-    }
-    this.#prepared = true;
-    phase.sign();
+    this.commitPhase?.lock(this.view);
   }
 
   resend(): void {
     if (this.#resend.due(this.#state.now, this.#state.options.viewChangeResendInterval)) {
-      this.#sendPrepare();
+      this.commitPhase?.vote();
     }
-    this.commitPhase?.resend();
   }
 
   #choose(): void {
@@ -106,14 +96,6 @@ export class ViewOpening<R extends Request> {
     if (state.maySign(digest)) {
       state.accept(prePrepare, digest);
     }
-    this.#sendPrepare();
-  }
-
-  #sendPrepare(): void {
-    const { inFlight, seq } = this.#state;
-    if (inFlight === null || inFlight.digest !== this.commitPhase?.digest || inFlight.commit !== null) {
-      return;
-    }
-    this.#state.broadcast({ type: 'prepare', view: this.view, seq, digest: inFlight.digest, assist: false });
+    this.commitPhase.vote();
   }
 }

@@ -50,7 +50,12 @@ export function readViewReport<R extends Request>(state: NodeState<R>, received:
   const signatures = state.nodes.flatMap(
     (node) => data.lastDecisionSignatures.find(({ signer }) => signer === node) ?? [],
   );
-  const inFlight = proposal && { proposal, digest: proposalDigest(proposal), prepared: data.inFlightPrepared };
+  const inFlight = proposal && {
+    proposal,
+    digest: proposalDigest(proposal),
+    prepared: data.inFlightPrepared,
+    history: data.history,
+  };
   return { signed, nextView, last: { proposal: lastDecision, signatures }, lastSeq, inFlight, status: 'unchecked' };
 }
 

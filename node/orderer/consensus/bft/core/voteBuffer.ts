@@ -6,11 +6,11 @@ import {
   proposalBytes,
   signatureBytes,
 } from './limits.ts';
-import type { Commit, Prepare, PrePrepare } from './messages.ts';
+import type { Commit, Lock, Prepare, PrePrepare } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
 
-export type Vote = PrePrepare | Prepare | Commit;
+export type Vote = PrePrepare | Prepare | Lock | Commit;
 type VoteOf<Type extends Vote['type']> = Extract<Vote, { type: Type }>;
 
 /** Counted for each signature in a pre-prepare, so that empty ones are not free. */
@@ -40,7 +40,7 @@ export class VoteBuffer<R extends Request> {
       return false;
     }
     return (
-      vote.type === 'prepare' ||
+      vote.type !== 'commit' ||
       (vote.signature.signer === from && signatureBytes(vote.signature) <= MAX_SIGNATURE_BYTES)
     );
   }
@@ -69,10 +69,6 @@ export class VoteBuffer<R extends Request> {
       ?.find((vote): vote is VoteOf<Type> => vote.type === type && vote.view === view && vote.seq === seq);
   }
 
-  hasCommitted(from: number, seq: number): boolean {
-    return this.#bySender.get(from)?.some((vote) => vote.type === 'commit' && vote.seq === seq) ?? false;
-  }
-
   prune(): void {
     for (const [from, votes] of this.#bySender) {
       const needed = votes.filter((vote) => this.#needed(vote));
@@ -95,7 +91,7 @@ export class VoteBuffer<R extends Request> {
 }
 
 function bytesOf(vote: Vote): number {
-  if (vote.type === 'prepare') {
+  if (vote.type === 'prepare' || vote.type === 'lock') {
     return vote.digest.length;
   }
   if (vote.type === 'commit') {

@@ -64,6 +64,15 @@ describe("SmartBFT's messages from Go", () => {
   });
 });
 
+describe('a lock', () => {
+  it('travels as a prepare that needs no answer, with one field that Go does not know', () => {
+    const lock = { type: 'lock', view: 1, seq: 2, digest: 'ab' } as const;
+    const expected = inField(2, (one) => one.number(1, 1).number(2, 2).string(3, 'ab').bool(4, true).bool(100, true));
+    expect([...encodeMessage(lock)]).toEqual([...expected]);
+    expect(decodeMessage(expected)).toEqual(lock);
+  });
+});
+
 describe('a blacklist', () => {
   it('is written packed, and read in both forms', () => {
     const metadata = { ...decodeViewMetadata(NONE), blackList: [3, 300] };

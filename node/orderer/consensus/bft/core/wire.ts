@@ -1,7 +1,16 @@
 /** SmartBFT's protobuf encoding. Encoders write the same bytes as Go's. Decoders throw only ProtoError, whatever the input. */
 import { ProtoError } from '#node/protos/protoError.ts';
 import { lengthTag } from '#node/protos/wireScanner.ts';
-import type { Message, Proposal, Signature, SignedViewData, ViewData, ViewMetadata } from './messages.ts';
+import type {
+  Message,
+  Prepare,
+  Proposal,
+  Signature,
+  SignedViewData,
+  ViewData,
+  ViewMetadata,
+  VoteHistory,
+} from './messages.ts';
 import {
   bool,
   bytes,
@@ -32,12 +41,22 @@ const SIGNED_VIEW_DATA = new Schema<SignedViewData>('SignedViewData', {
   signature: bytes(3),
 });
 
+/** The field in which FTL adds to a message. Go skips it as unknown. */
+const EXTENSION = 100;
+
+const HISTORY = new Schema<VoteHistory>('VoteHistory', {
+  votedIn: uint64(1),
+  lockedIn: uint64(2),
+  dissentedIn: uint64(3),
+});
+
 const VIEW_DATA = new Schema<ViewData>('ViewData', {
   nextView: uint64(1),
   lastDecision: optional(2, PROPOSAL),
   lastDecisionSignatures: repeated(3, SIGNATURE),
   inFlightProposal: optional(4, PROPOSAL),
   inFlightPrepared: bool(5),
+  history: optional(EXTENSION, HISTORY),
 });
 
 const VIEW_METADATA = new Schema<ViewMetadata>('ViewMetadata', {
@@ -48,10 +67,12 @@ const VIEW_METADATA = new Schema<ViewMetadata>('ViewMetadata', {
   prevCommitSignatureDigest: bytes(5),
 });
 
-type Content<Type extends Message['type']> = Omit<Extract<Message, { type: Type }>, 'type'>;
+/** Go would log a warning for each message of a new type, so a lock travels as a marked prepare. */
+type WireMessage = Exclude<Message, { type: 'prepare' | 'lock' }> | (Prepare & { readonly locked: boolean });
+type Content<Type extends WireMessage['type']> = Omit<Extract<WireMessage, { type: Type }>, 'type'>;
 
 /** The `oneof` of `Message`, in the order of its field numbers, which start at 1. */
-const CONTENTS: { readonly [Type in Message['type']]: Schema<Content<Type>> } = {
+const CONTENTS: { readonly [Type in WireMessage['type']]: Schema<Content<Type>> } = {
   prePrepare: new Schema<Content<'prePrepare'>>('PrePrepare', {
     view: uint64(1),
     seq: uint64(2),
@@ -63,6 +84,7 @@ const CONTENTS: { readonly [Type in Message['type']]: Schema<Content<Type>> } = 
     seq: uint64(2),
     digest: text(3),
     assist: bool(4),
+    locked: bool(EXTENSION),
   }),
   commit: new Schema<Content<'commit'>>('Commit', {
     view: uint64(1),
@@ -83,7 +105,7 @@ const CONTENTS: { readonly [Type in Message['type']]: Schema<Content<Type>> } = 
   }),
 };
 
-const MEMBERS = (Object.entries(CONTENTS) as unknown as [Message['type'], Schema<object>][]).map(
+const MEMBERS = (Object.entries(CONTENTS) as unknown as [WireMessage['type'], Schema<object>][]).map(
   ([type, schema], index) => ({
     type,
     schema,
@@ -93,13 +115,30 @@ const MEMBERS = (Object.entries(CONTENTS) as unknown as [Message['type'], Schema
 );
 
 export function encodeMessage(message: Message): Uint8Array {
-  const { alone } = MEMBERS.find(({ type }) => type === message.type) as (typeof MEMBERS)[number];
-  return alone.encode({ content: message });
+  const content = toWire(message);
+  const { alone } = MEMBERS.find(({ type }) => type === content.type) as (typeof MEMBERS)[number];
+  return alone.encode({ content });
+}
+
+function toWire(message: Message): WireMessage {
+  if (message.type === 'lock') {
+    // Without `assist`, a Go consenter that has decided would answer it.
+    return { ...message, type: 'prepare', assist: true, locked: true };
+  }
+  return message.type === 'prepare' ? { ...message, locked: false } : message;
+}
+
+function fromWire(message: WireMessage): Message {
+  if (message.type !== 'prepare') {
+    return message;
+  }
+  const { view, seq, digest, assist, locked } = message;
+  return locked ? { type: 'lock', view, seq, digest } : { type: 'prepare', view, seq, digest, assist };
 }
 
 export function decodeMessage(encoded: Uint8Array): Message {
   const reader = new Reader(encoded, 'SmartBFT message');
-  let last: { readonly type: Message['type']; readonly content: object } | undefined;
+  let last: { readonly type: WireMessage['type']; readonly content: object } | undefined;
   for (let tag = reader.next(); tag !== 0; tag = reader.next()) {
     const member = MEMBERS.find((one) => one.tag === tag);
     if (member === undefined) {
@@ -112,7 +151,7 @@ export function decodeMessage(encoded: Uint8Array): Message {
   if (last === undefined) {
     throw new ProtoError('missing', 'SmartBFT message', 'it is of no known type');
   }
-  return { type: last.type, ...last.content } as Message;
+  return fromWire({ type: last.type, ...last.content } as WireMessage);
 }
 
 export function encodeViewData(viewData: ViewData): Uint8Array {
