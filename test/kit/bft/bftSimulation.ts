@@ -302,16 +302,17 @@ export class BftSimulation {
     ])();
   }
 
-  /** Adds a consenter, or removes one after that, so f stays the same. No ID is used again. */
+  /** Replaces a consenter, adds one, or removes one after that, so f stays the same. No ID is used again. */
   #reconfigure(): void {
     const { nodes, verificationSequence } = this.invariants.config;
     const removed = this.dice.pick(nodes);
-    const added = this.#genesis.nodes.length + 1 + verificationSequence / 2;
+    const added = this.#genesis.nodes.length + 1 + verificationSequence;
     const grows = nodes.length === this.#genesis.nodes.length;
     if (grows && !this.consenters.some(({ id }) => id === added)) {
       this.#add(added);
     }
-    const next = grows ? [...nodes, added] : nodes.filter((id) => id !== removed);
+    const kept = grows && this.dice.chance(0.5) ? nodes : nodes.filter((id) => id !== removed);
+    const next = grows ? [...kept, added] : kept;
     this.consenters.forEach((consenter) => this.submit(consenter, configRequestId(verificationSequence, next)));
   }
 }

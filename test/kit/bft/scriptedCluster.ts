@@ -29,12 +29,14 @@ export class ScriptedCluster {
   readonly #members = new Map<number, Member>();
   #now = 0;
 
-  constructor(size = 4, options: Partial<BftOptions> = {}) {
+  /** @param first a configuration block that all have, and that has left these consenters */
+  constructor(size = 4, options: Partial<BftOptions> = {}, first?: Decision) {
     const nodes = Array.from({ length: size }, (_, index) => index + 1);
-    const config = { nodes, options: { ...OPTIONS, ...options }, verificationSequence: 0 };
+    const config = { nodes, options: { ...OPTIONS, ...options }, verificationSequence: first === undefined ? 0 : 1 };
+    const ledger = first === undefined ? [blocks.GENESIS] : [blocks.GENESIS, first];
     for (const id of nodes) {
-      const node = new BftNode({ id, config, last: blocks.GENESIS, saved: [], now: 0 });
-      this.#members.set(id, { node, config, saved: [], ledger: [blocks.GENESIS], events: [] });
+      const node = new BftNode({ id, config, last: first ?? blocks.GENESIS, saved: [], now: 0 });
+      this.#members.set(id, { node, config, saved: [], ledger: [...ledger], events: [] });
     }
     this.#settle();
   }

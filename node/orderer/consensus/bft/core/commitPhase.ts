@@ -114,10 +114,21 @@ export class CommitPhase<R extends Request> {
         return;
       }
       state.signed(inFlight, { type: 'commit', view, seq, digest, signature, assist: false });
-      this.vote();
+      if (!this.#isTooLateForGo()) {
+        this.vote();
+      }
       state.out.report({ type: 'committed', view, seq, digest });
     };
     state.out.start({ kind: 'signProposal', proposal, done });
+  }
+
+  /** Go's consenters have finished the proposal alone, and would complain about a commit of an old view from their new leader. */
+  #isTooLateForGo(): boolean {
+    const state = this.#state;
+    const { id, others, target, quorum } = state;
+    const { view } = this.prePrepare;
+    const ofGo = (node: number) => this.#hasSent(node, 'commit', view) && !this.#hasSent(node, 'lock', target);
+    return view < target && state.leaderOf(target) === id && others.filter(ofGo).length >= quorum;
   }
 
   /** Go's consenters sign where FTL's lock. A commit names the view of its proposal. */

@@ -79,6 +79,21 @@ export function checkBlock<R extends Request>(
   });
 }
 
+/** Checks a proposal from view data. Its leader is unknown, so its blacklist can only be too long. */
+export function checkInFlight<R extends Request>(
+  state: NodeState<R>,
+  proposal: Proposal,
+  done: (verdict: Verdict | null) => void,
+): void {
+  // The first block after a configuration keeps the list, also if the channel has shrunk.
+  const longest = Math.max(state.witnesses - 1, state.metadata.blackList.length);
+  if ((metadataOf(proposal)?.blackList.length ?? 0) > longest) {
+    done({ refusal: 'the blacklist is too long' });
+  } else {
+    checkBlock(state, proposal, done);
+  }
+}
+
 export function validSignatures<R extends Request>(
   state: NodeState<R>,
   proposal: Proposal,

@@ -1,7 +1,7 @@
 import type { Decision } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
-import { checkBlock, validSignatures } from './proposalChecks.ts';
+import { checkBlock, checkInFlight, validSignatures } from './proposalChecks.ts';
 import { sameBlock } from './proposals.ts';
 import type { ViewReport } from './viewReport.ts';
 
@@ -16,6 +16,7 @@ export interface ReportHooks {
 export class ReportChecks<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #hooks: ReportHooks;
+  readonly #withValidLock = new WeakSet<ViewReport>();
 
   constructor(state: NodeState<R>, hooks: ReportHooks) {
     this.#state = state;
@@ -40,6 +41,22 @@ export class ReportChecks<R extends Request> {
     const agrees = (report: ViewReport): boolean =>
       lastSeq === 0 || sameBlock(report.last.proposal, state.last.proposal);
     return valid.filter((report) => report.lastSeq < lastSeq || (report.lastSeq === lastSeq && agrees(report)));
+  }
+
+  /** False while its prepared proposal is being verified. If that is invalid, so is the report. */
+  hasValidLock(report: ViewReport): boolean {
+    const { inFlight, lastSeq } = report;
+    if (!inFlight?.prepared || lastSeq !== this.#state.seq - 1 || this.#withValidLock.has(report)) {
+      return true;
+    }
+    report.status = 'checking';
+    checkInFlight(this.#state, inFlight.proposal, (verdict) => {
+      report.status = verdict !== null && 'refusal' in verdict ? 'invalid' : 'valid';
+      if (verdict !== null && 'requestIds' in verdict) {
+        this.#withValidLock.add(report);
+      }
+    });
+    return false;
   }
 
   #verify(report: ViewReport): void {

@@ -4,6 +4,7 @@ import type { PrePrepare, Proposal } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
 import { checkPrePrepare, nextMetadata } from './proposalChecks.ts';
+import { voteOf } from './recovery.ts';
 import type { RequestPool } from './requestPool.ts';
 import { ResendTimer } from './resendTimer.ts';
 import type { VoteBuffer } from './voteBuffer.ts';
@@ -96,6 +97,10 @@ export class Round<R extends Request> {
     // follower drops the first proposal of a turn if it is still writing the block before.
     if (this.leader === state.id && (this.stuck || state.options.decisionsPerLeader > 0)) {
       state.out.send(silent, phase.prePrepare);
+    }
+    // Go's consenters do not take a commit for a prepare.
+    if (phase.commit !== null && state.inFlight?.votedIn === this.view) {
+      state.broadcast(voteOf(state.inFlight));
     }
     phase.vote();
   }

@@ -33,7 +33,7 @@ const REACHED = [
 describe('the BFT core in a simulation with liars and faults', () => {
   it.each([
     { size: 4, runs: 100 },
-    { size: 7, runs: 30 },
+    { size: 7, runs: 60 },
   ])('decides one block a number and orders accepted requests after healing, with $size nodes', ({ size, runs }) => {
     const seeds = simulationSeeds(runs);
     // The simulation checks safety at every step, and throws.

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { signProposal } from '#test/kit/bft/modelBlocks.ts';
+import { assemble, configRequestId, FORGED_REQUEST, signProposal, signViewData } from '#test/kit/bft/modelBlocks.ts';
+import { OPTIONS } from '#test/kit/bft/bftSimulation.ts';
 import { ScriptedCluster } from '#test/kit/bft/scriptedCluster.ts';
 import { commitOf, firstProposal, prePrepareOf, viewDataOf } from '#test/kit/bft/scriptedMessages.ts';
+import { commitSignaturesDigest, proposalDigest } from './digests.ts';
 import type { NewView, SignedViewData } from './messages.ts';
+import { encodeViewMetadata } from './wire.ts';
 
 const newViewOf = (...signedViewData: SignedViewData[]): NewView => ({ type: 'newView', signedViewData });
 
@@ -49,6 +52,67 @@ describe('a BFT view change', () => {
     cluster.inject(1, [3], { type: 'prepare', view: 0, seq: 1, digest, assist: false });
     cluster.run(2500);
     expect([2, 3, 4].map((id) => cluster.chain(id))).toEqual([['a'], ['a'], ['a']]);
+  });
+
+  it('waits for more view data rather than announce only the invalid proposal of a liar', () => {
+    const cluster = new ScriptedCluster();
+    cluster.silent.add(1);
+    cluster.loses = ({ from, message }) => from === 4 && message.type === 'viewData';
+    const lie = viewDataOf(1, { inFlightProposal: firstProposal(FORGED_REQUEST), inFlightPrepared: true });
+    cluster.inject(1, [2], { type: 'viewData', ...lie });
+    cluster.run(OPTIONS.leaderHeartbeatTimeout + 2 * OPTIONS.collectTimeout);
+    cluster.loses = () => false;
+    cluster.run(OPTIONS.viewChangeResendInterval + 100);
+    expect(cluster.events(3, 'viewChangeEnded')).toMatchObject([{ view: 1, inFlight: false }]);
+  });
+
+  it('needs the view data of the new consenters after it has finished a configuration', () => {
+    const cluster = new ScriptedCluster();
+    const config = firstProposal(configRequestId(0, [1, 2, 3, 5]));
+    const inFlight = { inFlightProposal: config, inFlightPrepared: true };
+    const last = { lastDecision: config, lastDecisionSignatures: [1, 2, 3].map((id) => signProposal(id, config)) };
+    [1, 2, 4].forEach((id) => cluster.silent.add(id));
+    cluster.inject(2, [3], newViewOf(viewDataOf(2, inFlight), viewDataOf(3), viewDataOf(4, inFlight)));
+    [1, 2].forEach((from) => cluster.inject(from, [3], commitOf(from, config)));
+    expect(cluster.node(3).status()).toMatchObject({ seq: 2, phase: 'viewChange' });
+    cluster.inject(2, [3], newViewOf(...[2, 3, 5].map((id) => viewDataOf(id, last))));
+    expect(cluster.node(3).status()).toMatchObject({ view: 1, phase: 'idle' });
+  });
+
+  it('starts its view without a timeout after it has finished a configuration', () => {
+    const cluster = new ScriptedCluster();
+    cluster.loses = ({ message }) => message.type === 'lock';
+    cluster.submit(configRequestId(0, [1, 2, 3, 4]));
+    cluster.run(200);
+    cluster.silent.add(1);
+    cluster.loses = ({ message }) => message.type === 'lock' && message.view === 0;
+    cluster.run(3000);
+    expect(cluster.node(4).status()).toMatchObject({ view: 1, seq: 2, phase: 'idle' });
+  });
+
+  it('finishes a locked proposal whose blacklist is from before the channel shrank', () => {
+    const blackList = [6, 7];
+    const config = firstProposal(configRequestId(0, [1, 2, 3, 4]), { blackList });
+    const signatures = [1, 2, 3, 4, 5].map((id) => signProposal(id, config));
+    const cluster = new ScriptedCluster(4, { decisionsPerLeader: 3 }, { proposal: config, signatures });
+    const prevCommitSignatureDigest = commitSignaturesDigest(signatures);
+    const metadata = encodeViewMetadata({
+      viewId: 0,
+      latestSequence: 2,
+      decisionsInView: 1,
+      blackList,
+      prevCommitSignatureDigest,
+    });
+    const propose = (to: readonly number[], id: string): string => {
+      const proposal = assemble(config, [id], metadata, { nodes: [], options: OPTIONS, verificationSequence: 1 });
+      cluster.inject(1, to, { type: 'prePrepare', view: 0, seq: 2, proposal, prevCommitSignatures: signatures });
+      return proposalDigest(proposal);
+    };
+    cluster.silent.add(1);
+    propose([2], 'b');
+    cluster.inject(1, [3], { type: 'prepare', view: 0, seq: 2, digest: propose([3, 4], 'a'), assist: false });
+    cluster.run(3000);
+    expect(cluster.chain(2).slice(1)).toEqual(['a']);
   });
 
   it('spreads a decision that only one consenter has, without a sync', () => {
@@ -105,6 +169,48 @@ describe('BFT consenters that have locked different proposals for one block', ()
     cluster.run(10_000);
     expect(cluster.events(4, 'decided')).toMatchObject([{ view: 1, signers: [2, 3, 4] }]);
     expect(cluster.events(4, 'viewChangeEnded').at(-1)).toMatchObject({ view: 2, inFlight: true });
+  });
+});
+
+describe("a BFT node among Go's consenters", () => {
+  const proposal = firstProposal('a');
+
+  function alone(id: number): ScriptedCluster {
+    const cluster = new ScriptedCluster();
+    [1, 2, 3, 4].filter((other) => other !== id).forEach((other) => cluster.silent.add(other));
+    return cluster;
+  }
+
+  it('repeats its prepare after it has signed, because they take no commit for one', () => {
+    const cluster = alone(2);
+    cluster.inject(1, [2], prePrepareOf(proposal));
+    cluster.inject(1, [2], { type: 'lock', view: 0, seq: 1, digest: proposalDigest(proposal) });
+    cluster.inject(4, [2], commitOf(4, proposal));
+    cluster.sent.length = 0;
+    cluster.run(600);
+    const repeated = cluster.sent.filter(({ to }) => to === 3).map(({ message }) => message.type);
+    expect(repeated).toEqual(['prepare', 'commit']);
+  });
+
+  it('sends no commit of the old view as their new leader once they can finish the proposal alone', () => {
+    const cluster = alone(2);
+    for (const id of [3, 4]) {
+      cluster.inject(id, [2], { type: 'viewChange', nextView: 1, reason: '' });
+      cluster.inject(id, [2], {
+        type: 'viewData',
+        ...viewDataOf(id, { inFlightProposal: proposal, inFlightPrepared: true }),
+      });
+    }
+    [1, 3, 4].forEach((id) => cluster.node(2).step(id, commitOf(id, proposal)));
+    cluster.run(50);
+    expect([cluster.chain(2), signedDigests(cluster, 2).size]).toEqual([['a'], 0]);
+  });
+
+  it("accepts, as they do, a new view in which a liar's vote history is malformed", () => {
+    const cluster = alone(3);
+    const malformed = signViewData(4, Buffer.concat([viewDataOf(4).rawViewData, Buffer.of(0xa2, 0x06, 1, 0xff)]));
+    cluster.inject(2, [3], newViewOf(viewDataOf(1), viewDataOf(2), malformed));
+    expect(cluster.node(3).status().view).toBe(1);
   });
 });
 

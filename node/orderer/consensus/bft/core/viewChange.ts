@@ -120,6 +120,7 @@ export class ViewChange<R extends Request> {
     const state = this.#state;
     if (this.#opening?.current === false) {
       this.#opening = null;
+      this.#announced = state.changingView ? null : this.#announced;
     }
     if (
       this.#announced !== null &&
@@ -207,10 +208,13 @@ export class ViewChange<R extends Request> {
     if (own?.nextView !== state.target) {
       return;
     }
-    const reports = this.#checks.usable([
+    const usable = this.#checks.usable([
       own,
       ...[...this.#reports.values()].filter((one) => one !== own && one.nextView === state.target),
     ]);
+    // Liars could otherwise fail each view with a proposal that nobody can adopt.
+    const isUnvouched = usable.length >= state.quorum && this.#choose(usable).kind === 'unvouched';
+    const reports = isUnvouched ? usable.filter((one) => one === own || this.#checks.hasValidLock(one)) : usable;
     if (reports.length < state.quorum) {
       return;
     }

@@ -4,7 +4,7 @@ import type { Choice } from './inFlightChoice.ts';
 import type { PrePrepare, Proposal } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
-import { checkBlock } from './proposalChecks.ts';
+import { checkInFlight } from './proposalChecks.ts';
 import { metadataOf } from './proposals.ts';
 import { ResendTimer } from './resendTimer.ts';
 import type { VoteBuffer } from './voteBuffer.ts';
@@ -23,6 +23,7 @@ export class ViewOpening<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #votes: VoteBuffer<R>;
   readonly #afterSeq: number;
+  readonly #verificationSequence: number;
   readonly #vouched: boolean;
   readonly #resend: ResendTimer;
   #candidates: readonly Proposal[];
@@ -33,14 +34,17 @@ export class ViewOpening<R extends Request> {
     this.#state = state;
     this.#votes = votes;
     this.view = state.target;
+    this.#verificationSequence = state.config.verificationSequence;
     this.#candidates = 'proposals' in choice ? choice.proposals : [];
     this.#vouched = choice.kind === 'vouched';
     this.#afterSeq = lastSeq + (this.#candidates.length > 0 ? 1 : 0);
     this.#resend = new ResendTimer(state.now);
   }
 
+  /** A new configuration ends it. Its consenters may have voted in the old view, so the view needs their view data. */
   get current(): boolean {
-    return this.#state.changingView && this.#state.target === this.view;
+    const { changingView, target, config } = this.#state;
+    return changingView && target === this.view && config.verificationSequence === this.#verificationSequence;
   }
 
   get complete(): boolean {
@@ -71,13 +75,12 @@ export class ViewOpening<R extends Request> {
       return;
     }
     this.#checking = true;
-    checkBlock(state, proposal, (verdict) => {
+    checkInFlight(state, proposal, (verdict) => {
       this.#checking = false;
       if (verdict === null || !this.current) {
         return;
       }
-      const plausible = (metadataOf(proposal)?.blackList.length ?? 0) < state.witnesses;
-      if ('requestIds' in verdict && plausible) {
+      if ('requestIds' in verdict) {
         this.#adopt(proposal, verdict.requestIds);
       } else {
         this.#candidates = rest;

@@ -14,6 +14,7 @@ import type {
 import {
   bool,
   bytes,
+  ignorable,
   int64,
   optional,
   Reader,
@@ -56,7 +57,7 @@ const VIEW_DATA = new Schema<ViewData>('ViewData', {
   lastDecisionSignatures: repeated(3, SIGNATURE),
   inFlightProposal: optional(4, PROPOSAL),
   inFlightPrepared: bool(5),
-  history: optional(EXTENSION, HISTORY),
+  history: ignorable(EXTENSION, HISTORY),
 });
 
 const VIEW_METADATA = new Schema<ViewMetadata>('ViewMetadata', {

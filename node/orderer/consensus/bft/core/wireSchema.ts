@@ -193,6 +193,21 @@ export function optional<T extends object>(number: number, schema: Schema<T>): F
   };
 }
 
+/** For a field that Go does not know. Malformed content reads as none, because Go accepts the message. */
+export function ignorable<T extends object>(number: number, schema: Schema<T>): Field<T | null> {
+  const read = (content: Uint8Array): T | null => {
+    try {
+      return schema.decode(content);
+    } catch {
+      return null;
+    }
+  };
+  return {
+    ...optional(number, schema),
+    read: (reader, tag) => (tag === lengthTag(number) ? read(reader.bytes()) : undefined),
+  };
+}
+
 export function repeated<T extends object>(number: number, schema: Schema<T>): Field<readonly T[]> {
   const entry = required(number, schema);
   return {
