@@ -74,8 +74,8 @@ export class ChainSupport implements ConsenterSupport {
     return this.#processor.processNormal(envelope);
   }
 
-  processConfig(envelope: EnvelopeView): Promise<ProcessedMessage> {
-    return this.#processor.processConfig(envelope);
+  processConfig(envelope: EnvelopeView, now?: number): Promise<ProcessedMessage> {
+    return this.#processor.processConfig(envelope, now);
   }
 
   createBlock(envelopes: readonly EnvelopeView[]): BlockView {

@@ -76,25 +76,30 @@ export class MessageProcessor {
   }
 
   /** @param envelope of type CONFIG_UPDATE @returns the resulting configuration, signed @throws OrdererError */
-  async processConfigUpdate(envelope: EnvelopeView): Promise<ProcessedMessage> {
+  async processConfigUpdate(envelope: EnvelopeView, now?: number): Promise<ProcessedMessage> {
     const bundle = this.#modules.bundle();
     await within('config update for existing channel did not pass initial checks', () =>
-      this.#filter(envelope, bundle),
+      this.#filter(envelope, bundle, now),
     );
     const { proposed, next } = await within(
       `error applying config update to existing channel '${bundle.channelId}'`,
       () => this.#propose(envelope, bundle),
     );
     const config = await this.#signedConfig(bundle.channelId, proposed);
-    await within('config update for existing channel did not pass final checks', () => this.#filter(config, bundle));
+    await within('config update for existing channel did not pass final checks', () =>
+      this.#filter(config, bundle, now),
+    );
     await within('config update for existing channel did not pass maintenance checks', async () => {
       checkMaintenance({ now: bundle, next, update: envelope.bytes }, this.#options.permittedTypes);
     });
     return { envelope: config, sequence: bundle.sequence };
   }
 
-  /** Checks a configuration again, from the update in it, after the configuration in force has changed. @throws OrdererError */
-  async processConfig(envelope: EnvelopeView): Promise<ProcessedMessage> {
+  /**
+   * Checks a configuration again, from the update in it, after the configuration in force has changed.
+   * @param now the time at which certificates must not have expired, if not the clock's @throws OrdererError
+   */
+  async processConfig(envelope: EnvelopeView, now?: number): Promise<ProcessedMessage> {
     let update: Uint8Array | null;
     try {
       update = decodeConfigEnvelope(envelope.payload.data).lastUpdate;
@@ -104,10 +109,10 @@ export class MessageProcessor {
     if (update === null) {
       throw new OrdererError('config_rejected', 'the configuration has no last update');
     }
-    return this.processConfigUpdate(EnvelopeView.fromBytes(update));
+    return this.processConfigUpdate(EnvelopeView.fromBytes(update), now);
   }
 
-  async #filter(envelope: EnvelopeView, bundle: ChannelBundle): Promise<void> {
+  async #filter(envelope: EnvelopeView, bundle: ChannelBundle, now?: number): Promise<void> {
     const { length } = envelope.payloadBytes;
     if (length === 0) {
       throw new OrdererError('empty_message', 'Message was empty');
@@ -121,7 +126,7 @@ export class MessageProcessor {
       const { checkExpiration } = this.#options;
       this.#creators = { bundle, check: new CreatorCheck(bundle, { checkExpiration }) };
     }
-    await this.#creators.check.check(envelope, this.#options.now().getTime());
+    await this.#creators.check.check(envelope, now ?? this.#options.now().getTime());
   }
 
   async #propose(

@@ -73,7 +73,7 @@ export interface ConsenterSupport {
   /** Checks a message again that was checked under an older configuration. @throws OrdererError */
   processNormal(envelope: EnvelopeView): Promise<number>;
   /** @throws OrdererError */
-  processConfig(envelope: EnvelopeView): Promise<ProcessedMessage>;
+  processConfig(envelope: EnvelopeView, now?: number): Promise<ProcessedMessage>;
   /** Creates an unsigned block after the last one that was created, or after `lastBlock` if that is later. Its `bytes` are Go's. */
   createBlock(envelopes: readonly EnvelopeView[]): BlockView;
   /**

@@ -26,6 +26,8 @@ export class ScriptedCluster {
   /** Consenters that do nothing. The test may speak for them. */
   readonly silent = new Set<number>();
   loses: (sent: Sent) => boolean = () => false;
+  /** Consenters to which the first configuration gives a new key. Their view data is signed with the old one. */
+  readonly rekeyed = new Set<number>();
   readonly #members = new Map<number, Member>();
   #now = 0;
 
@@ -155,8 +157,10 @@ export class ScriptedCluster {
         return task.done(blocks.inspectSignature(task.signature));
       case 'signViewData':
         return task.done(blocks.signViewData(id, task.rawViewData).signature);
-      case 'verifyViewData':
-        return task.done(blocks.isSignedViewData(task.signed));
+      case 'verifyViewData': {
+        const isOld = member.config.verificationSequence > 0 && this.rekeyed.has(task.signed.signer);
+        return task.done(!isOld && blocks.isSignedViewData(task.signed));
+      }
       case 'deliver':
         append(task.decision);
         return task.done(member.config);

@@ -27,14 +27,15 @@ function verifierAfter(lastBlock: BlockView, bundle: ChannelBundle, pool: readon
     height: lastBlock.number + 1,
     lastBlock,
     bundle,
-    processConfig: (envelope) => processorOf(bundle).processConfig(envelope),
+    // Whatever a verifier accepts, it must still accept when all certificates have expired.
+    processConfig: (envelope, now) => processorOf(bundle, new Date('2200-01-01')).processConfig(envelope, now),
   };
   return new Verifier(support as ConsenterSupport, (id) => pool.find((request) => request.id === id));
 }
 
-function processorOf(bundle: ChannelBundle): MessageProcessor {
+function processorOf(bundle: ChannelBundle, clock = new Date()): MessageProcessor {
   return new MessageProcessor(
-    { checkExpiration: false, permittedTypes: new Set(), now: () => new Date() },
+    { checkExpiration: true, permittedTypes: new Set(), now: () => clock },
     { signer: network.signer, bundle: () => bundle, checkConsensus: () => {} },
   );
 }

@@ -148,7 +148,8 @@ export class Verifier {
 
   async #checkConfig(envelope: EnvelopeView): Promise<void> {
     const { config } = configEnvelopeOf(envelope);
-    const expected = configEnvelopeOf((await this.#support.processConfig(envelope)).envelope).config as Config;
+    // Nothing has expired at time 0. A locked proposal must stay valid, or no view could finish it.
+    const expected = configEnvelopeOf((await this.#support.processConfig(envelope, 0)).envelope).config as Config;
     if (config === null || !sameBytes(encodeConfig(config), encodeConfig(expected))) {
       throw invalid('pending config does not match calculated expected config');
     }

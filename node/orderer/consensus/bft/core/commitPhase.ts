@@ -127,7 +127,8 @@ export class CommitPhase<R extends Request> {
     const state = this.#state;
     const { id, others, target, quorum } = state;
     const { view } = this.prePrepare;
-    const ofGo = (node: number) => this.#hasSent(node, 'commit', view) && !this.#hasSent(node, 'lock', target);
+    const ofGo = (node: number) =>
+      this.#hasSent(node, 'commit', view) && ![view, target].some((one) => this.#hasSent(node, 'lock', one));
     return view < target && state.leaderOf(target) === id && others.filter(ofGo).length >= quorum;
   }
 

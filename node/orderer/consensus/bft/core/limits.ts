@@ -5,6 +5,8 @@ import type { BftOptions } from './nodeTypes.ts';
 export const MAX_VOTES_PER_SENDER = 64;
 export const MAX_DIGEST_LENGTH = 64;
 export const MAX_SIGNATURE_BYTES = 8 * 1024;
+/** A commit signature repeats the metadata. */
+export const MAX_METADATA_BYTES = MAX_SIGNATURE_BYTES / 2;
 export const MAX_REASON_LENGTH = 200;
 /** The IDs of ordered requests that are refused as duplicates. At most twice as many are in memory. */
 export const REMEMBERED_REQUESTS = 50_000;
@@ -19,9 +21,9 @@ export function maxProposalBytes(options: BftOptions): number {
   return requests + options.requestBatchMaxCount * FRAMING_BYTES_PER_REQUEST + PROPOSAL_OVERHEAD_BYTES;
 }
 
-/** View data holds the last decision and the proposal in flight. */
+/** View data holds the last decision with its signatures, and the proposal in flight. */
 export function maxViewDataBytes(options: BftOptions): number {
-  return 2 * maxProposalBytes(options);
+  return 2 * maxProposalBytes(options) + PROPOSAL_OVERHEAD_BYTES;
 }
 
 /** For the requests of clients. The other consenters share as much again for the requests that they forward. */

@@ -22,13 +22,16 @@ export class NodeState<R extends Request> {
   #last!: Decision;
   #metadata = NO_METADATA;
   #view: number;
+  /** A sequence at which it was in that view. */
+  #viewSeq: number;
   #target: number;
   #inFlight: InFlight | null;
 
   constructor(start: BftStart) {
     this.id = start.id;
     this.now = start.now;
-    const { view, target, inFlight } = recover(start.saved);
+    const { view, viewSeq, target, inFlight } = recover(start.saved);
+    this.#viewSeq = viewSeq;
     this.#view = view;
     this.#target = target;
     this.#inFlight = inFlight;
@@ -145,12 +148,15 @@ export class NodeState<R extends Request> {
     this.#config = config;
     this.#nodes = config.nodes.toSorted((a, b) => a - b);
     this.#others = this.#nodes.filter((node) => node !== this.id);
-    this.#view = Math.max(this.#view, this.#metadata.viewId);
+    // A view has ended if a proposal of an earlier one is decided after its start. Nobody may join it on this node's word.
+    const { viewId, latestSequence } = this.#metadata;
+    this.#view = latestSequence >= this.#viewSeq ? viewId : Math.max(this.#view, viewId);
     this.#target = Math.max(this.#target, this.#view);
   }
 
   enter(view: number): void {
     this.#view = view;
+    this.#viewSeq = this.seq;
     this.#target = Math.max(this.#target, view);
     this.out.save(this.#entered());
   }

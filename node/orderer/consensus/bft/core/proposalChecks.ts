@@ -1,4 +1,5 @@
 import { commitSignaturesDigest } from './digests.ts';
+import { MAX_METADATA_BYTES, maxProposalBytes, proposalBytes } from './limits.ts';
 import type { PrePrepare, Proposal, Signature, ViewMetadata } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
@@ -33,7 +34,7 @@ export function checkPrePrepare<R extends Request>(
   prePrepare: PrePrepare,
   done: (verdict: Verdict | null) => void,
 ): void {
-  const refusal = metadataRefusal(state, prePrepare);
+  const refusal = sizeRefusal(state, prePrepare.proposal) ?? metadataRefusal(state, prePrepare);
   if (refusal !== null) {
     done({ refusal });
     return;
@@ -86,9 +87,11 @@ export function checkInFlight<R extends Request>(
   done: (verdict: Verdict | null) => void,
 ): void {
   // The first block after a configuration keeps the list, also if the channel has shrunk.
-  const longest = Math.max(state.witnesses - 1, state.metadata.blackList.length);
-  if ((metadataOf(proposal)?.blackList.length ?? 0) > longest) {
-    done({ refusal: 'the blacklist is too long' });
+  const list = metadataOf(proposal)?.blackList ?? [];
+  const isPlausible = list.length < state.witnesses || list.join() === state.metadata.blackList.join();
+  const refusal = isPlausible ? sizeRefusal(state, proposal) : 'the blacklist is too long';
+  if (refusal !== null) {
+    done({ refusal });
   } else {
     checkBlock(state, proposal, done);
   }
@@ -116,6 +119,12 @@ export function validSignatures<R extends Request>(
     };
     state.out.start({ kind: 'verifyCommit', proposal, signature, done: verified });
   }
+}
+
+/** Commits and view data that repeat a larger proposal would be dropped, so it could neither be decided nor given up. */
+function sizeRefusal<R extends Request>({ options }: NodeState<R>, proposal: Proposal): string | null {
+  const fits = proposal.metadata.length <= MAX_METADATA_BYTES && proposalBytes(proposal) <= maxProposalBytes(options);
+  return fits ? null : 'the proposal or its view metadata is too large';
 }
 
 function followsConfiguration<R extends Request>(state: NodeState<R>): boolean {

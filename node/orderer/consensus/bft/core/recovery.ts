@@ -25,6 +25,8 @@ export function historyOf({ votedIn, lock, dissent }: InFlight): VoteHistory {
 
 export interface Recovered {
   readonly view: number;
+  /** The sequence at which it was last known to be in that view. */
+  readonly viewSeq: number;
   readonly target: number;
   readonly inFlight: InFlight | null;
 }
@@ -41,12 +43,14 @@ export interface Recovered {
  */
 export function recover(saved: readonly SavedRecord[]): Recovered {
   let view = 0;
+  let viewSeq = 0;
   let target = 0;
   let votedIn = 0;
   let prePrepare: PrePrepare | null = null;
   for (const record of saved) {
     if (record.type === 'heartBeat') {
-      view = Math.max(view, record.view);
+      ({ view, seq: viewSeq } = record);
+      target = Math.max(target, view);
     } else if (record.type === 'viewChange') {
       target = Math.max(target, record.nextView);
     } else if (record.type === 'prePrepare') {
@@ -56,7 +60,7 @@ export function recover(saved: readonly SavedRecord[]): Recovered {
   }
   target = Math.max(view, target);
   if (prePrepare === null) {
-    return { view, target, inFlight: null };
+    return { view, viewSeq, target, inFlight: null };
   }
   const { seq, proposal } = prePrepare;
   const digest = proposalDigest(proposal);
@@ -67,6 +71,7 @@ export function recover(saved: readonly SavedRecord[]): Recovered {
   const commit = saved.filter((one) => one.type === 'commit').findLast((one) => one.digest === digest);
   return {
     view,
+    viewSeq,
     target,
     inFlight: { prePrepare, digest, votedIn, dissent: dissent ?? null, lock: lock ?? null, commit: commit ?? null },
   };

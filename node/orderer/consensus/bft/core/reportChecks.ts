@@ -16,6 +16,7 @@ export interface ReportHooks {
 export class ReportChecks<R extends Request> {
   readonly #state: NodeState<R>;
   readonly #hooks: ReportHooks;
+  readonly #verifiedUnder = new WeakMap<ViewReport, number>();
   readonly #withValidLock = new WeakSet<ViewReport>();
 
   constructor(state: NodeState<R>, hooks: ReportHooks) {
@@ -30,7 +31,10 @@ export class ReportChecks<R extends Request> {
   usable(reports: readonly ViewReport[]): ViewReport[] {
     const state = this.#state;
     for (const report of reports) {
-      if (report.status === 'unchecked') {
+      // A configuration may give the signer's ID to another identity.
+      const sequence = state.config.verificationSequence;
+      const isStale = report.status === 'valid' && (this.#verifiedUnder.get(report) ?? sequence) !== sequence;
+      if (report.status === 'unchecked' || isStale) {
         this.#verify(report);
       } else if (report.status === 'valid' && report.lastSeq === state.seq) {
         this.#takeDecision(report);
@@ -61,6 +65,7 @@ export class ReportChecks<R extends Request> {
 
   #verify(report: ViewReport): void {
     report.status = 'checking';
+    this.#verifiedUnder.set(report, this.#state.config.verificationSequence);
     const done = (valid: boolean): void => {
       report.status = valid ? 'valid' : 'invalid';
       if (valid) {

@@ -116,7 +116,7 @@ export class Synchronizer<R extends Request> {
     return Math.max(reachedBy(witnesses, claims), changingView ? 0 : (this.#claims.get(leader) ?? 0));
   }
 
-  /** An honest consenter has entered the view, and this node has all that it had decided by then. */
+  /** An honest consenter has entered the view, and has the same blocks and so the same consenters as this node. */
   #joinView(): void {
     const { view, seq, witnesses, others } = this.#state;
     for (const [from, answer] of this.#answers) {
@@ -125,7 +125,7 @@ export class Synchronizer<R extends Request> {
       }
     }
     const views = [...this.#answers.values()]
-      .filter((answer) => answer.sequence <= seq)
+      .filter((answer) => answer.sequence === seq)
       .map((answer) => answer.viewNum);
     const started = views.filter((one) => views.filter((other) => other === one).length >= witnesses);
     if (started.length > 0) {

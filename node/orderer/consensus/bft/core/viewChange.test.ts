@@ -4,7 +4,9 @@ import { OPTIONS } from '#test/kit/bft/bftSimulation.ts';
 import { ScriptedCluster } from '#test/kit/bft/scriptedCluster.ts';
 import { commitOf, firstProposal, prePrepareOf, viewDataOf } from '#test/kit/bft/scriptedMessages.ts';
 import { commitSignaturesDigest, proposalDigest } from './digests.ts';
-import type { NewView, SignedViewData } from './messages.ts';
+import { maxProposalBytes, proposalBytes } from './limits.ts';
+import type { NewView, Proposal, SignedViewData } from './messages.ts';
+import { NO_METADATA } from './proposals.ts';
 import { encodeViewMetadata } from './wire.ts';
 
 const newViewOf = (...signedViewData: SignedViewData[]): NewView => ({ type: 'newView', signedViewData });
@@ -13,6 +15,13 @@ function signedDigests(cluster: ScriptedCluster, signer: number): Set<string> {
   return new Set(
     cluster.sent.flatMap(({ from, message }) => (from === signer && message.type === 'commit' ? [message.digest] : [])),
   );
+}
+
+/** The test speaks for all other consenters. */
+function alone(id: number): ScriptedCluster {
+  const cluster = new ScriptedCluster();
+  [1, 2, 3, 4].filter((other) => other !== id).forEach((other) => cluster.silent.add(other));
+  return cluster;
 }
 
 describe('a BFT view change', () => {
@@ -77,6 +86,54 @@ describe('a BFT view change', () => {
     expect(cluster.node(3).status()).toMatchObject({ seq: 2, phase: 'viewChange' });
     cluster.inject(2, [3], newViewOf(...[2, 3, 5].map((id) => viewDataOf(id, last))));
     expect(cluster.node(3).status()).toMatchObject({ view: 1, phase: 'idle' });
+  });
+
+  it('does not count view data whose key a configuration in the same new view has replaced', () => {
+    const cluster = alone(3);
+    const config = firstProposal(configRequestId(0, [1, 2, 3, 4]));
+    const last = { lastDecision: config, lastDecisionSignatures: [1, 2, 4].map((id) => signProposal(id, config)) };
+    cluster.rekeyed.add(4);
+    cluster.inject(2, [3], newViewOf(viewDataOf(2, last), viewDataOf(3), viewDataOf(4)));
+    expect(cluster.node(3).status()).toMatchObject({ view: 0, seq: 2 });
+  });
+
+  it('no longer vouches for a view once a configuration of an earlier one is decided, also after a restart', () => {
+    const cluster = alone(4);
+    const config = firstProposal(configRequestId(0, [1, 2, 3, 4]));
+    const inFlight = { nextView: 2, inFlightProposal: config, inFlightPrepared: true };
+    cluster.inject(2, [4], newViewOf(...[2, 3, 4].map((id) => viewDataOf(id))));
+    cluster.inject(3, [4], newViewOf(viewDataOf(2, inFlight), viewDataOf(3, inFlight), viewDataOf(4, { nextView: 2 })));
+    [2, 3].forEach((from) => cluster.inject(from, [4], commitOf(from, config)));
+    expect(cluster.node(4).status()).toMatchObject({ view: 0, currentView: 2, seq: 2 });
+    cluster.restart(4);
+    expect(cluster.node(4).status()).toMatchObject({ view: 0, currentView: 2, seq: 2 });
+  });
+
+  it('replaces a leader whose last block and next proposal are both as large as allowed', () => {
+    const cluster = new ScriptedCluster();
+    const spare = (proposal: Proposal) => 'x'.repeat(maxProposalBytes(OPTIONS) - proposalBytes(proposal));
+    const one = firstProposal(spare(firstProposal('')));
+    const metadata = encodeViewMetadata({ ...NO_METADATA, latestSequence: 2, decisionsInView: 1 });
+    const next = (id: string) =>
+      assemble(one, [id], metadata, { nodes: [], options: OPTIONS, verificationSequence: 0 });
+    cluster.silent.add(1);
+    cluster.inject(1, [2, 3, 4], prePrepareOf(one));
+    cluster.inject(1, [3], { ...prePrepareOf(next(spare(next('')))), seq: 2 });
+    expect(cluster.events(3, 'proposed')).toHaveLength(2);
+    cluster.run(2500);
+    expect(cluster.node(3).status().view).toBe(1);
+  });
+
+  it("gives its leader's commit to the consenters that have signed in the old view", () => {
+    const cluster = new ScriptedCluster();
+    // 2 misses the proposal, and 1 fails when its commit has reached only 2.
+    cluster.loses = ({ from, to, message: { type } }) =>
+      (type === 'prePrepare' && to === 2) || (type === 'commit' && from === 1 && to !== 2);
+    cluster.submit('a', [1]);
+    cluster.run(150);
+    cluster.silent.add(1);
+    cluster.run(2000);
+    expect(cluster.events(3, 'decided')).toMatchObject([{ signers: [2, 3, 4] }]);
   });
 
   it('starts its view without a timeout after it has finished a configuration', () => {
@@ -175,12 +232,6 @@ describe('BFT consenters that have locked different proposals for one block', ()
 describe("a BFT node among Go's consenters", () => {
   const proposal = firstProposal('a');
 
-  function alone(id: number): ScriptedCluster {
-    const cluster = new ScriptedCluster();
-    [1, 2, 3, 4].filter((other) => other !== id).forEach((other) => cluster.silent.add(other));
-    return cluster;
-  }
-
   it('repeats its prepare after it has signed, because they take no commit for one', () => {
     const cluster = alone(2);
     cluster.inject(1, [2], prePrepareOf(proposal));
@@ -273,6 +324,22 @@ describe('a BFT node with a lying next leader', () => {
     cluster.inject(1, [3], prePrepareOf(one));
     cluster.inject(4, [3], commitOf(4, one));
     expect([...cluster.events(3, 'secondProposal'), ...cluster.events(3, 'digestMismatch')]).toEqual([]);
+  });
+
+  it.each([
+    {
+      flaw: 'more metadata than a commit can repeat',
+      proposal: firstProposal('a', { prevCommitSignatureDigest: new Uint8Array(9000) }),
+    },
+    { flaw: 'more requests than view data can repeat', proposal: firstProposal('x'.repeat(maxProposalBytes(OPTIONS))) },
+    { flaw: 'a blacklist of all honest consenters', proposal: firstProposal('a', { blackList: [1, 3, 4] }) },
+  ])('votes for no proposal with $flaw, whether it is in flight or proposed', ({ proposal }) => {
+    const cluster = alone(3);
+    cluster.inject(1, [3], prePrepareOf(proposal));
+    const invented = viewDataOf(2, { inFlightProposal: proposal, inFlightPrepared: true });
+    cluster.inject(2, [3], newViewOf(invented, viewDataOf(3), viewDataOf(4)));
+    expect(cluster.node(3).status().currentView).toBe(1);
+    expect(cluster.sent.filter(({ message }) => message.type === 'prepare')).toEqual([]);
   });
 
   it('signs no proposal in flight that the leader has shown to it alone', () => {
