@@ -2,7 +2,7 @@ import { defineTexts } from '../../texts/templates.ts';
 import { causeOf } from '../causeOf.ts';
 import { type Draft, type Fit, type Seen, uniqueIds } from '../draft.ts';
 import { failureOf } from '../evidence/failures.ts';
-import { isWithin, SECOND } from '../evidence/time.ts';
+import { isWithin, SECOND, lastUntil } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
 import { fitOfOrderer } from '../ordering/orderingFit.ts';
 import { type ReadTransaction, waitedForEndorsers } from '../readTransaction.ts';
@@ -54,7 +54,9 @@ export function nodeIncident(timeline: Timeline, outage: Outage): NodeDraft {
     needsTransactions: isBrief,
     affectedNodes: symptoms.flatMap((one) => (one.type === 'complaint' ? one.by : [])),
     evidence: [...symptoms.map(({ seen }) => seen), ...proofsOf(outage, isOrderer)],
-    fit: isOrderer ? fitOfOrderer(outage, led) : (transaction) => fitOfPeer(outage, diagnosis.kind, transaction),
+    fit: isOrderer
+      ? fitOfOrderer(outage, led, lastUntil(timeline.node(node).work, from)?.at)
+      : (transaction) => fitOfPeer(outage, diagnosis.kind, transaction),
   };
 }
 

@@ -1,3 +1,4 @@
+import { SLOW_STAGE_US } from '../../findings/slowStage.ts';
 import type { Draft, Fit } from '../draft.ts';
 import { failureOf } from '../evidence/failures.ts';
 import { endOf, isWithin, type Period, SECOND } from '../evidence/time.ts';
@@ -48,13 +49,13 @@ export function fitOfStandstill(channel: string, period: Period): Draft['fit'] {
   };
 }
 
-/** @param led the channels whose leader it was */
-export function fitOfOrderer(outage: Outage, led: readonly string[]): Draft['fit'] {
+/** @param led the channels whose leader it was @param workedAt when it wrote its last block before the outage */
+export function fitOfOrderer(outage: Outage, led: readonly string[], workedAt = -Infinity): Draft['fit'] {
+  const healthyUntil = beganWithStop(outage) ? outage.from : workedAt;
   const takeOvers = led.map((channel) => fitOfStandstill(channel, { from: outage.from, to: outage.from }));
   return (transaction): Fit | null => {
     const at = submittedAt(transaction);
-    const wasCommittedBefore =
-      beganWithStop(outage) && transaction.summary.state === 'valid' && transaction.endedAt < outage.from;
+    const wasCommittedBefore = transaction.summary.state === 'valid' && transaction.endedAt < healthyUntil;
     if (wasCommittedBefore || !isWithin(at, outage, UNNOTICED_MS, BACKOFF_MS)) {
       return null;
     }
@@ -82,4 +83,15 @@ export function fitOfOrderer(outage: Outage, led: readonly string[]): Draft['fit
     }
     return takeOvers.some((fit) => fit(transaction) !== null) ? 'by_time' : null;
   };
+}
+
+/** Peers go on pulling from an orderer that is cut off from the others, and get its blocks only when it does. */
+export function fitOfLateDelivery(channels: readonly string[], period: Period): Draft['fit'] {
+  return ({ at, summary: { channel, state, stages } }) =>
+    channels.includes(channel) &&
+    state === 'valid' &&
+    (stages.deliver ?? 0) > SLOW_STAGE_US.deliver &&
+    isWithin(at, period)
+      ? 'by_time'
+      : null;
 }
