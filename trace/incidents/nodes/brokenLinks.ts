@@ -23,8 +23,12 @@ import { CAUSES, REMEDIES, TITLES } from './outageTexts.ts';
 
 const TEXTS = defineTexts('incident.link', {
   cause: [
-    '{node} and {others} run, but have had no connection from {time} on.',
-    '{node} 和 {others} 都在运行，但自 {time} 起无法相互连接。',
+    '{node} has had no connection with {others} since about {time}, although both ends run.',
+    '{node} 约自 {time} 起与 {others} 没有连接，但两端都在运行。',
+  ],
+  hadCause: [
+    '{node} had no connection with {others} from about {time} on, although both ends ran.',
+    '{node} 约自 {time} 起曾与 {others} 没有连接，但两端都在运行。',
   ],
   noEndorsements: [
     'It is a committer, and its endorsers refuse proposals without it.',
@@ -161,7 +165,7 @@ function incidentOf(timeline: Timeline, links: readonly Link[]): Draft {
     nodes: centres.length === 1 ? centres : all,
     title: (to === null ? TITLES.cutOff : TITLES.wasCutOff)(values),
     cause: paragraph(
-      all.some(isSilent) ? CAUSES.cutOff(values) : TEXTS.cause({ ...values, time }),
+      all.some(isSilent) ? CAUSES.cutOff(values) : (to === null ? TEXTS.cause : TEXTS.hadCause)({ ...values, time }),
       explained(null, reports[0]!),
     ),
     remedy: REMEDIES.network(values),

@@ -132,6 +132,14 @@ test('keeps two cuts of an idle BFT channel apart, although no election and no b
   ]);
 });
 
+test('does not reopen an ended cut when some of its links break again 12 seconds later', async () => {
+  const scenario = cut(cut(working(), [4], [1, 2, 3], 50), [1, 2], [3, 4], 100, 62);
+  expect((await whatOf(scenario)).map((what) => what.slice(0, 4))).toEqual([
+    ['quorum_lost', 'critical', 62, 100],
+    ['node_cut_off', 'warning', 19, 50],
+  ]);
+});
+
 test('tells two halves of a BFT channel as a lost quorum, while it lasts and afterwards', async () => {
   expect(await whatOf(cut(working(), [1, 2], [3, 4], null))).toEqual([
     ['quorum_lost', 'critical', 19, null, 'Nothing can be ordered on mychannel: the quorum is lost'],

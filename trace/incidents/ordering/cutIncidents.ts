@@ -1,7 +1,18 @@
 import { defineTexts, paragraph } from '../../texts/templates.ts';
 import type { Text } from '../../texts/text.ts';
 import { absorb, bestFit, type Draft, nodeList, seenIn, uniqueIds } from '../draft.ts';
-import { endOf, groupsOf, isWithin, laterEnd, MINUTE, overlaps, runsOf, SECOND, timeValue } from '../evidence/time.ts';
+import {
+  between,
+  endOf,
+  groupsOf,
+  isWithin,
+  laterEnd,
+  MINUTE,
+  overlaps,
+  runsOf,
+  SECOND,
+  timeValue,
+} from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
 import { lateBlocks } from '../nodes/diagnose.ts';
 import { LAG_MS } from '../nodes/lags.ts';
@@ -9,7 +20,7 @@ import { ledChannels, type NodeDraft } from '../nodes/nodeIncidents.ts';
 import { REMEDIES, TITLES } from '../nodes/outageTexts.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { type Cut, cutsOf, isDuring } from './cuts.ts';
-import { fitOfStandstill } from './orderingFit.ts';
+import { fitOfLateDelivery, fitOfStandstill } from './orderingFit.ts';
 import { isAwayAt, lostQuorumTitle, standstillFrom, whatFailed } from './quorum.ts';
 import { orderedNothing, type Stall, stallsAfter } from './stalls.ts';
 
@@ -30,8 +41,8 @@ const TEXTS = defineTexts('incident.cut', {
     '{count} 个排序节点中必须有 {needed} 个彼此都能访问，而当时没有。',
   ],
   remedy: [
-    'Check the network, firewall and DNS among {nodes}. Their logs give the error of each connection.',
-    '检查 {nodes} 之间的网络、防火墙和 DNS。它们的日志给出了各连接的错误。',
+    'Check the network, firewall and DNS among {nodes}. Their logs give the error of a refused connection at once, but that of dropped packets only after a minute or more.',
+    '检查 {nodes} 之间的网络、防火墙和 DNS。连接被拒绝时，它们的日志会立即给出错误；数据包被丢弃时，则要一分钟或更久之后才会给出。',
   ],
 });
 
@@ -46,7 +57,10 @@ const SUBJECT = 'cut';
  * @param drafts the outages of all nodes. Those of isolated nodes become part of these incidents
  */
 export function cutIncidents(timeline: Timeline, drafts: readonly NodeDraft[]): Draft[] {
-  const groups = groupsOf(cutsOf(timeline), (first, next) => beganTogether(first, next) || continues(first, next));
+  const groups = groupsOf(
+    cutsOf(timeline),
+    (first, next) => beganTogether(first, next) || continues(timeline, first, next),
+  );
   const { isolated = [], failed = [] } = Object.groupBy(drafts, ({ outage }) =>
     outage.isIsolated === true ? 'isolated' : 'failed',
   );
@@ -92,9 +106,15 @@ const beganTogether = (first: Cut, next: Cut): boolean =>
   next.from - first.from <= TOGETHER_MS &&
   (first.channel === next.channel || first.ends.some((id) => next.ends.includes(id)));
 
-/** As after a restart of one end. */
-const continues = (first: Cut, next: Cut): boolean =>
-  first.ends.every((id) => next.ends.includes(id)) && isWithin(next.from, first, 0, 20 * SECOND);
+/** The same link, after a restart of one end or a moment in which it worked. */
+function continues(timeline: Timeline, first: Cut, next: Cut): boolean {
+  const hasRestarted = first.ends.some(
+    (id) => between(timeline.node(id).starts, first.from, next.from + SECOND).length > 0,
+  );
+  return (
+    first.ends.every((id) => next.ends.includes(id)) && isWithin(next.from, first, 0, (hasRestarted ? 20 : 5) * SECOND)
+  );
+}
 
 const nodesOf = (cuts: readonly Cut[]): string[] => uniqueIds(cuts.flatMap(({ ends }) => ends));
 const othersOf = (cuts: readonly Cut[], id: string) => nodeList(nodesOf(cuts).filter((other) => other !== id));
@@ -118,6 +138,7 @@ function cutIncident(timeline: Timeline, cuts: readonly Cut[], lagging: readonly
     .map((channel) =>
       fitOfStandstill(channel, { from, to: timeline.blockAfter(channel, from + 2 * SECOND) ?? healed }),
     );
+  const fits = [...stalls, fitOfLateDelivery(all.flatMap(led), { from, to: healed })];
   const draft: Draft = {
     kind: 'node_cut_off',
     area: 'ordering',
@@ -131,7 +152,7 @@ function cutIncident(timeline: Timeline, cuts: readonly Cut[], lagging: readonly
     ...wordsOf(cuts, centre, centres.length === 1 && led(centres[0]!).length > 0, healed === null),
     cause: paragraph(...sentencesOf(cuts), TEXTS.bothEnds(), ...late),
     evidence: evidenceOf(cuts),
-    fit: (transaction) => bestFit(stalls.map((fit) => fit(transaction))),
+    fit: (transaction) => bestFit(fits.map((fit) => fit(transaction))),
   };
   return lagging.reduce(absorb, draft);
 }
