@@ -30,9 +30,10 @@ test('does not blame a killed orderer for a transaction that was committed befor
   expect([fit(delayedUntil(7000)), fit(delayedUntil(17_000))]).toEqual([null, 'by_node']);
 });
 
+const sent = (at: number, deliver: number) =>
+  ({ at, summary: { channel: 'trade', state: 'valid', stages: { deliver } } }) as unknown as ReadTransaction;
+
 test('ties a late delivery to the cut of its channel only while that lasts', () => {
   const fit = fitOfLateDelivery(['trade'], { from: 0, to: 10_000 });
-  const sent = (at: number, deliver: number) =>
-    ({ at, summary: { channel: 'trade', state: 'valid', stages: { deliver } } }) as unknown as ReadTransaction;
   expect([fit(sent(1000, 7e6)), fit(sent(1000, 1e4)), fit(sent(11_000, 7e6))]).toEqual(['by_time', null, null]);
 });

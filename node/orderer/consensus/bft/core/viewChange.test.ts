@@ -17,6 +17,9 @@ function signedDigests(cluster: ScriptedCluster, signer: number): Set<string> {
   );
 }
 
+/** A request that makes the proposal as large as allowed. */
+const spare = (proposal: Proposal) => 'x'.repeat(maxProposalBytes(OPTIONS) - proposalBytes(proposal));
+
 /** The test speaks for all other consenters. */
 function alone(id: number): ScriptedCluster {
   const cluster = new ScriptedCluster();
@@ -111,7 +114,6 @@ describe('a BFT view change', () => {
 
   it('replaces a leader whose last block and next proposal are both as large as allowed', () => {
     const cluster = new ScriptedCluster();
-    const spare = (proposal: Proposal) => 'x'.repeat(maxProposalBytes(OPTIONS) - proposalBytes(proposal));
     const one = firstProposal(spare(firstProposal('')));
     const metadata = encodeViewMetadata({ ...NO_METADATA, latestSequence: 2, decisionsInView: 1 });
     const next = (id: string) =>
