@@ -76,6 +76,12 @@ export class ScriptedCluster {
     this.#settle();
   }
 
+  /** It restarts with a block as a liar has served it. */
+  pulled(id: number, decision: Decision): void {
+    this.#member(id).ledger.push(decision);
+    this.restart(id);
+  }
+
   restart(id: number): void {
     const member = this.#member(id);
     member.node = new BftNode({ id, config: member.config, last: this.last(id), saved: member.saved, now: this.#now });

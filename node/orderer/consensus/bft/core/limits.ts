@@ -15,6 +15,8 @@ const MIN_POOL_BYTES = 256 * 1024 * 1024;
 /** For a block's header and metadata, and the signatures that accompany it. */
 const PROPOSAL_OVERHEAD_BYTES = 256 * 1024;
 const FRAMING_BYTES_PER_REQUEST = 8;
+/** Counted for each signature in a list, so that empty ones are not free. */
+const SIGNATURE_OVERHEAD_BYTES = 256;
 
 export function maxProposalBytes(options: BftOptions): number {
   const requests = Math.max(options.requestBatchMaxBytes, options.requestMaxBytes);
@@ -33,6 +35,18 @@ export function maxPoolBytes(options: BftOptions): number {
 
 export function signatureBytes(signature: Signature): number {
   return signature.value.length + signature.msg.length;
+}
+
+export function listedSignatureBytes(signature: Signature): number {
+  return signatureBytes(signature) + SIGNATURE_OVERHEAD_BYTES;
+}
+
+/** The signatures of a block that fit into view data and pre-prepares. A liar can pad and add some in a block that it hands on. */
+export function repeatable(signatures: readonly Signature[]): Signature[] {
+  let room = PROPOSAL_OVERHEAD_BYTES / 2;
+  return signatures
+    .filter((one) => signatureBytes(one) <= MAX_SIGNATURE_BYTES)
+    .filter((one) => (room -= listedSignatureBytes(one)) >= 0);
 }
 
 export function proposalBytes(proposal: Proposal): number {

@@ -1,3 +1,4 @@
+import { repeatable } from './limits.ts';
 import type { Commit, Decision, Lock, Message, PrePrepare, SavedRecord, ViewMetadata } from './messages.ts';
 import type { BftConfig, BftOptions, BftStart, Request } from './nodeTypes.ts';
 import { Outbox } from './outbox.ts';
@@ -143,14 +144,19 @@ export class NodeState<R extends Request> {
 
   /** Takes the ledger's new state. A decision proves that its view has started. */
   moveTo(last: Decision, config: BftConfig): void {
-    this.#last = last;
+    this.#last = { ...last, signatures: repeatable(last.signatures) };
     this.#metadata = metadataOf(last.proposal) ?? NO_METADATA;
     this.#config = config;
     this.#nodes = config.nodes.toSorted((a, b) => a - b);
     this.#others = this.#nodes.filter((node) => node !== this.id);
     // A view has ended if a proposal of an earlier one is decided after its start. Nobody may join it on this node's word.
     const { viewId, latestSequence } = this.#metadata;
-    this.#view = latestSequence >= this.#viewSeq ? viewId : Math.max(this.#view, viewId);
+    const view = latestSequence >= this.#viewSeq ? viewId : Math.max(this.#view, viewId);
+    // View data for the target follows. That promise must be saved, also if only a block had shown the view.
+    if (view < this.#view) {
+      this.out.save(this.#left());
+    }
+    this.#view = view;
     this.#target = Math.max(this.#target, this.#view);
   }
 

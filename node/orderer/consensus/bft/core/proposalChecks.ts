@@ -3,7 +3,7 @@ import { MAX_METADATA_BYTES, maxProposalBytes, proposalBytes } from './limits.ts
 import type { PrePrepare, Proposal, Signature, ViewMetadata } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
-import { metadataOf, sameBytes, sameSignature } from './proposals.ts';
+import { metadataOf, NO_METADATA, sameBytes, sameSignature } from './proposals.ts';
 import { nextBlacklist } from './rotation.ts';
 
 export type Verdict = { readonly requestIds: readonly string[] } | { readonly refusal: string };
@@ -80,20 +80,40 @@ export function checkBlock<R extends Request>(
   });
 }
 
-/** Checks a proposal from view data. Its leader is unknown, so its blacklist can only be too long. */
+/** Checks a proposal from view data. Its leader is unknown, so only bounds apply to its metadata. */
 export function checkInFlight<R extends Request>(
   state: NodeState<R>,
   proposal: Proposal,
   done: (verdict: Verdict | null) => void,
 ): void {
-  // The first block after a configuration keeps the list, also if the channel has shrunk.
-  const list = metadataOf(proposal)?.blackList ?? [];
-  const isPlausible = list.length < state.witnesses || list.join() === state.metadata.blackList.join();
-  const refusal = isPlausible ? sizeRefusal(state, proposal) : 'the blacklist is too long';
-  if (refusal !== null) {
-    done({ refusal });
-  } else {
+  const { blackList, decisionsInView } = metadataOf(proposal) ?? NO_METADATA;
+  const last = state.metadata;
+  const isPlausible =
+    decisionsInView <= last.decisionsInView + 1 &&
+    // The first block after a configuration keeps the list, also if the channel has shrunk.
+    (blackList.length < state.witnesses || blackList.join() === last.blackList.join());
+  const refusal = isPlausible ? sizeRefusal(state, proposal) : 'no leader writes such view metadata';
+  if (refusal === null) {
     checkBlock(state, proposal, done);
+  } else {
+    done({ refusal });
+  }
+}
+
+/** The signatures of the last block that a leader's proposal repeats. A pulled block may have invalid ones besides. */
+export function attachedSignatures<R extends Request>(
+  state: NodeState<R>,
+  done: (attached: readonly Signature[]) => void,
+): void {
+  const { proposal, signatures } = state.last;
+  if (state.options.decisionsPerLeader === 0) {
+    done([]);
+  } else if (followsConfiguration(state)) {
+    done(signatures);
+  } else {
+    validSignatures(state, proposal, signatures, (valid) =>
+      done([...new Map(valid.map((one) => [one.signer, one])).values()]),
+    );
   }
 }
 

@@ -3,7 +3,7 @@ import { proposalDigest } from './digests.ts';
 import type { PrePrepare, Proposal } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
-import { checkPrePrepare, nextMetadata } from './proposalChecks.ts';
+import { attachedSignatures, checkPrePrepare, nextMetadata } from './proposalChecks.ts';
 import { voteOf } from './recovery.ts';
 import type { RequestPool } from './requestPool.ts';
 import { ResendTimer } from './resendTimer.ts';
@@ -111,31 +111,28 @@ export class Round<R extends Request> {
     if (dueAt === null || dueAt > state.now) {
       return;
     }
+    const { view, seq } = this;
     const { writes, now } = state;
     const requests = this.#pool.batch();
-    const prevCommitSignatures = state.options.decisionsPerLeader > 0 ? state.last.signatures : [];
+    const isVoid = (): boolean => !this.current || state.writes !== writes || state.changingView;
     this.busy = true;
-    const done = (proposal: Proposal): void => {
-      this.busy = false;
-      if (!this.current || state.writes !== writes || state.changingView) {
+    attachedSignatures(state, (prevCommitSignatures) => {
+      if (isVoid()) {
+        this.busy = false;
         return;
       }
-      const prePrepare: PrePrepare = {
-        type: 'prePrepare',
-        view: this.view,
-        seq: this.seq,
-        proposal,
-        prevCommitSignatures,
+      const done = (proposal: Proposal): void => {
+        this.busy = false;
+        if (isVoid()) {
+          return;
+        }
+        const prePrepare: PrePrepare = { type: 'prePrepare', view, seq, proposal, prevCommitSignatures };
+        const requestIds = requests.map((request) => request.id);
+        state.broadcast(prePrepare);
+        this.#accept(prePrepare, requestIds, now);
       };
-      const requestIds = requests.map((request) => request.id);
-      state.broadcast(prePrepare);
-      this.#accept(prePrepare, requestIds, now);
-    };
-    state.out.start({
-      kind: 'assemble',
-      metadata: encodeViewMetadata(nextMetadata(state, prevCommitSignatures)),
-      requests,
-      done,
+      const metadata = encodeViewMetadata(nextMetadata(state, prevCommitSignatures));
+      state.out.start({ kind: 'assemble', metadata, requests, done });
     });
   }
 

@@ -112,6 +112,39 @@ describe('a BFT view change', () => {
     expect(cluster.node(4).status()).toMatchObject({ view: 0, currentView: 2, seq: 2 });
   });
 
+  it('keeps over a restart that it has left a view, if it knew the next one only from a block', () => {
+    const cluster = alone(1);
+    const one = firstProposal('a', { viewId: 1 });
+    const metadata = encodeViewMetadata({ ...NO_METADATA, latestSequence: 2 });
+    const two = assemble(one, ['b'], metadata, { nodes: [], options: OPTIONS, verificationSequence: 0 });
+    for (const lastDecision of [one, two]) {
+      const lastDecisionSignatures = [2, 3, 4].map((id) => signProposal(id, lastDecision));
+      cluster.inject(3, [1], newViewOf(viewDataOf(3, { nextView: 2, lastDecision, lastDecisionSignatures })));
+    }
+    cluster.restart(1);
+    expect(cluster.node(1).status()).toMatchObject({ seq: 3, view: 0, currentView: 1 });
+  });
+
+  it.each([
+    { padding: 'unsigned bytes', bytes: 1e6, count: 0, size: 0 },
+    { padding: 'a large signature', bytes: 0, count: 1, size: 1e6 },
+    { padding: 'many invalid signatures', bytes: 0, count: 2000, size: 1 },
+  ])('replaces a leader that has served its last block with $padding', ({ bytes, count, size }) => {
+    const cluster = new ScriptedCluster(4, { decisionsPerLeader: 3 });
+    const proposal = firstProposal('a');
+    const invalid = Array.from({ length: count }, () => ({
+      ...signProposal(1, proposal),
+      value: new Uint8Array(size),
+    }));
+    const signatures = [...[1, 2, 3].map((id) => signProposal(id, proposal)), ...invalid];
+    const payload = Buffer.concat([proposal.payload, Buffer.alloc(bytes, 9)]);
+    cluster.silent.add(1);
+    [2, 3, 4].forEach((id) => cluster.pulled(id, { proposal: { ...proposal, payload }, signatures }));
+    cluster.submit('b');
+    cluster.run(3000);
+    expect(cluster.events(3, 'decided')).toMatchObject([{ view: 1, seq: 2 }]);
+  });
+
   it('replaces a leader whose last block and next proposal are both as large as allowed', () => {
     const cluster = new ScriptedCluster();
     const one = firstProposal(spare(firstProposal('')));
@@ -334,6 +367,10 @@ describe('a BFT node with a lying next leader', () => {
       proposal: firstProposal('a', { prevCommitSignatureDigest: new Uint8Array(9000) }),
     },
     { flaw: 'more requests than view data can repeat', proposal: firstProposal('x'.repeat(maxProposalBytes(OPTIONS))) },
+    {
+      flaw: 'a count of decisions that cannot grow',
+      proposal: firstProposal('a', { decisionsInView: Number.MAX_SAFE_INTEGER }),
+    },
     { flaw: 'a blacklist of all honest consenters', proposal: firstProposal('a', { blackList: [1, 3, 4] }) },
   ])('votes for no proposal with $flaw, whether it is in flight or proposed', ({ proposal }) => {
     const cluster = alone(3);

@@ -1,5 +1,6 @@
 import type { CommitPhase } from './commitPhase.ts';
 import { type Choice, chooseInFlight } from './inFlightChoice.ts';
+import { maxProposalBytes, proposalBytes } from './limits.ts';
 import type { NewView, SignedViewData } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
 import type { Request } from './nodeTypes.ts';
@@ -168,9 +169,11 @@ export class ViewChange<R extends Request> {
     this.#own = own;
     this.#quorumSince = null;
     this.#reports.delete(state.id);
+    // It may be padded, or older than the limit. Its header and metadata identify it, and who lacks it pulls it.
+    const fits = proposalBytes(last.proposal) <= maxProposalBytes(state.options);
     const rawViewData = encodeViewData({
       nextView: view,
-      lastDecision: last.proposal,
+      lastDecision: fits ? last.proposal : { ...last.proposal, payload: new Uint8Array() },
       lastDecisionSignatures: last.signatures,
       inFlightProposal: inFlight?.prePrepare.proposal ?? null,
       inFlightPrepared: (inFlight?.lock ?? inFlight?.commit ?? null) !== null,

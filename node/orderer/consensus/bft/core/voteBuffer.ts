@@ -1,4 +1,5 @@
 import {
+  listedSignatureBytes,
   MAX_DIGEST_LENGTH,
   MAX_SIGNATURE_BYTES,
   MAX_VOTES_PER_SENDER,
@@ -12,9 +13,6 @@ import type { Request } from './nodeTypes.ts';
 
 export type Vote = PrePrepare | Prepare | Lock | Commit;
 type VoteOf<Type extends Vote['type']> = Extract<Vote, { type: Type }>;
-
-/** Counted for each signature in a pre-prepare, so that empty ones are not free. */
-const SIGNATURE_OVERHEAD_BYTES = 256;
 
 /**
  * The messages of the three phases, by sender, until their sequence is decided. The first of each type, view and
@@ -97,10 +95,7 @@ function bytesOf(vote: Vote): number {
   if (vote.type === 'commit') {
     return vote.digest.length + signatureBytes(vote.signature);
   }
-  return vote.prevCommitSignatures.reduce(
-    (sum, one) => sum + signatureBytes(one) + SIGNATURE_OVERHEAD_BYTES,
-    proposalBytes(vote.proposal),
-  );
+  return vote.prevCommitSignatures.reduce((sum, one) => sum + listedSignatureBytes(one), proposalBytes(vote.proposal));
 }
 
 function totalBytes(votes: readonly Vote[]): number {
