@@ -21,7 +21,8 @@ async function written(count: number, more: Partial<RecordWriterOptions> = {}, w
   const path = join(folder, 'records.ndjson');
   const writer = RecordWriter.open(
     { serviceType: 'fabric-peer', destination: { kind: 'file', path }, ...more },
-    { signer: who },
+    // On a busy machine, a signature from the thread pool comes so late that seals are skipped.
+    { signer: Object.assign(Object.create(who) as typeof who, { sign: (data: Uint8Array) => who.signInline(data) }) },
   );
   for (let index = 0; index < count; index++) {
     writer.write({ point: 'tx.seen', channel: 'mychannel', tx_id: `tx${index} é` });
