@@ -4,13 +4,13 @@ import type { NodeNames } from './nodeNames.ts';
 
 const names = { of: ({ name }: { readonly name: string }) => name } as unknown as NodeNames;
 
-/** The wrong clocks, if a block is ordered every second and the peer `late` logs its commits so many seconds after two others. */
-function offsetsOf(delays: readonly number[]): readonly (readonly [string, number])[] {
+/** The wrong clocks, if a block is ordered every `interval` seconds and the peer `late` logs its commits so many seconds after two others. */
+function offsetsOf(delays: readonly number[], interval = 1): readonly (readonly [string, number])[] {
   const works = delays.map((delay, number) => ({
     number,
     steps: Object.entries({ a: 0, b: 0, late: delay }).map(([name, seconds]) => ({
       by: { name },
-      at: (number + seconds) * 1000,
+      at: (number * interval + seconds) * 1000,
       commitHash: undefined,
     })),
     signers: [],
@@ -41,4 +41,9 @@ test('finds the wrong clock of a peer that has caught up', () => {
 
 test('does not blame the clock of the only node that is in time while the others fall behind it', () => {
   expect(offsetsOf([0, -2, -4, ...steady(-6, 10), -10, -20, ...steady(-30, 20)])).toEqual([]);
+});
+
+test('does not blame the clock of a node that fetched the blocks of five seconds at once', () => {
+  const delays = Array.from({ length: 19 }, (_, block) => 12 - block * 0.26);
+  expect(offsetsOf([0, 0, ...delays, 7.05, 7.05, 0], 0.26)).toEqual([]);
 });

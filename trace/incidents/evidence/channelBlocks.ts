@@ -104,7 +104,9 @@ function clockOffsets(channel: string, timed: readonly Timed[]): ClockOffset[] {
       first === undefined ||
       last === undefined ||
       run.length < MIN_BLOCKS ||
-      last.usual - first.usual < (drifting.has(node) ? MIN_SPAN_WHEN_DRIFTING_MS : MIN_SPAN_MS)
+      last.usual - first.usual < (drifting.has(node) ? MIN_SPAN_WHEN_DRIFTING_MS : MIN_SPAN_MS) ||
+      // It fetched them all at once. A wrong clock runs at the pace of the others.
+      last.usual + last.offset - (first.usual + first.offset) < MIN_SPAN_MS / 2
     ) {
       return;
     }
