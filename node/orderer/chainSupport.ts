@@ -7,6 +7,7 @@ import type { ChannelLedger } from './channelLedger.ts';
 import type { ConsenterSupport } from './consensus/consenter.ts';
 import { BlockPuller, type PullerModules } from './follower/blockPuller.ts';
 import {
+  type ConfigCheck,
   asOrdererError,
   checkUsable,
   configEnvelopeOf,
@@ -74,8 +75,8 @@ export class ChainSupport implements ConsenterSupport {
     return this.#processor.processNormal(envelope);
   }
 
-  processConfig(envelope: EnvelopeView, now?: number): Promise<ProcessedMessage> {
-    return this.#processor.processConfig(envelope, now);
+  processConfig(envelope: EnvelopeView, check?: ConfigCheck): Promise<ProcessedMessage> {
+    return this.#processor.processConfig(envelope, check);
   }
 
   createBlock(envelopes: readonly EnvelopeView[]): BlockView {

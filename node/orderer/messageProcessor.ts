@@ -31,6 +31,14 @@ export interface MessageProcessorModules {
   readonly checkConsensus: (current: ChannelBundle, next: ChannelBundle) => void;
 }
 
+export interface ConfigCheck {
+  /**
+   * A BFT leader has proposed it. All consenters must judge it alike, also later, or no view could finish it. So neither the clock counts
+   * nor the envelope that this orderer would sign, whose size depends on its certificate.
+   */
+  readonly isProposed?: boolean;
+}
+
 /** A message that passed its checks, and the sequence of the configuration that it was checked under. */
 export interface ProcessedMessage {
   readonly envelope: EnvelopeView;
@@ -76,30 +84,31 @@ export class MessageProcessor {
   }
 
   /** @param envelope of type CONFIG_UPDATE @returns the resulting configuration, signed @throws OrdererError */
-  async processConfigUpdate(envelope: EnvelopeView, now?: number): Promise<ProcessedMessage> {
+  async processConfigUpdate(
+    envelope: EnvelopeView,
+    { isProposed = false }: ConfigCheck = {},
+  ): Promise<ProcessedMessage> {
     const bundle = this.#modules.bundle();
     await within('config update for existing channel did not pass initial checks', () =>
-      this.#filter(envelope, bundle, now),
+      // Nothing has expired at time 0.
+      this.#filter(envelope, bundle, isProposed ? 0 : undefined),
     );
     const { proposed, next } = await within(
       `error applying config update to existing channel '${bundle.channelId}'`,
       () => this.#propose(envelope, bundle),
     );
     const config = await this.#signedConfig(bundle.channelId, proposed);
-    await within('config update for existing channel did not pass final checks', () =>
-      this.#filter(config, bundle, now),
-    );
+    if (!isProposed) {
+      await within('config update for existing channel did not pass final checks', () => this.#filter(config, bundle));
+    }
     await within('config update for existing channel did not pass maintenance checks', async () => {
       checkMaintenance({ now: bundle, next, update: envelope.bytes }, this.#options.permittedTypes);
     });
     return { envelope: config, sequence: bundle.sequence };
   }
 
-  /**
-   * Checks a configuration again, from the update in it, after the configuration in force has changed.
-   * @param now the time at which certificates must not have expired, if not the clock's @throws OrdererError
-   */
-  async processConfig(envelope: EnvelopeView, now?: number): Promise<ProcessedMessage> {
+  /** Checks a configuration again, from the update in it, after the configuration in force has changed. @throws OrdererError */
+  async processConfig(envelope: EnvelopeView, check?: ConfigCheck): Promise<ProcessedMessage> {
     let update: Uint8Array | null;
     try {
       update = decodeConfigEnvelope(envelope.payload.data).lastUpdate;
@@ -109,7 +118,7 @@ export class MessageProcessor {
     if (update === null) {
       throw new OrdererError('config_rejected', 'the configuration has no last update');
     }
-    return this.processConfigUpdate(EnvelopeView.fromBytes(update), now);
+    return this.processConfigUpdate(EnvelopeView.fromBytes(update), check);
   }
 
   async #filter(envelope: EnvelopeView, bundle: ChannelBundle, now?: number): Promise<void> {

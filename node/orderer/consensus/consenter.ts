@@ -1,7 +1,7 @@
 import type { ChannelBundle } from '#node/channel/bundle.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
-import type { ProcessedMessage } from '../messageProcessor.ts';
+import type { ConfigCheck, ProcessedMessage } from '../messageProcessor.ts';
 
 /** The orderer's role in a channel's consensus (Fabric, `orderer/common/types`). */
 export type ConsensusRelation = 'consenter' | 'follower' | 'config-tracker' | 'other';
@@ -73,7 +73,7 @@ export interface ConsenterSupport {
   /** Checks a message again that was checked under an older configuration. @throws OrdererError */
   processNormal(envelope: EnvelopeView): Promise<number>;
   /** @throws OrdererError */
-  processConfig(envelope: EnvelopeView, now?: number): Promise<ProcessedMessage>;
+  processConfig(envelope: EnvelopeView, check?: ConfigCheck): Promise<ProcessedMessage>;
   /** Creates an unsigned block after the last one that was created, or after `lastBlock` if that is later. Its `bytes` are Go's. */
   createBlock(envelopes: readonly EnvelopeView[]): BlockView;
   /**

@@ -24,7 +24,7 @@ async function chainOf(start: readonly BlockView[], ...steps: (readonly Signer[]
   for (const signers of steps) {
     const next = { number: blocks.length, previousHash: (blocks.at(-1) as BlockView).hash };
     const block = BlockView.create(next, [EnvelopeView.fromBytes(network.transaction())]);
-    const proposal = proposalOfBlock(block, new Uint8Array(0), 0, 0);
+    const proposal = proposalOfBlock(block, Uint8Array.of(16, blocks.length), 0, 0);
     const signatures = await Promise.all(signers.map((signer, index) => signProposal(signer, index + 1, proposal)));
     blocks.push(blockOfDecision({ proposal, signatures }));
   }

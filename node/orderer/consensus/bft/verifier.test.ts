@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { common } from '@hyperledger/fabric-protos';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { hex } from '#base/bytes.ts';
 import { ChannelBundle } from '#node/channel/bundle.ts';
@@ -28,7 +29,7 @@ function verifierAfter(lastBlock: BlockView, bundle: ChannelBundle, pool: readon
     lastBlock,
     bundle,
     // Whatever a verifier accepts, it must still accept when all certificates have expired.
-    processConfig: (envelope, now) => processorOf(bundle, new Date('2200-01-01')).processConfig(envelope, now),
+    processConfig: (envelope, check) => processorOf(bundle, new Date('2200-01-01')).processConfig(envelope, check),
   };
   return new Verifier(support as ConsenterSupport, (id) => pool.find((request) => request.id === id));
 }
@@ -91,6 +92,24 @@ describe("blocks of Go's BFT orderers", () => {
       [previous, bundle] = [block, next];
     }
   });
+
+  it.each([0, 1])(
+    "are refused if their signed value is cut %i bytes after the last configuration's number",
+    async (more) => {
+      const block = recorded(1);
+      const slot = common.Metadata.deserializeBinary(block.metadata[0]!);
+      const value = slot.getValue_asU8();
+      const cut = 2 + value[1]! + more;
+      slot.setValue(value.slice(0, cut));
+      for (const one of slot.getSignaturesList()) {
+        one.setIdentifierHeader(new Uint8Array([...value.subarray(cut), ...one.getIdentifierHeader_asU8()]));
+      }
+      const divided = block.withMetadata(block.metadata.with(0, slot.serializeBinary()));
+      await expect(verifyBlockSignatures(divided, ChannelBundle.fromBlock(recorded(0)))).rejects.toThrow(
+        'OrdererBlockMetadata',
+      );
+    },
+  );
 });
 
 describe('the verifier of a BFT consenter', () => {
@@ -160,6 +179,25 @@ describe('the verifier of a BFT consenter', () => {
       .finish();
     const swapped = envelopeOf(payload, await network.signer.sign(payload));
     await expect(verifier.proposal(propose(blockOf([swapped])))).rejects.toThrow('does not match calculated');
+  });
+
+  it('refuses a configuration that is joined to a transaction, because a block with both has the same hash', async () => {
+    const config = await configFrom(await network.update(bundle, { ...channel, maxMessageCount: 3 }));
+    const joined = new Uint8Array([...good, ...config.bytes]);
+    await expect(verifier.proposal(propose(blockOf([joined])))).rejects.toThrow('the configuration is not encoded');
+  });
+
+  it('accepts a proposed update although the envelope that it would sign itself is too large', async () => {
+    const update = EnvelopeView.fromBytes(
+      await network.update(bundle, { ...channel, maxMessageCount: 3 }, { creator: network.signer }),
+    );
+    const room = bundle.orderer!.batchSize.absoluteMaxBytes - update.bytes.length - 100;
+    const payload = new WireWriter().raw(update.payloadBytes).bytes(99, new Uint8Array(room)).finish();
+    const padded = EnvelopeView.fromBytes(envelopeOf(payload, await network.signer.sign(payload)));
+    await expect(processorOf(bundle).processConfigUpdate(padded)).rejects.toThrow('final checks');
+    await expect(processorOf(bundle).processConfigUpdate(padded, { isProposed: true })).resolves.toMatchObject({
+      sequence: 0,
+    });
   });
 
   it("accepts a commit signature only of its consenter, for its own proposal's header, view and data", async () => {

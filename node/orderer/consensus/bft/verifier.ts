@@ -147,9 +147,14 @@ export class Verifier {
   }
 
   async #checkConfig(envelope: EnvelopeView): Promise<void> {
+    // Two joined envelopes read as the second one, and have the data hash of a block with both.
+    const malformed = envelopeNotWellFormed(envelope);
+    if (malformed !== null) {
+      throw invalid(`the configuration ${malformed}`);
+    }
     const { config } = configEnvelopeOf(envelope);
-    // Nothing has expired at time 0. A locked proposal must stay valid, or no view could finish it.
-    const expected = configEnvelopeOf((await this.#support.processConfig(envelope, 0)).envelope).config as Config;
+    const computed = await this.#support.processConfig(envelope, { isProposed: true });
+    const expected = configEnvelopeOf(computed.envelope).config as Config;
     if (config === null || !sameBytes(encodeConfig(config), encodeConfig(expected))) {
       throw invalid('pending config does not match calculated expected config');
     }

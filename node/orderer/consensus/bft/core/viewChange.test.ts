@@ -207,6 +207,16 @@ describe('a BFT view change', () => {
     expect(cluster.chain(2).slice(1)).toEqual(['a']);
   });
 
+  it("signs no view data that could end in a block's data hash", () => {
+    const cluster = new ScriptedCluster();
+    cluster.silent.add(1);
+    cluster.run(2000);
+    const ends = cluster.sent.flatMap(({ message }) =>
+      message.type === 'viewData' ? [[...message.rawViewData.subarray(-32)]] : [],
+    );
+    expect(ends).toEqual([3, 4].map(() => [...new Uint8Array(32)]));
+  });
+
   it('spreads a decision that only one consenter has, without a sync', () => {
     const cluster = new ScriptedCluster();
     cluster.loses = ({ to, message }) => message.type === 'commit' && to !== 3;

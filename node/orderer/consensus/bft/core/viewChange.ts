@@ -11,7 +11,7 @@ import { AnswerLimit, ResendTimer } from './resendTimer.ts';
 import { ViewOpening } from './viewOpening.ts';
 import { readViewReport, reportBytes, type ViewReport } from './viewReport.ts';
 import type { VoteBuffer } from './voteBuffer.ts';
-import { encodeViewData } from './wire.ts';
+import { encodeOwnViewData } from './wire.ts';
 
 /** Go's consenters must not get a new view twice, so it is repeated only for view data that arrives this much later. */
 const NEW_VIEW_REPEAT_MS = 1000;
@@ -171,7 +171,7 @@ export class ViewChange<R extends Request> {
     this.#reports.delete(state.id);
     // It may be padded, or older than the limit. Its header and metadata identify it, and who lacks it pulls it.
     const fits = proposalBytes(last.proposal) <= maxProposalBytes(state.options);
-    const rawViewData = encodeViewData({
+    const rawViewData = encodeOwnViewData({
       nextView: view,
       lastDecision: fits ? last.proposal : { ...last.proposal, payload: new Uint8Array() },
       lastDecisionSignatures: last.signatures,

@@ -1,6 +1,7 @@
 /** SmartBFT's protobuf encoding. Encoders write the same bytes as Go's. Decoders throw only ProtoError, whatever the input. */
 import { ProtoError } from '#node/protos/protoError.ts';
 import { lengthTag } from '#node/protos/wireScanner.ts';
+import { WireWriter } from '#node/protos/wireWriter.ts';
 import type {
   Message,
   Prepare,
@@ -157,6 +158,15 @@ export function decodeMessage(encoded: Uint8Array): Message {
 
 export function encodeViewData(viewData: ViewData): Uint8Array {
   return VIEW_DATA.encode(viewData);
+}
+
+/**
+ * What a consenter signs for a block ends in the block's data hash. View data is signed with the same key and repeats bytes of others, so
+ * it ends in 32 bytes that no data has as its hash.
+ */
+export function encodeOwnViewData(viewData: ViewData): Uint8Array {
+  const noDataHash = new WireWriter().bytes(EXTENSION + 1, new Uint8Array(32)).finish();
+  return Buffer.concat([encodeViewData(viewData), noDataHash]);
 }
 
 export function decodeViewData(encoded: Uint8Array): ViewData {
