@@ -106,9 +106,9 @@ it('names the winner of a double spend of the load, and tabulates the stages of 
   expect(findings.find(({ code }) => code === 'mvcc_conflict')?.message).toContain(`Transaction ${winner} wrote`);
   expect(await traceOf(winner)).toMatchObject({ function: 'spend', code: 'VALID' });
   // On a busy machine, the load spends a coin a third time before the first spend is committed.
-  const otherLosers = (await search('code=MVCC_READ_CONFLICT')).map(({ txId }) => txId).filter((id) => id !== loser);
+  const losers = new Set((await search('code=MVCC_READ_CONFLICT')).map(({ txId }) => txId));
   const readers = async () =>
-    (await linked(key.slice(0, 64), 'readers'))?.map((ids) => ids.filter((id) => !otherLosers.includes(id)));
+    (await linked(key.slice(0, 64), 'readers'))?.map((ids) => ids.filter((id) => id === loser || !losers.has(id)));
   await expect.poll(readers).toEqual([[key, winner, loser]]);
   expect(await output(documented('traces code:'))).toContain(loser.slice(0, 12));
 

@@ -212,9 +212,9 @@ describe('a BFT view change', () => {
     cluster.silent.add(1);
     cluster.run(2000);
     const ends = cluster.sent.flatMap(({ message }) =>
-      message.type === 'viewData' ? [[...message.rawViewData.subarray(-32)]] : [],
+      message.type === 'viewData' ? Buffer.from(message.rawViewData.subarray(-32)).toString('hex') : [],
     );
-    expect(ends).toEqual([3, 4].map(() => [...new Uint8Array(32)]));
+    expect(ends).toEqual(['00'.repeat(32), '00'.repeat(32)]);
   });
 
   it('spreads a decision that only one consenter has, without a sync', () => {
