@@ -63,7 +63,8 @@ function bftConfig(): Config {
 function block(signatures: readonly { readonly id: number; readonly signer: Signer }[]): BlockView {
   const parts = { number: 7, previousHash: new Uint8Array(32).fill(1), dataHash: new Uint8Array(32).fill(2) };
   const metadata = new common.Metadata();
-  metadata.setValue(Uint8Array.of(0x0a, 0));
+  // An empty last configuration, and view metadata with the sequence 7.
+  metadata.setValue(Uint8Array.of(0x0a, 0, 0x12, 2, 0x10, 7));
   for (const { id, signer } of signatures) {
     const identifier = new common.IdentifierHeader();
     identifier.setIdentifier(id);
