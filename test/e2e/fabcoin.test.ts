@@ -105,10 +105,13 @@ it('names the winner of a double spend of the load, and tabulates the stages of 
   expect(endorsers).toHaveLength(1);
   expect(findings.find(({ code }) => code === 'mvcc_conflict')?.message).toContain(`Transaction ${winner} wrote`);
   expect(await traceOf(winner)).toMatchObject({ function: 'spend', code: 'VALID' });
-  // On a busy machine, the load spends a coin a third time before the first spend is committed.
-  const losers = new Set((await search('code=MVCC_READ_CONFLICT')).map(({ txId }) => txId));
+  // The load may have tried to steal the same coin before.
+  await expect
+    .poll(async () => (await search('function=spend&code=ENDORSEMENT_POLICY_FAILURE')).length)
+    .toBe(outcomes['ENDORSEMENT_POLICY_FAILURE']);
+  const thefts = new Set((await search('code=ENDORSEMENT_POLICY_FAILURE')).map(({ txId }) => txId));
   const readers = async () =>
-    (await linked(key.slice(0, 64), 'readers'))?.map((ids) => ids.filter((id) => id === loser || !losers.has(id)));
+    (await linked(key.slice(0, 64), 'readers'))?.map((ids) => ids.filter((id) => !thefts.has(id)));
   await expect.poll(readers).toEqual([[key, winner, loser]]);
   expect(await output(documented('traces code:'))).toContain(loser.slice(0, 12));
 
