@@ -55,10 +55,9 @@ export function recover(saved: readonly SavedRecord[]): Recovered {
       target = Math.max(target, record.nextView);
     } else if (record.type === 'prePrepare') {
       prePrepare = record;
-      votedIn = Math.max(view, target);
+      votedIn = target;
     }
   }
-  target = Math.max(view, target);
   if (prePrepare === null) {
     return { view, viewSeq, target, inFlight: null };
   }

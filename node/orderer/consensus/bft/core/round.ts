@@ -23,7 +23,6 @@ export class Round<R extends Request> {
   /** Whether the proposal is being assembled or verified. */
   busy = false;
   refused = false;
-  prepared = false;
 
   readonly #state: NodeState<R>;
   readonly #votes: VoteBuffer<R>;
@@ -46,12 +45,16 @@ export class Round<R extends Request> {
     // A proposal that a view change brought only claims its view. This round's leader may never have made it.
     if (inFlight?.prePrepare.view === this.view && inFlight.votedIn === this.view) {
       this.commitPhase = new CommitPhase(state, votes, inFlight.prePrepare, inFlight.digest);
-      this.prepared = inFlight.lock !== null;
     }
   }
 
   get current(): boolean {
     return this.view === this.#state.view && this.seq === this.#state.seq;
+  }
+
+  get prepared(): boolean {
+    const lock = this.#state.inFlight?.lock;
+    return lock?.view === this.view && lock.digest === this.commitPhase?.digest;
   }
 
   /** Whether the proposal has waited for a quorum for longer than a request waits before it is forwarded. */
@@ -183,7 +186,6 @@ export class Round<R extends Request> {
   #countPrepares(phase: CommitPhase<R>): void {
     const voters = phase.lock(this.view);
     if (voters !== null) {
-      this.prepared = true;
       this.#state.out.report({ type: 'prepared', view: this.view, seq: this.seq, digest: phase.digest, voters });
     }
   }

@@ -15,7 +15,7 @@ export type Vote = PrePrepare | Prepare | Lock | Commit;
 type VoteOf<Type extends Vote['type']> = Extract<Vote, { type: Type }>;
 
 /**
- * The messages of the three phases, by sender, until their sequence is decided. The first of each type, view and
+ * Proposals and votes, by sender, until their sequence is decided. The first of each type, view and
  * sequence counts.
  */
 export class VoteBuffer<R extends Request> {
