@@ -132,13 +132,14 @@ function cutIncident(timeline: Timeline, cuts: readonly Cut[], lagging: readonly
   const late = [...Map.groupBy(lagging, ({ outage }) => outage.node).values()].map(([first]) =>
     lateBlocks(timeline, first!.outage),
   );
-  // A leader that is cut off from too many makes no block.
-  const stalls = all
-    .flatMap(led)
-    .map((channel) =>
+  const withLeader = all.flatMap(led);
+  const fits = [
+    // A leader that is cut off from too many makes no block.
+    ...withLeader.map((channel) =>
       fitOfStandstill(channel, { from, to: timeline.blockAfter(channel, from + 2 * SECOND) ?? healed }),
-    );
-  const fits = [...stalls, fitOfLateDelivery(all.flatMap(led), { from, to: healed })];
+    ),
+    fitOfLateDelivery(withLeader, { from, to: healed }),
+  ];
   const draft: Draft = {
     kind: 'node_cut_off',
     area: 'ordering',

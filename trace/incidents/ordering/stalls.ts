@@ -1,7 +1,7 @@
 import { defineTexts } from '../../texts/templates.ts';
 import type { Text } from '../../texts/text.ts';
 import { uniqueIds } from '../draft.ts';
-import { durationValue, isWithin, lastUntil, SECOND } from '../evidence/time.ts';
+import { between, durationValue, isWithin, lastUntil, SECOND } from '../evidence/time.ts';
 import type { Timeline } from '../evidence/timeline.ts';
 import { consentersOf, quorumOf } from './consenters.ts';
 import { type Cut, cutsOf, isDuring } from './cuts.ts';
@@ -23,9 +23,14 @@ export const MIN_STALL_MS = 10 * SECOND;
 
 export const orderedNothing = (channel: string, ms: number): Text => TEXTS.stood({ channel, time: durationValue(ms) });
 
-/** The longest stall of each channel that began with one of these cuts. It may have ended without a view change, of which nodes would tell. */
+/** The longest stall of each channel that began with one of these cuts. It may have ended without a view change, of which nodes would tell. @param cuts sorted by start */
 export function stallsAfter(timeline: Timeline, cuts: readonly Cut[]): Stall[] {
-  const stalls = timeline.evidence.transactions.flatMap(({ at, summary: { channel, stages } }): Stall[] => {
+  const near = between(
+    timeline.evidence.transactions,
+    cuts[0]!.from - MIN_STALL_MS - 1,
+    cuts.at(-1)!.from + MIN_STALL_MS,
+  );
+  const stalls = near.flatMap(({ at, summary: { channel, stages } }): Stall[] => {
     const isAtCut = ({ channel: own, from }: Cut) =>
       own === channel && isWithin(at, { from, to: from }, MIN_STALL_MS, MIN_STALL_MS);
     if ((stages.order ?? 0) < MIN_STALL_MS * 1000 || !cuts.some(isAtCut)) {
