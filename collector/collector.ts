@@ -49,7 +49,7 @@ export interface RunningCollector {
    * was stopped.
    */
   readonly ended: Promise<void>;
-  /** Resolves when `caughtUp` holds; rejects if `signal` is aborted before. */
+  /** Resolves when `caughtUp` holds, also for what followed logs contained at the call; rejects if `signal` is aborted before. */
   untilCaughtUp(signal?: AbortSignal): Promise<void>;
   /**
    * Stops reading, writes the remaining records and checkpoints, and closes the files. If `signal` aborts (for example, because the
@@ -206,6 +206,7 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
   });
   unread.start();
   const untilCaughtUp = async (signal?: AbortSignal) => {
+    tail.readAll();
     while (!caughtUp()) {
       signal?.throwIfAborted();
       await new Promise((wake) => {

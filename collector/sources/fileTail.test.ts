@@ -1,4 +1,13 @@
-import { appendFileSync, copyFileSync, mkdirSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  copyFileSync,
+  mkdirSync,
+  renameSync,
+  rmSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { gzipSync, zstdCompressSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -32,6 +41,15 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(10)).toEqual(range(0, 10));
     appendFileSync(log(), ownLines(10, 20));
     expect(await rig.untilSequence(20)).toEqual(range(0, 20));
+  });
+
+  it('is caught up with only after the lines that were written since the last check', async () => {
+    writeFileSync(log(), ownLines(0, 5));
+    await rig.start({ pollMs: 3_600_000 });
+    await rig.untilSequence(5);
+    appendFileSync(log(), ownLines(5, 9));
+    await rig.collector.untilCaughtUp();
+    expect(rig.store.sequence).toEqual(range(0, 9));
   });
 
   it('may appear later', async () => {
@@ -205,6 +223,26 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
       expect(rig.store.sequence).toEqual(range(0, 9));
     },
   );
+
+  it('reads a copy that is older than the empty file which the checkpoint names', async () => {
+    const write = (path: string, text: string, seconds: number) => {
+      writeFileSync(path, text);
+      utimesSync(path, seconds, seconds);
+    };
+    write(log(), ownLines(0, 5), 100);
+    await rig.start({ pollMs: 3_600_000 });
+    await rig.untilSequence(5);
+    renameSync(log(), rig.path('peer0.log.2'));
+    // Less than a line. Its time is that of a truncation which came just after the search for rotated files.
+    write(log(), ownLine(9).slice(0, 10), 300);
+    await rig.collector.untilCaughtUp();
+    await rig.stop();
+    write(rig.path('peer0.log.1'), ownLines(5, 9), 200);
+    writeFileSync(log(), ownLines(9, 12));
+    await rig.start();
+    await rig.collector.untilCaughtUp();
+    expect(rig.store.sequence).toEqual(range(0, 12));
+  });
 
   it('twice between two looks', async () => {
     writeFileSync(log(), ownLines(0, 5));

@@ -118,6 +118,11 @@ export class FileTail {
     return this.#discovered && this.#scheduler.isIdle;
   }
 
+  /** Reads all streams now. `caughtUp` only knows of the changes that the last check has seen. */
+  readAll(): void {
+    this.#scheduler.wakeAll();
+  }
+
   /** Time up to which all followed files have been read, in milliseconds; null if a file has not been read to its end. */
   get readUntil(): number | null {
     let until = Infinity;

@@ -58,6 +58,14 @@ export class TailScheduler {
     this.#ask(stream);
   }
 
+  wakeAll(): void {
+    if (!this.#stop.signal.aborted) {
+      for (const stream of this.#streams) {
+        this.wake(stream);
+      }
+    }
+  }
+
   /**
    * Closes and removes a stream.
    * @returns false if it still has unread content

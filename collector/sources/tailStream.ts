@@ -190,8 +190,10 @@ export class TailStream {
   async #begin(): Promise<boolean> {
     const checkpoint = this.#options.checkpoint;
     if (checkpoint?.file?.offset === 0) {
-      // Less than a line does not identify a file, and nothing of it has been read.
-      this.#history.passOver(BigInt(checkpoint.file.mtime));
+      // Less than a line does not identify a file, and nothing of it has been read. Its time may be later than that of an unread copy.
+      if (!this.#history.hasBegun) {
+        this.#history.passOver(BigInt(checkpoint.file.mtime));
+      }
       return true;
     }
     if (checkpoint?.file != null) {
