@@ -1,10 +1,15 @@
 import { common } from '@hyperledger/fabric-protos';
 import { expect, it } from 'vitest';
-import type { ChannelBundle } from '#node/channel/bundle.ts';
+import { ChannelBundle } from '#node/channel/bundle.ts';
+import { MessageProcessor } from '#node/orderer/messageProcessor.ts';
 import { encodeBlock } from '#node/protos/blockEncoder.ts';
+import { blockHeaderBytes } from '#node/protos/blockHeader.ts';
 import { BlockView } from '#node/protos/blockView.ts';
+import { EnvelopeView } from '#node/protos/envelopeView.ts';
+import { WireWriter } from '#node/protos/wireWriter.ts';
 import { BlockMaker, signedEnvelope } from '#test/kit/blocks/signedBlocks.ts';
 import { makeOrganization } from '#test/kit/channel/signedChannel.ts';
+import { OrdererNetwork } from '#test/kit/orderer/ordererNetwork.ts';
 import { verifyBlockSignatures, verifyChain } from './verifyBlock.ts';
 
 const orderer = makeOrganization('OrdererMSP', 'orderer').node;
@@ -44,4 +49,27 @@ it('nobody may sign the blocks of a channel without a policy for them', async ()
     code: 'block_signature',
     message: expect.stringContaining('no policy /Channel/Orderer/BlockValidation') as string,
   });
+});
+
+it("an orderer's signature on a configuration envelope is not that of a block whose header the client has appended", async () => {
+  const network = new OrdererNetwork();
+  const bundle = ChannelBundle.fromBlock(network.genesis());
+  const block = blockFor('mychannel');
+  const signatureHeader = new WireWriter().bytes(1, network.signer.identity).finish();
+  const tail = Buffer.concat([signatureHeader, blockHeaderBytes(block.number, block.previousHash, block.dataHash)]);
+  const update = new WireWriter()
+    .raw(await network.update(bundle, { maxMessageCount: 3 }))
+    .bytes(99, tail)
+    .finish();
+  const { envelope } = await new MessageProcessor(
+    { checkExpiration: true, permittedTypes: new Set(['etcdraft']), now: () => new Date() },
+    { signer: network.signer, bundle: () => bundle, checkConsensus: () => undefined },
+  ).processConfigUpdate(EnvelopeView.fromBytes(update));
+  const slot = new WireWriter()
+    .bytes(1, envelope.payloadBytes.slice(0, -tail.length))
+    .message(2, (one) => one.bytes(1, signatureHeader).bytes(2, envelope.signature))
+    .finish();
+  await expect(verifyBlockSignatures(block.withMetadata(block.metadata.with(0, slot)), bundle)).rejects.toThrow(
+    'OrdererBlockMetadata',
+  );
 });

@@ -147,9 +147,7 @@ function signedHeaders(block: BlockView, bundle: ChannelBundle): readonly Signed
   const bytes = block.metadata[common.BlockMetadataIndex.SIGNATURES];
   const metadata = decodeMessage(common.Metadata, bytes ?? new Uint8Array(0), 'common.Metadata (signatures)');
   const value = metadata.getValue_asU8();
-  if (bundle.isBft && bundle.orderer?.consensusType === 'BFT') {
-    checkSignedValue(value);
-  }
+  checkSignedValue(value, bundle);
   const header = blockHeaderBytes(block.number, block.previousHash, block.dataHash);
   const signed: SignedData[] = [];
   for (const one of metadata.getSignaturesList()) {
@@ -180,13 +178,14 @@ function signedHeaders(block: BlockView, bundle: ChannelBundle): readonly Signed
 }
 
 /**
- * The signed bytes do not say where the value ends and a signer's header begins, and consenters sign view data with the same key. Only
- * a whole value shows that they signed a block.
+ * The signed bytes do not say where the value ends and a signer's header begins. With the same key, orderers sign view data and
+ * configuration envelopes, which end in bytes of others. Only a whole value shows that they signed a block.
  * @throws ProtoError
  */
-function checkSignedValue(value: Uint8Array): void {
+function checkSignedValue(value: Uint8Array, bundle: ChannelBundle): void {
   const what = 'common.OrdererBlockMetadata';
-  if (decodeMessage(common.OrdererBlockMetadata, value, what).getConsenterMetadata_asU8().length === 0) {
+  const consenterMetadata = decodeMessage(common.OrdererBlockMetadata, value, what).getConsenterMetadata_asU8();
+  if (bundle.isBft && bundle.orderer?.consensusType === 'BFT' && consenterMetadata.length === 0) {
     throw new ProtoError('missing', what, 'it has no view metadata');
   }
 }
