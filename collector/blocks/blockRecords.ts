@@ -17,7 +17,7 @@ import { transactionContents } from '../contents/transactionContents.ts';
 import { identityOf, viewOf } from './blockIdentity.ts';
 import { type CertificatePlace, certificateFields } from './certificateFields.ts';
 import { configUpdateOf } from './configUpdate.ts';
-import { ChannelBundles, signaturesOf } from './blockSignatures.ts';
+import { ChannelBundles, type Configuration, configurationOf } from './blockSignatures.ts';
 import {
   chaincodeApprovalOf,
   chaincodeDefinitionOf,
@@ -112,6 +112,7 @@ class Writer {
   readonly #facts: StoredRecord[] = [];
   /** Errors outside the transactions. */
   readonly #errors: string[] = [];
+  #ownConfiguration: Configuration | null = null;
 
   constructor(block: BlockView, channel: string, memory: BlockMemory) {
     this.#block = block;
@@ -174,7 +175,7 @@ class Writer {
     // ID could be resolved.
     const signatures = this.#part(() => block.signatures.map(({ creator, consenterId }) => creator ?? consenterId));
     const origin = hash('sha256', JSON.stringify([fields, signatures?.map(rawSigner)]), 'hex');
-    const checked = signaturesOf(block, this.#memory.bundles.of(this.#channel, block));
+    const checked = this.#memory.bundles.check(this.#channel, block, this.#ownConfiguration);
     const bytes = block.data.reduce((sum, { length }) => sum + length, 0);
     return this.#stored(
       'block.header',
@@ -254,7 +255,7 @@ class Writer {
       const fields = channelConfigOf(config, ids);
       const consenters = consenterIdentities(config);
       this.#memory.keepConfig(this.#channel, this.#block.number, config);
-      this.#memory.bundles.add(this.#channel, this.#block);
+      this.#ownConfiguration = configurationOf(this.#block);
       this.#fact('channel.config', { config: fields }, JSON.stringify(fields));
       for (const consenter of consenters) {
         this.#identity(consenter);

@@ -1,8 +1,14 @@
 import { describe, expect, it } from 'vitest';
+import { ChannelBundle } from '#node/channel/bundle.ts';
+import { BlockWriter } from '#node/orderer/blockWriter.ts';
+import { MessageProcessor } from '#node/orderer/messageProcessor.ts';
+import { BlockView } from '#node/protos/blockView.ts';
+import { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { assemble } from '#trace/assemble/assemble.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import { changedBlock, realBlock } from '#test/kit/blocks/changedBlock.ts';
 import { VERSIONS, vendoredRecording } from '#test/kit/blocks/recordedBlocks.ts';
+import { OrdererNetwork } from '#test/kit/orderer/ordererNetwork.ts';
 import { BlockSource } from './blockSource.ts';
 
 const stateOf = (records: readonly StoredRecord[]) =>
@@ -27,5 +33,52 @@ describe("orderers' signatures", () => {
     const txId = records.find(({ record }) => record.ftl.point === 'block.tx')?.record.ftl.tx_id as string;
     const { findings } = assemble(records, { channel: 'mychannel', txId });
     expect(findings.map(({ code }) => code)).toContain('block_signature_invalid');
+  });
+});
+
+describe('after a migration from Raft to BFT', async () => {
+  const network = new OrdererNetwork();
+  const channel = { endpoints: ['orderer.invalid:7050'], maintenance: true };
+  const genesis = network.genesis({ ...channel, v3: true });
+  const raft = ChannelBundle.fromBlock(genesis);
+  const { node, other, client } = network.ordererOrg;
+  const consenters = [node, other, client, network.org1.node].map((signer, at) => ({
+    ...network.server,
+    id: at + 1,
+    signer,
+  }));
+  const update = await network.update(raft, { ...channel, bft: {} }, { consenters, creator: network.signer });
+  const { envelope: config } = await new MessageProcessor(
+    { checkExpiration: true, permittedTypes: new Set(['BFT']), now: () => new Date() },
+    { signer: network.signer, bundle: () => raft, checkConsensus: () => undefined },
+  ).processConfigUpdate(EnvelopeView.fromBytes(update));
+  /** Signed by one orderer. Unless it is a configuration, it names block 0 as the last one. */
+  const after = (last: BlockView, envelope: EnvelopeView) =>
+    new BlockWriter(genesis, network.signer).finish(
+      BlockView.create({ number: last.number + 1, previousHash: last.hash }, [envelope]),
+      Uint8Array.of(8, 1),
+      envelope === config,
+    );
+  const migration = await after(genesis, config);
+
+  it.each([
+    ['a block that names the old configuration', EnvelopeView.fromBytes(network.transaction())],
+    ['a configuration that claims to follow the old one', config],
+  ])('the signature of one orderer is invalid for %s', async (_what, envelope) => {
+    const source = new BlockSource();
+    const blocks = [genesis, migration, await after(migration, envelope)];
+    expect(blocks.map((block) => stateOf(source.recordsOf(block)))).toEqual(['not_checked', 'verified', 'invalid']);
+  });
+
+  it('a configuration with invalid signatures verifies no later block', async () => {
+    const source = new BlockSource();
+    const forged = BlockView.create({ number: 2, previousHash: migration.hash }, genesis.envelopes);
+    const named = await new BlockWriter(migration, network.signer).finish(forged, Uint8Array.of(8, 1), true);
+    const next = BlockView.create({ number: 3, previousHash: named.hash }, [
+      EnvelopeView.fromBytes(network.transaction()),
+    ]);
+    const later = await new BlockWriter(named, network.signer).finish(next, Uint8Array.of(8, 1), false);
+    const states = [genesis, migration, named, later].map((block) => stateOf(source.recordsOf(block)));
+    expect(states.slice(2)).toEqual(['invalid', 'not_checked']);
   });
 });

@@ -10,58 +10,71 @@ import { printable } from './printable.ts';
 const MOST = 64;
 const MAX_REASON = 300;
 
-/** The configurations of channels, by the number of their block. */
-export class ChannelBundles {
-  /** A string says why the configuration cannot be used. */
-  readonly #bundles = new Map<string, ChannelBundle | string>();
+/** A string says why it cannot be used. */
+export type Configuration = ChannelBundle | string;
 
-  /** @param block a configuration block */
-  add(channel: string, block: BlockView): void {
-    const key = `${channel}\0${block.number}`;
-    if (this.#bundles.has(key)) {
-      return;
+interface Known {
+  readonly channel: string;
+  readonly number: number;
+  readonly configuration: Configuration;
+  readonly isVerified: boolean;
+}
+
+/** @param block a configuration block */
+export function configurationOf(block: BlockView): Configuration {
+  try {
+    return ChannelBundle.fromBlock(block);
+  } catch (error) {
+    if (!(error instanceof ChannelError)) {
+      throw error;
     }
-    if (this.#bundles.size >= MOST) {
-      this.#bundles.delete(this.#bundles.keys().next().value as string);
+    return error.message;
+  }
+}
+
+/** Checks the signatures of blocks, and keeps the configurations among them for later ones. */
+export class ChannelBundles {
+  #known: readonly Known[] = [];
+
+  /** @param own what the block contains, if it is a configuration block */
+  check(channel: string, block: BlockView, own: Configuration | null): BlockSignatures {
+    const signatures = signaturesOf(block, this.#inForce(channel, block, own));
+    if (own !== null && signatures.state !== 'invalid') {
+      this.#keep({ channel, number: block.number, configuration: own, isVerified: signatures.state === 'verified' });
     }
-    try {
-      this.#bundles.set(key, ChannelBundle.fromBlock(block));
-    } catch (error) {
-      if (!(error instanceof ChannelError)) {
-        throw error;
-      }
-      this.#bundles.set(key, error.message);
+    return signatures;
+  }
+
+  #keep(added: Known): void {
+    const same = this.#known.find(({ channel, number }) => channel === added.channel && number === added.number);
+    if (same === undefined || (added.isVerified && !same.isVerified)) {
+      this.#known = [...this.#known.filter((one) => one !== same), added].slice(-MOST);
     }
   }
 
   /** The configuration that the block was created under, or why its signatures cannot be checked. */
-  of(channel: string, block: BlockView): ChannelBundle | string {
+  #inForce(channel: string, block: BlockView, own: Configuration | null): Configuration {
     if (block.number === 0) {
       return 'nobody signs the first block';
     }
-    const own = this.#bundles.get(`${channel}\0${block.number}`);
-    const found =
-      own === undefined ? this.#bundles.get(`${channel}\0${configurationNumber(block)}`) : this.#before(channel, own);
-    return found ?? 'the configuration of the channel was not collected before this block';
-  }
-
-  /** A configuration block is signed under the configuration before it. */
-  #before(channel: string, own: ChannelBundle | string): ChannelBundle | undefined {
-    for (const [key, bundle] of this.#bundles) {
-      if (
-        typeof own === 'object' &&
-        typeof bundle === 'object' &&
-        key.startsWith(`${channel}\0`) &&
-        bundle.sequence === own.sequence - 1
-      ) {
-        return bundle;
-      }
-    }
-    return undefined;
+    const earlier = this.#known
+      .filter((one) => one.channel === channel && one.number < block.number)
+      .toSorted((a, b) => b.number - a.number);
+    // A forged block could name a replaced configuration that needs fewer signatures, so a later verified one comes first.
+    const found = earlier.find(({ number, configuration, isVerified }) => {
+      const lead =
+        own === null ? number - configurationNumber(block) : sequenceOf(configuration) - (sequenceOf(own) - 1);
+      return lead === 0 || (lead > 0 && isVerified);
+    });
+    return found?.configuration ?? 'the configuration of the channel was not collected before this block';
   }
 }
 
-export function signaturesOf(block: BlockView, bundle: ChannelBundle | string): BlockSignatures {
+function sequenceOf(configuration: Configuration): number {
+  return typeof configuration === 'string' ? Number.NaN : configuration.sequence;
+}
+
+function signaturesOf(block: BlockView, bundle: Configuration): BlockSignatures {
   if (typeof bundle === 'string') {
     return { state: 'not_checked', reason: printable(bundle.slice(0, MAX_REASON)) };
   }
