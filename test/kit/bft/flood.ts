@@ -39,6 +39,7 @@ export function floodMessage(signer: number, victim: BftStatus, last: Proposal, 
         inFlightProposal: proposal(),
         inFlightPrepared: true,
         history: { votedIn: view, lockedIn: view, dissentedIn: view },
+        channel: '',
       }),
     );
   const message = dice.pick<() => Message>([

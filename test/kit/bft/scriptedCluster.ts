@@ -37,7 +37,7 @@ export class ScriptedCluster {
     const config = { nodes, options: { ...OPTIONS, ...options }, verificationSequence: first === undefined ? 0 : 1 };
     const ledger = first === undefined ? [blocks.GENESIS] : [blocks.GENESIS, first];
     for (const id of nodes) {
-      const node = new BftNode({ id, config, last: first ?? blocks.GENESIS, saved: [], now: 0 });
+      const node = new BftNode({ channel: 'trade', id, config, last: first ?? blocks.GENESIS, saved: [], now: 0 });
       this.#members.set(id, { node, config, saved: [], ledger: [...ledger], events: [] });
     }
     this.#settle();
@@ -84,7 +84,14 @@ export class ScriptedCluster {
 
   restart(id: number): void {
     const member = this.#member(id);
-    member.node = new BftNode({ id, config: member.config, last: this.last(id), saved: member.saved, now: this.#now });
+    member.node = new BftNode({
+      channel: 'trade',
+      id,
+      config: member.config,
+      last: this.last(id),
+      saved: member.saved,
+      now: this.#now,
+    });
     this.#settle();
   }
 

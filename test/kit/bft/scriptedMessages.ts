@@ -39,6 +39,7 @@ export function viewDataOf(signer: number, fields: Partial<ViewData> = {}): Sign
     inFlightProposal: null,
     inFlightPrepared: false,
     history: null,
+    channel: '',
   };
   return blocks.signViewData(signer, encodeViewData({ ...data, ...fields }));
 }

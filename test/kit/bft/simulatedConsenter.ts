@@ -73,7 +73,14 @@ export class SimulatedConsenter {
     }
     if (this.config.nodes.includes(this.id)) {
       const { id, config, last } = this;
-      const node = new BftNode({ id, config, last, saved: [...this.#saved], now: this.#surroundings.now() });
+      const node = new BftNode({
+        channel: 'trade',
+        id,
+        config,
+        last,
+        saved: [...this.#saved],
+        now: this.#surroundings.now(),
+      });
       this.#process = { node, readies: [], tasks: [] };
     }
   }

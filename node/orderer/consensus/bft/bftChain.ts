@@ -57,7 +57,14 @@ export class BftChain {
       onPulled: (ids) => this.#input(() => this.#node.removeRequests(ids)),
     });
     this.#ledger = ledger;
-    this.#node = new BftNode<BftRequest>({ id, config: ledger.config, last: ledger.last, saved, now: this.#now });
+    this.#node = new BftNode<BftRequest>({
+      channel: support.channelId,
+      id,
+      config: ledger.config,
+      last: ledger.last,
+      saved,
+      now: this.#now,
+    });
     const pooled = (requestId: string) => this.#node.pooled(requestId);
     const verifier = new Verifier(support, pooled);
     this.#tasks = new Tasks(context, { ledger, verifier, input: (give) => this.#input(give) });

@@ -126,7 +126,14 @@ describe('a BFT node whose log has a commit without a lock, as in its first form
     const proposal = firstProposal('a');
     const commit = commitOf(3, proposal);
     const config = { nodes: ALL, options: OPTIONS, verificationSequence: 0 };
-    const node = new BftNode({ id: 3, config, last: GENESIS, saved: [prePrepareOf(proposal), commit], now: 0 });
+    const node = new BftNode({
+      channel: 'trade',
+      id: 3,
+      config,
+      last: GENESIS,
+      saved: [prePrepareOf(proposal), commit],
+      now: 0,
+    });
     node.tick(500);
     expect(node.ready()?.messages.map(({ message }) => message)).toContainEqual(commit);
     [2, 4].forEach((from) => node.step(from, { type: 'viewChange', nextView: 1, reason: '' }));

@@ -20,7 +20,13 @@ const PROPOSALS = ['p', 'q', 'r']
 /** An honest consenter that restarts after each view. */
 function voter(size: number) {
   const nodes = Array.from({ length: size }, (_, index) => index + 1);
-  const start = { id: 1, config: { nodes, options: OPTIONS, verificationSequence: 0 }, last: GENESIS, now: 0 };
+  const start = {
+    channel: 'trade',
+    id: 1,
+    config: { nodes, options: OPTIONS, verificationSequence: 0 },
+    last: GENESIS,
+    now: 0,
+  };
   let saved: readonly SavedRecord[] = [];
   let state = new NodeState({ ...start, saved });
   return (view: number) => {

@@ -57,6 +57,8 @@ export interface ViewData {
   readonly inFlightPrepared: boolean;
   /** Go's consenters neither write nor read it. */
   readonly history: VoteHistory | null;
+  /** Empty from Go's consenters. One key signs for all channels, so a liar could pass on the view data of another one. */
+  readonly channel: string;
 }
 
 export interface SignedViewData {

@@ -9,6 +9,7 @@ import { leaderOf } from './rotation.ts';
 
 /** What all parts of a node share. Each change that must survive a crash is saved here. */
 export class NodeState<R extends Request> {
+  readonly channel: string;
   readonly id: number;
   readonly out = new Outbox<R>();
   now: number;
@@ -29,6 +30,7 @@ export class NodeState<R extends Request> {
   #inFlight: InFlight | null;
 
   constructor(start: BftStart) {
+    this.channel = start.channel;
     this.id = start.id;
     this.now = start.now;
     const { view, viewSeq, target, inFlight } = recover(start.saved);

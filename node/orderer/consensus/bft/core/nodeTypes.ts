@@ -32,6 +32,7 @@ export interface BftConfig {
 
 /** What a node starts from. */
 export interface BftStart {
+  readonly channel: string;
   readonly id: number;
   readonly config: BftConfig;
   /** The last block of the ledger. */

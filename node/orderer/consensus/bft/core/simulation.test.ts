@@ -57,7 +57,7 @@ describe('the BFT core in a simulation with liars and faults', () => {
 });
 
 function viewData(signer: number, { proposal, signatures }: Decision): Message {
-  const data = { nextView: 1, lastDecision: proposal, lastDecisionSignatures: signatures };
+  const data = { nextView: 1, lastDecision: proposal, lastDecisionSignatures: signatures, channel: '' };
   const rawViewData = encodeViewData({ ...data, inFlightProposal: null, inFlightPrepared: false, history: null });
   return { type: 'viewData', ...signViewData(signer, rawViewData) };
 }
@@ -74,7 +74,7 @@ describe('a BFT node that a member floods', () => {
       { id: 2, flooder: 1, complainers: [3, 4] },
       { id: 3, flooder: 2, complainers: [1, 4] },
     ].map(({ id, flooder, complainers }) => {
-      const node = new BftNode({ id, config, last: GENESIS, saved: [], now: 0 });
+      const node = new BftNode({ channel: 'trade', id, config, last: GENESIS, saved: [], now: 0 });
       complainers.forEach((from) => node.step(from, { type: 'viewChange', nextView: 1, reason: '' }));
       // Verification is slower than the flood: no task ends.
       return { node, flooder, tasks: [] as Task[] };
@@ -103,7 +103,7 @@ describe('a BFT node that a member floods', () => {
   });
 
   it('announces its view although view data that claims a decision arrives faster than it is verified', () => {
-    const node = new BftNode({ id: 2, config, last: GENESIS, saved: [], now: 0 });
+    const node = new BftNode({ channel: 'trade', id: 2, config, last: GENESIS, saved: [], now: 0 });
     const metadata = encodeViewMetadata({
       viewId: 0,
       latestSequence: 1,

@@ -7,7 +7,7 @@ import { commitSignaturesDigest, proposalDigest } from './digests.ts';
 import { maxProposalBytes, proposalBytes } from './limits.ts';
 import type { NewView, Proposal, SignedViewData } from './messages.ts';
 import { NO_METADATA } from './proposals.ts';
-import { encodeViewMetadata } from './wire.ts';
+import { decodeViewData, encodeViewMetadata } from './wire.ts';
 
 const newViewOf = (...signedViewData: SignedViewData[]): NewView => ({ type: 'newView', signedViewData });
 
@@ -207,14 +207,14 @@ describe('a BFT view change', () => {
     expect(cluster.chain(2).slice(1)).toEqual(['a']);
   });
 
-  it("signs no view data that could end in a block's data hash", () => {
+  it("signs view data that names the channel, and cannot end in a block's data hash", () => {
     const cluster = new ScriptedCluster();
     cluster.silent.add(1);
     cluster.run(2000);
-    const ends = cluster.sent.flatMap(({ message }) =>
-      message.type === 'viewData' ? Buffer.from(message.rawViewData.subarray(-32)).toString('hex') : [],
+    const signed = cluster.sent.flatMap(({ message }) => (message.type === 'viewData' ? [message.rawViewData] : []));
+    expect(signed.map((raw) => [decodeViewData(raw).channel, [...raw.subarray(-32)]])).toEqual(
+      [3, 4].map(() => ['trade', [...new Uint8Array(32)]]),
     );
-    expect(ends).toEqual(['00'.repeat(32), '00'.repeat(32)]);
   });
 
   it('spreads a decision that only one consenter has, without a sync', () => {
@@ -319,6 +319,7 @@ describe('a BFT node with a lying next leader', () => {
     { flaw: 'a forged signature', from: 2, third: [{ ...viewDataOf(2), signer: 4 }] },
     { flaw: 'view data of a stranger', from: 2, third: [viewDataOf(9)] },
     { flaw: 'view data for another view', from: 2, third: [viewDataOf(4, { nextView: 5 })] },
+    { flaw: 'view data of another channel', from: 2, third: [viewDataOf(4, { channel: 'other' })] },
     {
       flaw: 'a decision without a quorum',
       from: 2,

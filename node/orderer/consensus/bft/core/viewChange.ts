@@ -178,6 +178,7 @@ export class ViewChange<R extends Request> {
       inFlightProposal: inFlight?.prePrepare.proposal ?? null,
       inFlightPrepared: (inFlight?.lock ?? inFlight?.commit ?? null) !== null,
       history: inFlight && historyOf(inFlight),
+      channel: state.channel,
     });
     const done = (signature: Uint8Array): void => {
       own.signed = { rawViewData, signer: state.id, signature };

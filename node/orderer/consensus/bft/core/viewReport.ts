@@ -18,7 +18,7 @@ export interface ViewReport {
   status: 'unchecked' | 'checking' | 'valid' | 'invalid';
 }
 
-/** Null if it is too large, malformed, or contradicts itself. The signature is not verified yet. */
+/** Null if it is too large, malformed, for another channel, or contradicts itself. The signature is not verified yet. */
 export function readViewReport<R extends Request>(state: NodeState<R>, received: SignedViewData): ViewReport | null {
   if (
     received.rawViewData.length > maxViewDataBytes(state.options) ||
@@ -32,7 +32,7 @@ export function readViewReport<R extends Request>(state: NodeState<R>, received:
     signature: received.signature,
   };
   const data = decoded(signed.rawViewData);
-  if (data === null || data.lastDecision === null) {
+  if (data === null || data.lastDecision === null || (data.channel !== '' && data.channel !== state.channel)) {
     return null;
   }
   const { nextView, lastDecision, inFlightProposal: proposal } = data;

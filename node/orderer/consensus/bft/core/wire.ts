@@ -59,6 +59,7 @@ const VIEW_DATA = new Schema<ViewData>('ViewData', {
   inFlightProposal: optional(4, PROPOSAL),
   inFlightPrepared: bool(5),
   history: ignorable(EXTENSION, HISTORY),
+  channel: text(EXTENSION + 2),
 });
 
 const VIEW_METADATA = new Schema<ViewMetadata>('ViewMetadata', {
