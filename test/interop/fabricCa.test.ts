@@ -185,8 +185,10 @@ describe('a network whose identities all come from Fabric CA', needs('fabricCa')
     expect(JSON.parse(updates)).toMatchObject({
       items: [{ signers: ['Org1MSP/Admin'], revoked: [{ name: 'alice' }, { name: 'alice' }] }, { block: 0 }],
     });
-    await until('FTL has the refusal', async () => (await found('finding=endorsement_failed')).length > 0);
-    const [refused] = await found('finding=endorsement_failed');
+    // For some seconds the client could still succeed at another peer, and the trace is in progress.
+    const refusals = () => found('finding=endorsement_failed&state=rejected');
+    await until('FTL has the refusal', async () => (await refusals()).length > 0);
+    const [refused] = await refusals();
     const traced = await runFtl(['trace', refused?.txId ?? '', ...store]);
     expect(traced.stdout).toContain('The certificate of the creator has been revoked');
     await until('FTL has the incident', async () =>
