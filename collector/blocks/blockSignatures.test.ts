@@ -42,11 +42,9 @@ describe('after a migration from Raft to BFT', async () => {
   const genesis = network.genesis({ ...channel, v3: true });
   const raft = ChannelBundle.fromBlock(genesis);
   const { node, other, client } = network.ordererOrg;
-  const consenters = [node, other, client, network.org1.node].map((signer, at) => ({
-    ...network.server,
-    id: at + 1,
-    signer,
-  }));
+  const consenters = [node, other, client, network.org1.node].map((signer, at) =>
+    Object.assign({ id: at + 1, signer }, network.server),
+  );
   const update = await network.update(raft, { ...channel, bft: {} }, { consenters, creator: network.signer });
   const { envelope: config } = await new MessageProcessor(
     { checkExpiration: true, permittedTypes: new Set(['BFT']), now: () => new Date() },

@@ -30,6 +30,11 @@ const log = () => rig.path('peer0.log');
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 const bigEndian = (text: string) => utf16(text).swap16();
 
+function writeAt(path: string, text: string, seconds: number): void {
+  writeFileSync(path, text);
+  utimesSync(path, seconds, seconds);
+}
+
 describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
   beforeEach(() => {
     rig.options = { openFiles };
@@ -225,19 +230,15 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
   );
 
   it('reads a copy that is older than the empty file which the checkpoint names', async () => {
-    const write = (path: string, text: string, seconds: number) => {
-      writeFileSync(path, text);
-      utimesSync(path, seconds, seconds);
-    };
-    write(log(), ownLines(0, 5), 100);
+    writeAt(log(), ownLines(0, 5), 100);
     await rig.start({ pollMs: 3_600_000 });
     await rig.untilSequence(5);
     renameSync(log(), rig.path('peer0.log.2'));
     // Less than a line. Its time is that of a truncation which came just after the search for rotated files.
-    write(log(), ownLine(9).slice(0, 10), 300);
+    writeAt(log(), ownLine(9).slice(0, 10), 300);
     await rig.collector.untilCaughtUp();
     await rig.stop();
-    write(rig.path('peer0.log.1'), ownLines(5, 9), 200);
+    writeAt(rig.path('peer0.log.1'), ownLines(5, 9), 200);
     writeFileSync(log(), ownLines(9, 12));
     await rig.start();
     await rig.collector.untilCaughtUp();
