@@ -59,11 +59,13 @@ export function isSameOrCopy(rotated: FileInfo, live: FileInfo): boolean {
   return sameInode(rotated, live) || (rotated.mtimeNs >= live.mtimeNs && rotated.head.equals(live.head));
 }
 
+export type FileStat = Pick<FileInfo, 'dev' | 'ino' | 'mtimeNs'> & { readonly size: bigint };
+
 /** Returns null if the file does not exist. */
-export async function statOf(path: string): Promise<{ dev: string; ino: string; size: bigint } | null> {
+export async function statOf(path: string): Promise<FileStat | null> {
   try {
     const stats = await stat(path, { bigint: true });
-    return { dev: String(stats.dev), ino: String(stats.ino), size: stats.size };
+    return { dev: String(stats.dev), ino: String(stats.ino), size: stats.size, mtimeNs: stats.mtimeNs };
   } catch (error) {
     if (codeOf(error) === 'ENOENT') {
       return null;

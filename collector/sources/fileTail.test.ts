@@ -30,7 +30,7 @@ const log = () => rig.path('peer0.log');
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 const bigEndian = (text: string) => utf16(text).swap16();
 
-function writeAt(path: string, text: string, seconds: number): void {
+function writeAt(path: string, text: string | Buffer, seconds: number): void {
   writeFileSync(path, text);
   utimesSync(path, seconds, seconds);
 }
@@ -240,6 +240,33 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     await rig.stop();
     writeAt(rig.path('peer0.log.1'), ownLines(5, 9), 200);
     writeFileSync(log(), ownLines(9, 12));
+    await rig.start();
+    await rig.collector.untilCaughtUp();
+    expect(rig.store.sequence).toEqual(range(0, 12));
+  });
+
+  it.each([
+    ['renaming', renameSync],
+    ['copying and truncating', copyFileSync],
+  ])('by %s, after the file was found and before its first read', async (_how, rotate) => {
+    writeAt(rig.path('peer0.log.2'), ownLines(100, 105), 100);
+    writeAt(log(), ownLines(0, 5), 200);
+    await rig.start();
+    rotate(log(), rig.path('peer0.log.1'));
+    writeFileSync(log(), ownLines(5, 9));
+    await rig.collector.untilCaughtUp();
+    expect(rig.store.sequence).toEqual(range(0, 9));
+  });
+
+  it('twice while the collector is down, the older file compressed after the newer one was written', async () => {
+    writeAt(log(), ownLines(0, 5), 100);
+    await rig.start();
+    await rig.untilSequence(5);
+    await rig.stop();
+    rmSync(log());
+    writeAt(rig.path('peer0.log.20260101-120000.gz'), gzipSync(ownLines(0, 7)), 201);
+    writeAt(rig.path('peer0.log.20260101-130000'), ownLines(7, 10), 200);
+    writeFileSync(log(), ownLines(10, 12));
     await rig.start();
     await rig.collector.untilCaughtUp();
     expect(rig.store.sequence).toEqual(range(0, 12));

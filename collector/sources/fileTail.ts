@@ -208,6 +208,7 @@ export class FileTail {
         }
       }
     }
+    await Promise.all(Array.from(changed, (stream) => stream.noteFile()));
     if (!this.#stop.signal.aborted) {
       for (const stream of changed) {
         this.#scheduler.wake(stream);

@@ -3,6 +3,7 @@ import type { PartialIdentity } from '#trace/identity.ts';
 import type { CollectorMetrics, FileLag } from '../metrics.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import type { StreamIntake } from '../pipeline/streamIntake.ts';
+import { type FileStat, statOf } from './fileIdentity.ts';
 import { stateOf } from './fileState.ts';
 import { readErrorReason } from './findFiles.ts';
 import type { ReadBuffers } from './readBuffers.ts';
@@ -57,6 +58,7 @@ export class FollowedStream {
   #follow = false;
   #open: OpenStream | null = null;
   #checkpoint: string | undefined;
+  #found: FileStat | null = null;
   #closedAt: 'path' | 'elsewhere' | null = null;
   /** The watched files (see `stateOf`) and their state before the last read. */
   #watched: string;
@@ -101,6 +103,13 @@ export class FollowedStream {
     }
     this.#members.add(file);
     return true;
+  }
+
+  /** Notes the file of a new stream, which may wait long for its first read. Errors are reported then. */
+  async noteFile(): Promise<void> {
+    if (this.#open === null && this.#checkpoint === undefined) {
+      this.#found ??= await statOf(this.path).catch(() => null);
+    }
   }
 
   get isOpen(): boolean {
@@ -227,6 +236,7 @@ export class FollowedStream {
         maxLineBytes,
         start: text === undefined ? start : 'beginning',
         checkpoint,
+        found: this.#found,
         closedAt: this.#closedAt,
         follow: this.#follow,
         members: this.#members,

@@ -68,6 +68,22 @@ export class ReadHistory {
     return rotatedFiles(this.#options.path, this.#names, this.#looks);
   }
 
+  /**
+   * A time for `remember`; null if files are being renamed. A compressed file may have the time of its compression, which is later than
+   * that of the next file.
+   */
+  async endOf(packed: FileInfo): Promise<bigint | null> {
+    const rotated = await this.rotated();
+    if (rotated === null) {
+      return null;
+    }
+    const index = rotated.findIndex((look) => sameInode(look, packed));
+    const next = index < 0 ? [] : rotated.slice(index + 1);
+    const end = next.reduce((least, { mtimeNs }) => (mtimeNs < least ? mtimeNs : least), packed.mtimeNs);
+    // More files than are remembered would be read again and again.
+    return rotated.filter(({ mtimeNs }) => mtimeNs >= end).length < MAX_DONE ? end : packed.mtimeNs;
+  }
+
   /** Returns the last known attributes of a renamed file. */
   find(file: Pick<FileInfo, 'dev' | 'ino'>): FileInfo | undefined {
     return [...this.#looks.values()].find((look) => sameInode(look, file));

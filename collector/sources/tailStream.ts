@@ -7,6 +7,7 @@ import type { UnpackingReader } from './contentReader.ts';
 import { endOfLastLine } from './endOfLastLine.ts';
 import {
   type FileInfo,
+  type FileStat,
   isSameOrCopy,
   readFileInfo,
   markOf,
@@ -32,6 +33,8 @@ export interface TailStreamOptions {
   /** Start position of a stream without a checkpoint. */
   readonly start: 'beginning' | 'end';
   readonly checkpoint: TailCheckpoint | null;
+  /** The file at `path` when a stream without a checkpoint was found. */
+  readonly found: FileStat | null;
   /** Where this run closed the file: at the stream's path, or elsewhere; null for a checkpoint from an earlier run. */
   readonly closedAt: 'path' | 'elsewhere' | null;
   /** Whether the file at `path` itself is wanted, or only rotated files beside it. */
@@ -260,6 +263,14 @@ export class TailStream {
       return false;
     }
     const live = this.follow ? await readFileInfo(this.path) : null;
+    const { found } = this.#options;
+    const isAsFound = live !== null && found !== null && sameInode(live, found) && live.mtimeNs === found.mtimeNs;
+    if (this.follow && found !== null && found.mtimeNs > 0n && !isAsFound && !this.#history.hasBegun) {
+      // It may have been rotated since.
+      this.#history.passOver(found.mtimeNs);
+      this.#intake.moved();
+      return true;
+    }
     const next = unread.find((look) => live === null || !isSameOrCopy(look, live)) ?? live;
     if (next === null || (next.compression !== null && this.#history.has(next))) {
       return false;
@@ -406,6 +417,11 @@ export class TailStream {
 
   async #atEnd(segment: Segment): Promise<boolean> {
     if (segment.packed !== null) {
+      const endedAt = await this.#history.endOf(segment);
+      if (endedAt === null) {
+        return false;
+      }
+      segment.mtimeNs = endedAt;
       await this.#finish(segment);
       return true;
     }
