@@ -1,3 +1,4 @@
+import { common } from '@hyperledger/fabric-protos';
 import { describe, expect, it } from 'vitest';
 import { ChannelBundle } from '#node/channel/bundle.ts';
 import { BlockWriter } from '#node/orderer/blockWriter.ts';
@@ -64,7 +65,8 @@ describe('after a migration from Raft to BFT', async () => {
     ['a configuration that claims to follow the old one', config],
   ])('the signature of one orderer is invalid for %s', async (_what, envelope) => {
     const source = new BlockSource();
-    const blocks = [genesis, migration, await after(migration, envelope)];
+    // The block before it is not collected.
+    const blocks = [genesis, migration, await after(await after(migration, envelope), envelope)];
     expect(blocks.map((block) => stateOf(source.recordsOf(block)))).toEqual(['not_checked', 'verified', 'invalid']);
   });
 
@@ -79,4 +81,37 @@ describe('after a migration from Raft to BFT', async () => {
     const states = [genesis, migration, named, later].map((block) => stateOf(source.recordsOf(block)));
     expect(states.slice(2)).toEqual(['invalid', 'not_checked']);
   });
+});
+
+/** @param sequences of each block after the first: that of its configuration, or null for a transaction */
+async function chainOf(sequences: readonly (number | null)[]): Promise<BlockView[]> {
+  const network = new OrdererNetwork();
+  const genesis = network.genesis();
+  const writer = new BlockWriter(genesis, network.signer);
+  const blocks = [genesis];
+  for (const sequence of sequences) {
+    const bytes = sequence === null ? network.transaction() : withSequence(genesis, sequence);
+    const place = { number: blocks.length, previousHash: blocks.at(-1)!.hash };
+    const block = BlockView.create(place, [EnvelopeView.fromBytes(bytes)]);
+    blocks.push(await writer.finish(block, Uint8Array.of(8, 1), sequence !== null));
+  }
+  return blocks;
+}
+
+function withSequence(genesis: BlockView, sequence: number): Uint8Array {
+  const envelope = common.Envelope.deserializeBinary(genesis.data[0]!);
+  const payload = common.Payload.deserializeBinary(envelope.getPayload_asU8());
+  const config = common.ConfigEnvelope.deserializeBinary(payload.getData_asU8());
+  config.getConfig()!.setSequence(sequence);
+  payload.setData(config.serializeBinary());
+  envelope.setPayload(payload.serializeBinary());
+  return envelope.serializeBinary();
+}
+
+it("configurations of another network with the channel's name do not make its blocks invalid", async () => {
+  const [genesis, ...own] = await chainOf([null, null, null, 1, null]);
+  const [, ...foreign] = await chainOf([7, 8]);
+  const source = new BlockSource();
+  [genesis!, ...foreign].forEach((block) => source.recordsOf(block));
+  expect(own.map((block) => stateOf(source.recordsOf(block)))).toEqual(own.map(() => 'verified'));
 });

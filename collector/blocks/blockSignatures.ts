@@ -1,3 +1,4 @@
+import { hex } from '#base/bytes.ts';
 import { ChannelBundle } from '#node/channel/bundle.ts';
 import { ChannelError } from '#node/channel/channelError.ts';
 import { blockSignatureProblem } from '#node/commit/verifyBlock.ts';
@@ -16,8 +17,12 @@ export type Configuration = ChannelBundle | string;
 interface Known {
   readonly channel: string;
   readonly number: number;
+  readonly hash: string;
   readonly configuration: Configuration;
-  readonly isVerified: boolean;
+  /** The hash of the configuration block under which its signatures were verified. */
+  replaces: string | undefined;
+  /** The hash of the last block that was verified under it, or its own. */
+  lastHash: string;
 }
 
 /** @param block a configuration block */
@@ -38,36 +43,46 @@ export class ChannelBundles {
 
   /** @param own what the block contains, if it is a configuration block */
   check(channel: string, block: BlockView, own: Configuration | null): BlockSignatures {
-    const signatures = signaturesOf(block, this.#inForce(channel, block, own));
+    const inForce = this.#inForce(channel, block, own);
+    const why =
+      block.number === 0
+        ? 'nobody signs the first block'
+        : 'the configuration of the channel was not collected before this block';
+    const signatures = signaturesOf(block, inForce?.configuration ?? why);
+    const hash = hex(block.hash);
     if (own !== null && signatures.state !== 'invalid') {
-      this.#keep({ channel, number: block.number, configuration: own, isVerified: signatures.state === 'verified' });
+      const replaces = signatures.state === 'verified' ? inForce?.hash : undefined;
+      this.#keep({ channel, number: block.number, hash, configuration: own, replaces, lastHash: hash });
+    } else if (inForce !== undefined && signatures.state === 'verified' && configurationNumber(block) < block.number) {
+      inForce.lastHash = hash;
     }
     return signatures;
   }
 
   #keep(added: Known): void {
     const same = this.#known.find(({ channel, number }) => channel === added.channel && number === added.number);
-    if (same === undefined || (added.isVerified && !same.isVerified)) {
-      this.#known = [...this.#known.filter((one) => one !== same), added].slice(-MOST);
+    if (same === undefined) {
+      this.#known = [...this.#known, added].slice(-MOST);
+    } else if (same.hash === added.hash) {
+      same.replaces ??= added.replaces;
     }
   }
 
-  /** The configuration that the block was created under, or why its signatures cannot be checked. */
-  #inForce(channel: string, block: BlockView, own: Configuration | null): Configuration {
-    if (block.number === 0) {
-      return 'nobody signs the first block';
-    }
-    const earlier = this.#known
-      .filter((one) => one.channel === channel && one.number < block.number)
-      .toSorted((a, b) => b.number - a.number);
-    // A forged block could name a replaced configuration that needs fewer signatures, so a later verified one comes first.
-    const found = earlier.find(({ number, configuration, isVerified }) => {
-      const lead =
-        own === null ? number - configurationNumber(block) : sequenceOf(configuration) - (sequenceOf(own) - 1);
-      return lead === 0 || (lead > 0 && isVerified);
-    });
-    return found?.configuration ?? 'the configuration of the channel was not collected before this block';
+  /** The configuration that the block was created under. */
+  #inForce(channel: string, block: BlockView, own: Configuration | null): Known | undefined {
+    const earlier = this.#known.filter((one) => one.channel === channel && one.number < block.number);
+    const named = earlier.find(({ number, configuration }) =>
+      own === null ? number === configurationNumber(block) : sequenceOf(configuration) === sequenceOf(own) - 1,
+    );
+    // A forged block could name an unknown configuration, or a replaced one that needs fewer signatures.
+    const previousHash = hex(block.previousHash);
+    return earlier.find(({ lastHash }) => lastHash === previousHash) ?? (named && lastSuccessor(named, earlier));
   }
+}
+
+function lastSuccessor(first: Known, all: readonly Known[]): Known {
+  const next = all.find(({ replaces }) => replaces === first.hash);
+  return next === undefined ? first : lastSuccessor(next, all);
 }
 
 function sequenceOf(configuration: Configuration): number {
