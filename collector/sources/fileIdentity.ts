@@ -59,7 +59,15 @@ export function isSameOrCopy(rotated: FileInfo, live: FileInfo): boolean {
   return sameInode(rotated, live) || (rotated.mtimeNs >= live.mtimeNs && rotated.head.equals(live.head));
 }
 
-export type FileStat = Pick<FileInfo, 'dev' | 'ino' | 'mtimeNs'> & { readonly size: bigint };
+/** A file as it was when it was found. */
+export type FoundFile = FileMark & Pick<FileInfo, 'mtimeNs'>;
+
+/** Whether `now` is that file, unchanged or grown. */
+export function isAsFound(found: FoundFile, now: FileInfo): boolean {
+  return sameInode(now, found) && (now.mtimeNs === found.mtimeNs || sameContent(found, now.head));
+}
+
+type FileStat = Pick<FileInfo, 'dev' | 'ino' | 'mtimeNs'> & { readonly size: bigint };
 
 /** Returns null if the file does not exist. */
 export async function statOf(path: string): Promise<FileStat | null> {

@@ -35,6 +35,28 @@ function writeAt(path: string, text: string | Buffer, seconds: number): void {
   utimesSync(path, seconds, seconds);
 }
 
+describe('a log that grows between being found and its first read', () => {
+  it('is read after all of 90 rotated files that the pattern names', async () => {
+    for (const day of range(0, 90)) {
+      writeAt(rig.path(`peer0.log.${90 - day}.gz`), gzipSync(ownLines(day, day + 1)), 1000 + day);
+    }
+    writeAt(log(), ownLines(90, 91), 2000);
+    await rig.start({ logs: [rig.path('peer0.log*')] });
+    appendFileSync(log(), ownLines(91, 92));
+    await rig.untilSequence(92);
+    expect(rig.store.sequence).toEqual(range(0, 92));
+  });
+
+  it('is read although a rotated name beside it cannot be read', async () => {
+    mkdirSync(rig.path('peer0.log.1'));
+    writeAt(log(), ownLines(0, 5), 200);
+    await rig.start();
+    appendFileSync(log(), ownLines(5, 6));
+    await rig.untilSequence(6);
+    expect(rig.store.sequence).toEqual(range(0, 6));
+  });
+});
+
 describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
   beforeEach(() => {
     rig.options = { openFiles };

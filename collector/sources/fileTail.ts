@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import pLimit from 'p-limit';
 import type { Logger } from 'pino';
 import type { PartialIdentity } from '#trace/identity.ts';
 import { CollectorError } from '../errors.ts';
@@ -63,6 +64,8 @@ const DISCOVERY_SAMPLES = 5;
 const MOST_GONE = 1000;
 /** Number of files to process before yielding to other tasks. */
 const PAUSE_EVERY = 200;
+/** Noting a file opens it, and thousands may be found at once. */
+const NOTED_AT_ONCE = 16;
 export const TAIL_KEY_PREFIX = 'tail:';
 
 export interface FileTailModules {
@@ -208,7 +211,7 @@ export class FileTail {
         }
       }
     }
-    await Promise.all(Array.from(changed, (stream) => stream.noteFile()));
+    await pLimit(NOTED_AT_ONCE).map(changed, (stream) => stream.noteFile());
     if (!this.#stop.signal.aborted) {
       for (const stream of changed) {
         this.#scheduler.wake(stream);

@@ -3,7 +3,7 @@ import type { PartialIdentity } from '#trace/identity.ts';
 import type { CollectorMetrics, FileLag } from '../metrics.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import type { StreamIntake } from '../pipeline/streamIntake.ts';
-import { type FileStat, statOf } from './fileIdentity.ts';
+import { type FoundFile, markOf, readFileInfo } from './fileIdentity.ts';
 import { stateOf } from './fileState.ts';
 import { readErrorReason } from './findFiles.ts';
 import type { ReadBuffers } from './readBuffers.ts';
@@ -58,7 +58,7 @@ export class FollowedStream {
   #follow = false;
   #open: OpenStream | null = null;
   #checkpoint: string | undefined;
-  #found: FileStat | null = null;
+  #found: FoundFile | null = null;
   #closedAt: 'path' | 'elsewhere' | null = null;
   /** The watched files (see `stateOf`) and their state before the last read. */
   #watched: string;
@@ -108,7 +108,10 @@ export class FollowedStream {
   /** Notes the file of a new stream, which may wait long for its first read. Errors are reported then. */
   async noteFile(): Promise<void> {
     if (this.#open === null && this.#checkpoint === undefined) {
-      this.#found ??= await statOf(this.path).catch(() => null);
+      this.#found ??= await readFileInfo(this.path).then(
+        (file) => file && { ...markOf(file), mtimeNs: file.mtimeNs },
+        () => null,
+      );
     }
   }
 

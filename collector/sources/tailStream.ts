@@ -7,7 +7,8 @@ import type { UnpackingReader } from './contentReader.ts';
 import { endOfLastLine } from './endOfLastLine.ts';
 import {
   type FileInfo,
-  type FileStat,
+  type FoundFile,
+  isAsFound,
   isSameOrCopy,
   readFileInfo,
   markOf,
@@ -34,7 +35,7 @@ export interface TailStreamOptions {
   readonly start: 'beginning' | 'end';
   readonly checkpoint: TailCheckpoint | null;
   /** The file at `path` when a stream without a checkpoint was found. */
-  readonly found: FileStat | null;
+  readonly found: FoundFile | null;
   /** Where this run closed the file: at the stream's path, or elsewhere; null for a checkpoint from an earlier run. */
   readonly closedAt: 'path' | 'elsewhere' | null;
   /** Whether the file at `path` itself is wanted, or only rotated files beside it. */
@@ -264,9 +265,9 @@ export class TailStream {
     }
     const live = this.follow ? await readFileInfo(this.path) : null;
     const { found } = this.#options;
-    const isAsFound = live !== null && found !== null && sameInode(live, found) && live.mtimeNs === found.mtimeNs;
-    if (this.follow && found !== null && found.mtimeNs > 0n && !isAsFound && !this.#history.hasBegun) {
-      // It may have been rotated since.
+    const mayBeRotated = found !== null && found.mtimeNs > 0n && (live === null || !isAsFound(found, live));
+    // Where rotated files are read anyway, none may be passed over.
+    if (this.follow && mayBeRotated && unread.length === 0 && !this.#history.hasBegun) {
       this.#history.passOver(found.mtimeNs);
       this.#intake.moved();
       return true;
