@@ -115,3 +115,43 @@ it("configurations of another network with the channel's name do not make its bl
   [genesis!, ...foreign].forEach((block) => source.recordsOf(block));
   expect(own.map((block) => stateOf(source.recordsOf(block)))).toEqual(own.map(() => 'verified'));
 });
+
+const configOf = (network: OrdererNetwork, sequence: number) => withSequence(network.genesis(), sequence);
+const signedAfter = (last: BlockView, by: OrdererNetwork, config?: Uint8Array, number = last.number + 1) =>
+  new BlockWriter(last, by.signer).finish(
+    BlockView.create({ number, previousHash: last.hash }, [EnvelopeView.fromBytes(config ?? by.transaction())]),
+    Uint8Array.of(8, 1),
+    config !== undefined,
+  );
+const lastState = (...blocks: BlockView[]) => {
+  const source = new BlockSource();
+  return blocks.map((block) => stateOf(source.recordsOf(block))).at(-1);
+};
+
+describe('the configuration in force', async () => {
+  // Each has its own orderer CA, so the configuration of another one replaces the orderers.
+  const [first, second] = [new OrdererNetwork(), new OrdererNetwork()];
+  const genesis = first.genesis();
+  const one = await signedAfter(genesis, first);
+
+  it('is not a replaced one for a later block that points at the last block of its time', async () => {
+    const replacing = await signedAfter(one, first, configOf(second, 1));
+    expect(lastState(genesis, one, replacing, await signedAfter(one, first, undefined, 4))).toBe('invalid');
+  });
+
+  it('is the verified one of two with the same block number', async () => {
+    const foreign = await signedAfter(await signedAfter(second.genesis(), second), second, configOf(second, 7));
+    const own = await signedAfter(one, first, configOf(first, 1));
+    expect(lastState(foreign, genesis, one, own, await signedAfter(own, first))).toBe('verified');
+  });
+
+  it('checks the next configuration after a peer that is behind has repeated a block', async () => {
+    const two = await signedAfter(one, first);
+    expect(lastState(genesis, one, two, one, await signedAfter(two, second, configOf(second, 9)))).toBe('invalid');
+  });
+
+  it('is kept for a quiet channel while 70 other channels are created', () => {
+    const others = Array.from({ length: 70 }, (_, at) => first.genesis({ channelId: `other${at}` }));
+    expect(lastState(genesis, ...others, one)).toBe('verified');
+  });
+});

@@ -7,8 +7,9 @@ import { configurationNumber } from '#node/protos/configurationNumber.ts';
 import type { BlockSignatures } from '#trace/record.ts';
 import { printable } from './printable.ts';
 
-/** Configurations are needed for all later blocks of their channel. */
-const MOST = 64;
+/** A configuration that has a later one in its channel is only needed for peers that are behind. */
+const MOST_OUTDATED = 64;
+const MOST = 1024;
 const MAX_REASON = 300;
 
 /** A string says why it cannot be used. */
@@ -21,8 +22,8 @@ interface Known {
   readonly configuration: Configuration;
   /** The hash of the configuration block under which its signatures were verified. */
   replaces: string | undefined;
-  /** The hash of the last block that was verified under it, or its own. */
-  lastHash: string;
+  /** The highest block that was verified under it, or its own. */
+  last: { readonly number: number; readonly hash: string };
 }
 
 /** @param block a configuration block */
@@ -49,20 +50,28 @@ export class ChannelBundles {
         ? 'nobody signs the first block'
         : 'the configuration of the channel was not collected before this block';
     const signatures = signaturesOf(block, inForce?.configuration ?? why);
-    const hash = hex(block.hash);
+    const last = { number: block.number, hash: hex(block.hash) };
+    const verifier = signatures.state === 'verified' ? inForce : undefined;
     if (own !== null && signatures.state !== 'invalid') {
-      const replaces = signatures.state === 'verified' ? inForce?.hash : undefined;
-      this.#keep({ channel, number: block.number, hash, configuration: own, replaces, lastHash: hash });
-    } else if (inForce !== undefined && signatures.state === 'verified' && configurationNumber(block) < block.number) {
-      inForce.lastHash = hash;
+      this.#keep({ channel, ...last, configuration: own, replaces: verifier?.hash, last });
+    } else if (
+      verifier !== undefined &&
+      verifier.last.number < block.number &&
+      configurationNumber(block) < block.number
+    ) {
+      verifier.last = last;
     }
     return signatures;
   }
 
   #keep(added: Known): void {
     const same = this.#known.find(({ channel, number }) => channel === added.channel && number === added.number);
-    if (same === undefined) {
-      this.#known = [...this.#known, added].slice(-MOST);
+    // One that was verified wins over one of another chain that was taken on trust.
+    if (
+      same === undefined ||
+      (same.hash !== added.hash && same.replaces === undefined && added.replaces !== undefined)
+    ) {
+      this.#known = withinLimits([...this.#known.filter((one) => one !== same), added]);
     } else if (same.hash === added.hash) {
       same.replaces ??= added.replaces;
     }
@@ -76,8 +85,18 @@ export class ChannelBundles {
     );
     // A forged block could name an unknown configuration, or a replaced one that needs fewer signatures.
     const previousHash = hex(block.previousHash);
-    return earlier.find(({ lastHash }) => lastHash === previousHash) ?? (named && lastSuccessor(named, earlier));
+    const first = earlier.find(({ last }) => last.hash === previousHash) ?? named;
+    return first && lastSuccessor(first, earlier);
   }
+}
+
+function withinLimits(all: readonly Known[]): Known[] {
+  const newest = new Map<string, number>();
+  for (const { channel, number } of all) {
+    newest.set(channel, Math.max(number, newest.get(channel) ?? 0));
+  }
+  const dropped = new Set(all.filter(({ channel, number }) => number !== newest.get(channel)).slice(0, -MOST_OUTDATED));
+  return all.filter((one) => !dropped.has(one)).slice(-MOST);
 }
 
 function lastSuccessor(first: Known, all: readonly Known[]): Known {
