@@ -122,7 +122,9 @@ const MAX_REPEATS = 2;
 /** The beginning and the end, without repetitions. */
 function selected(evidence: readonly Seen[]): Observation[] {
   const counts = new Map<string, number>();
-  const distinct = [...new Set(evidence)].toSorted(byTime).filter(({ node, text }) => {
+  // A record can be evidence of an incident and of its consequence.
+  const once = new Map(evidence.map((one) => [JSON.stringify([one.at, one.node, one.records, one.text]), one]));
+  const distinct = [...once.values()].toSorted(byTime).filter(({ node, text }) => {
     const key = `${node} ${JSON.stringify(text).replace(/\d+/g, '').slice(0, 300)}`;
     counts.set(key, (counts.get(key) ?? 0) + 1);
     return counts.get(key)! <= MAX_REPEATS;

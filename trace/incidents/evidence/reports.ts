@@ -51,6 +51,8 @@ export interface LeaderComplaint {
   readonly channel: string;
   readonly leader: string;
   readonly reason: string | undefined;
+  /** How long it had not heard the leader, if that is the reason. */
+  readonly silenceMs: number | null;
 }
 
 /** Sorted by time. */
@@ -104,13 +106,12 @@ export function leaderViewsOf({ facts }: Network, names: NodeNames): LeaderView[
 /** Sorted by time. */
 export function leaderComplaintsOf({ facts }: Network, names: NodeNames): LeaderComplaint[] {
   return facts.flatMap(({ record }): LeaderComplaint[] => {
-    const { point, stage: reason, channel, sender, consensus } = record.ftl;
+    const { point, stage: reason, channel, sender, consensus, duration_us } = record.ftl;
     if (point !== 'leader.complaint' || channel === undefined || consensus?.leader === undefined) {
       return [];
     }
     const at = Date.parse(record['@timestamp']);
-    return [
-      { at, orderer: names.ofWriter(record, sender), channel, leader: names.ofSeat(channel, consensus.leader), reason },
-    ];
+    const [orderer, leader] = [names.ofWriter(record, sender), names.ofSeat(channel, consensus.leader)];
+    return [{ at, orderer, channel, leader, reason, silenceMs: duration_us === undefined ? null : duration_us / 1000 }];
   });
 }

@@ -213,12 +213,20 @@ const GOSSIP_EXPIRY_MS = 25 * SECOND;
 /** Missing heartbeats are reported long after the last one. If the node worked until shortly before the report, that refutes it. */
 function silentSince(timeline: Timeline, node: string, report: Report): number {
   const { at, message } = report;
-  const waited = message.startsWith('Closing connection to ') ? GOSSIP_EXPIRY_MS : silenceOf(report);
+  const waited = message.startsWith('Closing connection to ')
+    ? GOSSIP_EXPIRY_MS
+    : (silenceOf(report) ?? recordedSilence(timeline, report));
   if (waited === null) {
     return at;
   }
   const last = lastUntil(timeline.node(node).life, at)?.at ?? -Infinity;
   return last > at - waited / 2 ? last : Math.round(Math.max(at - waited, last + 0.2 * SECOND));
+}
+
+/** FTL's BFT orderers state it in the complaint that they record with the report. */
+function recordedSilence({ complaints }: Timeline, { at, node, kind, channel }: Report): number | null {
+  const recorded = kind === 'no_leader' ? between(complaints, at - SECOND, at + SECOND) : [];
+  return recorded.find((one) => one.orderer === node && one.channel === channel)?.silenceMs ?? null;
 }
 
 /** A follower of BFT has waited in vain for the leader to order a request. */

@@ -76,6 +76,21 @@ test('does not say that a BFT channel had no leader while only one follower miss
   expect(await whatOf(scenario)).toEqual([['node_cut_off', 'warning', 19, 60, expect.any(String)]]);
 });
 
+test("dates a BFT leader's freeze from its last heartbeat, although the followers report it later", async () => {
+  const error = 'Heartbeat timeout expired, complaining about leader: 1';
+  const scenario = working().blocks(24, 28, [2, 3, 4]).blocks(29, 60).pull(28.5, 1, 11, 12);
+  for (const node of [2, 3, 4]) {
+    const consensus = { node, leader: 1, view: 0 };
+    scenario
+      .add(22.5, consenter(node), { point: 'leader.complaint', stage: 'heartbeat', consensus, duration_us: 4e6 })
+      .add(22.5, consenter(node), { point: 'node.event', event: 'no_leader', stage: 'began', error })
+      .miss(node, 1, 22.4, 28.5);
+  }
+  expect(await whatOf(scenario.replace(22.6))).toEqual([['node_frozen', 'error', 19, 29, 'Leader orderer1 froze']]);
+  const { evidence } = (await incidentsOf(scenario.records)).incidents[0]!;
+  expect(evidence.filter(({ text }) => render(text).en.includes(error))).toHaveLength(3);
+});
+
 test('does not blame the BFT orderers that only a cut-off one misses, if they go on without it', async () => {
   const scenario = working().blocks(50, 60, [1, 2, 3]);
   [1, 2, 3].forEach((other) => scenario.miss(4, other, 19, null));
