@@ -64,10 +64,13 @@ describe('after a migration from Raft to BFT', async () => {
     ['a block that names the old configuration', EnvelopeView.fromBytes(network.transaction())],
     ['a configuration that claims to follow the old one', config],
   ])('the signature of one orderer is invalid for %s', async (_what, envelope) => {
-    const source = new BlockSource();
-    // The block before it is not collected.
-    const blocks = [genesis, migration, await after(await after(migration, envelope), envelope)];
-    expect(blocks.map((block) => stateOf(source.recordsOf(block)))).toEqual(['not_checked', 'verified', 'invalid']);
+    const next = await after(migration, envelope);
+    const afterGap = await after(next, envelope);
+    for (const forged of [next, afterGap]) {
+      const source = new BlockSource();
+      const states = [genesis, migration, forged].map((block) => stateOf(source.recordsOf(block)));
+      expect(states).toEqual(['not_checked', 'verified', 'invalid']);
+    }
   });
 
   it('a configuration with invalid signatures verifies no later block', async () => {
@@ -83,23 +86,27 @@ describe('after a migration from Raft to BFT', async () => {
   });
 });
 
+const signedAfter = (last: BlockView, by: OrdererNetwork, config?: Uint8Array, number = last.number + 1) =>
+  new BlockWriter(last, by.signer).finish(
+    BlockView.create({ number, previousHash: last.hash }, [EnvelopeView.fromBytes(config ?? by.transaction())]),
+    Uint8Array.of(8, 1),
+    config !== undefined,
+  );
+
 /** @param sequences of each block after the first: that of its configuration, or null for a transaction */
 async function chainOf(sequences: readonly (number | null)[]): Promise<BlockView[]> {
   const network = new OrdererNetwork();
-  const genesis = network.genesis();
-  const writer = new BlockWriter(genesis, network.signer);
-  const blocks = [genesis];
+  const blocks = [network.genesis()];
   for (const sequence of sequences) {
-    const bytes = sequence === null ? network.transaction() : withSequence(genesis, sequence);
-    const place = { number: blocks.length, previousHash: blocks.at(-1)!.hash };
-    const block = BlockView.create(place, [EnvelopeView.fromBytes(bytes)]);
-    blocks.push(await writer.finish(block, Uint8Array.of(8, 1), sequence !== null));
+    blocks.push(
+      await signedAfter(blocks.at(-1)!, network, sequence === null ? undefined : configOf(network, sequence)),
+    );
   }
   return blocks;
 }
 
-function withSequence(genesis: BlockView, sequence: number): Uint8Array {
-  const envelope = common.Envelope.deserializeBinary(genesis.data[0]!);
+function configOf(network: OrdererNetwork, sequence: number): Uint8Array {
+  const envelope = common.Envelope.deserializeBinary(network.genesis().data[0]!);
   const payload = common.Payload.deserializeBinary(envelope.getPayload_asU8());
   const config = common.ConfigEnvelope.deserializeBinary(payload.getData_asU8());
   config.getConfig()!.setSequence(sequence);
@@ -116,13 +123,6 @@ it("configurations of another network with the channel's name do not make its bl
   expect(own.map((block) => stateOf(source.recordsOf(block)))).toEqual(own.map(() => 'verified'));
 });
 
-const configOf = (network: OrdererNetwork, sequence: number) => withSequence(network.genesis(), sequence);
-const signedAfter = (last: BlockView, by: OrdererNetwork, config?: Uint8Array, number = last.number + 1) =>
-  new BlockWriter(last, by.signer).finish(
-    BlockView.create({ number, previousHash: last.hash }, [EnvelopeView.fromBytes(config ?? by.transaction())]),
-    Uint8Array.of(8, 1),
-    config !== undefined,
-  );
 const lastState = (...blocks: BlockView[]) => {
   const source = new BlockSource();
   return blocks.map((block) => stateOf(source.recordsOf(block))).at(-1);

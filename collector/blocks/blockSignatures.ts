@@ -44,7 +44,8 @@ export class ChannelBundles {
 
   /** @param own what the block contains, if it is a configuration block */
   check(channel: string, block: BlockView, own: Configuration | null): BlockSignatures {
-    const inForce = this.#inForce(channel, block, own);
+    const namedNumber = configurationNumber(block);
+    const inForce = this.#inForce(channel, block, own, namedNumber);
     const why =
       block.number === 0
         ? 'nobody signs the first block'
@@ -54,11 +55,7 @@ export class ChannelBundles {
     const verifier = signatures.state === 'verified' ? inForce : undefined;
     if (own !== null && signatures.state !== 'invalid') {
       this.#keep({ channel, ...last, configuration: own, replaces: verifier?.hash, last });
-    } else if (
-      verifier !== undefined &&
-      verifier.last.number < block.number &&
-      configurationNumber(block) < block.number
-    ) {
+    } else if (verifier !== undefined && verifier.last.number < block.number && namedNumber < block.number) {
       verifier.last = last;
     }
     return signatures;
@@ -78,10 +75,10 @@ export class ChannelBundles {
   }
 
   /** The configuration that the block was created under. */
-  #inForce(channel: string, block: BlockView, own: Configuration | null): Known | undefined {
+  #inForce(channel: string, block: BlockView, own: Configuration | null, namedNumber: number): Known | undefined {
     const earlier = this.#known.filter((one) => one.channel === channel && one.number < block.number);
     const named = earlier.find(({ number, configuration }) =>
-      own === null ? number === configurationNumber(block) : sequenceOf(configuration) === sequenceOf(own) - 1,
+      own === null ? number === namedNumber : sequenceOf(configuration) === sequenceOf(own) - 1,
     );
     // A forged block could name an unknown configuration, or a replaced one that needs fewer signatures.
     const previousHash = hex(block.previousHash);

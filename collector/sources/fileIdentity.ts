@@ -67,13 +67,11 @@ export function isAsFound(found: FoundFile, now: FileInfo): boolean {
   return sameInode(now, found) && (now.mtimeNs === found.mtimeNs || sameContent(found, now.head));
 }
 
-type FileStat = Pick<FileInfo, 'dev' | 'ino' | 'mtimeNs'> & { readonly size: bigint };
-
 /** Returns null if the file does not exist. */
-export async function statOf(path: string): Promise<FileStat | null> {
+export async function statOf(path: string): Promise<{ dev: string; ino: string; size: bigint } | null> {
   try {
     const stats = await stat(path, { bigint: true });
-    return { dev: String(stats.dev), ino: String(stats.ino), size: stats.size, mtimeNs: stats.mtimeNs };
+    return { dev: String(stats.dev), ino: String(stats.ino), size: stats.size };
   } catch (error) {
     if (codeOf(error) === 'ENOENT') {
       return null;
