@@ -1,7 +1,8 @@
-import { queryOptions, useQueries, useQuery, useQueryClient } from '@tanstack/react-query';
+import { type QueryFilters, queryOptions, useQueries, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useContext, useEffect, useEffectEvent } from 'react';
 import { type ApiError, getJson, paths } from '../shared/api/client.ts';
 import type { NodeMetrics, RecordList, SpanList, Trace } from '../shared/api/types.ts';
+import { liveStream } from '../shared/live/liveStream.ts';
 import { metaOf } from '../shared/live/liveUpdates.tsx';
 import { useTraceEvents } from '../shared/live/useTraceEvents.ts';
 import type { TimeWindow } from '../shared/model/range.ts';
@@ -52,6 +53,29 @@ export function useTraceUpdates(txId: string): void {
       load();
     }
   }, [stream]);
+  useLateCauses(txId);
+}
+
+/**
+ * Refetches a trace when the nodes or the incidents change. A cause may be found, or end, after the trace has settled, and the server does
+ * not report that as a change of the transaction.
+ */
+function useLateCauses(txId: string): void {
+  const queries = useQueryClient();
+  useEffect(() => {
+    const shown: QueryFilters = {
+      queryKey: ['trace'],
+      // Not its contents, each use of which is an entry in the audit trail.
+      predicate: ({ queryKey: [, , id], state }) => id === txId && state.data !== undefined,
+    };
+    const refetch = () => queries.invalidateQueries(shown, { cancelRefetch: false });
+    return liveStream.listen((notice) => {
+      if (notice === 'nodes' || notice === 'incidents') {
+        // A request in flight may be older than the change. It is not restarted, because a slow one would never end.
+        void (queries.isFetching(shown) > 0 ? refetch().then(refetch) : refetch());
+      }
+    });
+  }, [queries, txId]);
 }
 
 /** The records behind a trace; those of a file if the trace is from one. */
