@@ -47,6 +47,11 @@ export function sameContent(mark: FileMark, head: Buffer): boolean {
   return mark.head > 0 && head.length >= mark.head && hashHead(head.subarray(0, mark.head)) === mark.hash;
 }
 
+/** A writer that keeps its offset after a truncation leaves zeros, by which its files cannot be told apart. */
+export function isHole(head: Buffer): boolean {
+  return head.length === HEAD_BYTES && head.every((byte) => byte === 0);
+}
+
 export function sameInode(
   a: { readonly dev: string; readonly ino: string },
   b: { readonly dev: string; readonly ino: string },

@@ -10,6 +10,7 @@ import {
 } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { gzipSync, zstdCompressSync } from 'node:zlib';
+import { pino } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { until } from '#test/kit/until.ts';
 import { CollectorRig, ownLine, ownLines, range } from '#test/kit/collector/collectorRig.ts';
@@ -33,6 +34,14 @@ const bigEndian = (text: string) => utf16(text).swap16();
 function writeAt(path: string, text: string | Buffer, seconds: number): void {
   writeFileSync(path, text);
   utimesSync(path, seconds, seconds);
+}
+
+/** The messages of the warnings that the collector logs from its next start on. */
+function warnings(): string[] {
+  const messages: string[] = [];
+  const write = (line: string) => messages.push((JSON.parse(line) as { msg: string }).msg);
+  rig.modules = { logger: pino({ level: 'warn' }, { write }) };
+  return messages;
 }
 
 describe('a log that grows between being found and its first read', () => {
@@ -168,13 +177,15 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(rig.store.sequence).toEqual([0, 1, 2]);
   });
 
-  it('whose writer goes on at the old offset after a truncation is read behind the hole', async () => {
-    writeFileSync(log(), ownLines(0, 3));
+  it('whose writer goes on at the old offset after a truncation is read behind the hole, with a warning', async () => {
+    const warned = warnings();
+    writeFileSync(log(), ownLines(0, 30));
     await rig.start();
-    await rig.untilSequence(3);
-    const { length } = ownLines(0, 3);
-    writeFileSync(log(), Buffer.concat([Buffer.alloc(length), Buffer.from(ownLine(3))]));
-    expect(await rig.untilSequence(4)).toEqual([0, 1, 2, 3]);
+    await rig.untilSequence(30);
+    const { length } = ownLines(0, 30);
+    writeFileSync(log(), Buffer.concat([Buffer.alloc(length), Buffer.from(ownLine(30))]));
+    expect(await rig.untilSequence(31)).toEqual(range(0, 31));
+    expect(warned).toContainEqual(expect.stringContaining('its writer does not append'));
   });
 
   it('may hold lines of megabytes; one beyond the limit is a dead letter and reading goes on', async () => {
@@ -292,6 +303,47 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     await rig.start();
     await rig.collector.untilCaughtUp();
     expect(rig.store.sequence).toEqual(range(0, 12));
+  });
+
+  it('of an empty log into compressed files does not hold up the next lines', async () => {
+    writeAt(log(), ownLines(0, 5), 100);
+    await rig.start();
+    await rig.untilSequence(5);
+    await rig.stop();
+    rmSync(log());
+    writeAt(rig.path('peer0.log.4.gz'), gzipSync(ownLines(0, 5)), 100);
+    writeAt(rig.path('peer0.log.3.gz'), gzipSync(''), 200);
+    writeAt(rig.path('peer0.log.2.gz'), gzipSync(ownLines(5, 7)), 300);
+    writeAt(rig.path('peer0.log.1.gz'), gzipSync(''), 400);
+    writeFileSync(log(), ownLines(7, 9));
+    await rig.start();
+    expect(await rig.untilSequence(9)).toEqual(range(0, 9));
+    expect(rig.collector.status().deadLetters).toBe(0);
+  });
+
+  it('into a compressed file without a readable byte is reported once, and the next lines are read', async () => {
+    writeAt(log(), ownLines(0, 5), 100);
+    await rig.start();
+    await rig.untilSequence(5);
+    await rig.stop();
+    renameSync(log(), rig.path('peer0.log.2'));
+    writeAt(rig.path('peer0.log.1.gz'), gzipSync(ownLines(5, 7)).subarray(0, 12), 200);
+    writeFileSync(log(), ownLines(7, 9));
+    await rig.start();
+    await rig.until(() => rig.store.sequence.includes(8));
+    await rig.collector.untilCaughtUp();
+    expect(rig.store.sequence).toEqual([...range(0, 5), 7, 8]);
+    expect(rig.collector.status().deadLetters).toBe(1);
+  });
+
+  it('that puts a number before the extension is warned of, because such a name may be that of a node', async () => {
+    const warned = warnings();
+    for (const [n, name] of ['peer0.log', 'peer0.1.log', 'orderer.1.log'].entries()) {
+      writeFileSync(rig.path(name), ownLine(n));
+    }
+    await rig.start();
+    await rig.untilSequence(3);
+    expect(warned).toEqual([expect.stringContaining("logrotate's `extension`")]);
   });
 
   it('twice between two looks', async () => {

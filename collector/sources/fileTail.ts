@@ -13,7 +13,7 @@ import { openFilesAllowed } from './openFiles.ts';
 import { ReadBuffers } from './readBuffers.ts';
 import { READ_SIZES } from './readSizes.ts';
 import { RotatedNames } from './rotatedNames.ts';
-import { streamPathOf } from './rotation.ts';
+import { streamPathOf, withoutNumber } from './rotation.ts';
 import { streamNames } from './streamNames.ts';
 import { TailScheduler } from './tailScheduler.ts';
 
@@ -195,6 +195,7 @@ export class FileTail {
     if (paths.size > this.#options.maxLogs && !this.#discovered) {
       throw tooMany(paths.size, this.#options.maxLogs);
     }
+    this.#warnOfNumbered(paths);
     // Followed streams keep their names.
     const names = paths.size === this.#streams.size ? new Map<string, string>() : streamNames(paths);
     // A stream starts reading after all its files are known, because the rotated ones must be read first.
@@ -218,6 +219,20 @@ export class FileTail {
       }
     }
     this.#gone.see(this.#streams.keys(), present, performance.now());
+  }
+
+  /** Unlike an import, a collector cannot join them: if both are logs of nodes, it would miss what is appended to the second. */
+  #warnOfNumbered(paths: ReadonlySet<string>): void {
+    for (const path of paths) {
+      const beside = withoutNumber(path);
+      if (beside !== path && paths.has(beside) && !this.#streams.has(path)) {
+        this.#modules.logger.warn(
+          { path, beside },
+          "following file as the log of another node. If it is a rotated file, remove logrotate's `extension`, or add `dateext`",
+        );
+        return;
+      }
+    }
   }
 
   async #release(): Promise<void> {

@@ -11,7 +11,7 @@ export interface ReadHistoryOptions {
   readonly members: ReadonlySet<string>;
 }
 
-type ReadFile = Pick<FileInfo, 'head' | 'mtimeNs'>;
+type ReadFile = Pick<FileInfo, 'head' | 'size' | 'compression' | 'mtimeNs'>;
 
 /** Tracks which files of a stream have been read, and finds the rotated files that have not. */
 export class ReadHistory {
@@ -33,15 +33,15 @@ export class ReadHistory {
     return { done: this.#done, after: String(this.#after) };
   }
 
-  has({ head }: Pick<FileInfo, 'head'>): boolean {
-    return this.#done.includes(doneKey(head));
+  has(file: ReadFile): boolean {
+    return this.#done.includes(doneKey(file));
   }
 
-  remember({ head, mtimeNs }: ReadFile): void {
-    if (head.length > 0) {
-      this.#done = [...this.#done, doneKey(head)].slice(-MAX_DONE);
+  remember(file: ReadFile): void {
+    if (file.head.length > 0 || file.compression !== null) {
+      this.#done = [...this.#done, doneKey(file)].slice(-MAX_DONE);
     }
-    this.passOver(mtimeNs);
+    this.passOver(file.mtimeNs);
   }
 
   /** Ignores files that were last changed before this time. */
@@ -114,8 +114,9 @@ export class ReadHistory {
   }
 }
 
-function doneKey(head: Buffer): string {
-  return `${head.length}:${hashHead(head)}`;
+/** A compressed file that is empty or damaged has no first bytes, so its size stands in for them. */
+function doneKey({ head, size }: ReadFile): string {
+  return `${head.length}:${head.length > 0 ? hashHead(head) : size}`;
 }
 
 function maxOf(a: bigint, b: bigint): bigint {

@@ -36,13 +36,17 @@ export function groupByStream<T extends { readonly path: string }>(files: readon
   const present = new Set(files.map(({ path }) => path));
   const streamOf = ({ path }: T): string => {
     const own = streamPathOf(path);
-    const numbered = NUMBERED.exec(own);
-    const whole = numbered === null ? own : numbered[1]! + numbered[2]!;
+    const whole = withoutNumber(own);
     return present.has(whole) ? whole : own;
   };
   return Array.from(Map.groupBy(files, streamOf), ([stream, group]) =>
     group.toSorted((a, b) => Number(b.path === stream) - Number(a.path === stream)),
   );
+}
+
+/** `peer.log` for `peer.1.log`, and any other path as it is. */
+export function withoutNumber(path: string): string {
+  return path.replace(NUMBERED, '$1$2');
 }
 
 /** Removes the extension of a supported compression format. */

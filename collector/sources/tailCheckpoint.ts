@@ -21,7 +21,7 @@ export const TailCheckpoint = z.object({
     })
     .nullable(),
   lines: z.int().min(0),
-  /** Completely read files as `<head length>:<hash>`, newest last. */
+  /** Completely read files as `<head length>:<hash>` or `0:<size>`, newest last. */
   done: z.array(z.string()),
   /** Files with an earlier modification time (ns) have already been read. */
   after: z.string().regex(/^\d+$/),

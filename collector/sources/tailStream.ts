@@ -9,6 +9,7 @@ import {
   type FileInfo,
   type FoundFile,
   isAsFound,
+  isHole,
   isSameOrCopy,
   readFileInfo,
   markOf,
@@ -231,7 +232,7 @@ export class TailStream {
       this.#modules.metrics.missedFiles.inc();
       this.#modules.logger.warn(
         { path: this.path, offset: file.offset },
-        'file deleted before it was read completely, continuing with the next one',
+        'file deleted or moved away before it was read completely, continuing with the next one',
       );
     }
     return true;
@@ -344,6 +345,12 @@ export class TailStream {
       }
       if (bytesRead === 0) {
         return 'end';
+      }
+      if (segment.live && this.#splitter.readOffset === 0 && isHole(segment.head)) {
+        this.#modules.logger.warn(
+          { path: this.path },
+          'file starts with zeros because its writer does not append, so a rotation can lose lines. Redirect with `>>`',
+        );
       }
       this.#splitter.push(buffer, bytesRead);
       await this.#measure(handle);
