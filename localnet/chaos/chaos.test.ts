@@ -1,4 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -12,7 +13,7 @@ import { layoutWith } from '../ports.ts';
 import { isPaused } from '../processIdentity.ts';
 import { logTail, runningProcess, startProcess, stopProcess } from '../processes.ts';
 import { chaosStatus } from './chaosStatus.ts';
-import { cutsVariable, readCuts } from './connectionCuts.ts';
+import { appliedFile, cutsVariable, readCuts } from './connectionCuts.ts';
 import { connectedNodes, forgetCuts, healCuts, setCut, whileCut } from './cutNodes.ts';
 import { killNode, pauseNode, resumeNode } from './disturbNode.ts';
 import { findNode } from './findNode.ts';
@@ -39,10 +40,10 @@ afterEach(async () => {
 const node = (name: string) => findNode(connectedNodes(layout), name);
 
 /** A process in the place of a node. */
-async function start(name: string, script = 'setInterval(() => {}, 1000)') {
+async function start(name: string, script = 'setInterval(() => {}, 1000)', before = '') {
   const { pid, log, cuts } = folder.node(name);
   const environment = cutsVariable(cuts);
-  const args = ['--input-type=module', '-e', `import { followCuts } from '${CUTS}'; followCuts(); ${script}`];
+  const args = ['--input-type=module', '-e', `import { followCuts } from '${CUTS}'; ${before} followCuts(); ${script}`];
   await startProcess({ name, program: process.execPath, args, folder: dirname(pid), environment, log, pid });
   return { name, pid, log };
 }
@@ -113,6 +114,21 @@ it('closes and refuses connections between two nodes until the partition is heal
   forgetCuts(folder, layout);
   sockets.forEach((socket) => socket.destroy());
   server.close();
+});
+
+it('applies a cut that is made while the threads of a starting node are busy', async () => {
+  const { cuts } = folder.node(ONE);
+  // Opening a pipe without a writer holds a thread of the pool.
+  const pipe = join(folder.path, 'pipe');
+  execFileSync('mkfifo', [pipe]);
+  const before = `import { open, openSync } from 'node:fs'; for (let n = 0; n < 4; n++) open('${pipe}', () => {});`;
+  const script = `import { appendCuts } from '${CUTS}';
+    appendCuts('${cuts}', [{ name: '${OTHER}', port: 1, isCut: true }]);
+    openSync('${pipe}', 'r+');
+    setInterval(() => {}, 1000);`;
+  await start(ONE, script, before);
+  await until(() => existsSync(appliedFile(cuts)) && readFileSync(appliedFile(cuts), 'utf8') !== '');
+  expect(readFileSync(appliedFile(cuts), 'utf8')).toBe('1');
 });
 
 it('confirms and keeps each of the cuts that are made at one node at the same time', async () => {

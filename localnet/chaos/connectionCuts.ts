@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync, watchFile, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import * as z from 'zod';
 
@@ -66,15 +66,31 @@ export function followCuts(): void {
   // Child processes do not follow the file.
   delete process.env[VARIABLE];
   const guard = new ConnectionGuard();
+  let appliedSize = 0;
   const apply = (): void => {
+    const size = sizeOf(file);
+    if (size === appliedSize) {
+      return;
+    }
+    appliedSize = size;
     const cuts = readCuts(file);
     guard.refuse(new Set(cuts.nodes.map(({ port }) => port)));
     if (cuts.revision > 0) {
       confirm(appliedFile(file), cuts.revision);
     }
   };
-  watchFile(file, { interval: LOOK_MS, persistent: false }, apply);
+  // `watchFile` takes its first look later, on another thread, and misses a cut that is made before that.
+  setInterval(apply, LOOK_MS).unref();
   apply();
+}
+
+function sizeOf(file: string): number {
+  try {
+    return statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+  } catch {
+    // The node goes on although its folder cannot be read.
+    return 0;
+  }
 }
 
 function confirm(file: string, revision: number): void {
