@@ -133,7 +133,13 @@ test('a graph that is too large for the window opens in part with texts of 9 px,
 
   const canvas = page.locator('.graph [role="img"]');
   const start = await placeOfBox(page, 'orderer1');
-  await canvas.dragTo(canvas, { sourcePosition: start, targetPosition: { x: start.x - 100, y: start.y }, steps: 4 });
+  const corner = (await canvas.boundingBox())!;
+  await canvas.hover({ position: start });
+  await page.mouse.down();
+  // G6 ignores what the pointer does in the first 100 ms.
+  await page.waitForTimeout(200);
+  await page.mouse.move(corner.x + start.x - 100, corner.y + start.y, { steps: 4 });
+  await page.mouse.up();
   await expect.poll(async () => (await placeOfBox(page, 'orderer1')).x, { timeout: 20_000 }).toBeLessThan(start.x - 20);
   expect(new URL(page.url()).pathname).toBe('/network');
 
