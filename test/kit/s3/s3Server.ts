@@ -9,7 +9,7 @@ import {
   PutObjectCommand,
   S3Client,
 } from '@aws-sdk/client-s3';
-import { freePorts } from '#localnet/ports.ts';
+import { accepts, freePorts } from '#localnet/ports.ts';
 import { temporaryFolder } from '../temporaryFolder.ts';
 import { type ServicePorts, Weed } from './weed.ts';
 
@@ -79,7 +79,7 @@ export class S3Server implements AsyncDisposable {
     return Object.fromEntries(Object.entries(this.layout(more)).map(([key, value]) => [`ftl.archive.${key}`, value]));
   }
 
-  /** Starts it with the same ports and data, after a kill if it runs. Resolves when it lists the bucket. */
+  /** Starts it with the same ports and data, after a kill if it runs. Resolves when it lists the bucket and holds all its ports. */
   async restart(): Promise<void> {
     await this.kill();
     const { master, ...own } = this.#ports;
@@ -119,6 +119,8 @@ export class S3Server implements AsyncDisposable {
           this.#hasBucket = true;
         }
         await this.keys('none');
+        // Until a service listens, a network that is created next may choose its port.
+        await Promise.all(Object.values(this.#ports).flatMap(({ http, grpc }) => [accepts(http), accepts(grpc)]));
         return;
       } catch (cause) {
         if (!server.isRunning || !this.#master.isRunning || Date.now() > deadline) {
