@@ -1,6 +1,7 @@
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
 import { type KeyTable, noEffect, secret, used } from './keySpec.ts';
+import { fieldsOf } from './values.ts';
 
 /** `BCCSP.PKCS11`: the token that has a private key. */
 export interface Pkcs11Settings {
@@ -61,9 +62,7 @@ function keyIds(config: FabricConfig, key: string): ReadonlyMap<string, string> 
   }
   return new Map(
     list.map((entry: object | null) => {
-      const fields = new Map(
-        Object.entries(entry ?? {}).map(([name, value]) => [name.toLowerCase(), value as unknown]),
-      );
+      const fields = fieldsOf(entry);
       const [ski, id] = [fields.get('ski'), fields.get('id')];
       if (typeof ski !== 'string' || (typeof id !== 'string' && typeof id !== 'number')) {
         throw invalid();

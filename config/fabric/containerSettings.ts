@@ -70,7 +70,7 @@ export function containerSettings(config: FabricConfig): ContainerSettings | nul
   return {
     endpoint,
     address,
-    sampleSocket: isSample ? address.socketPath : null,
+    sampleSocket: isSample && !confinesChaincode(config) ? address.socketPath : null,
     namePrefix: `${config.value('peer.networkId', 'text')}-${config.value('peer.id', 'text')}`,
     images: {
       builder: image(config, 'chaincode.builder'),
@@ -89,6 +89,14 @@ export function containerSettings(config: FabricConfig): ContainerSettings | nul
       CORE_CHAINCODE_LOGGING_FORMAT: config.get('chaincode.logging.format', 'text') ?? '',
     },
   };
+}
+
+/** No sample file sets these, and a process would run without them. */
+function confinesChaincode(config: FabricConfig): boolean {
+  return (
+    config.get('vm.docker.hostConfig.ReadonlyRootfs', 'switch') === true ||
+    ['CapDrop', 'SecurityOpt'].some((name) => config.get(`vm.docker.hostConfig.${name}`, 'texts')?.length)
+  );
 }
 
 function addressOf(endpoint: string, config: FabricConfig): EngineAddress {

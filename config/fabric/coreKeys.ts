@@ -1,5 +1,11 @@
 import { bccspKeys } from './bccspSettings.ts';
 import { type KeyTable, noEffect, refused, secret, used } from './keySpec.ts';
+import { disabledSystemChaincodes, otherHandlersThan, replacementOf } from './peerRestrictions.ts';
+
+const AUTH_FILTERS = [{ name: 'DefaultAuth' }, { name: 'ExpirationCheck' }, { name: 'TimeWindowCheck' }];
+const DECORATORS = [{ name: 'DefaultDecorator' }];
+const PLUGINS = used('structure', null, '`library` is the path of a JavaScript or TypeScript module');
+const SYSTEM_CHAINCODES = noEffect('structure', null, 'all system chaincodes are enabled');
 
 /**
  * Keys of `core.yaml`, with the defaults of Fabric 3.1's sample file. An environment variable is `CORE_` and the name in upper case, with
@@ -111,18 +117,22 @@ export const CORE_KEYS: KeyTable = {
   'peer.deliveryclient.policy': used('text', 'cluster'),
   'peer.profile.enabled': refused('switch', false, 'start the node with --cpu-prof in NODE_OPTIONS instead'),
   'peer.profile.listenAddress': noEffect('text', '0.0.0.0:6060', 'there is no profiling service'),
-  'peer.handlers.authFilters': noEffect(
-    'structure',
-    [{ name: 'DefaultAuth' }, { name: 'ExpirationCheck' }, { name: 'TimeWindowCheck' }],
-    'expiration and time window are always checked',
-  ),
-  'peer.handlers.decorators': noEffect(
-    'structure',
-    [{ name: 'DefaultDecorator' }],
-    'proposals are passed on as they are, as with DefaultDecorator',
-  ),
-  'peer.handlers.endorsers.*': used('structure', null, '`library` is the path of a JavaScript or TypeScript module'),
-  'peer.handlers.validators.*': used('structure', null, '`library` is the path of a JavaScript or TypeScript module'),
+  'peer.handlers.authFilters': {
+    ...noEffect('structure', AUTH_FILTERS, 'expiration and time window are always checked'),
+    restriction: otherHandlersThan(AUTH_FILTERS),
+  },
+  'peer.handlers.decorators': {
+    ...noEffect('structure', DECORATORS, 'proposals are passed on as they are, as with DefaultDecorator'),
+    restriction: otherHandlersThan(DECORATORS),
+  },
+  'peer.handlers.endorsers.*': {
+    ...PLUGINS,
+    restriction: replacementOf('escc', 'DefaultEndorsement', { loadsLibrary: true }),
+  },
+  'peer.handlers.validators.*': {
+    ...PLUGINS,
+    restriction: replacementOf('vscc', 'DefaultValidation', { loadsLibrary: false }),
+  },
   'peer.validatorPoolSize': used('count', null, 'threads that check signatures; default: one a core'),
   'peer.discovery.enabled': used('switch', true),
   'peer.discovery.authCacheEnabled': used('switch', true),
@@ -182,7 +192,8 @@ export const CORE_KEYS: KeyTable = {
   'chaincode.executetimeout': used('duration', '30s', 'below 1 s: the default'),
   'chaincode.mode': used('text', 'net'),
   'chaincode.keepalive': used('count', 0, 'seconds'),
-  'chaincode.system.*': noEffect('structure', null, 'all system chaincodes are enabled'),
+  'chaincode.system': { ...SYSTEM_CHAINCODES, restriction: disabledSystemChaincodes },
+  'chaincode.system.*': SYSTEM_CHAINCODES,
   'chaincode.logging.level': used('text', 'info', 'in containers'),
   'chaincode.logging.shim': used('text', 'warning', 'in containers'),
   'chaincode.logging.format': used('text', null, 'in containers'),
@@ -230,6 +241,11 @@ export const CORE_KEYS: KeyTable = {
   'metrics.statsd.address': used('text', '127.0.0.1:8125'),
   'metrics.statsd.writeInterval': used('duration', '10s'),
   'metrics.statsd.prefix': used('text', null),
+  'ftl.acceptIgnored': used(
+    'texts',
+    [],
+    'keys whose [restrictions](#restrictions-that-a-peer-does-not-apply) the peer may ignore',
+  ),
   'ftl.role': used('text', 'full', '`full`, `committer` or `endorser`'),
   'ftl.chaincode.runAs': used('text', 'auto', '`container`, `process`, or `auto`, which follows `vm.endpoint`'),
   'ftl.committer.address': used('text', null, 'for an endorser: `host:port` of its committer'),

@@ -17,6 +17,7 @@ export interface FabricConfigOptions {
 
 /** The configuration folder of Fabric's packages. */
 const OFFICIAL_FOLDER = '/etc/hyperledger/fabric';
+const ACCEPT_IGNORED = 'ftl.acceptIgnored';
 
 /**
  * A node's configuration. Environment variables override Fabric's YAML file, which overrides Fabric's defaults. As in Fabric, names of keys
@@ -79,8 +80,8 @@ export class FabricConfig {
         withoutEffect.push(key);
       }
     }
-    this.warnings = warnings;
-    this.withoutEffect = withoutEffect;
+    this.warnings = [...warnings, ...this.#checkRestrictions()];
+    this.withoutEffect = [...new Set(withoutEffect)];
   }
 
   /** @returns null if the file, the environment and Fabric's defaults have no value */
@@ -166,7 +167,7 @@ export class FabricConfig {
   #readFile(file: string, names: KeyIndex, values: Map<string, unknown>, warnings: string[]): void {
     let content: unknown;
     try {
-      const document = parseDocument(readText(file));
+      const document = parseDocument(readText(file), { merge: true });
       if (document.errors[0] !== undefined) {
         throw document.errors[0];
       }
@@ -228,6 +229,26 @@ export class FabricConfig {
       );
     }
     return isDefault;
+  }
+
+  /** @returns a warning for each ignored restriction that the operator has accepted @throws FabricConfigError `refused` for others */
+  #checkRestrictions(): string[] {
+    const ignored = Object.entries(this.#keys).flatMap(([name, { restriction }]) => {
+      const key = name.replace(/\.\*$/, '');
+      const found = restriction?.(this, key) ?? [];
+      return found.length === 0 ? [] : [{ key, text: `${key} can restrict access, but FTL ${found.join(' and ')}` }];
+    });
+    const refused = ignored.filter(
+      ({ key }) => !this.value(ACCEPT_IGNORED, 'texts').some((one) => one.toLowerCase() === key.toLowerCase()),
+    );
+    if (refused.length > 0) {
+      const variable = `${this.#variable(ACCEPT_IGNORED)}=${ignored.map(({ key }) => key).join(',')}`;
+      throw new FabricConfigError(
+        'refused',
+        `${refused.map(({ text }) => text).join('. ')}. To start without the restriction, remove it or list its key in ${ACCEPT_IGNORED} (environment: ${variable})`,
+      );
+    }
+    return ignored.map(({ text }) => `${text} (accepted by ${ACCEPT_IGNORED})`);
   }
 
   #variable(key: string): string {

@@ -25,6 +25,16 @@ export type KeyKind =
  */
 export type KeyState = 'used' | 'no effect' | 'refused';
 
+/**
+ * Finds the parts of a value that would restrict access in Fabric, and that this node does not apply.
+ * @param key without the `.*` of a section
+ * @returns for each, the rest of the sentence "FTL …"
+ */
+export type Restriction = (
+  config: { get(key: string, kind: 'structure'): unknown; below(section: string): ReadonlyMap<string, unknown> },
+  key: string,
+) => readonly string[];
+
 export interface KeySpec {
   readonly kind: KeyKind;
   /** The default in YAML; null for none. */
@@ -33,6 +43,8 @@ export interface KeySpec {
   readonly note?: string;
   /** Errors do not show the value. */
   readonly isSecret?: true;
+  /** What it finds stops the start, unless the table's key `ftl.acceptIgnored` lists this one. */
+  readonly restriction?: Restriction;
 }
 
 /**

@@ -15,6 +15,19 @@ Keys mean the same as in Fabric, and have the defaults of Fabric 3.1's sample fi
 
 ${table(CORE_KEYS)}
 
+### Restrictions that a peer does not apply
+
+A peer does not start with one of these settings, because it could allow what a Go peer refuses:
+
+| key | value |
+| --- | --- |
+| \`peer.handlers.authFilters\`, \`peer.handlers.decorators\` | a \`library\`, or a \`name\` that is not in Fabric's sample file |
+| \`peer.handlers.endorsers\` | \`escc\` with another \`name\` and no \`library\` |
+| \`peer.handlers.validators\` | \`vscc\` with another \`name\` or a \`library\` |
+| \`chaincode.system\` | disables or omits \`_lifecycle\`, \`cscc\` or \`qscc\` |
+
+To start without the restriction, list its key in \`ftl.acceptIgnored\`. The peer then warns at each start. None of the keys that have no effect on an orderer restricts access.
+
 ## orderer.yaml
 
 ${table(ORDERER_KEYS)}

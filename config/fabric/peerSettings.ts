@@ -10,6 +10,7 @@ import { type OperationsSettings, operationsSettings } from './operationsSetting
 import { type RoleSettings, roleSettings } from './roleSettings.ts';
 import { type KeyPairSettings, keyPairSettings, type TlsSettings } from './tlsSettings.ts';
 import { type TracingSettings, tracingSettings } from './tracingSettings.ts';
+import { fieldsOf } from './values.ts';
 
 export interface AddressOverride {
   readonly from: string;
@@ -297,7 +298,10 @@ export function peerSettings(
     totalQueryLimit: count('ledger.state.totalQueryLimit'),
     richQueries: config.value('ftl.state.richQueries', 'switch'),
     endorsementPlugins: libraries(config, 'peer.handlers.endorsers'),
-    validationPlugins: libraries(config, 'peer.handlers.validators'),
+    // A library of `vscc` is here only if the operator has accepted that it is ignored.
+    validationPlugins: Object.fromEntries(
+      Object.entries(libraries(config, 'peer.handlers.validators')).filter(([name]) => name.toLowerCase() !== 'vscc'),
+    ),
     tracing: tracingSettings(config),
     operations: operationsSettings(config, PEER_OPERATIONS_KEYS),
     environment,
@@ -375,9 +379,10 @@ function libraries(config: FabricConfig, section: string): Readonly<Record<strin
   const found: Record<string, string> = {};
   for (const [rest, value] of config.below(section)) {
     const [, name] = /^(.+)\.library$/i.exec(rest) ?? [];
-    const nested = name === undefined ? (value as { readonly library?: unknown } | null)?.library : value;
+    const nested = name === undefined ? fieldsOf(value).get('library') : value;
     if (typeof nested === 'string' && nested !== '') {
-      found[name ?? rest] = config.path(nested);
+      // In another case, `escc` would leave the built-in plugin in place.
+      found[(name ?? rest).replace(/^escc$/i, 'escc')] = config.path(nested);
     }
   }
   return found;

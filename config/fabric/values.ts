@@ -75,6 +75,12 @@ export function fromEnvironment(kind: KeyKind, text: string): unknown {
     : text;
 }
 
+/** The fields of a map within a structure, by their names in lower case. Other values have none. */
+export function fieldsOf(value: unknown): ReadonlyMap<string, unknown> {
+  const entries = typeof value === 'object' ? Object.entries(value ?? {}) : [];
+  return new Map(entries.map(([name, one]) => [name.toLowerCase(), one]));
+}
+
 function isScalar(value: unknown): value is string | number | boolean {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
 }
