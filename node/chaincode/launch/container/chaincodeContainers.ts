@@ -10,7 +10,7 @@ import type { Environment } from '../environment.ts';
 import type { Launchable, PeerConnection, RunningChaincode } from '../launchable.ts';
 import { OutputTail } from '../outputTail.ts';
 import { shimSettings } from '../shimSettings.ts';
-import { type ContainerExit, Engine } from './engine.ts';
+import { type ContainerExit, Engine, type FoundContainer } from './engine.ts';
 import { type ConfiguredImage, namesOf, type Platform, platformOf } from './platforms.ts';
 
 export interface ContainersOptions extends ContainerSettings {
@@ -163,9 +163,7 @@ export class ChaincodeContainers {
     const output = new OutputTail(attachStdout ? onLine : undefined);
     const lifetime = new AbortController();
     await this.#started.get(packageId)?.stop();
-    const container = await this.#ownName(fabricName, signal);
-    // A Go peer may have left it.
-    await engine.remove(container, signal);
+    const container = await this.#freeName(fabricName, signal);
     const id = await engine.create(
       {
         name: container,
@@ -212,18 +210,25 @@ export class ChaincodeContainers {
     }
   }
 
-  /** Fabric's name, unless another of FTL's peers has it. Otherwise the two would remove each other's container at each launch. */
-  async #ownName(name: string, signal: AbortSignal): Promise<string> {
+  /** Fabric's name, unless another peer uses it. Otherwise the two would remove each other's container at each launch. */
+  async #freeName(name: string, signal: AbortSignal): Promise<string> {
     const { owner } = this.#options;
-    const holder = (await this.#engine.labelsOf(name, signal))[OWNER_LABEL] ?? owner;
-    if (holder === owner) {
+    const found = await this.#engine.find(name, signal);
+    if (found === null) {
+      return name;
+    }
+    if (isLeftover(found, owner)) {
+      // By its ID, because another peer may take the name in the meantime.
+      await this.#engine.remove(found.id, signal);
       return name;
     }
     this.#modules.log.warn(
       { container: name },
       'another peer has a container of this name. Give each peer of an engine its own peer.networkId or peer.id',
     );
-    return `${name}-${owner.slice(0, 8)}`;
+    const ownName = `${name}-${owner.slice(0, 8)}`;
+    await this.#engine.remove(ownName, signal);
+    return ownName;
   }
 
   async #removeAll(): Promise<void> {
@@ -244,6 +249,12 @@ export class ChaincodeContainers {
   #notRemoved(error: unknown): void {
     this.#modules.log.warn({ error: messageOf(error) }, 'failed to remove a container. The next start tries again');
   }
+}
+
+/** Chaincode exits when its peer is gone. A Go peer sets no label, and also leaves containers that never started. */
+function isLeftover({ labels, status }: FoundContainer, owner: string): boolean {
+  const holder = labels[OWNER_LABEL];
+  return holder === owner || status === 'exited' || (holder === undefined && status === 'created');
 }
 
 function statusText({ status, outOfMemory }: ContainerExit): string {

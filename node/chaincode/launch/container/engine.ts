@@ -25,6 +25,13 @@ export interface ContainerExit {
   readonly outOfMemory: boolean;
 }
 
+export interface FoundContainer {
+  readonly id: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** Such as `created`, `running` or `exited`. */
+  readonly status: string;
+}
+
 /** The engine has answered with an error. */
 class RefusedError extends Error {
   readonly status: number;
@@ -175,11 +182,11 @@ export class Engine {
     await unlessMissing(this.#call(signal, () => this.#docker.getContainer(idOrName).remove(options)));
   }
 
-  /** Empty if there is no such container. */
-  async labelsOf(name: string, signal: AbortSignal): Promise<Readonly<Record<string, string>>> {
+  /** @returns null if there is no such container */
+  async find(name: string, signal: AbortSignal): Promise<FoundContainer | null> {
     const container = this.#docker.getContainer(name);
     const found = await unlessMissing(this.#call(signal, (abortSignal) => container.inspect({ abortSignal })));
-    return found?.Config.Labels ?? {};
+    return found ? { id: found.Id, labels: found.Config.Labels ?? {}, status: found.State.Status } : null;
   }
 
   /** @param label `NAME=VALUE` @returns the IDs of all containers with it */

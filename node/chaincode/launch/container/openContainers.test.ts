@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
@@ -105,4 +105,18 @@ it('reaches an engine with the certificates of vm.docker.tls, and refuses one of
 it('refuses a label that Docker does not allow in the name of an image', () => {
   expect(namesOf('dev-peer0', 'a+b:1').container).toBe('dev-peer0-a-b-1');
   expect(() => namesOf('dev-peer0', 'a_:1')).toThrow("breaks Docker's repository naming rules");
+});
+
+it('tells its containers from those of a peer with the same settings and another disk', needs('posix'), async () => {
+  await using engine = await listen(sampleSocket());
+  const searches: unknown[] = [];
+  engine.on('request', ({ url }) => searches.push(url));
+  const start = async (): Promise<unknown> => {
+    await (await open())?.removeLeftovers();
+    return searches.at(-1);
+  };
+  const first = await start();
+  expect(await start()).toBe(first);
+  rmSync(join(folder.path, 'builds'), { recursive: true });
+  expect(await start()).not.toBe(first);
 });

@@ -1,6 +1,6 @@
-import { hash } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import type { ContainerSettings } from '#config/fabric/containerSettings.ts';
@@ -17,7 +17,7 @@ export interface OpenContainersOptions {
   readonly removeMs?: number;
 }
 
-/** Exists in the folder of builds once the peer has chosen containers. */
+/** Exists in the folder of builds once the peer has chosen containers. Holds the peer's `instanceId`. */
 const MARKER = 'uses-containers';
 
 /**
@@ -41,15 +41,29 @@ export async function openContainers(
     );
     return null;
   }
-  await writeFile(join(buildsFolder, MARKER), '');
   const { ChaincodeContainers } = await import('./chaincodeContainers.ts');
-  const owner = hash('sha256', JSON.stringify([namePrefix, mspId, buildsFolder]), 'hex');
+  const owner = hash(
+    'sha256',
+    JSON.stringify([namePrefix, mspId, buildsFolder, await instanceId(buildsFolder)]),
+    'hex',
+  );
   const containers = new ChaincodeContainers({ ...settings, owner, environment, removeMs }, modules);
   log.info({ endpoint }, 'chaincode runs in containers');
   containers.removeLeftovers().catch((error: unknown) => {
     log.warn({ error: messageOf(error) }, 'container engine is unavailable');
   });
   return containers;
+}
+
+/** Peers of two networks can agree in every setting, and in containers even in their paths. */
+async function instanceId(buildsFolder: string): Promise<string> {
+  const file = join(buildsFolder, MARKER);
+  let id = (await exists(file)) ? await readFile(file, 'utf8') : '';
+  if (id === '') {
+    id = randomUUID();
+    await writeFile(file, id, { flush: true });
+  }
+  return id;
 }
 
 /** A peer keeps its first choice. Otherwise an engine that starts late would make it run chaincode without isolation. */
