@@ -1,4 +1,5 @@
 // Preloaded by npm's scripts (`node --import`), which an older Node would end with a stack trace.
+import './debuggerGuard.js';
 import { isFitting, NODE_NEEDED } from './fittingNode.js';
 
 if (!isFitting()) {

@@ -21,7 +21,9 @@ export function runUnder(node) {
     const [, , , starter] = child.stdio;
     starter.on('error', () => {});
     const stop = () => starter.destroy();
-    process.on('SIGTERM', () => child.kill('SIGTERM'));
+    for (const signal of ['SIGTERM', 'SIGUSR1']) {
+      process.on(signal, () => child.kill(signal));
+    }
     // A terminal sends these to both, and a second signal would end ftl before it has stopped what it runs.
     for (const signal of ['SIGINT', 'SIGHUP']) {
       process.on(signal, () => (process.stdin.isTTY ? stop() : child.kill(signal)));

@@ -26,7 +26,14 @@ const modules = compileSources(root, dist);
 writeDeclarations(root, dist);
 
 mkdirSync(join(dist, 'bin'), { recursive: true });
-for (const file of ['ftl.js', 'compileCache.js', 'fittingNode.js', 'underNode.js', 'startFlags.js']) {
+for (const file of [
+  'ftl.js',
+  'compileCache.js',
+  'debuggerGuard.js',
+  'fittingNode.js',
+  'underNode.js',
+  'startFlags.js',
+]) {
   copyFileSync(join(root, 'bin', file), join(dist, 'bin', file));
 }
 cpSync(join(root, 'recording'), join(dist, 'recording'), { recursive: true });

@@ -26,6 +26,6 @@ USER 1000:1000
 VOLUME /data
 EXPOSE 3850 5044
 HEALTHCHECK --interval=10s --timeout=5s --start-period=60s --retries=6 \
-  CMD ["node", "-e", "const { FTL_PORT: port = 3850, FTL_TLS_CERTIFICATE: tls } = process.env; process.getBuiltinModule(tls ? 'https' : 'http').get({ port, path: '/healthz', host: '127.0.0.1', rejectUnauthorized: false }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1)).on('error', () => process.exit(1))"]
+  CMD ["node", "--disable-sigusr1", "-e", "const { FTL_PORT: port = 3850, FTL_TLS_CERTIFICATE: tls } = process.env; process.getBuiltinModule(tls ? 'https' : 'http').get({ port, path: '/healthz', host: '127.0.0.1', rejectUnauthorized: false }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1)).on('error', () => process.exit(1))"]
 ENTRYPOINT ["node", "/app/bin/ftl.js"]
 CMD ["start", "--no-open"]

@@ -22,7 +22,7 @@ x-image: &image
 
 x-setup: &setup
   <<: *image
-  entrypoint: [node, /app/elk/setup/setup.js]
+  entrypoint: [node, --disable-sigusr1, /app/elk/setup/setup.js]
   # The image's own health check requests FTL's web page.
   healthcheck: { disable: true }
   restart: on-failure:3

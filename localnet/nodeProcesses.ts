@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { NO_DEBUGGER_SIGNAL } from '#base/nodeFlags.ts';
 import { FABCOIN_CHAINCODE } from '#fabcoin/files.ts';
 import { cacheVariables } from './buildCaches.ts';
 import { cutsVariable } from './chaos/connectionCuts.ts';
@@ -69,6 +70,7 @@ export function chaincodeProcess(folder: NetworkFolder, chaincode: ChaincodeLayo
     name: `chaincode ${chaincode.name}`,
     program: process.execPath,
     args: [
+      NO_DEBUGGER_SIGNAL,
       '--import',
       CHAINCODE_PRELOAD,
       shimOf(code),

@@ -77,7 +77,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
   'app/': { contains: 'the running service: starts and connects stores, collectors and the server', imports: RUNNING },
   'cli/': {
     contains: 'the command `ftl`, with `cli.ts`',
-    imports: [...RUNNING, 'fabcoin/', 'localnet/', 'app/', 'bin/startFlags.js'],
+    imports: [...RUNNING, 'fabcoin/', 'localnet/', 'app/', 'bin/debuggerGuard.js', 'bin/startFlags.js'],
   },
   'elk/': {
     contains: 'Compose and Kubernetes files of the Elastic stack, and their set-up',

@@ -8,10 +8,12 @@ import { ordererSettings } from '#config/fabric/ordererSettings.ts';
 import { peerSettings } from '#config/fabric/peerSettings.ts';
 import { followCuts } from '#localnet/chaos/connectionCuts.ts';
 import { rotateOwnLog } from '#localnet/logRotation.ts';
+import { diagnosticDump } from '#node/start/diagnosticDump.ts';
 import type { NodeLog } from '#node/start/nodeContext.ts';
 import type { OrdererWrappers } from '#node/start/ordererNode.ts';
 import { LoggerLevels } from '#node/operations/loggerLevels.ts';
 import { createLogger, lostLogLines } from '#app/log/logger.ts';
+import { onUserSignal } from '#bin/debuggerGuard.js';
 import { ENDORSER_HEAP_FLAG } from '#bin/startFlags.js';
 import { waitForInterrupt } from '../waitForInterrupt.ts';
 
@@ -21,7 +23,7 @@ The configuration is Fabric's. ${name}.yaml is read from FABRIC_CFG_PATH, or els
 Unknown keys cause a warning. FTL's own keys are under \`ftl\`. For example, \`ftl.tracing.file\` sets the file for trace records
 (default: standard output).
 
-The log is written to standard error. SIGINT or SIGTERM stops the node gracefully.`;
+The log is written to standard error. SIGINT or SIGTERM stops the node gracefully. SIGUSR1 logs a diagnostic dump.`;
 
 /** The counterpart of Fabric's `peer node start`. */
 export function peerCommand(): Command {
@@ -75,6 +77,7 @@ function load(name: 'core' | 'orderer', keys: KeyTable) {
   const levels = new LoggerLevels(process.env['FABRIC_LOGGING_SPEC'] ?? '');
   // Levels are set per logger and can change while the node runs, so the destination accepts all of them.
   const sink = createLogger('debug');
+  onUserSignal(() => sink.info({ dump: diagnosticDump() }, 'diagnostic dump'));
   const log: NodeLog = levels.enabled('nodeCmd', 'info') ? sink : createLogger('warn');
   const config = FabricConfig.load({ name, keys, environment: process.env, workingFolder: process.cwd() });
   for (const warning of config.warnings) {

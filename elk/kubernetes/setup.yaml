@@ -16,7 +16,7 @@ spec:
       containers:
         - name: setup
           image: fabric-ftl:0.1.0
-          command: [node, /app/elk/setup/setup.js]
+          command: [node, --disable-sigusr1, /app/elk/setup/setup.js]
           args: [security]
           env:
             - { name: ELASTICSEARCH_URL, value: 'https://ftl-es-http:9200' }
@@ -51,7 +51,7 @@ spec:
       containers:
         - name: setup
           image: fabric-ftl:0.1.0
-          command: [node, /app/elk/setup/setup.js]
+          command: [node, --disable-sigusr1, /app/elk/setup/setup.js]
           args: [kibana]
           env:
             - { name: KIBANA_URL, value: 'https://ftl-kb-http:5601' }

@@ -1,3 +1,4 @@
+import { NO_DEBUGGER_SIGNAL } from '#base/nodeFlags.ts';
 import { isBft } from '../bftLayout.ts';
 import type { Layout } from '../layout.ts';
 import { NetworkError } from '../networkError.ts';
@@ -49,7 +50,7 @@ export async function corruptOrderer(
   }
   const mspIds = victims.map(({ mspId }) => mspId);
   const plan: MisbehaviourPlan = { misbehaviour, mspIds, stateFile: stateFileOf(folder, name) };
-  const commands = { program: process.execPath, args: [options.entryPoint, JSON.stringify(plan)] };
+  const commands = { program: process.execPath, args: [NO_DEBUGGER_SIGNAL, options.entryPoint, JSON.stringify(plan)] };
   await restartNode({ folder, layout, commands, name }, modules, signal);
   if (misbehaviour === 'withhold') {
     const others = orderers.filter((one) => one.name !== name);

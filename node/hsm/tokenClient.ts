@@ -1,4 +1,5 @@
 import { type ChildProcess, fork } from 'node:child_process';
+import { NO_DEBUGGER_SIGNAL } from '#base/nodeFlags.ts';
 import { formatMillis } from '#base/duration.ts';
 import type { Clock } from '#node/util/clock.ts';
 import { HsmError } from './hsmError.ts';
@@ -24,7 +25,7 @@ export class TokenClient {
   constructor(clock: Clock) {
     this.#clock = clock;
     this.#child = fork(new URL('./tokenProcess.ts', import.meta.url), {
-      execArgv: [],
+      execArgv: [NO_DEBUGGER_SIGNAL],
       env: { ...process.env, UV_THREADPOOL_SIZE: String(MAX_SESSIONS) },
       // A node's output is read by programs, and a library's debug output may contain the PIN.
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],

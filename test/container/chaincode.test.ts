@@ -155,6 +155,20 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     expect(await failureOf(bed)).toContain("external builder 'test' failed: build exited with 7");
   });
 
+  it("leaves a Go peer's running container of the same name, and starts Node without the debugger's signal", async () => {
+    await using bed = await startBed();
+    const scripts = { start: 'echo "options: $NODE_OPTIONS"' };
+    const packageId = await install(bed, 'node', { 'package.json': JSON.stringify({ scripts }) });
+    const name = `dev-Peer0-${packageId.replace(':', '-')}`;
+    const idle = [settingsWith().images.node, 'node', '--eval', 'setInterval(() => {}, 1000)'];
+    await engine.podman.run('run', '--detach', `--name=${name}`, '--network=host', ...idle);
+    const message = await failureOf(bed);
+    const left = await engine.containers();
+    await engine.podman.attempt('rm', '--force', '--time=0', name);
+    expect(left).toContain(name);
+    expect(message).toMatch(/options: .*--disable-sigusr1/);
+  });
+
   it("runs beside another peer's container of the same name, and tells its exit after a restart of the engine", async () => {
     const source = { label: 'every_1', type: 'node', path: CONTRACT };
     await using first = await startBed();

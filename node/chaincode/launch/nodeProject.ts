@@ -1,6 +1,7 @@
 import { readFile, realpath } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { delimiter, dirname, join } from 'node:path';
+import { NO_DEBUGGER_SIGNAL } from '#base/nodeFlags.ts';
 import { hostOf } from '#node/util/address.ts';
 import { ChaincodeError, messageOf } from '../chaincodeError.ts';
 import { exists, lend, unpack } from './buildFolder.ts';
@@ -11,6 +12,8 @@ import { linkOwnLibraries, lockFileOf } from './ownLibraries.ts';
 import { type Command, programIn } from './program.ts';
 import { missingTool, type ProgramOptions, runBuild } from './runBuild.ts';
 import { SERVER_NAME_FIX } from './serverNameFix.ts';
+
+const DEBUGGER_GUARD = new URL('../../../bin/debuggerGuard.js', import.meta.url);
 
 interface NodePackage {
   readonly dependencies: Readonly<Record<string, string>>;
@@ -56,7 +59,7 @@ export function nodeProgram(folder: string, packageId: string, options: Omit<Pro
   return programIn(folder, packageId, options, async (connection) => {
     const project = await projectIn(folder);
     const { start } = await readPackage(project);
-    const command = startCommand(start, project, options.environment);
+    const command = await startCommand(start, project, options.environment);
     return {
       ...command,
       args: [...command.args, '--peer.address', connection.address, ...nameOverride(connection)],
@@ -74,21 +77,31 @@ export function nameOverride({ address, tls }: PeerConnection): readonly string[
 }
 
 /** Does what `npm start` would do, but without npm and without a shell if the script needs none. */
-function startCommand(script: string, project: string, environment: Environment): Command {
+async function startCommand(script: string, project: string, environment: Environment): Promise<Command> {
   const words = script.trim().split(/\s+/);
   const [first, ...rest] = words;
   if (!/[^\w\s./@:=-]/.test(script)) {
     if (first === 'node') {
-      return { command: process.execPath, args: [...SERVER_NAME_FIX, ...rest], cwd: project };
+      return { command: process.execPath, args: [NO_DEBUGGER_SIGNAL, ...SERVER_NAME_FIX, ...rest], cwd: project };
     }
     if (first === 'fabric-chaincode-node') {
       const program = join(project, 'node_modules', '.bin', first);
-      return { command: process.execPath, args: [...SERVER_NAME_FIX, program, ...rest], cwd: project };
+      return {
+        command: process.execPath,
+        args: [NO_DEBUGGER_SIGNAL, ...SERVER_NAME_FIX, program, ...rest],
+        cwd: project,
+      };
     }
   }
   // Use the peer's own Node here too, because another version may not know the options.
   const path = [dirname(process.execPath), environment['PATH'] ?? ''].join(delimiter);
-  const variables = { PATH: path, NODE_OPTIONS: SERVER_NAME_FIX.join('='), npm_config_update_notifier: 'false' };
+  // npm or the script may still choose an older Node, which would refuse the flag.
+  const guard = `--import=data:text/javascript;base64,${await readFile(DEBUGGER_GUARD, 'base64')}`;
+  const variables = {
+    PATH: path,
+    NODE_OPTIONS: `${guard} ${SERVER_NAME_FIX.join('=')}`,
+    npm_config_update_notifier: 'false',
+  };
   return { command: 'npm', args: ['start', '--'], cwd: project, variables };
 }
 

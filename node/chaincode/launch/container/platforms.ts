@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { NO_DEBUGGER_SIGNAL } from '#base/nodeFlags.ts';
 import type { ContainerSettings } from '#config/fabric/containerSettings.ts';
 import { ChaincodeError } from '../../chaincodeError.ts';
 import type { PackageMetadata } from '../../packages/chaincodePackage.ts';
@@ -27,11 +28,15 @@ export interface Platform {
   readonly command: (connection: PeerConnection) => string[];
 }
 
+/** The Node of an older image would refuse to start with the flag. */
+const NODE_GUARD = `node ${NO_DEBUGGER_SIGNAL} --version >/dev/null 2>&1 && export NODE_OPTIONS="$NODE_OPTIONS ${NO_DEBUGGER_SIGNAL}"`;
 /** Images from before Fabric 2.0 have no scripts of their own. */
 const NODE_BUILD = `set -e
+${NODE_GUARD}
 test -x /chaincode/build.sh && exec /chaincode/build.sh
 cd /chaincode/output; cp -R ../input/src/. .; exec npm install --production`;
 const NODE_START = `set -e
+${NODE_GUARD}
 test -x /chaincode/start.sh && exec /chaincode/start.sh "$@"
 cd /usr/local/src; exec npm start -- "$@"`;
 

@@ -1,0 +1,1 @@
+export function onUserSignal(listener: () => void): void;

@@ -1,0 +1,18 @@
+import { getHeapStatistics } from 'node:v8';
+import { NODE_RELEASE } from './nodeRelease.ts';
+
+/** What a node logs instead of Go's goroutines. Not Node's own report, which holds the environment and waits for all worker threads. */
+export function diagnosticDump(): object {
+  const { user, system } = process.cpuUsage();
+  const resources = Map.groupBy(process.getActiveResourcesInfo(), (kind) => kind);
+  return {
+    pid: process.pid,
+    release: NODE_RELEASE,
+    nodeVersion: process.version,
+    uptimeSeconds: process.uptime(),
+    cpuSeconds: { user: user / 1e6, system: system / 1e6 },
+    eventLoopUtilization: performance.eventLoopUtilization().utilization,
+    memoryBytes: { ...process.memoryUsage(), heapLimit: getHeapStatistics().heap_size_limit },
+    activeResources: Object.fromEntries(Array.from(resources, ([kind, all]) => [kind, all.length])),
+  };
+}
