@@ -24,18 +24,23 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Runs a process that records until it gets SIGTERM. */
+/** Runs a process that records until it gets SIGTERM. Its output is not read before that, so that the pipe is full. */
 async function run(ending: string, destination: object, before = '') {
   const program = [process.execPath, join(import.meta.dirname, '../../test/kit/trace/recordingChild.ts')];
   const command = ['-c', `${before} exec "$0" "$@"`, ...program, ending, JSON.stringify(destination), material];
   const child = spawn('sh', command, { stdio: ['ignore', 'pipe', 'pipe'] });
   let [out, err] = ['', ''];
-  child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    out += text;
-  });
+  child.stdout
+    .setEncoding('utf8')
+    .on('data', (text: string) => {
+      out += text;
+    })
+    .pause();
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     if (err === '') {
-      setTimeout(() => child.kill('SIGTERM'), 100);
+      child.kill('SIGTERM');
+    } else {
+      child.stdout.resume();
     }
     err += text;
   });
@@ -61,13 +66,21 @@ describe('a process that ends', () => {
     expect(records.at(-1)?.ftl.chain).toBe(said.end.chain);
   });
 
-  it.each(['close', 'exit'])('writes every record to standard output when the process ends by %s', async (ending) => {
-    // In a full pipe, the last write at an exit can land in the middle of one that is still under way.
+  it.each(['close', 'exit', 'throw'])(
+    'writes every record in order to a full pipe when the process ends by %s',
+    async (ending) => {
+      const { out, said } = await run(ending, { kind: 'stdout' });
+      const records = recordsOf(out);
+      expect(records.map(({ ftl }) => ftl.seq)).toEqual([...records.keys()]);
+      expect(records.filter(({ ftl }) => ftl.point === 'tx.seen')).toHaveLength(said.count);
+      expect(checkStream(records)).toEqual({ broken: [], missing: [] });
+    },
+  );
+
+  it('writes every record to a redirected standard output when the process exits', async () => {
     const path = join(folder, 'stdout.ndjson');
-    const { out, said } = await run(ending, { kind: 'stdout' }, ending === 'exit' ? `exec >>'${path}';` : '');
-    const records = recordsOf(ending === 'exit' ? readFileSync(path, 'utf8') : out).toSorted(
-      (a, b) => a.ftl.seq - b.ftl.seq,
-    );
+    const { said } = await run('exit', { kind: 'stdout' }, `exec >>'${path}';`);
+    const records = recordsOf(readFileSync(path, 'utf8')).toSorted((a, b) => a.ftl.seq - b.ftl.seq);
     expect(records.filter(({ ftl }) => ftl.point === 'tx.seen')).toHaveLength(said.count);
     expect(checkStream(records)).toEqual({ broken: [], missing: [] });
   });

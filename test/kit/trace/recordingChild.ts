@@ -18,6 +18,9 @@ const writer = RecordWriter.open(
   { signer: new Signer(material) },
 );
 
+/** More records than a pipe holds. */
+const READY_AT = 3000;
+
 const state = { stopping: false };
 let count = 0;
 const say = (): void => {
@@ -25,6 +28,7 @@ const say = (): void => {
 };
 process.on('SIGTERM', () => {
   state.stopping = true;
+  writeSync(2, 'stopping\n');
   if (ending === 'close') {
     void writer.close().then(say);
     return;
@@ -39,9 +43,11 @@ const work = (): void => {
   for (let index = 0; index < 50 && !state.stopping; index++) {
     writer.write({ point: 'tx.seen', tx_id: `tx${count++}` });
   }
+  if (count === READY_AT && !state.stopping) {
+    writeSync(2, 'ready\n');
+  }
   if (!state.stopping) {
     setTimeout(work, 1);
   }
 };
 work();
-writeSync(2, 'ready\n');
