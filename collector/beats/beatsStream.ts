@@ -127,7 +127,8 @@ export class BeatsStream {
         this.#options.onRepeated();
       } else {
         // These are lines of another file, a rewritten file, or old lines. They may be older than the previous ones.
-        if (isBack || file !== this.#file || (this.#end === null && offset === 0)) {
+        // Filebeat names a file by its inode until it is long enough for a fingerprint, so the next line may have another name.
+        if (isBack || (file !== this.#file && offset !== this.#end) || (this.#end === null && offset === 0)) {
           this.#intake.newFile();
         }
         this.#add(text, offset, () => {

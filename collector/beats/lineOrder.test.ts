@@ -115,8 +115,33 @@ describe('LineOrder', () => {
     expect(bed.came).toEqual([2, -1, 9]);
   });
 
-  it('skips a gap after a short wait if the sender has one connection', () => {
+  it('waits for the lines of a worker that has not reconnected yet', () => {
+    const bed = new Bed(250, 0);
+    bed.take([2, 3]);
+    vi.advanceTimersByTime(9000);
+    bed.take([0, 1]);
+    expect(bed.came).toEqual([0, 1, 2, 3]);
+  });
+
+  it('skips a gap inside a window after a short wait', () => {
+    const bed = new Bed(250, 0);
+    const first = arrival(0, bed.peer);
+    bed.order.take(first, true);
+    bed.order.take({ ...arrival(2, bed.peer), window: first.window }, true);
+    vi.advanceTimersByTime(250);
+    expect(bed.came).toEqual([0, 2]);
+  });
+
+  it("passes a container's lines after a short wait if the sender has one connection", () => {
+    const bed = new Bed(250, 0);
+    bed.take([0, 1, 2], true, { size: undefined });
+    vi.advanceTimersByTime(250);
+    expect(bed.came).toEqual([0, 1, 2]);
+  });
+
+  it('skips a gap after a short wait if the sender has skipped lines before', () => {
     const bed = new Bed(5, 0);
+    bed.peer.skipsLines = true;
     bed.take([0, 7, 8, 4, 5]);
     expect(bed.came).toEqual([0]);
     vi.advanceTimersByTime(5);
@@ -164,6 +189,7 @@ describe('LineOrder', () => {
     ['is closed', (other: Connection) => (other.isClosed = true)],
   ])('skips a gap when the other connection %s', (_, move) => {
     const bed = new Bed(5, 0);
+    bed.peer.skipsLines = true;
     const other = new Connection();
     bed.peer.add(other);
     bed.take([5, 6]);

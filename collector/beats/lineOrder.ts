@@ -29,7 +29,7 @@ export interface HoldBudget {
 const LOOKS = 5;
 /** Maximum wait for a window, in multiples of `holdMs`. */
 const MAX_PATIENCE = 120;
-/** Wait at the first gap of a sender with several connections, in multiples of `holdMs`. */
+/** Wait at the first gap of a sender, in multiples of `holdMs`. */
 const FIRST_GAP_PATIENCE = 40;
 
 /**
@@ -49,6 +49,7 @@ export class LineOrder {
   #arrived: (() => boolean) | null = null;
   /** Expected offset of the next line; null if unknown. */
   #next: number | null;
+  #lastWindow: Window | null = null;
 
   constructor(options: OrderOptions, release: Release, next: number | null) {
     this.#options = options;
@@ -94,6 +95,7 @@ export class LineOrder {
     // The sender does not repeat the acknowledged lines that follow a repeated one, so nothing must wait for them.
     if (this.#release(arrival) && offset !== undefined) {
       this.#next = offset + (size ?? 1);
+      this.#lastWindow = arrival.window;
     }
   }
 
@@ -142,8 +144,10 @@ export class LineOrder {
   }
 
   #look(): void {
-    const { peer } = this.#held[0]!;
-    if (peer.size > 1 && !peer.skipsLines) {
+    const { peer, line, window } = this.#held[0]!;
+    // Its worker may not have connected yet. Without the size of lines, each of them looks like one after a gap.
+    const isWindowMissing = line.size !== undefined && window !== this.#lastWindow;
+    if ((peer.size > 1 || isWindowMissing) && !peer.skipsLines) {
       peer.skipsLines = ++this.#waits >= FIRST_GAP_PATIENCE;
       this.#timer = setTimeout(() => this.#look(), this.#options.holdMs);
       return;

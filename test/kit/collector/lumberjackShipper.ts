@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { LumberjackClient } from './lumberjackClient.ts';
 
@@ -14,8 +13,7 @@ export interface ShipperOptions {
 
 /**
  * Ships events as a Filebeat with several workers does: in windows, each sent again until it is acknowledged, whoever cuts the
- * connection and however often. The events of a file are in order here; on their way they need not stay so. No window is
- * sent while an earlier one waits for its connection, because a collector cannot know of that one, and the result would depend on timing.
+ * connection and however often. The events of a file are in order here; on their way they need not stay so.
  */
 export async function ship(events: readonly object[], options: ShipperOptions): Promise<void> {
   const { windowSize } = options;
@@ -28,33 +26,19 @@ export async function ship(events: readonly object[], options: ShipperOptions): 
     acknowledged += sent;
     options.onAcknowledged(acknowledged);
   };
-  const unsent = new Set(windows);
-  const order = [...windows];
-  const turn: Turn = {
-    unsent,
-    hasCome: (window) => order.find((one) => unsent.has(one)) === window,
-  };
-  const workers = Array.from({ length: options.workers }, () => new Worker(options, windows, count, turn));
+  const workers = Array.from({ length: options.workers }, () => new Worker(options, windows, count));
   await Promise.all(workers.map((worker) => worker.run()));
 }
 
 const RETRY_MS = 50;
 
-interface Turn {
-  /** The windows that are neither acknowledged nor on their way. */
-  readonly unsent: Set<object[]>;
-  hasCome(window: object[]): boolean;
-}
-
 class Worker {
   readonly #options: ShipperOptions;
   readonly #windows: object[][];
   readonly #count: (events: number) => void;
-  readonly #turn: Turn;
   #client: LumberjackClient | null = null;
 
-  constructor(options: ShipperOptions, windows: object[][], count: (events: number) => void, turn: Turn) {
-    this.#turn = turn;
+  constructor(options: ShipperOptions, windows: object[][], count: (events: number) => void) {
     this.#options = options;
     this.#windows = windows;
     this.#count = count;
@@ -63,31 +47,20 @@ class Worker {
   async run(): Promise<void> {
     for (let window = this.#windows.shift(); window !== undefined; window = this.#windows.shift()) {
       for (let left = window; left.length > 0; ) {
-        const stored = await this.#send(window, left);
+        const stored = await this.#send(left);
         this.#count(stored);
         left = left.slice(stored);
-        if (left.length > 0) {
-          this.#turn.unsent.add(window);
-        }
       }
     }
     this.#client?.cut();
   }
 
   /** How many of the events, from the first, are acknowledged; none if the connection can't be had or is cut before. */
-  async #send(window: object[], events: readonly object[]): Promise<number> {
+  async #send(events: readonly object[]): Promise<number> {
     let client = this.#client;
     try {
       client ??= await LumberjackClient.connect({ port: this.#options.port, tls: this.#options.tls });
       this.#client = client;
-      while (!this.#turn.hasCome(window)) {
-        await delay(1);
-      }
-      if (client.closed) {
-        this.#client = null;
-        return 0;
-      }
-      this.#turn.unsent.delete(window);
       const before = client.acks.length;
       try {
         await client.send(events, { compress: true });
@@ -96,7 +69,9 @@ class Worker {
       }
       return Math.max(0, ...client.acks.slice(before));
     } catch {
-      await delay(RETRY_MS);
+      await new Promise((wake) => {
+        setTimeout(wake, RETRY_MS);
+      });
       return 0;
     }
   }
