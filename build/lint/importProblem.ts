@@ -5,6 +5,7 @@ import { INNER_RULES, PARTS, SERVER_FEATURES } from './architecture.ts';
 const TESTS = /\.(test|compliance)\.tsx?$|\/conformance(\/|\.ts$)/;
 
 const partOf = (path: string): string => (path === 'cli.ts' ? 'cli/' : path.slice(0, path.indexOf('/') + 1));
+export const isProductFile = (path: string): boolean => partOf(path) in PARTS && !TESTS.test(path);
 const featureOf = (path: string) => /^server\/([^/]+)\//.exec(path)?.[1];
 const pageOf = (path: string) => /^web\/src\/(?!shared\/)([^/]+)\//.exec(path)?.[1];
 

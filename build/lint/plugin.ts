@@ -1,6 +1,7 @@
 import { relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { importProblem } from './importProblem.ts';
+import { undeclaredImport } from './undeclaredImport.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -25,7 +26,10 @@ export default {
         const check = (node: ImportNode): void => {
           const specifier = node.source?.value;
           const isType = (node.importKind ?? node.exportKind) === 'type';
-          const message = typeof specifier === 'string' ? importProblem(file, specifier, isType) : null;
+          const message =
+            typeof specifier === 'string'
+              ? (importProblem(file, specifier, isType) ?? undeclaredImport(file, specifier))
+              : null;
           if (message !== null) {
             context.report({ node, message });
           }
