@@ -67,6 +67,9 @@ export function itemError(status: number, error: unknown, location: string): Sto
 }
 
 function describe(error: unknown): readonly [StoreErrorCode, string] {
+  if (isFromOpenSearch(error)) {
+    return ['cannot_open', `it is OpenSearch, which FTL does not support. ${SUPPORTED_STORES}`];
+  }
   if (error instanceof errors.ResponseError) {
     return describeAnswer(error);
   }
@@ -90,12 +93,24 @@ function describe(error: unknown): readonly [StoreErrorCode, string] {
     return ['io', 'none of its nodes can be reached.'];
   }
   if (error instanceof errors.ProductNotSupportedError) {
-    return ['cannot_open', `no Elasticsearch answers there.`];
+    return [
+      'cannot_open',
+      `no Elasticsearch answers there. It may be OpenSearch, which FTL does not support, or a proxy that removes the header X-Elastic-Product. ${SUPPORTED_STORES}`,
+    ];
   }
   if (error instanceof errors.ConfigurationError) {
     return ['unsupported_url', message];
   }
   return ['io', message];
+}
+
+const SUPPORTED_STORES = 'Use Elasticsearch 9 or SQLite.';
+
+/** OpenSearch 3 names itself in each response. Release 2 does so only when its security plugin asks for a password. */
+function isFromOpenSearch(error: unknown): boolean {
+  const hasResponse = error instanceof errors.ResponseError || error instanceof errors.ProductNotSupportedError;
+  const headers = (hasResponse ? error.meta?.headers : undefined) ?? {};
+  return 'x-opensearch-version' in headers || /OpenSearch/.test(headers['www-authenticate'] ?? '');
 }
 
 const BLOCKS = {

@@ -1,3 +1,4 @@
+import { errors } from '@elastic/elasticsearch';
 import { StoreError } from '../errors.ts';
 import { itemError, partIsAway } from './clientErrors.ts';
 import type { Connection } from './connection.ts';
@@ -106,7 +107,7 @@ export class Cluster {
   /** @throws StoreError */
   async send<T>({ method, path, query, body, lines, accept, isWhole }: Request): Promise<Answer<T>> {
     return this.connection.run(async (client) => {
-      const { statusCode, body: answer } = await client.transport.request<T>(
+      const result = await client.transport.request<T>(
         {
           method,
           path,
@@ -116,6 +117,11 @@ export class Cluster {
         },
         { meta: true, ...(accept !== undefined && { ignore: [...accept] }) },
       );
+      const { statusCode, headers, body: answer } = result;
+      // The client checks only successful responses. Another server's 404 does not mean that something is missing in the store.
+      if (statusCode === 404 && headers['x-elastic-product'] === undefined) {
+        throw new errors.ProductNotSupportedError('Elasticsearch', result);
+      }
       if (isWhole === true) {
         this.#expectWhole(answer as WireAnswer);
       }

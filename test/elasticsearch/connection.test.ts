@@ -183,6 +183,20 @@ describe('the connection to a cluster', () => {
     expect(wrong.location).toBe(`elasticsearch:${url}/ftl`);
   });
 
+  it.each([
+    [200, { 'X-OpenSearch-Version': 'OpenSearch/3.3.0 (opensearch)' }, 'it is OpenSearch'],
+    [404, { 'X-OpenSearch-Version': 'OpenSearch/3.3.0 (opensearch)' }, 'it is OpenSearch'],
+    [401, { 'WWW-Authenticate': 'Basic realm="OpenSearch Security"' }, 'it is OpenSearch'],
+    [404, {}, 'It may be OpenSearch'],
+  ])('names OpenSearch after the status %i with the headers %j', async (status, headers, message) => {
+    const url = await gateway((_, response) => {
+      response.writeHead(status, { 'content-type': 'application/json', ...headers }).end('{}');
+      return true;
+    });
+    const cluster = new Cluster(connect(url), indexNames());
+    await expect(cluster.send({ method: 'GET', path: '/ftl-state', accept: [404] })).rejects.toThrow(message);
+  });
+
   it('reports that the server is not Elasticsearch', async () => {
     const url = await gateway((_, response) => {
       response.writeHead(200, { 'content-type': 'application/json' }).end('{}');
