@@ -48,7 +48,7 @@ import {
   removeRegisterItems,
 } from './register/routes.ts';
 import { addRule, listRules, previewRule, removeRule } from './rules/routes.ts';
-import { healthz, metrics, version } from './service/routes.ts';
+import { healthz, metrics, readyz, version } from './service/routes.ts';
 import { changeOwnPassword, createFirstAccount, getSession, signIn, signOut } from './access/routes/signIn.ts';
 import { endSessions, listSessions } from './access/routes/sessions.ts';
 import { getStatistics } from './statistics/routes.ts';
@@ -143,6 +143,7 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   exportAuditTrailAsNdjson,
   checkAuditTrail,
   healthz,
+  readyz,
   metrics,
   version,
 ];

@@ -65,9 +65,9 @@ spec:
             - { name: FTL_INBOX, value: 'true' }
             - { name: FTL_DEAD_LETTERS, value: /data/dead-letters.ndjson }
             - { name: FTL_LOG_LEVEL, value: info }
-          # Not ready while the store is unreachable. Only a process that does not respond at all is restarted. /sign-in is a page without data.
+          # A backlog leaves FTL ready. Only a process that does not respond at all is restarted. /sign-in is a page without data.
           startupProbe: { httpGet: { path: /sign-in, port: http }, periodSeconds: 5, failureThreshold: 60 }
-          readinessProbe: { httpGet: { path: /healthz, port: http }, periodSeconds: 10, timeoutSeconds: 5 }
+          readinessProbe: { httpGet: { path: /readyz, port: http }, periodSeconds: 10, timeoutSeconds: 5 }
           livenessProbe: { httpGet: { path: /sign-in, port: http }, periodSeconds: 15, timeoutSeconds: 5, failureThreshold: 4 }
           resources: { requests: { cpu: 250m, memory: 512Mi }, limits: { memory: 1Gi } }
           securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }

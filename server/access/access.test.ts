@@ -79,6 +79,7 @@ it('serves only the sign-in page, the API docs and the health check without sign
     expect([path, [200, 503].includes((await server.get(path)).status)]).toEqual([path, true]);
   }
   expect(await (await server.get('/healthz')).json()).toMatchObject({ status: 'OK', backlog: null });
+  expect(await (await server.get('/readyz')).json()).toEqual({ status: 'OK' });
   for (const path of [
     '/version',
     '/metrics',

@@ -132,6 +132,28 @@ describe('/metrics as OpenMetrics', () => {
   });
 });
 
+const hanging = () => new Promise<never>(() => {});
+
+describe('/readyz', () => {
+  it.each([
+    ['a backlog', { limits: { backlog: 10 } }, { backlog: async () => ({ transactions: 11, oldestAt: null }) }],
+    ['failing writes', { storeFailure: () => new StoreError('disk_full', 'full') }, {}],
+    ['a slow store', { limits: { healthMs: 20 } }, { backlog: hanging, revision: hanging }],
+  ])('returns 200 while /healthz reports %s', async (_, options, methods) => {
+    const server = await testServer(options, [], replacing(methods));
+    expect((await server.get('/healthz')).status).toBe(503);
+    expect((await server.get('/readyz')).status).toBe(200);
+    await server.stop();
+  });
+
+  it('returns 503 when the store cannot be read', async () => {
+    const server = await testServer();
+    await server.store.close();
+    expect((await server.get('/readyz')).status).toBe(503);
+    await server.close();
+  });
+});
+
 describe('/version', () => {
   it('returns the product and record format versions', async () => {
     const server = await testServer();

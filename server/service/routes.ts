@@ -8,11 +8,12 @@ import type { NetworkList, FleetContext } from '../fleet/servedNetworks.ts';
 import type { Principal } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
 import { checkHealth, type HealthContext } from '../health/health.ts';
+import { isReadable } from '../health/readiness.ts';
 import { NoInput } from '../http/noInput.ts';
 import { type Frozen, jsonOperation, type JsonOperation, rawOperation } from '../http/operation.ts';
 import type { ServerContext } from '../context.ts';
 import { Health } from '../health/schemas.ts';
-import { Version } from './schemas.ts';
+import { Readiness, Version } from './schemas.ts';
 
 const TEXTS = defineTexts('service', {
   ownMetrics: [
@@ -80,6 +81,28 @@ function visibleHealth(
   const seesAny = all.some(({ name }) => networks?.includes(name) !== false);
   return { status, time, backlog: seesAny && !isBound(visibility) ? backlog : null, ...(seesAny ? details : {}) };
 }
+
+export const readyz = jsonOperation({
+  id: 'readyz',
+  path: '/readyz',
+  tag: 'service',
+  scope: 'server',
+  isPublic: true,
+  coversEverything: true,
+  summary: 'Whether the server should get requests',
+  description:
+    'For readiness probes and load balancers. The server is ready unless reads fail in the stores of all its networks. A backlog, a slow store or failing writes leave it ready; `/healthz` reports them.',
+  params: NoInput,
+  query: NoInput,
+  answer: { name: 'Readiness', schema: Readiness, description: 'The server is ready', example: { status: 'OK' } },
+  otherStatuses: { 503: 'No store can be read' },
+  problems: ['invalid_request'],
+  async handle(_input, { networks }: FleetContext) {
+    const readable = await Promise.all(networks.all.map(async ({ api }) => api !== null && isReadable(api.context)));
+    const isReady = readable.includes(true);
+    return { body: { status: isReady ? 'OK' : 'Service Unavailable' } as const, status: isReady ? 200 : 503 };
+  },
+});
 
 export const metrics = rawOperation({
   id: 'metrics',

@@ -8,3 +8,5 @@ export const Version = z.object({
   /** Whether the server shows FTL's demonstration, which fails some transactions on purpose. */
   demonstration: z.boolean(),
 });
+
+export const Readiness = z.object({ status: z.enum(['OK', 'Service Unavailable']) });

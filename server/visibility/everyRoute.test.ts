@@ -279,6 +279,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   exportAuditTrailAsCsv: NO_ACCOUNTS,
   exportAuditTrailAsNdjson: NO_ACCOUNTS,
   healthz: get('/healthz'),
+  readyz: get('/readyz'),
   metrics: { ...get('/metrics'), isForWholeViews: true },
   version: get('/version'),
   openapi: { ...get(`${API}/openapi.json`), hasExamples: true },

@@ -184,6 +184,13 @@ describe('the manifests for Kubernetes', () => {
     }
   });
 
+  it.each(['kubernetes/ftl.yaml', '../deploy/helm/ftl/templates/statefulset.yaml'])(
+    'keeps FTL ready during a backlog in %s',
+    (file) => {
+      expect(/readinessProbe: .*?path: ([^,]+)/.exec(read(file))?.[1]).toBe('/readyz');
+    },
+  );
+
   it('has no liveness probe that depends on another service', () => {
     for (const { name, container } of containers) {
       const command = JSON.stringify(container['livenessProbe'] ?? {});

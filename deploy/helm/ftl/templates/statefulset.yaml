@@ -66,9 +66,9 @@ spec:
             {{- with .Values.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
-          # Not ready while the store cannot be reached. Only a process that does not respond at all is restarted. /sign-in is a page without data.
+          # A backlog leaves FTL ready. Only a process that does not respond at all is restarted. /sign-in is a page without data.
           startupProbe: { httpGet: { path: /sign-in, port: http, scheme: {{ include "ftl.scheme" . }} }, periodSeconds: 5, failureThreshold: 60 }
-          readinessProbe: { httpGet: { path: /healthz, port: http, scheme: {{ include "ftl.scheme" . }} }, periodSeconds: 10, timeoutSeconds: 5 }
+          readinessProbe: { httpGet: { path: /readyz, port: http, scheme: {{ include "ftl.scheme" . }} }, periodSeconds: 10, timeoutSeconds: 5 }
           livenessProbe: { httpGet: { path: /sign-in, port: http, scheme: {{ include "ftl.scheme" . }} }, periodSeconds: 15, timeoutSeconds: 5, failureThreshold: 4 }
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
