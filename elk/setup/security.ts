@@ -30,7 +30,16 @@ export const LOGSTASH_ROLE = {
   indices: [{ names: LOGSTASH_INDICES, privileges: ['create_doc', 'view_index_metadata'] }],
 };
 
-/** Grafana, and people who look at the records in Kibana without being a superuser. */
+/**
+ * Every viewer of Grafana can send any query as its user, so it reads only the alias of its data source and the indices behind it. The
+ * data source's health check asks for the cluster's health.
+ */
+export const GRAFANA_ROLE = {
+  cluster: ['monitor'],
+  indices: [{ names: ['ftl-records', '/ftl-records-[0-9]+/'], privileges: ['read', 'view_index_metadata'] }],
+};
+
+/** People who look at the records in Kibana without being a superuser. */
 export const READER_ROLE = {
   cluster: [],
   indices: [{ names: FTL_INDICES, privileges: ['read', 'view_index_metadata'] }],
@@ -45,11 +54,12 @@ export async function secureCluster(endpoint: Endpoint, passwords: Passwords, wa
     { path: '/_security/role/ftl', body: FTL_ROLE },
     { path: '/_security/role/ftl_logstash', body: LOGSTASH_ROLE },
     { path: '/_security/role/ftl_reader', body: READER_ROLE },
+    { path: '/_security/role/ftl_grafana', body: GRAFANA_ROLE },
     { path: '/_security/user/ftl', body: { password: passwords.ftl, roles: ['ftl'] } },
     { path: '/_security/user/ftl_logstash', body: { password: passwords.logstash, roles: ['ftl_logstash'] } },
     ...(passwords.grafana === undefined
       ? []
-      : [{ path: '/_security/user/ftl_grafana', body: { password: passwords.grafana, roles: ['ftl_reader'] } }]),
+      : [{ path: '/_security/user/ftl_grafana', body: { password: passwords.grafana, roles: ['ftl_grafana'] } }]),
     ...(passwords.kibana === undefined
       ? []
       : [{ path: '/_security/user/kibana_system/_password', body: { password: passwords.kibana } }]),

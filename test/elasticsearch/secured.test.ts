@@ -1,10 +1,14 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Issued, issueAuthority, issueTls } from '#localnet/material/issue.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
+import { parseElasticsearchUrl } from '#store/elasticsearch/address.ts';
+import { Connection } from '#store/elasticsearch/connection.ts';
+import { indexNames } from '#store/elasticsearch/indices.ts';
 import { openStore } from '#store/openStore.ts';
+import { GRAFANA_ROLE } from '../../elk/setup/security.ts';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 
@@ -31,13 +35,14 @@ beforeAll(async () => {
     files: {
       'server.key': server.keyPem,
       'server.crt': server.certificatePem,
-      users: `ftl:${PASSWORD}\nguest:${PASSWORD}\n`,
-      users_roles: 'ftl:ftl\n',
+      users: `ftl:${PASSWORD}\nguest:${PASSWORD}\ngrafana:${PASSWORD}\n`,
+      users_roles: 'ftl:ftl\ngrafana:grafana\n',
       'roles.yml': `ftl:
   cluster: [monitor, manage_index_templates]
   indices:
     - names: ['ftl-*']
       privileges: [all]
+grafana: ${JSON.stringify(GRAFANA_ROLE)}
 `,
     },
   });
@@ -99,4 +104,28 @@ test('reads the password from a file or the environment, and never prints it', a
   });
   expect(refused.status).not.toBe(0);
   expect(refused.stderr + refused.stdout).not.toContain(PASSWORD);
+});
+
+test("lets Grafana's role check the cluster's health and read the records, but no other index", async () => {
+  const url = `elasticsearch:${node.url}`;
+  const access = { password: PASSWORD, ca: authority.certificatePem };
+  const store = await openStore(url, { elasticsearch: { ...access, user: 'ftl' } });
+  await store.append(exampleRecords());
+  await store.refresh();
+  await store.close();
+  const grafana = new Connection(parseElasticsearchUrl(url), { ...access, user: 'grafana' });
+  onTestFinished(() => grafana.close());
+  const { prefix: _, records, ...others } = indexNames();
+
+  expect((await grafana.run((client) => client.cluster.health())).status).toMatch(/green|yellow/);
+  expect((await grafana.run((client) => client.count({ index: records }))).count).toBeGreaterThan(0);
+  expect(Object.keys(await grafana.run((client) => client.indices.getMapping({ index: '*' })))).toEqual([
+    `${records}-000001`,
+  ]);
+  for (const index of Object.values(others)) {
+    await expect(
+      grafana.run((client) => client.count({ index })),
+      index,
+    ).rejects.toThrow('do not allow it');
+  }
 });

@@ -1,6 +1,6 @@
 # For records in Elasticsearch (docs/operate/several-machines.md). Every viewer of Grafana can query as this user, so it must be read-only.
-# Grafana's environment needs ELASTICSEARCH_USER and ELASTICSEARCH_PASSWORD of a user that may only
-# read ftl-*, and GF_ELASTICSEARCH_CA, the authority's certificate as text (its image reads a file, where GF_ELASTICSEARCH_CA__FILE names one). Without them the data source is there and refuses; nothing else asks it.
+# Grafana's environment needs ELASTICSEARCH_USER and ELASTICSEARCH_PASSWORD of a user with the cluster privilege `monitor` that may
+# read only ftl-records, and GF_ELASTICSEARCH_CA, the authority's certificate as text (its image reads a file, where GF_ELASTICSEARCH_CA__FILE names one). Without them the data source is there and refuses; nothing else asks it.
 apiVersion: 1
 
 datasources:

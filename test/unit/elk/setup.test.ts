@@ -10,7 +10,7 @@ import { HOLDERS, makeCertificates } from '../../../elk/setup/certificates.ts';
 import type { Endpoint, Waiting } from '../../../elk/setup/elastic.ts';
 import { importSavedObjects } from '../../../elk/setup/kibana.ts';
 import { makeMetricsToken } from '../../../elk/setup/metricsToken.ts';
-import { LOGSTASH_ROLE, secureCluster } from '../../../elk/setup/security.ts';
+import { GRAFANA_ROLE, LOGSTASH_ROLE, secureCluster } from '../../../elk/setup/security.ts';
 
 describe('certificates', () => {
   let folder: string;
@@ -169,6 +169,7 @@ describe('the setup of Elasticsearch and Kibana', () => {
       'POST /_security/role/ftl',
       'POST /_security/role/ftl_logstash',
       'POST /_security/role/ftl_reader',
+      'POST /_security/role/ftl_grafana',
       'POST /_security/user/ftl',
       'POST /_security/user/ftl_logstash',
       'POST /_security/user/kibana_system/_password',
@@ -186,15 +187,12 @@ describe('the setup of Elasticsearch and Kibana', () => {
     ]);
   });
 
-  it('gives Grafana a user that can only read', async () => {
+  it('gives Grafana a user with its own role', async () => {
     listener = new Listener([[200, '{}']]);
     await secureCluster(await listener.start(), { kibana: 'k', ftl: 'f', logstash: 'l', grafana: 'g' }, waiting);
     const bodyOf = (path: string): unknown => JSON.parse(listener.requests.find((one) => one.path === path)!.body);
-    expect(bodyOf('/_security/user/ftl_grafana')).toEqual({ password: 'g', roles: ['ftl_reader'] });
-    expect(bodyOf('/_security/role/ftl_reader')).toEqual({
-      cluster: [],
-      indices: [{ names: ['ftl-*'], privileges: ['read', 'view_index_metadata'] }],
-    });
+    expect(bodyOf('/_security/user/ftl_grafana')).toEqual({ password: 'g', roles: ['ftl_grafana'] });
+    expect(bodyOf('/_security/role/ftl_grafana')).toEqual(GRAFANA_ROLE);
   });
 
   it('leaves the password of Kibana to others where none is given', async () => {
