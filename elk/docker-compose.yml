@@ -16,9 +16,10 @@ x-service: &service
 x-certificate-names: &certificate-names
   ftl.certificate-names: ${CERTIFICATES_NAMES-}
 
+# Only `certificates` builds the image, because concurrent builds of one tag fail. No registry has it.
 x-image: &image
-  build: { context: .., dockerfile: deploy/Dockerfile }
   image: fabric-ftl:0.1.0
+  pull_policy: never
 
 x-setup: &setup
   <<: *image
@@ -34,6 +35,7 @@ services:
   # replace the servers' certificates if CERTIFICATES_NAMES has changed.
   certificates:
     <<: *setup
+    build: { context: .., dockerfile: deploy/Dockerfile }
     command: [certificates]
     # Gives the keys to the user that the containers run as.
     user: '0:0'

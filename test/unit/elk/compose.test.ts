@@ -63,7 +63,7 @@ describe('docker-compose.yml', () => {
 
   it.each(services)('%s has only keys that the Compose specification has', (_, service) => {
     const known = new Set(
-      `build cap_drop command depends_on entrypoint environment healthcheck image labels logging network_mode ports read_only restart
+      `build cap_drop command depends_on entrypoint environment healthcheck image labels logging network_mode ports pull_policy read_only restart
       security_opt tmpfs ulimits user uts volumes`.split(/\s+/),
     );
     expect(Object.keys(service).filter((key) => !known.has(key))).toEqual([]);
@@ -93,6 +93,12 @@ describe('docker-compose.yml', () => {
     expect(names.filter((name) => reaches(name, name))).toEqual([]);
   });
 
+  it("builds FTL's image in one service, and pulls it in none", () => {
+    const own = services.filter(([, { image }]) => textOf(image).startsWith('fabric-ftl:'));
+    expect(own.filter(([, { build }]) => build !== undefined).map(([name]) => name)).toEqual(['certificates']);
+    expect(new Set(own.map(([, service]) => service['pull_policy']))).toEqual(new Set(['never']));
+  });
+
   it('has a health check for every long-running service', () => {
     const dockerfile = read('../deploy/Dockerfile');
     for (const [name, service] of services) {
@@ -100,7 +106,10 @@ describe('docker-compose.yml', () => {
         continue;
       }
       const own = service['healthcheck'] !== undefined;
-      expect(own || (service['build'] !== undefined && dockerfile.includes('HEALTHCHECK')), name).toBe(true);
+      expect(
+        own || (textOf(service['image']).startsWith('fabric-ftl:') && dockerfile.includes('HEALTHCHECK')),
+        name,
+      ).toBe(true);
     }
   });
 
