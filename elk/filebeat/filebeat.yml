@@ -10,7 +10,7 @@
 #   CONTAINER_LOGS    logs of containers, as Docker's json-file driver keeps them
 #
 # At least one of the three kinds of files must be there; a pattern that matches nothing does no harm. Each pattern also covers
-# the rotated files (`.1`, `-20261121`), which hold the rest of a file that was rotated while Filebeat was stopped or behind.
+# the rotated files (`.1`, `.2.gz`, `-20261121`), which hold the rest of a file that was rotated while Filebeat was stopped or behind.
 #
 # In a container, run Filebeat with `--uts host`, or set `name`. Otherwise it sends the container's ID as the name of the host.
 filebeat.inputs:
@@ -20,11 +20,14 @@ filebeat.inputs:
       - '${FTL_RECORDS:/var/log/fabric/*.ndjson}'
       - '${FTL_RECORDS:/var/log/fabric/*.ndjson}.[0-9]*'
       - '${FTL_RECORDS:/var/log/fabric/*.ndjson}-[0-9]*'
-    # A compressed file is a copy of one that was read already.
-    prospector.scanner.exclude_files: &compressed ['\.(gz|zst|xz|bz2|lz4|zip|tmp)$']
-    # A renamed file keeps its device and inode, so it is not read twice. A fingerprint would wait for the first 1,024 bytes.
-    file_identity.native: ~
-    prospector.scanner.fingerprint.enabled: false
+    # Filebeat decompresses only gzip.
+    prospector.scanner.exclude_files: &unreadable ['\.(zst|xz|bz2|lz4|zip|tmp)$']
+    # A new file can get the inode of a deleted one, and a compressed file has a new inode. The first bytes identify both.
+    file_identity.fingerprint: ~
+    # A file may be compressed or deleted before it is read to its end.
+    compression: auto
+    close.on_state_change.removed: false
+    clean_removed: false
     # A block's record with some thousand transactions is one line.
     message_max_bytes: 16777216
 
@@ -34,9 +37,11 @@ filebeat.inputs:
       - '${FABRIC_LOGS:/var/log/fabric/*.log}'
       - '${FABRIC_LOGS:/var/log/fabric/*.log}.[0-9]*'
       - '${FABRIC_LOGS:/var/log/fabric/*.log}-[0-9]*'
-    prospector.scanner.exclude_files: *compressed
-    file_identity.native: ~
-    prospector.scanner.fingerprint.enabled: false
+    prospector.scanner.exclude_files: *unreadable
+    file_identity.fingerprint: ~
+    compression: auto
+    close.on_state_change.removed: false
+    clean_removed: false
     message_max_bytes: 16777216
 
   - type: filestream
@@ -44,9 +49,11 @@ filebeat.inputs:
     paths:
       - '${CONTAINER_LOGS:/var/lib/docker/containers/*/*-json.log}'
       - '${CONTAINER_LOGS:/var/lib/docker/containers/*/*-json.log}.[0-9]*'
-    prospector.scanner.exclude_files: *compressed
-    file_identity.native: ~
-    prospector.scanner.fingerprint.enabled: false
+    prospector.scanner.exclude_files: *unreadable
+    file_identity.fingerprint: ~
+    compression: auto
+    close.on_state_change.removed: false
+    clean_removed: false
     prospector.scanner.symlinks: true
     message_max_bytes: 16777216
     # Takes the line out of the driver's JSON and joins the pieces of long ones. Standard output and standard error are read together, as

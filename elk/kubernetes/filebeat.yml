@@ -20,12 +20,15 @@ filebeat.autodiscover:
         # This folder also has the rotated files (`0.log.20261121-102030`). /var/log/containers links only to the current one.
         paths:
           - '/var/log/pods/${data.kubernetes.namespace}_${data.kubernetes.pod.name}_${data.kubernetes.pod.uid}/${data.kubernetes.container.name}/*.log*'
-        # A compressed file is a copy of one that was read already.
-        prospector.scanner.exclude_files: ['\.(gz|tmp)$']
+        # The kubelet is still compressing these.
+        prospector.scanner.exclude_files: ['\.tmp$']
         prospector.scanner.symlinks: true
-        # A renamed file keeps its device and inode, so it is not read twice. A fingerprint would wait for the first 1,024 bytes.
-        file_identity.native: ~
-        prospector.scanner.fingerprint.enabled: false
+        # A new file can get the inode of a deleted one, and a compressed file has a new inode. The first bytes identify both.
+        file_identity.fingerprint: ~
+        # A file may be compressed or deleted before it is read to its end.
+        compression: auto
+        close.on_state_change.removed: false
+        clean_removed: false
         # A block's record with some thousand transactions is one line.
         message_max_bytes: 16777216
         # Takes the line out of what the runtime puts around it (CRI, or Docker's JSON) and joins the pieces of long ones. Standard

@@ -47,9 +47,13 @@ describe('filebeat.yml', () => {
     const parsers = listOf(input['parsers']).flatMap((parser) => Object.keys(mapOf(parser)));
     expect(parsers.filter((parser) => parser !== 'container')).toEqual([]);
     expect(input['message_max_bytes']).toBe(16 * 1024 * 1024);
-    // Short files are read too: an identity by fingerprint waits for the first 1,024 bytes.
-    expect(input).toHaveProperty(['file_identity.native']);
-    expect(input['prospector.scanner.fingerprint.enabled']).toBe(false);
+  });
+
+  it.each(inputs)('$id reads a file to its end after it was renamed, compressed or deleted', (input) => {
+    expect(Object.keys(input).filter((key) => /file_identity|fingerprint/.test(key))).toEqual([
+      'file_identity.fingerprint',
+    ]);
+    expect(input).toMatchObject({ compression: 'auto', 'close.on_state_change.removed': false, clean_removed: false });
   });
 
   it.each([
@@ -57,12 +61,12 @@ describe('filebeat.yml', () => {
     ['fabric-logs', '/var/log/fabric/peer0.log', ['.1', '-20261121', '.2026-11-21']],
     ['containers', '/var/lib/docker/containers/c0ffee/c0ffee-json.log', ['.1']],
     [POD_INPUT, '/var/log/pods/org1_peer0-0_c0ffee/peer/0.log', ['.20261121-102030']],
-  ])('%s alone reads %s and its rotated files, but not their compressed copies', (id, path, suffixes) => {
+  ])('%s alone reads %s and its rotated files, also with gzip', (id, path, suffixes) => {
     expect(readersOf(path)).toEqual([id]);
-    for (const rotated of suffixes.map((suffix) => path + suffix)) {
+    for (const rotated of suffixes.flatMap((suffix) => [path + suffix, `${path}${suffix}.gz`])) {
       expect(readersOf(rotated), rotated).toEqual([id]);
       expect(streamPathOf(rotated)).toBe(path);
-      expect([...readersOf(`${rotated}.gz`), ...readersOf(`${rotated}.tmp`)]).toEqual([]);
+      expect(readersOf(`${rotated}.tmp`)).toEqual([]);
     }
   });
 
