@@ -2,6 +2,7 @@ import { Registry } from 'prom-client';
 import { importAll, type ImportResult } from '#collector/importAll.ts';
 import type { CommonOptions } from '#collector/options.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { SM3_NOT_CHECKED } from '#node/protos/blockDialect.ts';
 import { linesOfReports } from './fileReports.ts';
 import { createLogger } from '#app/log/logger.ts';
 import { progressBar } from './progressBar.ts';
@@ -39,6 +40,13 @@ export async function importFiles(
 
 export const hasReadAny = ({ reports, blockReports }: ImportResult): boolean =>
   reports.some(({ isRead }) => isRead) || blockReports.length > 0;
+
+/** Names the blocks whose signatures FTL cannot check on standard error. */
+export function reportUnchecked({ blockReports }: ImportResult): void {
+  for (const line of blockReports.filter((one) => one.endsWith(SM3_NOT_CHECKED))) {
+    process.stderr.write(`• ${terminalText(line)}\n`);
+  }
+}
 
 /** Names the files that could not be read on standard error. */
 export function reportUnread(result: ImportResult): void {

@@ -2,7 +2,7 @@
  * - `unreadable`: the file does not exist, or the system cannot read it;
  * - `bad_archive`: not a ZIP file, damaged, encrypted, or with names or sizes that an evidence file never has;
  * - `not_evidence`: a ZIP file without a manifest of FTL; `newer_version`: of a later format;
- * - `too_large`: above a limit of this program; `not_found`: nothing to export;
+ * - `too_large`: above a limit of this program; `not_found`: nothing to export; `fabric_x`: it has blocks of Fabric-X;
  * - `bad_key`: the exporter's key or certificate cannot be used; `bad_trust`: a file of trusted certificates cannot be used.
  */
 export type EvidenceErrorCode =
@@ -12,6 +12,7 @@ export type EvidenceErrorCode =
   | 'newer_version'
   | 'too_large'
   | 'not_found'
+  | 'fabric_x'
   | 'bad_key'
   | 'bad_trust';
 

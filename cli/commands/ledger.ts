@@ -156,7 +156,8 @@ A Go peer may be running, because its ledger is only read. Stop an FTL peer firs
 hash chain, the orderers' signatures, each validation code and the commit hashes, which it computes again. For an FTL ledger, it
 also compares each key of the state. Blocks in object storage are read with the core.yaml in FABRIC_CFG_PATH.
 
-Exit status: 0 if the ledger is valid, 1 if there are discrepancies.`,
+Exit status: 0 if the ledger is valid, 1 if there are discrepancies, 2 if it is hashed with SM3 and its hash chain, the only
+part that FTL checks then, is intact.`,
     )
     .action(async () => {
       const options = command.opts<{
@@ -184,6 +185,10 @@ Exit status: 0 if the ledger is valid, 1 if there are discrepancies.`,
         bar.stop();
         if (options.json === true) {
           print(result);
+        } else if ('hashAlgorithm' in result) {
+          process.stdout.write(
+            `${result.channelId}: the SM3 hash chain of ${result.blocks} blocks is intact. Signatures, validation codes and commit hashes were not checked. Compare the last block hash with that of a peer that you trust: ${result.lastHash}\n`,
+          );
         } else {
           for (const one of result.discrepancies) {
             process.stdout.write(`${discrepancyText(one)}\n`);
@@ -198,7 +203,9 @@ Exit status: 0 if the ledger is valid, 1 if there are discrepancies.`,
             }\n`,
           );
         }
-        if (result.discrepancies.length > 0) {
+        if ('hashAlgorithm' in result) {
+          process.exitCode = 2;
+        } else if (result.discrepancies.length > 0) {
           process.exitCode = 1;
         }
       } finally {

@@ -72,11 +72,12 @@ Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is,
 /** Null if no file can be read. */
 async function statusOfFiles(options: Options, paths: readonly string[], quiet: boolean): Promise<StatusJson | null> {
   // Loaded on demand, because a store needs no collector.
-  const [{ withFiles }, { hasReadAny, reportUnread }] = await Promise.all([
+  const [{ withFiles }, { hasReadAny, reportUnchecked, reportUnread }] = await Promise.all([
     import('../withFiles.ts'),
     import('../importFiles.ts'),
   ]);
   return withFiles(options, { paths, quiet }, async (store, result) => {
+    reportUnchecked(result);
     reportUnread(result);
     if (!hasReadAny(result) || result.errors.length > 0) {
       process.exitCode = FAILED;

@@ -1,4 +1,5 @@
 import { hex } from '#base/bytes.ts';
+import { type Dialect, dialectOf, headerHashIn } from '#node/protos/blockDialect.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
@@ -6,13 +7,14 @@ import { timestampIso } from '#node/protos/timestamp.ts';
 import type { VersionView } from '#node/protos/readWriteSetView.ts';
 
 /** Returns a block as JSON, with its header, signers and a summary of each transaction. */
-export function describeBlock(block: BlockView): object {
+export function describeBlock(block: BlockView, dialect: Dialect): object {
   return {
     number: block.number,
-    hash: hex(block.hash),
+    hash: hex(headerHashIn(dialect, block)),
+    ...(dialect === 'sm3' && { hashAlgorithm: 'SM3' }),
     previousHash: hex(block.previousHash),
     dataHash: hex(block.dataHash),
-    dataHashMatches: block.dataHashMatches,
+    dataHashMatches: dialectOf(block) === dialect,
     commitHash: block.commitHash === null ? null : hex(block.commitHash),
     lastConfig: attempt(() => block.lastConfig),
     signers: attempt(() =>

@@ -1,13 +1,15 @@
-import { FabricXGuard } from '#collector/blocks/fabricX.ts';
+import { fabricXError, isFabricX } from '#collector/blocks/fabricX.ts';
 import { BlockPipeline } from '#node/commit/blockPipeline.ts';
 import type { CommittedBlock, ReceivedBlock } from '#node/commit/blockStages.ts';
 import { CommitError } from '#node/commit/commitError.ts';
 import { channelOf } from '#node/commit/verifyBlock.ts';
 import { loadValidationPlugins, type PluginLibraries } from '#node/endorser/pluginLibraries.ts';
 import { channelsIn, type PeerLedger } from '#node/ledger/peerLedger.ts';
+import { dialectOf } from '#node/protos/blockDialect.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { BlockFileError, listBlockFiles, readBlockFile, readBlocks } from '#app/evidence/blockFiles.ts';
 import { openFtlLedger } from './openLedger.ts';
+import { refuseSm2 } from './refuseSm2.ts';
 
 export interface ImportBlocksOptions {
   readonly ledger: string;
@@ -79,6 +81,7 @@ async function channelFor(folder: string, files: readonly string[]): Promise<str
     throw new CommitError('unexpected_number', null, 'no blocks to import');
   }
   const block = await readBlockFile(first);
+  expectFabric(block, first);
   if (block.number !== 0) {
     throw new CommitError(
       'unexpected_number',
@@ -119,16 +122,33 @@ async function* newBlocks(
 }
 
 async function* blocksIn(files: readonly string[], channelId: string): AsyncGenerator<BlockView> {
-  const fabricX = new FabricXGuard();
+  let isFirst = true;
   for (const path of files) {
     for await (const { block, offset } of readBlocks(path)) {
-      fabricX.check(block, channelId);
+      // After a block of Fabric, another dialect is a changed block, which the pipeline rejects.
+      if (isFirst) {
+        expectFabric(block, path);
+        isFirst = false;
+      }
       // A node's folder has the ledger files of all its channels.
       if (offset === 0 && block.channel !== channelId) {
         throw new BlockFileError(path, `is not of the channel ${channelId}. Name the folder of one channel`);
       }
       yield block;
     }
+  }
+}
+
+function expectFabric(block: BlockView, path: string): void {
+  if (isFabricX(block)) {
+    throw fabricXError(block);
+  }
+  refuseSm2(block);
+  if (dialectOf(block) === 'sm3') {
+    throw new BlockFileError(
+      path,
+      `block ${block.number} is hashed with SM3. FTL cannot validate it, because it does not check the signatures of such chains. Read its transactions with \`ftl import\``,
+    );
   }
 }
 

@@ -2,9 +2,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { fabricXError, isFabricX } from '#collector/blocks/fabricX.ts';
 import type { BlockReader } from '#node/ledger/blocks/blockReader.ts';
 import { BlockStoreError } from '#node/ledger/blocks/blockStoreError.ts';
-import { openGoLedger } from '#node/ledger/blocks/goLedger.ts';
+import { openGoLedger, type ReadOnlyBlockStore } from '#node/ledger/blocks/goLedger.ts';
 import { LevelStateDatabase } from '#node/ledger/state/levelStateDatabase.ts';
 import { MemoryStateDatabase } from '#node/ledger/state/memoryStateDatabase.ts';
 import type { StateDatabase } from '#node/ledger/state/stateDatabase.ts';
@@ -15,12 +16,14 @@ import { BlocksToLive } from '#node/ledger/blockExpiry.ts';
 import { replayedUpdates, savepointOf, storedCodes } from '#node/ledger/blockUpdates.ts';
 import { hashesWritten } from '#node/ledger/mvcc/expiredUpdates.ts';
 import { PeerLedger, type PeerLedgerOptions } from '#node/ledger/peerLedger.ts';
+import type { Dialect } from '#node/protos/blockDialect.ts';
 import { readerOnDemand } from './peerArchive.ts';
 
 /** A ledger that is opened read-only. */
 export interface ReadLedger extends AsyncDisposable {
   readonly channelId: string;
   readonly blocks: BlockReader;
+  readonly dialect: Dialect;
   /** The folder with the databases of an FTL ledger; null for the ledger of a Go peer. */
   readonly own: string | null;
 }
@@ -28,7 +31,7 @@ export interface ReadLedger extends AsyncDisposable {
 /**
  * Opens the block files of an FTL peer or a Go peer read-only.
  * @param channel optional if the folder contains only one
- * @throws BlockStoreError, LedgerError `which_channel`
+ * @throws BlockStoreError, LedgerError `which_channel`, BlockError `fabric_x`
  */
 export async function openReadOnly(folder: string, channel: string | undefined): Promise<ReadLedger> {
   const found = await openGoLedger(folder, readerOnDemand());
@@ -40,17 +43,32 @@ export async function openReadOnly(folder: string, channel: string | undefined):
     );
   }
   const blocks = await found.open(channelId);
+  try {
+    await refuseFabricX(blocks);
+  } catch (error) {
+    await blocks.close();
+    throw error;
+  }
   // `folder` may be the `fileSystemPath` of a peer, which contains the databases in a subfolder.
   const databases = dirname(resolve(found.folder));
   return {
     channelId,
     blocks,
+    dialect: blocks.dialect === 'sm3' ? 'sm3' : 'fabric',
     own:
       existsSync(join(databases, LEDGER_FOLDERS.state, channelId)) && !hasRemoteState(databases, channelId)
         ? databases
         : null,
     [Symbol.asyncDispose]: () => blocks.close(),
   };
+}
+
+/** Both ends must agree, so that one changed block does not keep a ledger of Fabric from being examined. */
+async function refuseFabricX(blocks: ReadOnlyBlockStore): Promise<void> {
+  const first = blocks.firstView;
+  if (first !== null && isFabricX(first) && isFabricX((await blocks.byNumber(blocks.height - 1)) ?? first, true)) {
+    throw fabricXError(first);
+  }
 }
 
 /**

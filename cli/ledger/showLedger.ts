@@ -30,7 +30,7 @@ export async function showInfo(options: ShowLedgerOptions): Promise<object> {
 
 export async function showBlock(options: ShowLedgerOptions, which: string): Promise<object> {
   await using ledger = await openReadOnly(options.ledger, options.channel);
-  return describeBlock(await findBlock(ledger, which));
+  return describeBlock(await findBlock(ledger, which), ledger.dialect);
 }
 
 export async function showTransaction(options: ShowLedgerOptions, txId: string): Promise<object> {

@@ -5,6 +5,8 @@ import type { PeerLedger } from '#node/ledger/peerLedger.ts';
 import type { Discrepancy, LedgerVerification } from '#node/commit/verifyLedger.ts';
 import { verifyLedger } from '#node/commit/verifyLedger.ts';
 import { openFtlLedger, openReadOnly, scratchState } from './openLedger.ts';
+import { refuseSm2 } from './refuseSm2.ts';
+import { type Sm3Verification, verifySm3Chain } from './verifySm3Chain.ts';
 
 export interface VerifyFolderOptions {
   readonly ledger: string;
@@ -19,7 +21,7 @@ export interface VerifyFolderOptions {
 export async function verifyFolder(
   options: VerifyFolderOptions,
   progress: { onStart(height: number): void; onBlock(number: number): void },
-): Promise<LedgerVerification> {
+): Promise<LedgerVerification | Sm3Verification> {
   await using ledger = await openReadOnly(options.ledger, options.channel);
   if (ledger.blocks.firstBlock > 0) {
     throw new LedgerError(
@@ -27,6 +29,11 @@ export async function verifyFolder(
       `this ledger was created from a snapshot and does not contain the blocks before ${ledger.blocks.firstBlock}, so it cannot be verified`,
     );
   }
+  if (ledger.dialect === 'sm3') {
+    progress.onStart(ledger.blocks.height);
+    return await verifySm3Chain(ledger.blocks, (number) => progress.onBlock(number));
+  }
+  refuseSm2(await ledger.blocks.byNumber(0));
   if (await isOfOrderer(ledger.blocks)) {
     throw new LedgerError(
       'not_validated',

@@ -1,8 +1,10 @@
+import { dialectOf } from '#node/protos/blockDialect.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import { textOf } from '#base/textEncoding.ts';
 import { BlockError } from './blockError.ts';
 import { envelope } from './blockShapes.ts';
+import { isFabricX } from './fabricX.ts';
 import { type JsonObject, protoOf } from './jsonToProto.ts';
 import { BLOCK_HEAD_BYTES, looksLikeBlock } from './looksLikeBlock.ts';
 
@@ -43,19 +45,7 @@ function printedBytes(text: string, form: 'hex' | 'base64'): Uint8Array {
 }
 
 /**
- * Decodes a block in any supported encoding and verifies its data hash.
- * @throws BlockError `not_a_block`, `undecodable`, `too_large`, `data_hash_mismatch`
- */
-export function blockOf(bytes: Uint8Array, options: { readonly maxBytes?: number } = {}): BlockView {
-  const block = uncheckedBlockOf(bytes, options);
-  if (!block.dataHashMatches && blockFormOf(bytes) !== 'json') {
-    throw new BlockError('data_hash_mismatch', `block ${block.number}: the data hash in the header does not match`);
-  }
-  return block;
-}
-
-/**
- * Like `blockOf`, but does not verify the data hash (except for JSON).
+ * Decodes a block in any supported encoding. Does not verify the data hash, except for JSON.
  * @throws BlockError `not_a_block`, `undecodable`, `too_large`, `data_hash_mismatch` of JSON
  */
 export function uncheckedBlockOf(bytes: Uint8Array, options: { readonly maxBytes?: number } = {}): BlockView {
@@ -66,7 +56,7 @@ export function uncheckedBlockOf(bytes: Uint8Array, options: { readonly maxBytes
   const raw = form === 'hex' || form === 'base64' ? printedBytes(textOf(Buffer.from(bytes)), form) : bytes;
   const block = readBlock(raw, options);
   // Other bytes may also be valid protobuf, but then the hashes are missing.
-  if (!looksLikeBlock(raw) && !block.dataHashMatches) {
+  if (!looksLikeBlock(raw) && dialectOf(block) === null) {
     throw new BlockError('not_a_block', 'not a block, because the data hash in the header does not match');
   }
   return block;
@@ -110,7 +100,8 @@ function blockOfJson(text: string): BlockView {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new BlockError('undecodable', `invalid JSON of a block (${reason.slice(0, 200)})`, { cause });
   }
-  if (!block.dataHashMatches && !block.envelopes.every(isConfiguration)) {
+  // The transactions of Fabric-X cannot be restored either. The caller refuses them by name.
+  if (dialectOf(block) === null && !block.envelopes.every(isConfiguration) && !isFabricX(block, true)) {
     throw new BlockError(
       'data_hash_mismatch',
       `block ${block.number}: the JSON was modified or is incomplete. Use the original block from \`peer channel fetch\``,
@@ -119,7 +110,7 @@ function blockOfJson(text: string): BlockView {
   return block;
 }
 
-function isConfiguration(of: BlockView['envelopes'][number]): boolean {
+export function isConfiguration(of: BlockView['envelopes'][number]): boolean {
   try {
     return of.channelHeader.typeName === 'CONFIG';
   } catch {

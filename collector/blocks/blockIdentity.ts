@@ -1,23 +1,25 @@
+import { type Dialect, pkiIdIn } from '#node/protos/blockDialect.ts';
 import type { CertificateView, IdentityView } from '#node/protos/serializedIdentity.ts';
 import { identityId, type ParticipantKind, type PartialIdentity } from '#trace/identity.ts';
 import { printable } from './printable.ts';
 
 const MAX_UNIT = 256;
 
-const known = new WeakMap<IdentityView, Map<ParticipantKind, PartialIdentity>>();
+const known = new WeakMap<IdentityView, Map<string, PartialIdentity>>();
 const views = new WeakMap<PartialIdentity, IdentityView>();
 
 /**
  * Converts an identity in a block to a participant without an address. An Idemix identity has only its MSP and what it discloses, so
  * that its pseudonym never counts as a client. The same view returns the same object.
  */
-export function identityOf(view: IdentityView, kind: ParticipantKind): PartialIdentity {
+export function identityOf(view: IdentityView, kind: ParticipantKind, dialect: Dialect = 'fabric'): PartialIdentity {
   let byKind = known.get(view);
   if (byKind === undefined) {
     byKind = new Map();
     known.set(view, byKind);
   }
-  let identity = byKind.get(kind);
+  const key = dialect === 'fabric' ? kind : `${kind} ${dialect}`;
+  let identity = byKind.get(key);
   if (identity === undefined) {
     const msp = printable(view.mspId);
     const name = view.commonName === null ? null : printable(view.commonName);
@@ -28,10 +30,10 @@ export function identityOf(view: IdentityView, kind: ParticipantKind): PartialId
       ...(msp === '' ? {} : { msp }),
       ...(name ? { name } : {}),
       ...(view.fingerprint === null ? {} : { fingerprint: view.fingerprint }),
-      ...(kind === 'peer' ? { pki_id: view.pkiId } : {}),
+      ...(kind === 'peer' ? { pki_id: pkiIdIn(dialect, view.mspId, view.idBytes) } : {}),
       ...(anonymous && { idemix_role: anonymous.role, idemix_unit: printable(anonymous.unit.slice(0, MAX_UNIT)) }),
     };
-    byKind.set(kind, identity);
+    byKind.set(key, identity);
     views.set(identity, view);
   }
   return identity;

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { hex } from '#base/bytes.ts';
+import { type Dialect, headerHashIn, SM3_NOT_CHECKED } from '#node/protos/blockDialect.ts';
 import { bftProposer, type ViewMetadata } from '#node/protos/bftProposer.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { ConfigView } from '#node/protos/configView.ts';
@@ -92,10 +93,11 @@ export class BlockMemory {
 export function blockRecords(
   block: BlockView,
   channel: string,
+  dialect: Dialect,
   memory: BlockMemory,
   { contents, onlyContents = false }: { readonly contents?: ContentsSettings; readonly onlyContents?: boolean } = {},
 ): StoredRecord[] {
-  const writer = new Writer(block, channel, memory);
+  const writer = new Writer(block, channel, dialect, memory);
   const records = onlyContents ? [] : writer.write();
   return contents === undefined ? records : [...records, ...writer.contents(contents)];
 }
@@ -103,6 +105,7 @@ export function blockRecords(
 class Writer {
   readonly #block: BlockView;
   readonly #channel: string;
+  readonly #dialect: Dialect;
   readonly #memory: BlockMemory;
   readonly #hash: string;
   readonly #place: { readonly number: number; readonly hash: string };
@@ -114,13 +117,14 @@ class Writer {
   readonly #errors: string[] = [];
   #ownConfiguration: Configuration | null = null;
 
-  constructor(block: BlockView, channel: string, memory: BlockMemory) {
+  constructor(block: BlockView, channel: string, dialect: Dialect, memory: BlockMemory) {
     this.#block = block;
     this.#channel = channel;
+    this.#dialect = dialect;
     this.#memory = memory;
-    this.#hash = hex(block.hash);
+    this.#hash = hex(headerHashIn(dialect, block));
     this.#place = { number: block.number, hash: this.#hash };
-    this.#transactions = block.envelopes.map((_, index) => decodeTransaction(block, index));
+    this.#transactions = block.envelopes.map((_, index) => decodeTransaction(block, index, dialect));
     this.#time = this.#transactions.reduce((latest, { time }) => (time !== null && time > latest ? time : latest), '');
     this.#time ||= NO_TIME;
   }
@@ -175,7 +179,10 @@ class Writer {
     // ID could be resolved.
     const signatures = this.#part(() => block.signatures.map(({ creator, consenterId }) => creator ?? consenterId));
     const origin = hash('sha256', JSON.stringify([fields, signatures?.map(rawSigner)]), 'hex');
-    const checked = this.#memory.bundles.check(this.#channel, block, this.#ownConfiguration);
+    const checked =
+      this.#dialect === 'sm3'
+        ? { state: 'not_checked' as const, reason: SM3_NOT_CHECKED }
+        : this.#memory.bundles.check(this.#channel, block, this.#ownConfiguration);
     const bytes = block.data.reduce((sum, { length }) => sum + length, 0);
     return this.#stored(
       'block.header',

@@ -1,10 +1,10 @@
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import { type ContentsOptions, ContentsSettings } from '../contents/contentsSettings.ts';
-import { blockOf } from './blockContent.ts';
+import { blockFormOf, uncheckedBlockOf } from './blockContent.ts';
 import { BlockError } from './blockError.ts';
 import { BlockMemory, blockRecords } from './blockRecords.ts';
-import { FabricXGuard } from './fabricX.ts';
+import { ChannelDialects } from './channelDialects.ts';
 
 export interface BlockOptions {
   /** Channel of blocks without a channel name. */
@@ -28,9 +28,9 @@ export function decodeBlock(bytes: Uint8Array, options: BlockOptions = {}): Stor
 /** Converts blocks to records. It remembers facts about the network, so that they are not repeated. */
 export class BlockSource {
   readonly #options: BlockOptions;
-  readonly #what: Parameters<typeof blockRecords>[3];
+  readonly #what: Parameters<typeof blockRecords>[4];
   readonly #memory = new BlockMemory();
-  readonly #fabricX = new FabricXGuard();
+  readonly #dialects = new ChannelDialects();
 
   constructor(options: BlockOptions = {}) {
     const { contents, onlyContents = false } = options;
@@ -46,7 +46,7 @@ export class BlockSource {
    * @throws BlockError for an invalid block
    */
   decode(bytes: Uint8Array): StoredRecord[] {
-    return this.#recordsOf(blockOf(bytes, this.#options));
+    return this.#recordsOf(uncheckedBlockOf(bytes, this.#options), undefined, blockFormOf(bytes) === 'json');
   }
 
   /**
@@ -55,20 +55,17 @@ export class BlockSource {
    * @throws BlockError for an invalid block
    */
   recordsOf(block: BlockView, asked?: string): StoredRecord[] {
-    if (!block.dataHashMatches) {
-      throw new BlockError('data_hash_mismatch', `block ${block.number}: the data hash in the header does not match`);
-    }
     return this.#recordsOf(block, asked);
   }
 
-  #recordsOf(block: BlockView, asked?: string): StoredRecord[] {
+  #recordsOf(block: BlockView, asked?: string, isRestored = false): StoredRecord[] {
     const channel = block.channel ?? asked ?? this.#options.channel ?? '';
+    const dialect = this.#dialects.check(block, channel.slice(0, MAX_CHANNEL), isRestored);
     if (channel === '' || channel.length > MAX_CHANNEL) {
       const why =
         channel === '' ? 'no transaction contains a channel name' : `a channel name of ${channel.length} characters`;
       throw new BlockError('no_channel', `block ${block.number}: ${why}`);
     }
-    this.#fabricX.check(block, channel);
-    return blockRecords(block, channel, this.#memory, this.#what);
+    return blockRecords(block, channel, dialect, this.#memory, this.#what);
   }
 }

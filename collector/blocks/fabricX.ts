@@ -1,3 +1,4 @@
+import { dialectOf, FABRIC_X_REFUSED } from '#node/protos/blockDialect.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
@@ -9,42 +10,41 @@ const COMMITTED = 1;
 const ARMA = 'arma';
 
 /**
- * Refuses the blocks of Fabric-X. They have Fabric's format, but other transactions (header type MESSAGE) and other status codes, so
- * committed transactions would be shown as invalid. The header type alone is no proof, because a client of Fabric can submit any type.
+ * Recognises a block of Fabric-X by its data hash, or by its content, because early releases hash some blocks as Fabric does. The header
+ * type MESSAGE alone is no proof, because a client of Fabric can submit any type.
+ * @param isExpected the channel had such a block. Those without a committed transaction may have no proof of their own
  */
-export class FabricXGuard {
-  /** Channels that had a block with proof. Their blocks without a committed transaction have none. */
-  readonly #channels = new Set<string>();
-
-  /** @throws BlockError `fabric_x` */
-  check(block: BlockView, channel: string): void {
-    const isKnown = this.#channels.has(channel);
-    const isFabricX = block.envelopes.some((envelope, index) => {
+export function isFabricX(block: BlockView, isExpected = false): boolean {
+  return (
+    dialectOf(block) === 'fabric_x' ||
+    block.envelopes.some((envelope, index) => {
       const isCommitted = block.transactionsFilter[index] === COMMITTED;
       // The first envelope may be a configuration. The others need a look only if they could prove something.
-      return (index === 0 || isCommitted || isKnown) && isOfFabricX(envelope, isCommitted, isKnown);
-    });
-    if (isFabricX) {
-      this.#channels.add(channel);
-      throw new BlockError(
-        'fabric_x',
-        `block ${block.number} is a block of Fabric-X, which has other transactions and status codes. FTL supports Hyperledger Fabric 2.2 to 3.x`,
-      );
-    }
-  }
+      return (index === 0 || isCommitted || isExpected) && isOfFabricX(envelope, isCommitted, isExpected);
+    })
+  );
 }
 
-function isOfFabricX(envelope: EnvelopeView, isCommitted: boolean, isKnown: boolean): boolean {
+/** Its committed transactions would be shown as invalid. */
+export const fabricXError = ({ number }: BlockView): BlockError =>
+  new BlockError('fabric_x', `block ${number} is a block of ${FABRIC_X_REFUSED}`);
+
+function isOfFabricX(envelope: EnvelopeView, isCommitted: boolean, isExpected: boolean): boolean {
   try {
     const { typeName } = envelope.channelHeader;
     if (typeName === 'CONFIG') {
-      return isCommitted || envelope.config.consensusType === ARMA;
+      return isCommitted || envelope.config.consensusType === ARMA || isEmptyGenesis(envelope);
     }
-    return typeName === 'MESSAGE' && (isCommitted || isKnown);
+    return typeName === 'MESSAGE' && (isCommitted || isExpected);
   } catch (error) {
     if (error instanceof ProtoError) {
       return false;
     }
     throw error;
   }
+}
+
+/** No configuration and a nonce of zeros (fabric-x-orderer, `EmptyGenesisBlock`). */
+function isEmptyGenesis({ config, signatureHeader }: EnvelopeView): boolean {
+  return config.root.groups.size === 0 && Buffer.alloc(24).equals(signatureHeader.nonce);
 }

@@ -1,3 +1,4 @@
+import type { Dialect } from '#node/protos/blockDialect.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
@@ -30,7 +31,7 @@ export interface DecodedTransaction {
  * Decodes as much of a transaction as possible, because clients can submit anything and the orderers do not check it. `error` describes the
  * first part that cannot be decoded.
  */
-export function decodeTransaction(block: BlockView, index: number): DecodedTransaction {
+export function decodeTransaction(block: BlockView, index: number, dialect: Dialect = 'fabric'): DecodedTransaction {
   const envelope = block.envelopes[index] as EnvelopeView;
   const fields: Partial<FtlFields> & { tx_id: string } = { tx_id: `block:${block.number}:${index}`, tx_index: index };
   const errors: string[] = [];
@@ -65,19 +66,19 @@ export function decodeTransaction(block: BlockView, index: number): DecodedTrans
     }
     const creator = part(() => envelope.creator);
     if (creator !== null) {
-      fields.sender = identityOf(creator, creatorKind(creator));
+      fields.sender = identityOf(creator, creatorKind(creator), dialect);
     }
     if (header.typeName === 'ENDORSER_TRANSACTION') {
       action = part(() => envelope.transaction.action);
     } else if (header.typeName === 'CONFIG') {
       const author = part(() => envelope.configUpdate?.creator ?? null);
       if (author !== null) {
-        fields.creator = identityOf(author, creatorKind(author));
+        fields.creator = identityOf(author, creatorKind(author), dialect);
       }
     }
   }
   if (action !== null) {
-    describeAction(envelope, action, fields, part);
+    describeAction(envelope, action, dialect, fields, part);
   }
   const code = block.validationCodeName(index);
   if (code !== null) {
@@ -92,6 +93,7 @@ export function decodeTransaction(block: BlockView, index: number): DecodedTrans
 function describeAction(
   envelope: EnvelopeView,
   action: TransactionActionView,
+  dialect: Dialect,
   fields: Partial<FtlFields>,
   part: <T>(read: () => T) => T | null,
 ): void {
@@ -108,7 +110,7 @@ function describeAction(
   }
   const endorsers = new Map<string, PartialIdentity>();
   for (const endorser of part(() => action.endorsers) ?? []) {
-    endorsers.set(endorser.pkiId, identityOf(endorser, 'peer'));
+    endorsers.set(endorser.pkiId, identityOf(endorser, 'peer', dialect));
   }
   if (endorsers.size > MAX_ENDORSERS) {
     fields['endorser_count'] = endorsers.size;

@@ -14,6 +14,7 @@ import { authority, definition, type Holder, issue, setup } from '#test/kit/orga
 import { issueAuthority, issueTls } from '#localnet/material/issue.ts';
 import { AccessControl } from '#node/peer/accessControl.ts';
 import { NO_TRACER } from '#node/tracing/tracer.ts';
+import { rehashedChain } from '#test/kit/blocks/rehashedBlocks.ts';
 import { BlockMaker, readWriteSet, signedTransaction } from '#test/kit/blocks/signedBlocks.ts';
 import { channelConfig, genesisEnvelope, makeOrganization } from '#test/kit/channel/signedChannel.ts';
 import { until } from '#test/kit/until.ts';
@@ -178,6 +179,19 @@ describe('the blocks of a peer', () => {
     const blocks = [...store.records.values()].flatMap(({ record }) => contentsOf(record)?.block ?? []);
     expect(blocks.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4]);
     expect(backfillPercent(store.saved)).toBeNull();
+  });
+
+  it('follows an SM3 chain, also after a restart', async () => {
+    const blocks = rehashedChain(ledger(5).blocks, 'sm3');
+    const chain = new MemoryChain(CHANNEL, blocks.slice(0, 3));
+    const target = targetOf(await peer(chain));
+    const first = await collect(target);
+    await first.untilCaughtUp();
+    await first.stop();
+    chain.add(...blocks.slice(3));
+    await (await collect(target, { contents: { chaincodes: ['basic'] } })).untilCaughtUp();
+    expect(headers()).toEqual([0, 1, 2, 3, 4]);
+    expect([...store.records.values()].flatMap(({ record }) => contentsOf(record) ?? [])).toHaveLength(4);
   });
 
   it('resumes after the last stored block, without duplicates', async () => {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Logger } from 'pino';
 import { hex } from '#base/bytes.ts';
+import { type BlockHeader, hasHeaderHash } from '#node/protos/blockDialect.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { BlockSource } from '../blocks/blockSource.ts';
 import { codeOf, messageOf } from '../errors.ts';
@@ -50,7 +51,7 @@ export interface DeliverStatus {
   readonly fault: DeliverFault | null;
 }
 
-/** The last block read from a channel. It is stored atomically with the records of this block. */
+/** The last block read from a channel. It is stored atomically with the records of this block. The hash is SHA-256 in every dialect. */
 const Checkpoint = z.object({ block: z.int().min(0), hash: z.string() });
 type Checkpoint = z.infer<typeof Checkpoint>;
 
@@ -98,6 +99,8 @@ class ChannelFollower {
   readonly #key: string;
   readonly #keyPair: ClientKeyPair;
   #last: Checkpoint | null = null;
+  /** The header of the last block. Each connection starts with that block. */
+  #lastHeader: BlockHeader | null = null;
   #newest: number | null = null;
   #faultSince = 0;
   /** The last error that was logged. */
@@ -183,6 +186,11 @@ class ChannelFollower {
     // Start with the last block, to verify that it is still the same ledger.
     for await (const block of connection.blocks(this.#channel, resumed?.block ?? this.#target.from, signal)) {
       this.#check(block);
+      this.#lastHeader = {
+        number: block.number,
+        previousHash: block.previousHash.slice(),
+        dataHash: block.dataHash.slice(),
+      };
       this.#fault = null;
       this.#failures = 0;
       if (this.#told !== null) {
@@ -203,7 +211,11 @@ class ChannelFollower {
       return;
     }
     const isSame = block.number === last.block && hex(block.hash) === last.hash;
-    const follows = block.number === last.block + 1 && hex(block.previousHash) === last.hash;
+    const previous = hex(block.previousHash);
+    const follows =
+      block.number === last.block + 1 &&
+      (previous === last.hash ||
+        (!block.dataHashMatches && this.#lastHeader !== null && hasHeaderHash(this.#lastHeader, previous)));
     if (isSame || follows) {
       return;
     }

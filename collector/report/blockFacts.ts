@@ -1,9 +1,12 @@
+import { SM3_NOT_CHECKED } from '#node/protos/blockDialect.ts';
 import type { StoredRecord } from '#trace/record.ts';
 
 interface ChannelFacts {
   readonly numbers: Set<number>;
   /** Blocks of which at least one copy has validation codes. */
   readonly withCodes: Set<number>;
+  hasSm3: boolean;
+  last?: { readonly number: number; readonly hash?: string | undefined };
 }
 
 /** Collects the numbers of the imported blocks, for a short summary per channel. */
@@ -12,14 +15,27 @@ export class BlockFacts {
   /** Whether only the start of a ledger file was read. */
   isSample = false;
 
-  /** Adds the records of a block. */
-  add(records: readonly StoredRecord[]): void {
+  /**
+   * Adds the records of a block.
+   * @returns why it breaks an SM3 chain, where no signature check reveals a block that was changed and hashed again; otherwise null
+   */
+  add(records: readonly StoredRecord[]): string | null {
+    let chainBreak: string | null = null;
     for (const { record } of records) {
-      const { point, channel = '', block, txs = [] } = record.ftl;
+      const { point, channel = '', block, txs = [], signatures } = record.ftl;
       if (point !== 'block.header' || block === undefined) {
         continue;
       }
-      const facts = this.#channels.get(channel) ?? { numbers: new Set(), withCodes: new Set() };
+      const facts: ChannelFacts = this.#channels.get(channel) ?? {
+        numbers: new Set(),
+        withCodes: new Set(),
+        hasSm3: false,
+      };
+      facts.hasSm3 ||= signatures?.reason === SM3_NOT_CHECKED;
+      if (facts.hasSm3 && facts.last?.number === block.number - 1 && facts.last.hash !== block.previous_hash) {
+        chainBreak = `block ${block.number} does not contain the hash of block ${facts.last.number}. One of them was changed or belongs to another network. Compare them with those of another peer`;
+      }
+      facts.last = block;
       facts.numbers.add(block.number);
       // Configuration transactions are always valid, because the orderers have validated them.
       if (txs.every(({ code, type }) => code !== undefined || type === 'CONFIG')) {
@@ -27,18 +43,20 @@ export class BlockFacts {
       }
       this.#channels.set(channel, facts);
     }
+    return chainBreak;
   }
 
   sentences(): string[] {
-    return [...this.#channels].map(([channel, { numbers, withCodes }]) => {
+    return [...this.#channels].map(([channel, { numbers, withCodes, hasSm3 }]) => {
       const withoutCodes = numbers.size - withCodes.size;
       const what = `${numbers.size === 1 ? 'block' : 'blocks'} ${rangesOf(numbers)} of ${channel}${this.isSample ? ' (only the start of each ledger file was inspected)' : ''}`;
+      const limit = hasSm3 ? `; ${SM3_NOT_CHECKED}` : '';
       if (withoutCodes === 0) {
-        return `${what}, with validation codes`;
+        return `${what}, with validation codes${limit}`;
       }
       const whose =
         withCodes.size === 0 ? 'without validation codes' : `${withoutCodes} of them without validation codes`;
-      return `${what}, ${whose}, because they come from an orderer. Fetch them from a peer instead, or validate them with \`ftl ledger import\``;
+      return `${what}, ${whose}, because they come from an orderer. Fetch them from a peer instead${limit || ', or validate them with `ftl ledger import`'}`;
     });
   }
 }

@@ -60,7 +60,10 @@ async function inspectBlocks(
       const { code, reason } = result.failure;
       failures.push(unread(name, kind === 'block' && code !== 'fabric_x' ? `invalid block: ${reason}` : reason));
     } else {
-      blocks.add(result.records);
+      const chainBreak = blocks.add(result.records);
+      if (chainBreak !== null) {
+        failures.push(unread(name, chainBreak));
+      }
     }
   }
   return failures;

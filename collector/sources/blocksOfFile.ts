@@ -30,8 +30,13 @@ export async function* blocksOfFile(
       yield { records: source.decode(await readBlockFile(path)) };
       return;
     }
+    let wasFabricX = false;
     for await (const place of ledgerBlocks(path, from)) {
-      yield resultOf(place, source);
+      const result = resultOf(place, source);
+      const isFabricX = 'failure' in result && result.failure.code === 'fabric_x';
+      // Said once, but the file is read on, because a forged block must not hide those after it.
+      yield isFabricX && wasFabricX ? { place, records: [] } : result;
+      wasFabricX = isFabricX;
     }
   } catch (error) {
     yield { failure: failureOf(error) };
@@ -42,10 +47,6 @@ function resultOf(place: LedgerBlock, source: BlockSource): BlockResult {
   try {
     return { place, records: source.recordsOf(place.block) };
   } catch (error) {
-    // A ledger file has one channel, so the other blocks are of Fabric-X as well.
-    if (codeOf(error) === 'fabric_x') {
-      throw error;
-    }
     return { place, failure: failureOf(error) };
   }
 }

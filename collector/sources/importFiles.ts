@@ -142,7 +142,10 @@ class ImportRun {
       if ('failure' in result) {
         this.#fail(file.name, result.failure.code, result.failure.reason, result.place?.offset);
       } else {
-        this.#blockFacts.add(result.records);
+        const chainBreak = this.#blockFacts.add(result.records);
+        if (chainBreak !== null) {
+          this.#fail(file.name, 'broken_chain', chainBreak, result.place?.offset);
+        }
         this.#modules.pipeline.addRecords(result.records);
       }
       if (kind === 'block' || result.place !== undefined) {

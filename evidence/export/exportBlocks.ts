@@ -1,5 +1,12 @@
 import { hex } from '#base/bytes.ts';
 import { isConfigBlock } from '#node/commit/envelopeForm.ts';
+import {
+  dialectOf,
+  FABRIC_X_REFUSED,
+  hasHeaderHash,
+  headerHashIn,
+  likelyDialectOf,
+} from '#node/protos/blockDialect.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import { configurationNumber } from '#node/protos/configurationNumber.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
@@ -70,11 +77,15 @@ export async function exportChannel(
       writer.miss('block', `The exporter had no copy of block ${number} of ${channel}.`);
       continue;
     }
-    if (hash !== null && hex(block.hash) !== hash) {
+    if (hash !== null && !hasHeaderHash(block, hash)) {
       writer.miss(
         'block',
-        `The exporter's copy of block ${number} of ${channel} has the hash ${hex(block.hash)}, but FTL recorded ${hash}. It may belong to another network, so it was left out.`,
+        `The exporter's copy of block ${number} of ${channel} has the hash ${hex(headerHashIn(likelyDialectOf(block), block))}, but FTL recorded ${hash}. It may belong to another network, so it was left out.`,
       );
+      continue;
+    }
+    if (written.size === 0 && dialectOf(block) === 'fabric_x') {
+      writer.miss('block', `The exporter's copy of block ${number} of ${channel} is a block of ${FABRIC_X_REFUSED}.`);
       continue;
     }
     const positions = transactions.map(

@@ -1,4 +1,4 @@
-import type { BlockView } from '#node/protos/blockView.ts';
+import { hasHeaderHash } from '#node/protos/blockDialect.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { type BlockTransaction, transactionsOf } from '../blockTransaction.ts';
 import { keyOf, type Missing } from '../format.ts';
@@ -87,7 +87,7 @@ class Search {
       const block = await this.#modules.blocks.block(channel, number);
       const hash = hashes.get(number) ?? null;
       // The source may belong to another network, so its other blocks must not get into the file.
-      if (hashes.has(number) && (block === null || (hash ?? hexHash(block)) !== hexHash(block))) {
+      if (hashes.has(number) && (block === null || (hash !== null && !hasHeaderHash(block, hash)))) {
         return;
       }
       await this.#list(channel, block === null ? [] : transactionsOf(block));
@@ -155,5 +155,3 @@ class Search {
 
 export const numbersFrom = (first: number, last: number): number[] =>
   Array.from({ length: last - first + 1 }, (_, index) => first + index);
-
-const hexHash = ({ hash }: BlockView): string => Buffer.from(hash).toString('hex');

@@ -5,6 +5,7 @@ import { isConfigBlock, transactionsNotWellFormed } from '#node/commit/envelopeF
 import { verifyBlockSignatures } from '#node/commit/verifyBlock.ts';
 import type { MspIdentity } from '#node/msp/mspIdentity.ts';
 import type { X509Identity } from '#node/msp/x509Identity.ts';
+import { dialectOf, FABRIC_X_REFUSED, likelyDialectOf, SM3_NOT_CHECKED } from '#node/protos/blockDialect.ts';
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
@@ -44,6 +45,7 @@ export class ChannelBlocks {
   /** The number of the last configuration block, even if FTL cannot read it. */
   #lastConfig = -1;
   #latest: Configuration | null = null;
+  #hasDialect = false;
 
   constructor(channel: string, trust: Trust, report: Report) {
     this.channel = channel;
@@ -59,7 +61,7 @@ export class ChannelBlocks {
 
   /**
    * @returns null if the block is wrong. `under` is the configuration for its transactions, or null if the file does not contain it
-   * @throws EvidenceError `too_large`
+   * @throws EvidenceError `too_large`, `fabric_x`
    */
   async add(
     block: BlockView,
@@ -80,10 +82,17 @@ export class ChannelBlocks {
       this.#report.fail('wrong_block', `${part.path} contains block ${number} of ${named ?? 'no channel'}.`);
       return null;
     }
+    this.#chooseDialect(block);
     if (!(isWhole ? this.#checkData(block) : this.#checkReduction(block, part.omitted ?? []))) {
       return null;
     }
     this.headers.add(block);
+    if (this.headers.dialect === 'sm3') {
+      this.#report.add('missing', 'sm3', `The blocks of ${this.channel} are ${SM3_NOT_CHECKED}.`);
+      const checked = { number, isWhole, isConfiguration, signatures: null, approvedUnder: null };
+      this.checked.set(number, checked);
+      return { checked, under: null };
+    }
     const next = isConfiguration ? this.#bundleOf(block) : null;
     const under = isConfiguration ? this.#predecessorOf(block, next) : this.#configurationOf(block);
     const signatures = number === 0 ? null : await this.#signatures(block, under);
@@ -97,8 +106,21 @@ export class ChannelBlocks {
     return { checked, under };
   }
 
+  /** A trusted block or else the first one decides for all, so that no forged block avoids the check of its signatures by another hash. */
+  #chooseDialect(block: BlockView): void {
+    if (this.#hasDialect) {
+      return;
+    }
+    this.#hasDialect = true;
+    this.headers.dialect = likelyDialectOf(this.#trust.blocks.find(({ channel }) => channel === this.channel) ?? block);
+    if (this.headers.dialect === 'fabric_x') {
+      throw new EvidenceError('fabric_x', `Block ${block.number} in the file is a block of ${FABRIC_X_REFUSED}.`);
+    }
+  }
+
   #checkData(block: BlockView): boolean {
-    if (!block.dataHashMatches) {
+    const matches = dialectOf(block) === this.headers.dialect;
+    if (!matches) {
       this.#report.fail('data_hash', `The transactions of block ${block.number} do not match the hash in its header.`);
     }
     // The hash covers the bytes of all transactions, but not where one ends and the next begins.
@@ -106,7 +128,7 @@ export class ChannelBlocks {
     if (malformed !== null) {
       this.#report.fail('malformed_block', `Block ${block.number} is not as orderers create blocks: ${malformed}.`);
     }
-    return block.dataHashMatches && malformed === null;
+    return matches && malformed === null;
   }
 
   /** No hash covers what is left of a reduced block, so a configuration in it could be anything. */

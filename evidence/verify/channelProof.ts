@@ -1,3 +1,5 @@
+import { hex } from '#base/bytes.ts';
+import { headerHashIn } from '#node/protos/blockDialect.ts';
 import type { Authorities, Authority, RestOn } from './authorities.ts';
 import type { BlockSignatures, ChannelBlocks, CheckedBlock } from './channelBlocks.ts';
 import { blocksText, type Report } from './report.ts';
@@ -27,8 +29,9 @@ export class ChannelProof {
     this.#blocks = blocks;
     this.#trust = trust;
     this.#authorities = authorities;
-    for (const { number, hash } of this.#trustedBlocks) {
-      if (blocks.headers.hashOf(number) === Buffer.from(hash).toString('hex')) {
+    for (const trusted of this.#trustedBlocks) {
+      const { number } = trusted;
+      if (blocks.headers.hashOf(number) === hex(headerHashIn(blocks.headers.dialect, trusted))) {
         this.#anchor(number);
         this.#confirmed.add(number);
       }
@@ -95,9 +98,10 @@ export class ChannelProof {
     const { channel } = this;
     const blocks = [...this.#blocks.checked.values()];
     this.#blocks.headers.check();
-    for (const { number, hash } of this.#trustedBlocks) {
+    for (const trusted of this.#trustedBlocks) {
+      const { number } = trusted;
       const found = this.#blocks.headers.hashOf(number);
-      if (found !== null && found !== Buffer.from(hash).toString('hex')) {
+      if (found !== null && found !== hex(headerHashIn(this.#blocks.headers.dialect, trusted))) {
         report.fail(
           'other_channel',
           `Block ${number} of ${channel} is not the block that you trust, so the file is about another network.`,

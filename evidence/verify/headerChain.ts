@@ -1,6 +1,5 @@
 import { hex } from '#base/bytes.ts';
-import { blockHeaderHash } from '#node/protos/blockHeader.ts';
-import type { BlockView } from '#node/protos/blockView.ts';
+import { type BlockHeader, type Dialect, headerHashIn } from '#node/protos/blockDialect.ts';
 import { EvidenceError } from '../evidenceError.ts';
 import { HEADERS_TITLE, LIMITS } from '../format.ts';
 import type { Report } from './report.ts';
@@ -12,6 +11,8 @@ interface Link {
 
 /** The headers of a channel. Each contains the hash of the one before. */
 export class HeaderChain {
+  /** Set it before the first header is added. */
+  dialect: Dialect = 'fabric';
   readonly #channel: string;
   readonly #report: Report;
   readonly #links = new Map<number, Link>();
@@ -25,8 +26,9 @@ export class HeaderChain {
     this.#report = report;
   }
 
-  add({ number, previousHash, dataHash }: Pick<BlockView, 'number' | 'previousHash' | 'dataHash'>): void {
-    const link = { hash: hex(blockHeaderHash(number, previousHash, dataHash)), previous: hex(previousHash) };
+  add(header: BlockHeader): void {
+    const { number, previousHash } = header;
+    const link = { hash: hex(headerHashIn(this.dialect, header)), previous: hex(previousHash) };
     const known = this.#links.get(number);
     if (known !== undefined && known.hash !== link.hash) {
       this.#report.fail(

@@ -1,3 +1,4 @@
+import { type Dialect, txIdIn } from '#node/protos/blockDialect.ts';
 import type { EnvelopeView } from '#node/protos/envelopeView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 
@@ -6,17 +7,16 @@ import { ProtoError } from '#node/protos/protoError.ts';
  * into a block: with its own signature, or by submitting the other's signed proposal as an envelope.
  * @param isAccepted it has passed the checks of form and signature, or is in block 0, which nobody signs
  */
-export function ownsId(envelope: EnvelopeView, txId: string, isAccepted: boolean): boolean {
+export function ownsId(envelope: EnvelopeView, txId: string, isAccepted: boolean, dialect: Dialect): boolean {
   // FTL names an envelope without a usable ID after its position.
   if (claimedId(envelope) !== txId) {
     return true;
   }
   // Fabric does not check the ID of a configuration transaction.
-  return isAccepted && computedId(envelope) === txId;
+  return isAccepted && decoded(() => txIdIn(dialect, envelope)) === txId;
 }
 
 const claimedId = (envelope: EnvelopeView): string | null => decoded(() => envelope.channelHeader.txId);
-const computedId = (envelope: EnvelopeView): string | null => decoded(() => envelope.computedTxId);
 
 function decoded(read: () => string | null): string | null {
   try {

@@ -4,7 +4,9 @@ import { gunzipSync } from 'node:zlib';
 import { isConfigBlock } from '#node/commit/envelopeForm.ts';
 import { Certificate } from '#node/crypto/certificate.ts';
 import { decodePem } from '#node/crypto/pem.ts';
+import { dialectOf, FABRIC_X_REFUSED } from '#node/protos/blockDialect.ts';
 import { BlockView, MAX_BLOCK_BYTES } from '#node/protos/blockView.ts';
+import { certificateDetails } from '#node/protos/certificateDetails.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import { EvidenceError } from '../evidenceError.ts';
 import { fileProblem } from '../fileProblem.ts';
@@ -41,6 +43,9 @@ export function readTrust(paths: readonly string[]): Trust {
         }
       }
     } catch (cause) {
+      if (cause instanceof EvidenceError) {
+        throw cause;
+      }
       const problem = fileProblem(path, cause);
       // Files of any other kind fail as blocks, and where decoding ended tells nobody anything.
       const reason = cause instanceof ProtoError ? '' : `: ${(cause as Error).message}`;
@@ -94,6 +99,12 @@ function contentOf(file: string): Buffer {
 function certificatesIn(bytes: Uint8Array): Certificate[] {
   const found: Certificate[] = [];
   for (let block = decodePem(bytes); block !== null; block = decodePem(block.rest)) {
+    if (certificateDetails(block.bytes).key === 'SM2') {
+      throw new EvidenceError(
+        'bad_trust',
+        '--trust: FTL cannot check signatures with SM2 keys. Give the first block of the channel instead of a certificate.',
+      );
+    }
     const certificate = Certificate.fromDer(block.bytes);
     if (!certificate.isCa) {
       throw new Error('it contains a certificate that does not belong to a CA');
@@ -105,7 +116,10 @@ function certificatesIn(bytes: Uint8Array): Certificate[] {
 
 function configurationIn(bytes: Uint8Array): BlockView {
   const block = BlockView.fromBytes(bytes);
-  if (!isConfigBlock(block) || !block.dataHashMatches) {
+  if (dialectOf(block) === 'fabric_x') {
+    throw new Error(`it is a block of ${FABRIC_X_REFUSED}`);
+  }
+  if (!isConfigBlock(block) || dialectOf(block) === null) {
     throw new Error('the block does not contain a configuration');
   }
   return block;

@@ -1,3 +1,4 @@
+import { type Dialect, headerHashIn } from '#node/protos/blockDialect.ts';
 import { BlockView } from '#node/protos/blockView.ts';
 import { ProtoError } from '#node/protos/protoError.ts';
 import { type BlockTransaction, blockTransaction } from '../blockTransaction.ts';
@@ -68,7 +69,7 @@ export async function verifyChannel(
     if (added.checked.isConfiguration && blocks.latest !== null) {
       certificates.noteConfiguration(blocks.latest);
     }
-    const transactions = await search.inBlock(block, added.under);
+    const transactions = await search.inBlock(block, added.under, blocks.headers.dialect);
     // As in `transactionsOf`, block 0 belongs to no period.
     completeness?.add(block.number, block.number === 0 ? [] : transactions, (txId) => search.isListed(txId));
   };
@@ -155,7 +156,7 @@ class TransactionSearch {
   }
 
   /** @returns all transactions of the block that were not left out */
-  async inBlock(block: BlockView, under: Configuration | null): Promise<readonly BlockTransaction[]> {
+  async inBlock(block: BlockView, under: Configuration | null, dialect: Dialect): Promise<readonly BlockTransaction[]> {
     const { report, trust, certificates } = this.#modules;
     const transactions: BlockTransaction[] = [];
     for (const [index, envelope] of block.envelopes.entries()) {
@@ -180,9 +181,9 @@ class TransactionSearch {
         block: block.number,
         index,
         code: block.validationCodeName(index),
-        blockHash: Buffer.from(block.hash).toString('hex'),
+        blockHash: Buffer.from(headerHashIn(dialect, block)).toString('hex'),
         signatures,
-        ownsId: ownsId(envelope, listed.txId, block.number === 0 || signatures?.kind === 'signed'),
+        ownsId: ownsId(envelope, listed.txId, block.number === 0 || signatures?.kind === 'signed', dialect),
       });
     }
     for (const { txId, channel, index } of this.#byBlock.get(block.number) ?? []) {

@@ -5,7 +5,7 @@ import { CodedError } from '#node/util/codedError.ts';
  *
  * - `ahead_of_blocks`: a database is ahead of the block files; `block_missing`: a gap in them;
  * - `not_validated`: a block is stored without validation codes; `failed`: an earlier write failed;
- * - `in_use`: another process has opened the ledger;
+ * - `in_use`: another process has opened the ledger; `unsupported`: FTL cannot check the signatures of its chain;
  * - `which_channel`: the folder contains more than one channel; `not_there`: the requested item is not in the ledger.
  */
 export type LedgerErrorCode =
@@ -14,6 +14,7 @@ export type LedgerErrorCode =
   | 'not_validated'
   | 'failed'
   | 'in_use'
+  | 'unsupported'
   | 'which_channel'
   | 'not_there';
 

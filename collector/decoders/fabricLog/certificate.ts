@@ -1,4 +1,5 @@
-import { createHash, X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
+import { hashingDialects, pkiIdIn } from '#node/protos/blockDialect.ts';
 import { identityId, type PartialIdentity } from '#trace/identity.ts';
 
 /**
@@ -43,7 +44,9 @@ function identityOf(text: string, start: number, msp: string, pkiId: string): Pa
   }
   const body = text.slice(start, end + END.length);
   // The PEM in the serialised identity may end with a line feed.
-  const isOwn = [`${body}\n`, body].some((pem) => createHash('sha256').update(msp).update(pem).digest('hex') === pkiId);
+  const isOwn = [`${body}\n`, body].some((pem) =>
+    hashingDialects().some((dialect) => pkiIdIn(dialect, msp, Buffer.from(pem)) === pkiId),
+  );
   if (!isOwn) {
     return undefined;
   }

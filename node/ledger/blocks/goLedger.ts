@@ -1,5 +1,7 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Dialect } from '#node/protos/blockDialect.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
 import type { ArchiveReader } from './archivedFile.ts';
 import { BlockFiles } from './blockFiles.ts';
 import { BLOCK_STORE_DEFAULTS, channelFolder } from './blockStore.ts';
@@ -56,6 +58,16 @@ export class ReadOnlyBlockStore extends StoredBlocks {
   /** Numbers of the blocks whose previous hash is not the hash of the block before. Empty for an unaltered copy. */
   get chainBreaks(): readonly number[] {
     return this.#index.chainBreaks;
+  }
+
+  /** The first block, unless it is unreadable or in object storage. */
+  get firstView(): BlockView | null {
+    return this.#index.firstView;
+  }
+
+  /** That of the first block. `lastHash`, `byHash` and `chainBreaks` use it. */
+  get dialect(): Dialect {
+    return this.#index.dialect;
   }
 
   /** Checks for new blocks and delivers them to readers that wait for them. */

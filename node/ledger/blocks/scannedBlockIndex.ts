@@ -1,4 +1,5 @@
-import { blockHeaderHash } from '#node/protos/blockHeader.ts';
+import { type Dialect, headerHashIn, likelyDialectOf } from '#node/protos/blockDialect.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
 import type { ArchivedFile } from './archivedFile.ts';
 import type { BlockFiles } from './blockFiles.ts';
 import type { BlockIndex, KnownTx } from './blockIndex.ts';
@@ -29,6 +30,8 @@ export class ScannedBlockIndex implements BlockIndex {
   #indexed: number;
   #tip: ChainTip;
   #end = 0;
+  #firstView: BlockView | null = null;
+  #dialect: Dialect = 'fabric';
   #indexing: Promise<void> = Promise.resolve();
 
   constructor(files: BlockFiles, boot: BootstrapInfo | null) {
@@ -45,6 +48,16 @@ export class ScannedBlockIndex implements BlockIndex {
   /** Blocks whose previous hash is not the hash of the block before. */
   get chainBreaks(): readonly number[] {
     return this.#chainBreaks;
+  }
+
+  /** Null if there is no block, or if the first one is unreadable or in object storage. */
+  get firstView(): BlockView | null {
+    return this.#firstView;
+  }
+
+  /** That of the first block. */
+  get dialect(): Dialect {
+    return this.#dialect;
   }
 
   get tip(): ChainTip {
@@ -69,6 +82,9 @@ export class ScannedBlockIndex implements BlockIndex {
       const walk = scanFile(this.#files, file, from);
       let step = await walk.next();
       for (; step.done !== true; step = await walk.next()) {
+        if (this.#places.length === 0) {
+          await this.#readFirst(step.value.place);
+        }
         this.#tip = this.#add(step.value.place, step.value.head, this.#tip);
         this.#end = endOf(step.value.place);
       }
@@ -132,6 +148,12 @@ export class ScannedBlockIndex implements BlockIndex {
     return this.#places.at(-PLACE) ?? 0;
   }
 
+  async #readFirst(place: RecordPlace): Promise<void> {
+    // A damaged ledger still opens. The error comes again when the block is asked for.
+    this.#firstView = await readBlock(this.#files, place, this.#first).catch(() => null);
+    this.#dialect = this.#firstView === null ? 'fabric' : likelyDialectOf(this.#firstView);
+  }
+
   #skip(file: number, { first, last, size, lastHash, previousHash }: ArchivedFile): void {
     const { height } = this.#tip;
     if (first !== height) {
@@ -179,7 +201,7 @@ export class ScannedBlockIndex implements BlockIndex {
     if (Buffer.compare(header.previousHash, tip.lastHash) !== 0) {
       this.#chainBreaks.push(header.number);
     }
-    const hash = blockHeaderHash(header.number, header.previousHash, header.dataHash);
+    const hash = headerHashIn(this.#dialect, header);
     this.#numbers.set(nameOfHash(hash), header.number);
     this.#places.splice(
       (header.number - this.#first) * PLACE,

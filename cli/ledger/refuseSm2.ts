@@ -1,0 +1,31 @@
+import { isConfiguration } from '#collector/blocks/blockContent.ts';
+import { LedgerError } from '#node/ledger/ledgerError.ts';
+import type { BlockView } from '#node/protos/blockView.ts';
+import { certificateDetails } from '#node/protos/certificateDetails.ts';
+import { ProtoError } from '#node/protos/protoError.ts';
+
+/**
+ * A chain may have SM2 certificates and still hash with SHA-256. Validation would call its configuration invalid.
+ * @throws LedgerError `unsupported`
+ */
+export function refuseSm2(block: BlockView | null): void {
+  if (block?.dataHashMatches === true && hasSm2Authority(block)) {
+    throw new LedgerError(
+      'unsupported',
+      `block ${block.number} has CAs with SM2 keys. FTL does not check such signatures, so it cannot validate this chain. Read its transactions with \`ftl import\``,
+    );
+  }
+}
+
+function hasSm2Authority({ envelopes }: BlockView): boolean {
+  try {
+    return (envelopes.find(isConfiguration)?.config.organizations ?? [])
+      .flatMap(({ rootCertificates }) => rootCertificates)
+      .some(({ x509 }) => certificateDetails(x509.raw).key === 'SM2');
+  } catch (error) {
+    if (error instanceof ProtoError) {
+      return false;
+    }
+    throw error;
+  }
+}
