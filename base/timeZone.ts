@@ -84,7 +84,8 @@ export const isLocalTime = (text: string): boolean => LOCAL.test(text);
 export function readMoment(text: string, zone: string, edge: 'start' | 'end'): number | null {
   const [, year = '', month = '', day, hour, minute = '00', second = '00', fraction = ''] = LOCAL.exec(text) ?? [];
   if (year === '') {
-    const millis = WITH_OFFSET.test(text) ? Date.parse(text) : Number.NaN;
+    const isValid = WITH_OFFSET.test(text) && readMoment(text.slice(0, 10), 'UTC', 'start') !== null;
+    const millis = isValid ? Date.parse(text) : Number.NaN;
     return Number.isNaN(millis) ? null : millis;
   }
   const written = `${year}-${month}-${day ?? '01'}T${hour ?? '00'}:${minute}:${second}.${fraction.slice(0, 3).padEnd(3, '0')}Z`;

@@ -37,6 +37,10 @@ test.each<[string[], string[]]>([
     ['--state', 'valid,query', 'state:lost', '--text', 'a', 'b'],
     ['--state', 'valid,query,lost', '--text', 'a b'],
   ],
+  [
+    ['since:1', 'Sep', '2026', 'AND', 'state:lost'],
+    ['--from', '2026/9/1', '--state', 'lost'],
+  ],
 ])('reads the search %j like the options %j', (search, options) => {
   expect(read(search)).toEqual(read(options));
 });
@@ -57,6 +61,8 @@ test.each([
   [['state:gone'], 'state:gone: this state does not exist. Try failed,'],
   [['-code:MVCC_CONFLICT'], 'error: -code: “MVCC_CONFLICT” is unknown.'],
   [['finding:late_comit'], 'error: finding: “late_comit” is unknown. Did you mean late_commit?'],
+  [['-(a OR code:x)'], 'error: code: “X” is unknown.'],
+  [['a', 'OR'], 'A condition is missing'],
   [['duration:'], "use quotes: 'duration:>2s'"],
   [['org:'], 'org: needs a value. Try org:Org2MSP.'],
   [['-since:1h'], 'Remove the minus'],

@@ -2,6 +2,7 @@ import { Command, Option, type ParseOptionsResult } from 'commander';
 import { terminalText } from '#base/terminalText.ts';
 import { type InputIssue, parseInput } from '#server/http/parseInput.ts';
 import { TraceListQuery } from '#server/traces/schemas.ts';
+import { readExpression } from '#server/traces/searchExpression.ts';
 import type { Field } from '#trace/search/field.ts';
 import { FIELDS } from '#trace/search/fields.ts';
 import { parseSearch, searchParameters } from '#trace/search/parseSearch.ts';
@@ -41,7 +42,7 @@ export class SearchCommand extends Command {
     const { operands, unknown } = super.parseOptions(args);
     const end = unknown.includes('--') ? unknown.indexOf('--') : unknown.length;
     const before = Object.groupBy(unknown.slice(0, end), (arg) =>
-      /^-(?![a-z]+[:：])/i.test(arg) ? 'option' : 'search',
+      /^-(?![a-z]+[:：]|[(（])/i.test(arg) ? 'option' : 'search',
     );
     return {
       operands: [...operands, ...(before.search ?? []), ...unknown.slice(end + 1)],
@@ -74,7 +75,8 @@ export class SearchCommand extends Command {
         this.error(`error: ${flagOf(name)} and ${filterOf(name)} set the same filter. Remove one of them.`);
       }
     }
-    const query = parseInput(TraceListQuery, given);
+    const { issues } = readExpression((given['q'] as string | undefined) ?? '');
+    const query = issues.length > 0 ? { issues } : parseInput(TraceListQuery, given);
     return 'issues' in query ? this.error(this.issueText(query.issues)) : query.data;
   }
 

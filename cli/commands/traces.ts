@@ -3,6 +3,7 @@ import { type Command, Option } from 'commander';
 import { unknownNamesOfSearch } from '#server/names/knownNames.ts';
 import { contentsNotices } from '#server/traces/contentsNotices.ts';
 import { readTraceQuery } from '#server/traces/traceConditions.ts';
+import { knownOrganizations } from '#server/traces/writtenNames.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { namesOrganization } from '#trace/search/tokens.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
@@ -53,13 +54,15 @@ ${filterExamples()}
 Other words must appear in the ID, chaincode, function, participants, code or findings, or be a key that the transaction used.
 If contents are collected, a word may also be in them, or test one of their fields: Owner:Zoe, 'Value>1000'.
 Separate several values with commas; any of them may match. A minus excludes values: -code:VALID.
-Put the whole search in single quotes if it contains >, < or double quotes.
+Combine conditions with AND, OR, NOT and brackets.
+Put the whole search in single quotes if it contains >, <, brackets or double quotes.
 
 Examples:
   ftl traces state:failed
   ftl traces org:Org2 since:1h
   ftl traces is:wrong -code:MVCC_READ_CONFLICT,PHANTOM_READ_CONFLICT
   ftl traces 'chaincode:basic.CreateAsset duration:>2s'
+  ftl traces '(state:failed OR duration:>2s) AND NOT org:Org1'
   ftl traces is:wrong --csv > problems.csv
   ftl traces --json | jq .txId
   ftl traces --latency since:10m
@@ -87,7 +90,7 @@ and with --send if the destination does not accept all traces.`,
       const query = command.readSearch();
       const { options } = optionsOf(command, OPTIONS);
       await withStore(options, async (store) => {
-        const mspIds = namesOrganization(command.searchText) ? await organizationsOf(store) : null;
+        const mspIds = namesOrganization(command.searchText) ? await knownOrganizations(store) : null;
         const asked = await readTraceQuery(store, mspIds === null ? query : command.readSearch(mspIds), {
           // Whoever can open the store can read its contents.
           search: async (_, named) => ({ ...named, withContents: true }),
@@ -95,7 +98,10 @@ and with --send if the destination does not accept all traces.`,
         const isEmpty = (await store.traces({ ...asked, limit: 1 })).items.length === 0;
         const unknown = [
           ...(await unknownNamesOfSearch(store, asked, isEmpty)),
-          ...(await contentsNotices(store, asked, { isAllowed: true, isEmpty })),
+          ...(await contentsNotices(store, asked, {
+            contents: { isAllowed: true, read: (all, keys) => all.contents(keys) },
+            isEmpty,
+          })),
         ];
         const label = strict ? 'error' : 'Note';
         const misspelling = isEmpty ? command.misspelling() : null;
@@ -128,10 +134,6 @@ and with --send if the destination does not accept all traces.`,
     });
   return command;
 }
-
-const organizationsOf = async (store: TraceStore): Promise<string[]> => [
-  ...new Set((await store.nodes()).flatMap(({ msp }) => msp ?? [])),
-];
 
 type Format = 'line' | 'json' | 'csv';
 

@@ -1,7 +1,7 @@
 import type { Request, Response } from 'express';
 import type { Contents } from '#trace/contents/contents.ts';
 import type { ContentsLookup } from '#trace/reader.ts';
-import { contentsParameters, type TraceKey, type TraceQuery } from '#trace/search/traceQuery.ts';
+import { contentsParameters, searchTexts, type TraceKey, type TraceQuery } from '#trace/search/traceQuery.ts';
 import type { Access } from '../access/access.ts';
 import { recordContents } from '../access/recordContents.ts';
 import { type Principal, requireContents } from '../http/principal.ts';
@@ -61,7 +61,7 @@ export class ContentsAccess {
     if (hasCondition) {
       this.require();
     }
-    if (!this.isAllowed || !(hasCondition || (query.text !== undefined && (await store.hasContents())))) {
+    if (!this.isAllowed || !(hasCondition || (searchTexts(query).length > 0 && (await store.hasContents())))) {
       return query.withContents === true ? { ...query, withContents: false } : query;
     }
     recordContents(this.#access, this.#request, 'contents_searched');

@@ -25,7 +25,7 @@ type Context = RequestContext & ContentsContext;
 /** Without these, an empty heat map of a misspelt name would read as a network without transactions. */
 async function noticesFor({ store, contents }: Context, search: TraceQuery, isEmpty: boolean, strict?: boolean) {
   const { notices = [] } = noticesOf(await unknownNamesOfSearch(store, search, isEmpty), strict);
-  const ofContents = await contentsNotices(store, search, { isAllowed: contents.isAllowed, isEmpty });
+  const ofContents = await contentsNotices(store, search, { contents, isEmpty });
   return noticesOf([...notices, ...ofContents], false);
 }
 

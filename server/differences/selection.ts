@@ -5,7 +5,7 @@ import { type Groups, percentileOf } from '#trace/differences/compareGroups.ts';
 import type { Dimension } from '#trace/differences/schemas.ts';
 import type { TraceSearch } from '#trace/reader.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
-import type { TraceConditions } from '#trace/search/traceQuery.ts';
+import { searchTerms, type TraceConditions } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 
 /** Of each of the two groups. */
@@ -23,7 +23,7 @@ export interface Selection extends Groups<Pick<Sample, 'total' | 'traces'>> {
 
 /** Those that have a latency: as in the statistics, the committed ones, unless the search names states. */
 export const timedOf = (search: TraceConditions): TraceConditions => ({
-  state: TIMED_STATES.total,
+  ...(searchTerms(search).every(({ state }) => state === undefined) && { state: TIMED_STATES.total }),
   minDurationUs: 0,
   ...search,
 });
@@ -39,7 +39,9 @@ const SELECTED_BY = [
 export async function selectSearch(store: TraceSearch, search: TraceConditions): Promise<Selection> {
   const { from, to, channel } = search;
   const scope = { ...(from && { from }), ...(to && { to }), ...(channel !== undefined && { channel }) };
-  const selectedBy = SELECTED_BY.filter(([field]) => search[field] !== undefined).map(([, dimension]) => dimension);
+  const selectedBy = SELECTED_BY.filter(([field]) =>
+    searchTerms(search).some((term: TraceConditions) => term[field] !== undefined),
+  ).map(([, dimension]) => dimension);
   return { ...(await split(store, search, await sampleTraces(store, scope, MAX_COMPARED))), area: null, selectedBy };
 }
 

@@ -25,7 +25,7 @@ export function withoutSought(parameters: object, isTextSought: boolean): Record
         return [name, value];
       }
       const omit = (one: unknown) =>
-        (name.endsWith('field') ? (/^[^:<>=]*[:<>=]/.exec(String(one))?.[0] ?? '') : '') + OMITTED;
+        (name.endsWith('field') ? (/^.*?[:<>=：＜＞＝≤≥]/s.exec(String(one))?.[0] ?? '') : '') + OMITTED;
       return [name, Array.isArray(value) ? value.map(omit) : omit(value)];
     }),
   );

@@ -1,5 +1,6 @@
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { valuesOf } from '#store/core/searchQuery.ts';
+import { termsOf } from '#trace/search/expression.ts';
 import type { AnyOf, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -32,6 +33,7 @@ const TEXTS = defineTexts('knownNames', {
 type Store = Pick<UserStore, 'channels' | 'nodes' | 'traces' | 'visibility'>;
 type Name = 'channel' | 'participant' | 'startedBy' | 'endorsedBy' | 'chaincode' | 'function';
 type Names = Partial<Readonly<Record<Name, AnyOf<string> | undefined>>>;
+type Search = Names & Pick<TraceQuery, 'where'> & { readonly not?: Names | undefined };
 
 const MOST_NAMES = 20;
 /** Each takes a search of the store. */
@@ -45,7 +47,7 @@ const NEWEST = 1000;
  */
 export async function unknownNames(
   store: Store,
-  { not = {}, ...names }: Names & { readonly not?: Names | undefined },
+  { not = {}, where, ...names }: Search,
 ): Promise<readonly InputIssue[]> {
   const issues: InputIssue[] = [];
   for (const [prefix, group] of [['', names] as const, ['not.', not] as const]) {
@@ -57,6 +59,9 @@ export async function unknownNames(
         }
       }
     }
+  }
+  for (const term of where ? termsOf(where) : []) {
+    issues.push(...(issues.length < MAX_ISSUES ? await unknownNames(store, term) : []));
   }
   return issues;
 }
@@ -139,10 +144,11 @@ async function explainCalled(
 /** The unknown names of a search. A misspelt name among several, or one to exclude, does not make the list empty. */
 export async function unknownNamesOfSearch(
   store: Store,
-  query: Names & { readonly not?: Names | undefined },
+  query: Search,
   isEmpty: boolean,
 ): Promise<readonly InputIssue[]> {
-  const hasAlternatives = query.not !== undefined || NAMES.some((name) => (valuesOf(query[name])?.length ?? 0) > 1);
+  const hasAlternatives =
+    (query.not ?? query.where) !== undefined || NAMES.some((name) => (valuesOf(query[name])?.length ?? 0) > 1);
   return isEmpty || hasAlternatives ? unknownNames(store, query) : [];
 }
 

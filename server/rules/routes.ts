@@ -91,7 +91,10 @@ export const listRules = jsonOperation({
     const isSelected = selectedBy(query);
     const items = [];
     for (const { rule, result, open, hasFailed } of states) {
-      const notices = result === null || hasFailed ? {} : await noticesOf(rules.storeFor(rule.scope), rule, result);
+      const notices =
+        result === null || hasFailed
+          ? {}
+          : await noticesOf({ store: rules.storeFor(rule.scope), contents }, rule, result);
       const outcome =
         result && outcomeOf({ ...result, findings: result.findings.filter(isSelected) }, open.filter(isSelected));
       items.push({ ...rule, outcome: outcome && { ...outcome, ...notices }, hasFailed });
@@ -115,7 +118,7 @@ export const previewRule = jsonOperation({
     const definition = { search, ...(moreThan !== undefined && { threshold: { moreThan, within, per } }) };
     const rule = { ...definition, id: 'preview', from: null, usesContents: await admit(definition, context) };
     const result = await new RuleWatch(rule, context.store).update();
-    return { body: { ...outcomeOf(result, result.findings), ...(await noticesOf(context.store, rule, result)) } };
+    return { body: { ...outcomeOf(result, result.findings), ...(await noticesOf(context, rule, result)) } };
   },
 });
 
@@ -201,14 +204,14 @@ async function admit(
 
 /** Says why a rule may never match. */
 async function noticesOf(
-  store: UserStore,
+  { store, contents }: ContentsContext & { readonly store: UserStore },
   rule: Pick<Rule, 'search' | 'threshold' | 'usesContents'>,
   { matches }: RuleResult,
 ) {
   const query = await ruleQuery(store, rule, rule.usesContents);
   const notices = [
     ...(await unknownNamesOfSearch(store, query, matches.length === 0)),
-    ...(await contentsObstacles(store, query, rule.usesContents)),
+    ...(await contentsObstacles(store, query, contents)),
   ];
   return notices.length === 0 ? {} : { notices };
 }

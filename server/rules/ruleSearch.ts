@@ -4,18 +4,19 @@ import type { UserStore } from '#store/traceStore.ts';
 import type { RuleDefinition } from '#trace/rules/rule.ts';
 import { windowOf } from '#trace/rules/ruleFindings.ts';
 import { fieldWordsOf, readFieldMatch } from '#trace/search/contentsMatch.ts';
+import { termsOf } from '#trace/search/expression.ts';
 import { parseSearch } from '#trace/search/parseSearch.ts';
-import { problemText } from '#trace/search/problems.ts';
 import { suggestion } from '#trace/search/suggestion.ts';
-import { contentsParameters, type TraceQuery } from '#trace/search/traceQuery.ts';
-import { verbatim } from '#trace/texts/phrases.ts';
+import { isTime, tokenise } from '#trace/search/tokens.ts';
+import { contentsParameters, searchTexts, type TraceQuery } from '#trace/search/traceQuery.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import { parseInput } from '../http/parseInput.ts';
 import { invalidInput } from '../http/problems.ts';
-import { TraceListQuery } from '../traces/schemas.ts';
+import type { TraceListQuery } from '../traces/schemas.ts';
+import { checkParameters, readExpression, searchProblemText } from '../traces/searchExpression.ts';
 import { readTraceQuery, traceQueryOf } from '../traces/traceConditions.ts';
+import { knownOrganizations } from '../traces/writtenNames.ts';
 
 const TEXTS = defineTexts('ruleSearch', {
   empty: ['must not be empty, unless the rule has a threshold', '不能为空，除非规则设有阈值'],
@@ -53,26 +54,27 @@ export function readRuleSearch({ search, threshold }: Searching, organizations: 
   if (threshold !== undefined && !(windowOf(threshold) >= MIN_WINDOW_US && windowOf(threshold) <= MAX_WINDOW_US)) {
     throw invalid(TEXTS.window(), 'within');
   }
-  const { filter, since, until, problems } = parseSearch(search, { timeZone: 'UTC', organizations });
+  const { filter, problems } = parseSearch(search, { timeZone: 'UTC', organizations });
   const [problem] = problems;
   if (problem !== undefined) {
-    throw invalid(verbatim({ en: problemText(problem, 'en'), zh: problemText(problem, 'zh') }));
+    throw invalid(searchProblemText(problem));
   }
-  const text = filter.text ?? '';
+  const { expression, issues } = readExpression(filter.q ?? '');
+  const texts = [filter, ...termsOf(expression)].flatMap((term) => term.text ?? []);
+  const text = texts.join(' ');
   const meant = suggestion(text) === null ? null : suggestion(search);
   const word = fieldWordsOf(text).find((one) => readFieldMatch(one) === null);
   const mistake = [
     Object.keys(filter).length === 0 && threshold === undefined && TEXTS.empty(),
-    (since ?? until ?? filter.incident ?? null) !== null && TEXTS.timeless(),
+    (tokenise(search).some(isTime) || filter.incident !== undefined) && TEXTS.timeless(),
     meant !== null && TEXTS.misspelt({ meant }),
     word !== undefined && TEXTS.noNumber({ word }),
-    text.length > MAX_TEXT && TEXTS.tooLong(),
+    texts.some(({ length }) => length > MAX_TEXT) && TEXTS.tooLong(),
   ].findLast((one) => one !== false);
   if (mistake !== undefined) {
     throw invalid(mistake);
   }
-  const written = Object.entries(filter).map(([name, value]) => [name, Array.isArray(value) ? value : String(value)]);
-  const parsed = parseInput(TraceListQuery, Object.fromEntries(written) as object);
+  const parsed = issues.length > 0 ? { issues } : checkParameters(filter);
   if ('issues' in parsed) {
     throw invalidInput(parsed.issues, 'body');
   }
@@ -81,15 +83,17 @@ export function readRuleSearch({ search, threshold }: Searching, organizations: 
 }
 
 /** Whether a search cannot mean what it says without contents. */
-export const needsContents = (parameters: Parameters): boolean =>
-  contentsParameters(traceQueryOf(parameters)).length > 0 || fieldWordsOf(parameters.text ?? '').length > 0;
+export function needsContents(parameters: Parameters): boolean {
+  const query = traceQueryOf(parameters);
+  return contentsParameters(query).length > 0 || searchTexts(query).flatMap(fieldWordsOf).length > 0;
+}
 
 /** Whether a search looks into contents if its author has the right. */
 export const mayUseContents = (parameters: Parameters): boolean =>
-  parameters.text !== undefined || needsContents(parameters);
+  searchTexts(traceQueryOf(parameters)).length > 0 || needsContents(parameters);
 
 /** The store's query for a rule, with the names that the store knows now. */
 export async function ruleQuery(store: UserStore, rule: Searching, withContents: boolean): Promise<TraceQuery> {
-  const organizations = [...new Set((await store.nodes()).flatMap(({ msp }) => msp ?? []))];
+  const organizations = await knownOrganizations(store);
   return { ...(await readTraceQuery(store, readRuleSearch(rule, organizations))), withContents };
 }

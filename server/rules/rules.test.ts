@@ -222,3 +222,15 @@ test('says why a rule cannot match: an unknown function, or no stored contents',
   const { text } = await ask('holder', 'rules/preview?search=function:Tranfer+Value>1000');
   expect(text).toMatch(/no transaction is known to call the function Tranfer.*no contents of transactions are stored/);
 });
+
+test('evaluates a rule with operators, and checks its conditions below them too', async () => {
+  const preview = (user: User, search: string) => ask(user, `rules/preview?search=${encodeURIComponent(search)}`);
+  expect((await preview('holder', 'org:Org2MSP OR NOT Value>1000')).body).toMatchObject({ matches: 2 });
+  expect((await preview('holder', 'org:Org2MSP OR Vaule>1000')).text).toContain('Did you mean Value?');
+  expect((await preview('holder', 'org:Org2MSP OR since:1h')).text).toContain('a rule holds at all times');
+  expect((await preview('org1Plain', 'org:Org2MSP OR NOT Value>1000')).status).toBe(403);
+  expect((await preview('org1Plain', 'NOT Zoe')).body).toMatchObject({ matches: 5 });
+  await ask('holder', 'rules', { ...LARGE, search: 'state:lost OR Zoe' });
+  expect((await rulesOf('holder'))[1]?.outcome?.matches).toBe(5);
+  expect(await rulesOf('administrator')).toHaveLength(1);
+});

@@ -1,10 +1,11 @@
-import type { ContentsLookup } from '#trace/reader.ts';
+import type { UserStore } from '#store/traceStore.ts';
 import { fieldWordsOf, readFieldMatch } from '#trace/search/contentsMatch.ts';
 import { suggestion } from '#trace/search/suggestion.ts';
-import { contentsParameters, type TraceQuery } from '#trace/search/traceQuery.ts';
+import { contentsParameters, searchTexts, type TraceQuery } from '#trace/search/traceQuery.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { InputIssue } from '../http/parseInput.ts';
+import { type ContentsReader, unknownFields } from './unknownFields.ts';
 
 const TEXTS = defineTexts('contentsNotices', {
   noRight: [
@@ -27,37 +28,41 @@ const TEXTS = defineTexts('contentsNotices', {
 
 /** Says why a search could not use the contents that it asks about. Otherwise, an empty list would read as "it never happened". */
 export async function contentsObstacles(
-  store: Pick<ContentsLookup, 'hasContents'>,
+  store: UserStore,
   query: TraceQuery,
-  isAllowed: boolean,
+  contents: ContentsReader,
 ): Promise<InputIssue[]> {
-  const words = fieldWordsOf(query.text ?? '');
+  const words = searchTexts(query).flatMap(fieldWordsOf);
   const [path = words.length > 0 ? 'text' : null] = contentsParameters(query);
   if (path === null) {
-    return [];
+    return unknownFields(store, query, contents);
   }
-  if (!isAllowed) {
+  if (!contents.isAllowed) {
     return [{ path, ...messageOf(TEXTS.noRight({ word: words.join(' ') })) }];
   }
   if (!(await store.hasContents())) {
     return [{ path, ...messageOf(TEXTS.noneStored()) }];
   }
   const word = words.find((one) => readFieldMatch(one) === null);
-  return word === undefined ? [] : [{ path: 'text', ...messageOf(TEXTS.noNumber({ word })) }];
+  return word === undefined
+    ? unknownFields(store, query, contents)
+    : [{ path: 'text', ...messageOf(TEXTS.noNumber({ word })) }];
 }
 
 /** The notices about contents for the first page of a search. A misspelt filter gets none, because it has its own correction. */
 export async function contentsNotices(
-  store: Pick<ContentsLookup, 'hasContents'>,
+  store: UserStore,
   query: TraceQuery,
-  { isAllowed, isEmpty }: { readonly isAllowed: boolean; readonly isEmpty: boolean },
+  { contents, isEmpty }: { readonly contents: ContentsReader; readonly isEmpty: boolean },
 ): Promise<InputIssue[]> {
-  const text = query.text ?? '';
-  if (contentsParameters(query).length === 0 && (!isEmpty || suggestion(text) !== null)) {
+  const text = searchTexts(query).join(' ');
+  // Below OR or NOT, a condition that cannot match does not make the list empty.
+  const isInDoubt = isEmpty ? suggestion(text) === null : query.where !== undefined;
+  if (contentsParameters(query).length === 0 && !isInDoubt) {
     return [];
   }
-  const obstacles = await contentsObstacles(store, query, isAllowed);
-  const word = fieldWordsOf(text).find((one) => /^[a-z]+:/i.test(one));
+  const obstacles = await contentsObstacles(store, query, contents);
+  const word = fieldWordsOf(text).find((one) => /^[a-z]+[:：]/i.test(one));
   return obstacles.length > 0 || !isEmpty || word === undefined
     ? obstacles
     : [{ path: 'text', ...messageOf(TEXTS.asField({ word })) }];

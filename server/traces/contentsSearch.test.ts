@@ -9,6 +9,8 @@ const USERS = {
   holder: { name: 'holder', contents: true },
   other: { name: 'other', role: 'administrator' },
   elsewhere: { name: 'elsewhere', contents: true, visibility: { organizations: null, channels: ['other'] } },
+  orderer: { name: 'orderer', contents: true, visibility: { organizations: ['OrdererMSP'], channels: null } },
+  org1: { name: 'org1', contents: true, visibility: { organizations: ['Org1MSP'], channels: null } },
 } as const;
 
 let server: TestServer;
@@ -17,6 +19,7 @@ beforeAll(async () => {
     ...blockRecords({ number: 1, txs: { [txIdOf('aa')]: 'VALID', [txIdOf('bb')]: 'VALID' } }),
     storedContents(exampleContents('aa', { Owner: 'Zoe', Value: 1500, to: 'Max' })),
     storedContents(exampleContents('bb', { Owner: 'Zoe Smith', Value: 300 }, { txIndex: 1 })),
+    storedContents(exampleContents('bb', { Salary: 9 }, { block: 2, msp: 'Org2MSP' })),
   ]);
 });
 afterAll(() => server.stop());
@@ -45,6 +48,14 @@ test.each([
   ['field:to:max', 'aa'],
   ['-field:Owner:Zoe', 'bb'],
   ['content:"e smi"', 'bb'],
+  ['Owner:Zoe OR Value<500', 'bb aa'],
+  ['zoe AND NOT (Value>1000 OR state:failed)', 'bb'],
+  ['NOT Owner:"Zoe Smith"', 'aa'],
+  ['state:failed OR (org:Org1MSP peer:peer0.org1 Value>1000)', 'aa'],
+  ['Owner：Max，Zoe', 'aa'],
+  ['Owner：“Zoe\u00a0Smith”', 'bb'],
+  ['Value＞＝１，５００', 'aa'],
+  ['Value\u00a0≤\u00a01\u202f000', 'bb'],
 ])('finds for the typed search %s the transactions "%s"', async (text, found) => {
   expect(await answer('holder', text)).toEqual([found, '']);
 });
@@ -56,6 +67,13 @@ test.each([
   ['elsewhere', 'content:Zoe', 'no contents of transactions are stored'],
   ['holder', 'Value>many', 'Compare with a number'],
   ['holder', 'Owner:Nobody', 'also looked up as a field'],
+  ['holder', 'Owner：Nobody', 'also looked up as a field'],
+  ['holder', 'Owner： Zoe', 'without a space'],
+  ['holder', 'Vaule>1000', 'field Vaule. Did you mean Value?'],
+  ['holder', 'field:write.Onwer:Zoe', 'Did you mean write.Owner?'],
+  ['holder', 'Slaary>1', 'Did you mean Salary?'],
+  ['holder', 'Weight>1', 'no stored contents have a searchable field Weight'],
+  ['org1', 'Vaule>1000', 'Did you mean Value?'],
 ] as const)('tells the user "%s" why %s finds nothing', async (user, text, notice) => {
   expect(await answer(user, text)).toEqual(['', expect.stringContaining(notice)]);
 });
@@ -76,4 +94,38 @@ test('asks the store which live transactions an excluded field leaves', async ()
     server.store,
   );
   expect([...selected].map(({ txId }) => txId)).toEqual([txIdOf('bb')]);
+});
+
+test.each([
+  ['holder', 'Vaule>1000 OR Owner:Zoe', 'aa', 'Did you mean Value?'],
+  ['holder', 'NOT channel:mychanel', 'bb aa', 'Did you mean mychannel?'],
+  ['other', 'NOT Owner:Zoe', 'bb aa', 'needs the right to see contents'],
+] as const)(
+  'tells the user "%s" that a part of %s cannot match, although the list is not empty',
+  async (user, text, found, notice) => {
+    expect(await answer(user, text)).toEqual([found, expect.stringContaining(notice)]);
+  },
+);
+
+test.each(['other', 'elsewhere', 'orderer', 'org1'] as const)(
+  'answers the user "%s" the same for a hidden field, its misspelling, and a field that does not exist',
+  async (user) => {
+    for (const text of ['NAME>1', 'NOT NAME>1', 'NAME:9 OR state:lost', 'NAME: 9']) {
+      const answerFor = async (name: string) =>
+        (await answer(user, text.replace('NAME', name))).join().replaceAll(name, 'NAME');
+      const absent = await answerFor('Weight');
+      expect([await answerFor('Salary'), await answerFor('Slaary')]).toEqual([absent, absent]);
+    }
+  },
+);
+
+test.each([
+  ['state:valid OR NOT content:Zoe', 403, 'contents'],
+  ['state:valid OR', 400, 'A condition is missing'],
+  ['a OR code:VALLID', 400, 'Did you mean VALID?'],
+])('refuses q=%s of a user without the right to contents with status %d', async (q, status, message) => {
+  for (const path of ['traces', 'traces.csv', 'live', 'latency-map']) {
+    const response = await server.get(`/api/v1/${path}?q=${encodeURIComponent(q)}`, { 'x-user': 'other' });
+    expect([response.status, await response.text()]).toEqual([status, expect.stringContaining(message)]);
+  }
 });

@@ -98,7 +98,7 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
       const opened = await pages.next();
       const first = opened.done === true ? [] : opened.value;
       const isEmpty = first.length === 0;
-      setNoticeHeader(response, await contentsNotices(store, asked, { isAllowed: contents.isAllowed, isEmpty }), false);
+      setNoticeHeader(response, await contentsNotices(store, asked, { contents, isEmpty }), false);
       setNoticeHeader(response, await unknownNamesOfSearch(store, asked, isEmpty), query.strict);
       response
         .status(200)

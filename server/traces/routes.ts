@@ -34,7 +34,7 @@ export const searchTraces = jsonOperation({
   summary: 'Search transactions',
   description: `Returns a summary of each transaction, by default the newest first. To get the next page, pass \`next\` from the response as \`cursor\` and keep the other parameters.
 
-All conditions must hold. Of several values of one condition, any may match: \`code=MVCC_READ_CONFLICT,PHANTOM_READ_CONFLICT\`. The prefix \`not.\` excludes values: \`not.code=VALID\`.
+All conditions must hold. Of several values of one condition, any may match: \`code=MVCC_READ_CONFLICT,PHANTOM_READ_CONFLICT\`. The prefix \`not.\` excludes values: \`not.code=VALID\`. \`q\` combines conditions: \`q=state:failed OR duration:>2s\`.
 
 A channel, chaincode, function, participant or organisation that no record contains matches nothing, and \`notices\` of the first page lists the known ones.
 
@@ -57,8 +57,7 @@ For a user with the right to see contents, the words of \`text\` are also search
     const found = await store.traces(asked);
     const isEmpty = found.items.length === 0;
     const unknown = asked.cursor === undefined ? await unknownNamesOfSearch(store, asked, isEmpty) : [];
-    const { isAllowed } = contents;
-    const ofContents = asked.cursor === undefined ? await contentsNotices(store, asked, { isAllowed, isEmpty }) : [];
+    const ofContents = asked.cursor === undefined ? await contentsNotices(store, asked, { contents, isEmpty }) : [];
     // A word that looks like a field may be a key, so it is not an error.
     noticesOf([...unknown, ...ofContents.filter(({ path }) => path !== 'text')], query.strict);
     const page = { ...found, ...noticesOf([...unknown, ...ofContents], false) };

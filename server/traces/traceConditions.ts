@@ -1,13 +1,17 @@
 import type { z } from 'zod';
+import { mapTerms } from '#trace/search/expression.ts';
 import { ungrouped, type ValueType } from '#trace/search/field.ts';
 import { FIELDS } from '#trace/search/fields.ts';
+import { namesOrganization } from '#trace/search/tokens.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { shownIncidents } from '#trace/incidents/shownIncidents.ts';
 import { requireIncident } from '../incidents/findIncidents.ts';
 import { asUtc, given } from '../http/given.ts';
+import { invalidInput } from '../http/problems.ts';
 import type { TraceListQuery } from './schemas.ts';
-import { completeNames } from './writtenNames.ts';
+import { readExpression } from './searchExpression.ts';
+import { completeNames, knownOrganizations } from './writtenNames.ts';
 
 const TYPES = new Map<string, ValueType>(FIELDS.map(([name, { value }]) => [name, value]));
 
@@ -21,14 +25,15 @@ export interface ContentsSearch {
 /**
  * The store's query for the parameters of a search, with full names.
  * @param contents without it, the search does not look into contents
- * @throws ApiProblem `incident_not_found`, `forbidden`
+ * @throws ApiProblem `invalid_request`, `incident_not_found`, `forbidden`
  */
 export async function readTraceQuery(
   store: UserStore,
   { incident, ...parameters }: Parameters,
   contents?: ContentsSearch,
 ): Promise<TraceQuery> {
-  const named = await completeNames(store, traceQueryOf(parameters));
+  const organizations = namesOrganization(parameters.q ?? '') ? await knownOrganizations(store) : [];
+  const named = await completeNames(store, traceQueryOf(parameters, organizations));
   const { withContents } = (await contents?.search(store, named)) ?? {};
   const query = withContents === true ? { ...named, withContents } : named;
   if (incident === undefined) {
@@ -38,8 +43,22 @@ export async function readTraceQuery(
   return { ...query, among: [...(report.affected.get(requireIncident(report, incident).id) ?? [])] };
 }
 
-/** The conditions that need no store. */
-export function traceQueryOf({ strict: _strict, ...parameters }: Omit<Parameters, 'incident'>): TraceQuery {
+/** The conditions that need no store. @throws ApiProblem `invalid_request` */
+export function traceQueryOf(
+  { q, ...parameters }: Omit<Parameters, 'incident'>,
+  organizations: readonly string[] = [],
+): TraceQuery {
+  if (q === undefined) {
+    return termOf(parameters);
+  }
+  const { expression, issues } = readExpression(q, organizations);
+  if (issues.length > 0) {
+    throw invalidInput(issues, 'query');
+  }
+  return { ...termOf(parameters), where: mapTerms(expression, termOf) };
+}
+
+function termOf({ strict: _strict, ...parameters }: Omit<Parameters, 'incident' | 'q'>): TraceQuery {
   const query: Record<string, unknown> = {};
   const not: Record<string, unknown> = {};
   for (const [parameter, value] of Object.entries(given(parameters))) {

@@ -1,5 +1,6 @@
 import { valuesOf } from '#store/core/searchQuery.ts';
-import type { AnyOf, TraceQuery } from '#trace/search/traceQuery.ts';
+import { mapTerms, termsOf } from '#trace/search/expression.ts';
+import type { AnyOf, SearchTerm, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
 
 type Store = Pick<UserStore, 'nodes' | 'traces'>;
@@ -13,13 +14,23 @@ const CALLED = /^([^.\s]+)\.([^\s]+)$/;
  * `basic.CreateAsset`. A participant is left as it is if it is the end of an ID, or if not exactly one fits.
  */
 export async function completeNames(store: Store, query: TraceQuery): Promise<TraceQuery> {
-  const { participant, not } = query;
+  const { participant, not, where } = query;
+  const terms = new Map<SearchTerm, SearchTerm>();
+  for (const term of where ? termsOf(where) : []) {
+    terms.set(term, await completeNames(store, term));
+  }
   return {
     ...(await withCalled(store, query)),
+    ...(where && { where: mapTerms(where, (term) => terms.get(term) ?? term) }),
     ...(participant !== undefined && { participant: await complete(store, participant) }),
     ...(not?.participant !== undefined && { not: { ...not, participant: await complete(store, not.participant) } }),
   };
 }
+
+/** The MSP IDs whose beginnings a search may use. */
+export const knownOrganizations = async (store: Pick<Store, 'nodes'>): Promise<string[]> => [
+  ...new Set((await store.nodes()).flatMap(({ msp }) => msp ?? [])),
+];
 
 /** The text covers chaincode and function only one by one. */
 async function withCalled(store: Store, query: TraceQuery): Promise<TraceQuery> {

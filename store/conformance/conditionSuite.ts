@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import { type Searched, SHAPE_ATTRIBUTES } from '#trace/search/attributes.ts';
+import type { Expression } from '#trace/search/expression.ts';
 import type { Field } from '#trace/search/field.ts';
 import { FIELDS } from '#trace/search/fields.ts';
 import { predicateOf } from '#trace/search/predicate.ts';
@@ -15,6 +16,8 @@ import type { NewStore } from './storeUnderTest.ts';
 const distinct = <T>(values: readonly T[]) => [...new Set(values)];
 const oneOf = <T>(values: readonly T[]) => fc.constantFrom(...distinct(values));
 const some = <T>(values: fc.Arbitrary<T>) => fc.array(values, { maxLength: 3 });
+const combine = (parts: fc.Arbitrary<Expression<object>>) =>
+  fc.record({ kind: fc.constantFrom('all', 'any', 'none'), of: fc.array(parts, { minLength: 1, maxLength: 3 }) });
 
 /** Queries for every field of the table, mostly with values that select some of the traces but not all. */
 function queriesFor(
@@ -73,7 +76,11 @@ function queriesFor(
     },
   );
   const among = fc.subarray([...traces]).map((listed) => ({ among: listed }));
-  return some(fc.oneof(...conditions, among)).map((all) => Object.assign({}, ...all) as TraceConditions);
+  const terms = fc.oneof(...conditions).map((term) => ({ kind: 'term', term }) as const);
+  const where = fc.record({ where: combine(fc.oneof(terms, combine(terms))) });
+  return some(fc.oneof(...conditions, among, { arbitrary: where, weight: 12 })).map(
+    (all) => Object.assign({}, ...all) as TraceConditions,
+  );
 }
 
 const idsOf = (traces: readonly Searched[]) => traces.map(({ traceId }) => traceId);

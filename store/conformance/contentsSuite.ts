@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Contents, ContentValue } from '#trace/contents/contents.ts';
 import { contentsRecord } from '#trace/contents/contentsRecord.ts';
+import { type Expression, MAX_DEPTH, MAX_OPERANDS } from '#trace/search/expression.ts';
 import { predicateOf } from '#trace/search/predicate.ts';
-import { queryCondition, type TraceConditions } from '#trace/search/traceQuery.ts';
+import { queryCondition, type SearchTerm, type TraceConditions } from '#trace/search/traceQuery.ts';
 import type { View } from '#trace/search/view.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { VisibleStore } from '../visible/visibleStore.ts';
@@ -51,6 +52,14 @@ const CONTENTS = [
 ];
 const TRANSACTIONS = blockRecords({ number: 1, txs: Object.fromEntries(NAMES.map((name) => [txIdOf(name), 'VALID'])) });
 
+const joining =
+  (kind: 'all' | 'any' | 'none') =>
+  (...parts: readonly (SearchTerm | Expression<SearchTerm>)[]): Expression<SearchTerm> => ({
+    kind,
+    of: parts.map((part) => ('kind' in part ? part : { kind: 'term', term: part })),
+  });
+const [and, or, not] = [joining('all'), joining('any'), joining('none')];
+
 const SEARCHES: readonly (readonly [TraceConditions, string])[] = [
   [{ field: 'Owner:Zoe' }, 'aa'],
   [{ field: 'OWNER=zoe' }, 'aa'],
@@ -81,6 +90,13 @@ const SEARCHES: readonly (readonly [TraceConditions, string])[] = [
   [{ text: 'Owner:Zoe' }, 'aa'],
   [{ text: 'Owner:"Zoe Smith, Jr." Value>1000' }, 'bb'],
   [{ text: 'CoOwner:"Zoe Smith"' }, ''],
+  [{ where: or({ field: 'Owner:Zoe' }, { txId: txIdOf('ee') }) }, 'aa ee'],
+  [{ where: and({ content: 'Zoe' }, not(or({ text: 'Value>1000' }, { content: 'needle' }))) }, 'aa'],
+  [{ where: not({ text: 'Vaule>1000' }) }, 'aa bb cc dd ee'],
+  [{ hasField: 'Owner' }, 'aa bb'],
+  [{ hasField: 'items.price' }, 'bb'],
+  [{ hasField: 'Own' }, ''],
+  [{ hasField: '' }, 'aa bb cc dd'],
 ];
 
 async function found(store: TraceStore, query: TraceConditions): Promise<string> {
@@ -156,7 +172,14 @@ export function contentsSuite(newStore: NewStore): void {
       const store = await filled();
       expect(await found(store, { text: 'Zoe' })).toBe('');
       expect(await found(store, { text: 'Owner:Zoe' })).toBe('');
-      for (const query of [{ field: 'Owner:Zoe' }, { content: 'Zoe' }, { not: { content: 'Zoe' } }]) {
+      expect(await found(store, { where: not({ text: 'Zoe' }) })).toBe('aa bb cc dd ee');
+      expect(await found(store, { hasField: 'Owner' })).toBe('');
+      for (const query of [
+        { where: not({ content: 'Zoe' }) },
+        { field: 'Owner:Zoe' },
+        { content: 'Zoe' },
+        { not: { content: 'Zoe' } },
+      ]) {
         await expect(store.countTraces(query, 1)).rejects.toMatchObject({ code: 'invalid_query' });
       }
     });
@@ -179,6 +202,35 @@ export function contentsSuite(newStore: NewStore): void {
       expect(await seenBy(['Org1MSP'])).toEqual(['aa', 'dd ee', 4, true]);
       expect(await seenBy(['OrdererMSP'])).toEqual(['', 'aa bb cc dd ee', 0, false]);
       expect(await seenBy(['Org1MSP'], ['other'])).toEqual(['', '', 0, false]);
+    });
+
+    it('reveals no hidden contents through OR, NOT or the name of a field', async () => {
+      const store = await filled();
+      const view: View = {
+        organizations: ['OrdererMSP'],
+        channels: null,
+        orderers: ['OrdererMSP/orderer1.example.com'],
+      };
+      const seen = (query: TraceConditions) => found(store, { view, withContents: true, ...query });
+      expect(await seen({ where: not({ text: 'Zoe' }) })).toBe('aa bb cc dd ee');
+      expect(await seen({ where: or({ field: 'Owner:Zoe' }, { txId: txIdOf('ee') }) })).toBe('ee');
+      expect(await seen({ hasField: 'Owner' })).toBe('');
+      expect(await seen({ where: or({ channel }, not({ channel })), view: { ...view, channels: ['other'] } })).toBe('');
+    });
+
+    it('answers the largest and deepest search that the language allows, within a view', async () => {
+      const store = await filled();
+      const words = Array.from({ length: MAX_OPERANDS - 2 * MAX_DEPTH - 3 }, (_, n) => ({ text: `Absent:${n}` }));
+      let where = or({ text: 'Owner:Zoe' }, ...words);
+      for (let depth = 0; depth <= MAX_DEPTH; depth++) {
+        where = or({ text: `absent${depth}` }, and({ text: 'org1' }, where));
+      }
+      const view: View = {
+        organizations: ['Org1MSP'],
+        channels: [channel],
+        orderers: ['OrdererMSP/orderer1.example.com'],
+      };
+      expect(await found(store, { where, view, withContents: true })).toBe('aa');
     });
 
     it('deletes old contents by their own retention and keeps the traces, and deletes them with the traces', async () => {

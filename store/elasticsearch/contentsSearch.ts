@@ -50,6 +50,9 @@ function matchClause(match: ContentsMatch): Clause {
   if ('text' in match) {
     return { wildcard: { texts: `*${literal(match.text)}*` } };
   }
+  if ('exists' in match) {
+    return match.exists === '' ? { exists: { field: 'fields' } } : { prefix: { fields: `${match.exists}\t` } };
+  }
   const start = `${match.name}\t`;
   return 'values' in match
     ? { terms: { fields: match.values.map((value) => start + value) } }

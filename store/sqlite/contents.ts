@@ -82,6 +82,9 @@ function matchSql(match: ContentsMatch): Sql {
   if ('text' in match) {
     return { sql: 'instr(texts, ?) > 0', values: [match.text] };
   }
+  if ('exists' in match) {
+    return { sql: 'instr(fields, ?) > 0', values: [match.exists === '' ? '\t' : `.${match.exists}\t`] };
+  }
   const start = `.${match.name}\t`;
   if ('values' in match) {
     const sql = 'instr(fields, ?) > 0';

@@ -61,6 +61,19 @@ test('finds the transactions that Org2 started in the last hour in three clicks'
   expect(opened.complaints).toEqual([]);
 });
 
+test('combines conditions with OR, and applies a clicked filter to all of them', async () => {
+  const box = page.getByLabel('Transaction ID, or words and filters');
+  await box.fill('org：Org2 OR org：Org1');
+  await box.press('Enter');
+  await expectTotal('startedBy=Org1MSP,Org2MSP');
+  await page.getByRole('button', { name: 'went wrong today' }).click();
+  await expectTotal(`startedBy=Org1MSP,Org2MSP&hasProblem=true&from=${now.toISOString().slice(0, 10)}T00:00:00Z`);
+  await box.fill('(asset1 OR asset2');
+  await box.press('Enter');
+  await page.getByRole('alert').getByText('is unmatched').waitFor();
+  expect(opened.complaints).toEqual([]);
+});
+
 test('lists the failures of today in one click, and downloads them as CSV and NDJSON', async () => {
   await page.getByRole('button', { name: 'went wrong today' }).click();
   const count = await expectTotal(`hasProblem=true&from=${now.toISOString().slice(0, 10)}T00:00:00Z`);

@@ -5,13 +5,17 @@ export type ContentsMatch =
   /** A field whose path ends with the name has one of the values. */
   | { readonly name: string; readonly values: readonly string[] }
   /** Such a field is a number in this range, which includes both ends. */
-  | { readonly name: string; readonly min: number; readonly max: number };
+  | { readonly name: string; readonly min: number; readonly max: number }
+  /** There is such a field. The empty name stands for any field. */
+  | { readonly exists: string };
 
 /** Of a field's path, a search can name so many members, counted from its end. */
 export const MAX_PATH_NAMES = 4;
 
 const NAME = String.raw`[\p{L}_@$][\p{L}\p{N}_@$-]*(?:\.[\p{L}\p{N}_@$-]+){0,${MAX_PATH_NAMES - 1}}`;
-const FIELD_CONDITION = new RegExp(`^(${NAME})(:?[<>]=?|[:=：])(.+)$`, 'su');
+const SIGN = '[:：]?(?:[<>＜＞][=＝]?|[≤≥])|[:=：＝]';
+const FIELD_CONDITION = new RegExp(`^(${NAME})(${SIGN})(.+)$`, 'su');
+const FIELD_NAME = new RegExp(`^${NAME}(?=${SIGN})`, 'u');
 const QUOTED_FIELD = new RegExp(`^${NAME}:"(.*)"$`, 'su');
 const WORD = new RegExp(String.raw`${NAME}:"(?:[^"]|"")*"(?!\S)|\S+`, 'gu');
 const NUMBER = /^-?(?:\d+|\d{1,3}(?:,\d{3})+)(?:\.\d+)?$/;
@@ -32,20 +36,30 @@ export function readFieldMatch(written: string): ContentsMatch | null {
     return null;
   }
   const name = folded(path);
-  if (/[<>]/.test(sign)) {
+  if (/[<>＜＞≤≥]/.test(sign)) {
     const bound = numberOf(value);
-    const isAbove = sign.includes('>');
-    const end = bound === null || sign.endsWith('=') ? bound : neighbour(bound, isAbove ? 1 : -1);
+    const isAbove = /[>＞≥]/.test(sign);
+    const end = bound === null || /[=＝≤≥]/.test(sign) ? bound : neighbour(bound, isAbove ? 1 : -1);
     return end === null ? null : { name, min: isAbove ? end : -Infinity, max: isAbove ? Infinity : end };
   }
-  const [min = null, max = null, ...more] = value.split('..').map(numberOf);
+  const [min = null, max = null, ...more] = value.split(/[.．。]{2}/).map(numberOf);
   if (min !== null && max !== null && more.length === 0) {
     return min <= max ? { name, min, max } : null;
   }
   const quoted = /^"(.*)"$/s.exec(value)?.[1];
-  const values = quoted === undefined ? value.split(',').filter((one) => one !== '') : [quoted.replaceAll('""', '"')];
+  const values = quoted === undefined ? listed(value) : withPlainSpaces(quoted.replaceAll('""', '"'));
   return values.length === 0 ? null : { name, values: values.map(folded) };
 }
+
+/** Full-width commas and digits may come from the keyboard, or be part of the stored value. Both readings match. */
+const listed = (text: string): string[] =>
+  [...new Set([...text.split(','), ...text.normalize('NFKC').split(/[,、]/)])].filter((one) => one !== '');
+
+/** The text, and the same with plain spaces if it has no-break ones, which nobody can see. */
+export const withPlainSpaces = (text: string): string[] => [...new Set([text, text.replaceAll(/\p{Zs}/gu, ' ')])];
+
+/** The name with which `Value>1000` or `Owner:` begins, as it is written; null for other words. */
+export const fieldNameOf = (word: string): string | null => FIELD_NAME.exec(word)?.[0] ?? null;
 
 /** The words of a search's text. `Owner:"Zoe Smith"` is one. */
 export const wordsOf = (text: string): string[] => text.match(WORD) ?? [];
@@ -56,7 +70,8 @@ export const fieldWordsOf = (text: string): string[] => wordsOf(text).filter((wo
 /** The text within the quotes of `name:"…"`; null for any other word. */
 export const quotedIn = (word: string): string | null => QUOTED_FIELD.exec(word)?.[1]?.replaceAll('""', '"') ?? null;
 
-function numberOf(text: string): number | null {
+function numberOf(written: string): number | null {
+  const text = written.replaceAll(/[，-９]/g, (sign) => sign.normalize('NFKC'));
   const number = Number(text.replaceAll(',', ''));
   return NUMBER.test(text) && Number.isFinite(number) ? number : null;
 }

@@ -4,7 +4,8 @@ import { SEVERITIES, type Severity } from '../severities.ts';
 import { FAILED_STATES, TX_STATES } from '../states.ts';
 import { VALIDATION_CODES } from '../validationCodes.ts';
 import { all, any, between, type Condition, has, inContents, InvalidCondition, NEVER, not } from './condition.ts';
-import { folded, quotedIn, readFieldMatch, wordsOf } from './contentsMatch.ts';
+import { folded, quotedIn, readFieldMatch, withPlainSpaces, wordsOf } from './contentsMatch.ts';
+import { MAX_DEPTH, MAX_OPERANDS } from './expression.ts';
 import { excludable, type Field, type Filter, several, single } from './field.ts';
 import { readCalled, readDurations, readValues } from './writtenValues.ts';
 
@@ -19,8 +20,8 @@ const isPrefix = (key: string) => key.length > 1 && key.endsWith('*');
 const NOT_A_TIME: NonNullable<Filter['invalid']> = {
   kind: 'time',
   text: [
-    '{token} is not a time. Try since:1h, since:today, since:YYYY-MM-DD or since:YYYY-MM-DDThh:mm:ssZ.',
-    '{token} 不是时间。例如 since:1h、since:today、since:YYYY-MM-DD 或 since:YYYY-MM-DDThh:mm:ssZ。',
+    '{token} is not a time. Try since:1h, since:today, since:YYYY-MM-DD or since:YYYY-MM-DDThh:mm:ssZ. The day must exist, and a time zone is Z or an offset such as +08:00.',
+    '{token} 不是时间。例如 since:1h、since:today、since:YYYY-MM-DD 或 since:YYYY-MM-DDThh:mm:ssZ。日期必须存在，时区请写成 Z 或 +08:00 这样的偏移量。',
   ],
 };
 
@@ -348,7 +349,13 @@ export const SEARCH_FIELDS = {
       selects: 'text in the [contents](#contents): arguments, written values, return value and event',
       example: 'Zoe',
     },
-    condition: (texts) => any(...texts.filter((text) => text !== '').map((text) => inContents({ text: folded(text) }))),
+    condition: (texts) =>
+      any(
+        ...texts
+          .filter((text) => text !== '')
+          .flatMap(withPlainSpaces)
+          .map((text) => inContents({ text: folded(text) })),
+      ),
   }),
   incident: single({
     value: { type: 'text', maxLength: 512 },
@@ -361,6 +368,11 @@ export const SEARCH_FIELDS = {
         'the transactions that an [incident](../operate/incidents.md) affected, by its ID. Such a list has no live updates',
       example: 'ID',
     },
+    condition: null,
+  }),
+  q: single({
+    value: { type: 'text', maxLength: 4000 },
+    description: `A search as in the search box, with \`AND\`, \`OR\`, \`NOT\` and brackets, but without \`incident:\`. Up to ${MAX_OPERANDS} words and values, and ${MAX_DEPTH} levels of brackets. Dates without an offset are in UTC`,
     condition: null,
   }),
 };

@@ -1,13 +1,24 @@
 import { instantOf, offsetOf } from '#base/timeZone.ts';
+import { combined, conjunctsOf, type Expression, mapTerms, MAX_OPERANDS, termsOf } from './expression.ts';
 import type { SearchContext, SearchParameters } from './field.ts';
 import { invalidValueOf, type SearchProblem } from './problems.ts';
-import { ALIASES, FILTERS, type Token, tokenise, tokenValue, tokenValues, valuesOf, writeToken } from './tokens.ts';
+import {
+  ALIASES,
+  FILTERS,
+  isTime,
+  type Token,
+  type TokenTree,
+  tokenTree,
+  valuesOf,
+  writeToken,
+  writeTree,
+} from './tokens.ts';
 import type { FieldParameters } from './traceQuery.ts';
+import { isAmbiguousDate } from './writtenDates.ts';
 import { readValue, readValues, TODAY } from './writtenValues.ts';
 
 export interface ParsedSearch {
-  readonly tokens: readonly Token[];
-  /** The API's parameters, except for the times. */
+  /** The API's parameters, except for the times. `q` has what the others cannot express. */
   readonly filter: Omit<FieldParameters, 'from' | 'to'>;
   /** ISO time, `today`, or microseconds before now. */
   readonly since: string | number | null;
@@ -27,7 +38,63 @@ function idsIn(text: string): string[] {
 
 /** Parses the search text. Never throws. Invalid tokens are ignored and reported in `problems`. */
 export function parseSearch(text: string, context: SearchContext): ParsedSearch {
-  const tokens = tokenise(text.trim());
+  const tree = tokenTree(text.trim());
+  if ('token' in tree) {
+    return { ...parseTerm([], context), problems: [tree] };
+  }
+  const [plain, rest]: [Token[], TokenTree[]] = [[], []];
+  const taken = new Set<string>();
+  for (const part of conjunctsOf(tree)) {
+    const names = part.kind === 'term' ? parametersSetBy(parseTerm(part.term, context)) : [];
+    // As one parameter, `key:a AND key:b` would select either key.
+    if (part.kind === 'term' && !names.some((name) => taken.has(name))) {
+      plain.push(...part.term);
+      names.forEach((name) => taken.add(name));
+    } else {
+      rest.push(part);
+    }
+  }
+  const parsed = parseTerm(plain, context);
+  if (rest.length === 0) {
+    return parsed;
+  }
+  const q = writeTree(combined('all', rest));
+  const { problems } = parseExpression(q, context);
+  return { ...parsed, filter: { ...parsed.filter, q }, problems: [...parsed.problems, ...problems] };
+}
+
+/** A severity counts as a finding, because together they test the same finding. */
+const parametersSetBy = ({ filter, since, until }: ParsedSearch): string[] =>
+  Object.entries({ ...filter, since, until }).flatMap(([name, value]) =>
+    value === null ? [] : [name === 'minSeverity' ? 'finding' : name],
+  );
+
+/** Parses the parameter `q`. Never throws. */
+export function parseExpression(
+  text: string,
+  context: SearchContext,
+): { readonly expression: Expression<ParsedSearch>; readonly problems: readonly SearchProblem[] } {
+  const tree = tokenTree(text.trim());
+  if ('token' in tree) {
+    return { expression: combined('any', []), problems: [tree] };
+  }
+  const expression = mapTerms(tree, (term) => parseTerm(term, context));
+  const problems = termsOf(expression).flatMap((term) => {
+    if (term.filter.incident !== undefined) {
+      return [{ kind: 'notCombinable', token: 'incident:' }];
+    }
+    // A term of nothing but punctuation would select everything.
+    return parametersSetBy(term).length + term.problems.length === 0
+      ? [{ kind: 'operand', token: text }]
+      : term.problems;
+  });
+  const operands = termsOf(tree)
+    .flat()
+    .flatMap(({ value }) => value.split(/[\s,，、;]+/));
+  return { expression, problems: operands.length > MAX_OPERANDS ? [{ kind: 'tooLarge', token: '' }] : problems };
+}
+
+function parseTerm(tokens: readonly Token[], context: SearchContext): ParsedSearch {
   const found: Record<string, SearchParameters[string]> = {};
   const words: string[] = [];
   const problems: SearchProblem[] = [];
@@ -59,13 +126,14 @@ export function parseSearch(text: string, context: SearchContext): ParsedSearch 
     found['text'] = words.join(' ').slice(0, 256);
   }
   const { from: since = null, to: until = null, ...filter } = found;
+  const written = (name: string) => tokens.filter(({ key }) => ALIASES[key ?? ''] === name).flatMap(valuesOf);
   if (endsBeforeStart(since, until)) {
-    problems.push({ kind: 'reversed', token: `since:${tokenValue(text, 'since')} until:${tokenValue(text, 'until')}` });
+    problems.push({ kind: 'reversed', token: `since:${written('from').at(-1)} until:${written('to').at(-1)}` });
   }
   if (Number(filter['minDurationUs']) > Number(filter['maxDurationUs'])) {
-    problems.push({ kind: 'reversed', token: `duration:${tokenValues(text, 'duration').join(' duration:')}` });
+    problems.push({ kind: 'reversed', token: `duration:${written('minDurationUs').join(' duration:')}` });
   }
-  return { tokens, filter, since: since as ParsedSearch['since'], until: until as ParsedSearch['until'], problems };
+  return { filter, since: since as ParsedSearch['since'], until: until as ParsedSearch['until'], problems };
 }
 
 /** A relative time and an absolute one can be in either order, depending on when the search is made. */
@@ -90,6 +158,9 @@ function readFilter(
   const isBoolean = field.value.type === 'boolean';
   if (isNegated && !isBoolean && field.isExcludable !== true) {
     return 'notExcludable';
+  }
+  if (isTime(token) && isAmbiguousDate(token.value)) {
+    return 'ambiguousDate';
   }
   const readByType = () => {
     const value =
@@ -125,5 +196,20 @@ export function searchParameters(
     const midnight = new Date(nowMillis + offsetOf(timeZone, nowMillis)).setUTCHours(24 * daysLater, 0, 0, 0);
     return new Date(instantOf(timeZone, midnight)).toISOString();
   };
-  return { ...filter, ...(since !== null && { from: time(since, 0) }), ...(until !== null && { to: time(until, 1) }) };
+  return {
+    ...filter,
+    ...(filter.q !== undefined && { q: withExactTimes(filter.q, nowMillis, timeZone) }),
+    ...(since !== null && { from: time(since, 0) }),
+    ...(until !== null && { to: time(until, 1) }),
+  };
+}
+
+/** The server knows neither the user's time zone, nor when the first page was loaded. */
+function withExactTimes(q: string, nowMillis: number, timeZone: string): string {
+  const exact = (token: Token): Token => {
+    const { from, to } = searchParameters(parseTerm([token], { timeZone }), nowMillis, timeZone);
+    return { ...token, value: from ?? to ?? token.value };
+  };
+  const tree = tokenTree(q);
+  return 'token' in tree ? q : writeTree(mapTerms(tree, (term) => term.map(exact)));
 }

@@ -1,4 +1,5 @@
 import type { Template } from '../texts/templates.ts';
+import { MAX_DEPTH, MAX_OPERANDS } from './expression.ts';
 import type { Field, Filter } from './field.ts';
 import { FIELDS } from './fields.ts';
 
@@ -18,6 +19,30 @@ const GENERAL: Readonly<Record<string, Template>> = {
   notExcludable: [
     '{token}: this filter cannot be excluded. Remove the minus.',
     '{token}：此条件不能排除。请去掉减号。',
+  ],
+  operand: [
+    'A condition is missing at “{token}”. Add one, or put AND, OR or NOT in quotes to search for the word.',
+    '“{token}”处缺少条件。请补上条件；如需搜索 AND、OR 或 NOT 这个词，请加引号。',
+  ],
+  bracket: [
+    'The bracket “{token}” is unmatched. Put brackets around whole filters, as in (state:lost OR org:Org2), and quotes around a value with a bracket.',
+    '括号“{token}”不成对。请用括号括起完整的条件，例如 (state:lost OR org:Org2)；含括号的值请加引号。',
+  ],
+  tooDeep: [
+    `Brackets can be nested ${MAX_DEPTH} levels deep. Remove some of them.`,
+    `括号最多嵌套 ${MAX_DEPTH} 层。请去掉一些括号。`,
+  ],
+  tooLarge: [
+    `AND, OR and NOT can combine up to ${MAX_OPERANDS} words and values. Split the search.`,
+    `AND、OR 和 NOT 最多可组合 ${MAX_OPERANDS} 个词和值。请拆分搜索。`,
+  ],
+  notCombinable: [
+    '{token} applies to the whole search. Write it once, outside OR and NOT. In the API, it is a parameter of its own.',
+    '{token} 作用于整个搜索。请只写一次，并放在 OR 和 NOT 之外。在 API 中它是单独的参数。',
+  ],
+  ambiguousDate: [
+    '{token} can have the day or the month first. Write the date as YYYY-MM-DD.',
+    '{token} 无法区分日和月。请将日期写成 YYYY-MM-DD。',
   ],
   notCalled: [
     '{token}: exclude either the chaincode or the function, as in -function:CreateAsset.',

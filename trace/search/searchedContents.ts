@@ -5,6 +5,9 @@ import { type ContentsMatch, folded, MAX_PATH_NAMES } from './contentsMatch.ts';
 export interface SearchedField {
   /** Each name follows a dot: `.write.owner`. */
   readonly path: string;
+  /** The two parts of the whole path, in their own case: `write` and `Owner`. */
+  readonly root: string;
+  readonly names: string;
   readonly text: string;
   readonly number: number | undefined;
 }
@@ -39,7 +42,7 @@ export function searchedContents({
       // The beginning of a value is not the value.
       if (written.length <= MAX_SEARCHED_LENGTH && fields.size < MAX_FIELDS && !(value?.cut && names === '')) {
         const path = pathOf(root, names);
-        fields.set(`${path}\t${text}`, { path, text, number });
+        fields.set(`${path}\t${text}`, { path, root, names, text, number });
       }
     }
   };
@@ -61,6 +64,9 @@ export function matchesContents(match: ContentsMatch, contents: RecordedContents
   const { texts, fields } = searchedContents(contents);
   if ('text' in match) {
     return texts.some((text) => text.includes(match.text));
+  }
+  if ('exists' in match) {
+    return fields.some(({ path }) => match.exists === '' || path.endsWith(`.${match.exists}`));
   }
   return fields.some(
     ({ path, text, number }) =>

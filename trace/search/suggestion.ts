@@ -30,8 +30,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   区块: 'block',
 };
 const LEAST_LETTERS = 3;
-/** `state=failed`, `!state:failed`, `not.state=failed`, `NOT state:failed` */
-const CONDITION = /(?<!\S)(NOT\s+|not\.|[-!])?([A-Za-z]+|\p{Script=Han}+)(!?==?|[:：])(?=[^\s=:])/gu;
+/** `state=failed`, `!state:failed`, `not.state=failed` */
+const CONDITION = /(?<![^\s(（])(not\.|[-!])?([A-Za-z]+|\p{Script=Han}+)(!?==?|[:：])(?=[^\s=:])/gu;
 
 /** The search that somebody probably meant who used other signs or names for filters; null if nothing is to be changed. */
 export function suggestion(text: string): string | null {
@@ -40,9 +40,8 @@ export function suggestion(text: string): string | null {
       const key = keyFor(name.toLowerCase());
       return key === null ? written : `${not !== undefined || sign.startsWith('!') ? '-' : ''}${key}:`;
     })
-    .replaceAll(/(?<!\S)AND\s+(?=-?[a-z]+:)/g, '')
     // A word cannot be excluded, but a field can.
-    .replaceAll(/(?<!\S)-(?=([a-z]+)[:<>][^\s"])/gi, (minus, name: string) =>
+    .replaceAll(/(?<![^\s(（])-(?=([a-z]+)[:<>][^\s"])/gi, (minus, name: string) =>
       ALIASES[name.toLowerCase()] === undefined ? '-field:' : minus,
     )
     // A transaction has the code of its first copy, and a finding for further ones.

@@ -1,4 +1,9 @@
+import { fieldWordsOf } from './contentsMatch.ts';
+import { conjunctsOf, type Expression, mapTerms } from './expression.ts';
 import { type FieldName, FIELDS } from './fields.ts';
+import { type Operator, operatorOf, parseOperators, splitAtOperators, writeOperators } from './operators.ts';
+import type { SearchProblem } from './problems.ts';
+import { isoSpelling, WRITTEN_DATE } from './writtenDates.ts';
 
 /*
  * The language of the search box and of `ftl traces`: words and `key:value` tokens, in any order, values with spaces in "quotes".
@@ -6,7 +11,7 @@ import { type FieldName, FIELDS } from './fields.ts';
  *   channel:mychannel state:invalid -code:MVCC_READ_CONFLICT org:Org2MSP,Org3MSP duration:>2s chaincode:basic.CreateAsset since:1h be8ab01d
  *
  * A minus excludes a value. Values are separated by commas, or the token is repeated: any of them may match. A quote within quotes is
- * written twice.
+ * written twice. AND, OR, NOT and brackets combine tokens.
  */
 
 export interface Token {
@@ -40,16 +45,34 @@ const ONLY_FILTERS = new RegExp(
 );
 const SPACES: readonly (readonly [RegExp, string])[] = [
   [/\b(state|outcome):\s*in progress\b/gi, '$1:in_progress'],
-  [/\b(since|from|until|to):\s*(\d{4}-\d\d-\d\d) +(\d\d:\d\d)/gi, '$1:$2T$3'],
   [
     /\b(duration|took|since|from|until|to):\s*([<>]=?)?\s*(\d+(?:\.\d+)?)\s*([uµm]?s|m|min|h|d|w)(?: ago)?(?=\s|$)/gi,
     '$1:$2$3$4',
   ],
-  [/(?<!\S)(\p{L}[\p{L}\d_.]*) *([<>]=?) *(?=-?\d)/gu, '$1$2'],
+  [/(?<!\S)(\p{L}[\p{L}\d_.]*) *([<>＜＞][=＝]?|[≤≥]) *(?=[-－]?[\d０-９])/gu, '$1$2'],
 ];
-const FULL_WIDTH_FILTER = new RegExp(String.raw`(?<!\S)[-－]?[a-zａ-ｚ]+[:：]\S+`, 'gi');
+const DATE_FILTER = new RegExp(String.raw`(?<!\S)(since|from|until|to):\s*(${WRITTEN_DATE})(?!\S)`, 'gi');
+/** A time of day after a filter is part of its value. */
+const FULL_WIDTH_FILTER = /(?<!\S)[-－]?[a-zａ-ｚ]+(?:[:：]| ：)(?: (?=[\d０-９＜＞]))?\S*(?: [\d０-９]{1,2}：\S+)?/gi;
 /** The signs that have a meaning in a filter, letters and digits. Others can be part of a name. */
-const FULL_WIDTH_SIGN = /[０-９Ａ-Ｚａ-ｚ：，－＜＞．]/g;
+const FULL_WIDTH_SIGN = /[０-９Ａ-Ｚａ-ｚ：，－＜＞＝．＊]/g;
+/** Documents put these spaces between the thousands of a number. */
+const SPACED_NUMBER = /(?<=[:：<>=＜＞＝≤≥.]\s?-?)\d{1,3}(?:[\u00a0\u2009\u202f]\d{3})+(?!\d)/g;
+
+/** Replaces the quotes and spaces of word processors and Chinese keyboards. What is in quotes stays as it is. */
+function plainTypography(text: string): string {
+  return text
+    .replaceAll(/"[^"]*"?|(?<![^\s:：(（])[“„＂]([^"“„”＂]*)[”“＂]/g, (all, inner?: string) =>
+      inner === undefined ? all : `"${inner}"`,
+    )
+    .replaceAll(/([^"]*)("[^"]*"?)?/g, (_, outside: string, quoted?: string) => {
+      const plain = outside
+        .replaceAll(/[\u00ad\u200b\u2060]/g, '')
+        .replaceAll(SPACED_NUMBER, (number) => number.replaceAll(/\s/g, ''))
+        .replaceAll(/\s+/g, ' ');
+      return quoted === undefined ? plain : plain.replace(/：$/, ':') + quoted;
+    });
+}
 
 /** Filters in the form that the page writes. People also type full-width signs, a space after the colon, and spaces in times and durations. */
 function usualForm(text: string): string {
@@ -58,17 +81,21 @@ function usualForm(text: string): string {
       return part;
     }
     const halfWidth = part.replaceAll(FULL_WIDTH_FILTER, (filter) => {
-      const written = filter.replaceAll(FULL_WIDTH_SIGN, (sign) => sign.normalize('NFKC'));
+      const written = filter.replace(' ：', ':').replaceAll(FULL_WIDTH_SIGN, (sign) => sign.normalize('NFKC'));
       return ALIASES[/^-?([a-z]+):/i.exec(written)?.[1]?.toLowerCase() ?? ''] === undefined ? filter : written;
     });
-    return SPACES.reduce((written, [spaced, joined]) => written.replaceAll(spaced, joined), halfWidth);
+    const dated = halfWidth.replaceAll(
+      DATE_FILTER,
+      (_, key: string, date: string) => `${key}:${quote(isoSpelling(date))}`,
+    );
+    return SPACES.reduce((written, [spaced, joined]) => written.replaceAll(spaced, joined), dated);
   });
   const isSearch = ONLY_FILTERS.test(parts.join('"'));
   return parts.map((part, index) => (isSearch && index % 2 === 0 ? part.replaceAll(/:\s+/g, ':') : part)).join('"');
 }
 
-/** Tokens in the order of the text. An open quote extends to the end. */
-export function tokenise(text: string): Token[] {
+/** The tokens of a text without operators. An open quote extends to the end. */
+function readTokens(text: string): Token[] {
   const tokens: Token[] = [];
   for (const match of usualForm(text).matchAll(
     /(?:(-?)([A-Za-z]+|\p{L}[\p{L}\d_.]*(?=:")):)?(?:"((?:[^"]|"")*)"?|(\S+))/gu,
@@ -80,22 +107,73 @@ export function tokenise(text: string): Token[] {
     if (name === undefined && key !== null && ALIASES[key] !== undefined) {
       tokens.push({ key, value: '', ...negated });
     } else if (name !== undefined && key !== null && (ALIASES[key] !== undefined || quoted !== undefined)) {
-      const value = quoted?.replaceAll('""', '"') ?? plain;
+      const written = quoted?.replaceAll('""', '"') ?? plain;
+      const value = isTime({ key }) ? isoSpelling(written) : written;
       tokens.push({ key, value, ...negated, ...(quoted !== undefined && { isQuoted: true }) });
     } else {
       // IDs like `block:4:0` and addresses such as `localhost:7051` are plain words.
       const value = quoted?.replaceAll('""', '"') ?? all;
       if (value !== '') {
-        tokens.push({ key: null, value });
+        tokens.push({ key: null, value, ...(quoted !== undefined && { isQuoted: true }) });
       }
     }
   }
   return tokens;
 }
 
+export const isTime = ({ key }: Pick<Token, 'key'>): boolean => ['from', 'to'].includes(ALIASES[key ?? ''] ?? '');
+
+const isToken = (item: Operator | Token | undefined): item is Token => typeof item === 'object';
+const isPlainWord = (item: Operator | Token): boolean =>
+  isToken(item) && item.key === null && fieldWordsOf(item.value).length === 0 && !/^[\da-f]{8,64}$/i.test(item.value);
+
+/**
+ * Tokens and operators. People also paste messages, which have brackets and the word "not". So in a text with plain words, operators are
+ * in capitals. Brackets count only if there is an operator, or if one opens before a condition.
+ */
+function readItems(written: string): (Operator | Token)[] {
+  const text = plainTypography(written);
+  const split = (isLenient: boolean) =>
+    splitAtOperators(text, isLenient).flatMap<Operator | Token>((part) =>
+      typeof part === 'string' ? part : readTokens(part.text),
+    );
+  const lenient = split(true);
+  const items = lenient.some(isToken) && !lenient.some(isPlainWord) ? lenient : split(false);
+  const hasOperator = items.some((item, n) =>
+    isToken(item) ? !isPlainWord(item) && items[n - 1] === '(' : item !== '(' && item !== ')',
+  );
+  return hasOperator ? items : readTokens(text);
+}
+
+/** All tokens in the order of the text, without the operators. */
+export const tokenise = (text: string): Token[] => readItems(text).filter(isToken);
+
+export type TokenTree = Expression<readonly Token[]>;
+
+/** The tokens as the operators combine them, or what is wrong with the operators. */
+export const tokenTree = (text: string): TokenTree | SearchProblem => parseOperators(readItems(text));
+
+/** So many plain words in a row are a sentence. */
+const SENTENCE_WORDS = 4;
+
+/** Whether the text is a search with AND, OR or NOT, and not a message that happens to contain them. */
+export function isCombinedSearch(text: string): boolean {
+  const items = readItems(text);
+  const hasSentence = items.some(
+    (_, n) => items.slice(n, n + SENTENCE_WORDS).filter(isPlainWord).length === SENTENCE_WORDS,
+  );
+  return !hasSentence && items.some((item) => item === 'AND' || item === 'OR' || item === 'NOT');
+}
+
+/** The tokens that apply to the whole search, which those below OR and NOT do not. */
+export function requiredTokens(text: string): Token[] {
+  const tree = tokenTree(text);
+  return 'token' in tree ? [] : conjunctsOf(tree).flatMap((one) => (one.kind === 'term' ? one.term : []));
+}
+
 /** What looks like the key of a filter but is none, with its colon. */
 export const unknownKeys = (text: string): string[] =>
-  [...text.matchAll(/(?:^|\s)-?([A-Za-z]+):\S/g)].flatMap(([, key = '']) =>
+  [...text.matchAll(/(?:^|[\s(（])-?([A-Za-z]+)[:：]\S/g)].flatMap(([, key = '']) =>
     ALIASES[key.toLowerCase()] === undefined ? [`${key}:`] : [],
   );
 
@@ -110,10 +188,10 @@ export function valuesOf({ value, isQuoted }: Token): string[] {
   return isQuoted === true ? [value] : value.split(',').filter((one) => one !== '');
 }
 
-/** The values of a filter in the search text, under any of its names. */
+/** The values of a filter that applies to the whole search, under any of its names. */
 export function tokenValues(text: string, key: string): string[] {
   const name = ALIASES[key];
-  return tokenise(text)
+  return requiredTokens(text)
     .filter((token) => token.key !== null && token.isNegated !== true && ALIASES[token.key] === name)
     .flatMap(valuesOf);
 }
@@ -123,19 +201,38 @@ export function tokenValue(text: string, key: string): string | undefined {
   return tokenValues(text, key).at(-1);
 }
 
-/** The text with the filter set, or removed if there is no value. The rest of the text is unchanged. */
+/** The text with the filter set for the whole search, or removed if there is no value. The rest of the text keeps its meaning. */
 export function withToken(text: string, key: string, value: string | readonly string[] | null | undefined): string {
-  const name = ALIASES[key];
-  const kept = tokenise(text).filter(
-    (token) => token.key === null || token.isNegated === true || ALIASES[token.key] !== name,
-  );
+  const isKept = (token: Token) =>
+    token.key === null || token.isNegated === true || ALIASES[token.key] !== ALIASES[key];
   const values = [value ?? []].flat().filter((one) => one !== '');
   const written = values.some(needsQuotes)
     ? values.map((one) => `${key}:${quote(one)}`)
     : values.length === 0
       ? []
       : [`${key}:${values.join(',')}`];
-  return [...kept.map(writeToken), ...written].join(' ');
+  const tree = tokenTree(text);
+  if ('token' in tree) {
+    return [text, ...written].join(' ');
+  }
+  const kept = conjunctsOf(tree).map((part) =>
+    mapTerms(part, (term) => writeTerm(part.kind === 'term' ? term.filter(isKept) : term)),
+  );
+  const last = kept.findLast(({ kind }) => kind === 'term');
+  const of = kept.map((part) => (part === last ? mapTerms(part, (term) => [...term, ...written]) : part));
+  return writeOperators({ kind: 'all', of: last === undefined ? [...of, { kind: 'term', term: written }] : of });
+}
+
+export const writeTree = (tree: TokenTree): string => writeOperators(mapTerms(tree, writeTerm));
+
+const looksLikeOperator = ({ key, value }: Token) => key === null && operatorOf(value, true) !== undefined;
+
+/** Without other plain words beside it, the word `or` needs quotes to stay one. */
+function writeTerm(tokens: readonly Token[]): string[] {
+  const hasWords = tokens.some((token) => isPlainWord(token) && !looksLikeOperator(token));
+  return tokens.map((token) =>
+    writeToken(!hasWords && looksLikeOperator(token) ? { ...token, isQuoted: true } : token),
+  );
 }
 
 export function writeToken({ key, value, isNegated, isQuoted }: Token): string {
@@ -143,5 +240,5 @@ export function writeToken({ key, value, isNegated, isQuoted }: Token): string {
   return key === null ? written : `${isNegated === true ? '-' : ''}${key}:${written}`;
 }
 
-const needsQuotes = (value: string) => /[\s",]/.test(value);
+const needsQuotes = (value: string) => /[\s",()“„\u00ad\u200b\u2060！-～]/.test(value);
 const quote = (value: string) => (needsQuotes(value) ? `"${value.replaceAll('"', '""')}"` : value);

@@ -2,13 +2,17 @@ import {
   all,
   ALWAYS,
   among,
+  any,
   type Condition,
+  inContents,
   InvalidCondition,
   NEVER,
   not,
   replaceTests,
   type TraceKey,
 } from './condition.ts';
+import { folded } from './contentsMatch.ts';
+import { type Expression, termsOf } from './expression.ts';
 import { ungrouped, type ValueOf } from './field.ts';
 import { type FieldName, FIELDS, type SEARCH_FIELDS } from './fields.ts';
 import { type View, withinView } from './view.ts';
@@ -36,10 +40,18 @@ export type FieldParameters = {
 /** Conditions that accept several values and that can be negated. */
 export type NamedConditions = Pick<FieldValues, Excludable>;
 
-/** A search without its order and pages. The fields are described in fields.ts. */
-export interface TraceConditions extends Omit<FieldValues, 'incident'> {
+/** Conditions that must all hold. The fields are described in fields.ts. */
+export interface SearchTerm extends Omit<FieldValues, 'incident' | 'q'> {
   /** Excludes traces that meet any of these conditions. */
   readonly not?: NamedConditions;
+}
+
+/** A search without its order and pages. */
+export interface TraceConditions extends SearchTerm {
+  /** Must hold too. The view and `withContents` apply to the whole of it, so no operator can undo them. */
+  readonly where?: Expression<SearchTerm>;
+  /** The contents have a field with this name, or any field if it is empty. Without `withContents`, nothing matches. */
+  readonly hasField?: string;
   /** Selects what the view shows. All conditions apply to the transactions as it shows them; the results contain them whole. */
   readonly view?: View;
   /**
@@ -69,18 +81,41 @@ export interface Page<T> {
 /** All that a query selects by, its view included. @throws InvalidCondition */
 export function queryCondition(query: TraceConditions): Condition {
   const condition = all(
-    ...fieldConditions({ ...query }),
-    ...fieldConditions(query.not ?? {}).map(not),
+    termCondition(query),
+    query.where === undefined ? ALWAYS : expressionCondition(query.where),
+    query.hasField === undefined ? ALWAYS : inContents({ exists: folded(query.hasField) }),
     query.among === undefined ? ALWAYS : among(query.among),
   );
   const allowed = query.withContents === true ? condition : withoutContents(query, condition);
   return query.view === undefined ? allowed : withinView(query.view, allowed);
 }
 
+const termCondition = (term: SearchTerm): Condition =>
+  all(...fieldConditions({ ...term }), ...fieldConditions(term.not ?? {}).map(not));
+
+function expressionCondition(expression: Expression<SearchTerm>): Condition {
+  if (expression.kind === 'term') {
+    return termCondition(expression.term);
+  }
+  const parts = expression.of.map(expressionCondition);
+  return expression.kind === 'any' ? any(...parts) : all(...(expression.kind === 'none' ? parts.map(not) : parts));
+}
+
+/** The query itself, and the terms that its operators combine. */
+export const searchTerms = (query: TraceConditions): SearchTerm[] => [
+  query,
+  ...(query.where ? termsOf(query.where) : []),
+];
+
+/** The free texts of all terms. */
+export const searchTexts = (query: TraceConditions): string[] => searchTerms(query).flatMap(({ text }) => text ?? []);
+
 /** The parameters of a query that cannot be decided without contents, such as `field` and `not.content`. */
 export const contentsParameters = (query: TraceConditions): string[] =>
   FIELDS.filter(([, field]) => field.needsContents).flatMap(([name]) =>
-    [isSet(query, name) ? name : [], isSet(query.not ?? {}, name) ? `not.${name}` : []].flat(),
+    searchTerms(query).flatMap((term) =>
+      [isSet(term, name) ? name : [], isSet(term.not ?? {}, name) ? `not.${name}` : []].flat(),
+    ),
   );
 
 const isSet = (values: object, name: string): boolean => (values as Record<string, unknown>)[name] !== undefined;
@@ -90,9 +125,7 @@ function withoutContents(query: TraceConditions, condition: Condition): Conditio
   if (parameter !== undefined) {
     throw new InvalidCondition(`${parameter} looks into the contents of transactions, which this search may not do`);
   }
-  return query.text === undefined
-    ? condition
-    : replaceTests(condition, (test) => (test.kind === 'contents' ? NEVER : test));
+  return replaceTests(condition, (test) => (test.kind === 'contents' ? NEVER : test));
 }
 
 function fieldConditions(values: Readonly<Record<string, unknown>>): Condition[] {

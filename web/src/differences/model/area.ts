@@ -1,5 +1,5 @@
 import type { Differences, LatencyMap } from '../../shared/api/types.ts';
-import { withToken } from '../../shared/model/query.ts';
+import { tokenise, withToken } from '../../shared/model/query.ts';
 import { isoOf } from '../../shared/model/time.ts';
 
 export type Area = NonNullable<Differences['area']>;
@@ -79,8 +79,10 @@ const earlier = (a = '', b = '') => (a === '' || Date.parse(b) < Date.parse(a) ?
 export function searchOfArea(text: string, area: Area, searched: Area & { readonly state?: unknown }): string {
   const shortest = Math.max(area.minDurationUs ?? 0, searched.minDurationUs ?? 0);
   const longest = Math.min(area.maxDurationUs ?? Infinity, searched.maxDurationUs ?? Infinity);
+  const namesState =
+    searched.state !== undefined || tokenise(text).some(({ key, isNegated }) => key === 'state' && !isNegated);
   const tokens = {
-    ...(searched.state === undefined && { state: ['valid', 'invalid'] }),
+    ...(!namesState && { state: ['valid', 'invalid'] }),
     since: later(area.from, searched.from),
     until: earlier(area.to, searched.to),
     duration: longest === Infinity ? `>=${shortest / 1000}ms` : `${shortest / 1000}ms..${longest / 1000}ms`,

@@ -1,4 +1,4 @@
-import { ALIASES, tokenise } from '../../shared/model/query.ts';
+import { ALIASES, isCombinedSearch, tokenise } from '../../shared/model/query.ts';
 
 /** Servers and proxies limit an address to about 8 KiB. */
 const MAX_ENCODED = 5500;
@@ -13,7 +13,7 @@ export function mayBeError(text: string): boolean {
   const tokens = tokenise(text);
   const words = tokens.filter(({ key }) => key === null || ALIASES[key] === undefined);
   const count = words.flatMap(({ value }) => value.split(/\s+/)).length;
-  return count >= (words.length === tokens.length ? 2 : MESSAGE_WORDS);
+  return !isCombinedSearch(text) && count >= (words.length === tokens.length ? 2 : MESSAGE_WORDS);
 }
 
 const fits = (one: string) => new URLSearchParams({ one }).toString().length <= MAX_ENCODED;

@@ -1,4 +1,4 @@
-import { ALIASES, tokenise } from './query.ts';
+import { ALIASES, isCombinedSearch, tokenise } from './query.ts';
 
 /** What a text that somebody pasted or typed may mean. Several meanings can be possible. */
 export interface Pasted {
@@ -48,6 +48,9 @@ const CODE_WITHIN = /\b[A-Z]{2,}(?:_[A-Z]+)+\b/g;
 export function readPasted(written: string): Pasted {
   // IDs, numbers and names of channels have no full-width forms, but people type them so.
   const text = written.normalize('NFKC').replaceAll(INVISIBLE, '');
+  if (isCombinedSearch(text)) {
+    return NOTHING;
+  }
   const tokens = tokenise(text);
   const [token, ...others] = tokens;
   const named =

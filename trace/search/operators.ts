@@ -1,0 +1,134 @@
+import { combined, conjunctsOf, type Expression, MAX_DEPTH } from './expression.ts';
+import type { SearchProblem } from './problems.ts';
+
+export type Operator = 'AND' | 'OR' | 'NOT' | '(' | ')';
+
+const SPELLINGS: readonly (readonly [Operator, RegExp])[] = [
+  ['AND', /^(?:and|&&|且|并且)$/i],
+  ['OR', /^(?:or|\|\||或|或者)$/i],
+  ['NOT', /^(?:not|非)$/i],
+];
+
+/** @param isLenient whether other spellings than capitals count */
+export function operatorOf(written: string, isLenient: boolean): Operator | undefined {
+  const word = written.normalize('NFKC');
+  return SPELLINGS.find(([operator, others]) => (isLenient ? others.test(word) : word === operator))?.[0];
+}
+
+/** The operators of a text, and the texts between them. A bracket that opens within a word belongs to it, as in `key:f(1)`. */
+export function splitAtOperators(text: string, isLenient: boolean): (Operator | { text: string })[] {
+  const parts: (Operator | { text: string })[] = [];
+  let [word, openInWord] = ['', 0];
+  const endWord = () => {
+    const [operator, last] = [operatorOf(word, isLenient), parts.at(-1)];
+    if (word !== '' && operator === undefined && typeof last === 'object') {
+      last.text += ` ${word}`;
+    } else if (word !== '') {
+      parts.push(operator ?? { text: word });
+    }
+    [word, openInWord] = ['', 0];
+  };
+  for (const [piece] of text.matchAll(/"[^"]*"?|\s+|[()（）]|[^\s"()（）]+/g)) {
+    const [opens, closes] = ['(（'.includes(piece), ')）'.includes(piece)];
+    if (opens && /^[-－]$/.test(word)) {
+      word = 'NOT';
+    }
+    if (/^\s/.test(piece)) {
+      endWord();
+    } else if (openInWord === 0 && (closes || (opens && (word === '' || operatorOf(word, isLenient))))) {
+      endWord();
+      parts.push(opens ? '(' : ')');
+    } else {
+      word += piece;
+      openInWord += Number(opens) - Number(closes);
+    }
+  }
+  endWord();
+  return parts;
+}
+
+/** NOT binds most tightly, then AND, then OR. The tokens between two operators AND or OR form one term. */
+export function parseOperators<Token extends object>(
+  items: readonly (Operator | Token)[],
+): Expression<readonly Token[]> | SearchProblem {
+  type Parsed = Expression<readonly Token[]>;
+  let at = 0;
+  let problem: SearchProblem | undefined;
+  const take = (operator: Operator) => items[at] === operator && ++at > 0;
+  const fail = (kind: string, token: string): Parsed => {
+    problem ??= { kind, token };
+    at = items.length;
+    return { kind: 'term', term: [] };
+  };
+  const operand = (depth: number): Parsed => {
+    const [before, item] = [items[at - 1], items[at++]];
+    if (typeof item === 'object') {
+      return { kind: 'term', term: [item] };
+    }
+    if (item !== '(') {
+      return fail('operand', [before, item].filter((one) => typeof one === 'string').join(' '));
+    }
+    const inner = depth < MAX_DEPTH ? disjunction(depth + 1) : fail('tooDeep', '(');
+    return take(')') ? inner : fail('bracket', '(');
+  };
+  const negation = (depth: number): Parsed => {
+    let isNegated = false;
+    while (take('NOT')) {
+      isNegated = !isNegated;
+    }
+    return isNegated ? { kind: 'none', of: [operand(depth)] } : operand(depth);
+  };
+  const sequence = (depth: number): Parsed => {
+    const [parts, term]: [Parsed[], Token[]] = [[], []];
+    do {
+      const item = items[at];
+      if (typeof item === 'object') {
+        parts.push(...(term.length === 0 ? [{ kind: 'term', term } as const] : []));
+        term.push(item);
+        at++;
+      } else {
+        parts.push(negation(depth));
+      }
+    } while (typeof items[at] === 'object' || items[at] === 'NOT' || items[at] === '(');
+    return combined('all', parts);
+  };
+  const separated = (operator: 'AND' | 'OR', next: () => Parsed): Parsed => {
+    const parts = [next()];
+    while (take(operator)) {
+      parts.push(next());
+    }
+    return combined(operator === 'AND' ? 'all' : 'any', parts);
+  };
+  const disjunction = (depth: number): Parsed => separated('OR', () => separated('AND', () => sequence(depth)));
+
+  const parsed = items.length === 0 ? combined<readonly Token[]>('all', []) : disjunction(0);
+  return problem ?? (at < items.length ? { kind: 'bracket', token: ')' } : parsed);
+}
+
+/** The text of an expression of written tokens, with as few brackets as possible. */
+export function writeOperators(expression: Expression<readonly string[]>): string {
+  if (expression.kind === 'term') {
+    return expression.term.join(' ');
+  }
+  if (expression.kind === 'any') {
+    return expression.of.map(writeOperators).join(' OR ');
+  }
+  if (expression.kind === 'none') {
+    const inner = combined('any', expression.of);
+    return `NOT ${inner.kind === 'term' && inner.term.length === 1 ? writeOperators(inner) : bracketed(inner)}`;
+  }
+  const parts = conjunctsOf(expression).filter((one) => one.kind !== 'term' || one.term.length > 0);
+  const firstTerm = parts.findIndex(({ kind }) => kind === 'term');
+  return parts
+    .map((one, n) => {
+      const text = one.kind === 'any' && parts.length > 1 ? bracketed(one) : writeOperators(one);
+      return one.kind === 'term' && n > firstTerm ? `AND ${text}` : text;
+    })
+    .join(' ');
+}
+
+function bracketed(expression: Expression<readonly string[]>): string {
+  const text = writeOperators(expression);
+  // The last word may have opened a bracket of its own.
+  return /[(（]/.test(text.slice(text.lastIndexOf(' ') + 1)) ? `(${text} )` : `(${text})`;
+}
