@@ -12,6 +12,7 @@ import { keySuite } from './conformance/keySuite.ts';
 import { laterBlocksSuite } from './conformance/laterBlocksSuite.ts';
 import { listingSuite } from './conformance/listingSuite.ts';
 import { orderSuite } from './conformance/orderSuite.ts';
+import { readPositionSuite } from './conformance/readPositionSuite.ts';
 import { resolutionSuite } from './conformance/resolutionSuite.ts';
 import { retentionSuite } from './conformance/retentionSuite.ts';
 import { searchSuite } from './conformance/searchSuite.ts';
@@ -68,6 +69,7 @@ export function traceStoreConformance(
       keySuite(newStore);
       keyHistorySuite(newStore);
       laterBlocksSuite(newStore);
+      readPositionSuite(newStore);
       listingSuite(newStore);
       certificateSuite(newStore);
       activitySuite(newStore);

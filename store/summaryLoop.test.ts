@@ -94,6 +94,20 @@ it('summarises records that other processes append to a shared store', async () 
   await store.close();
 });
 
+it('refreshes every second while the read position can change after a start or a record, and then rests', async () => {
+  let asked = 0;
+  const refresh = async () => {
+    asked++;
+    return { refreshed: 0, remaining: 0 };
+  };
+  const { loop } = start({ refresh });
+  await vi.advanceTimersByTimeAsync(600_000);
+  expect(asked).toBe(62);
+  loop.wake();
+  await vi.advanceTimersByTimeAsync(600_000);
+  expect(asked).toBe(124);
+});
+
 it('stops when nothing waits in a store that is only served', async () => {
   let asked = 0;
   start({ refresh: async () => ({ refreshed: 1, remaining: 3 - ++asked, dueInMs: 1 }) }, { once: true });

@@ -1,4 +1,5 @@
 import type { Logger } from 'pino';
+import { FOLLOWED_US, READ_MARK_MS } from '#trace/checkpoints/readMarks.ts';
 import { StoreError } from './errors.ts';
 import type { RefreshResult, StoreMaintenance } from './traceStore.ts';
 
@@ -41,6 +42,8 @@ const LULL_MS = 500;
 const LOAD_ENDS_MS = 2500;
 /** Limits of the pause between passes without new records. */
 const PAUSE_MS = { min: 250, max: 60_000 } as const;
+/** Nobody announces the collector's read position. It can change summaries for this long after a start or a record. */
+const READING_MS = READ_MARK_MS.aftermath + READ_MARK_MS.every + FOLLOWED_US / 1000;
 const RETRY_MS = { min: 1000, max: 30_000 } as const;
 
 /**
@@ -68,7 +71,7 @@ export async function refreshPass(
   return { ...last, refreshed };
 }
 
-/** Decides when the summaries of a store are refreshed: after new records, when time changes them, and after a failure. */
+/** Decides when the summaries of a store are refreshed: after new records, when time or the read position changes them, and after a failure. */
 export class SummaryLoop implements Summaries {
   readonly #options: SummaryLoopOptions;
   readonly #modules: SummaryLoopModules;
@@ -84,6 +87,7 @@ export class SummaryLoop implements Summaries {
   #hasHeldBack = false;
   /** The latest announcement. Times are those of `performance.now`. */
   #wokenAt = -Infinity;
+  readonly #startedAt = performance.now();
   #passedAt = -Infinity;
   /** Until then, only a lull starts a pass. */
   #spacedUntil = 0;
@@ -163,7 +167,8 @@ export class SummaryLoop implements Summaries {
     this.#spacedUntil = began + Math.min(pollMs === Infinity ? max : maxShared, Math.max(min, refreshed * perTrace));
     const due = remaining > 0 ? 0 : dueInMs;
     const pause = due === Infinity ? due : Math.min(PAUSE_MS.max, Math.max(PAUSE_MS.min, due));
-    this.#dueAt = performance.now() + Math.min(pause, pollMs);
+    const isReading = began < Math.max(this.#startedAt, this.#wokenAt) + READING_MS;
+    this.#dueAt = performance.now() + Math.min(pause, pollMs, isReading ? READ_MARK_MS.every : Infinity);
     if (once && remaining === 0) {
       this.stop();
     }

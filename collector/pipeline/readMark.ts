@@ -1,9 +1,5 @@
-import { type ReadMark, readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
+import { READ_MARK_MS, type ReadMark, readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
 import type { CheckpointSource } from './batcher.ts';
-
-/** Traces can change for some seconds after the last record, so the read position is still relevant then. */
-const AFTERMATH_MS = 30_000;
-const EVERY_MS = 1000;
 
 export interface ReadMarkerOptions {
   /** Identifies this collector among others with the same store. */
@@ -34,7 +30,7 @@ export class ReadMarker implements CheckpointSource {
   }
 
   start(): void {
-    this.#timer = setInterval(() => this.tick(), EVERY_MS);
+    this.#timer = setInterval(() => this.tick(), READ_MARK_MS.every);
     this.#timer.unref();
   }
 
@@ -50,7 +46,7 @@ export class ReadMarker implements CheckpointSource {
       this.#recordsAt = now;
     }
     this.#records = count;
-    if (now - this.#recordsAt <= AFTERMATH_MS) {
+    if (now - this.#recordsAt <= READ_MARK_MS.aftermath) {
       write(this);
     }
   }

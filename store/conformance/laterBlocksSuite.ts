@@ -1,51 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import {
-  blockRecords,
-  CHANNEL,
-  type ExampleNode,
-  hex,
-  networkFacts,
-  O1,
-  P01,
-  P02,
-  stored,
-  T0,
-  TX_ID,
-} from '#test/kit/trace/exampleNetwork.ts';
+import { blockRecords, CHANNEL, networkFacts, P01, P02, T0, TX_ID } from '#test/kit/trace/exampleNetwork.ts';
 import type { StoredRecord } from '#trace/record.ts';
-import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
 import type { NewStore } from './storeUnderTest.ts';
 import { refreshAll } from './readEverything.ts';
-
-const SECOND = 1_000_000;
-const self = (one: ExampleNode) => ({ kind: one.kind, name: one.name });
-const endorsed = stored(T0, P01, {
-  point: 'endorse.response',
-  source: 'log',
-  channel: CHANNEL,
-  tx_id: TX_ID,
-  status: 200,
-  receiver: self(P01),
-});
-const accepted = stored(T0 + 1000, O1, {
-  point: 'broadcast.response',
-  source: 'log',
-  channel: CHANNEL,
-  tx_id: TX_ID,
-  status: 200,
-  receiver: self(O1),
-});
-const listed = (block: number, seconds: number) =>
-  blockRecords({ txId: hex(`other ${block}`), block, at: T0 + seconds * SECOND });
-const committed = (one: ExampleNode, block: number, seconds: number) =>
-  stored(T0 + seconds * SECOND, one, {
-    point: 'gossip.commit',
-    source: 'log',
-    channel: CHANNEL,
-    block: { number: block },
-    tx_count: 1,
-    receiver: self(one),
-  });
+import { accepted, committed, endorsed, listed, mark, SECOND } from './undecidedRecords.ts';
 
 async function findingsOf(newStore: NewStore, records: readonly StoredRecord[], marks?: ReadonlyMap<string, string>) {
   const { store } = await newStore();
@@ -56,9 +14,6 @@ async function findingsOf(newStore: NewStore, records: readonly StoredRecord[], 
   expect(summary?.findings.map(({ code }) => code)).toEqual(trace?.findings.map(({ code }) => code));
   return trace?.findings ?? [];
 }
-
-const mark = (seconds: number, hasLiveBlocks: boolean) =>
-  new Map([[readMarkKey('one'), writeReadMark({ until: T0 + seconds * SECOND, hasLiveBlocks })]]);
 
 export function laterBlocksSuite(newStore: NewStore): void {
   describe('a transaction that is in no block', () => {

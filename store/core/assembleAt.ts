@@ -13,6 +13,7 @@ import type { StoredRecord } from '#trace/record.ts';
 import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import type { BareTrace, TraceSummary } from '#trace/trace.ts';
 import { allRecords, type Evidence } from './evidence.ts';
+import { readBasisOf } from './readBasis.ts';
 
 /** What a store keeps of a trace. */
 export interface Outlines {
@@ -21,6 +22,8 @@ export interface Outlines {
   readonly until: number | null;
   /** The same object as `current` if only `settlesAt` would differ, which stores take from `until`. */
   readonly settled: Outline;
+  /** Null if the trace does not depend on the collectors' read position (readBasis.ts). */
+  readonly readBasis: string | null;
 }
 
 /** Work that may ask for later blocks of the trace's channel. Only a transaction that is in no block does. `TraceAssembler` runs it. */
@@ -33,23 +36,26 @@ export type NeedingBlocks<T> = Generator<WantedBlocks, T, readonly BlockSummary[
  */
 export function* traceAt(evidence: Evidence, now: number, read: ReadMark | null): NeedingBlocks<BareTrace> {
   const records = allRecords(evidence);
-  return yield* completed(contextAt(evidence, now, read), (context) => {
+  const { result: trace } = yield* completed(contextAt(evidence, now, read), (context) => {
     const result = assembleBare(records, context);
     return { result, wanted: blocksWanted(result, context) };
   });
+  return trace;
 }
 
 /** The outline of a trace at a time, and after it has settled. Parameters as for `traceAt`. */
 export function* outlinesAt(evidence: Evidence, now: number, read: ReadMark | null): NeedingBlocks<Outlines> {
   const outline = outlineAt(draftTrace(evidence.own, blockEvidenceOf(evidence), evidence.context));
-  const current = yield* completed(contextAt(evidence, now, read), outline);
-  const { settlesAt } = current.summary;
+  const { result: current, readNeeded = null } = yield* completed(contextAt(evidence, now, read), outline);
+  const { settlesAt, block } = current.summary;
+  const readBasis =
+    readNeeded === null ? null : readBasisOf(block === null ? 'absence' : 'commits', readNeeded, read, now);
   if (settlesAt === null) {
-    return { current, until: null, settled: current };
+    return { current, until: null, settled: current, readBasis };
   }
   const until = parseMicros(settlesAt);
-  const settled = yield* completed(contextAt(evidence, until, read), outline);
-  return { current, until, settled: isSame(current.summary, settled.summary) ? current : settled };
+  const { result: settled } = yield* completed(contextAt(evidence, until, read), outline);
+  return { current, until, settled: isSame(current.summary, settled.summary) ? current : settled, readBasis };
 }
 
 /** Compares all that can change with time, except `settlesAt`. */
@@ -63,9 +69,12 @@ const isSame = (a: TraceSummary, b: TraceSummary): boolean =>
 const contextAt = ({ context }: Evidence, now: number, read: ReadMark | null): AssembleContext =>
   read === null ? { now, ...context } : { now, read, ...context };
 
-function* completed<T>(context: AssembleContext, at: (context: AssembleContext) => Provisional<T>): NeedingBlocks<T> {
-  const { result, wanted } = at(context);
-  return wanted === null ? result : at({ ...context, laterBlocks: yield wanted }).result;
+function* completed<T>(
+  context: AssembleContext,
+  at: (context: AssembleContext) => Provisional<T>,
+): NeedingBlocks<Provisional<T>> {
+  const first = at(context);
+  return first.wanted === null ? first : at({ ...context, laterBlocks: yield first.wanted });
 }
 
 /** A block's work lasts as long as the back end keeps its records. */

@@ -1,14 +1,15 @@
 import type { Outline } from '#trace/assemble/outline.ts';
 import { BFT_POOL_US } from '#trace/assemble/settling.ts';
 
+/** The narrower rule of earlier releases, whose summaries have no read basis, and which may share the store. */
 export const isUndecided = ({ summary: { state, block }, ownEdges }: Outline): boolean =>
   state === 'unknown' &&
   block === null &&
   ownEdges.some((edge) => edge.point === 'broadcast' || (edge.point === 'endorse' && edge.failed));
 
 /**
- * A transaction is undecided if it was sent to an orderer or refused by an endorser, is in no known block, and has the state `unknown`.
- * Blocks that do not contain it can still change its state. New blocks concern the undecided transactions that started
+ * A transaction is undecided if it is in no known block, and later blocks do not prove that yet (`ABSENCE` of readBasis.ts).
+ * Blocks that do not contain it can still change its state and findings. New blocks concern the undecided transactions that started
  *
  * - before the next known block after them, and
  * - after the last block that is `LONGEST_HOLD_US` older than the block before them, less `LONGEST_CALL_US`. That block may be from before an

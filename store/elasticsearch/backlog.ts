@@ -1,5 +1,6 @@
 import type { Backlog } from '../traceStore.ts';
 import { readFollower } from './changes.ts';
+import { markTotal, outdatedMark } from './concerned.ts';
 import type { FollowerDocument } from './documents.ts';
 import { headsOf } from './feed.ts';
 import type { Parts } from './parts.ts';
@@ -8,7 +9,7 @@ import { type Positions, Unread } from './unread.ts';
 const MAX_SAMPLES = 1000;
 
 export interface Waiting {
-  /** Number of unread records, or else of marks, or else of expired summaries. It is 0 only if nothing waits. */
+  /** Number of unread records, or else of marks, or else of expired and outdated summaries. It is 0 only if nothing waits. */
   readonly count: number;
   readonly heads: Positions;
   /** Milliseconds until the next summary changes without new records. Absent if none will, or if something else waits. */
@@ -36,7 +37,8 @@ export async function waitingOf(parts: Parts, follower: FollowerDocument): Promi
     readonly next?: { readonly value: number | null };
   };
   const until = next?.value ?? null;
-  const count = (marks?.total ?? 0) + (over?.doc_count ?? 0);
+  const outdated = await markTotal(cluster, await outdatedMark(cluster, now));
+  const count = (marks?.total ?? 0) + (over?.doc_count ?? 0) + outdated;
   return { count, heads, ...(count === 0 && until !== null && { dueInMs: Math.ceil((until - now) / 1000) }) };
 }
 

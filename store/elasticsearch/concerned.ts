@@ -1,6 +1,8 @@
+import { ABSENCE, outdatedBases } from '../core/readBasis.ts';
 import { LONGEST_CALL_US, LONGEST_HOLD_US } from '../core/undecided.ts';
 import { type Cluster, type Hit, PAGE } from './cluster.ts';
 import type { BlockDocument, Mark } from './documents.ts';
+import { readMarkOf, readMarkSearch } from './evidence.ts';
 import { idTerms } from './searchPages.ts';
 import { BLOCK_POINTS, TX_POINTS } from '../core/recordKind.ts';
 
@@ -25,12 +27,16 @@ function queryOf(mark: OfSummaries): object {
   if (mark.what === 'settled') {
     return { range: { until: { lte: mark.until } } };
   }
+  if (mark.what === 'outdated') {
+    return { bool: { should: mark.bases.map(([gt, lt]) => ({ range: { readBasis: { gt, lt } } })) } };
+  }
   if (mark.what === 'blocks') {
     return filter({ term: { channel: mark.channel } }, { range: { blocks: { gte: mark.first, lte: mark.until } } });
   }
   if (mark.what === 'undecided') {
     const started = { range: { started: { gte: mark.first, lte: mark.until } } };
-    const clauses = [{ term: { channel: mark.channel } }, { term: { undecided: true } }, started];
+    const should = [{ prefix: { readBasis: ABSENCE } }, { term: { undecided: true } }];
+    const clauses = [{ term: { channel: mark.channel } }, { bool: { should } }, started];
     // A summary with `from` is not valid yet, and is computed again when it is.
     return { bool: { filter: clauses, must_not: [{ exists: { field: 'from' } }] } };
   }
@@ -72,6 +78,13 @@ export async function undecidedMark(
     first: (from ?? 0) - LONGEST_CALL_US,
     until: (await timeOf('number', 'gt', lastBlock)) ?? all.until,
   };
+}
+
+/** Returns the mark for the summaries that the collectors' read position has outdated. */
+export async function outdatedMark(cluster: Cluster, now: number): Promise<OfSummaries> {
+  const { index, body } = readMarkSearch(cluster);
+  const { hits } = await cluster.search(index, body);
+  return { what: 'outdated', bases: outdatedBases(readMarkOf(hits), now) };
 }
 
 /** Returns the number of summaries that a mark covers. */

@@ -1,4 +1,5 @@
 import type { FactEffect } from '../core/factEffects.ts';
+import type { BasisRange } from '../core/readBasis.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import type { TraceRecord } from '#trace/record.ts';
 import type { TxState } from '#trace/states.ts';
@@ -118,6 +119,8 @@ export interface SummaryDocument {
   readonly from?: number;
   /** Microseconds. Records may arrive until this time. If none do, the document stays valid. */
   readonly settles?: number;
+  /** Present if the trace depends on the collectors' read position (readBasis.ts). */
+  readonly readBasis?: string;
   /** The fields that lists show, without `settlesAt`. Not indexed. */
   readonly summary: TraceSummary;
   /** A hash of all fields above, so that unchanged documents are not written again. */
@@ -126,7 +129,7 @@ export interface SummaryDocument {
   readonly revision: number;
 }
 
-export type SummaryContent = Omit<SummaryDocument, 'digest' | 'revision' | 'until' | 'from' | 'settles'>;
+export type SummaryContent = Omit<SummaryDocument, 'digest' | 'revision' | 'until' | 'from' | 'settles' | 'readBasis'>;
 
 /** Begins the entries for endorsers in `words`. No text that somebody writes contains it. */
 export const ENDORSER = '\u0001';
@@ -246,6 +249,8 @@ export type Mark =
   | { readonly what: 'undecided'; readonly channel: string; readonly first: number; readonly until: number }
   /** Traces that have settled because their time has passed. Never stored. */
   | { readonly what: 'settled'; readonly until: number }
+  /** Summaries whose read basis is in one of the ranges. Never stored. */
+  | { readonly what: 'outdated'; readonly bases: readonly BasisRange[] }
   /** All traces that the ID `txId` (full or shortened) refers to, in any channel. They may not have a summary yet. */
   | { readonly what: 'trace'; readonly txId: string };
 

@@ -155,6 +155,7 @@ export const SUMMARY_MAPPING: Mapping = {
     until: long,
     from: long,
     settles: long,
+    readBasis: keyword,
     summary: unsearched,
     digest: { type: 'keyword', index: false },
     revision: long,

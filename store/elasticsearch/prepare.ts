@@ -50,6 +50,9 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
   const isOlder = version !== undefined && version < SCHEMA_VERSION && !options.readOnly;
   const lack = await lackOf(cluster, follower?.positions ?? {});
   const isWhole = version !== undefined && lack.aliases.length === 0 && lack.indices.length === 0;
+  if (version === SCHEMA_VERSION && !options.readOnly) {
+    await mapReadBasis(cluster);
+  }
   if (isWhole && !isOlder) {
     if (lack.optional.length > 0 && !options.readOnly) {
       await putTemplates(cluster);
@@ -90,6 +93,27 @@ async function extendMappings(cluster: Cluster): Promise<void> {
     [blocks, BLOCK_MAPPING],
   ] as const) {
     await cluster.send({ method: 'PUT', path: `/${index}/_mapping`, body, accept: [404] });
+  }
+}
+
+/** The field needs no new version, because earlier releases can still read and write the store. */
+async function mapReadBasis(cluster: Cluster): Promise<void> {
+  const { body, status } = await cluster.send<Readonly<Record<string, { readonly mappings: object }>>>({
+    method: 'GET',
+    path: `/${cluster.names.traces}/_mapping/field/readBasis`,
+    accept: [403, 404],
+  });
+  if (status !== 200 || Object.values(body).every(({ mappings }) => 'readBasis' in mappings)) {
+    return;
+  }
+  try {
+    await putTemplates(cluster);
+    await extendMappings(cluster);
+  } catch (error) {
+    // Credentials that only allow reading must still open the store.
+    if (!(error instanceof StoreError && error.code === 'cannot_open')) {
+      throw error;
+    }
   }
 }
 

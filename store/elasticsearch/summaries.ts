@@ -1,5 +1,7 @@
 import { hash } from 'node:crypto';
 import { traceIdOf } from '#trace/record.ts';
+import { StoreError } from '../errors.ts';
+import type { Outlines } from '../core/assembleAt.ts';
 import { runAsync } from '../core/task.ts';
 import { TraceAssembler } from '../core/traceAssembler.ts';
 import { blockRows } from './rows.ts';
@@ -43,7 +45,7 @@ export async function summariseIds(parts: Parts, ids: readonly string[], step: T
     cluster.all<undefined>(names.traces, {
       query: { terms: { txId: texts } },
       _source: false,
-      docvalue_fields: ['digest', 'revision', 'from', 'until', 'settles'],
+      docvalue_fields: COMPARED,
     }),
     loadEvidence(cluster, rows, step.world, visible),
   ]);
@@ -61,10 +63,15 @@ export async function summariseIds(parts: Parts, ids: readonly string[], step: T
     }
     try {
       const evidence = evidenceOf(loaded, row);
-      const { current, until, settled } = await runAsync(assembler.outlinesAt(step.now, evidence));
+      const outlines = await runAsync(assembler.outlinesAt(step.now, evidence));
+      const { current, settled } = outlines;
       const shown = summaryOf(current, evidence);
-      writer.put(shown, settled === current ? shown : summaryOf(settled, evidence), until);
+      writer.put(shown, settled === current ? shown : summaryOf(settled, evidence), outlines);
     } catch (error) {
+      // The cluster did not return the later blocks, so the batch must be repeated.
+      if (error instanceof StoreError) {
+        throw error;
+      }
       // A failure must not block the other traces. This one keeps its old summary until its next record.
       failures.push(`${row.txId} of channel "${row.channel}": ${String(error)}`);
       cause ??= error;
@@ -100,8 +107,8 @@ class SummaryWriter {
     }
   }
 
-  /** @param until time in microseconds at which `later` replaces `now`; null if both are the same and stay valid */
-  put(now: SummaryContent, later: SummaryContent, until: number | null): void {
+  /** `later` replaces `now` at the time `until`. */
+  put(now: SummaryContent, later: SummaryContent, { until, readBasis }: Outlines): void {
     const { traceId } = now;
     const shown = textOf(now);
     const kept = later === now ? shown : textOf(later);
@@ -112,15 +119,16 @@ class SummaryWriter {
     const digestBefore = valueOf(this.#there.get(untilId(traceId)) ?? before, 'digest');
     const isNews = digestBefore !== shown.digest || before === undefined || this.#step.force;
     const revision = isNews ? ++this.#step.revisions.given : Number(valueOf(before, 'revision'));
+    const basis = readBasis !== null && { readBasis };
     if (isOne) {
-      this.#write(traceId, kept, { revision, ...(until !== null && { settles: until }) });
+      this.#write(traceId, kept, { revision, ...basis, ...(until !== null && { settles: until }) });
     } else {
-      this.#write(traceId, kept, { revision, from: until });
+      this.#write(traceId, kept, { revision, ...basis, from: until });
       this.#write(untilId(traceId), shown, { revision, until });
     }
   }
 
-  #write(id: string, { json, digest }: Text, more: Readonly<Record<string, number>>): void {
+  #write(id: string, { json, digest }: Text, more: Readonly<Record<string, number | string>>): void {
     const before = this.#there.get(id);
     this.#there.delete(id);
     const fields = { digest, ...more };
@@ -171,7 +179,7 @@ function textOf(document: SummaryContent): Text {
 }
 
 /** Fields of a document in addition to its content. */
-const COMPARED = ['digest', 'revision', 'from', 'until', 'settles'] as const;
+const COMPARED = ['digest', 'revision', 'from', 'until', 'settles', 'readBasis'] as const;
 
 function valueOf(hit: Hit | undefined, name: (typeof COMPARED)[number]): unknown {
   return hit?.fields[name]?.[0];

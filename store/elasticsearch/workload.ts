@@ -13,6 +13,7 @@ import {
   idsOfPrefixes,
   markTotal,
   type OfSummaries,
+  outdatedMark,
   type PlacedId,
   undecidedMark,
 } from './concerned.ts';
@@ -129,6 +130,7 @@ export class Workload {
     if (this.#stored === null) {
       await this.#readMarks();
       await this.#open({ what: 'settled', until: this.#parts.now() });
+      await this.#open(await outdatedMark(this.#parts.cluster, this.#parts.now()));
       await this.#readFacts();
       blocks = await this.#readRecords();
     }

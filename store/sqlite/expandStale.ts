@@ -1,3 +1,4 @@
+import { ABSENCE } from '../core/readBasis.ts';
 import { LONGEST_CALL_US, LONGEST_HOLD_US } from '../core/undecided.ts';
 import { BlockTimes } from './blockTimes.ts';
 import type { Database } from './database.ts';
@@ -5,7 +6,7 @@ import { markSelected, NORMAL } from './dirty.ts';
 import type { Parts } from './parts.ts';
 import { STALE_ALL, STALE_BLOCKS, STALE_CHANNEL, STALE_SINCE, STALE_TIMES, STALE_UNDECIDED } from './stale.ts';
 
-const IS_UNKNOWN = `shape.channel = ?1 AND shape.code IS NULL AND shape.json ->> 'state' = 'unknown'`;
+const HAS_NO_CODE = `shape.channel = ?1 AND shape.code IS NULL AND shape.json ->> 'state' <> 'query'`;
 
 const EXPANSIONS: Readonly<Record<number, string>> = {
   [STALE_ALL]: 'SELECT key FROM tx NOT INDEXED',
@@ -17,12 +18,14 @@ const EXPANSIONS: Readonly<Record<number, string>> = {
   [STALE_TIMES]: 'SELECT key FROM tx WHERE base BETWEEN ?2 AND ?3',
 };
 
-const SETTLED_UNKNOWN = `FROM shape CROSS JOIN summary INDEXED BY summary_shape ON summary.shape = shape.key
-    WHERE ${IS_UNKNOWN} AND NOT EXISTS (SELECT 1 FROM unsettled WHERE unsettled.tx = summary.tx)`;
+const SETTLED_WITHOUT_CODE = `FROM shape CROSS JOIN summary INDEXED BY summary_shape ON summary.shape = shape.key
+    WHERE ${HAS_NO_CODE} AND NOT EXISTS (SELECT 1 FROM unsettled WHERE unsettled.tx = summary.tx)`;
 
-const UNDECIDED = `SELECT summary.tx ${SETTLED_UNKNOWN} AND summary.started BETWEEN ?2 AND ?3 AND summary.block = -1
-      AND EXISTS (SELECT 1 FROM edges, json_each(edges.json) AS edge WHERE edges.key = summary.edges
-        AND (edge.value ->> 0 = 'broadcast' OR edge.value ->> 0 = 'endorse' AND edge.value ->> 3 = 1))`;
+/** The second alternative is `isUndecided`. */
+const UNDECIDED = `SELECT summary.tx ${SETTLED_WITHOUT_CODE} AND summary.started BETWEEN ?2 AND ?3 AND summary.block = -1
+      AND (EXISTS (SELECT 1 FROM read_basis WHERE read_basis.tx = summary.tx AND basis GLOB '${ABSENCE}*')
+      OR shape.json ->> 'state' = 'unknown' AND EXISTS (SELECT 1 FROM edges, json_each(edges.json) AS edge WHERE edges.key = summary.edges
+        AND (edge.value ->> 0 = 'broadcast' OR edge.value ->> 0 = 'endorse' AND edge.value ->> 3 = 1)))`;
 
 /** Transactions in the blocks below a number that have a record at or after a time. */
 const OF_BLOCKS_BETWEEN = `SELECT member.tx FROM block CROSS JOIN member ON member.block = block.key
@@ -63,7 +66,7 @@ export function expandStale(parts: Parts): void {
       markSelected(db, now, NORMAL, sql, channel, first, until);
     }
     // Finding the times reads the records of several blocks.
-    if (what === STALE_UNDECIDED && db.get(`SELECT 1 ${SETTLED_UNKNOWN}`, channel) !== undefined) {
+    if (what === STALE_UNDECIDED && db.get(`SELECT 1 ${SETTLED_WITHOUT_CODE}`, channel) !== undefined) {
       markSelected(db, now, NORMAL, UNDECIDED, channel, ...timesAround(times, channel, first, until));
     }
     // A base time is that of whichever record arrived first, which may be far from the time of the block.

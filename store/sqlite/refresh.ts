@@ -3,6 +3,7 @@ import { StoreError } from '../errors.ts';
 import type { Backlog } from '../traceStore.ts';
 import { readCounter, writeCounter } from './counters.ts';
 import type { Parts } from './parts.ts';
+import { markOutdated } from './readBases.ts';
 import { hasQueue } from './schema.ts';
 import { expandStale } from './expandStale.ts';
 import { Summariser } from './summariser.ts';
@@ -29,6 +30,7 @@ export function refreshChunk(
   if (isAnyStale(parts)) {
     parts.write(() => expandStale(parts));
   }
+  markOutdated(parts);
   const summariser = new Summariser(parts);
   db.read(() => {
     const due = dirty.next(Math.min(limit, CHUNK), parts.now(), quietMs * 1000);

@@ -159,6 +159,16 @@ INSERT INTO sqlite_sequence (name, seq) VALUES ('deletions', 0);
 ${['block', 'shape', 'edges'].map(countDeletions).join('')}
 `;
 
+/** Needs no version either. Only refresh and retention use it. */
+const READ_BASES = `
+-- For summaries that depend on the collectors' read position (core/readBasis.ts).
+CREATE TABLE IF NOT EXISTS read_basis (tx INTEGER PRIMARY KEY, basis TEXT NOT NULL);
+CREATE INDEX IF NOT EXISTS read_basis_order ON read_basis (basis);
+`;
+
+const hasReadBases = (db: Database): boolean =>
+  db.get(`SELECT 1 FROM sqlite_schema WHERE name = 'read_basis'`) !== undefined;
+
 /** False only for a read-only file that an earlier release wrote. */
 export function hasQueue(db: Database): boolean {
   return db.get(`SELECT 1 FROM pragma_table_info('dirty') WHERE name = 'since'`) !== undefined;
@@ -232,7 +242,7 @@ export function migrate(db: Database): void {
   db.exec('PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 4000; PRAGMA journal_size_limit = 67108864');
   // Contents that a mask replaced or retention deleted must not stay in freed space. Inserts free space too, so it is always on.
   db.exec('PRAGMA secure_delete = ON');
-  if (version < SCHEMA_VERSION || !hasQueue(db) || !hasKeyTables(db)) {
+  if (version < SCHEMA_VERSION || !hasQueue(db) || !hasKeyTables(db) || !hasReadBases(db)) {
     db.write(() => {
       // Another process may have migrated the file while this one waited for the lock.
       const current = db.number('PRAGMA user_version');
@@ -245,6 +255,7 @@ export function migrate(db: Database): void {
       if (!hasKeyTables(db)) {
         db.exec(KEY_SCOPES + KEY_TABLES('main') + INDEX_KEYS_ANEW);
       }
+      db.exec(READ_BASES);
       db.exec(`PRAGMA application_id = ${APPLICATION_ID}; PRAGMA user_version = ${SCHEMA_VERSION}`);
     });
   }

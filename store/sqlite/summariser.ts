@@ -106,6 +106,7 @@ export class Summariser {
     const unsettledBefore = readRows(db, 'until', 'unsettled', list);
     const settledRows = new RowBuffer(db, `INSERT OR FAIL INTO summary (tx, revision, ${COLUMNS})`);
     const unsettledRows = new RowBuffer(db, `INSERT OR FAIL INTO unsettled (tx, until, ${COLUMNS})`);
+    const bases = new RowBuffer(db, 'INSERT OR FAIL INTO read_basis (tx, basis)');
     const replaced: number[] = [];
     const firstRevision = readCounter(db, 'revision');
     let revision = firstRevision;
@@ -113,7 +114,10 @@ export class Summariser {
       const outlines = this.#outlines.get(key);
       const before = settledBefore.get(key);
       if (outlines) {
-        const { until } = outlines;
+        const { until, readBasis } = outlines;
+        if (readBasis !== null) {
+          bases.add(key, readBasis);
+        }
         const shown = summaries.encode(outlines.current);
         const settled = until === null ? shown : summaries.encode(outlines.settled);
         if (until !== null) {
@@ -131,6 +135,8 @@ export class Summariser {
     }
     db.run(`DELETE FROM summary WHERE tx ${IN_LIST}`, JSON.stringify(replaced));
     db.run(`DELETE FROM unsettled WHERE tx ${IN_LIST}`, JSON.stringify([...unsettledBefore.keys()]));
+    db.run(`DELETE FROM read_basis WHERE tx ${IN_LIST}`, list);
+    bases.flush();
     settledRows.flush();
     unsettledRows.flush();
     if (revision !== firstRevision) {

@@ -2,9 +2,11 @@ import { expect, it } from 'vitest';
 import { exampleContents, storedContents } from '#store/conformance/contentsSuite.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { readEverything, refreshAll } from '#store/conformance/readEverything.ts';
+import { endorsed, listed, mark } from '#store/conformance/undecidedRecords.ts';
 import { callKey } from '#store/core/statistics/traceCounts.ts';
 import { eachBlockEdge } from '#store/elasticsearch/blockEdges.ts';
 import type { BlockEdgesDocument, EdgeDocument } from '#store/elasticsearch/documents.ts';
+import { SCHEMA_VERSION } from '#store/elasticsearch/indices.ts';
 import { openStore } from '#store/openStore.ts';
 import { BREAKDOWNS } from '#trace/statistics.ts';
 import { largeNetworkRecords } from '../perf/largeNetwork.ts';
@@ -56,7 +58,7 @@ async function makeOlder(prefix: string, format: number): Promise<void> {
     return [{ index: { _id: id } }, { ...(format === 1 ? ofFormat1(older) : older), digest: 'older' }];
   });
   const mapped = (await askCluster<Record<string, Mapped>>('GET', `${index}/_mapping`))[index]!;
-  const { blockEdges: _blockEdges, ...properties } = mapped.mappings.properties;
+  const { blockEdges: _blockEdges, readBasis: _readBasis, ...properties } = mapped.mappings.properties;
   await askCluster('DELETE', index);
   await askCluster('DELETE', `_index_template/${prefix}-traces`);
   await askCluster('PUT', index, {
@@ -119,6 +121,22 @@ it('gives the same statistics before, during and after rebuilding the summaries 
   await reader.close();
   const inOldFormat = { query: { term: { digest: 'older' } } };
   expect(await askCluster('POST', `${place.prefix}-traces/_count`, inOldFormat)).toMatchObject({ count: 0 });
+});
+
+it('follows the read position in a store whose summaries had no field for it', async () => {
+  const place = newPlace();
+  const before = await place.open();
+  await before.append(listed(1, -5));
+  await refreshAll(before);
+  await before.close();
+  await makeOlder(place.prefix, SCHEMA_VERSION);
+  const store = await place.open();
+  await store.append([endorsed]);
+  await refreshAll(store);
+  expect(await store.countTraces({ finding: 'never_ordered' }, 9)).toBe(0);
+  await store.append([], mark(8, true));
+  await refreshAll(store);
+  expect(await store.countTraces({ finding: 'never_ordered' }, 9)).toBe(1);
 });
 
 it('adds a journal to a store that lacks one, without rebuilding its summaries', async () => {

@@ -11,6 +11,8 @@ export interface Absence {
   readonly until: number;
   /** Blocks before the first of `laterBlocks` that follow each other may contain the transaction. */
   readonly lacksStart?: true;
+  /** The blocks alone prove it, however far the collectors have read. */
+  readonly isProvedByBlocks?: boolean;
 }
 
 /**
@@ -36,7 +38,11 @@ export function absenceOf(evidence: Evidence, context: AssembleContext, wanted: 
   }
   const until = wanted.hold > 0 && resumedAt !== null ? resumedAt + wanted.hold + MARGIN_US : wanted.until;
   const isRead = read !== undefined && read.until >= until && isFollowingBlocks(evidence, context);
-  return { isProved: isWhole || (isRead && blocks.length < MAX_WANTED_BLOCKS - BLOCKS_BEFORE), until };
+  return {
+    isProved: isWhole || (isRead && blocks.length < MAX_WANTED_BLOCKS - BLOCKS_BEFORE),
+    until,
+    isProvedByBlocks: isWhole,
+  };
 }
 
 /** FTL's own nodes list the transactions of each block when they commit it. */

@@ -1,3 +1,4 @@
+import { isFollowed } from '../checkpoints/readMarks.ts';
 import { USUAL_COMMIT_TIME_US } from '../commitTime.ts';
 import type { AssembleContext } from './context.ts';
 import type { CommitDraft } from './commits.ts';
@@ -13,9 +14,6 @@ export interface Completeness {
   readonly missing: string[];
   readonly unobserved: string[];
 }
-
-/** A collector that reported its position within this time is still running. */
-const FOLLOWED_US = 30_000_000;
 
 /** Problems that prevent a peer from receiving blocks while they last. */
 const HINDRANCES: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>(['orderer_unreachable', 'delivery_refused']);
@@ -111,6 +109,10 @@ export function completenessOf(
   return { missing, unobserved: unobserved.length > absent.unobserved.length ? unobserved.toSorted() : unobserved };
 }
 
+/** The read position from which the peers that are behind lack the block; null if there are none. */
+export const readNeededFor = ({ behind, at }: AbsentPeers): number | null =>
+  behind.length === 0 ? null : at + USUAL_COMMIT_TIME_US;
+
 /** Time of the first commit of the block, otherwise of its first record. */
 function timeOf(items: readonly Item[], commits: readonly CommitDraft[]): number {
   const times = (commits.length > 0 ? commits.map(({ item }) => item) : items).map(({ at }) => at);
@@ -127,7 +129,7 @@ function isStillCollected(
   if (now === undefined) {
     return true;
   }
-  if (read !== undefined && (now - read.until < FOLLOWED_US || read.until >= at + USUAL_COMMIT_TIME_US)) {
+  if (read !== undefined && (isFollowed(read, now) || read.until >= at + USUAL_COMMIT_TIME_US)) {
     return true;
   }
   return network.events.some(({ node, kind, from, to }) => {

@@ -1,7 +1,7 @@
 import type { Commit, Edge } from '../trace.ts';
 import { isFollowingBlocks } from './absence.ts';
 import { breaksDuring } from './breaksDuring.ts';
-import { completenessOf } from './completeness.ts';
+import { completenessOf, readNeededFor } from './completeness.ts';
 import type { AssembleContext } from './context.ts';
 import { executionErrorsOf } from './endorseEdges.ts';
 import { dropsOf } from './forwards.ts';
@@ -31,10 +31,11 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
   const { contents, witnesses, isQuery, startedAt, endedAt, participants, clockOffsets } = draft;
   const { channel, network } = evidence;
   const { code } = draft.verdicts;
-  const { missing, unobserved } = occurrence
-    ? completenessOf(block.absentPeers(context.heights), network, context, draft.calls)
+  const absent = occurrence ? block.absentPeers(context.heights) : null;
+  const { missing, unobserved } = absent
+    ? completenessOf(absent, network, context, draft.calls)
     : { missing: [], unobserved: [] };
-  const { state, settlesAt, isAbsenceProved, lacksFirstBlocks, keepers, isHeldBack } = standingOf(
+  const { state, settlesAt, isAbsenceProved, lacksFirstBlocks, keepers, isHeldBack, readNeeded } = standingOf(
     {
       code,
       isInBlock: occurrences.length > 0,
@@ -110,6 +111,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     lacksFirstBlocks,
     keepers,
     isHeldBack,
+    readNeeded: absent ? readNeededFor(absent) : readNeeded,
     isInBftBlock: block.isBft,
     drops: occurrence ? undefined : dropsOf(evidence),
     hasLiveBlocks: isFollowingBlocks(evidence, context),

@@ -13,6 +13,8 @@ import { writeEdges } from './writeEdges.ts';
 export interface Provisional<Result> {
   readonly result: Result;
   readonly wanted: WantedBlocks | null;
+  /** The read position that would change it, if any. */
+  readonly readNeeded?: number | null;
 }
 
 /** Returns a function that gives the outline of the trace at any time. It is the outline of what `assemble` gives. */
@@ -33,7 +35,7 @@ export function outlineAt(draft: TraceDraft): (context: AssembleContext) => Prov
         : summaryWith(trace, findBriefly(trace));
     const outline = { summary, ownEdges, blockEdges: ofBlock.outcomes, recordCount: trace.recordCount };
     before = { trace, outline };
-    return { result: outline, wanted: blocksWanted(trace, context) };
+    return { result: outline, wanted: blocksWanted(trace, context), readNeeded: trace.readNeeded ?? null };
   };
 }
 

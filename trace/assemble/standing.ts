@@ -1,4 +1,5 @@
 import { formatTime } from '#base/timestamps.ts';
+import { isFollowed } from '../checkpoints/readMarks.ts';
 import type { Edge, Trace } from '../trace.ts';
 import { absenceOf } from './absence.ts';
 import { wantedBlocks } from './blocksWanted.ts';
@@ -17,6 +18,8 @@ export interface Standing extends Pick<Trace, 'state' | 'settlesAt'> {
   readonly keepers: readonly string[];
   /** An orderer keeps it, and the channel has gone on without it. */
   readonly isHeldBack: boolean;
+  /** The read position that a proof of its absence needs; null if the outcome does not depend on one. */
+  readonly readNeeded: number | null;
 }
 
 /**
@@ -50,6 +53,7 @@ export function standingOf(
     lacksFirstBlocks: absence?.lacksStart === true,
     keepers,
     isHeldBack: keepers.length > 0 && absence?.isProved === true && !isOpen,
+    readNeeded: absence === null || absence.isProvedByBlocks === true || state === 'query' ? null : absence.until,
   };
 }
 
@@ -59,6 +63,6 @@ const NOBODY: readonly string[] = [];
 const READING_LAG_US = 3_000_000;
 
 function readingLag({ now, read }: AssembleContext, settled: number): number {
-  const isFollowed = now !== undefined && read !== undefined && now - read.until < 10 * READING_LAG_US;
-  return isFollowed && read.until < settled ? READING_LAG_US : 0;
+  const isRunning = now !== undefined && read !== undefined && isFollowed(read, now);
+  return isRunning && read.until < settled ? READING_LAG_US : 0;
 }

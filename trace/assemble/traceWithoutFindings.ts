@@ -59,6 +59,8 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   readonly keepers?: readonly string[];
   /** An orderer keeps it, and the channel has gone on without it. */
   readonly isHeldBack?: boolean;
+  /** The collectors' read position at which the trace may change, in microseconds; null if it does not depend on one. */
+  readonly readNeeded?: number | null;
   /** All orderers got it from the client, and no single call led to its block. */
   readonly isInBftBlock?: boolean;
   /** Why orderers gave it up after they had accepted it. */

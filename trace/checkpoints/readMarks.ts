@@ -13,6 +13,14 @@ export const READ_MARK_PREFIX = 'read:';
 /** A collector whose position is this much older than the others' has stopped and is ignored. */
 const GONE_US = 3_600_000_000;
 
+/** A collector that reported its position within this time is still running. */
+export const FOLLOWED_US = 30_000_000;
+/** A collector reports its position this often, and for this long after its last record, while traces can still change. */
+export const READ_MARK_MS = { every: 1000, aftermath: 30_000 } as const;
+
+/** @param now microseconds */
+export const isFollowed = ({ until }: ReadMark, now: number): boolean => now - until < FOLLOWED_US;
+
 export const readMarkKey = (collector: string): string => READ_MARK_PREFIX + collector;
 export const writeReadMark = (mark: ReadMark): string => JSON.stringify(mark);
 

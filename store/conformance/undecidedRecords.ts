@@ -1,0 +1,47 @@
+import {
+  blockRecords,
+  CHANNEL,
+  type ExampleNode,
+  hex,
+  O1,
+  P01,
+  stored,
+  T0,
+  TX_ID,
+} from '#test/kit/trace/exampleNetwork.ts';
+import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
+
+/** Records of a transaction at `T0`, and the blocks and read positions that decide about it some seconds later. */
+
+export const SECOND = 1_000_000;
+const self = (one: ExampleNode) => ({ kind: one.kind, name: one.name });
+export const endorsed = stored(T0, P01, {
+  point: 'endorse.response',
+  source: 'log',
+  channel: CHANNEL,
+  tx_id: TX_ID,
+  status: 200,
+  receiver: self(P01),
+});
+export const accepted = stored(T0 + 1000, O1, {
+  point: 'broadcast.response',
+  source: 'log',
+  channel: CHANNEL,
+  tx_id: TX_ID,
+  status: 200,
+  receiver: self(O1),
+});
+export const listed = (block: number, seconds: number) =>
+  blockRecords({ txId: hex(`other ${block}`), block, at: T0 + seconds * SECOND });
+export const committed = (one: ExampleNode, block: number, seconds: number) =>
+  stored(T0 + seconds * SECOND, one, {
+    point: 'gossip.commit',
+    source: 'log',
+    channel: CHANNEL,
+    block: { number: block },
+    tx_count: 1,
+    receiver: self(one),
+  });
+
+export const mark = (seconds: number, hasLiveBlocks: boolean) =>
+  new Map([[readMarkKey('one'), writeReadMark({ until: T0 + seconds * SECOND, hasLiveBlocks })]]);

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { outdatedBases, readBasisOf } from './readBasis.ts';
+
+const T = 1_800_000_000_000_000;
+const marks = [-1, 0, T - 1, T, T + 1].flatMap((until) =>
+  [true, false].map((hasLiveBlocks) => ({ until, hasLiveBlocks })),
+);
+const moments = [null, ...marks].flatMap((read) => [T, T + 60_000_000].map((now) => [read, now] as const));
+
+test.for(['absence', 'commits'] as const)(
+  'finds a basis of %s outdated exactly if it would be different now',
+  (subject) => {
+    for (const needed of [-5, 999, T - 0.5, T, T + 1, Infinity]) {
+      const bases = moments.map((then) => readBasisOf(subject, needed, ...then));
+      for (const moment of moments) {
+        const ranges = outdatedBases(...moment);
+        expect(bases.filter((basis) => ranges.some(([after, before]) => basis > after && basis < before))).toEqual(
+          bases.filter((basis) => basis !== readBasisOf(subject, needed, ...moment)),
+        );
+      }
+    }
+  },
+);
