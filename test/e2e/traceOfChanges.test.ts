@@ -45,12 +45,14 @@ async function send(count: number): Promise<void> {
 /** The traces of all assets, oldest first, by the records that the nodes have written so far. */
 async function traces(): Promise<readonly Trace[]> {
   const url = `sqlite:${join(folder, `${Date.now()}.db`)}`;
-  await runFtl(['import', '--quiet', '--store', url, join(dir, 'nodes', '*', 'log', '*.ndjson')]);
+  const imported = await runFtl(['import', '--quiet', '--store', url, join(dir, 'nodes', '*', 'log', '*.ndjson')]);
+  expect(imported).toMatchObject({ status: 0 });
   const store = await openStore(url);
   try {
     const { items } = await store.traces({ chaincode: 'assets', limit: 100 });
     const found = await Promise.all(items.toReversed().map((key) => store.trace(key)));
-    return found.filter((trace) => trace !== null);
+    expect(found.map((trace) => trace?.traceId)).toEqual(items.toReversed().map(({ traceId }) => traceId));
+    return found as Trace[];
   } finally {
     await store.close();
   }
