@@ -26,7 +26,7 @@ export interface StoredObject {
   readonly size: number;
 }
 
-/** A bucket. Nothing is ever replaced or deleted in it. All methods throw ArchiveError, and none retries. */
+/** A bucket. Nothing is ever replaced or deleted in it. All methods throw ArchiveError, at the latest after a few attempts. */
 export interface ObjectStore {
   /** For messages: `s3://BUCKET`. */
   readonly name: string;

@@ -8,12 +8,31 @@ import {
   S3ServiceException,
 } from '@aws-sdk/client-s3';
 import type { ArchiveSettings } from '#config/fabric/archiveSettings.ts';
+import { type Clock, CONSENTER_CLOCK, pause } from '#node/util/clock.ts';
 import { connectionErrorText } from '#node/util/errorText.ts';
 import { ArchiveError, type FileContent, type ObjectStore, type StoredObject } from './objectStore.ts';
 
 /** S3's limit for an object that is uploaded in one request. */
 const MAX_OBJECT_BYTES = 5 * 1024 ** 3;
 const MAX_MESSAGE = 300;
+const MAX_ATTEMPTS = 4;
+const FIRST_PAUSE_MS = 200;
+const TRANSIENT_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
+/** S3's with status 400 or 409, and Node's for a broken connection. A store that is down or silent is reported at once. */
+const TRANSIENT_CODES = new Set([
+  'RequestTimeout',
+  'ConditionalRequestConflict',
+  'OperationAborted',
+  'ECONNRESET',
+  'EPIPE',
+]);
+
+interface Attempt extends Disposable {
+  readonly options: { readonly abortSignal: AbortSignal };
+  readonly abort: (reason: unknown) => void;
+  /** Bytes have moved. */
+  readonly progress: () => void;
+}
 
 /** A bucket of S3's API. Import this file lazily, because the SDK is large. */
 export class S3Store implements ObjectStore {
@@ -21,12 +40,15 @@ export class S3Store implements ObjectStore {
   readonly #settings: ArchiveSettings;
   readonly #client: S3Client;
   readonly #requests = new Set<AbortController>();
-  #isClosed = false;
+  readonly #closing = new AbortController();
+  readonly #clock: Clock;
 
-  constructor(settings: ArchiveSettings) {
+  /** @param clock for pauses, during which a command must keep running */
+  constructor(settings: ArchiveSettings, clock = CONSENTER_CLOCK) {
     const { endpoint, region, credentials, pathStyle, tlsRoots } = settings;
     this.name = `s3://${settings.bucket}`;
     this.#settings = settings;
+    this.#clock = clock;
     // All is explicit, so that the SDK takes nothing from `AWS_…`, `~/.aws` or a metadata service that changes where requests go.
     this.#client = new S3Client({
       endpoint,
@@ -39,6 +61,7 @@ export class S3Store implements ObjectStore {
       useDualstackEndpoint: false,
       disableS3ExpressSessionAuth: true,
       retryMode: 'standard',
+      // The SDK repeats neither an upload from a stream nor a download that has begun.
       maxAttempts: 1,
       requestChecksumCalculation: 'WHEN_REQUIRED',
       responseChecksumValidation: 'WHEN_REQUIRED',
@@ -65,17 +88,24 @@ export class S3Store implements ObjectStore {
   }
 
   async *get(key: string, range?: { readonly offset: number; readonly length: number }): AsyncGenerator<Uint8Array> {
-    using request = this.#request();
-    try {
-      const Range = range && `bytes=${range.offset}-${range.offset + range.length - 1}`;
-      const command = new GetObjectCommand({ Bucket: this.#settings.bucket, Key: key, Range });
-      const { Body } = await this.#client.send(command, request.options);
-      for await (const chunk of Body as Readable) {
-        request.progress();
-        yield chunk as Uint8Array;
+    let offset = range?.offset ?? 0;
+    const last = range === undefined ? '' : range.offset + range.length - 1;
+    for (let attempts = 1; ; attempts++) {
+      using request = this.#request();
+      try {
+        // No object is ever replaced, so a broken download can continue.
+        const Range = range === undefined && offset === 0 ? undefined : `bytes=${offset}-${last}`;
+        const command = new GetObjectCommand({ Bucket: this.#settings.bucket, Key: key, Range });
+        const { Body } = await this.#client.send(command, request.options);
+        for await (const chunk of Body as AsyncIterable<Uint8Array>) {
+          request.progress();
+          offset += chunk.length;
+          yield chunk;
+        }
+        return;
+      } catch (error) {
+        await this.#backOff(`read ${this.name}/${key}`, error, request, attempts);
       }
-    } catch (error) {
-      throw this.#failure(`read ${this.name}/${key}`, error, request.options.abortSignal);
     }
   }
 
@@ -83,50 +113,70 @@ export class S3Store implements ObjectStore {
     if (size > MAX_OBJECT_BYTES) {
       throw new ArchiveError('too_large', `${path} is larger than 5 GiB, the limit of an object. It stays on the disk`);
     }
-    using request = this.#request();
-    const body = Readable.from(withProgress(path, request.progress), { objectMode: false });
-    body.on('error', request.abort);
-    try {
-      const command = new PutObjectCommand({
-        Bucket: this.#settings.bucket,
-        Key: key,
-        Body: body,
-        ContentLength: size,
-        // The store refuses damaged bytes, which could never be replaced.
-        ChecksumSHA256: Buffer.from(sha256, 'hex').toString('base64'),
-        IfNoneMatch: '*',
-      });
-      await this.#client.send(command, request.options);
-    } catch (error) {
-      if (!(error instanceof S3ServiceException && error.$metadata.httpStatusCode === 412)) {
-        throw this.#failure(`write ${this.name}/${key}`, error, request.options.abortSignal);
+    await this.#withRetries(`write ${this.name}/${key}`, async (request) => {
+      const body = Readable.from(withProgress(path, request.progress), { objectMode: false });
+      body.on('error', request.abort);
+      try {
+        const command = new PutObjectCommand({
+          Bucket: this.#settings.bucket,
+          Key: key,
+          Body: body,
+          ContentLength: size,
+          // The store refuses damaged bytes, which could never be replaced.
+          ChecksumSHA256: Buffer.from(sha256, 'hex').toString('base64'),
+          IfNoneMatch: '*',
+        });
+        await this.#client.send(command, request.options);
+      } catch (error) {
+        if (!(error instanceof S3ServiceException && error.$metadata.httpStatusCode === 412)) {
+          throw error;
+        }
+      } finally {
+        body.destroy();
       }
-    } finally {
-      body.destroy();
-    }
+    });
   }
 
   close(): void {
-    this.#isClosed = true;
+    this.#closing.abort();
     for (const request of this.#requests) {
       request.abort(new Error('the client is closed'));
     }
     this.#client.destroy();
   }
 
-  async #page(input: { Prefix: string; MaxKeys?: number; ContinuationToken?: string | undefined }) {
-    using request = this.#request();
-    try {
-      const command = new ListObjectsV2Command({ Bucket: this.#settings.bucket, ...input });
-      return await this.#client.send(command, request.options);
-    } catch (error) {
-      throw this.#failure(`list ${this.name}/${input.Prefix}`, error, request.options.abortSignal);
+  #page(input: { Prefix: string; MaxKeys?: number; ContinuationToken?: string | undefined }) {
+    return this.#withRetries(`list ${this.name}/${input.Prefix}`, ({ options }) =>
+      this.#client.send(new ListObjectsV2Command({ Bucket: this.#settings.bucket, ...input }), options),
+    );
+  }
+
+  async #withRetries<T>(action: string, send: (request: Attempt) => Promise<T>): Promise<T> {
+    for (let attempts = 1; ; attempts++) {
+      using request = this.#request();
+      try {
+        return await send(request);
+      } catch (error) {
+        await this.#backOff(action, error, request, attempts);
+      }
     }
   }
 
+  /** Resolves when the next attempt is due. @throws ArchiveError if there is none */
+  async #backOff(action: string, error: unknown, failed: Attempt, attempts: number): Promise<void> {
+    const { abortSignal } = failed.options;
+    if (attempts >= MAX_ATTEMPTS || abortSignal.aborted || !isTransient(error)) {
+      throw this.#failure(action, error, abortSignal);
+    }
+    // An upload that was refused before its end would keep its connection.
+    failed.abort(error);
+    const jitter = 0.5 + Math.random() / 2;
+    await pause(this.#clock, jitter * FIRST_PAUSE_MS * 2 ** (attempts - 1), this.#closing.signal);
+  }
+
   /** A request that is aborted when no bytes move for the timeout. The SDK's own timeouts end with the response's headers. */
-  #request() {
-    if (this.#isClosed) {
+  #request(): Attempt {
+    if (this.#closing.signal.aborted) {
       throw new ArchiveError('unavailable', `the client of ${this.name} is closed`);
     }
     const { timeoutMs } = this.#settings;
@@ -158,6 +208,14 @@ export class S3Store implements ObjectStore {
       `object storage: cannot ${action} at ${endpoint}: ${shown}`,
     );
   }
+}
+
+/** The SDK also gives a status to its error about a page that it cannot parse, such as a proxy's. */
+function isTransient(error: unknown): boolean {
+  const { name = '', code = '', $metadata } = error as Partial<S3ServiceException> & { readonly code?: string };
+  return (
+    TRANSIENT_STATUSES.has($metadata?.httpStatusCode ?? 0) || TRANSIENT_CODES.has(name) || TRANSIENT_CODES.has(code)
+  );
 }
 
 async function* withProgress(path: string, progress: () => void): AsyncGenerator<Uint8Array> {
