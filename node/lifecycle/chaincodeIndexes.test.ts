@@ -84,7 +84,10 @@ describe('the indexes of a chaincode', () => {
     CouchError.unanswered('127.0.0.1:1', 'connection refused'),
     CouchError.answered(502, '', 'Bad Gateway'),
     CouchError.answered(503, 'service unavailable', 'Service unavailable'),
-  ])('are created later if CouchDB is away (status $status)', async (outage) => {
+    CouchError.answered(500, 'timeout', 'The request could not be processed in a reasonable amount of time.'),
+    CouchError.answered(500, 'internal_server_error', 'No DB shards could be opened.'),
+    CouchError.answered(429, 'too_many_requests', 'Try again later'),
+  ])('are created later if CouchDB is away or overloaded (status $status, $error)', async (outage) => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const { indexes, create, created, update } = peerWith([file('a')]);
     create.mockRejectedValueOnce(outage);

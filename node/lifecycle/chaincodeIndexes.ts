@@ -82,7 +82,7 @@ export class ChaincodeIndexes {
     }
   }
 
-  /** @throws CouchError while CouchDB is away */
+  /** @throws CouchError while CouchDB is away or overloaded */
   async #create(channel: string, indexes: QueryIndexes, local: LocalDefinition, packageId: string): Promise<void> {
     const { log, indexFiles } = this.#modules;
     const { name: chaincode, definition } = local;
@@ -100,7 +100,7 @@ export class ChaincodeIndexes {
         await indexes.create(collection === null ? chaincode : privateNamespace(chaincode, collection), json);
         log.info({ channel, chaincode, file }, 'index created');
       } catch (error) {
-        if (this.#stopped || (error instanceof CouchError && error.isOutage)) {
+        if (this.#stopped || (error instanceof CouchError && error.isTransient)) {
           throw error;
         }
         log.error(

@@ -83,8 +83,8 @@ export const COUCHDB: Subject = {
         'CouchDB 未将节点的用户名和密码认可为管理员凭据。',
       ],
       remedy: [
-        'Set `username` and `password` under `ledger.state.couchDBConfig` to CouchDB’s `COUCHDB_USER` and `COUCHDB_PASSWORD`.',
-        '请将 `ledger.state.couchDBConfig` 下的 `username` 和 `password` 设为 CouchDB 的 `COUCHDB_USER` 和 `COUCHDB_PASSWORD`。',
+        'Set `username` and `password` under `ledger.state.couchDBConfig` to CouchDB’s `COUCHDB_USER` and `COUCHDB_PASSWORD`. After five wrong passwords, CouchDB 3.4 and newer also refuses the right one, by default for up to five minutes. Wait, or restart CouchDB.',
+        '请将 `ledger.state.couchDBConfig` 下的 `username` 和 `password` 设为 CouchDB 的 `COUCHDB_USER` 和 `COUCHDB_PASSWORD`。密码错误五次后，CouchDB 3.4 及更高版本也会拒绝正确的密码，默认最长五分钟。请等待，或重启 CouchDB。',
       ],
     },
     couchdb_database_missing: {

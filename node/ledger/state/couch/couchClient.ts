@@ -7,6 +7,7 @@ import { StateError } from '../stateError.ts';
 import { CouchError } from './couchError.ts';
 import type { CouchSettings } from '#config/fabric/couchSettings.ts';
 import { parseKeepingNumbers } from './goJson.ts';
+import { LockoutGuard } from './lockoutGuard.ts';
 
 const FIRST_PAUSE_MS = 125;
 const MAX_PAUSE_MS = 64_000;
@@ -32,6 +33,8 @@ export interface CouchRequest {
   readonly maxAnswerBytes?: number;
 }
 
+type Outcome = { readonly status: number; readonly answer: unknown } | CouchError;
+
 export interface CouchObserver {
   /** After the last attempt. The status is 0 without an answer. */
   readonly onRequest?: (request: CouchRequest, status: number, seconds: number) => void;
@@ -48,6 +51,7 @@ export class CouchClient {
   readonly #pool: Pool;
   readonly #headers: Record<string, string> = { accept: 'application/json', 'content-type': 'application/json' };
   readonly #observer: CouchObserver;
+  readonly #lockoutGuard = new LockoutGuard();
   readonly #stop = new AbortController();
   /** For each request in progress, what shortens its timeout. */
   readonly #hurry = new Set<() => void>();
@@ -139,8 +143,8 @@ export class CouchClient {
     await this.#pool.destroy();
   }
 
-  async #attempt(request: CouchRequest): Promise<{ status: number; answer: unknown } | CouchError> {
-    const { method, database, path = '', body = null, timeoutMs = this.settings.requestTimeoutMs } = request;
+  async #attempt(request: CouchRequest): Promise<Outcome> {
+    const { timeoutMs = this.settings.requestTimeoutMs } = request;
     const timeout = new AbortController();
     const timers: NodeJS.Timeout[] = [];
     const limit = (ms: number): unknown =>
@@ -153,24 +157,32 @@ export class CouchClient {
       hurry();
     }
     this.#hurry.add(hurry);
+    try {
+      return await this.#lockoutGuard.attempt(() => this.#send(request, timeout.signal), timeout.signal);
+    } finally {
+      timers.forEach((timer) => clearTimeout(timer));
+      this.#hurry.delete(hurry);
+    }
+  }
+
+  async #send(request: CouchRequest, timeout: AbortSignal): Promise<Outcome> {
+    const { method, database, path = '', body = null } = request;
     let status: number;
     let text: string | null;
     try {
+      timeout.throwIfAborted();
       const response = await this.#pool.request({
         method,
         path: `/${[encodeURIComponent(database), path].filter((part) => part !== '').join('/')}`,
         headers: this.#headers,
         body,
-        signal: timeout.signal,
+        signal: timeout,
       });
       status = response.statusCode;
       text = (await readUpTo(response.body, request.maxAnswerBytes ?? Infinity))?.toString() ?? null;
     } catch (error) {
-      const reason = timeout.signal.aborted ? String(timeout.signal.reason) : connectionErrorText(error);
+      const reason = timeout.aborted ? String(timeout.reason) : connectionErrorText(error);
       return CouchError.unanswered(this.settings.address, reason);
-    } finally {
-      timers.forEach((timer) => clearTimeout(timer));
-      this.#hurry.delete(hurry);
     }
     if (text === null) {
       return CouchError.answerTooLarge();

@@ -6,6 +6,9 @@ export const ANSWER_TOO_LARGE = 'answer_too_large';
 /** With status 503, for a text index on a server without a search service. All other requests work. */
 const NO_INDEX_SERVICE = 'required index service unavailable';
 
+/** With status 500, from a server that is overloaded or lacks a node. A bad index file has that status too, with other names. */
+const OVERLOADED = new Set(['timeout', 'nodedown', 'all_dbs_active', 'internal_server_error']);
+
 /** A request to CouchDB failed. The messages begin as Go's do, because chaincodes and clients receive them. */
 export class CouchError extends StateError {
   /** 0 if CouchDB did not answer. */
@@ -36,5 +39,16 @@ export class CouchError extends StateError {
   get isOutage(): boolean {
     const { status, error } = this;
     return status === 0 || status === 401 || status === 403 || (status > 500 && error !== NO_INDEX_SERVICE);
+  }
+
+  /** Whether the request itself is not at fault, so that it may work later. */
+  get isTransient(): boolean {
+    const { status, error } = this;
+    return this.isOutage || status === 408 || status === 429 || (status === 500 && OVERLOADED.has(error));
+  }
+
+  /** A user who only lacks a right also gets status 401. */
+  get isWrongPassword(): boolean {
+    return this.status === 401 && this.message.includes('Name or password is incorrect');
   }
 }
