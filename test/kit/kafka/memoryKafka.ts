@@ -30,6 +30,16 @@ export interface PartitionFaults {
 
 const FETCH_WAIT_MS = 50;
 
+const WRITE_TAGS = new WeakMap<Uint8Array, number>();
+let writes = 0;
+
+/** Each write stores a copy of its value. */
+function writeTagOf(value: Uint8Array): number {
+  const tag = WRITE_TAGS.get(value) ?? ++writes;
+  WRITE_TAGS.set(value, tag);
+  return tag;
+}
+
 export const unreachable = (): PartitionError => new PartitionError('unreachable', 'cannot reach Kafka');
 
 /** A Kafka cluster in memory, with one topic. */
@@ -94,7 +104,10 @@ class MemoryPartition implements Partition {
       throw new PartitionError('out_of_range', `the partition has no offset ${offset}`);
     }
     const fetched = values.slice(offset, offset + (this.#faults.fetchLimit?.() ?? Infinity));
-    return { records: fetched.map((value, index) => ({ offset: offset + index, value })), endOffset: values.length };
+    return {
+      records: fetched.map((value, index) => ({ offset: offset + index, value, writeTag: writeTagOf(value) })),
+      endOffset: values.length,
+    };
   }
 
   close(): Promise<void> {

@@ -17,12 +17,12 @@ export const KAFKA: Subject = {
       example: 'Kafka broker 127.0.0.1:9092, topic trade: connect ECONNREFUSED 127.0.0.1:9092',
       title: ['The orderer cannot use Kafka', '排序节点无法使用 Kafka'],
       cause: [
-        'A request of the orderer to a Kafka broker failed. The broker is down or unreachable, too few replicas are in sync, or the broker refuses the orderer.',
-        '排序节点向 Kafka 代理发出的请求失败。代理已宕机或不可达、同步副本过少，或代理拒绝了该排序节点。',
+        'A request of the orderer to a Kafka broker failed. The broker is down or unreachable, too few replicas are in sync, or the broker refuses or throttles the orderer.',
+        '排序节点向 Kafka 代理发出的请求失败。代理已宕机或不可达、同步副本过少，或代理拒绝了该排序节点或对其限流。',
       ],
       remedy: [
-        'Check the brokers, and the orderer’s `Kafka.TLS` and `Kafka.SASLPlain`. The orderer retries every second and resumes by itself.',
-        '请检查各代理，以及排序节点的 `Kafka.TLS` 和 `Kafka.SASLPlain`。排序节点每秒重试一次，并会自行恢复。',
+        'Check the brokers, their quotas, and the orderer’s `Kafka.TLS` and `Kafka.SASLPlain`. The orderer retries every second and resumes by itself.',
+        '请检查各代理及其配额，以及排序节点的 `Kafka.TLS` 和 `Kafka.SASLPlain`。排序节点每秒重试一次，并会自行恢复。',
       ],
     },
     kafka_topic_unsafe: {

@@ -9,6 +9,7 @@ import { encodeMessage, type RegularMessage, REPOST_BYTES } from './kafkaMessage
 import { LaterOrderers } from './laterOrderers.ts';
 import { PartitionError } from './partition.ts';
 import type { Producer } from './producer.ts';
+import { ReadProgress } from './readProgress.ts';
 import { Session, type SessionMemory } from './session.ts';
 
 /** Why no session takes messages. `waiting` and `outage` pass by themselves, a `failure` needs an operator. */
@@ -29,7 +30,12 @@ export class KafkaConsenter implements Consenter {
   readonly validateTransition: (next: ChannelBundle) => void;
   readonly #context: KafkaContext;
   readonly #stop = new AbortController();
-  readonly #memory: SessionMemory = { topicId: null, hasWriteFailed: false, laterOrderers: new LaterOrderers() };
+  readonly #memory: SessionMemory = {
+    topicId: null,
+    hasWriteFailed: false,
+    laterOrderers: new LaterOrderers(),
+    progress: new ReadProgress(),
+  };
   #events: ConsenterEvents | null = null;
   #session: Session | null = null;
   /** Of the session, while it is ready. */
@@ -174,6 +180,10 @@ export class KafkaConsenter implements Consenter {
           return;
         }
       } catch (error) {
+        // After other errors, the next session checks each record in the topic again.
+        if (!(error instanceof PartitionError && error.code === 'unreachable')) {
+          this.#memory.progress.clear();
+        }
         this.#blocked({ kind: isTransient(error) ? 'outage' : 'failure', reason: textOfError(error) });
         this.#pauseMs = Math.min(Math.max(2 * this.#pauseMs, MIN_PAUSE_MS), retryMs);
         await pause(clock, this.#pauseMs, signal);

@@ -20,6 +20,7 @@ export interface KafkaMetrics {
   readonly proposalFailures: Count;
   readonly reposts: Count;
   readonly producedBytes: Count;
+  readonly throttled: Count;
   readonly produce: HistogramSeries;
   readonly blockFill: HistogramSeries;
   /** Removes the gauges. A channel that has migrated must not look disconnected. */
@@ -65,6 +66,11 @@ export function kafkaMetrics(registry: Registry): (channel: string) => KafkaMetr
     help: 'Bytes of the messages that the orderer wrote to the topic.',
     ...common,
   });
+  const throttled = new Counter({
+    name: 'ftl_kafka_throttled_seconds_total',
+    help: 'Pauses that brokers asked for because the orderer exceeded a quota.',
+    ...common,
+  });
   const produce = new HeldHistogram({
     name: 'ftl_kafka_produce_duration_seconds',
     help: 'Time until Kafka acknowledged a batch of messages.',
@@ -83,6 +89,7 @@ export function kafkaMetrics(registry: Registry): (channel: string) => KafkaMetr
       proposalFailures: proposalFailures.labels(channel),
       reposts: reposts.labels(channel),
       producedBytes: producedBytes.labels(channel),
+      throttled: throttled.labels(channel),
       produce: produce.held({ channel }),
       blockFill: blockFill.held({ channel }),
       close: () => [lastOffset, isConnected, lag].forEach((gauge) => gauge.remove(channel)),

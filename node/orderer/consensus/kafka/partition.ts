@@ -26,6 +26,8 @@ export interface PartitionState {
 export interface PartitionRecord {
   readonly offset: number;
   readonly value: Uint8Array;
+  /** Tells this write from another one of the same value, which a log that has lost records may have at the same offset. */
+  readonly writeTag: number;
 }
 
 export interface Fetched {
@@ -49,7 +51,7 @@ export interface Partition {
    * Appends the values as one batch, all or none, with `acks=all`. After `unreachable` they may be written or not, but never twice.
    */
   produce(values: readonly Uint8Array[]): Promise<void>;
-  /** Waits a few seconds at most for records. It throws if the connection broke, because the log may have changed meanwhile. */
+  /** Waits a few seconds at most for records, unless it is throttled. It throws if the connection broke, because the log may have changed meanwhile. */
   fetch(offset: number): Promise<Fetched>;
   /** Running and later calls throw `unreachable` at once. Never rejects. */
   close(): Promise<void>;
@@ -61,6 +63,8 @@ export interface PartitionAddress {
   readonly topic: string;
   /** The channel's `AbsoluteMaxBytes`. A topic that is created takes messages of this size plus 1 KiB. */
   readonly absoluteMaxBytes: number;
+  /** A broker asks for a pause, because the orderer exceeds a quota. Calls then take that much longer. */
+  readonly onThrottle?: (ms: number) => void;
 }
 
 /** Does no I/O except loading the client. */

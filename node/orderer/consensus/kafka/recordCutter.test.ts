@@ -108,16 +108,17 @@ it('records the drop of a message that a new configuration forbids on every orde
   );
 });
 
-it.each(simulationSeeds(1))(
-  'cuts equal chains and orders each accepted message once while calls fail, answers are lost and configurations change (seed %i)',
+it.each([null, ...simulationSeeds(1)])(
+  'cuts equal chains and orders each accepted message once while calls keep failing, answers are lost and configurations change (seed %s)',
   async (seed) => {
     const kafka = new MemoryKafka();
-    const random = new SeededRandom(seed);
-    // Limited, because a session reads from the last block again, and endless faults would keep it from ever reaching the next one.
-    let faultsLeft = 0;
-    const failOneOf = (calls: number): void => {
-      if (faultsLeft > 0 && random.number() < 1 / calls) {
-        faultsLeft--;
+    // Without a seed the faults are periodic, so that no session is ever lucky enough to last long.
+    const random = seed === null ? null : new SeededRandom(seed);
+    let [calls, isFaulty] = [0, false];
+    const below = (limit: number): number => (random === null ? calls % limit : Math.floor(limit * random.number()));
+    const failOneOf = (period: number): void => {
+      calls++;
+      if (isFaulty && below(period) === 0) {
         throw unreachable();
       }
     };
@@ -129,13 +130,13 @@ it.each(simulationSeeds(1))(
         kafka.partitions({
           before: () => failOneOf(23),
           afterProduce: () => failOneOf(5),
-          fetchLimit: () => 1 + Math.floor(7 * random.number()),
+          fetchLimit: () => 1 + below(7),
         }),
     });
     const { cluster } = channel;
     const accepted: string[] = [];
+    isFaulty = true;
     for (let round = 0; round < 4; round++) {
-      faultsLeft = 12;
       const { sequence } = cluster.node(0).chain.bundle;
       kafka.append(await configOf(cluster, { maxMessageCount: 3 + round, preferredMaxBytes: 12_000 }));
       await Promise.all(
@@ -152,7 +153,7 @@ it.each(simulationSeeds(1))(
       );
       await until(() => cluster.node(0).chain.bundle.sequence > sequence);
     }
-    faultsLeft = 0;
+    isFaulty = false;
     // A stale message comes after those that were posted before its copy.
     await channel.agreed();
     const ordered = await channel.agreed();

@@ -12,6 +12,7 @@ import type { KafkaContext } from './kafkaContext.ts';
 import { decodeMessage, encodeMessage, type RegularMessage, type TimeToCutMessage } from './kafkaMessage.ts';
 import type { PartitionRecord } from './partition.ts';
 import type { Producer } from './producer.ts';
+import type { ReadProgress } from './readProgress.ts';
 import { postAgain, type StaleMessage } from './staleMessages.ts';
 import { ledgerDiverged, messageOfLaterRelease, recordsLost } from './topicFailures.ts';
 import { TopicOpening } from './topicOpening.ts';
@@ -26,6 +27,7 @@ type Batch = readonly EnvelopeView[];
 
 export interface RecordCutterModules {
   readonly producer: Producer;
+  readonly progress: ReadProgress;
   readonly signal: AbortSignal;
 }
 
@@ -165,7 +167,9 @@ export class RecordCutter {
       throw this.#diverged(record.offset, `the ledger lacks configuration ${message.sequence}`);
     }
     if (message.sequence < sequence) {
-      this.#stale.push({ offset: record.offset, message });
+      if (record.offset > this.#modules.progress.lastRepostedOffset) {
+        this.#stale.push({ offset: record.offset, message });
+      }
       return null;
     }
     if (message.kind === 'config') {
@@ -233,6 +237,7 @@ export class RecordCutter {
     const isDurable = await support.writeBlock(block, metadata).catch((cause: unknown) => {
       throw new Error(`failed to write block ${block.number}: ${textOfError(cause)}`, { cause });
     });
+    this.#modules.progress.releaseBefore(record.offset);
     const carried = this.#carried.splice(0, block.data.length);
     const byId = carried.filter(({ isById }) => isById).length;
     tracer.orderBlock(support.channelId, block, 'cut', microsecondsSince(started));
@@ -246,7 +251,10 @@ export class RecordCutter {
     const stale = this.#stale;
     if (stale.length > 0) {
       this.#stale = [];
-      const config = await postAgain(this.#context, this.#modules.producer, stale);
+      const { producer, progress } = this.#modules;
+      const config = await postAgain(this.#context, producer, stale, (offset) => {
+        progress.lastRepostedOffset = offset;
+      });
       this.#lastResubmittedConfig = Math.max(this.#lastResubmittedConfig, config);
     }
   }
@@ -261,8 +269,9 @@ export class RecordCutter {
     }
     const { clock, support } = this.#context;
     const block = { blockNumber: support.height, previousHash: support.lastBlock.hash };
-    this.#timer = clock.after(this.#options.batchTimeoutMs, () => {
-      // A failure ends the session, and the next one starts this timer again.
+    const age = this.#modules.progress.batchAge(block.blockNumber, clock.now());
+    this.#timer = clock.after(Math.max(0, this.#options.batchTimeoutMs - age), () => {
+      // A failure ends the session, and the next one posts it again.
       this.#modules.producer
         .post(encodeMessage({ kind: 'timeToCut', ...block, nonce: randomBytes(8) }))
         .catch(() => {});

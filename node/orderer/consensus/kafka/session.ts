@@ -8,6 +8,7 @@ import { encodeMessage } from './kafkaMessage.ts';
 import type { LaterOrderers } from './laterOrderers.ts';
 import { type Partition, PartitionError, type PartitionState } from './partition.ts';
 import { Producer } from './producer.ts';
+import type { ReadProgress } from './readProgress.ts';
 import { RecordCutter } from './recordCutter.ts';
 import { offsetsExpired, recordsLost, topicMissing, topicReplaced } from './topicFailures.ts';
 import { ownConnect } from './topicOpening.ts';
@@ -19,6 +20,7 @@ export interface SessionMemory {
   /** Reading may work while writing does not, as with too few replicas in sync. */
   hasWriteFailed: boolean;
   readonly laterOrderers: LaterOrderers;
+  readonly progress: ReadProgress;
 }
 
 export interface SessionModules {
@@ -36,7 +38,7 @@ const MAX_LAG = 10_000;
 const DESCRIBE_RETRIES = 30;
 
 /**
- * One attempt to order a channel, from the ledger's last block until something fails. No pending message survives it, so a broken
+ * One attempt to order a channel, from the ledger's last block until something fails. No cutter survives it, so a broken
  * connection, a failed write and a restart of the process all recover in the same way.
  */
 export class Session {
@@ -54,7 +56,7 @@ export class Session {
    * @throws PartitionError, OrdererError, errors of the disk, the reason of `abort`
    */
   async run(): Promise<'left' | 'again'> {
-    const { support, seatIn, openPartition } = this.#context;
+    const { support, seatIn, openPartition, metrics } = this.#context;
     const { signal } = this.#end;
     await this.#pull();
     if (seatIn(support.bundle) === -1) {
@@ -62,7 +64,8 @@ export class Session {
     }
     const { kafkaBrokers: brokers, batchSize } = support.bundle.orderer as OrdererSection;
     const { absoluteMaxBytes } = batchSize;
-    const partition = await openPartition({ brokers, topic: support.channelId, absoluteMaxBytes });
+    const onThrottle = (ms: number): void => metrics.throttled.inc(ms / 1000);
+    const partition = await openPartition({ brokers, topic: support.channelId, absoluteMaxBytes, onThrottle });
     let closing: Promise<void> | undefined;
     const close = (): void => void (closing ??= partition.close());
     signal.addEventListener('abort', close, { once: true });
@@ -102,7 +105,8 @@ export class Session {
       this.#modules.memory.hasWriteFailed = true;
       this.abort(error);
     });
-    const cutter = new RecordCutter(this.#context, { producer, signal: this.#end.signal }, topic, start);
+    const { progress } = this.#modules.memory;
+    const cutter = new RecordCutter(this.#context, { producer, progress, signal: this.#end.signal }, topic, start);
     try {
       return await this.#read(partition, producer, cutter, topic);
     } catch (error) {
@@ -173,7 +177,9 @@ export class Session {
         hasConnected = true;
         await producer.post(encodeMessage(ownConnect(this.#context)));
       }
-      const { records, endOffset } = await partition.fetch(nextOffset);
+      const { records, endOffset } = await (isFirst
+        ? memory.progress.resume(partition, topic, nextOffset)
+        : memory.progress.fetch(partition, nextOffset));
       await cutter.read(records);
       if (cutter.hasEnded) {
         return 'left';

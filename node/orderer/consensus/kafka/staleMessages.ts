@@ -13,6 +13,7 @@ export interface StaleMessage {
 /**
  * Checks stale messages again, and posts those that pass in the order of their offsets. The check reads this node's clock, and signs a
  * configuration with its nonce, so its result must not go into a block: only the first copy that comes back from the partition does.
+ * @param onSettled Kafka has the copies of the messages up to this offset, also if a later write fails
  * @returns the offset of the last configuration that was posted; 0 if none
  * @throws OrdererError `unavailable`
  */
@@ -20,11 +21,17 @@ export async function postAgain(
   context: KafkaContext,
   producer: Producer,
   stale: readonly StaleMessage[],
+  onSettled: (offset: number) => void,
 ): Promise<number> {
   const values = await Promise.all(stale.map((one) => checkedAgain(context, producer, one)));
-  const passed = values.filter((value) => value !== null);
-  await Promise.all(passed.map((value) => producer.post(value)));
-  context.metrics.reposts.inc(passed.length);
+  const posts = await Promise.allSettled(values.map(async (value) => (value === null ? null : producer.post(value))));
+  for (const [index, post] of posts.entries()) {
+    if (post.status === 'rejected') {
+      throw post.reason;
+    }
+    context.metrics.reposts.inc(values[index] === null ? 0 : 1);
+    onSettled((stale[index] as StaleMessage).offset);
+  }
   return stale.findLast(({ message }, index) => message.kind === 'config' && values[index] !== null)?.offset ?? 0;
 }
 

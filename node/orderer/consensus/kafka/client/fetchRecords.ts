@@ -13,13 +13,13 @@ const CHECKED_FROM = 21;
 const NOTHING = new Uint8Array(0);
 
 /** The library's request, but the response keeps its bytes, because the library does not verify checksums. */
-const FETCH = createAPI<fetchV15.FetchRequest, { readonly response: fetchV15.FetchResponse; readonly bytes: Buffer }>(
+const FETCH = createAPI<fetchV15.FetchRequest, fetchV15.FetchResponse & { readonly bytes: Buffer }>(
   fetchV15.api.key,
   fetchV15.api.version,
   fetchV15.createRequest,
   (correlationId, key, version, reader) => {
     const bytes = reader.buffer.buffer;
-    return { response: fetchV15.parseResponse(correlationId, key, version, Reader.from(bytes)), bytes };
+    return { ...fetchV15.parseResponse(correlationId, key, version, Reader.from(bytes)), bytes };
   },
 );
 
@@ -36,14 +36,35 @@ export async function fetchRecords(leader: Leader, topic: string, offset: number
     partitionMaxBytes: MAX_BYTES,
   };
   const topics = [{ topicId: leader.uuid, partitions: [partition] }];
-  const { response, bytes } = await leader.connection.call((one) =>
-    FETCH.async(one, waitMs, 1, MAX_BYTES, READ_UNCOMMITTED, ...NO_SESSION, topics, [], ''),
-  );
-  const fetched = response.responses[0]?.partitions[0];
-  if (fetched === undefined) {
-    throw new PartitionError('unreachable', `Kafka broker ${leader.leader} throttles the orderer. Raise its quota`);
-  }
-  const batches = fetched.records ?? [];
+  const { connection } = leader;
+  const deadline = performance.now() + connection.maxThrottleMs;
+  // A throttled response has no partitions. For a batch that is too large for the quota, the broker never gives another.
+  do {
+    const { responses, bytes, throttleTimeMs } = await connection.call((one) =>
+      FETCH.async(one, waitMs, 1, MAX_BYTES, READ_UNCOMMITTED, ...NO_SESSION, topics, [], ''),
+    );
+    const fetched = responses[0]?.partitions[0];
+    if (fetched !== undefined) {
+      const records = verifiedRecords(leader, topic, fetched.records ?? [], bytes);
+      // The first batch may start earlier.
+      return { records: records.filter((record) => record.offset >= offset), endOffset: Number(fetched.highWatermark) };
+    }
+    if (throttleTimeMs <= 0) {
+      throw new PartitionError(
+        'unreachable',
+        `Kafka broker ${leader.leader}, topic ${topic}: its response lacks the partition. Check the broker's log`,
+      );
+    }
+  } while (performance.now() < deadline);
+  throw connection.quotaExceeded();
+}
+
+function verifiedRecords(
+  leader: Leader,
+  topic: string,
+  batches: readonly RecordsBatch[],
+  bytes: Buffer,
+): PartitionRecord[] {
   const damaged = batches.length === 0 ? undefined : firstDamaged(batches, bytes);
   if (damaged !== undefined) {
     throw new PartitionError(
@@ -51,11 +72,7 @@ export async function fetchRecords(leader: Leader, topic: string, offset: number
       `Kafka broker ${leader.leader}, topic ${topic}: the records from offset ${damaged.firstOffset} have a wrong checksum. Check the broker's disk, and make another replica the leader`,
     );
   }
-  return {
-    // The first batch may start earlier.
-    records: batches.flatMap(recordsOf).filter((record) => record.offset >= offset),
-    endOffset: Number(fetched.highWatermark),
-  };
+  return batches.flatMap(recordsOf);
 }
 
 /** Brokers do not verify what they read from their disks. Orderers that read different bytes would cut different blocks. */
@@ -71,11 +88,13 @@ function firstDamaged(batches: readonly RecordsBatch[], response: Buffer): Recor
 }
 
 /** Markers of another client's transactions become empty records, so that the reader gets past their offsets. */
-function recordsOf({ firstOffset, attributes, records }: RecordsBatch): PartitionRecord[] {
+function recordsOf({ firstOffset, attributes, records, crc }: RecordsBatch): PartitionRecord[] {
   const first = Number(firstOffset);
   const isMarker = (attributes & IS_CONTROL) !== 0;
   return records.map(({ offsetDelta, value }) => ({
     offset: first + offsetDelta,
     value: isMarker ? NOTHING : (value ?? NOTHING),
+    // The checksum covers the producer's ID, its sequence number and the time.
+    writeTag: crc,
   }));
 }

@@ -50,7 +50,17 @@ export class IdempotentProducer {
     const sequences = new NumericMap([[`${topic}:0`, this.#sequence]]);
     const producer = { producerId: this.#id, producerEpoch: this.#epoch, sequences };
     this.#inDoubt = [...values];
-    const written = leader.call((one) => produceV11.api.async(one, ALL_REPLICAS, this.#timeoutMs, records, producer));
+    // Only a request with acks=0 has no response.
+    const written = leader.call(
+      (one) =>
+        produceV11.api.async(
+          one,
+          ALL_REPLICAS,
+          this.#timeoutMs,
+          records,
+          producer,
+        ) as Promise<produceV11.ProduceResponse>,
+    );
     const confirmed = confirm();
     // The error of the batch says more.
     confirmed.catch(() => {});

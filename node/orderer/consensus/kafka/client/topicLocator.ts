@@ -139,7 +139,7 @@ export class TopicLocator {
     if (this.#closed !== null) {
       throw this.#closed;
     }
-    const connection = new BrokerConnection(address, this.#address.topic, this.#settings);
+    const connection = new BrokerConnection(address, this.#address.topic, this.#settings, this.#address.onThrottle);
     this.#connections.add(connection);
     try {
       await connection.connect();
