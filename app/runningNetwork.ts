@@ -7,6 +7,7 @@ import type { Warning } from '#server/http/warnings.ts';
 import { StoreError } from '#store/errors.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { collectorPlan } from './collecting/collectorOptions.ts';
+import { watchMasks } from './collecting/maskWarnings.ts';
 import { MovableCollector } from './collecting/movableCollector.ts';
 import { evidenceExport } from './evidence/evidenceExport.ts';
 import { type OtlpExport, startOtlpExport } from './otlpExport/otlpExport.ts';
@@ -96,7 +97,8 @@ export async function startNetwork(
   const storeFailure = (): unknown =>
     collector?.failure ??
     (collects && isReadOnlyFile(options) ? new StoreError('read_only', 'the store has become read-only') : null);
-  const warnings = otlpExport?.warnings ?? (() => []);
+  const masks = watchMasks(options, store, logger);
+  const warnings = () => [...(otlpExport?.warnings() ?? []), ...masks.warnings()];
   const endWatch = sqliteFileOf(options) === null ? () => {} : watchStore(store, logger);
   const work: MovableWork = {
     takeWritten() {
@@ -136,6 +138,7 @@ export async function startNetwork(
     }),
     async stopCollecting() {
       endWatch();
+      masks.stop();
       try {
         await collector?.stop();
       } finally {

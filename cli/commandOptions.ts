@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { z } from 'zod';
-import { type LoadedOptions, loadOptions, splitList } from '#config/loadOptions.ts';
+import { type LoadedOptions, loadOptions } from '#config/loadOptions.ts';
 import { environmentName, flagsOf, flagUsage, OPTIONS, type OptionKey, type OptionSpec } from '#config/options.ts';
 import { OTLP_EXPORT_OPTIONS as OTLP_EXPORT_TABLE } from '#config/options/otlpExportOptions.ts';
 
@@ -36,8 +36,8 @@ export function addOptions(command: Command, keys: readonly OptionKey[]): Comman
       option.argChoices = choices;
     }
     // A flag with several arguments would take the files that follow it.
-    if (spec.list === true && !option.variadic) {
-      option.argParser((text, earlier: string[] | undefined) => [...(earlier ?? []), ...splitList(text)]);
+    if (spec.list !== undefined && !option.variadic) {
+      option.argParser((text, earlier: string[] | undefined) => [...(earlier ?? []), text]);
     }
     command.addOption(option);
   }

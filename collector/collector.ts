@@ -59,6 +59,7 @@ export interface RunningCollector {
 }
 
 const CAUGHT_UP_POLL_MS = 20;
+const MASK_POLL_MS = 1000;
 
 /**
  * Collects from log files, block folders, Deliver services, the Beats input, the inbox and the OTLP input until it is stopped. It resumes where the
@@ -82,7 +83,7 @@ export async function startCollector(options: CollectorOptions, modules: Collect
 async function startSources(options: CollectorOptions, modules: ModulesWithSummaries): Promise<RunningCollector> {
   const tails: FileTail[] = [];
   const context = createContext(options, modules, () => tails[0]?.lags() ?? []);
-  const { pipeline, metrics, deadLetters, clock, nodes } = context;
+  const { pipeline, metrics, deadLetters, clock, nodes, masks } = context;
   const { logger, store } = modules;
   const stopping = new AbortController();
 
@@ -111,6 +112,7 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     ...(await store.checkpoints(DELIVER_KEY_PREFIX)),
     ...(await store.checkpoints(CONTENTS_MARK_PREFIX)),
   ]);
+  await masks.resume(store);
   const backfill = new ContentsBackfill(options, { ...context, checkpoints, logger });
   const blockFiles = new BlockFiles(
     { patterns: options.blocks ?? [], pollMs: options.discoverMs ?? FILE_TAIL_DEFAULTS.discoverMs },
@@ -157,11 +159,17 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
       readingStdin = false;
     });
 
+  const hasReadBlocks = () =>
+    ((options.blocks ?? []).length === 0 || blockFiles.caughtUp) && deliver.caughtUp && backfill.caughtUp;
+  const settleMasks = () => {
+    if (hasReadBlocks()) {
+      masks.settle();
+    }
+  };
+  const maskTimer = options.contents && setInterval(settleMasks, MASK_POLL_MS).unref();
   const caughtUp = () =>
     tail.caughtUp &&
-    ((options.blocks ?? []).length === 0 || blockFiles.caughtUp) &&
-    deliver.caughtUp &&
-    backfill.caughtUp &&
+    hasReadBlocks() &&
     (beats?.caughtUp ?? true) &&
     (inbox?.caughtUp ?? true) &&
     (otlp?.caughtUp ?? true) &&
@@ -226,6 +234,8 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
     }
     signal?.addEventListener('abort', abort, { once: true });
     try {
+      clearInterval(maskTimer);
+      settleMasks();
       marker.stop();
       unread.stop();
       heartbeat.stop();

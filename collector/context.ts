@@ -1,6 +1,7 @@
 import { basename, dirname, resolve } from 'node:path';
 import type { Summaries } from '#store/summaryLoop.ts';
 import { type BlockOptions, BlockSource } from './blocks/blockSource.ts';
+import { MaskWatch } from './contents/maskWatch.ts';
 import { createStreamDecoder } from './decoders/registry.ts';
 import { type CollectorMetrics, createCollectorMetrics, type FileLag } from './metrics.ts';
 import { type NodeEntry, parseNodes } from './nodesFile.ts';
@@ -15,6 +16,7 @@ export interface CollectorContext {
   readonly deadLetters: DeadLetters;
   readonly pipeline: RecordPipeline;
   readonly blocks: BlockSource;
+  readonly masks: MaskWatch;
   readonly ignore: (path: string) => boolean;
   readonly clock: () => number;
 }
@@ -63,8 +65,9 @@ export function createContext(
     },
   );
   gauges.queued = () => pipeline.queued;
-  const blocks = new BlockSource(blockOptions(options));
-  return { nodes, metrics, deadLetters, pipeline, blocks, ignore: ownFiles(letters?.path), clock };
+  const masks = new MaskWatch(options.contents?.masks ?? [], pipeline);
+  const blocks = new BlockSource({ ...blockOptions(options), maskObserver: masks });
+  return { nodes, metrics, deadLetters, pipeline, blocks, masks, ignore: ownFiles(letters?.path), clock };
 }
 
 export function blockOptions({ blockChannel, contents }: CommonOptions): BlockOptions {

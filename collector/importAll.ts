@@ -16,6 +16,8 @@ export interface ImportResult extends ImportedFiles {
   /** Records that were already in the store. */
   readonly known: number;
   readonly deadLetters: number;
+  /** Masks that have found no field, neither in this import nor earlier in this store. */
+  readonly unmatchedMasks: readonly string[];
 }
 
 /** How long an import waits for a failing store. A collector that follows files waits forever. */
@@ -30,13 +32,14 @@ export async function importAll(options: ImportOptions, modules: CollectorModule
   const summaries = { wake: () => {}, idle: true };
   const giveUpMs = options.giveUpMs ?? IMPORT_GIVE_UP_MS;
   const context = createContext(options, { ...modules, summaries }, () => [], { giveUpMs });
-  const { pipeline, deadLetters, nodes } = context;
+  const { pipeline, deadLetters, nodes, masks } = context;
   const abort = () => pipeline.abort();
   options.signal?.addEventListener('abort', abort, { once: true });
   try {
     if (nodes.length > 0) {
       pipeline.addRecords(nodeRecords(nodes, context.clock()));
     }
+    await masks.resume(modules.store);
     const owners = await ownersOf(nodes);
     const ends = readLogEnds(await modules.store.checkpoints(LOG_END_PREFIX));
     const files = await importFiles(
@@ -53,10 +56,11 @@ export async function importAll(options: ImportOptions, modules: CollectorModule
       },
       context,
     );
+    masks.settle();
     await pipeline.drain();
     const backoffMs = options.retryMs ?? WRITER_DEFAULTS.backoffMs;
     await summariseAll({ ...WRITER_DEFAULTS, backoffMs, giveUpMs }, modules, options.signal);
-    return { ...files, ...pipeline.totals, deadLetters: deadLetters.count };
+    return { ...files, ...pipeline.totals, deadLetters: deadLetters.count, unmatchedMasks: masks.unmatched };
   } catch (error) {
     pipeline.abort();
     throw error;

@@ -67,7 +67,7 @@ export interface FoundValue {
 /** @throws ConfigError for an invalid value */
 export function parseOption(key: OptionKey, { value, where }: FoundValue): unknown {
   const spec = OPTIONS[key] as OptionSpec<unknown>;
-  const parsed = spec.type.safeParse(value);
+  const parsed = spec.type.safeParse(entriesOf(spec, { value, where }));
   if (!parsed.success) {
     const issue = parsed.error.issues[0];
     const shown = spec.secret ? 'invalid' : JSON.stringify(value);
@@ -76,10 +76,24 @@ export function parseOption(key: OptionKey, { value, where }: FoundValue): unkno
   return parsed.data;
 }
 
-/** A value of the configuration file, in which a list with a single entry may be written as text. */
-export function fileValue(key: OptionKey, value: unknown, where: string): FoundValue {
-  const { list } = OPTIONS[key] as OptionSpec<unknown>;
-  return { value: list && typeof value === 'string' ? [value] : value, where };
+/** Reads the value of a list option in the same way from every source. Other values are unchanged. */
+function entriesOf({ list, mayBeBlank }: OptionSpec<unknown>, { value, where }: FoundValue): unknown {
+  if (list === undefined || (typeof value === 'object' && !Array.isArray(value))) {
+    return value;
+  }
+  return [value].flat().flatMap((given: unknown): unknown[] => {
+    if (typeof given !== 'string') {
+      return [given];
+    }
+    if (given === '[]') {
+      return [];
+    }
+    const entries = list(given);
+    if (entries.length === 0 && !mayBeBlank) {
+      throw new ConfigError(`${where} has an empty value. Name an entry, or write [] for an empty list.`);
+    }
+    return entries;
+  });
 }
 
 function firstSet(
@@ -99,19 +113,12 @@ function firstSet(
   }
   const text = sources.environment[name];
   if (text !== undefined && text !== '') {
-    return { value: spec.list ? splitList(text) : text, where: name };
+    return { value: text, where: name };
   }
   if (key in file) {
-    return { ...fileValue(key, file[key], `${key} in ${path}`), isFromFile: true };
+    return { value: file[key], where: `${key} in ${path}`, isFromFile: true };
   }
   return undefined;
-}
-
-export function splitList(text: string): string[] {
-  return text
-    .split(',')
-    .map((part) => part.trim())
-    .filter((part) => part !== '');
 }
 
 function readConfigFile(sources: OptionSources): { file: Readonly<Record<string, unknown>>; path: string | null } {

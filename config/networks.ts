@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { ConfigError, fileValue, type LoadedOptions, parseOption } from './loadOptions.ts';
+import { ConfigError, type LoadedOptions, parseOption } from './loadOptions.ts';
 import { OPTIONS, type OptionKey, type Options } from './options.ts';
 import { EVIDENCE_OPTIONS } from './options/evidenceOptions.ts';
 import { OTLP_EXPORT_OPTIONS } from './options/otlpExportOptions.ts';
@@ -136,7 +136,7 @@ function networkOf(name: string, content: unknown, top: Options, where: string):
   const folder = join(folderOfStore(top.store), 'networks', name);
   const own = (key: OptionKey): unknown => {
     if (key in keys) {
-      return parseOption(key, fileValue(key, keys[key], `${key} of ${name} in ${where}`));
+      return parseOption(key, { value: keys[key], where: `${key} of ${name} in ${where}` });
     }
     if (key === 'store') {
       return derivedStore(top.store, name, folder);

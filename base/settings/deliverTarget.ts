@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { splitList } from './typedList.ts';
 
 const File = z.string().min(1);
 
@@ -23,7 +24,10 @@ export const DeliverTarget = Endpoint.extend({
     .describe('The type of the node. Blocks from an orderer have no validation codes.'),
   mspId: z.string().min(1),
   msp: File.describe('MSP folder of the client identity.'),
-  channels: z.array(z.string().min(1).max(249)).min(1, 'must contain a channel'),
+  channels: z
+    .array(z.string().min(1).max(249))
+    .overwrite((names) => names.flatMap(splitList))
+    .min(1, 'must contain a channel'),
   from: z
     .int()
     .min(0)

@@ -30,6 +30,8 @@ export interface OpenIdProvider {
   readonly returnsAfterSignOut?: boolean | undefined;
 }
 
+export const LIMIT_KEYS = ['organizations', 'channels', 'networks'] as const;
+
 /** Values, or the claim that contains them. Null: everything. */
 export type Limit<T extends string | null = string> = readonly T[] | { readonly claim: string } | null;
 

@@ -68,6 +68,11 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
           logLevel: options.logLevel,
           quiet: command.opts().quiet === true,
         });
+        for (const mask of result.unmatchedMasks) {
+          process.stderr.write(
+            `Warning: the mask "${terminalText(mask)}" matched no field. If it is misspelt, the field is stored in clear text: correct the mask and repeat the import.\n`,
+          );
+        }
         const { traces } = await store.info();
         const hasRead = hasReadAny(result);
         if (!hasRead || result.errors.length > 0) {

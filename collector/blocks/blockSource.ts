@@ -1,6 +1,6 @@
 import type { BlockView } from '#node/protos/blockView.ts';
 import type { StoredRecord } from '#trace/record.ts';
-import { type ContentsOptions, ContentsSettings } from '../contents/contentsSettings.ts';
+import { type ContentsOptions, ContentsSettings, type MaskObserver } from '../contents/contentsSettings.ts';
 import { blockFormOf, uncheckedBlockOf } from './blockContent.ts';
 import { BlockError } from './blockError.ts';
 import { BlockMemory, blockRecords } from './blockRecords.ts';
@@ -13,6 +13,7 @@ export interface BlockOptions {
   readonly maxBytes?: number;
   /** Without it, no contents are read. */
   readonly contents?: ContentsOptions;
+  readonly maskObserver?: MaskObserver;
   /** For blocks whose other records have been stored before. */
   readonly onlyContents?: boolean;
 }
@@ -35,7 +36,7 @@ export class BlockSource {
   constructor(options: BlockOptions = {}) {
     const { contents, onlyContents = false } = options;
     this.#options = options;
-    this.#what = { onlyContents, ...(contents && { contents: new ContentsSettings(contents) }) };
+    this.#what = { onlyContents, ...(contents && { contents: new ContentsSettings(contents, options.maskObserver) }) };
   }
 
   /**

@@ -7,11 +7,12 @@ import { messageOf } from '../errors.ts';
 import type { CollectorOptions } from '../options.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import { sleep } from '../pipeline/storeWriter.ts';
-import { ContentsSettings } from './contentsSettings.ts';
+import { ContentsSettings, type MaskObserver } from './contentsSettings.ts';
 import { type EarlierBlocks, earlierOfChannel, earlierOfFiles } from './earlierBlocks.ts';
 
 interface Modules {
   readonly pipeline: RecordPipeline;
+  readonly masks: MaskObserver;
   /** Those of the sources of blocks, and the marks of earlier runs. */
   readonly checkpoints: ReadonlyMap<string, string>;
   readonly logger: Logger;
@@ -72,9 +73,9 @@ export class ContentsBackfill {
 
   /** Never rejects. */
   async #run(source: EarlierBlocks, key: string, from: ContentsMark): Promise<void> {
-    const { pipeline, logger, clock } = this.#modules;
+    const { pipeline, masks, logger, clock } = this.#modules;
     const { signal } = this.#stop;
-    const blocks = new BlockSource({ ...blockOptions(this.#options), onlyContents: true });
+    const blocks = new BlockSource({ ...blockOptions(this.#options), maskObserver: masks, onlyContents: true });
     const keepMs = this.#options.contents?.keepMs ?? Infinity;
     const began = clock();
     let [mark, failures] = [from, 0];

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { halfWidth } from '#base/settings/typedList.ts';
 
 /** Whose contents are collected, and how. */
 export interface ContentsOptions {
@@ -10,6 +11,11 @@ export interface ContentsOptions {
   readonly maxValueBytes?: number;
   /** Earlier blocks are not read again for contents that retention would delete at once. In milliseconds (default: no limit). */
   readonly keepMs?: number;
+}
+
+export interface MaskObserver {
+  /** Called for each transaction with contents. `matches` says whether a mask found a field in it. */
+  observe(matches: (mask: string) => boolean): void;
 }
 
 const SYSTEM_CHAINCODES: ReadonlySet<string> = new Set(['_lifecycle', 'lscc', 'cscc', 'qscc']);
@@ -26,13 +32,18 @@ export class ContentsSettings {
   readonly maxValueBytes: number;
   /** Equal for settings that give the same contents. */
   readonly fingerprint: string;
-  readonly #masks: readonly ReturnType<typeof parseMask>[];
+  readonly #masks: readonly string[];
+  readonly #observer: MaskObserver | undefined;
 
-  constructor({ chaincodes, masks = [], maxValueBytes = 8192 }: ContentsOptions) {
+  constructor({ chaincodes, masks = [], maxValueBytes = 8192 }: ContentsOptions, observer?: MaskObserver) {
     this.chaincodes = [...new Set(chaincodes)].toSorted();
     this.maxValueBytes = maxValueBytes;
-    this.#masks = masks.map(parseMask);
-    this.fingerprint = hash('sha256', JSON.stringify([this.chaincodes, masks.toSorted(), maxValueBytes])).slice(0, 16);
+    this.#masks = masks;
+    this.#observer = observer;
+    this.fingerprint = hash(
+      'sha256',
+      JSON.stringify([this.chaincodes, masks.map(halfWidth).toSorted(), maxValueBytes]),
+    ).slice(0, 16);
   }
 
   collects(chaincode: string): boolean {
@@ -41,8 +52,19 @@ export class ContentsSettings {
 
   /** A value can pass from one chaincode of a transaction to another, so the masks of each apply to all. */
   maskedPaths(chaincodes: readonly string[]): string[] {
-    return this.#masks.flatMap(({ chaincode, path }) =>
-      chaincode === null || chaincodes.includes(chaincode) ? [path] : [],
-    );
+    return this.#masks.flatMap((mask) => this.#pathOf(mask, chaincodes) ?? []);
+  }
+
+  /** Tells the observer which masks found a field in a transaction of these chaincodes. */
+  noteMatches(chaincodes: readonly string[], hasField: (path: string) => boolean): void {
+    this.#observer?.observe((mask) => {
+      const path = this.#pathOf(mask, chaincodes);
+      return path !== null && hasField(path);
+    });
+  }
+
+  #pathOf(mask: string, chaincodes: readonly string[]): string | null {
+    const { chaincode, path } = parseMask(mask);
+    return chaincode === null || chaincodes.includes(chaincode) ? path : null;
   }
 }

@@ -1,3 +1,4 @@
+import { halfWidth, SEPARATOR } from '#base/settings/typedList.ts';
 import type { ContentValue } from '#trace/contents/contents.ts';
 import { type JsonScalar, MASK, scalarsOf } from '#trace/contents/flatten.ts';
 
@@ -15,9 +16,7 @@ const MAX_SOUGHT = 256;
  * that is not masked.
  */
 export class Masking {
-  /** In lower case, because Go's chaincodes accept names of fields in any case. */
   readonly #paths: readonly string[];
-  /** The last name of each path as it ends in JSON that is quoted in a string. */
   readonly #quoted: readonly string[];
   readonly #scalars = new Map<ContentValue, readonly JsonScalar[]>();
   /** In lower case, because searches ignore case. */
@@ -27,8 +26,8 @@ export class Masking {
 
   /** @param keys those that the transaction read or wrote, which its trace shows */
   constructor(paths: readonly string[], values: readonly ContentValue[], keys: readonly string[]) {
-    this.#paths = paths.map((path) => path.toLowerCase());
-    this.#quoted = this.#paths.flatMap((path) => ['"', '\\'].map((end) => `${path.split('.').at(-1)}${end}`));
+    this.#paths = paths.map(comparable);
+    this.#quoted = this.#paths.flatMap(quotedForms);
     this.#shown = new Set(keys.flatMap((key) => [key, ...key.split('\0')]));
     for (const value of values.filter(({ form }) => form === 'json')) {
       const scalars = scalarsOf(value.text, (names) => this.#isMasked(names));
@@ -64,6 +63,16 @@ export class Masking {
     return masked.size === 0 ? value : { form, text: kept + text.slice(from), size, masked: [...masked] };
   }
 
+  /** Whether a value has a field with this path, also within a field that another mask hides. */
+  hasField(path: string): boolean {
+    const paths = [comparable(path)];
+    const quoted = paths.flatMap(quotedForms);
+    return this.#scalars
+      .keys()
+      .flatMap(({ text }) => scalarsOf(text, (names) => endsWithAny(names, paths)))
+      .some(({ names, text }) => endsWithAny(names, paths) || quotesAny(text, quoted));
+  }
+
   /** Whether a text repeats a masked value. */
   repeats(text: string): boolean {
     const lower = text.toLowerCase();
@@ -88,15 +97,41 @@ export class Masking {
     return this.#shown.has(text) && !this.#secrets.has(text.toLowerCase()) && !this.repeats(text);
   }
 
-  /** A path matches at any depth, because an event or a return value often wraps the asset. */
   #isMasked(names: readonly string[]): boolean {
-    const own = `.${names.join('.').toLowerCase()}`;
-    return this.#paths.some((path) => own.endsWith(`.${path}`));
+    return endsWithAny(names, this.#paths);
   }
 
   #quotesMasked(text: string): boolean {
-    return text.includes('"') && this.#quoted.some((name) => text.toLowerCase().includes(name));
+    return quotesAny(text, this.#quoted);
   }
+}
+
+/** Nearly all names are like this, and need no more than lower case. */
+const PLAIN = /^[\w.]*$/;
+
+/**
+ * In lower case, because Go's chaincodes accept names of fields in any case. Without the differences between keyboards, and without the
+ * quotes and brackets that a list of masks drops.
+ */
+const comparable = (text: string): string =>
+  (PLAIN.test(text) ? text : halfWidth(text).replaceAll(/['“”‘’「」【】]/g, '')).toLowerCase();
+
+/**
+ * A path matches at any depth, because an event or a return value often wraps the asset. The mask for a name such as `姓名、电话` is read as
+ * a list, so each part of such a name matches.
+ */
+function endsWithAny(names: readonly string[], paths: readonly string[]): boolean {
+  return comparable(names.join('.'))
+    .split(SEPARATOR)
+    .some((part) => paths.some((path) => `.${part.trim()}`.endsWith(`.${path}`)));
+}
+
+/** The last name of a path as it ends in JSON that is quoted in a string. */
+const quotedForms = (path: string): string[] => ['"', '\\'].map((end) => `${path.split('.').at(-1)}${end}`);
+
+function quotesAny(text: string, quoted: readonly string[]): boolean {
+  const json = text.includes('"') ? comparable(text) : '';
+  return quoted.some((name) => json.includes(name));
 }
 
 const isTelling = (text: string): boolean => Buffer.byteLength(text) >= MIN_COPY_BYTES && !LITERALS.has(text);

@@ -1,5 +1,6 @@
 import { peer } from '@hyperledger/fabric-protos';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { splitMasks } from '#config/options/listSyntax.ts';
 import { openStore } from '#store/openStore.ts';
 import { finalValues, recordedState } from '#test/kit/blocks/finalValues.ts';
 import { vendoredRecording } from '#test/kit/blocks/recordedBlocks.ts';
@@ -180,4 +181,16 @@ describe('masks', () => {
   it('of another chaincode change nothing', () => {
     expect(written('{"Owner":"Zoe"}', { masks: ['coins:Owner'] })?.text).toBe('{"Owner":"Zoe"}');
   });
+});
+
+it.each([
+  ['buyer。name', { buyer: { name: 'Zoe' } }],
+  ['Ｏｗｎｅｒ\u200b', { Owner: 'Zoe' }],
+  ['姓名(全称)', { '姓名（全称）': 'Zoe' }],
+  ['姓名、电话', { '姓名、电话': 'Zoe' }],
+  ['【备注】', { '【备注】': 'Zoe' }],
+  ['a.last, first', { a: { 'last, first': 'Zoe' } }],
+])('applies the mask that is typed as %s to %j', (typed, value) => {
+  const json = JSON.stringify(value);
+  expect(written(json, { masks: splitMasks(typed) })?.text).toBe(json.replace('Zoe', '***'));
 });

@@ -31,14 +31,18 @@ export function transactionContents(
     if (!isOwn && written.length === 0) {
       return null;
     }
-    const paths = settings.maskedPaths([chaincode, ...namespaces.map(({ namespace }) => namespace)]);
+    const involved = [chaincode, ...namespaces.map(({ namespace }) => namespace)];
+    const paths = settings.maskedPaths(involved);
     // Masks need whole JSON, so they come before the cut.
     const contents = read(isOwn ? action : null, written, paths.length > 0 ? MAX_TOTAL_BYTES : settings.maxValueBytes);
     if (paths.length === 0) {
+      settings.noteMatches(involved, () => false);
       return contents;
     }
     const keys = namespaces.flatMap(({ reads, writes }) => [...reads, ...writes].map(({ key }) => key));
-    return masked(contents, new Masking(paths, valuesOf(contents), keys), settings.maxValueBytes);
+    const masking = new Masking(paths, valuesOf(contents), keys);
+    settings.noteMatches(involved, (path) => masking.hasField(path));
+    return masked(contents, masking, settings.maxValueBytes);
   } catch (error) {
     // The transaction's own record names the error.
     if (error instanceof ProtoError) {

@@ -1,3 +1,4 @@
+import { splitWords } from '#base/settings/typedList.ts';
 import type { RecordedSpan } from '#trace/record.ts';
 import { plainValue } from './attributeValue.ts';
 import type { KeyValue } from './definitions.ts';
@@ -92,7 +93,8 @@ export class AttributeReader {
     if (known !== undefined) {
       return known;
     }
-    const isStored = !this.#omitted.test(name);
+    // The option reads a name such as `card number` as a list, so each of its words counts.
+    const isStored = ![name, ...splitWords(name.slice(0, MAX_NAME))].some((one) => this.#omitted.test(one));
     if (this.#known.size < MAX_KNOWN && name.length <= MAX_NAME) {
       this.#known.set(name, isStored);
     }

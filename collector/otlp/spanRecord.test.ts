@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { OPTIONS } from '#config/options.ts';
 import { recordSpans } from '#test/kit/collector/otlpRig.ts';
 import { TraceRecord } from '#trace/record.ts';
-import { AttributeReader } from './attributes.ts';
+import { AttributeReader, TextBudget } from './attributes.ts';
 import { OTLP_DEFAULTS } from './otlpOptions.ts';
 import { RequestRecords } from './requestRecords.ts';
 import { sentSpans } from './sentSpans.ts';
@@ -95,3 +95,12 @@ it.each<[string, (tracer: Tracer) => void]>([
 function numbered(count: number): Attributes {
   return Object.fromEntries(Array.from({ length: count }, (_, n) => [`attribute ${n}`, n]));
 }
+
+it('omits an attribute whose name has a space or a separator, although the option reads that name as a list', () => {
+  const omittedAttributes = ['card number', '姓名、电话'].flatMap(
+    (text) => OPTIONS.otlpOmittedAttributes.list?.(text) ?? [],
+  );
+  const sent = ['card number', '姓名、电话', 'shop'].map((key) => ({ key, value: { stringValue: 'x' } }));
+  const own = new AttributeReader({ ...OTLP_DEFAULTS, omittedAttributes });
+  expect(own.read(sent, new TextBudget(1000))).toEqual({ shop: 'x' });
+});

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import { DeliverTarget } from '#base/settings/deliverTarget.ts';
+import { splitWords } from '#base/settings/typedList.ts';
+import { splitMasks, splitPaths } from './listSyntax.ts';
 import { Duration, option, Strings } from './optionSpec.ts';
 
 /** JSONPath's `$`, `*` and positions are refused, because such a mask would match nothing. */
@@ -11,14 +13,14 @@ export const COLLECTOR_OPTIONS = {
     type: Strings,
     fallback: [] as string[],
     placeholder: '<glob...>',
-    list: true,
+    list: splitPaths,
     meaning: "Log files to follow: paths or globs of Fabric logs or of FTL's own records.",
   }),
   blocks: option({
     type: Strings,
     fallback: [] as string[],
     placeholder: '<path...>',
-    list: true,
+    list: splitPaths,
     meaning:
       "Folders or files with blocks, as `peer channel fetch` writes them, or a peer's or orderer's ledger folder. New blocks are picked up.",
   }),
@@ -34,7 +36,8 @@ export const COLLECTOR_OPTIONS = {
     type: z.array(z.string().regex(/^(\*|[\w-]+)$/, 'must be the name of a chaincode, or *')),
     fallback: [] as string[],
     placeholder: '<name>',
-    list: true,
+    list: splitWords,
+    mayBeBlank: true,
     meaning:
       'Chaincodes whose contents are stored: arguments, written values, return values and events. Separate names with commas; `*` stands for all. Needs blocks. By default, none.',
   }),
@@ -42,7 +45,7 @@ export const COLLECTOR_OPTIONS = {
     type: z.array(z.string().regex(MASK, 'must be PATH or CHAINCODE:PATH')),
     fallback: [] as string[],
     placeholder: '<path>',
-    list: true,
+    list: splitMasks,
     meaning:
       'Fields of JSON that are masked before contents are stored, such as `Owner` or `basic:buyer.name`. A path has names and dots, and matches at any depth, also in lists.',
   }),
@@ -81,7 +84,7 @@ export const COLLECTOR_OPTIONS = {
     type: z.array(z.coerce.string().pipe(z.enum(['1', '2']))).min(1),
     fallback: ['1', '2'] as ('1' | '2')[],
     placeholder: '<version...>',
-    list: true,
+    list: splitWords,
     meaning: "Accepted versions of the lumberjack protocol: `2` for Filebeat, `1` for Logstash's lumberjack output.",
   }),
   inbox: option({
@@ -93,7 +96,7 @@ export const COLLECTOR_OPTIONS = {
     type: Strings,
     fallback: [] as string[],
     placeholder: '<address...>',
-    list: true,
+    list: splitWords,
     meaning:
       'Addresses to accept spans of OpenTelemetry, each over OTLP/HTTP and OTLP/gRPC: `HOST:PORT`, such as `127.0.0.1:4318`. With `otlpCertificate`, or with `https://` before it, the address uses TLS. Other machines can use an address without TLS only if it begins with `http://`.',
   }),
@@ -131,7 +134,7 @@ export const COLLECTOR_OPTIONS = {
     type: Strings,
     fallback: [] as string[],
     placeholder: '<origin...>',
-    list: true,
+    list: splitWords,
     meaning:
       'Origins of web pages whose browsers may send spans, such as `https://shop.example.com`, or `*` for all. By default, none.',
   }),
@@ -160,7 +163,7 @@ export const COLLECTOR_OPTIONS = {
       '*api_key*',
     ],
     placeholder: '<name...>',
-    list: true,
+    list: splitWords,
     meaning:
       'Attributes of received spans that are not stored, because they can contain secrets or personal data. `*` stands for any characters.',
   }),

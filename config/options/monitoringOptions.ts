@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { splitPaths, splitUrls } from './listSyntax.ts';
 import { HttpUrl, option, Strings } from './optionSpec.ts';
 
 /** The nodes' operations services, Prometheus, and alerts. */
@@ -7,7 +8,7 @@ export const MONITORING_OPTIONS = {
     type: Strings,
     fallback: [] as string[],
     placeholder: '<file...>',
-    list: true,
+    list: splitPaths,
     meaning:
       "Operations services of the nodes: files (JSON or YAML) of Prometheus' `file_sd_configs` format with the labels `node`, `msp`, `kind` (`peer` or `orderer`) and, if needed, `__scheme__` and `__metrics_path__`.",
   }),
@@ -57,7 +58,7 @@ export const MONITORING_OPTIONS = {
   alertPush: option({
     type: z.array(HttpUrl),
     fallback: [],
-    list: true,
+    list: splitUrls,
     placeholder: '<url...>',
     meaning: 'Alertmanagers or webhooks to which FTL sends each open incident as an alert: `http://127.0.0.1:9093`.',
   }),

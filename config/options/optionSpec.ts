@@ -6,8 +6,10 @@ export interface OptionSpec<T> {
   readonly meaning: string;
   /** The value's placeholder in the help, such as `<url>`; absent for switches. */
   readonly placeholder?: string;
-  /** Accepts several values: several arguments of the flag, a comma-separated environment variable, or a list in YAML. */
-  readonly list?: true;
+  /** Accepts several values. Splits each text into them, whether it comes from a flag, a variable or the file. */
+  readonly list?: (text: string) => string[];
+  /** A text without entries is an empty list. Otherwise it is refused, so that an unset variable in a script cannot remove a guard. */
+  readonly mayBeBlank?: true;
   /** Not available as a flag, because other users of the machine can read the arguments of a process. Messages do not show the value. */
   readonly secret?: true;
   /** The value is a file with a list, or in YAML the list itself. Its reader validates each entry with this schema, which editors get too. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { splitNetworks } from './listSyntax.ts';
 import { option } from './optionSpec.ts';
 
 /** Options of the process that are not those of its server. */
@@ -16,7 +17,7 @@ export const PROCESS_OPTIONS = {
     type: z.union([z.array(z.string().min(1)), z.record(z.string(), z.unknown())]),
     fallback: [] as string[] | Record<string, unknown>,
     placeholder: '<name=store...>',
-    list: true,
+    list: splitNetworks,
     meaning:
       'Named networks, each with a store of its own: `trade=sqlite:trade.db food=sqlite:food.db`. In the configuration file also a map from the name to the keys of the network.',
   }),

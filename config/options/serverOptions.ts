@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
+import { splitWords } from '#base/settings/typedList.ts';
 import { Duration, HttpUrl, option, Strings } from './optionSpec.ts';
 import { CertificateEntry, OpenIdEntry } from './signInEntries.ts';
 
@@ -56,7 +57,7 @@ export const SERVER_OPTIONS = {
     type: Strings,
     fallback: [] as string[],
     placeholder: '<name...>',
-    list: true,
+    list: splitWords,
     meaning:
       'Further host names of the page, for example behind a reverse proxy. Others are refused, as a protection against DNS rebinding.',
   }),
@@ -64,7 +65,7 @@ export const SERVER_OPTIONS = {
     type: z.array(z.string().refine(isProxyAddress, 'must be an IP address, or a range such as 10.0.0.0/8')),
     fallback: [] as string[],
     placeholder: '<address...>',
-    list: true,
+    list: splitWords,
     meaning:
       'Reverse proxies in front of FTL, as IP addresses or ranges. FTL believes their `X-Forwarded-For` and `X-Forwarded-Proto` headers. By default, it believes none.',
   }),

@@ -1,10 +1,17 @@
+import { Alert } from 'antd';
 import { useServerHealth } from '../api/health.ts';
 import { serverText } from '../model/serverText.ts';
 import { ErrorAlert } from '../parts/errorAlert.tsx';
 import { frameTexts } from './texts.ts';
 
 /** Problems that do not keep records from being collected and shown. */
-const HARMLESS_TO_DATA: ReadonlySet<string> = new Set(['audit-trail', 'otlp-export', 'sign-in', 'tls']);
+const HARMLESS_TO_DATA: ReadonlySet<string> = new Set([
+  'audit-trail',
+  'contents-mask',
+  'otlp-export',
+  'sign-in',
+  'tls',
+]);
 
 /** Shown on every page while FTL itself is unhealthy or no longer responds, because the latest data may be missing. */
 export function TroubleNotice() {
@@ -23,6 +30,18 @@ export function TroubleNotice() {
   const reasons = troubles.map(
     ({ component, reason, translations }) => `${component}: ${serverText(reason, translations).text}`,
   );
+  // The mask may be right, and its field rare.
+  if (troubles.every(({ component }) => component === 'contents-mask')) {
+    return (
+      <Alert
+        className="inline-error"
+        type="warning"
+        showIcon
+        closable
+        title={text('troublesOnly', { troubles: reasons.join('; ') })}
+      />
+    );
+  }
   const isComplete = troubles.every(({ component }) => HARMLESS_TO_DATA.has(component));
   return (
     <ErrorAlert>

@@ -1,0 +1,42 @@
+import type { Logger } from 'pino';
+import type { CollectorSettings } from '#config/options.ts';
+import { type Warning, warningOf } from '#server/http/warnings.ts';
+import type { TraceStore } from '#store/traceStore.ts';
+import { MASK_MARK_PREFIX, unmatchedMasks } from '#trace/checkpoints/maskMarks.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+
+const TEXTS = defineTexts('maskWarnings', {
+  // Without the mask, because everybody can read `/healthz`.
+  unmatched: [
+    'A mask has not matched any field yet. If it is misspelt, the field is stored in clear text. The server log names the mask',
+    '有屏蔽规则尚未匹配任何字段。如果拼写有误，该字段会以明文存储。服务器日志中列出了该规则',
+  ],
+});
+
+const EVERY_MS = 2000;
+
+/** Reports masks that match nothing, in the log and as a warning. It asks the store, because the collector may run elsewhere. */
+export function watchMasks(
+  { contents, contentsMask }: Pick<CollectorSettings, 'contents' | 'contentsMask'>,
+  store: Pick<TraceStore, 'checkpoints'>,
+  logger: Logger,
+): { warnings(): Warning[]; stop(): void } {
+  let reported: readonly string[] = [];
+  const report = (marks: ReadonlyMap<string, string>): void => {
+    const unmatched = unmatchedMasks(contentsMask, marks);
+    for (const mask of unmatched.filter((one) => !reported.includes(one))) {
+      logger.warn(
+        { mask },
+        'mask has not matched any field yet. If it is misspelt, the field is stored in clear text: correct contentsMask and restart',
+      );
+    }
+    reported = unmatched;
+  };
+  // The health check reports a store that fails.
+  const look = () => void store.checkpoints(MASK_MARK_PREFIX).then(report, () => {});
+  const timer = contents.length > 0 && contentsMask.length > 0 ? setInterval(look, EVERY_MS).unref() : undefined;
+  return {
+    warnings: () => (reported.length === 0 ? [] : [warningOf('contents-mask', TEXTS.unmatched())]),
+    stop: () => clearInterval(timer),
+  };
+}

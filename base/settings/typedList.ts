@@ -1,0 +1,25 @@
+/** Between the entries of a list, as English and Chinese keyboards type it. */
+export const SEPARATOR = /[,，、､;；\r\n]/;
+
+const QUOTES = /^["'“”‘’「」]+|["'“”‘’「」]+$/g;
+/** Brackets around a whole list. Those of an IPv6 address are part of it. */
+const BRACKETED = /^(?!\[[\da-f]*:[\da-f]*:[\da-f:.]*\]$)[[［【]([^[［【]*)[\]］】]$/i;
+
+/** Replaces full-width signs and letters by those of ASCII, and removes the invisible characters that come with pasted text. */
+export const halfWidth = (text: string): string =>
+  text
+    .replaceAll(/[！-～\u00a0\u3000]/g, (sign) => sign.normalize('NFKC'))
+    .replaceAll(/[。｡]/g, '.')
+    .replaceAll(/\p{Cf}/gu, '');
+
+/** The entries of `a, b`, `a，b`, `[a, b]` or `【“a”、“b”】`. */
+export const splitList = (text: string): string[] =>
+  text
+    .trim()
+    .replace(BRACKETED, '$1')
+    .split(SEPARATOR)
+    .map((entry) => entry.trim().replaceAll(QUOTES, ''))
+    .filter((entry) => entry !== '');
+
+/** For entries that have neither spaces nor full-width signs, such as addresses. Spaces separate them too, as on a command line. */
+export const splitWords = (text: string): string[] => splitList(halfWidth(text).trim().replaceAll(/\s+/g, ','));

@@ -1,0 +1,58 @@
+import { MASK_MARK_PREFIX, maskMark, unmatchedMasks } from '#trace/checkpoints/maskMarks.ts';
+import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
+import type { RecordStore } from '../pipeline/storeWriter.ts';
+import type { MaskObserver } from './contentsSettings.ts';
+
+/** A collector under load may never catch up, so it waits for a match only for this many transactions. */
+const MAX_UNSETTLED = 10_000;
+
+/** Notes in the store which masks match. A misspelt mask is valid, so only the contents can show that it hides nothing. */
+export class MaskWatch implements MaskObserver {
+  readonly #masks: readonly string[];
+  readonly #pipeline: Pick<RecordPipeline, 'addRecords'>;
+  #marks = new Set<string>();
+  #transactions = 0;
+
+  constructor(masks: readonly string[], pipeline: Pick<RecordPipeline, 'addRecords'>) {
+    this.#masks = [...new Set(masks)];
+    this.#pipeline = pipeline;
+  }
+
+  /** Reads what earlier runs have noted. */
+  async resume(store: Pick<RecordStore, 'checkpoints'>): Promise<void> {
+    if (this.#masks.length > 0) {
+      this.#marks = new Set((await store.checkpoints(MASK_MARK_PREFIX)).keys());
+    }
+  }
+
+  observe(matches: (mask: string) => boolean): void {
+    for (const mask of this.#withoutMatch().filter(matches)) {
+      this.#mark(maskMark('matched', mask));
+    }
+    if (++this.#transactions === MAX_UNSETTLED) {
+      this.settle();
+    }
+  }
+
+  /** Call it when all available blocks have been read, because the first transactions may not have the field. */
+  settle(): void {
+    for (const mask of this.#transactions === 0 ? [] : this.#withoutMatch()) {
+      this.#mark(maskMark('missed', mask));
+    }
+  }
+
+  get unmatched(): string[] {
+    return unmatchedMasks(this.#masks, this.#marks);
+  }
+
+  #withoutMatch(): string[] {
+    return this.#masks.filter((mask) => !this.#marks.has(maskMark('matched', mask)));
+  }
+
+  #mark(key: string): void {
+    if (!this.#marks.has(key)) {
+      this.#marks.add(key);
+      this.#pipeline.addRecords([], [key, 'true']);
+    }
+  }
+}
