@@ -14,6 +14,7 @@ import { deciderOf } from '../journal/decisionSchemas.ts';
 import { unknownNamesOfSearch } from '../names/knownNames.ts';
 import { contentsObstacles } from '../traces/contentsNotices.ts';
 import type { RulesContext } from './ownRules.ts';
+import { punctuationNotices } from './punctuationNotices.ts';
 import { mayUseContents, needsContents, readRuleSearch, ruleQuery } from './ruleSearch.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
 import { RULE_REMOVED, RULE_SAVED } from './savedRules.ts';
@@ -210,6 +211,7 @@ async function noticesOf(
 ) {
   const query = await ruleQuery(store, rule, rule.usesContents);
   const notices = [
+    ...punctuationNotices(rule.search, query),
     ...(await unknownNamesOfSearch(store, query, matches.length === 0)),
     ...(await contentsObstacles(store, query, contents)),
   ];

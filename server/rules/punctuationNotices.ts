@@ -1,0 +1,32 @@
+import { messageOf } from '#trace/texts/render.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { InputIssue } from '../http/parseInput.ts';
+
+const TEXTS = defineTexts('punctuationNotices', {
+  asText: [
+    '{sign} is searched as text, so the rule may miss transactions. Use ASCII signs and commas between values, or put the value in quotes',
+    '{sign} 被当作文本搜索，因此规则可能漏掉交易。请使用半角符号并以逗号分隔各值，或给该值加上引号',
+  ],
+  openList: [
+    'the list {word} ends at the space, so the rule may miss transactions. Remove the space after the comma',
+    '列表 {word} 在空格处结束，因此规则可能漏掉交易。请删除逗号后的空格',
+  ],
+});
+
+/**
+ * Says where a rule's search was probably not read as it was meant. It is not refused, because values can contain these signs.
+ * @param query what the search was read as
+ */
+export function punctuationNotices(search: string, query: object): InputIssue[] {
+  const unquoted = search.replaceAll(/"[^"]*"|(?<=“)[^”]*(?=”)/g, '_');
+  const read = JSON.stringify(query);
+  const sign = unquoted.match(/[，、；;：＜＞《》＝“”]/g)?.find((one) => read.includes(one));
+  const word = unquoted
+    .trim()
+    .split(/\s+/)
+    .slice(0, -1)
+    .find((one) => /[:：].*[,，]$/.test(one));
+  return [sign !== undefined && TEXTS.asText({ sign }), word !== undefined && TEXTS.openList({ word })]
+    .filter((text) => text !== false)
+    .map((text) => Object.assign({ path: 'search' }, messageOf(text)));
+}
