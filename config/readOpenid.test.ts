@@ -51,6 +51,13 @@ it('reads the settings for providers that deviate', () => {
   ]);
 });
 
+it('splits limits at Chinese separators, and keeps the commas of a value', () => {
+  const rights = [{ claim: 'groups', value: 'cn=a,ou=b', role: 'reader', channels: ['a，b'], networks: ['-、food'] }];
+  expect(readOpenid([{ ...BASE, rights }], {})[0]?.rights).toMatchObject([
+    { value: 'cn=a,ou=b', channels: ['a', 'b'], networks: [null, 'food'] },
+  ]);
+});
+
 it.each([
   [{ clientAuthentication: 'post' }, 'client_secret_post'],
   [{ issuer: 'http://login.example.com' }, 'entry 1, issuer: must begin with https://'],
@@ -58,6 +65,16 @@ it.each([
   [{ rights: [{ role: 'reader', channels: 'trade' }] }, 'channels: must be a list, or {claim: NAME}'],
   [{ rights: [{ role: 'boss' }] }, 'entry 1, rights, entry 1, role: '],
   [{ rights: [{ role: 'administrator', channels: ['trade'] }] }, 'administrators see everything'],
+  [{ rights: [{ role: 'reader', claim: 'groups', value: ['a', 'b'] }] }, 'value: must be one value'],
+  [{ rights: [{ role: 'reader', claim: 'groups', value: null }] }, 'value: must be one value'],
+  [{ rights: [{ role: 'reader', claim: 'sub', value: 1e20 }] }, 'a long number in quotes'],
+  [{ rights: [{ role: 'reader', claim: 'groups，value：guests' }] }, 'claim: contains another key'],
+  [{ rights: [{ role: 'reader', claim: 'groups', value: 'a，channels：【b】' }] }, 'value: contains another key'],
+  [{ rights: [{ role: 'reader', channels: ['，'] }] }, 'channels: '],
+  [
+    { rights: [{ role: 'reader' }, { role: 'reader', claim: 'guest', channels: ['a'] }] },
+    'entry 2: its limits never apply',
+  ],
   [{ scopes: ['profile'] }, 'must contain openid'],
   [{ clientSecretEnvironment: 'NONE' }, 'company: the environment variable NONE is not set'],
   [{ clientSecretFile: '/none/secret' }, 'company: clientSecretFile: cannot read the file'],

@@ -63,6 +63,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
     contains: 'the page, one folder per page, over `src/shared/`',
     imports: [
       'base/duration.ts',
+      'base/settings/typedList.ts',
       'base/timeUnits.ts',
       'base/timeZone.ts',
       'trace/contents/difference.ts',

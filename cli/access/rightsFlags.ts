@@ -1,6 +1,7 @@
 import { type Command, Option } from 'commander';
 import type { Rights } from '#server/access/rights.ts';
 import { ROLES, type Role } from '#base/settings/roles.ts';
+import { splitList } from '#base/settings/typedList.ts';
 
 export interface RightsFlags {
   readonly role?: Role;
@@ -24,9 +25,9 @@ export function addRightsFlags(command: Command): Command {
 export function rightsWith(before: Rights, { role, organizations, channels, networks, contents }: RightsFlags): Rights {
   return {
     role: role ?? before.role,
-    organizations: organizations ?? before.organizations,
-    channels: channels ?? before.channels,
-    networks: networks?.map((name) => (name === '-' ? null : name)) ?? before.networks,
+    organizations: organizations?.flatMap(splitList) ?? before.organizations,
+    channels: channels?.flatMap(splitList) ?? before.channels,
+    networks: networks?.flatMap(splitList).map((name) => (name === '-' ? null : name)) ?? before.networks,
     contents: contents ?? before.contents ?? false,
   };
 }

@@ -1,19 +1,35 @@
 import { z } from 'zod';
-import { CLIENT_AUTHENTICATIONS } from '#base/settings/openIdProvider.ts';
+import { CLIENT_AUTHENTICATIONS, LIMIT_KEYS } from '#base/settings/openIdProvider.ts';
 import { ROLES } from '#base/settings/roles.ts';
+import { splitList } from '#base/settings/typedList.ts';
 
-const Texts = z.array(z.string().min(1)).min(1);
-const Limit = z
-  .union([Texts, z.strictObject({ claim: z.string().min(1) })], 'must be a list, or {claim: NAME}')
-  .optional();
+/** YAML reads `a，channels：b` as one text, so the entry would lose its next key. */
+const SWALLOWED_KEY = /[，、；]\s*(claim|value|role|organizations|channels|networks|contents)\s*[:：]/;
+const Name = z
+  .string()
+  .min(1)
+  .refine(
+    (text) => !SWALLOWED_KEY.test(text),
+    'contains another key. Write the comma and the colon in ASCII: `, ` and `: `',
+  );
+const Texts = z
+  .array(Name)
+  .overwrite((texts) => texts.flatMap(splitList))
+  .min(1);
+/** A rule whose value nobody has would leave its people to a later rule, which may give more. YAML rounds long numbers. */
+const ONE_VALUE = 'must be one value. Write a rule for each value, and a long number in quotes';
+const ClaimValue = z.union(
+  [Name, z.number().refine((value) => Math.abs(value) <= Number.MAX_SAFE_INTEGER, ONE_VALUE), z.boolean()],
+  ONE_VALUE,
+);
+const Limit = z.union([Texts, z.strictObject({ claim: Name })], 'must be a list, or {claim: NAME}').optional();
 
 const Rule = z
   .strictObject({
-    claim: z.string().min(1).optional(),
-    value: z.coerce
-      .string()
-      .min(1)
-      .meta({ type: ['string', 'number', 'boolean'] })
+    claim: Name.optional(),
+    value: z
+      .preprocess((value) => (Array.isArray(value) && value.length === 1 ? value[0] : value), ClaimValue)
+      .transform(String)
       .optional(),
     role: z.enum(ROLES),
     organizations: Limit,
@@ -31,6 +47,15 @@ const Rule = z
     { path: ['role'], message: 'administrators see everything: remove the organisations, channels and networks' },
   );
 
+/** Whether an earlier rule takes all people of a later one, and lacks one of its limits. */
+function overrides(earlier: z.output<typeof Rule>, later: z.output<typeof Rule>): boolean {
+  return (
+    (['claim', 'value'] as const).every((key) => earlier[key] === undefined || earlier[key] === later[key]) &&
+    LIMIT_KEYS.every((key) => earlier[key] === undefined || Array.isArray(earlier[key])) &&
+    LIMIT_KEYS.some((key) => earlier[key] === undefined && later[key] !== undefined)
+  );
+}
+
 export const OpenIdEntry = z
   .strictObject({
     name: z.string().regex(/^[a-z0-9][a-z0-9-]{0,39}$/, 'use 1 to 40 lower-case letters, digits and hyphens'),
@@ -44,7 +69,18 @@ export const OpenIdEntry = z
     clientAuthentication: z.enum(CLIENT_AUTHENTICATIONS).optional(),
     scopes: Texts.default(['openid', 'profile', 'email']),
     nameClaim: z.string().min(1).optional(),
-    rights: z.array(Rule).min(1),
+    rights: z
+      .array(Rule)
+      .min(1)
+      .superRefine((rules, context) => {
+        for (const [at, rule] of rules.entries()) {
+          const first = rules.slice(0, at).findIndex((earlier) => overrides(earlier, rule));
+          if (first >= 0) {
+            const message = `its limits never apply, because entry ${first + 1} matches the same people first. Move it before that entry`;
+            context.addIssue({ code: 'custom', path: [at], message });
+          }
+        }
+      }),
     assumeVerified: z.boolean().default(false),
     session: z
       .string()
@@ -68,7 +104,7 @@ function isProtected(issuer: string): boolean {
 
 export const CertificateEntry = z
   .strictObject({
-    mspId: z.string().min(1),
+    mspId: Name,
     msp: z.string().min(1).describe('MSP folder with the CA certificates and revocation lists.'),
     role: z.enum(ROLES).default('reader'),
     organizations: Texts.optional().describe(

@@ -86,6 +86,19 @@ test('the administrator adds a reader of one organisation', async () => {
   expect(await page.getByRole('button', { name: /^Change / }).count()).toBe(2);
 });
 
+test('a limit that is typed without Enter still limits the new account', async () => {
+  const { page } = administrator;
+  await page.goto(addressOf('/accounts'));
+  await page.getByRole('button', { name: 'Add account' }).click();
+  const dialog = page.getByRole('dialog');
+  await fillIn(page, { ...READER, name: 'cleo' });
+  await dialog.getByLabel('Organisations').fill('Org1MSP，Org2MSP');
+  const sent = page.waitForRequest((request) => request.method() === 'POST' && request.url().endsWith('/accounts'));
+  await dialog.getByRole('button', { name: 'Add account' }).click();
+  expect((await sent).postDataJSON()).toMatchObject({ organizations: ['Org1MSP', 'Org2MSP'] });
+  await page.getByRole('row', { name: 'cleo Reader' }).waitFor();
+});
+
 test('the reader signs in at the address that was asked for, and may not do more', async () => {
   const { page } = reader;
   await page.goto(addressOf('/accounts'));

@@ -2,7 +2,7 @@ import { joined } from '#trace/texts/phrases.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Rights } from '../rights.ts';
-import type { OpenIdProvider, RightsRule } from '#base/settings/openIdProvider.ts';
+import { LIMIT_KEYS, type OpenIdProvider, type RightsRule } from '#base/settings/openIdProvider.ts';
 import { SignInRefused } from '../signInRefused.ts';
 import { type Claims, isVerified } from './verifiedClaims.ts';
 
@@ -34,6 +34,7 @@ const TEXTS = defineTexts('claimedRights', {
 export function claimedRights(claims: Claims, provider: OpenIdProvider): Rights {
   const { title, rights } = provider;
   const missing: Text[] = [];
+  const undecided: { readonly rule: RightsRule; readonly key: (typeof LIMIT_KEYS)[number] }[] = [];
   const valuesOf = (claim: string, wanted: string | null = null) => usableValues(claims, claim, wanted, provider);
   for (const rule of rights) {
     if (rule.claim !== null && valuesOf(rule.claim, rule.value).length === 0) {
@@ -43,15 +44,20 @@ export function claimedRights(claims: Claims, provider: OpenIdProvider): Rights 
     const limits = [rule.organizations, rule.channels, rule.networks].map((limit) =>
       limit === null || 'length' in limit ? limit : valuesOf(limit.claim),
     );
-    const absent = [rule.organizations, rule.channels, rule.networks].filter((_limit, at) => limits[at]?.length === 0);
+    const absent = LIMIT_KEYS.filter((_key, at) => limits[at]?.length === 0);
+    // A missing claim must not lift a limit. Only a rule for some people may follow one for everybody without that limit.
+    if (undecided.some((one) => rule[one.key] === null && (one.rule.claim !== null || rule.claim === null))) {
+      continue;
+    }
     if (absent.length === 0) {
       const [organizations = null, channels = null, networks = null] = limits;
       const named = networks?.map((name) => (name === '-' ? null : name)) ?? null;
       const contents = rule.contents === true && { contents: true };
       return { role: rule.role, organizations, channels, networks: named, ...contents } as Rights;
     }
-    for (const limit of absent) {
-      const { claim } = limit as { readonly claim: string };
+    for (const key of absent) {
+      undecided.push({ rule, key });
+      const { claim } = rule[key] as { readonly claim: string };
       missing.push(TEXTS.anyValue({ claim }));
     }
   }

@@ -1,5 +1,6 @@
 import { Select } from 'antd';
 import { useId, useState } from 'react';
+import { splitList } from '#base/settings/typedList.ts';
 import { useChannels } from '../shared/api/channels.ts';
 import { useNodes } from '../shared/api/monitoring.ts';
 import type { Account } from '../shared/api/types.ts';
@@ -74,6 +75,17 @@ function NamesField({ label, names, known, onChange, hint }: NamesProps) {
     setTyped('');
     setOpen(false);
   };
+  const choose = (chosen: readonly string[]) => {
+    const all = chosen.flatMap((name) => (name === other && isOther ? splitList(name) : name));
+    onChange(chosen.length === 0 ? null : [...new Set(all)]);
+  };
+  // An empty field means everything, so a name that was typed without Enter must not get lost.
+  const leave = () => {
+    if (other !== '' && names === null) {
+      choose([other]);
+    }
+    close();
+  };
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>
@@ -88,9 +100,9 @@ function NamesField({ label, names, known, onChange, hint }: NamesProps) {
         notFoundContent={text('typeName')}
         // The known names come first, so that Enter completes one.
         options={[...known, ...(isOther ? [{ value: other, label: text('other', { name: other }) }] : [])]}
-        onChange={(chosen) => onChange(chosen.length === 0 ? null : chosen)}
+        onChange={choose}
         onSelect={close}
-        onBlur={close}
+        onBlur={leave}
       />
       {hint !== undefined && <p className="muted">{hint}</p>}
     </div>

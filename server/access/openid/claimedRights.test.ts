@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { readOpenid } from '#config/readOpenid.ts';
+import { claimedRights } from './claimedRights.ts';
+
+function auditorWithoutMsp(...rights: object[]) {
+  const [provider] = readOpenid([{ name: 'a', issuer: 'https://id.example', clientId: 'ftl', rights }], {});
+  return claimedRights({ groups: ['auditors'] }, provider!);
+}
+
+const everybody = { role: 'reader' };
+const auditors = { ...everybody, claim: 'groups', value: 'auditors' };
+const limit = { organizations: { claim: 'msp' } };
+
+it.each([
+  [auditors, everybody],
+  [auditors, { ...everybody, claim: 'groups' }],
+  [everybody, everybody],
+])('refuses somebody who lacks the claim that limits %j, although %j follows', (first, later) => {
+  expect(() => auditorWithoutMsp({ ...first, ...limit }, later)).toThrow('a value in the claim “msp”');
+});
+
+it('applies a later rule with a limit of its own when the claim of a limit is missing', () => {
+  const later = { ...everybody, organizations: ['Org1MSP'] };
+  expect(auditorWithoutMsp({ ...auditors, ...limit }, later)).toMatchObject(later);
+});
+
+it('applies the rule of a group after a rule for everybody who has an organisation', () => {
+  expect(auditorWithoutMsp({ ...everybody, ...limit }, auditors).organizations).toBeNull();
+});
