@@ -1,3 +1,5 @@
+import { readFieldMatch } from '#trace/search/contentsMatch.ts';
+import { type Token, tokenise, writeToken } from '#trace/search/tokens.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { InputIssue } from '../http/parseInput.ts';
@@ -13,19 +15,17 @@ const TEXTS = defineTexts('punctuationNotices', {
   ],
 });
 
-/**
- * Says where a rule's search was probably not read as it was meant. It is not refused, because values can contain these signs.
- * @param query what the search was read as
- */
-export function punctuationNotices(search: string, query: object): InputIssue[] {
-  const unquoted = search.replaceAll(/"[^"]*"|(?<=“)[^”]*(?=”)/g, '_');
-  const read = JSON.stringify(query);
-  const sign = unquoted.match(/[，、；;：＜＞《》＝“”]/g)?.find((one) => read.includes(one));
-  const word = unquoted
-    .trim()
-    .split(/\s+/)
+const isField = ({ key, value }: Token): boolean => key === null && readFieldMatch(value) !== null;
+
+/** Says where a rule's search was probably not read as it was meant. It is not refused, because values can contain these signs. */
+export function punctuationNotices(search: string): InputIssue[] {
+  const tokens = tokenise(search.replaceAll(/["“][^"”]*["”]/g, '_'));
+  // Conditions on fields read Chinese commas in both ways. A Chinese keyboard types 《 and 》 for < and >.
+  const [sign] = tokens.flatMap((token) => token.value.match(isField(token) ? /[；;]/ : /[，、；《》]/) ?? []);
+  const list = tokens
     .slice(0, -1)
-    .find((one) => /[:：].*[,，]$/.test(one));
+    .find((token) => (token.key !== null || isField(token)) && /[,，]$/.test(token.value));
+  const word = list && writeToken(list);
   return [sign !== undefined && TEXTS.asText({ sign }), word !== undefined && TEXTS.openList({ word })]
     .filter((text) => text !== false)
     .map((text) => Object.assign({ path: 'search' }, messageOf(text)));

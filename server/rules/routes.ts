@@ -211,7 +211,7 @@ async function noticesOf(
 ) {
   const query = await ruleQuery(store, rule, rule.usesContents);
   const notices = [
-    ...punctuationNotices(rule.search, query),
+    ...punctuationNotices(rule.search),
     ...(await unknownNamesOfSearch(store, query, matches.length === 0)),
     ...(await contentsObstacles(store, query, contents)),
   ];
