@@ -10,7 +10,7 @@ const ADVICE: Readonly<Record<number, string | Partial<Record<CaEndpoint, string
   19: "Check --ca-name against `ca.name` in the server's configuration, or leave it out for the default CA",
   20: {
     enroll: `The name is not registered at this CA (--ca-name), the secret is wrong or used up, or the identity is revoked. ${SEE_LOG}`,
-    reenroll: `${CERTIFICATE_REFUSED}. After expiry, use \`ftl identity enroll --replace\` with the secret`,
+    reenroll: `${CERTIFICATE_REFUSED}. After expiry, use \`ftl identity enroll --replace\` with the secret, or set \`ca.reenrollIgnoreCertExpiry: true\` at the CA and restart it`,
     register: CERTIFICATE_REFUSED,
     revoke: CERTIFICATE_REFUSED,
     gencrl: CERTIFICATE_REFUSED,
