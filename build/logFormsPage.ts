@@ -28,7 +28,7 @@ FTL reads logs as nodes write them, and as they look after they were collected, 
 | such a format in quotation marks, which Compose passes on | yes |
 | a custom format without one of them | no (\`bad_format\` in the dead letters) |
 
-JSON has times in microseconds, the console format in milliseconds. Let nodes log in UTC or as JSON: a time zone printed as letters, such as \`CST\`, is ambiguous.
+JSON has times in microseconds, the console format in milliseconds. Let nodes log in UTC or as JSON: a time zone printed as letters, such as \`CST\`, is ambiguous. Prefer JSON, because [a client can forge console lines](../operate/own-network.md#what-a-log-cannot-guarantee).
 
 ## What FTL removes around a line
 

@@ -24,7 +24,8 @@ export const POINTS = {
     scope: 'tx',
     writtenBy: 'endorser',
     hop: 'client or gateway peer → peer',
-    meaning: 'The endorser responded with `status` and `error`.',
+    meaning:
+      'The endorser responded with `status` and `error`. `stage: returned`: the error is from the chaincode’s output.',
   },
   'broadcast.request': {
     scope: 'tx',
@@ -70,7 +71,8 @@ export const POINTS = {
     scope: 'tx',
     writtenBy: 'gateway peer',
     hop: 'gateway peer → endorser',
-    meaning: 'The endorser responded to the gateway with `status` and `error`.',
+    meaning:
+      'The endorser responded to the gateway with `status` and `error`. `stage: returned`: the error is the chaincode’s own text.',
   },
   'gateway.evaluate': {
     scope: 'tx',
@@ -102,7 +104,7 @@ export const POINTS = {
     writtenBy: 'endorser',
     hop: 'peer → chaincode',
     meaning:
-      "The chaincode finished after `duration_us`. `error` is an error of the peer during the execution. FTL's own peers list its rich queries in `rich_queries`, without their values.",
+      "The chaincode finished after `duration_us`. `error` is an error of the peer during the execution, or with `stage: returned` a chaincode's own text. FTL's own peers list its rich queries in `rich_queries`, without their values.",
   },
   'tx.seen': {
     scope: 'tx',

@@ -10,6 +10,10 @@ test.each([
     { level: 40, time, err: { type: 'Error', message: 'busy', stack: 'at …' }, attempt: 2, msg: 'trying again: busy' },
     '16:18:06Z warn  trying again: busy (attempt: 2)',
   ],
+  [
+    { level: 40, time, chaincode: 'x\rpanic: b', msg: 'x\npanic: a' },
+    String.raw`16:18:06Z warn  x\npanic: a (chaincode: x\rpanic: b)`,
+  ],
   [{ level: 50, time, err: { message: 'EIO' }, msg: 'failed' }, '16:18:06Z error failed (error: EIO)'],
   [
     { level: 30, time, logger: 'kvledger', channel: 'mychannel', channels: [], msg: 'committed' },

@@ -56,6 +56,10 @@ export interface StreamDecoder {
   line(text: string, origin?: LineOrigin): Decoded;
   /** Must be called at the end or at a pause of the stream. Completes an entry that was waiting for continuation lines. */
   flush(): Decoded;
+  /** Whether lines are held back because later ones may show that they are forged. */
+  isHolding?(): boolean;
+  /** Decodes held lines, of which later ones may stay held. Must be called after a short wait, because a crashed node writes no more. */
+  release?(): Decoded;
   /** Must be called before lines of another file, or of a file that is read again, because they may be older. */
   newFile?(): void;
   /** The wrappers of the last entry, the outermost first, such as `docker compose logs`. */

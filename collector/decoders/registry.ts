@@ -12,6 +12,8 @@ import { BoundedMap } from '#base/boundedMap.ts';
 import { withoutColour } from './fabricLog/consoleLine.ts';
 import { fabricLog } from './fabricLog/fabricLog.ts';
 import { fabricLogs } from './fabricLog/concatenatedLogs.ts';
+import { type Line, LineCounter } from './fabricLog/lineCounter.ts';
+import { isCrash } from './fabricLog/rules/panic.ts';
 import { ftlRecord } from './ftlRecord.ts';
 import { plainKind } from './plainLine.ts';
 import { entryLine, parseObject } from './wrappers/entryFields.ts';
@@ -53,7 +55,13 @@ export function unreadableEntry(line: string): DeadLetter | undefined {
 
 const isEntry = (line: string): boolean => chooseDecoder(line) !== null;
 
-const Inner = z.object({ ftl: z.unknown().optional(), fabric: z.unknown().optional() });
+const isEvidence = (line: string): boolean => isEntry(line) || isCrash(line);
+
+const Inner = z.object({
+  ftl: z.unknown().optional(),
+  fabric: z.unknown().optional(),
+  counter: z.unknown().optional(),
+});
 const Snapshot = z.object({
   container: z.unknown().optional(),
   nodes: z.array(z.tuple([z.string(), Inner])).optional(),
@@ -75,6 +83,7 @@ const MAX_NODES = 256;
 /** Maximum total length of the lines that are kept until a custom format is detected. They are part of the checkpoint. */
 const MAX_EARLY = 32 * 1024;
 const MAX_EXAMPLE = 80;
+const MAX_FORGED_EXAMPLE = 300;
 
 class AnyDecoder implements StreamDecoder {
   readonly #format: StreamFormat;
@@ -128,10 +137,11 @@ class AnyDecoder implements StreamDecoder {
     const kind = plainKind(text);
     if (kind !== undefined) {
       this.#opener.sawBare();
-      const decoded = this.#bare.plain(text, kind);
+      const decoded = this.#held(this.#bare, { text }) ?? this.#bare.plain(text, kind);
       return decoded.dead?.code === 'bad_console' ? this.#mended(text, decoded) : decoded;
     }
-    if (text.startsWith('==> ')) {
+    // `tail` prints a header before the first file too, so a first one within a log is a request's text.
+    if (text.startsWith('==> ') && (this.#section !== undefined || !this.#plain.counter.isInDoubt)) {
       const section = SECTION.exec(text)?.[1];
       if (section !== undefined) {
         this.#section = section;
@@ -139,7 +149,7 @@ class AnyDecoder implements StreamDecoder {
       }
     }
     if (this.#opener.isPlainlyMore(text)) {
-      return this.#bare.line(text);
+      return this.#held(this.#bare, { text }) ?? this.#bare.line(text);
     }
     const opened = this.#opener.open(text, origin?.raw);
     if (opened === null) {
@@ -190,10 +200,36 @@ class AnyDecoder implements StreamDecoder {
 
   flush(): Decoded {
     const parts = this.#opener.rest().map((line) => this.#inner(line));
+    parts.push(...this.#all.map((node) => this.#release(node, true)));
     for (const node of this.#all) {
       parts.push(node.flush());
     }
     return joined(parts);
+  }
+
+  isHolding(): boolean {
+    return this.#all.some(({ counter }) => counter.isHolding);
+  }
+
+  release(): Decoded {
+    return joined(this.#all.map((node) => this.#release(node, false)));
+  }
+
+  /** Returns undefined if the line can be decoded now. */
+  #held(writer: NodeDecoder, line: Line): Decoded | undefined {
+    if (writer.counter.admits(line)) {
+      return undefined;
+    }
+    return writer.counter.isFull ? this.#release(writer, false) : NOTHING;
+  }
+
+  #release(writer: NodeDecoder, isFinal: boolean): Decoded {
+    return joined(
+      writer.counter.release(isFinal).map(({ text, source, isQuoted }) => {
+        const node = isQuoted || source === undefined ? writer : this.#node(source);
+        return within(text, isQuoted ? node.quoted(text) : node.line(text));
+      }),
+    );
   }
 
   get strayLines(): StrayLines {
@@ -231,10 +267,18 @@ class AnyDecoder implements StreamDecoder {
       return { records: [], dead };
     }
     const node = this.#node(source);
+    const decode = (line: string, origin?: LineOrigin): Decoded => {
+      // A request's text may include a wrapper that names another node.
+      const around = [this.#bare, ...this.#opener.named.map((name) => this.#nodes.get(name))];
+      const writer = around.find((one) => one?.counter.isInDoubt === true) ?? node;
+      return (
+        this.#held(writer, { text: line, ...(writer !== node && { source }) }) ?? within(line, node.line(line, origin))
+      );
+    };
     if (!text.includes('\n')) {
-      return within(text, node.line(text, damaged === undefined ? undefined : { damaged }));
+      return decode(text, damaged === undefined ? undefined : { damaged });
     }
-    return joined(text.split('\n').map((line) => within(line, node.line(line))));
+    return joined(text.split('\n').map((line) => decode(line)));
   }
 
   #node(source: string, snapshot?: z.infer<typeof Inner>): NodeDecoder {
@@ -282,14 +326,26 @@ function joined(parts: readonly Decoded[]): Decoded {
 
 /** Decodes the lines of a node: Fabric logs and FTL's records. */
 class NodeDecoder {
+  readonly counter: LineCounter;
   readonly #format: StreamFormat;
   readonly #ftl: StreamDecoder;
   readonly #fabric: StreamDecoder;
 
   constructor(format: StreamFormat, options: StreamOptions, snapshot: z.infer<typeof Inner> | undefined) {
     this.#format = format;
+    this.counter = new LineCounter(isEvidence, snapshot?.counter);
     this.#ftl = ftlRecord.create(options, snapshot?.ftl);
     this.#fabric = fabricLogs(options, snapshot?.fabric);
+  }
+
+  /** Continues the last entry with a line, whatever it looks like. */
+  quoted(text: string): Decoded {
+    if (!isEvidence(text)) {
+      return this.#fabric.line(text);
+    }
+    const example = withoutColour(text).slice(0, MAX_FORGED_EXAMPLE);
+    const reason = `text of a request or a chaincode imitates a log entry (set FABRIC_LOGGING_FORMAT=json): ${example}`;
+    return { ...this.#fabric.line(`> ${text}`), dead: { code: 'forged_line', reason } };
   }
 
   /** Decodes an entry without a wrapper. */
@@ -327,6 +383,6 @@ class NodeDecoder {
   }
 
   snapshot(): z.infer<typeof Inner> {
-    return { ftl: this.#ftl.snapshot(), fabric: this.#fabric.snapshot() };
+    return { ftl: this.#ftl.snapshot(), fabric: this.#fabric.snapshot(), counter: this.counter.snapshot() };
   }
 }

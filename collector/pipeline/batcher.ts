@@ -67,6 +67,10 @@ export class Batcher {
     return this.#queue.length === 0 && this.#records.length === 0 && this.#moved.size === 0;
   }
 
+  get closed(): boolean {
+    return this.#closed;
+  }
+
   add(record: StoredRecord): void {
     this.#records.push(record);
   }

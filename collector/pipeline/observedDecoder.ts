@@ -16,6 +16,12 @@ export function observed(decoder: StreamDecoder, observe: DecodedObserver): Stre
       observe('', decoded, decoder);
       return decoded;
     },
+    isHolding: () => decoder.isHolding?.() === true,
+    release() {
+      const decoded = decoder.release?.() ?? { records: [] };
+      observe('', decoded, decoder);
+      return decoded;
+    },
     newFile: () => decoder.newFile?.(),
     snapshot: () => decoder.snapshot(),
   };

@@ -26,6 +26,9 @@ export interface IntakeModules {
   readonly metrics: CollectorMetrics;
 }
 
+/** How long held lines wait for the node's next entry. The end of a refused call is logged within milliseconds. */
+const HOLD_MS = 1000;
+
 /**
  * The entry of a stream into the pipeline: line → text → decoder → records with IDs → batch. Lines are processed synchronously. A source
  * only waits between chunks (`room`).
@@ -43,6 +46,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
   #lines = 0;
   #bytes = 0;
   #hasRecords = false;
+  #holdTimer: NodeJS.Timeout | undefined;
 
   constructor(options: IntakeOptions, modules: IntakeModules) {
     this.#options = options;
@@ -52,6 +56,10 @@ export class StreamIntake implements LineHandler, CheckpointSource {
   /** Whether the stream has produced records since it was opened. */
   get hasRecords(): boolean {
     return this.#hasRecords;
+  }
+
+  get #isHolding(): boolean {
+    return this.#modules.decoder.isHolding?.() === true;
   }
 
   /** Must be called before `chunk[0, length)` is split. Checking the whole chunk for ASCII is faster than checking each line. */
@@ -66,6 +74,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
     this.#modules.metrics.bytes.inc(this.#bytes);
     this.#lines = 0;
     this.#bytes = 0;
+    this.releaseLater();
   }
 
   line(bytes: Buffer, start: number, end: number, offset: number): void {
@@ -111,6 +120,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
 
   /** Must be called at the end of a stream. Completes an entry that was waiting for continuation lines. */
   flush(): void {
+    this.releaseAll();
     const decoded: Decoded = this.#modules.decoder.flush();
     for (const record of decoded.records) {
       const name = record['service.node.name'] ?? this.#options.name;
@@ -124,6 +134,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
 
   /** Must be called before lines of another file, or of a file that is read again, because they may be older. */
   newFile(): void {
+    this.releaseAll();
     this.#modules.decoder.newFile?.();
   }
 
@@ -149,6 +160,49 @@ export class StreamIntake implements LineHandler, CheckpointSource {
       this.#options.key,
       JSON.stringify({ ...this.#options.position(), decoder: this.#modules.decoder.snapshot() }),
     ];
+  }
+
+  /** Decodes the lines that the decoder holds back, and returns whether there were any. Must be called before the stream is closed. */
+  releaseAll(): boolean {
+    const wasHolding = this.#isHolding;
+    while (this.#isHolding) {
+      this.#release();
+    }
+    return wasHolding;
+  }
+
+  /** Decodes held lines after a short wait. Must be called after a resumption, because no further line may come. */
+  releaseLater(): void {
+    if (this.#holdTimer !== undefined || !this.#isHolding) {
+      return;
+    }
+    this.#holdTimer = setTimeout(() => {
+      this.#holdTimer = undefined;
+      const { batcher } = this.#modules;
+      // The last checkpoint has the lines.
+      if (batcher.closed) {
+        return;
+      }
+      // While the store is busy, the next lines have not been read.
+      if (this.#isHolding && batcher.room() === undefined) {
+        this.#release();
+        batcher.lineDone(this);
+      }
+      this.releaseLater();
+    }, HOLD_MS).unref();
+  }
+
+  #release(): void {
+    const decoded = this.#modules.decoder.release!();
+    if (decoded.records.length > 0) {
+      // Each part has its own line.
+      this.#add(decoded, Buffer.alloc(0), 0, 0);
+    }
+    for (const { dead } of decoded.parts ?? [decoded]) {
+      if (dead !== undefined) {
+        this.#bury(dead.code, dead.reason, '', undefined);
+      }
+    }
   }
 
   #add(decoded: Decoded, bytes: Buffer, start: number, end: number): void {

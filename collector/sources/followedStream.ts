@@ -184,6 +184,9 @@ export class FollowedStream {
         }
       }
       this.#failed = false;
+      if (tail.hasBegun) {
+        intake.releaseLater();
+      }
       await this.#recognise(tail, intake);
       this.#watched = tail.watched.join('\0');
       this.#isWatched = tail.isWatched;
@@ -216,6 +219,9 @@ export class FollowedStream {
     const open = this.#open;
     if (open === null) {
       return;
+    }
+    if (open.tail.hasBegun && open.intake.releaseAll()) {
+      open.intake.moved();
     }
     this.#checkpoint = open.tail.hasBegun ? open.intake.checkpoint()?.[1] : open.from;
     this.#closedAt = open.tail.isAtPath ? 'path' : 'elsewhere';

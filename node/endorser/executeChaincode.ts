@@ -123,7 +123,7 @@ export async function executeChaincode(
         ? { error: messageOf(error) }
         : response.message === '' || response.status < 400
           ? {}
-          : { error: response.message }),
+          : { error: response.message, isReturned: true }),
       durationUs: Math.round((performance.now() - start) * 1000),
     });
   }

@@ -75,6 +75,7 @@ export class EndorsementSession {
       tracer.endorseResult(step, party, {
         ...(status === null ? {} : { status }),
         ...(answer.isSuccess ? {} : { error: answer.reason }),
+        ...(!answer.isSuccess && answer.status === 'UNKNOWN' && { isReturned: true }),
         durationUs: Math.round((performance.now() - start) * 1000),
       });
     }

@@ -149,6 +149,16 @@ describe('records of a transaction', () => {
     ]);
   });
 
+  it("mark an error that is the chaincode's own text", async () => {
+    const failed = { ...step, packageId: 'basic:1', status: 500, error: 'too many open files' };
+    const records = await traced((tracer) => {
+      tracer.chaincodeInvoke({ ...failed, isReturned: true });
+      tracer.chaincodeInvoke(failed);
+    });
+    expect(records[0]).toHaveProperty('stage', 'returned');
+    expect(records[1]).not.toHaveProperty('stage');
+  });
+
   it('say that a channel orders by ID', async () => {
     const records = await traced((tracer) => tracer.broadcastResponse({ ...step, orderById: true }));
     expect(records).toMatchObject([{ point: 'broadcast.response', order_by_id: true }]);

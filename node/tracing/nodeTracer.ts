@@ -1,3 +1,5 @@
+import { excerptOf } from '#base/excerpt.ts';
+import { RETURNED } from '#trace/causes/returnedErrors.ts';
 import type { OverdueChaincode } from '#node/chaincode/overdueCalls.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import { commitRecord } from '#node/commit/commitRecord.ts';
@@ -109,7 +111,10 @@ export class NodeTracer implements Tracer {
   }
 
   endorseResult(step: TransactionStep, endorser: Party, answer: GatewayAnswer): void {
-    this.#transaction(step, () => this.#call('endorse.result', step, endorser, answer));
+    this.#transaction(step, () => {
+      const fields = this.#call('endorse.result', step, endorser, answer);
+      return answer.isReturned === true ? { ...fields, stage: RETURNED } : fields;
+    });
   }
 
   endorseMismatch(step: TransactionStep, endorsers: readonly Party[], difference: EndorsementDifference): void {
@@ -420,7 +425,7 @@ export class NodeTracer implements Tracer {
         fields.status = answer.status;
       }
       if (answer.error !== undefined) {
-        fields.error = answer.error.slice(0, MAX_ERROR);
+        fields.error = excerptOf(answer.error, MAX_ERROR);
       }
       fields.duration_us = answer.durationUs;
     }
@@ -431,7 +436,10 @@ export class NodeTracer implements Tracer {
     const fields = this.#step(point, step);
     fields.status = step.status;
     if (step.error !== undefined) {
-      fields.error = step.error.slice(0, MAX_ERROR);
+      fields.error = excerptOf(step.error, MAX_ERROR);
+    }
+    if (step.isReturned === true) {
+      fields.stage = RETURNED;
     }
     fields.duration_us = step.durationUs;
     return fields;

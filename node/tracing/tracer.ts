@@ -27,6 +27,8 @@ export interface StepResult extends TransactionStep {
   /** Status of the response; values from 200 on are Fabric's. */
   readonly status: number;
   readonly error?: string;
+  /** Whether `error` is the chaincode's own text. */
+  readonly isReturned?: boolean;
   readonly durationUs: number;
 }
 
@@ -37,6 +39,8 @@ export interface ChaincodeResultStep extends StepResult {
 
 /** The answer to a call that this peer made as a gateway. */
 export interface GatewayAnswer {
+  /** Whether `error` is the chaincode's own text. */
+  readonly isReturned?: boolean;
   /** Absent if the call failed before the node could answer. */
   readonly status?: number;
   readonly error?: string;

@@ -1,3 +1,4 @@
+import { returnedErrors } from '../causes/returnedErrors.ts';
 import type { Commit, Edge } from '../trace.ts';
 import { isFollowingBlocks } from './absence.ts';
 import { breaksDuring } from './breaksDuring.ts';
@@ -104,6 +105,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     revokedCreator: occurrence ? null : revokedCreatorOf(evidence, broadcasts, actors),
     claimedCreator: actors.claimed,
     executionErrors: executionErrorsOf(endorsements),
+    returnedErrors: returnedErrors(evidence.tx),
     gateway,
     zones: draft.zones,
     writers: context.writers ?? [],

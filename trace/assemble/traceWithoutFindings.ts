@@ -47,6 +47,8 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   readonly reasons: readonly Reason[];
   /** What went wrong while endorsers ran the chaincode. The chaincode may have handled it. */
   readonly executionErrors?: readonly Reason[];
+  /** The errors that are a chaincode's own text. */
+  readonly returnedErrors?: ReadonlySet<string | undefined>;
   /** Peers that committed the block without private data that they are eligible to store. `collections` have the form `namespace/collection`. */
   readonly privateDataMissing: readonly {
     readonly peer: string;

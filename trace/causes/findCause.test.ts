@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { render } from '../texts/render.ts';
 import { SUBJECTS } from './catalogue.ts';
 import { findCause } from './findCause.ts';
+import { CAUSES_OF_REQUESTS } from './requestText.ts';
 
 const ENTRIES = SUBJECTS.flatMap(({ entries }) => Object.entries(entries));
 const vector = (path: string) => readFileSync(`test/vectors/broken-networks/${path}`, 'utf8');
@@ -105,4 +106,33 @@ it('does not take the last output of a crashed chaincode for the cause', () => {
   const message =
     'error sending: chaincode stream terminated: container exited with 137 (out of memory):\nno such image';
   expect(findCause(message)).toMatchObject({ id: 'chaincode_stream_ended', values: { status: '137' } });
+});
+
+it.each(['proposal client identity expired', 'Error Code: 20 - Authentication failure'])(
+  'names the setting with which Fabric CA renews an expired identity for “%s”',
+  (message) => {
+    const { en, zh } = render(findCause(message)!.remedy);
+    expect(en).toContain('ca.reenrollIgnoreCertExpiry');
+    expect(zh).toContain('ca.reenrollIgnoreCertExpiry');
+  },
+);
+
+it('allows only causes of the catalogue for messages that repeat a request', () => {
+  expect(ENTRIES.map(([id]) => id)).toEqual(expect.arrayContaining([...CAUSES_OF_REQUESTS]));
+});
+
+it.each([
+  'make sure the chaincode % has been successfully defined on channel c and try again: chaincode % not found',
+  'No metadata was found for chaincode % in channel c',
+  "channel '%' not found",
+  'access denied: MSP % is not defined on channel',
+  "incorrectly computed txid '%' -- expected '5e0c'",
+  '[channel: %] Could not get message processor for serving 127.0.0.1:1: channel does not exist',
+  'chaincode response 500, Requested function % not found.',
+  'chaincode response 500, asset % does not exist',
+])('finds no fault of a node in any example that a client puts into “%s”', (message) => {
+  const kinds = ENTRIES.filter(([, { incident }]) => incident !== undefined).map(
+    ([, { example }]) => findCause(message.replaceAll('%', () => example))?.incident ?? null,
+  );
+  expect(kinds.filter((kind) => ![null, 'chaincode_unavailable', 'misconfiguration'].includes(kind))).toEqual([]);
 });

@@ -4,6 +4,12 @@ import { SUBJECTS } from './catalogue.ts';
 import type { Cause } from './cause.ts';
 import { type CauseEntry, RANKS } from './entry.ts';
 import { plainMessage } from './plainMessage.ts';
+import { causesOfRequest } from './requestText.ts';
+import { CHAINCODE } from './subjects/chaincode.ts';
+import { COUCHDB } from './subjects/couchDb.ts';
+import { ENDORSEMENT } from './subjects/endorsement.ts';
+import { LIFECYCLE } from './subjects/lifecycle.ts';
+import { PRIVATE_DATA } from './subjects/privateData.ts';
 
 type Values = Record<string, string>;
 type Writer = (values: Values) => Text;
@@ -65,6 +71,36 @@ const CHAINCODE_ERROR = ENTRIES.find(({ id }) => id === 'chaincode_error') as Co
 /** An error that the peer returned to a chaincode, and that the chaincode passed on. */
 export const PEER_ERROR = /[A-Z] failed: transaction ID: /;
 
+/** What a peer can answer to a chaincode's call. */
+const PASSED_ON: ReadonlySet<string> = new Set([
+  ...[CHAINCODE, COUCHDB, ENDORSEMENT, LIFECYCLE, PRIVATE_DATA].flatMap(({ entries }) => Object.keys(entries)),
+  ...SUBJECTS.flatMap(({ entries }) => Object.keys(entries).filter((id) => PEER_ERROR.test(entries[id]!.example))),
+]);
+
+const isChaincodeText = (text: string): boolean => matchOf(CHAINCODE_ERROR, text) !== null;
+
+/** Whether a client or a chaincode chose some of the words. Such a message is not evidence about a node. */
+export function hasForeignText(message: string): boolean {
+  const text = plainMessage(message);
+  return isChaincodeText(text) || causesOfRequest(text) !== null;
+}
+
+/** Whether only a chaincode claims this fault. If the peer did return the error to it, the peer reports the fault itself. */
+export const isHearsay = (message: string, { incident }: Cause): boolean =>
+  incident !== null && incident !== 'misconfiguration' && isChaincodeText(plainMessage(message));
+
+/** A chaincode may return any words, and they say nothing about the network, unless it passes on an error of the peer. */
+function possibleEntries(text: string): readonly Compiled[] {
+  const ofRequest = causesOfRequest(text);
+  const entries =
+    ofRequest === null ? ENTRIES : ENTRIES.filter(({ id, isOfChaincode }) => isOfChaincode || ofRequest.includes(id));
+  if (!isChaincodeText(text)) {
+    return entries;
+  }
+  const isPassedOn = PEER_ERROR.test(text);
+  return entries.filter(({ id, isOfChaincode }) => isOfChaincode || (isPassedOn && PASSED_ON.has(id)));
+}
+
 /** What a chaincode printed while it ran, which may be any words too. FTL's peer appends it to the record of the exit. */
 const LAST_OUTPUT = /(stream terminated: container exited with \w{1,12}(?: \(out of memory\))?: ).+/;
 
@@ -79,12 +115,7 @@ const COMMON_VALUES = [
 export function findCause(message: string): Cause | null {
   const text = plainMessage(message).replace(LAST_OUTPUT, '$1…');
   let best: { readonly entry: Compiled; readonly match: RegExpExecArray } | undefined;
-  // A chaincode may return any words, and they say nothing about the network, unless it passes on an error of the peer.
-  const isOwn = matchOf(CHAINCODE_ERROR, text) !== null && !PEER_ERROR.test(text);
-  for (const entry of ENTRIES) {
-    if (isOwn && !entry.isOfChaincode) {
-      continue;
-    }
+  for (const entry of possibleEntries(text)) {
     if (best !== undefined && entry.rank < best.entry.rank) {
       break;
     }

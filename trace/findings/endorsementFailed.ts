@@ -1,6 +1,8 @@
 import { isDuplicate, isWithoutResponse } from '../assemble/failures.ts';
 import type { GatewayFailure } from '../assemble/gatewayOutcome.ts';
 import type { TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
+import { findCause } from '../causes/findCause.ts';
+import { asReturned } from '../causes/returnedErrors.ts';
 import type { Edge } from '../trace.ts';
 import { sentenceOf } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
@@ -48,13 +50,17 @@ export const endorsementFailed: FindingRule = {
       // A duplicate is in a block, even if that block was not collected.
       severity: block === null && !failed.every(({ error }) => isDuplicate(error)) ? 'error' : 'warning',
       message: [sentenceOf(told), ...ownErrorOf(half, failed), ...invalidCreatorOf(half), ...revocationOf(half)],
-      errors: [...failed.map(({ error }) => error), half.gateway?.failure?.error],
+      errors: [...failed.map(({ error }) => attributed(half, error)), half.gateway?.failure?.error],
       suspects: unexplained.map((edge) => inCall(half, edge)),
       records: distinct(failed.flatMap(({ records }) => records)),
       identities: failed.map(({ to }) => to),
     };
   },
 };
+
+/** Keeps a chaincode's text from being explained as an error of the peer. */
+const attributed = ({ returnedErrors }: TraceWithoutFindings, error: string | undefined): string | undefined =>
+  returnedErrors?.has(error) === true && findCause(error!) !== null ? asReturned(error!) : error;
 
 /** The gateway peer's error, if no endorser is known to have rejected the proposal. Some endorsers may have endorsed it. */
 function gatewayFailed(half: TraceWithoutFindings): ReturnType<FindingRule['find']> {

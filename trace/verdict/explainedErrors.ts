@@ -1,5 +1,5 @@
 import type { Cause } from '../causes/cause.ts';
-import { findCause, isVague } from '../causes/findCause.ts';
+import { findCause, isHearsay, isVague } from '../causes/findCause.ts';
 import type { NodeEvent, NodeEventKind } from '../nodeEvents.ts';
 import type { VerdictEvidence } from './evidence.ts';
 import { AFTERMATH_MS, CURRENT_MS } from './unrecognizedErrors.ts';
@@ -76,7 +76,9 @@ export function explainedErrors(
       return [];
     }
     const cause = findCause(failure.message);
-    return cause === null || cause.id === 'chaincode_error' ? [] : [{ ...failure, cause }];
+    return cause === null || cause.id === 'chaincode_error' || isHearsay(failure.message, cause)
+      ? []
+      : [{ ...failure, cause }];
   });
   const sorted = [...ofEvents, ...ofCalls].toSorted(
     (a, b) => Number(isVague(a.cause)) - Number(isVague(b.cause)) || Date.parse(b.to) - Date.parse(a.to),

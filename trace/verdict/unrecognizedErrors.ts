@@ -1,4 +1,4 @@
-import { findCause } from '../causes/findCause.ts';
+import { findCause, hasForeignText } from '../causes/findCause.ts';
 import type { Incident } from '../incidents/incident.ts';
 import type { NodeSummary } from '../topology/summaries.ts';
 import type { UnrecognizedError } from './verdict.ts';
@@ -20,7 +20,9 @@ export function unrecognizedErrors(
     .flatMap(({ id, events, lastSeenAt }) =>
       events
         // Healthy nodes also log warnings. The pages of the nodes show them.
-        .filter(({ kind, message }) => kind === 'unrecognised' && !message.startsWith('WARN '))
+        .filter(
+          ({ kind, message }) => kind === 'unrecognised' && !message.startsWith('WARN ') && !hasForeignText(message),
+        )
         .map(({ from, to, message, count = 1 }) => {
           const isLast = lastSeenAt === null || Date.parse(to) >= Date.parse(lastSeenAt);
           const isCurrent =

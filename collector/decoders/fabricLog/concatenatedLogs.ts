@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { TraceRecord } from '#trace/record.ts';
 import type { Decoded, StreamDecoder, StreamOptions } from '../decoder.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
-import { consoleHead, withoutColour } from './consoleLine.ts';
+import { consoleHead, numberedHead } from './consoleLine.ts';
 import { fabricLog } from './fabricLog.ts';
 
 /**
@@ -179,8 +179,8 @@ class ConcatenatedLogsDecoder implements StreamDecoder {
     if (!(jump >= MIN_JUMP_MS)) {
       return 0;
     }
-    const id = idOf(text);
-    if (id === undefined || id !== (idOf(this.#end) ?? Number.NaN) + 1) {
+    const id = numberedHead(text)?.number;
+    if (id === undefined || id !== (numberedHead(this.#end)?.number ?? Number.NaN) + 1) {
       return jump;
     }
     // If the entry numbers continue, the clock was corrected.
@@ -366,12 +366,4 @@ function secondAt(text: string): number {
 
 function millisecondsOf(second: string): number {
   return second.length === EPOCH_LENGTH ? Number(second) * 1000 : Date.parse(`${second.replace(' ', 'T')}Z`);
-}
-
-/** Returns the sequence number of an entry. */
-function idOf(line: string): number | undefined {
-  const id = /^\S+ \S+ \S+ ([0-9a-f]{4,16}) [A-Z]|^[^>]{0,200} -> [A-Z]{4,5} ([0-9a-f]{3,16})(?: |$)/.exec(
-    withoutColour(line.slice(0, 400)),
-  );
-  return id === null ? undefined : Number.parseInt((id[1] ?? id[2]) as string, 16);
 }

@@ -96,6 +96,28 @@ const ZONE_END = 30;
 /** `INFO 001` before the message, with the end of the colour in between. */
 const LEVEL_FIRST = new RegExp(`([A-Z]+) [0-9a-f]{1,16}(?:${ESC}\\[[0-9;]*m)?(?: |$)`, 'y');
 
+/** The start of an entry that has Fabric's sequence number. */
+export interface NumberedHead {
+  readonly clock: string;
+  readonly number: number;
+  readonly level: string;
+  readonly logger: string;
+}
+
+const ANY_COLOUR = `(?:${ESC}\\[[0-9;]*m)?`;
+const NUMBERED = new RegExp(
+  `^${ANY_COLOUR}(\\d[\\d-]{9}[ T][\\d:.]{8,18}) \\S+ (?:([0-9a-f]{3,16}) ([A-Z]{4})[A-Z]?${ANY_COLOUR} \\[([^\\]]*)|\\[([^\\]]*)\\] \\S* -> ([A-Z]{4})[A-Z]? ([0-9a-f]{3,16})\\b)`,
+);
+
+export function numberedHead(line: string): NumberedHead | undefined {
+  const parts = NUMBERED.exec(line);
+  if (parts === null) {
+    return undefined;
+  }
+  const number = Number.parseInt(parts[2] ?? parts[7]!, 16);
+  return { clock: parts[1]!, number, level: parts[3] ?? parts[6]!, logger: parts[4] ?? parts[5]! };
+}
+
 const COLOUR = new RegExp(`${ESC}\\[[0-9;]*m`, 'g');
 
 export function withoutColour(text: string): string {

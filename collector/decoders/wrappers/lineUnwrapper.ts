@@ -60,6 +60,8 @@ export class LineUnwrapper {
   #format: CustomFormat | undefined;
   #hasEntry = false;
   #isStray = false;
+  #hasPieces = false;
+  #named: string[] = [];
   readonly #object: MultilineObject;
 
   /** @param isEntry returns whether a decoder knows the start of an entry */
@@ -97,6 +99,11 @@ export class LineUnwrapper {
     return this.#format === undefined ? names : [...names, 'a custom FABRIC_LOGGING_FORMAT'];
   }
 
+  /** The sources that the wrappers of the last opened line name, the outermost first. */
+  get named(): readonly string[] {
+    return this.#named;
+  }
+
   get hasEntry(): boolean {
     return this.#hasEntry;
   }
@@ -113,6 +120,11 @@ export class LineUnwrapper {
   /** Must be called after an entry without a wrapper. Its continuation lines have none either. */
   sawBare(): void {
     this.#hasEntry = true;
+    if (this.#hasPieces) {
+      // A log without wrappers has no pieces, so they were a request's text.
+      this.#pieces.takeAll();
+      this.#hasPieces = false;
+    }
     this.#around = [];
   }
 
@@ -129,6 +141,7 @@ export class LineUnwrapper {
    */
   open(line: string, raw?: () => string): UnwrappedLine | null | undefined {
     this.#isStray = false;
+    this.#named = [];
     const object = this.#object.take(line);
     if (object === true) {
       return this.#around.length === 0 ? { source: '', text: line } : null;
@@ -173,6 +186,7 @@ export class LineUnwrapper {
           return { source, text, dead: inside.dead };
         }
         source = inside.source ?? source;
+        this.#named.push(source);
         const { piece } = inside;
         const depth = taken.length;
         taken.push(wrapper);
@@ -188,6 +202,7 @@ export class LineUnwrapper {
           rawInside(bytes?.(), taken),
         );
         if (joined === null) {
+          this.#hasPieces = true;
           return null;
         }
         if (text === joined.text && !text.endsWith('\r')) {

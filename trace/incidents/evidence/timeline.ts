@@ -1,6 +1,7 @@
 import { channelBlocks, type ClockOffset, type OrderedBlock } from './channelBlocks.ts';
 import type { IncidentEvidence } from './evidence.ts';
 import { NodeNames } from './nodeNames.ts';
+import { withoutRefutedCrashes } from './refutedCrashes.ts';
 import {
   type LeaderComplaint,
   leaderComplaintsOf,
@@ -78,6 +79,7 @@ export class Timeline {
         list.sort(byTime);
       }
     }
+    this.reports = withoutRefutedCrashes(this.reports, (id) => this.node(id));
   }
 
   get at(): number {

@@ -1,3 +1,4 @@
+import { asReturned, returnedErrors } from '../../causes/returnedErrors.ts';
 import type { PartialIdentity } from '../../identity.ts';
 import type { Point } from '../../points.ts';
 import type { FtlFields, StoredRecord } from '../../record.ts';
@@ -58,6 +59,7 @@ const BY_SENDER: ReadonlySet<Point> = new Set<Point>(['chaincode.invoke', 'endor
 
 export function detailsOf(records: readonly StoredRecord[]): TransactionDetails {
   const own = records.filter(({ record: { ftl } }) => ftl.tx_id !== undefined || ftl.tx_id_prefix !== undefined);
+  const returned = returnedErrors(own.map(({ record }) => record));
   const steps = own
     .filter(({ record }) => record.ftl.source !== 'block')
     .map(({ id, record }): Step => {
@@ -69,7 +71,7 @@ export function detailsOf(records: readonly StoredRecord[]): TransactionDetails 
         point,
         by: writerOf(record, self),
         called: isCall ? (receiver ?? null) : null,
-        error: error ?? null,
+        error: returned.has(error) ? asReturned(error!) : (error ?? null),
         record: id,
       };
     });

@@ -1,3 +1,4 @@
+import { hasForeignText } from '../../causes/findCause.ts';
 import type { NodeEventKind } from '../../nodeEvents.ts';
 import { defineTexts } from '../../texts/templates.ts';
 import { causeOf } from '../causeOf.ts';
@@ -65,6 +66,12 @@ const ABOUT_OTHERS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
   'peer_unreachable',
   'handshake_failed',
 ]);
+/** A node that reports these has started, whatever the request or the chaincode says. */
+const OF_REQUESTS: ReadonlySet<NodeEventKind> = new Set<NodeEventKind>([
+  'request_refused',
+  'chaincode_unavailable',
+  'query_without_index',
+]);
 export const STARTUP_MS = MINUTE;
 const THAW_MS = 5 * SECOND;
 
@@ -85,7 +92,7 @@ export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransa
     } else if (
       OWN.has(kind) ||
       hasLostChannel(timeline, report) ||
-      (!ABOUT_OTHERS.has(kind) && causeOf(message)?.incident === 'node_not_starting')
+      (!ABOUT_OTHERS.has(kind) && !OF_REQUESTS.has(kind) && causeOf(message)?.incident === 'node_not_starting')
     ) {
       add(node, { type: 'own', at, report, seen: seenIn(report) });
     }
@@ -149,10 +156,17 @@ function isWaitAtStart(timeline: Timeline, { at, node, kind, message }: Report):
 export const LACKS_CHANNEL =
   /channel does not exist|because channel \S+ not found|channel creation request not allowed/;
 
+/** A client may ask for a channel whose name contains that of another, so the node's words must surround it alone. */
+const LOST_CHANNEL = /^(?:(?!channel)[^])*channel:? ([^\s\]]+)(?:\]| not found)(?![^]*(?:\] | not found))/;
+
 /** An orderer that has ordered a channel does not know it after a restart. */
 export function hasLostChannel(timeline: Timeline, { at, node, message }: Report): boolean {
-  const channel = LACKS_CHANNEL.test(message) ? /channel:? ([^\s\]]+)(?:\]| not found)/.exec(message)?.[1] : undefined;
-  if (channel === undefined || consentersOf(timeline, channel).isRemovedAt(node, at + SECOND)) {
+  const channel = LACKS_CHANNEL.test(message) ? LOST_CHANNEL.exec(message)?.[1] : undefined;
+  if (
+    channel === undefined ||
+    timeline.names.kindOf(node) === 'peer' ||
+    consentersOf(timeline, channel).isRemovedAt(node, at + SECOND)
+  ) {
     return false;
   }
   const { work, starts } = timeline.node(node);
@@ -275,7 +289,7 @@ function* failedCalls(transactions: readonly ReadTransaction[]): Generator<Raw> 
     for (const { at, by, called, message, record } of errors) {
       const failure = RELAYED.test(message) ? null : failureOf(message);
       // A call also times out if the node waits for a leader or a chaincode.
-      if (by !== null && called !== null && failure !== null && isOfLostProcess(failure)) {
+      if (by !== null && called !== null && failure !== null && isOfLostProcess(failure) && !hasForeignText(message)) {
         const report = {
           at,
           node: by,

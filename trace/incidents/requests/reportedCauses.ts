@@ -1,4 +1,5 @@
 import type { Cause } from '../../causes/cause.ts';
+import { isHearsay } from '../../causes/findCause.ts';
 import type { NodeEventKind } from '../../nodeEvents.ts';
 import { causeOf } from '../causeOf.ts';
 import type { Report } from '../evidence/reports.ts';
@@ -50,6 +51,9 @@ export function reportedCauses(timeline: Timeline, transactions: readonly ReadTr
     if (kind === undefined || !KINDS.has(kind) || isExit(timeline, report)) {
       return [];
     }
+    if (cause !== null && isHearsay(report.message, cause)) {
+      return [];
+    }
     const chaincode =
       report.other !== null && timeline.names.kindOf(report.other) === 'chaincode'
         ? report.other
@@ -90,7 +94,9 @@ function ofTransaction(transaction: ReadTransaction): ReportedCause | null {
   }
   const known = errors.flatMap((error) => {
     const cause = causeOf(error.message);
-    return error.by !== null && cause?.incident != null && KINDS.has(cause.incident) ? [{ error, cause }] : [];
+    return error.by !== null && cause?.incident != null && KINDS.has(cause.incident) && !isHearsay(error.message, cause)
+      ? [{ error, cause }]
+      : [];
   });
   const found = known.find(({ cause }) => !cause.isSymptom) ?? known[0];
   if (found === undefined) {

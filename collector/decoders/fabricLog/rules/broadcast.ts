@@ -7,7 +7,8 @@ import type { FabricState } from '../state.ts';
 import { reportProblem } from '../nodeProblems.ts';
 import type { PendingBroadcast } from '../stateSnapshot.ts';
 import { callerRefused } from './refusedCall.ts';
-import { eventRule } from './eventRule.ts';
+
+const NO_PROCESSOR = '] Could not get message processor for ';
 
 /**
  * Rules for transactions that arrive at an orderer (orderer/common/broadcast). Only the request line contains the transaction ID. A
@@ -17,12 +18,12 @@ export const broadcastRules: Readonly<Record<string, LoggerRules>> = {
   'orderer.common.broadcast': {
     kind: 'orderer',
     rules: [
+      // First, because a channel name that does not exist may contain the words of the other rules, also before a line break.
+      { starts: '[channel: ', has: NO_PROCESSOR, apply: unknownChannel },
       { starts: '[channel: ', has: '] Broadcast is processing normal message from ', apply: arrived },
       { starts: '[channel: ', has: '] Broadcast is processing config update message from ', apply: updateArrived },
       { starts: '[channel: ', has: '] Broadcast has successfully enqueued message of type ', apply: enqueued },
-      { starts: '[channel: ', has: '] Rejecting broadcast of ', apply: rejected },
-      // The channel name comes from the caller and may not exist, so the event belongs to the node.
-      eventRule({ starts: '[channel: ', has: '] Could not get message processor for ', event: 'request_refused' }),
+      { starts: '[channel: ', has: '] Rejecting broadcast of ', multiline: true, apply: rejected },
     ],
   },
   'orderer.common.msgprocessor': {
@@ -30,6 +31,11 @@ export const broadcastRules: Readonly<Record<string, LoggerRules>> = {
     rules: [{ starts: 'SigFilter evaluation failed', apply: signerRefused }],
   },
 };
+
+/** The channel name comes from the caller, so the event belongs to the node. */
+function unknownChannel(entry: Entry, state: FabricState): Outcome {
+  return reportProblem(entry, state, { event: 'request_refused', error: errorOf(entry.message.trim()) });
+}
 
 /** Maximum number of open requests per address. */
 const MAX_QUEUE = 64;

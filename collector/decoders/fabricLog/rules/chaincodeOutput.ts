@@ -1,3 +1,4 @@
+import { RETURNED } from '#trace/causes/returnedErrors.ts';
 import type { TraceRecord } from '#trace/record.ts';
 import type { Entry } from '../entry.ts';
 import { errorOf, makeRecord } from '../record.ts';
@@ -93,6 +94,7 @@ function refusal(entry: Entry, state: FabricState, { channel, prefix, chaincode 
     tx_id_prefix: prefix,
     chaincode,
     status: STATUS,
+    stage: RETURNED,
     error,
     receiver: state.self(),
   });

@@ -1,3 +1,4 @@
+import { RETURNED } from '#trace/causes/returnedErrors.ts';
 import type { Entry } from '../entry.ts';
 import { errorOf, makeRecord, prefixOf, remote, statusOf, txIdOf } from '../record.ts';
 import type { LoggerRules, Outcome } from '../rule.ts';
@@ -160,6 +161,7 @@ function finished(entry: Entry, state: FabricState): Outcome {
     chaincode,
     duration_us: Number(match[2]) * 1000,
     ...(error === undefined ? {} : { error }),
+    ...(error !== undefined && error === answer.error && { stage: RETURNED }),
     sender: state.self(),
     receiver: { kind: 'chaincode', name: chaincode },
   });

@@ -78,6 +78,10 @@ function failedAgain(entry: Entry, state: FabricState): Outcome {
     return undefined;
   }
   const reason = reasonOf(error);
+  if (!CHAINCODE_NAME.test(chaincode)) {
+    const invalid = errorOf(`invalid chaincode name ${JSON.stringify(chaincode)}`);
+    return reportProblem(entry, state, { event: 'request_refused', channel, error: invalid });
+  }
   const id = OWN_ID.exec(error)?.[1];
   const told = state.failures.findIndex(
     (one) =>
@@ -105,6 +109,9 @@ function failedAgain(entry: Entry, state: FabricState): Outcome {
   const receiver = { kind: 'chaincode' as const, name: chaincode };
   return reportProblem(entry, state, { event: 'chaincode_unavailable', channel, receiver, error: reason });
 }
+
+/** No chaincode can have another name, so the error only repeats the client's words. */
+const CHAINCODE_NAME = /^[\w.+-]*$/;
 
 /** Errors for unavailable chaincode. */
 const UNAVAILABLE =

@@ -1,3 +1,4 @@
+import { hasForeignText } from '#trace/causes/findCause.ts';
 import type { Entry } from '../entry.ts';
 import { errorOf } from '../record.ts';
 import type { Outcome } from '../rule.ts';
@@ -43,6 +44,10 @@ export function refusedStep(entry: Entry, state: FabricState): Outcome {
   return callerRefused(entry, state, entry.field('grpc.peer_address') ?? '', `${NOT_A_CONSENTER} (${ADVICE})`);
 }
 
+/** No peer is missing if a client asks for a name that no chaincode, channel or organisation can have. */
+const IMPOSSIBLE_NAME =
+  /^no peers available to evaluate chaincode (?![\w.+-]+ in channel [\w.-]+$)|^failed to find any endorsing peers for org\(s\): (?![^\s,]+(?:, [^\s,]+)*$)/;
+
 export function refusedCall(entry: Entry, state: FabricState): Outcome {
   const text = entry.field('error') ?? '';
   const words = BEGINS.exec(text)?.[1];
@@ -50,6 +55,9 @@ export function refusedCall(entry: Entry, state: FabricState): Outcome {
     return undefined;
   }
   const error = text.slice(text.indexOf(words));
+  if (IMPOSSIBLE_NAME.test(error)) {
+    return undefined;
+  }
   return callerRefused(entry, state, entry.field('grpc.peer_address') ?? '', error);
 }
 
@@ -63,7 +71,7 @@ export function callerRefused(
 ): Outcome {
   const name = state.subjects.get(address);
   return reportProblem(entry, state, {
-    event: /\bexpired\b/.test(error) ? 'certificate_expired' : 'request_refused',
+    event: /\bexpired\b/.test(error) && !hasForeignText(error) ? 'certificate_expired' : 'request_refused',
     ...about,
     ...(name !== undefined && { receiver: { name } }),
     error: errorOf(name === undefined && address !== '' ? `${error} (called from ${address})` : error),

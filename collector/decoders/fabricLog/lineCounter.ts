@@ -1,0 +1,238 @@
+import { z } from 'zod';
+import { BoundedMap } from '#base/boundedMap.ts';
+import { type NumberedHead, numberedHead } from './consoleLine.ts';
+
+/**
+ * Go Fabric's console format prints a request's text as it came, so a line break in a chaincode name starts a line that looks like an
+ * entry. Fabric numbers its entries: whatever stands between two consecutive numbers is text of the first entry.
+ *
+ * A crash or a restart also breaks the sequence, and only later lines tell the difference. So lines are held back from such a break on.
+ */
+
+/** `source` is the node that the line names, if it is not the one in whose log it stands. */
+const Line = z.object({ text: z.string(), source: z.string().optional() });
+export type Line = z.infer<typeof Line>;
+
+export interface JudgedLine extends Line {
+  /** The line is text within the previous entry, whatever it looks like. */
+  readonly isQuoted: boolean;
+}
+
+const Snapshot = z.object({
+  awaited: z.array(z.tuple([z.number(), z.boolean()])),
+  latest: z.number(),
+  quoting: z.string().optional(),
+  held: z.array(Line),
+});
+
+/** Loggers that print text of requests or of chaincode, at any level and at levels other than info. */
+const ALWAYS_QUOTING = /^(?:discovery|lifecycle|cclifecycle)/;
+const QUOTING =
+  /^(?:endorser|gateway|aclmgmt|chaincode|container|dockercontroller|[clqv]scc|msp|polic|cauthdsl|protoutils|committer|validation|lockbasedtxmgr|state|couchdb|common\.(?:deliver|configtx)|gossip\.(?:gossip|privdata|service)|orderer\.common\.(?:broadcast|msgprocessor|server))/;
+
+const mayQuote = ({ logger, level }: NumberedHead): boolean =>
+  !isFatal(level) && (ALWAYS_QUOTING.test(logger) || (level !== 'INFO' && QUOTING.test(logger)));
+
+const isFatal = (level: string): boolean => level === 'PANI' || level === 'FATA';
+
+/** Goroutines take their numbers before they write, so several numbers may be due. */
+const MAX_AWAITED = 64;
+const MAX_DISORDER = 256;
+/** A restarted node, or another one, takes longer to reach the same number. */
+const SAME_RUN_MS = 2000;
+/** Held lines are part of the checkpoint. */
+const MAX_HELD_LENGTH = 1_000_000;
+const MAX_HEAD = 300;
+
+export class LineCounter {
+  readonly #isEvidence: (text: string) => boolean;
+  /** The numbers that are due, and whether a later one has overtaken them. */
+  readonly #awaited: BoundedMap<number, boolean>;
+  #latest: number;
+  /** The last entry, if it may quote a request. */
+  #quoting: string | undefined;
+  #held: Line[];
+  #length: number;
+
+  /** @param isEvidence whether a line would count by itself, unlike a line of a stack trace */
+  constructor(isEvidence: (text: string) => boolean, snapshot?: unknown) {
+    this.#isEvidence = isEvidence;
+    const { awaited = [], latest = 0, quoting, held = [] } = Snapshot.safeParse(snapshot).data ?? {};
+    this.#awaited = new BoundedMap(MAX_AWAITED, awaited);
+    this.#latest = latest;
+    this.#quoting = quoting;
+    this.#held = held;
+    this.#length = lengthOf(held);
+  }
+
+  /** Whether the next line may be a request's text. */
+  get isInDoubt(): boolean {
+    return this.#quoting !== undefined;
+  }
+
+  get isHolding(): boolean {
+    return this.#held.length > 0;
+  }
+
+  get isFull(): boolean {
+    return this.#length > MAX_HELD_LENGTH;
+  }
+
+  /** Returns false if the line is held back. */
+  admits(line: Line): boolean {
+    const head = headOf(line);
+    if (this.isHolding || (this.isInDoubt && (head === undefined ? this.#isEvidence(line.text) : !this.#isDue(head)))) {
+      this.#held.push(line);
+      this.#length += line.text.length + 1;
+      return false;
+    }
+    this.#count(line, head);
+    return true;
+  }
+
+  /** @param isFinal false if more lines may follow. Then a later break that is still undecided gets its own time */
+  release(isFinal: boolean): JudgedLine[] {
+    const held = new HeldLines(this.#held);
+    const judged: JudgedLine[] = [];
+    while (judged.length < held.lines.length) {
+      const from = judged.length;
+      const next = this.#nextEntry(held, from);
+      if (next === undefined && this.isInDoubt && this.#isEvidence(held.lines[from]!.text)) {
+        if (!isFinal && from > 0 && held.lines.length - from <= MAX_DISORDER) {
+          break;
+        }
+        this.#quoting = undefined;
+      }
+      const isForged = next !== undefined && !held.areEarly(from, next);
+      let isQuoted = true;
+      for (let at = from; at <= (next ?? from); at++) {
+        const [line, head] = [held.lines[at]!, held.heads[at]];
+        isQuoted = next !== undefined && at < next && (head === undefined ? isQuoted : isForged);
+        judged.push({ ...line, isQuoted });
+        this.#count(line, isQuoted ? undefined : head);
+      }
+    }
+    this.#held = this.#held.slice(judged.length);
+    this.#length = lengthOf(this.#held);
+    return judged;
+  }
+
+  snapshot(): z.infer<typeof Snapshot> {
+    return {
+      awaited: this.#awaited.entries(),
+      latest: this.#latest,
+      quoting: this.#quoting?.slice(0, MAX_HEAD),
+      held: [...this.#held],
+    };
+  }
+
+  /** A client may guess the number. The node's next entry then has it too, which is worth waiting for before a crash is reported. */
+  #isDue({ number, level }: NumberedHead): boolean {
+    return this.#awaited.has(number) && !isFatal(level);
+  }
+
+  #count({ text }: Line, head: NumberedHead | undefined): void {
+    if (head === undefined) {
+      return;
+    }
+    const { number } = head;
+    const isOvertaken = this.#awaited.get(number);
+    this.#awaited.delete(number);
+    this.#quoting = mayQuote(head) ? text : undefined;
+    if (isOvertaken === true) {
+      return;
+    }
+    const skipped =
+      isOvertaken === undefined && this.#latest > 0 && number - this.#latest < MAX_AWAITED
+        ? number - this.#latest - 1
+        : 0;
+    for (let n = 1; n <= skipped; n++) {
+      this.#awaited.set(this.#latest + n, true);
+    }
+    this.#awaited.set(number + 1, false);
+    this.#latest = number;
+  }
+
+  /** The position of the entry with which the same process continues after a quoting entry. */
+  #nextEntry(held: HeldLines, from: number): number | undefined {
+    const quoting = numberedHead(this.#quoting ?? '');
+    if (quoting === undefined) {
+      return undefined;
+    }
+    const found = this.#awaited.entries().flatMap(([number]) => held.find(number, from, quoting) ?? []);
+    const next = Math.min(...found);
+    // Another goroutine may still log while Go prints a real panic.
+    return found.length === 0 || held.isWithinPanic(next) ? undefined : next;
+  }
+}
+
+const headOf = ({ text, source }: Line) => (source === undefined ? numberedHead(text) : undefined);
+const lengthOf = (lines: readonly Line[]): number => lines.reduce((sum, { text }) => sum + text.length + 1, 0);
+const timeOf = ({ clock }: NumberedHead): number => Date.parse(`${clock.replace(' ', 'T')}Z`);
+const isNear = (a: NumberedHead, b: NumberedHead): boolean => Math.abs(timeOf(a) - timeOf(b)) <= SAME_RUN_MS;
+
+/** Keeps a search cheap if one number is repeated on purpose. */
+const MAX_REPEATS = 16;
+
+class HeldLines {
+  readonly lines: readonly Line[];
+  readonly heads: readonly (NumberedHead | undefined)[];
+  readonly #byNumber: ReadonlyMap<number | undefined, readonly number[]>;
+
+  constructor(lines: readonly Line[]) {
+    this.lines = lines;
+    this.heads = lines.map(headOf);
+    this.#byNumber = Map.groupBy(lines.keys(), (at) => this.heads[at]?.number);
+  }
+
+  /** The entry with this number in the run of `quoting`. */
+  find(number: number, from: number, quoting: NumberedHead): number | undefined {
+    const all = this.#positions(number).filter((at) => at >= from);
+    // Of several, the node's own entry is the one that the next number follows.
+    const near = this.#candidates(number, quoting).filter((at) => at >= from);
+    const successor = this.#candidates(number + 1, quoting).at(-1) ?? Infinity;
+    const last = near.findLast((at) => at < successor) ?? near.at(-1);
+    if (last !== undefined) {
+      // A shipper may send a line twice.
+      return near.find((at) => this.lines[at]!.text === this.lines[last]!.text);
+    }
+    // The node was idle, unless a new process has counted up to this number.
+    const isIdle = number === quoting.number + 1 && this.#positions(quoting.number).every((at) => at < from);
+    return all.find((at) => isIdle && at - from <= MAX_DISORDER);
+  }
+
+  /** Whether the entries before `next` are the node's own, which have overtaken it. */
+  areEarly(from: number, next: number): boolean {
+    return this.heads.slice(from, next).every((head, n) => head === undefined || this.#isEarly(from + n, next));
+  }
+
+  /** No other one has its number, and a neighbour in the sequence is there. */
+  #isEarly(at: number, next: number): boolean {
+    const [head, due] = [this.heads[at]!, this.heads[next]!];
+    const inRun = (number: number) => this.#positions(number).filter((one) => isNear(this.heads[one]!, due));
+    return (
+      head.number > due.number &&
+      head.number - due.number <= MAX_DISORDER &&
+      inRun(head.number).join() === String(at) &&
+      inRun(head.number - 1).length + inRun(head.number + 1).length > 0
+    );
+  }
+
+  isWithinPanic(at: number): boolean {
+    const after = this.lines.slice(at + 1, at + 3).find(({ text }) => text !== '');
+    return after?.text.startsWith('goroutine ') === true && !mayQuote(this.heads[at]!);
+  }
+
+  /** Fabric may log one name in several entries, so a repeated line counts only if no other has its number. */
+  #candidates(number: number, quoting: NumberedHead): readonly number[] {
+    const near = this.#positions(number).filter((at) => isNear(this.heads[at]!, quoting));
+    const single = near.filter((at) =>
+      near.every((one) => one === at || this.lines[one]!.text !== this.lines[at]!.text),
+    );
+    return single.length > 0 ? single : near;
+  }
+
+  #positions(number: number): readonly number[] {
+    return this.#byNumber.get(number)?.slice(-MAX_REPEATS) ?? [];
+  }
+}

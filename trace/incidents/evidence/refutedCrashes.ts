@@ -1,0 +1,27 @@
+import type { Report } from './reports.ts';
+import { between, lastUntil, MINUTE, SECOND } from './time.ts';
+
+type History = Readonly<Record<'starts' | 'work', readonly { readonly at: number }[]>>;
+
+/** Go's own panic has the time of the entry before it, and other goroutines may finish a block meanwhile. */
+const DYING_MS = 2 * SECOND;
+/** After a longer silence, the part of the log with the restart may be missing. */
+const WORKING_MS = 30 * SECOND;
+
+const lineOf = ({ node, at, message }: Report) => `${node} ${at} ${message}`;
+
+/** Removes crashes after which the same process wrote blocks, with the causes that their lines name. A client can forge such a line. */
+export function withoutRefutedCrashes(reports: readonly Report[], historyOf: (node: string) => History): Report[] {
+  const refuted = new Set(
+    reports
+      .filter(({ kind, source, node, at }) => kind === 'panic' && source === 'log' && hasSurvived(historyOf(node), at))
+      .map(lineOf),
+  );
+  return reports.filter((report) => refuted.size === 0 || !refuted.has(lineOf(report)));
+}
+
+/** A missing start proves something only in a log that shows starts. */
+const hasSurvived = ({ starts, work }: History, at: number): boolean =>
+  lastUntil(starts, at) !== undefined &&
+  between(starts, at, at + MINUTE).length === 0 &&
+  between(work, at + DYING_MS, at + WORKING_MS).length > 0;
