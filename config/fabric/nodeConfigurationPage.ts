@@ -24,7 +24,7 @@ A peer does not start with one of these settings, because it could allow what a 
 | \`peer.handlers.authFilters\`, \`peer.handlers.decorators\` | a \`library\`, or a \`name\` that is not in Fabric's sample file |
 | \`peer.handlers.endorsers\` | \`escc\` with another \`name\` and no \`library\` |
 | \`peer.handlers.validators\` | \`vscc\` with another \`name\` or a \`library\` |
-| \`chaincode.system\` | disables or omits \`_lifecycle\`, \`cscc\` or \`qscc\` |
+| \`chaincode.system\` | disables or omits \`_lifecycle\`, \`cscc\` or \`qscc\`. As in the files of Fabric 1.4, \`lscc\` can stand for an omitted \`_lifecycle\` |
 
 To start without the restriction, list its key in \`ftl.acceptIgnored\`. The peer then warns at each start. None of the keys that have no effect on an orderer restricts access.
 

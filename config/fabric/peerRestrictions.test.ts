@@ -73,3 +73,8 @@ it('does not load a library of vscc that it may ignore', () => {
   const config = core('peer: { handlers: { validators: { vscc: { library: v.so } } } }', accepted);
   expect(peerSettings(config, {}).validationPlugins).toEqual({});
 });
+
+it("accepts the system chaincodes of Fabric 1.4's sample file, but not a list without any lifecycle", () => {
+  expect(core('chaincode: { system: { cscc: enable, lscc: enable, qscc: enable } }').warnings).toEqual([]);
+  expect(() => core('chaincode: { system: { cscc: enable, qscc: enable } }')).toThrow('disable _lifecycle');
+});

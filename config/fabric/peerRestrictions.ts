@@ -36,9 +36,11 @@ export const replacementOf =
 /** The map is an allowlist: Fabric also disables what it omits. */
 export const disabledSystemChaincodes: Restriction = (config, key) => {
   const listed = config.get(key, 'structure');
+  // The files of Fabric 1.4 omit `_lifecycle` and have only its predecessor.
+  const allowed = new Map<string, unknown>([['_lifecycle', fieldsOf(listed).get('lscc')], ...fieldsOf(listed)]);
   // In the name of a variable, the underscore of `_lifecycle` reads as a dot.
   const single = new Map(Array.from(config.below(key), ([name, one]) => [name.toLowerCase().replace('.', '_'), one]));
   return SYSTEM_CHAINCODES.filter(
-    (name) => (listed !== null && isDisabled(fieldsOf(listed), name)) || (single.has(name) && isDisabled(single, name)),
+    (name) => (listed !== null && isDisabled(allowed, name)) || (single.has(name) && isDisabled(single, name)),
   ).map((name) => `does not disable ${name}`);
 };
