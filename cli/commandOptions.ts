@@ -1,6 +1,8 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { z } from 'zod';
+import { terminalText } from '#base/terminalText.ts';
 import { type LoadedOptions, loadOptions } from '#config/loadOptions.ts';
+import { misspeltVariables } from '#config/misspeltVariables.ts';
 import { environmentName, flagsOf, flagUsage, OPTIONS, type OptionKey, type OptionSpec } from '#config/options.ts';
 import { OTLP_EXPORT_OPTIONS as OTLP_EXPORT_TABLE } from '#config/options/otlpExportOptions.ts';
 
@@ -72,6 +74,9 @@ export function optionsOf(
     if (values[key] !== undefined && command.getOptionValueSource(key) === 'cli') {
       flags[key] = values[key];
     }
+  }
+  for (const warning of misspeltVariables(process.env)) {
+    process.stderr.write(`Warning: ${terminalText(warning)}\n`);
   }
   return loadOptions({ flags, environment: process.env, configFile: values.config as string | undefined });
 }

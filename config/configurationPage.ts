@@ -13,9 +13,9 @@ export function configurationPage(): string {
   return `<!-- Made by \`npm run docs\` from config/options.ts; a test proves it current. -->
 # Configuration
 
-Flags override environment variables, which override the configuration file. The file is \`--config FILE\`, \`FTL_CONFIG\`, or \`ftl.yaml\` in the working folder. Unknown keys are errors.
+Flags override environment variables, which override the configuration file. The file is \`--config FILE\`, \`FTL_CONFIG\`, or \`ftl.yaml\` in the working folder. Unknown keys are errors. A variable whose name is nearly that of an option causes a warning.
 
-A list reads the same from a flag, a variable and the file. Commas, semicolons, line breaks and \`，\` \`、\` \`；\` separate its entries, and \`[]\` is the empty list. A list replaces the one that it overrides. A separator stays part of an entry in a glob (\`{peer,orderer}.log\`, \`a[,]b.log\`), in the name of a file or folder that exists, in the path or query of a URL, and between the nodes of a store.
+A list reads the same from a flag, a variable and the file. Commas, semicolons, line breaks and \`，\` \`、\` \`；\` separate its entries, and \`[]\` is the empty list. A list replaces the one that it overrides. A separator stays part of an entry in a glob (\`{peer,orderer}.log\`, \`a[,]b.log\`), in the name of a file or folder that exists, in the password, path or query of a URL, and between the nodes of a store.
 
 To check the file in an editor, use [ftl.schema.json](ftl.schema.json) in its first line: \`# yaml-language-server: $schema=PATH/ftl.schema.json\`.
 

@@ -1,3 +1,4 @@
+import { nearest } from '#base/nearest.ts';
 import { valuesOf } from '#store/core/searchQuery.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { fieldNameOf, folded, wordsOf } from '#trace/search/contentsMatch.ts';
@@ -9,7 +10,7 @@ import type { Text } from '#trace/texts/text.ts';
 import { isBound } from '#trace/visibility.ts';
 import type { ContentsAccess } from '../contents/contentsAccess.ts';
 import type { InputIssue } from '../http/parseInput.ts';
-import { nearest, ofVisible } from '../http/unknownText.ts';
+import { ofVisible } from '../http/unknownText.ts';
 
 const TEXTS = defineTexts('unknownFields', {
   absent: [

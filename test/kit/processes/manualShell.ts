@@ -42,10 +42,10 @@ case "$1" in peer|orderer) own="ftl-$1" ;; *) own=ftl ;; esac
 export NODE_COMPILE_CACHE="$NODE_COMPILE_CACHE/$own"
 case "$1 $2" in
   start*|serve*|collect*|"peer node"|"orderer start") ;;
-  *) exec "$FTL_NODE" "$FTL_ROOT/bin/ftl.js" "$@" ;;
+  *) exec "$FTL_TEST_NODE" "$FTL_ROOT/bin/ftl.js" "$@" ;;
 esac
 printed=$(mktemp)
-"$FTL_NODE" "$FTL_ROOT/bin/ftl.js" "$@" > "$printed" 2>&1 &
+"$FTL_TEST_NODE" "$FTL_ROOT/bin/ftl.js" "$@" > "$printed" 2>&1 &
 tries=0
 until grep -qE 'FTL is at|Collecting into|is ready' "$printed"; do
   kill -0 $! 2>/dev/null || break
@@ -64,7 +64,7 @@ const NPX = `#!/bin/sh
 program="$1"; shift
 case "$program" in
   ftl) exec ftl "$@" ;;
-  node) script="$1"; shift; exec "$FTL_NODE" "$FTL_ROOT/$script" "$@" ;;
+  node) script="$1"; shift; exec "$FTL_TEST_NODE" "$FTL_ROOT/$script" "$@" ;;
   *) echo "npx $program is unknown here" >&2; exit 1 ;;
 esac
 `;
@@ -138,7 +138,7 @@ export class ManualShell {
         PATH: `${join(this.folder, 'programs')}:/usr/local/bin:/usr/bin:/bin`,
         HOME: this.folder,
         EDITOR: 'true',
-        FTL_NODE: process.execPath,
+        FTL_TEST_NODE: process.execPath,
         FTL_ROOT: ROOT,
         FTL_URL: this.#url,
         FTL_PORT: '0',

@@ -1,0 +1,19 @@
+import { nearest } from '#base/nearest.ts';
+import { environmentName, OPTIONS, type OptionKey } from './options.ts';
+
+const PREFIX = 'FTL_';
+
+/** A warning for each variable that is nearly that of an option. Others are no mistake: Kubernetes sets `FTL_SERVICE_HOST`, for example. */
+export function misspeltVariables(environment: Readonly<Record<string, string | undefined>>): string[] {
+  const known = (Object.keys(OPTIONS) as OptionKey[]).map(environmentName).concat('FTL_CONFIG');
+  const endings = known.map((name) => name.slice(PREFIX.length));
+  return Object.keys(environment)
+    .filter((name) => name.toUpperCase().startsWith(PREFIX) && !known.includes(name))
+    .flatMap((name) => {
+      const meant = nearest(name.slice(PREFIX.length), endings);
+      // Windows ignores the case of names, so the right name may give the same value.
+      return meant === undefined || environment[PREFIX + meant] === environment[name]
+        ? []
+        : [`the variable ${name} has no effect. Did you mean ${PREFIX}${meant}?`];
+    });
+}
