@@ -84,7 +84,7 @@ test.each((Object.keys(OPTIONS) as OptionKey[]).filter((key) => OPTIONS[key].lis
 );
 
 test.each<[OptionKey, string, string[]]>([
-  ['contentsMask', '【“basic：Owner”，first name】', ['basic:Owner', 'first name']],
+  ['contentsMask', '【“basic：Owner”，first name】', ['basic：Owner', 'first name']],
   ['contentsMask', '[Owner, 备注：]', ['Owner', '备注：']],
   ['contentsMask', '[]', []],
   ['contents', ' ', []],
@@ -92,6 +92,10 @@ test.each<[OptionKey, string, string[]]>([
   ['otlp', '[::1]:4317，127.0.0.1：4318', ['[::1]:4317', '127.0.0.1:4318']],
   ['allowedHosts', '[::1]', ['[::1]']],
   ['logs', '{peer{0,1},orderer}.log,my logs/a[,]b', ['{peer{0,1},orderer}.log', 'my logs/a[,]b']],
+  ['logs', '@(a,b|c).log', ['@(a,b|c).log']],
+  ['logs', '["a.log", "b.log"]', ['a.log', 'b.log']],
+  ['networks', '【a，b】', ['a', 'b']],
+  ['alertPush', 'http://u:p,w;x@127.0.0.1,http://u:p@127.0.0.2', ['http://u:p,w;x@127.0.0.1', 'http://u:p@127.0.0.2']],
   ['alertPush', 'http://127.0.0.1/?to=a,b', ['http://127.0.0.1/?to=a,b']],
   ['networks', 'a=elasticsearch:http://x:9200,y:9200,b', ['a=elasticsearch:http://x:9200,y:9200', 'b']],
 ])('reads %s from %j as %j', (key, text, entries) => {
@@ -107,3 +111,12 @@ test('keeps the separators in the name of a folder that exists', () => {
 test.each(['', ' ', '，'])('refuses the blank mask %j, which would remove the masks of the file', (text) => {
   expect(() => fromEverySource('contentsMask', text)).toThrow('--contents-mask has an empty value');
 });
+
+test.each(['*/北京、上海/*.log', 'peer0/*/a,b-*.log'])(
+  'keeps the separator in the glob %s, which matches a file',
+  (glob) => {
+    mkdirSync(join(folder, 'peer0/北京、上海'), { recursive: true });
+    writeFileSync(join(folder, 'peer0/北京、上海/a,b-1.log'), '');
+    expect(fromEverySource('logs', `${folder}/${glob},*.log`)[0]).toEqual([`${folder}/${glob}`, '*.log']);
+  },
+);

@@ -36,8 +36,9 @@ function contentsOptions(
   for (const mask of contents.includes('*') ? [] : contentsMask) {
     const { chaincode } = parseMask(mask);
     if (chaincode !== null && !contents.includes(chaincode)) {
+      const advice = mask.includes(':') ? '' : ` If the colon is part of the field's name, write "*:${mask}".`;
       throw new ConfigError(
-        `The mask ${mask} is for the chaincode ${chaincode}, but \`contents\` names ${contents.join(', ')}.`,
+        `The mask ${mask} is for the chaincode ${chaincode}, but \`contents\` names ${contents.join(', ')}.${advice}`,
       );
     }
   }

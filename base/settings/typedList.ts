@@ -12,13 +12,14 @@ export const halfWidth = (text: string): string =>
     .replaceAll(/[。｡]/g, '.')
     .replaceAll(/\p{Cf}/gu, '');
 
+export const withoutBrackets = (list: string): string => list.trim().replace(BRACKETED, '$1');
+export const withoutQuotes = (entry: string): string => entry.trim().replaceAll(QUOTES, '').trim();
+
 /** The entries of `a, b`, `a，b`, `[a, b]` or `【“a”、“b”】`. */
 export const splitList = (text: string): string[] =>
-  text
-    .trim()
-    .replace(BRACKETED, '$1')
+  withoutBrackets(text)
     .split(SEPARATOR)
-    .map((entry) => entry.trim().replaceAll(QUOTES, ''))
+    .map(withoutQuotes)
     .filter((entry) => entry !== '');
 
 /** For entries that have neither spaces nor full-width signs, such as addresses. Spaces separate them too, as on a command line. */

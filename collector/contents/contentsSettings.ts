@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { halfWidth } from '#base/settings/typedList.ts';
+import { comparable } from './masking.ts';
 
 /** Whose contents are collected, and how. */
 export interface ContentsOptions {
@@ -22,10 +23,13 @@ const SYSTEM_CHAINCODES: ReadonlySet<string> = new Set(['_lifecycle', 'lscc', 'c
 
 /** Splits a mask into its chaincode, null for all, and its path. */
 export function parseMask(mask: string): { readonly chaincode: string | null; readonly path: string } {
-  const colon = mask.indexOf(':');
-  const chaincode = colon < 0 ? '*' : mask.slice(0, colon);
-  return { chaincode: chaincode === '*' ? null : chaincode, path: mask.slice(colon + 1) };
+  const [, start = '', path = ''] = /^([^:：]+)[:：]\s*(.+)$/s.exec(mask) ?? [];
+  const chaincode = halfWidth(start).trim();
+  return /^[\w-]+$/.test(chaincode) ? { chaincode, path } : { chaincode: null, path: chaincode === '*' ? path : mask };
 }
+
+/** Earlier releases took a mask literally. Where it now hides more, its fingerprint differs, so that stored contents are replaced. */
+const withReading = (mask: string) => (comparable(mask) === mask.toLowerCase() ? mask : [mask, comparable(mask)]);
 
 export class ContentsSettings {
   readonly chaincodes: readonly string[];
@@ -42,7 +46,7 @@ export class ContentsSettings {
     this.#observer = observer;
     this.fingerprint = hash(
       'sha256',
-      JSON.stringify([this.chaincodes, masks.map(halfWidth).toSorted(), maxValueBytes]),
+      JSON.stringify([this.chaincodes, masks.toSorted().map(withReading), maxValueBytes]),
     ).slice(0, 16);
   }
 
@@ -52,19 +56,21 @@ export class ContentsSettings {
 
   /** A value can pass from one chaincode of a transaction to another, so the masks of each apply to all. */
   maskedPaths(chaincodes: readonly string[]): string[] {
-    return this.#masks.flatMap((mask) => this.#pathOf(mask, chaincodes) ?? []);
+    return this.#masks.flatMap((mask) => this.#pathsOf(mask, chaincodes));
   }
 
   /** Tells the observer which masks found a field in a transaction of these chaincodes. */
   noteMatches(chaincodes: readonly string[], hasField: (path: string) => boolean): void {
-    this.#observer?.observe((mask) => {
-      const path = this.#pathOf(mask, chaincodes);
-      return path !== null && hasField(path);
-    });
+    this.#observer?.observe((mask) => this.#pathsOf(mask, chaincodes).some(hasField));
   }
 
-  #pathOf(mask: string, chaincodes: readonly string[]): string | null {
+  #pathsOf(mask: string, chaincodes: readonly string[]): string[] {
     const { chaincode, path } = parseMask(mask);
-    return chaincode === null || chaincodes.includes(chaincode) ? path : null;
+    if (chaincode === null) {
+      return [path];
+    }
+    // `ID：号码` can also be the name of a field. Unless the options name that chaincode, both readings apply.
+    const isAmbiguous = !mask.includes(':') && !this.chaincodes.includes(chaincode);
+    return [...(chaincodes.includes(chaincode) ? [path] : []), ...(isAmbiguous ? [mask] : [])];
   }
 }

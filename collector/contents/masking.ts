@@ -113,8 +113,8 @@ const PLAIN = /^[\w.]*$/;
  * In lower case, because Go's chaincodes accept names of fields in any case. Without the differences between keyboards, and without the
  * quotes and brackets that a list of masks drops.
  */
-const comparable = (text: string): string =>
-  (PLAIN.test(text) ? text : halfWidth(text).replaceAll(/['“”‘’「」【】]/g, '')).toLowerCase();
+export const comparable = (text: string): string =>
+  (PLAIN.test(text) ? text : halfWidth(text).replaceAll(/["'“”‘’「」【】[\]]/g, '')).toLowerCase();
 
 /**
  * A path matches at any depth, because an event or a return value often wraps the asset. The mask for a name such as `姓名、电话` is read as
@@ -130,7 +130,7 @@ function endsWithAny(names: readonly string[], paths: readonly string[]): boolea
 const quotedForms = (path: string): string[] => ['"', '\\'].map((end) => `${path.split('.').at(-1)}${end}`);
 
 function quotesAny(text: string, quoted: readonly string[]): boolean {
-  const json = text.includes('"') ? comparable(text) : '';
+  const json = text.includes('"') ? text.split('"').map(comparable).join('"').split(SEPARATOR).join('') : '';
   return quoted.some((name) => json.includes(name));
 }
 

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { peer } from '@hyperledger/fabric-protos';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { splitMasks } from '#config/options/listSyntax.ts';
@@ -9,7 +10,7 @@ import { makeOrganization } from '#test/kit/channel/signedChannel.ts';
 import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import { TraceRecord } from '#trace/record.ts';
 import { BlockSource, decodeBlock } from '../blocks/blockSource.ts';
-import type { ContentsOptions } from './contentsSettings.ts';
+import { type ContentsOptions, ContentsSettings } from './contentsSettings.ts';
 
 const { blocks } = vendoredRecording('v3.1.5');
 function recorded(options?: ContentsOptions) {
@@ -188,9 +189,31 @@ it.each([
   ['Ｏｗｎｅｒ\u200b', { Owner: 'Zoe' }],
   ['姓名(全称)', { '姓名（全称）': 'Zoe' }],
   ['姓名、电话', { '姓名、电话': 'Zoe' }],
+  ['Tel：', { 'Tel：': 'Zoe' }],
+  ['ID：号码', { 'ID：号码': 'Zoe' }],
+  ['＊：ID：号码', { 'ID：号码': 'Zoe' }],
+  ['size"', { 'size"': 'Zoe' }],
+  ['［a］', { '［a］': 'Zoe' }],
+  ['basic ： Owner', { Owner: 'Zoe' }],
+  ['basic:"Owner"', { Owner: 'Zoe' }],
   ['【备注】', { '【备注】': 'Zoe' }],
   ['a.last, first', { a: { 'last, first': 'Zoe' } }],
 ])('applies the mask that is typed as %s to %j', (typed, value) => {
   const json = JSON.stringify(value);
   expect(written(json, { masks: splitMasks(typed) })?.text).toBe(json.replace('Zoe', '***'));
+});
+
+it.each(['a；', 'size"', '［a］'])('masks JSON in a string that has the masked field %s', (name) => {
+  const json = JSON.stringify({ note: JSON.stringify({ [name]: 'Zoe' }) });
+  expect(written(json, { masks: splitMasks(name) })?.text).toBe('{"note":"***"}');
+});
+
+it.each([
+  ['basic:Owner', true],
+  ['姓名', true],
+  ['basic:"Owner"', false],
+  ['basic：Owner', false],
+])('keeps the fingerprint of earlier releases only if the mask %s hides the same: %s', (mask, isKept) => {
+  const earlier = hash('sha256', JSON.stringify([['*'], [mask], 8192])).slice(0, 16);
+  expect(new ContentsSettings({ chaincodes: ['*'], masks: [mask] }).fingerprint === earlier).toBe(isKept);
 });

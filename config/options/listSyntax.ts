@@ -1,8 +1,13 @@
 import { existsSync } from 'node:fs';
-import { halfWidth, SEPARATOR, splitList } from '#base/settings/typedList.ts';
+import { globSync, isDynamicPattern } from 'tinyglobby';
+import { SEPARATOR, splitList, withoutBrackets, withoutQuotes } from '#base/settings/typedList.ts';
 
 /** Splits only at the separators that `isLiteral` does not claim for the entry before them. */
 function splitExcept(text: string, isLiteral: (entry: string, separator: string, rest: string) => boolean): string[] {
+  const inner = withoutBrackets(text);
+  if (inner !== text.trim()) {
+    return splitExcept(inner, isLiteral).map(withoutQuotes);
+  }
   const entries: string[] = [];
   let from = 0;
   for (const { 0: separator, index } of text.matchAll(new RegExp(SEPARATOR, 'g'))) {
@@ -15,22 +20,32 @@ function splitExcept(text: string, isLiteral: (entry: string, separator: string,
   return [...entries, text.slice(from)].map((entry) => entry.trim()).filter((entry) => entry !== '');
 }
 
-const OPEN_GROUP = /\{([^{}]|\{[^{}]*\})*$|\[[^\]]*$/;
+const OPEN_GROUP = /\{([^{}]|\{[^{}]*\})*$|\[[^\]]*$|[@+?*!]\([^)]*$/;
+
+const exists = (path: string): boolean =>
+  existsSync(path) ||
+  (isDynamicPattern(path) && globSync(path, { onlyFiles: false, expandDirectories: false }).length > 0);
 
 /** A separator stays within the braces or brackets of a glob, and in the name of a file or folder that exists. */
 export const splitPaths = (text: string): string[] =>
+  existsSync(text)
+    ? [text]
+    : splitExcept(
+        text,
+        (entry, separator, rest) =>
+          OPEN_GROUP.test(entry) ||
+          rest
+            .matchAll(new RegExp(String.raw`${SEPARATOR.source}|[/\\]|$`, 'g'))
+            .some(({ index }) => exists(entry + separator + rest.slice(0, index))),
+      );
+
+/** The password, the path and the query of a URL can contain separators. */
+export const splitUrls = (text: string): string[] =>
   splitExcept(
     text,
-    (entry, separator, rest) =>
-      OPEN_GROUP.test(entry) ||
-      rest
-        .matchAll(new RegExp(String.raw`${SEPARATOR.source}|[/\\]|$`, 'g'))
-        .some(({ index }) => existsSync(entry + separator + rest.slice(0, index))),
+    (entry, _separator, rest) =>
+      (/\/\/.*[/?]/.test(entry) || /^[^/]*@/.test(rest)) && !/^(\s|\W*https?[:：])/i.test(rest),
   );
-
-/** The path and the query of a URL can contain separators. */
-export const splitUrls = (text: string): string[] =>
-  splitExcept(text, (entry, _separator, rest) => /\/\/.*[/?]/.test(entry) && !/^(\s|\W*https?[:：])/i.test(rest));
 
 /** A store can contain separators, for example between the nodes of Elasticsearch. */
 export const splitNetworks = (text: string): string[] =>
@@ -40,8 +55,5 @@ export const splitNetworks = (text: string): string[] =>
       entry.includes('=') && !/^\s*([^=/:]+=|[\w-]*\s*$)/.test(rest.split(SEPARATOR)[0] ?? ''),
   );
 
-/** The path stays as it is, because names of fields can contain spaces and full-width signs. */
-export const splitMasks = (text: string): string[] =>
-  splitList(text).map((mask) =>
-    mask.replace(/^[^:：]+[:：]/, (start) => (/^(\*|[\w-]+)\s*:$/.test(halfWidth(start)) ? halfWidth(start) : start)),
-  );
+/** A mask stays as it is, because names of fields can contain spaces and full-width signs. */
+export const splitMasks = (text: string): string[] => splitList(text).map((mask) => mask.replace(/^[*＊][:：]/, '*:'));
