@@ -1,3 +1,4 @@
+import { traceWithoutValues } from '#trace/contents/endorsedValues.ts';
 import type { ReadableSpan } from '@opentelemetry/sdk-trace';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -43,6 +44,6 @@ export class TraceSpanReader {
     }
     const [records, { items }] = await Promise.all([this.#store.records(key), this.#store.spans(key)]);
     const links = applicationLinks(records, items, key);
-    return { trace, spans: spansOf(trace, links, this.#settings) };
+    return { trace, spans: spansOf(traceWithoutValues(trace), links, this.#settings) };
   }
 }

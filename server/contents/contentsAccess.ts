@@ -1,5 +1,8 @@
 import type { Request, Response } from 'express';
 import type { Contents } from '#trace/contents/contents.ts';
+import { recordWithoutValues, traceWithoutValues } from '#trace/contents/endorsedValues.ts';
+import type { StoredRecord } from '#trace/record.ts';
+import type { Trace } from '#trace/trace.ts';
 import type { ContentsLookup } from '#trace/reader.ts';
 import { contentsParameters, searchTexts, type TraceKey, type TraceQuery } from '#trace/search/traceQuery.ts';
 import type { Access } from '../access/access.ts';
@@ -40,6 +43,27 @@ export class ContentsAccess {
       this.noteShown();
     }
     return found;
+  }
+
+  /**
+   * Returns the trace as the user may see it: without the right, it lacks the values in which endorsements differ.
+   * @throws ApiProblem `audit_trail_unavailable`
+   */
+  shownTrace(trace: Trace): Trace {
+    return this.#shown(trace, traceWithoutValues(trace));
+  }
+
+  /** Like `shownTrace`, for its records. */
+  shownRecords(records: readonly StoredRecord[]): StoredRecord[] {
+    return records.map((record) => this.#shown(record, recordWithoutValues(record)));
+  }
+
+  #shown<T>(whole: T, withoutValues: T): T {
+    if (!this.isAllowed || whole === withoutValues) {
+      return withoutValues;
+    }
+    this.noteShown();
+    return whole;
   }
 
   /**

@@ -108,7 +108,7 @@ export class NetworkApi implements SeenNetwork {
       store,
       journal: new Journal(store),
       feed: { join: (response, request) => this.#feed.join(response, { ...request, visible: store }) },
-      monitoring: visibleMonitoring(this.#monitoring, store.visibility),
+      monitoring: visibleMonitoring(this.#monitoring, store),
     };
   }
 

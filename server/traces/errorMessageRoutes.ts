@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { UserStore } from '#store/traceStore.ts';
+import type { ContentsContext } from '../contents/contentsAccess.ts';
 import { SUMMARY_EXAMPLE } from './examples.ts';
 import { NoInput } from '../http/noInput.ts';
-import { jsonOperation } from '../http/operation.ts';
+import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { TraceSummary } from './schemas.ts';
 
 /** The index has the codes of findings, not their messages. These are read from the newest transactions with a problem. */
@@ -43,11 +43,13 @@ export const searchErrorMessages = jsonOperation({
   },
   problems: ['invalid_request'],
   exampleQuery: 'text=does%20not%20exist',
-  handle: async ({ query: { text } }, { store }) => ({ body: await findErrorMessages(store, text) }),
+  handle: async ({ query: { text } }, context: RequestContext & ContentsContext) => ({
+    body: await findErrorMessages(context, text),
+  }),
 });
 
-export async function findErrorMessages(
-  store: Pick<UserStore, 'trace' | 'traces'>,
+async function findErrorMessages(
+  { store, contents }: RequestContext & ContentsContext,
   text: string,
 ): Promise<z.output<typeof ErrorMessageList>> {
   const wanted = plain(text);
@@ -61,7 +63,8 @@ export async function findErrorMessages(
     }
     searched += 1;
     const trace = await store.trace({ channel: summary.channel, txId: summary.txId });
-    const found = trace?.findings.find(({ message }) => plain(message).includes(wanted));
+    const findings = trace === null ? [] : contents.shownTrace(trace).findings;
+    const found = findings.find(({ message }) => plain(message).includes(wanted));
     if (found !== undefined) {
       items.push({ trace: summary, message: found.message });
     }

@@ -86,20 +86,25 @@ export const getTrace = jsonOperation({
   },
   problems: ['invalid_request', 'trace_not_found', 'ambiguous_trace'],
   exampleParams: { txId: 'be8ab01d' },
-  async handle({ params, query }, { store }) {
+  async handle({ params, query }, { store, contents }: RequestContext & ContentsContext) {
     const key = await resolveKey(store, params.txId, scopeOf(query));
     const found = await store.trace(key);
     if (found === null) {
       throw traceNotFound();
     }
-    const trace = await withIncidents(store, found);
+    const trace = await withIncidents(store, contents.shownTrace(found));
     const cache = isComplete(trace) ? 'revalidate' : 'store';
     if (query.records !== 'true') {
       return { body: trace, cache };
     }
     const [records, spans] = await Promise.all([store.records(key), store.spans(key)]);
     const hasSpans = spans.items.length > 0 || spans.hidden !== undefined;
-    const body = { ...trace, format: TRACE_FILE_FORMAT, records, ...(hasSpans && { spans }) } as const;
+    const body = {
+      ...trace,
+      format: TRACE_FILE_FORMAT,
+      records: contents.shownRecords(records),
+      ...(hasSpans && { spans }),
+    } as const;
     return { body, cache, fileName: `${trace.txId.replaceAll(/\W/g, '_').slice(0, 16)}.json` };
   },
 });
@@ -120,12 +125,12 @@ export const listRecords = jsonOperation({
   },
   problems: ['invalid_request', 'trace_not_found', 'ambiguous_trace'],
   exampleParams: { txId: 'be8ab01d' },
-  async handle({ params, query }, { store }) {
+  async handle({ params, query }, { store, contents }: RequestContext & ContentsContext) {
     const items = await store.records(await resolveKey(store, params.txId, scopeOf(query)));
     if (items.length === 0) {
       throw traceNotFound();
     }
-    return { body: { items } };
+    return { body: { items: contents.shownRecords(items) } };
   },
 });
 

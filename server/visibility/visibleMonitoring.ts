@@ -1,20 +1,33 @@
+import { HIDDEN_TEXT } from '#store/visible/hideText.ts';
+import type { VisibleStore } from '#store/visible/visibleStore.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { isOwn } from '#trace/search/view.ts';
-import { isBound, type Visibility } from '#trace/visibility.ts';
+import { isBound } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { subjectOf } from '../monitoring/alerts/alertSubject.ts';
 import type { Alert } from '../monitoring/alerts/alerts.ts';
 import type { Heights, NodeHeights } from '../monitoring/heights.ts';
 import type { MetricsSource, PanelLines } from '../monitoring/metricsSource.ts';
 import type { MonitoringView } from '../monitoring/monitoring.ts';
+import type { NodeState } from '../monitoring/nodes/nodeStates.ts';
 import { ApiProblem } from '../http/problems.ts';
 
 const TEXTS = defineTexts('visibleMonitoring', {
   ownNodes: ['You see the metrics of your own organisations’ nodes.', '您只能查看自己组织的节点的指标。'],
 });
 
+const HIDDEN_CHECK = { component: HIDDEN_TEXT, reason: HIDDEN_TEXT };
+
+function withoutTexts({ translations: _summaries, descriptionTranslations: _descriptions, ...alert }: Alert): Alert {
+  return { ...alert, summary: alert.name, description: null };
+}
+
 /** Health, metrics, alerts and log specifications of the own organisations' nodes, on visible channels. */
-export function visibleMonitoring(all: MonitoringView, visibility: Visibility): MonitoringView {
+export function visibleMonitoring(
+  all: MonitoringView,
+  store: Pick<VisibleStore, 'visibility' | 'reports'>,
+): MonitoringView {
+  const { visibility } = store;
   const { channels } = visibility;
   const isOwnNode = ({ msp }: { readonly msp: string }): boolean => isOwn(visibility, msp === '' ? null : msp);
   const isSeen = (channel: string): boolean => channels?.includes(channel) !== false;
@@ -63,17 +76,43 @@ export function visibleMonitoring(all: MonitoringView, visibility: Visibility): 
     return isAboutOwn && (alert.channel === null || isSeen(alert.channel));
   };
 
+  /** An alert about a whole node can quote its health checks. */
+  const activeAlerts = async (): Promise<Alert[]> => {
+    const alerts = (await all.alerts.active()).filter(isSeenAlert);
+    if (alerts.length === 0) {
+      return alerts;
+    }
+    const reports = await store.reports();
+    return alerts.map((alert) =>
+      reports.showsWords(`${alert.summary} ${alert.description ?? ''}`) ? alert : withoutTexts(alert),
+    );
+  };
+
+  /** A node checks each of its channels. */
+  const stateSeen = async (state: NodeState): Promise<NodeState> => {
+    if (state.failedChecks.length === 0) {
+      return state;
+    }
+    const reports = await store.reports();
+    const failedChecks = state.failedChecks.map((check) =>
+      reports.showsWords(`${check.component} ${check.reason}`) ? check : HIDDEN_CHECK,
+    );
+    return { ...state, failedChecks: [...new Set(failedChecks)] };
+  };
+  const statesOf: MonitoringView['states']['ofEach'] = async (nodes) =>
+    Promise.all((await all.states.ofEach(nodes.filter(isOwnNode))).map(stateSeen));
+
   return {
     source,
     targets,
     target: (id) => targets().find((target) => target.id === id) ?? null,
     heights: async () => heightsOf(await all.source.heights(targets())),
     states: {
-      all: () => all.states.ofEach(targets()),
-      ofEach: (nodes) => all.states.ofEach(nodes.filter(isOwnNode)),
-      of: (target) => all.states.of(target),
+      all: () => statesOf(targets()),
+      ofEach: statesOf,
+      of: async (target) => stateSeen(await all.states.of(target)),
     },
-    alerts: { kind: all.alerts.kind, active: async () => (await all.alerts.active()).filter(isSeenAlert) },
+    alerts: { kind: all.alerts.kind, active: activeAlerts },
     push: isBound(visibility) ? null : all.push,
     logSpecs: {
       read: (target) => all.logSpecs.read(target),

@@ -106,7 +106,9 @@ export function conditionSuite(newStore: NewStore, { records, orderers, share }:
     const select = (query: TraceConditions, among = traces) => among.filter(predicateOf(queryCondition(query)));
     const shownIn = (view: View) => {
       const isWhole = predicateOf(shownWhole(view));
-      return traces.flatMap((trace) => seenBy(view, isWhole(trace) ? trace : { ...trace, keys: [] }) ?? []);
+      const showsKeys = (trace: Searched) =>
+        view.organizations === null || (isWhole(trace) && trace.code !== 'PHANTOM_READ_CONFLICT');
+      return traces.flatMap((trace) => seenBy(view, showsKeys(trace) ? trace : { ...trace, keys: [] }) ?? []);
     };
     const organizations = distinct(
       traces.flatMap(({ participants }) => participants.flatMap((id) => mspIdOf(id) ?? [])),

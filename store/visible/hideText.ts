@@ -1,13 +1,12 @@
 import { mapValues } from '#trace/texts/mapValues.ts';
-import { defineTexts } from '#trace/texts/templates.ts';
+import { HIDDEN_VALUE } from '#trace/texts/hiddenValue.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { isOwn, shownClient } from '#trace/search/view.ts';
 
-const TEXTS = defineTexts('hidden', { value: ['(hidden)', '（已隐藏）'] });
-/** Takes the place of a value. */
-export const HIDDEN_VALUE = TEXTS.value();
+/** Stands for an error's text. */
+export const HIDDEN_TEXT = 'hidden';
 
 /**
  * The text without what belongs to other organisations: the names of their clients and the words of their nodes' logs. Keys and quotations

@@ -11,6 +11,7 @@ import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import { isOwn, seenBy, shownClient, type View } from '#trace/search/view.ts';
+import { HIDDEN_TEXT } from './hideText.ts';
 
 const TEXTS = defineTexts('hideTrace', {
   detailsHidden: [
@@ -25,9 +26,6 @@ const TITLES = defineTexts(
   Object.fromEntries(Object.entries(FINDINGS).map(([code, { title }]) => [code, [`${title}.`, ''] as const])),
 ) as Readonly<Record<FindingCode, () => Text>>;
 
-/** Stands for an error's text. */
-export const HIDDEN_TEXT = 'hidden';
-
 /**
  * The trace as the view shows it; null if it does not. Updates of a channel's configuration concern all its members, so they are visible to
  * everybody who sees the channel.
@@ -39,31 +37,41 @@ export function traceSeenBy(view: View, trace: Trace): Trace | null {
     return null;
   }
   const isWhole = isOwn(view, starterOf(summarise(trace)));
-  const { trace: shown, hidden } = withoutOthersEvents(view, isWhole ? trace : withoutContents(view, trace));
-  return hidden.length === 0 ? shown : { ...shown, hidden };
+  return withoutOthersProblems(view, isWhole ? trace : withoutContents(view, trace));
 }
 
-/** Problems of other organisations' nodes, also where findings name them as causes. */
-function withoutOthersEvents(view: View, trace: Trace): { readonly trace: Trace; readonly hidden: HiddenField[] } {
-  const { events, findings, hidden = [] } = trace;
+/** Problems of other organisations' nodes, and the gaps in their records. */
+function withoutOthersProblems(view: View, trace: Trace): Trace {
   const isOthers = (id: string) => !isOwn(view, mspIdOf(id));
-  const others = events.filter(({ node }) => isOthers(node));
-  const shown = findings.map((finding): Finding => {
+  const findings = trace.findings.map((finding): Finding => {
     const isAboutRecords = finding.code === 'records_missing' || finding.code === 'records_altered';
-    return isAboutRecords && finding.identities?.some(isOthers) === true
-      ? withoutDetails(finding)
-      : withoutCauses(finding, others);
+    return isAboutRecords && finding.identities?.some(isOthers) === true ? withoutDetails(finding) : finding;
   });
-  const isFindingHidden = shown.some(({ message }, n) => message !== findings[n]?.message);
-  return {
-    trace: { ...trace, events: events.filter((event) => !others.includes(event)), findings: shown },
-    hidden: [
-      ...hidden,
-      ...(isFindingHidden && !hidden.includes('findings') ? ['findings' as const] : []),
-      ...(others.length > 0 ? ['events' as const] : []),
-    ],
-  };
+  return withoutEvents(withFindings(trace, findings), ({ node }) => isOthers(node));
 }
+
+/** The trace without some problems of nodes, also where findings name them as causes. */
+export function withoutEvents(trace: Trace, isHidden: (event: NodeEvent) => boolean): Trace {
+  const hidden = trace.events.filter(isHidden);
+  if (hidden.length === 0) {
+    return trace;
+  }
+  const shown = withFindings(
+    trace,
+    trace.findings.map((finding) => withoutCauses(finding, hidden)),
+  );
+  return hiding('events', { ...shown, events: trace.events.filter((event) => !hidden.includes(event)) });
+}
+
+const withFindings = (trace: Trace, findings: Finding[]): Trace =>
+  findings.every(({ message }, n) => message === trace.findings[n]?.message)
+    ? trace
+    : hiding('findings', { ...trace, findings });
+
+const hiding = (field: HiddenField, trace: Trace): Trace => ({
+  ...trace,
+  hidden: [...new Set(trace.hidden).add(field)],
+});
 
 /** Removes what the finding says about these events. */
 function withoutCauses(finding: Finding, events: readonly NodeEvent[]): Finding {

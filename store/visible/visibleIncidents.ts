@@ -1,11 +1,19 @@
-import { type AffectedTransaction, EFFECTS, type Incident, type IncidentReport } from '#trace/incidents/incident.ts';
-import { mapValues } from '#trace/texts/mapValues.ts';
+import {
+  type AffectedTransaction,
+  EFFECTS,
+  type Incident,
+  type IncidentReport,
+  type Observation,
+} from '#trace/incidents/incident.ts';
+import { HIDDEN_VALUE } from '#trace/texts/hiddenValue.ts';
+import { mapValues, valuesIn } from '#trace/texts/mapValues.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { TraceStore } from '../traceStore.ts';
-import { HIDDEN_VALUE, textSeenBy } from './hideText.ts';
+import { textSeenBy } from './hideText.ts';
+import { VisibleReports } from './visibleReports.ts';
 import { shownIncidents } from '#trace/incidents/shownIncidents.ts';
 import { isOwn } from '#trace/search/view.ts';
 
@@ -30,19 +38,17 @@ export class VisibleIncidents {
 
   /** `affected` also lists invisible transactions, so it serves only to select among those of the limited store. */
   async report(): Promise<IncidentReport> {
-    const { channels } = this.#visibility;
-    const [report, nodes, all] = await Promise.all([
+    const [report, nodes, reports] = await Promise.all([
       shownIncidents(this.#whole),
       this.#limited.nodes(),
-      channels === null ? [] : this.#whole.channels(),
+      VisibleReports.read(this.#whole, this.#visibility),
     ]);
-    const hiddenChannels = all.map(({ channel }) => channel).filter((name) => name !== '' && !channels?.includes(name));
     const now = performance.now();
     this.#counts = new Map([...this.#counts].filter(([, { until }]) => until > now));
-    const sight = new Sight(this.#visibility, nodes, hiddenChannels);
+    const sight = new Sight(this.#visibility, nodes, reports);
     const incidents: Incident[] = [];
     for (const incident of report.incidents) {
-      if (incident.channel === null || channels?.includes(incident.channel) !== false) {
+      if (reports.showsChannel(incident.channel)) {
         const counts = await this.#count(incident, report.affected.get(incident.id) ?? []);
         if (EFFECTS.some((effect) => counts[effect] > 0) || sight.concerns(incident)) {
           incidents.push(sight.shown(incident, counts));
@@ -74,16 +80,19 @@ export class VisibleIncidents {
   }
 }
 
+const quotesIn = (text: Text): string[] =>
+  valuesIn(text).flatMap((value) => (typeof value === 'object' && 'quote' in value ? value.quote : []));
+
 /** What a user sees of an incident on a visible channel, or on none. */
 class Sight {
   readonly #visibility: Visibility;
   readonly #nodes: ReadonlyMap<string, NodeSummary>;
-  readonly #hiddenChannels: readonly string[];
+  readonly #reports: VisibleReports;
 
-  constructor(visibility: Visibility, nodes: readonly NodeSummary[], hiddenChannels: readonly string[]) {
+  constructor(visibility: Visibility, nodes: readonly NodeSummary[], reports: VisibleReports) {
     this.#visibility = visibility;
     this.#nodes = new Map(nodes.map((node) => [node.id, node]));
-    this.#hiddenChannels = hiddenChannels;
+    this.#reports = reports;
   }
 
   #isOwn(id: string): boolean {
@@ -94,8 +103,27 @@ class Sight {
     return this.#nodes.get(id)?.kind === 'orderer';
   }
 
+  #isOnVisibleChannel({ about }: Observation): boolean {
+    return this.#reports.showsChannel(about?.channel ?? null);
+  }
+
+  /** The error of a transaction belongs to the organisation that started it, whichever node logged it. */
+  #showsWordsOf(observation: Observation): boolean {
+    const starter = observation.about?.starter;
+    return (
+      this.#isOnVisibleChannel(observation) &&
+      (starter === undefined || isOwn(this.#visibility, starter)) &&
+      quotesIn(observation.text).every((words) => this.#reports.showsWords(words))
+    );
+  }
+
   /** All members depend on the ordering service. The problems of a peer are those of its organisation. */
   concerns({ area, severity, channel, nodes, evidence }: Incident): boolean {
+    const reported = evidence.filter((one) => this.#isOnVisibleChannel(one));
+    // It has no channel because it is on several, and all of them are hidden.
+    if (channel === null && nodes.length === 0 && evidence.length > 0 && reported.length === 0) {
+      return false;
+    }
     const isShared = area === 'ordering' || severity === 'critical';
     // Without its configuration, it is unknown which orderers a channel has.
     const knowsOrderers = this.#nodes.values().some(({ kind }) => kind === 'orderer');
@@ -104,39 +132,46 @@ class Sight {
     if (isOnVisibleChannel && (isShared || this.#visibility.organizations === null)) {
       return true;
     }
-    const involved = nodes.length > 0 ? nodes : evidence.flatMap(({ node }) => node ?? []);
+    const involved = nodes.length > 0 ? nodes : reported.flatMap(({ node }) => node ?? []);
     return involved.some((id) => this.#isOwn(id) || (nodes.includes(id) && this.#isOrderer(id)));
   }
 
   shown(incident: Incident, transactions: Counts): Incident {
     const { channel, nodes, title, cause, remedy, evidence, lanes, blockTimes } = incident;
+    // Causes quote parts of the reports. If some reports are hidden, only what a visible one contains is safe.
+    const visible = evidence.filter((one) => this.#showsWordsOf(one));
+    const sources = visible.length === evidence.length ? null : visible.flatMap(({ text }) => quotesIn(text));
     return {
       ...incident,
       // The holder of a revoked certificate is a client.
       nodes: nodes.filter((id) => incident.kind !== 'certificate_revoked' || isOwn(this.#visibility, mspIdOf(id))),
-      title: this.#text(title),
-      cause: this.#text(cause),
-      remedy: this.#text(remedy),
+      title: this.#text(title, sources),
+      cause: this.#text(cause, sources),
+      remedy: this.#text(remedy, sources),
       transactions,
       evidence: evidence
         .filter(({ node }) => channel !== null || node === null || this.#nodes.has(node) || nodes.includes(node))
         .map(({ at, node, text, records }) => ({
           at,
           node,
-          text: this.#text(text),
+          text: this.#text(text, sources),
           records: node !== null && this.#isOwn(node) ? records : [],
         })),
       lanes: lanes.filter(({ node }) => this.#isOwn(node) || this.#isOrderer(node) || nodes.includes(node)),
-      blockTimes: channel === null && this.#hiddenChannels.length > 0 ? [] : blockTimes,
+      blockTimes: channel === null && this.#reports.hidesChannels ? [] : blockTimes,
     };
   }
 
-  /** A node also reports about its other channels. */
-  #text(text: Text): Text {
+  /** @param sources the words that it may quote; null for any that name nothing hidden */
+  #text(text: Text, sources: readonly string[] | null): Text {
+    const isShown = (words: string) =>
+      this.#reports.showsWords(words) && sources?.some((source) => source.includes(words)) !== false;
     return mapValues(textSeenBy(this.#visibility, text), (value) => {
-      const isHidden = (name: string) =>
-        typeof value === 'object' ? 'quote' in value && value.quote.includes(name) : value === name;
-      return this.#hiddenChannels.some(isHidden) ? HIDDEN_VALUE : value;
+      const isHidden =
+        typeof value === 'object'
+          ? 'quote' in value && !isShown(value.quote)
+          : this.#reports.isHiddenChannel(`${value}`);
+      return isHidden ? HIDDEN_VALUE : value;
     });
   }
 }

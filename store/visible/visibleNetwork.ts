@@ -7,6 +7,7 @@ import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#t
 import type { Statistics } from '#trace/statistics.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { isOwn, shownClient, type View } from '#trace/search/view.ts';
+import { VisibleReports } from './visibleReports.ts';
 
 /** Milliseconds for which the list of participants is used. */
 const PARTICIPANTS_MS = 60_000;
@@ -32,20 +33,21 @@ export class VisibleNetwork {
     const nodes = await this.#withOrganizations(await this.#store.nodes());
     const { channels, organizations } = this.#visibility;
     const members = channels === null ? null : await this.#membersOf(channels);
+    const reports = await VisibleReports.read(this.#store, this.#visibility, nodes);
     return nodes.flatMap((node) => {
       const isMember = organizations !== null && isOwn(this.#visibility, node.msp);
       const seen = node.channels.filter(({ channel }) => this.#isSeen(channel));
+      const events = node.events.flatMap((event) => reports.event(event) ?? []);
+      const own = { ...node, channels: seen, events };
       if (node.kind !== 'peer' && node.kind !== 'orderer') {
-        return isOwn(this.#visibility, node.msp) ? [node] : [];
+        return isOwn(this.#visibility, node.msp) ? [own] : [];
       }
       const isOnChannel =
         members === null || seen.length > 0 || (node.kind === 'orderer' && members.has(node.msp ?? ''));
       if (!isMember && !isOnChannel) {
         return [];
       }
-      return isOwn(this.#visibility, node.msp)
-        ? [{ ...node, channels: seen }]
-        : [{ ...publicPart(node), channels: seen }];
+      return isOwn(this.#visibility, node.msp) ? [own] : [{ ...publicPart(node), channels: seen }];
     });
   }
 

@@ -1,5 +1,4 @@
 import type { Contents } from '#trace/contents/contents.ts';
-import { withoutWriter } from '#trace/findings/readConflict.ts';
 import { identityId } from '#trace/identity.ts';
 import type { IncidentReport } from '#trace/incidents/incident.ts';
 import type {
@@ -31,10 +30,12 @@ import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#t
 import type { Page, TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { JournalStore, TraceStore, UserStore } from '../traceStore.ts';
 import { withoutContents, withoutOthers } from './hideRecords.ts';
-import { changeValues, traceSeenBy } from './hideTrace.ts';
+import { conflictSeenBy, withoutPhantomKey } from './hideConflicts.ts';
+import { traceSeenBy, withoutEvents } from './hideTrace.ts';
 import { type BlockQuery, VisibleBlocks } from './visibleBlocks.ts';
 import { VisibleIncidents } from './visibleIncidents.ts';
 import { VisibleNetwork } from './visibleNetwork.ts';
+import { VisibleReports } from './visibleReports.ts';
 import { HIDDEN_SPANS, spansSeenBy } from './visibleSpans.ts';
 import { isOwn, seenBy, type View } from '#trace/search/view.ts';
 
@@ -130,7 +131,12 @@ export class VisibleStore implements LimitedReader, JournalStore {
 
   async trace(key: TraceKey): Promise<Trace | null> {
     const trace = await this.#seen(key);
-    return trace === null ? null : this.#withoutInvisibleWriters(trace);
+    return trace === null ? null : this.#withoutOthersWrites(await this.#withoutHiddenReports(trace));
+  }
+
+  /** What this store shows of the words of nodes. */
+  reports(): Promise<VisibleReports> {
+    return VisibleReports.read(this.#store, this.visibility);
   }
 
   async records(key: TraceKey): Promise<readonly StoredRecord[]> {
@@ -139,7 +145,8 @@ export class VisibleStore implements LimitedReader, JournalStore {
       return [];
     }
     const hide = this.#isOwn(trace) ? withoutOthers : withoutContents;
-    return (await this.#store.records(key)).map((record) => hide(record, trace.txId));
+    const records = (await this.#store.records(key)).map((record) => hide(record, trace.txId));
+    return this.visibility.organizations === null ? records : records.map(withoutPhantomKey);
   }
 
   async spans(key: TraceKey): Promise<SpanList> {
@@ -171,21 +178,25 @@ export class VisibleStore implements LimitedReader, JournalStore {
     return trace === null ? null : traceSeenBy(await this.view(), trace);
   }
 
-  /** Names the transaction that won a read conflict only if it is visible itself. */
-  async #withoutInvisibleWriters(trace: Trace): Promise<Trace> {
-    const { channel, conflictingWrites = [], hidden = [] } = trace;
-    const ids = [...new Set(conflictingWrites.map(({ txId }) => txId))];
-    const seen = await Promise.all(ids.map((txId) => this.#seen({ channel, txId })));
-    const invisible = ids.filter((_, n) => seen[n] === null);
-    if (invisible.length === 0) {
+  async #withoutHiddenReports(trace: Trace): Promise<Trace> {
+    if (trace.events.length === 0) {
       return trace;
     }
-    return {
-      ...trace,
-      conflictingWrites: conflictingWrites.filter(({ txId }) => !invisible.includes(txId)),
-      findings: trace.findings.map((finding) => changeValues(finding, (value) => withoutWriter(value, invisible))),
-      hidden: [...hidden, 'conflictingWrites'],
-    };
+    const reports = await this.reports();
+    return withoutEvents(trace, (event) => reports.event(event) !== event);
+  }
+
+  async #withoutOthersWrites(trace: Trace): Promise<Trace> {
+    if (this.visibility.organizations === null) {
+      return trace;
+    }
+    const { channel, conflictingWrites = [] } = trace;
+    const ids = [...new Set(conflictingWrites.map(({ txId }) => txId))];
+    const seen = await Promise.all(ids.map((txId) => this.#seen({ channel, txId })));
+    return conflictSeenBy(trace, {
+      invisible: ids.filter((_, n) => seen[n] === null),
+      own: seen.flatMap((writer) => (writer !== null && this.#isOwn(writer) ? writer.txId : [])),
+    });
   }
 
   async keySets(keys: readonly TraceKey[]): Promise<readonly KeySet[]> {

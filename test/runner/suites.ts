@@ -48,7 +48,7 @@ const HEAVY = [
 /** Unit tests that take long, and need a machine that answers in time. */
 const SLOW = [
   'node/orderer/consensus/bft/bft{Cluster,Compliance}.test.ts',
-  'server/visibility/contentsSweep.test.ts',
+  'server/visibility/{contents,marker}Sweep.test.ts',
   'test/unit/chaincode/{faults,launches}.test.ts',
   'test/unit/{gossip/roles,traceMetrics}.test.ts',
 ];

@@ -114,7 +114,9 @@ export function broadcastEdges(
   const drafts: EdgeDraft[] = [];
   for (const one of broadcasts) {
     const { orderer, submit, failure, request, response, caller, records } = one;
-    const draft = draftEdge('broadcast', caller ?? actors.submitter ?? direct, orderer, 'record');
+    // A name with an invalid signature is only a claim.
+    const sender = caller?.kind === 'client' && actors.claimed !== null ? actors.client : caller;
+    const draft = draftEdge('broadcast', sender ?? actors.submitter ?? direct, orderer, 'record');
     drafts.push(draft);
     draft.start = submit ?? request;
     draft.end = response ?? failure;

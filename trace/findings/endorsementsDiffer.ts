@@ -1,4 +1,6 @@
 import type { Difference, TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
+import { HIDDEN_VALUE } from '../texts/hiddenValue.ts';
+import { isText } from '../texts/mapValues.ts';
 import { joined, SEMICOLON } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text, TextValue } from '../texts/text.ts';
@@ -80,6 +82,12 @@ function sentence({ type, namespace, collection, key, initial, invoked, endorser
 }
 
 const valueOf = (endorser: TextValue, value: string): Text => TEXTS.value({ endorser, value: { quote: value } });
+
+/** A value of the finding's text, without what an endorser would have written or returned. */
+export const withoutValue = (value: TextValue): TextValue =>
+  isText(value) && value.id === 'endorsementsDiffer.value'
+    ? { ...value, values: { ...value.values, value: HIDDEN_VALUE } }
+    : value;
 
 /** Each endorser's first response. A later rejection of the same proposal as a replay is not a different result. */
 function answersOf(edges: TraceWithoutFindings['edges']): TraceWithoutFindings['edges'] {

@@ -1,5 +1,6 @@
 import type { Reason } from '../assemble/reason.ts';
 import type { TraceWithoutFindings } from '../assemble/traceWithoutFindings.ts';
+import { HIDDEN_VALUE } from '../texts/hiddenValue.ts';
 import { isText, valuesIn } from '../texts/mapValues.ts';
 import { joined, LIST_COMMA } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
@@ -65,6 +66,19 @@ export function withoutWriter(value: TextValue, txIds: readonly string[]): TextV
   }
   const { key = '', number = '' } = value.values;
   return TEXTS.hiddenWriter({ key, number });
+}
+
+/** A value of a phantom read's text, without the key that changed the range, unless one of these transactions wrote it. */
+export function withoutKeyOfRange(value: TextValue, txIds: readonly string[]): TextValue {
+  if (!isText(value)) {
+    return value;
+  }
+  const { id, values } = value;
+  if (id === 'readConflict.peerReported') {
+    return '';
+  }
+  const isHidden = id.startsWith('readConflict.') && 'key' in values && !txIds.some((txId) => txId === values['txId']);
+  return isHidden ? { id, values: { ...values, key: HIDDEN_VALUE } } : value;
 }
 
 /** What `withoutWriter` has left of the write. */

@@ -131,7 +131,9 @@ function selected(evidence: readonly Seen[]): Observation[] {
   });
   const shown =
     distinct.length <= MAX_EVIDENCE ? distinct : [...distinct.slice(0, MAX_EVIDENCE - 6), ...distinct.slice(-6)];
-  return shown.map(({ at, node, text, records }) => ({ at: isoOf(at), node, text, records }));
+  return shown.map(({ at, node, text, records, about }) =>
+    Object.assign({ at: isoOf(at), node, text, records }, about && { about }),
+  );
 }
 
 const SEVERITIES = ['critical', 'error', 'warning'];

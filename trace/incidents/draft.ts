@@ -3,15 +3,12 @@ import { defineTexts } from '../texts/templates.ts';
 import type { ListValue, Text } from '../texts/text.ts';
 import type { Report } from './evidence/reports.ts';
 import type { Period } from './evidence/time.ts';
-import type { Incident } from './incident.ts';
+import type { Incident, Observation } from './incident.ts';
 import type { ReadTransaction } from './readTransaction.ts';
 
 /** An observation with its time as a number. */
-export interface Seen {
+export interface Seen extends Omit<Observation, 'at'> {
   readonly at: number;
-  readonly node: string | null;
-  readonly text: Text;
-  readonly records: readonly string[];
 }
 
 /**
@@ -63,9 +60,15 @@ const TEXTS = defineTexts('incident.evidence', {
   others: ['{count} others', '另外 {count} 个'],
 });
 
-export function seenIn({ at, node, message, record, source, kind }: Report): Seen {
+export function seenIn({ at, node, message, record, source, kind, channel, starter }: Report): Seen {
   const values = { node: { node }, quote: { quote: message === '' ? kind : message, by: node } };
-  return { at, node, text: source === 'probe' ? TEXTS.probed(values) : TEXTS.reported(values), records: [record] };
+  return {
+    at,
+    node,
+    text: source === 'probe' ? TEXTS.probed(values) : TEXTS.reported(values),
+    records: [record],
+    about: { channel, starter },
+  };
 }
 
 /** The catalogue's words, or the message itself if the catalogue does not know it. */

@@ -14,6 +14,8 @@ export interface Observation {
   readonly text: Text;
   /** IDs of records. */
   readonly records: readonly string[];
+  /** Of a node's report, to decide who sees its words. `starter` only for the error of a transaction: its organisation, or null if unknown. */
+  readonly about?: { readonly channel: string | null; readonly starter?: string | null | undefined };
 }
 
 export const LANE_STATES = ['leader', 'follower', 'no_leader', 'running', 'silent', 'down'] as const;

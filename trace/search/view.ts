@@ -68,8 +68,10 @@ function asShown(view: View, test: Test): Condition {
   const whole = shownWhole(view);
   switch (test.attribute) {
     case 'function':
-    case 'keys':
       return all(test, whole);
+    case 'keys':
+      // The keys of a phantom read include the one that a peer names as its cause, which may be anybody's.
+      return all(test, whole, not(has('code', 'is', ['PHANTOM_READ_CONFLICT'])));
     case 'contents':
       return all({ ...test, organizations: view.organizations ?? [] }, whole);
     case 'creator':

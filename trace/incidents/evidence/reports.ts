@@ -13,6 +13,8 @@ export interface Report {
   readonly other: string | null;
   readonly isEnd: boolean;
   readonly message: string;
+  /** Only for the error of a transaction: the MSP ID of the organisation that started it, or null if unknown. */
+  readonly starter?: string | null;
   /** How long the node had waited before it reported this, if it says so. */
   readonly waitedMs?: number;
   readonly record: string;

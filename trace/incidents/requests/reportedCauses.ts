@@ -1,6 +1,7 @@
 import type { Cause } from '../../causes/cause.ts';
 import { isHearsay } from '../../causes/findCause.ts';
 import type { NodeEventKind } from '../../nodeEvents.ts';
+import { starterOf } from '../../organizationOf.ts';
 import { causeOf } from '../causeOf.ts';
 import type { Report } from '../evidence/reports.ts';
 import { between, byTime } from '../evidence/time.ts';
@@ -113,6 +114,7 @@ function ofTransaction(transaction: ReadTransaction): ReportedCause | null {
     other: called,
     isEnd: false,
     message,
+    starter: starterOf(summary),
     record,
     source: 'log',
   };

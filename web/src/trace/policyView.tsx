@@ -1,5 +1,6 @@
 import type { Trace } from '../shared/api/types.ts';
 import { KeyLink } from '../shared/parts/keyLink.tsx';
+import { hiddenTexts, isHidden } from '../shared/model/hidden.ts';
 import { userText } from '../shared/model/userText.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDuration } from '../shared/model/time.ts';
@@ -97,6 +98,7 @@ function AnswerLine({ answer, selected, onSelect }: Omit<Props, 'trace'> & { rea
 function Differences({ trace, count }: { readonly trace: Trace; readonly count: number }) {
   const text = policyTexts.useText();
   const lines = differenceLines(trace);
+  const noValue = isHidden(trace, 'endorsementDifferences') ? hiddenTexts.text('hidden') : text('valueUnknown');
   if (lines.length === 0) {
     return count < 2 ? null : <p className="muted">{text('noDifference')}</p>;
   }
@@ -120,7 +122,7 @@ function Differences({ trace, count }: { readonly trace: Trace; readonly count: 
               {values.map(({ id, name, value }) => (
                 <div key={id} className="fact">
                   <dt title={id}>{name}</dt>
-                  <dd>{value === null ? text('valueUnknown') : <code>{value}</code>}</dd>
+                  <dd>{value === null ? noValue : <code>{value}</code>}</dd>
                 </div>
               ))}
             </dl>

@@ -9,4 +9,5 @@ test('a hidden value is not an unknown one', () => {
   expect(hiddenNote({})).toBeNull();
   expect(hiddenNote({ hidden: ['creator', 'events'] })).toContain('Another organisation started');
   expect(hiddenNote({ hidden: ['events'] })).toContain('other organisations');
+  expect(hiddenNote({ hidden: ['endorsementDifferences'] })).toContain('right to see contents');
 });

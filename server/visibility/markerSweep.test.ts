@@ -1,0 +1,240 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { TraceSpanReader } from '#opentelemetry/traceSpanReader.ts';
+import { markedNetwork } from '#test/kit/markers/markedNetwork.ts';
+import { type Answer, markedServer, WATCHED_PEER } from '#test/kit/markers/markedServer.ts';
+import { OF_ORG1, OF_ORG2 } from '#test/kit/markers/markedTransactions.ts';
+import { type Marker, MARKERS, OPEN_CHANNEL } from '#test/kit/markers/markers.ts';
+import { type Call, callsOf } from '#test/kit/server/everyCall.ts';
+import { until } from '#test/kit/server/monitoredServers.ts';
+import { FINDING_CODES } from '#trace/findings/codes.ts';
+import { INCIDENT_KIND_NAMES } from '#trace/incidents/kinds.ts';
+import { readIncidents } from '#trace/incidents/readIncidents.ts';
+import { NODE_EVENT_KINDS } from '#trace/nodeEvents.ts';
+import { NETWORK_FINDING_CODES } from '#trace/topology/findings/codes.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import type { Principal } from '../http/principal.ts';
+import { OPERATIONS } from '../operations.ts';
+
+/** Calls every operation on a network with every kind of finding and incident, and searches the answers for markers of hidden things. */
+
+const NETWORK = markedNetwork();
+const HIDDEN_CHANNEL = `${MARKERS.channel}0`;
+const UNLIMITED: Principal = { name: 'Ann', role: 'operator', contents: true };
+const limited = (organizations: string[] | null, channels: string[] | null): Principal => ({
+  ...UNLIMITED,
+  visibility: { organizations, channels },
+});
+const ORG1 = limited(['Org1MSP'], null);
+const WITHOUT_CONTENTS = { ...UNLIMITED, contents: false };
+
+const ALL = Object.keys(MARKERS) as Marker[];
+const OF_OTHER_ORGANISATION: Marker[] = ['nodeLog', 'client', 'function', 'key', 'error', 'query', 'span', 'value'];
+/** Each with the markers that it must not see. */
+const ACCOUNTS: [string, Principal, Marker[]][] = [
+  ['of another organisation', ORG1, OF_OTHER_ORGANISATION],
+  ['of the orderers', limited(['OrdererMSP'], null), [...OF_OTHER_ORGANISATION, 'org1Value']],
+  // Org2 has two valid transactions on the open channel.
+  [
+    'of other channels',
+    limited(null, NETWORK.openChannels),
+    ['channel', 'chaincode', 'channelLog', 'error', 'query', 'span', 'value'],
+  ],
+  ['without the right to see contents', WITHOUT_CONTENTS, ['value', 'org1Value']],
+  ['with all limits', { ...limited(['Org1MSP'], NETWORK.openChannels), contents: false }, ALL],
+];
+
+/** Accounts and their audit trail are not part of a network. */
+const SWEPT = OPERATIONS.filter(({ tag }) => tag !== 'access');
+
+let server: Awaited<ReturnType<typeof markedServer>>;
+let traces: readonly TraceSummary[];
+let calls: Call[];
+let unlimited: Answer[];
+
+const get = (principal: Principal, path: string) =>
+  server.ask(principal, { operation: '', method: 'GET', path: `/api/v1/${path}` });
+const bodyOf = ({ text }: Answer) => JSON.parse(text.slice(text.indexOf('\n\n'))) as Record<string, unknown>;
+const withFinding = (code: string, channel: string) =>
+  traces.filter((one) => one.channel === channel && one.findings.some((finding) => finding.code === code));
+
+/** Each operation for each transaction, block, incident, key and client that it can be asked about. */
+async function everyCall(): Promise<Call[]> {
+  const { incidents } = await readIncidents(server.store);
+  const { txId } = withFinding('mvcc_conflict', HIDDEN_CHANNEL)[0]!;
+  const node = { msp: 'Org1MSP', name: WATCHED_PEER };
+  const subjects = [
+    {
+      channel: HIDDEN_CHANNEL,
+      chaincode: MARKERS.chaincode,
+      key: MARKERS.key,
+      identity: OF_ORG2.creator.id,
+      organization: 'Org2MSP',
+    },
+    { channel: OPEN_CHANNEL, chaincode: 'basic', key: OF_ORG1.key, organization: 'Org1MSP' },
+    { channel: `${MARKERS.channel}1` },
+  ];
+  const ofTraces = traces.map((one) => ({ txId: one.txId, channel: one.channel, number: `${one.block?.number ?? 0}` }));
+  const tried = {
+    records: ['true'],
+    text: ['marked', 'different results', 'range query'],
+    search: ['state:failed'],
+    prefix: ['m'],
+    by: ['function,organization,node,finding,stage'],
+    state: ['ended'],
+    direction: ['sources'],
+    range: ['all'],
+    from: ['2026-01-01T00:00:00Z'],
+    // Notices suggest the nearest names.
+    ...Object.fromEntries(['channel', 'chaincode', 'function', 'participant'].map((name) => [name, ['marked']])),
+  };
+  const subject = { type: 'finding', code: 'mvcc_conflict', channel: HIDDEN_CHANNEL, txId };
+  const rule = { name: MARKERS.error, search: `function:${MARKERS.function}`, severity: 'info', includesPast: true };
+  const added = await server.ask(UNLIMITED, {
+    operation: '',
+    method: 'POST',
+    path: '/api/v1/rules',
+    body: { ...rule, name: 'Old' },
+  });
+  const items = [{ kind: 'identity', name: `${OF_ORG2.creator.id}2` }];
+  const bodies: Readonly<Record<string, object>> = {
+    addAcknowledgement: { subject, note: 'seen' },
+    addFollowUp: { subject, note: 'seen' },
+    addRule: rule,
+    removeRule: { id: bodyOf(added)['id'] },
+    addRegisterItems: {
+      items: [
+        ...items,
+        { kind: 'function', name: `${MARKERS.chaincode}.${MARKERS.function}` },
+        { kind: 'organization', name: 'Org1MSP' },
+        { kind: 'identity', name: 'Org1MSP/Ann' },
+        { kind: 'chaincode', name: 'basic' },
+        { kind: 'function', name: 'basic.Transfer' },
+      ],
+    },
+    removeRegisterItems: { items, reason: 'left' },
+  };
+  const all = SWEPT.flatMap((operation) => {
+    const [known, more] = /\{(txId|number)\}/.test(operation.path)
+      ? [ofTraces, { records: tried.records }]
+      : [operation.path.includes('{id}') ? incidents.map(({ id }) => ({ id })) : subjects, tried];
+    return known
+      .flatMap((one, n) =>
+        callsOf(operation, {
+          known: { ...node, txId, ...one },
+          tried: n === 0 || known === ofTraces ? more : {},
+          bodyFor: () => ({}),
+        }),
+      )
+      .map((call) => Object.assign(call, { body: bodies[operation.id] ?? call.body }));
+  });
+  return [...new Map(all.map((call) => [JSON.stringify(call), call])).values()];
+}
+
+async function sweep(principal: Principal, isWanted: (call: Call) => boolean): Promise<Answer[]> {
+  const answers = [];
+  for (const call of calls.filter(isWanted)) {
+    answers.push(await server.ask(principal, call));
+  }
+  return answers;
+}
+
+const isRead = ({ method }: Call) => method === 'GET';
+/** It ends the findings about unexpected participants. */
+const isLast = ({ operation }: Call) => operation === 'registerSeen';
+
+/** One place for each operation and marker. An answer may repeat what was asked. */
+function placesOf(answers: readonly Answer[], markers: readonly Marker[]): Record<string, string> {
+  return Object.fromEntries(
+    answers.flatMap(({ call, text }) =>
+      markers.flatMap((marker) => {
+        const at = JSON.stringify(call).includes(MARKERS[marker]) ? -1 : text.indexOf(MARKERS[marker]);
+        return at < 0 ? [] : [[`${call.operation} ${marker}`, text.slice(Math.max(0, at - 130), at + 30)]];
+      }),
+    ),
+  );
+}
+
+beforeAll(async () => {
+  server = await markedServer(NETWORK);
+  ({ traces } = await server.store.changes(0, { limit: 10_000 }));
+  // The next scrape makes an alert of the failed health check.
+  await get(UNLIMITED, 'monitoring');
+  await until(
+    () => get(UNLIMITED, 'alerts'),
+    ({ text }) => text.includes('FtlNodeUnhealthy'),
+  );
+  calls = await everyCall();
+  // First, so that limited accounts meet the decisions and caches that this leaves.
+  unlimited = [
+    ...(await sweep(UNLIMITED, (call) => !isRead(call) && !isLast(call))),
+    ...(await sweep(UNLIMITED, isRead)),
+  ];
+});
+afterAll(() => server[Symbol.asyncDispose]());
+
+it.each([OPEN_CHANNEL, HIDDEN_CHANNEL])('has a transaction with each kind of finding on the channel %s', (channel) => {
+  expect(FINDING_CODES.filter((code) => withFinding(code, channel).length === 0)).toEqual([]);
+});
+
+it.each([
+  ['getIncident', INCIDENT_KIND_NAMES],
+  ['listNetworkFindings', NETWORK_FINDING_CODES],
+  ['listNodes', NODE_EVENT_KINDS],
+])('shows every kind to an unlimited account in %s', (operation, kinds) => {
+  const answers = unlimited.filter(({ call }) => call.operation === operation);
+  expect(kinds.filter((kind) => !answers.some(({ text }) => new RegExp(`"(kind|code)":"${kind}"`).test(text)))).toEqual(
+    [],
+  );
+});
+
+it('shows every marker to an unlimited account, and markers in each export and stream', () => {
+  const seen = new Set(Object.keys(placesOf(unlimited, ALL)).flatMap((place) => place.split(' ')));
+  const outputs = ['live', ...SWEPT.map(({ id }) => id).filter((id) => id.startsWith('export'))];
+  expect([...ALL, ...outputs].filter((name) => !seen.has(name))).toEqual([]);
+});
+
+it.each(ACCOUNTS)('shows no hidden marker to an account %s', async (_, principal, hidden) => {
+  const answers = await sweep(principal, isRead);
+  expect(placesOf(answers, hidden)).toEqual({});
+  expect(answers.filter(({ status }) => status === 500)).toEqual([]);
+  expect(answers.some(({ call, status }) => call.operation === 'getTrace' && status === 200)).toBe(true);
+});
+
+it.each([
+  `traces?text=${MARKERS.key}`,
+  `traces?key=${MARKERS.key}`,
+  `traces?text=${MARKERS.client}`,
+  `traces?function=${MARKERS.function}`,
+  `keys?prefix=${MARKERS.key}`,
+  `error-messages?text=${MARKERS.key}`,
+])('does not confirm a guess of another organisation with %s', async (path) => {
+  expect(bodyOf(await get(UNLIMITED, path))['items']).not.toHaveLength(0);
+  expect(bodyOf(await get(ORG1, path))['items']).toHaveLength(0);
+});
+
+it('shows the key of differing endorsements without the right to see contents, and the values with it', async () => {
+  const path = `traces/${withFinding('endorsements_differ', OPEN_CHANNEL)[0]!.txId}`;
+  expect((await get(ORG1, path)).text).toContain(`has “${MARKERS.org1Value}2” for key asset`);
+  const answer = await get(WITHOUT_CONTENTS, path);
+  expect(answer.text).toContain('has “(hidden)” for key asset');
+  expect(bodyOf(answer)['hidden']).toEqual(['endorsementDifferences']);
+});
+
+it('keeps the values of differing endorsements out of OTLP', async () => {
+  const reader = new TraceSpanReader(server.store, { network: null, publicUrl: null });
+  const read = await reader.read(withFinding('endorsements_differ', OPEN_CHANNEL)[0]!);
+  const sent = JSON.stringify(read?.spans.map(({ attributes, events, status }) => [attributes, events, status]));
+  expect(sent).toContain('for key asset');
+  expect(sent).not.toContain(MARKERS.org1Value);
+});
+
+// These come last, because an account may read the markers that it has written.
+it.each(ACCOUNTS)('shows no hidden marker in answer to the changes of an account %s', async (_, principal, hidden) => {
+  expect(placesOf(await sweep(principal, (call) => !isRead(call)), hidden)).toEqual({});
+});
+
+it('calls every operation in a way that succeeds for an unlimited account', async () => {
+  const answers = [...unlimited, ...(await sweep(UNLIMITED, isLast))];
+  const succeeded = new Set(answers.filter(({ status }) => status < 300).map(({ call }) => call.operation));
+  expect(SWEPT.map(({ id }) => id).filter((id) => !succeeded.has(id))).toEqual([]);
+});

@@ -1,0 +1,126 @@
+import { formatTime } from '#base/timestamps.ts';
+import { stored as withId } from '#store/conformance/exampleRecords.ts';
+import { parseMicros } from '#trace/assemble/time.ts';
+import type { StoredRecord, TraceRecord } from '#trace/record.ts';
+import { CHANNEL, hex, O1, ORDERERS, P01, P02, PEERS, stored, T0 } from '../trace/exampleNetwork.ts';
+import { everyIncident } from './markedIncidents.ts';
+import { everyFinding, OF_ORG1, OF_ORG2, Transactions } from './markedTransactions.ts';
+import { MARKERS, OPEN_CHANNEL } from './markers.ts';
+
+const EPISODE_US = 1200e6;
+
+/** A configuration and certificates with every kind of finding about the network. */
+function misconfigured(): StoredRecord[] {
+  const all = new Transactions().next(OF_ORG2).commit();
+  const block = { number: all.block };
+  const expired = '2026-01-01T00:00:00.000000Z';
+  const members = ['Org1MSP', 'Org2MSP'];
+  all.after(0, null, {
+    point: 'channel.config',
+    block,
+    config: {
+      sequence: 2,
+      organizations: members.map((msp) => ({ msp, role: 'application', anchor_peers: [] })),
+      consensus: 'etcdraft',
+      consenters: [{ node: 1, address: O1.address, tls_only_for: ['other'], not_after: expired }],
+    },
+  });
+  const policy = { expression: "AND('Org3MSP.peer')", rule: { n: 1, rules: [{ principal: 'Org3MSP.peer' }] } };
+  const collections = [{ name: 'quotes', members: ['Org1MSP'], required_peer_count: 500 }];
+  all.after(0, null, {
+    point: 'chaincode.definition',
+    block,
+    definition: { name: 'basic', sequence: 2, ...policy, collections },
+  });
+  for (const [n, msp] of members.entries()) {
+    for (const [name, version] of [
+      ['basic', `${n}`],
+      ['basic-two', '1'],
+    ] as const) {
+      all.after(0, null, {
+        point: 'chaincode.approval',
+        block,
+        approval: {
+          msp,
+          name,
+          version,
+          sequence: name === 'basic' ? 3 : 1,
+          init_required: false,
+          plugins: ['escc', 'vscc'],
+          expression: policy.expression,
+          collections: [],
+          policy_hash: 'a',
+          collections_hash: 'a',
+        },
+      });
+    }
+    all.after(n, null, {
+      point: 'certificate.seen',
+      block,
+      certificate: {
+        fingerprint: hex(`certificate ${n}`),
+        msp: 'Org2MSP',
+        name: MARKERS.client,
+        role: 'client',
+        use: 'identity',
+        subject: `CN=${MARKERS.client}`,
+        issuer: `CN=ca${n}`,
+        serial: `0${n}`,
+        not_before: '2025-01-01T00:00:00.000000Z',
+        not_after: expired,
+      },
+    });
+    for (const node of [P01, P02]) {
+      all.add(30 + n, node, { point: 'node.identity', sender: { ...node.full, address: 'shared.example.com:7051' } });
+    }
+  }
+  const refusal = 'error validating DeltaSet: policy for [Group]  /Channel/Application not satisfied: no signature';
+  return all.report(40, O1, 'request_refused', refusal).records;
+}
+
+/** Gives an episode a time, nodes and a channel of its own, so that it does not explain another one, and marks what its nodes log. */
+function marked(records: readonly StoredRecord[], n: number, channel = `${MARKERS.channel}${n}`): StoredRecord[] {
+  const isOpen = channel === OPEN_CHANNEL;
+  // Whoever sees only the open channel sees these peers too.
+  const joined = [...PEERS, ...ORDERERS].map((node) =>
+    stored(T0 - 30e6, node, {
+      channel: `${OPEN_CHANNEL}${n}`,
+      block: { number: 0 },
+      ...(node.kind === 'peer'
+        ? { point: 'gossip.commit', receiver: node.full }
+        : { point: 'order.block', stage: 'written', sender: node.full }),
+    }),
+  );
+  return [...records, ...joined].map(({ record: original }) => {
+    const record = JSON.parse(
+      JSON.stringify(original)
+        .replaceAll(CHANNEL, channel)
+        .replaceAll('basic', isOpen ? 'basic' : MARKERS.chaincode)
+        .replaceAll('.example.com', `.e${n}.example.com`)
+        .replaceAll(/127\.0\.0\.1|localhost/g, `10.0.${n}.1`)
+        .replaceAll(/(?<="[\da-f]{62})[\da-f]{2}(?=")/g, String(n).padStart(2, '0'))
+        .replaceAll(/2026-11-21T[\d:.]+Z/g, (time) => formatTime(parseMicros(time) + n * EPISODE_US)),
+    ) as TraceRecord;
+    const { ftl } = record;
+    if (ftl.point === 'node.event' || ftl.point === 'consensus.misbehaviour') {
+      const isOfOrg2 = record['service.node.name']?.includes('.org2.') === true;
+      const marks = [isOfOrg2 && MARKERS.nodeLog, !isOpen && ftl.channel !== undefined && MARKERS.channelLog];
+      ftl.error = [ftl.error, ...marks].filter(Boolean).join(' ');
+    }
+    return withId({ ...record, message: ftl.error ?? ftl.difference?.initial ?? ftl.point });
+  });
+}
+
+/** The records of a network with every kind of finding and incident, and its channels without a marker. */
+export function markedNetwork() {
+  const episodes = [everyFinding(OF_ORG2), misconfigured(), ...everyIncident()];
+  return {
+    records: [
+      ...episodes.flatMap((records, n) => marked(records, n)),
+      ...marked(everyFinding(OF_ORG1), episodes.length, OPEN_CHANNEL),
+    ],
+    openChannels: [OPEN_CHANNEL, ...Array.from({ length: episodes.length + 1 }, (_, n) => `${OPEN_CHANNEL}${n}`)],
+    /** Milliseconds. */
+    endsAt: (T0 + (episodes.length + 1) * EPISODE_US) / 1000,
+  };
+}

@@ -1,0 +1,104 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { vi } from 'vitest';
+import { NO_BLOCKS } from '#evidence/export/blockProvider.ts';
+import { exportEvidence } from '#evidence/export/exportEvidence.ts';
+import { missingBlocks } from '#evidence/export/missingBlocks.ts';
+import { ownExporter } from '#evidence/exporter.ts';
+import type { EvidenceExport } from '#server/evidence/evidenceExport.ts';
+import type { Principal } from '#server/http/principal.ts';
+import { LIVE_EVENTS } from '#server/live/eventNames.ts';
+import { EvidenceFiles } from '../evidence/changedEvidence.ts';
+import { operationsService } from '../monitoring/operationsService.ts';
+import type { Call } from '../server/everyCall.ts';
+import { targetAt } from '../server/nodeTargets.ts';
+import { testServer } from '../server/runningServer.ts';
+import { temporaryFolder } from '../temporaryFolder.ts';
+import type { markedNetwork } from './markedNetwork.ts';
+import { MARKERS } from './markers.ts';
+
+/** A peer of Org1 whose health check names a marked channel. */
+export const WATCHED_PEER = 'peer0.org1.e0.example.com';
+
+export interface Answer {
+  readonly call: Call;
+  readonly status: number;
+  /** Headers and body. Of an archive, its files. */
+  readonly text: string;
+}
+
+/** Serves the marked network. The clocks stand still until the server is disposed, so that no search gives up early. */
+export async function markedServer({ records, endsAt }: ReturnType<typeof markedNetwork>) {
+  await using stack = new AsyncDisposableStack();
+  vi.useFakeTimers({ toFake: ['Date', 'performance'], now: endsAt });
+  stack.defer(() => void vi.useRealTimers());
+  const folder = stack.use(temporaryFolder()).path;
+  const node = stack.use(await operationsService());
+  node.operations.health.register('channels', () => [
+    { component: 'channels', reason: `${MARKERS.channel}0 has stopped: ${MARKERS.channelLog}` },
+    { component: `${MARKERS.channel}1`, reason: MARKERS.channelLog },
+  ]);
+  const targets = [targetAt(node.url, WATCHED_PEER)];
+  const server = await testServer(
+    {
+      authorize: ({ headers }) => JSON.parse(headers['x-principal'] as string) as Principal,
+      evidence: evidenceWithoutBlocks(folder),
+      monitoring: { targets: () => targets, scraper: { intervalMs: 1000 } },
+    },
+    records,
+  );
+  stack.defer(() => server.stop());
+  const owned = stack.move();
+  return {
+    store: server.store,
+    async ask(principal: Principal, call: Call): Promise<Answer> {
+      const { operation, method, path, body } = call;
+      const response = await fetch(
+        server.url + path + (operation === 'live' ? `&after=0&events=${LIVE_EVENTS.join()}` : ''),
+        {
+          method,
+          headers: {
+            'x-principal': JSON.stringify(principal),
+            'content-type': 'application/json',
+            'accept-encoding': 'identity',
+          },
+          ...(body !== undefined && { body: JSON.stringify(body) }),
+        },
+      );
+      const text = await bodyOf(response, folder, await server.store.revision());
+      return { call, status: response.status, text: `${[...response.headers].join('\n')}\n\n${text}` };
+    },
+    [Symbol.asyncDispose]: () => owned.disposeAsync(),
+  };
+}
+
+function evidenceWithoutBlocks(folder: string): EvidenceExport {
+  const modules = { blocks: NO_BLOCKS, records: 'there are none', exporter: ownExporter(join(folder, 'key.pem')) };
+  return {
+    async write({ store, ...request }, output) {
+      await exportEvidence({ ...request, ftl: 'test' }, { ...modules, store }, output);
+    },
+    missingBlocks: ({ store, ...request }) => missingBlocks(request, { ...modules, store }),
+  };
+}
+
+async function bodyOf(response: Response, folder: string, revision: number): Promise<string> {
+  const type = response.headers.get('content-type') ?? '';
+  if (type === 'application/zip') {
+    const path = join(folder, 'evidence.zip');
+    writeFileSync(path, await response.bytes());
+    return [...(await EvidenceFiles.read(path))].join('\n');
+  }
+  if (!type.startsWith('text/event-stream')) {
+    return response.text();
+  }
+  let text = '';
+  for await (const part of response.body!.pipeThrough(new TextDecoderStream())) {
+    text += part;
+    // The past ends with the store's revision.
+    if ([...text.matchAll(/^id: (\d+)\n/gm)].some(([, id]) => Number(id) >= revision)) {
+      break;
+    }
+  }
+  return text;
+}
