@@ -39,9 +39,8 @@ const HEAVY = [
   'node/gossip/{excludedPeers,gossip,hostileMembers}.test.ts',
   'node/{ledger/mvcc/model,msp/hostileIdentities,protos/hostileBytes}.test.ts',
   'node/orderer/consensus/{bft,raft}/*/simulation.test.ts',
-  'store/{core/assembleAt,sqlite/sameAnswers,sqlite/sqliteStore}.test.ts',
-  'test/unit/{assembleRecorded,causesInFindings,commitFuzzed,cuts,states}.test.ts',
-  'test/unit/{blocksOfIncidents,incidentCuts,incidentRetention,incidentsOfRecordings}.test.ts',
+  'store/{core/assembleAt,sqlite/sameAnswers}.test.ts',
+  'test/unit/{assembleRecorded,causesInFindings,commitFuzzed,cuts,incidentCuts,incidentRetention,states}.test.ts',
   'trace/behaviour/observe.test.ts',
 ];
 
@@ -53,16 +52,23 @@ const SLOW = [
   'test/unit/{gossip/roles,traceMetrics}.test.ts',
 ];
 
+/** Unit tests of the peer, the orderer and local networks. `npm test` spends its time on the tracer. */
+const NODE = [
+  '{node,fabcoin,localnet}/**/*.test.ts',
+  'test/unit/{chaincode,channel,endorser,gateway,gossip,operations}/**/*.test.ts',
+  'test/unit/{commit*,stateCheckpoints}.test.ts',
+];
+
 const inFolder = (name: string) => ({ name, include: [`test/${name}/**/*.test.ts`], timeoutMs: 120_000 });
 
 export const UNIT: Suite = {
   name: 'unit',
   include: [
-    '{app,base,store,trace,node,evidence,fabcoin,localnet,opentelemetry,collector,server,config,cli,build}/**/*.test.ts',
+    '{app,base,store,trace,evidence,opentelemetry,collector,server,config,cli,build}/**/*.test.ts',
     'web/src/**/*.test.ts',
     'test/{unit,runner}/**/*.test.ts',
   ],
-  exclude: [...HEAVY, ...SLOW],
+  exclude: [...NODE, ...HEAVY, ...SLOW],
   timeoutMs: 90_000,
   sharesProcesses: true,
 };
@@ -75,6 +81,7 @@ export const QUICK_SUITES: readonly Suite[] = [
 
 /** What `npm run test:all` runs. */
 export const OTHER_SUITES: readonly Suite[] = [
+  { name: 'node', include: NODE, exclude: [...HEAVY, ...SLOW], timeoutMs: 120_000, sharesProcesses: true },
   { name: 'heavy', include: HEAVY, timeoutMs: 3_600_000, sharesProcesses: true, isBackground: true },
   inFolder('tools'),
   { ...inFolder('e2e'), exclude: SMOKE, workers: 3, servesPage: true },

@@ -4,7 +4,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const LONG_NAMES = [
   'collectors|conformance\\w*|contentsSweep|disturbedCluster|recordedNetworks|sameAnswers|severalWriters|sqliteStore',
   '\\w+Compliance|installPackage|javaChaincode|manual|raftChaos|roles|traceOfChanges',
-  'everyPage|traceMetrics|troubledNetwork',
+  'everyPage|incidentsOfRecordings|traceMetrics|troubledNetwork',
 ];
 const LONG = new RegExp(`/(?:${LONG_NAMES.join('|')})\\.test\\.ts$`);
 const isLong = ({ moduleId }: TestSpecification): boolean => LONG.test(moduleId);
