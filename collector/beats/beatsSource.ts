@@ -91,6 +91,8 @@ export class BeatsSource {
     this.#address = this.#server.address() as AddressInfo;
     const mode = tls === null ? 'none' : tls.clientCa === undefined ? 'server' : 'mutual';
     this.#modules.logger.info({ ...this.#address, tls: mode }, 'Beats input is listening');
+    // The input also starts while the store is unavailable.
+    void this.#streams.resumeHolding();
   }
 
   get streams(): BeatsStreams {

@@ -4,6 +4,9 @@ import { type Arrival, LineOrder, type OrderOptions } from './lineOrder.ts';
 import { LONG_LINE_HEAD } from '../sources/lineSplitter.ts';
 import { markOf, SentLines } from './sentLines.ts';
 
+const StreamOrigin = z.object({ host: z.string(), path: z.string(), name: z.string(), node: z.string().optional() });
+export type StreamOrigin = z.infer<typeof StreamOrigin>;
+
 /** The checkpoint of a shipped file, stored as JSON together with the records that it covers. */
 export const StreamCheckpoint = z.object({
   v: z.literal(1),
@@ -17,6 +20,8 @@ export const StreamCheckpoint = z.object({
   /** `agent.id` of the last sender, and hashes of the first lines of the latest files. They identify a sender that was renamed. */
   agent: z.string().optional(),
   heads: z.array(z.number()).optional(),
+  /** Present while the decoder holds lines back, so that the stream can be opened without a further line. */
+  holding: StreamOrigin.optional(),
   decoder: z.unknown(),
 });
 export type StreamCheckpoint = z.infer<typeof StreamCheckpoint>;

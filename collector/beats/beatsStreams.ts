@@ -1,12 +1,13 @@
 import type { Logger } from 'pino';
 import { type NodeEntry, selfOf } from '../nodesFile.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
+import type { StreamIntake } from '../pipeline/streamIntake.ts';
 import type { RecordStore } from '../pipeline/storeWriter.ts';
-import { BeatsStream, parseStreamCheckpoint, type StreamCheckpoint } from './beatsStream.ts';
+import { BeatsStream, parseStreamCheckpoint, type StreamCheckpoint, type StreamOrigin } from './beatsStream.ts';
 import type { HoldBudget } from './lineOrder.ts';
 import { continuesStream } from './renamedSender.ts';
 import type { ShippedLine } from './shippedLine.ts';
-import { formatAlias, HostsByPath, keyOf, parseAlias } from './streamKeys.ts';
+import { formatAlias, HostsByPath, keyOf, parseAlias, PREFIX } from './streamKeys.ts';
 
 /** Maximum number of streams in memory. Above it, the least recently used ones are closed. */
 const MAX_STREAMS = 1024;
@@ -77,6 +78,21 @@ export class BeatsStreams {
     return this.#close([...this.#streams]);
   }
 
+  /** Opens the streams whose checkpoints hold lines back, because a crashed node sends no line that would open them. */
+  async resumeHolding(): Promise<void> {
+    const { store, logger } = this.#modules;
+    try {
+      for (const [key, text] of await store.checkpoints(PREFIX)) {
+        const origin = parseStreamCheckpoint(text)?.holding;
+        if (origin !== undefined && !this.#streams.has(key)) {
+          await shared(this.#opening, key, () => this.#open(key, origin));
+        }
+      }
+    } catch (error) {
+      logger.warn({ err: error }, 'failed to resume shipped logs, each resumes at its next line');
+    }
+  }
+
   /** Releases waiting lines without their predecessors. */
   releaseAll(): void {
     for (const stream of this.#streams.values()) {
@@ -92,7 +108,7 @@ export class BeatsStreams {
     return this.#streams.get(key) ?? shared(this.#opening, key, () => this.#open(key, line));
   }
 
-  async #open(key: string, line: ShippedLine): Promise<BeatsStream> {
+  async #open(key: string, line: StreamOrigin): Promise<BeatsStream> {
     await this.#makeRoom();
     const { pipeline, logger, onRepeated } = this.#modules;
     const checkpoint = await this.#checkpoint(key);
@@ -109,17 +125,18 @@ export class BeatsStreams {
     });
     const where = `${line.host}:${line.path}`;
     const self = node === undefined ? (line.node === undefined ? undefined : { name: line.node }) : selfOf(node);
-    stream.connect(
-      pipeline.openStream({
-        key,
-        name,
-        ...(self === undefined ? {} : { self }),
-        ...(checkpoint === null ? {} : { snapshot: checkpoint.decoder }),
-        file: () => where,
-        position: () => stream.position(),
-        lineNumber: () => stream.lines,
-      }),
-    );
+    const holding = { host: line.host, path: line.path, name, node: line.node };
+    const intake: StreamIntake = pipeline.openStream({
+      key,
+      name,
+      ...(self === undefined ? {} : { self }),
+      ...(checkpoint === null ? {} : { snapshot: checkpoint.decoder }),
+      file: () => where,
+      position: () => ({ ...stream.position(), ...(intake.isHolding && { holding }) }),
+      lineNumber: () => stream.lines,
+    });
+    stream.connect(intake);
+    intake.releaseLater();
     this.#streams.set(key, stream);
     logger.info({ host: line.host, path: line.path, resumed: checkpoint !== null }, 'opened shipped log');
     return stream;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { RecordStore } from '../pipeline/storeWriter.ts';
 import type { ShippedLine } from './shippedLine.ts';
 
-const PREFIX = 'beats:';
+export const PREFIX = 'beats:';
 const KEY = /^beats:(?:lines|fields):([^:]*):(.*)$/s;
 /** Limits of the index. Above them, the oldest entries are dropped. */
 const MAX_PATHS = 65_536;

@@ -49,6 +49,7 @@ export class InboxSource {
   async start(): Promise<void> {
     await this.#modules.inbox.prepare();
     this.#modules.logger.info('reading the inbox');
+    await this.#modules.streams.resumeHolding();
     this.#running = this.#run();
   }
 

@@ -1,5 +1,7 @@
 import { isAscii } from 'node:buffer';
+import type { TraceRecord } from '#trace/record.ts';
 import type { Decoded, LineOrigin, StreamDecoder } from '../decoders/decoder.ts';
+import { firstLines } from '../decoders/firstLines.ts';
 import { messageOf } from '../errors.ts';
 import type { CollectorMetrics } from '../metrics.ts';
 import type { LineHandler } from '../sources/lineSplitter.ts';
@@ -58,7 +60,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
     return this.#hasRecords;
   }
 
-  get #isHolding(): boolean {
+  get isHolding(): boolean {
     return this.#modules.decoder.isHolding?.() === true;
   }
 
@@ -124,7 +126,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
     const decoded: Decoded = this.#modules.decoder.flush();
     for (const record of decoded.records) {
       const name = record['service.node.name'] ?? this.#options.name;
-      this.#modules.batcher.add({ id: contentId(name, JSON.stringify(record)), record });
+      this.#modules.batcher.add({ id: this.#earlierId(name, record), record });
     }
     if (decoded.dead !== undefined) {
       this.#bury(decoded.dead.code, decoded.dead.reason, '', undefined);
@@ -164,8 +166,8 @@ export class StreamIntake implements LineHandler, CheckpointSource {
 
   /** Decodes the lines that the decoder holds back, and returns whether there were any. Must be called before the stream is closed. */
   releaseAll(): boolean {
-    const wasHolding = this.#isHolding;
-    while (this.#isHolding) {
+    const wasHolding = this.isHolding;
+    while (this.isHolding) {
       this.#release();
     }
     return wasHolding;
@@ -173,7 +175,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
 
   /** Decodes held lines after a short wait. Must be called after a resumption, because no further line may come. */
   releaseLater(): void {
-    if (this.#holdTimer !== undefined || !this.#isHolding) {
+    if (this.#holdTimer !== undefined || !this.isHolding) {
       return;
     }
     this.#holdTimer = setTimeout(() => {
@@ -184,7 +186,7 @@ export class StreamIntake implements LineHandler, CheckpointSource {
         return;
       }
       // While the store is busy, the next lines have not been read.
-      if (this.#isHolding && batcher.room() === undefined) {
+      if (this.isHolding && batcher.room() === undefined) {
         this.#release();
         batcher.lineDone(this);
       }
@@ -225,11 +227,18 @@ export class StreamIntake implements LineHandler, CheckpointSource {
       const name = record['service.node.name'] ?? this.#options.name;
       // Records of an earlier entry must not depend on the line that follows it.
       const id =
-        index < earlier
-          ? contentId(name, JSON.stringify(record))
-          : this.#ids.of(name, bytes, start, end, index - earlier);
+        index < earlier ? this.#earlierId(name, record) : this.#ids.of(name, bytes, start, end, index - earlier);
       this.#modules.batcher.add({ id, record });
     }
+  }
+
+  #earlierId(name: string, record: TraceRecord): string {
+    const first = firstLines.get(record);
+    if (first === undefined) {
+      return contentId(name, JSON.stringify(record));
+    }
+    const bytes = Buffer.from(first.line);
+    return this.#ids.of(name, bytes, 0, bytes.length, first.index);
   }
 
   /** Decoders must not throw. If one does, the stream continues. */

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -6,6 +7,8 @@ import { createStreamDecoder } from '#collector/decoders/registry.ts';
 import { Batcher, BATCHER_DEFAULTS } from '#collector/pipeline/batcher.ts';
 import { contentId } from '#collector/pipeline/recordId.ts';
 import { type IntakeModules, StreamIntake } from '#collector/pipeline/streamIntake.ts';
+import { BeatsRig, LOG } from '#test/kit/collector/beatsRig.ts';
+import { filebeatEvents } from '#test/kit/collector/lumberjackClient.ts';
 import type { TraceRecord } from '#trace/record.ts';
 import { incidentsOf } from '../truth/incidents/incidentsOf.ts';
 
@@ -122,6 +125,58 @@ it('reports a crash that ends a followed log after a second', () => {
   expect(batcher.waiting).toBe(1);
   vi.advanceTimersByTime(1000);
   expect(batcher.waiting).toBe(2);
+});
+
+const clockOf = (line: string) => /\d\d:\d\d:\d\d\.\d+/.exec(line)?.[0] ?? '';
+const byTime = (lines: readonly string[]) => lines.toSorted((a, b) => clockOf(a).localeCompare(clockOf(b)));
+
+describe('true lines are not taken as forged', () => {
+  const logs = ['orderer1', 'orderer2', 'orderer3'].map((node) =>
+    gunzipSync(readFileSync(`test/vectors/fabric-incidents-v2.5/logs/${node}.log.gz`))
+      .toString()
+      .split('\n')
+      .slice(0, 500),
+  );
+  const warnings = logs.flat().filter((line) => /WARN|ERRO/.test(line));
+  const run = [start(), ...Array.from({ length: 48 }, (_, n) => other(n + 2)), QUOTING];
+
+  it.each([
+    ['the warnings of several nodes', warnings],
+    ['logs that were merged by time', byTime(logs.flat())],
+    ['warnings that were merged by time', byTime(warnings)],
+    ['a log with each line twice', [...run, other(51)].flatMap((line) => [line, line])],
+    ['parts of a log that overlap', [...run, ...run.slice(-10), other(51)]],
+    ['concatenated logs of nodes that started together', [...run, ...run, other(51), ...run, other(51, 11)]],
+    ['a restart within a second of a crash', [...run, 'panic: nil map', ...run, other(51)]],
+  ])('in %s', (_what, lines) => {
+    expect(decode(lines).dead).not.toContain('forged_line');
+  });
+});
+
+async function shipped(lines: readonly string[]): Promise<BeatsRig> {
+  const rig = new BeatsRig();
+  onTestFinished(() => rig.remove());
+  const client = await rig.connected({ orderMs: 1 });
+  await client.send(filebeatEvents(Buffer.from(`${lines.join('\n')}\n`), LOG));
+  client.cut();
+  await rig.stop();
+  return rig;
+}
+
+it('reports a crash that ends a shipped log after a restart of FTL, without a further line', async () => {
+  const rig = await shipped([QUOTING, 'panic: nil map']);
+  await rig.listen();
+  const exits = () => exitsAndStarts([...rig.store.records.values()].map(({ record }) => record));
+  await rig.until(() => exits().length > 0);
+  expect(exits()).toEqual(['panic']);
+});
+
+it('bases the ID of a rejected broadcast on its line, as in existing stores', async () => {
+  const message = '[channel: c] Rejecting broadcast of normal message from 127.0.0.1:1 because of error: too large';
+  const line = entry(7, 'WARN', 'orderer.common.broadcast', message);
+  const { store } = await shipped([line, other(8)]);
+  const name = [...store.records.values()][0]?.record['service.node.name'];
+  expect([...store.records.keys()]).toEqual([hash('sha256', [name, line, 0].join('\0')).slice(0, 16)]);
 });
 
 const commit = (number: number) =>

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { TraceRecord } from '#trace/record.ts';
 import type { DeadLetter, Decoded, DecoderFactory, StreamDecoder, StreamOptions } from '../decoder.ts';
+import { firstLines } from '../firstLines.ts';
 import { consoleHead, isFatalConsole, locateConsole, parseConsole } from './consoleLine.ts';
 import { MAX_LINE, type Entry, type Located } from './entry.ts';
 import { isFatalJson, locateJson, looksLikeJson, parseJson } from './jsonLine.ts';
@@ -53,7 +54,7 @@ function fallback(line: string, { logger, at }: Located, isFatal: boolean): Rule
 }
 
 /** A console entry whose message may continue on the next lines. */
-const OpenEntry = z.object({ text: z.string(), head: z.number() });
+const OpenEntry = z.object({ text: z.string(), head: z.number(), firstLine: z.string().optional() });
 type OpenEntry = z.infer<typeof OpenEntry>;
 
 const Snapshot = z.object({
@@ -113,7 +114,7 @@ class FabricLogDecoder implements StreamDecoder {
       return join(before, tooLong(text));
     }
     if (rule.multiline === true) {
-      this.#open = { text, head };
+      this.#open = { text, head, ...(rule.idsByFirstLine === true && { firstLine: raw }) };
       return before;
     }
     return join(before, this.#apply(rule, parseConsole(text, head, located)));
@@ -244,7 +245,7 @@ class FabricLogDecoder implements StreamDecoder {
     }
     const open = this.#open;
     if (open !== undefined && open.text.length + text.length < MAX_OPEN) {
-      this.#open = { text: `${open.text}\n${text}`, head: open.head };
+      this.#open = { ...open, text: `${open.text}\n${text}` };
     }
     return NOTHING;
   }
@@ -281,7 +282,12 @@ class FabricLogDecoder implements StreamDecoder {
     if (rule === undefined) {
       return NOTHING;
     }
-    const { records, dead } = this.#apply(rule, parseConsole(open.text, open.head, located));
+    const { records, earlier, dead } = this.#apply(rule, parseConsole(open.text, open.head, located));
+    if (open.firstLine !== undefined) {
+      for (const [index, record] of records.slice(earlier).entries()) {
+        firstLines.set(record, { line: open.firstLine, index });
+      }
+    }
     return {
       records,
       earlier: records.length,

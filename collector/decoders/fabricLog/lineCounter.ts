@@ -7,6 +7,7 @@ import { type NumberedHead, numberedHead } from './consoleLine.ts';
  * entry. Fabric numbers its entries: whatever stands between two consecutive numbers is text of the first entry.
  *
  * A crash or a restart also breaks the sequence, and only later lines tell the difference. So lines are held back from such a break on.
+ * In a log that was filtered, or merged from several nodes, the numbers prove nothing, and all lines count.
  */
 
 /** `source` is the node that the line names, if it is not the one in whose log it stands. */
@@ -21,6 +22,7 @@ export interface JudgedLine extends Line {
 const Snapshot = z.object({
   awaited: z.array(z.tuple([z.number(), z.boolean()])),
   latest: z.number(),
+  unproven: z.number().optional(),
   quoting: z.string().optional(),
   held: z.array(Line),
 });
@@ -43,12 +45,16 @@ const SAME_RUN_MS = 2000;
 /** Held lines are part of the checkpoint. */
 const MAX_HELD_LENGTH = 1_000_000;
 const MAX_HEAD = 300;
+/** After a gap or a jump, so many entries in sequence show that the log is complete and of one process. */
+const STEADY_ENTRIES = 64;
 
 export class LineCounter {
   readonly #isEvidence: (text: string) => boolean;
   /** The numbers that are due, and whether a later one has overtaken them. */
   readonly #awaited: BoundedMap<number, boolean>;
   #latest: number;
+  /** How many entries in sequence must follow the last jump before numbers are evidence again. */
+  #unproven: number;
   /** The last entry, if it may quote a request. */
   #quoting: string | undefined;
   #held: Line[];
@@ -57,9 +63,10 @@ export class LineCounter {
   /** @param isEvidence whether a line would count by itself, unlike a line of a stack trace */
   constructor(isEvidence: (text: string) => boolean, snapshot?: unknown) {
     this.#isEvidence = isEvidence;
-    const { awaited = [], latest = 0, quoting, held = [] } = Snapshot.safeParse(snapshot).data ?? {};
+    const { awaited = [], latest = 0, unproven = 0, quoting, held = [] } = Snapshot.safeParse(snapshot).data ?? {};
     this.#awaited = new BoundedMap(MAX_AWAITED, awaited);
     this.#latest = latest;
+    this.#unproven = unproven;
     this.#quoting = quoting;
     this.#held = held;
     this.#length = lengthOf(held);
@@ -81,7 +88,7 @@ export class LineCounter {
   /** Returns false if the line is held back. */
   admits(line: Line): boolean {
     const head = headOf(line);
-    if (this.isHolding || (this.isInDoubt && (head === undefined ? this.#isEvidence(line.text) : !this.#isDue(head)))) {
+    if (this.isHolding || this.#isBreak(line, head)) {
       this.#held.push(line);
       this.#length += line.text.length + 1;
       return false;
@@ -96,8 +103,9 @@ export class LineCounter {
     const judged: JudgedLine[] = [];
     while (judged.length < held.lines.length) {
       const from = judged.length;
-      const next = this.#nextEntry(held, from);
-      if (next === undefined && this.isInDoubt && this.#isEvidence(held.lines[from]!.text)) {
+      const isBreak = this.#isBreak(held.lines[from]!, held.heads[from]);
+      const next = isBreak ? this.#nextEntry(held, from) : undefined;
+      if (isBreak && next === undefined) {
         if (!isFinal && from > 0 && held.lines.length - from <= MAX_DISORDER) {
           break;
         }
@@ -121,9 +129,14 @@ export class LineCounter {
     return {
       awaited: this.#awaited.entries(),
       latest: this.#latest,
+      unproven: this.#unproven,
       quoting: this.#quoting?.slice(0, MAX_HEAD),
       held: [...this.#held],
     };
+  }
+
+  #isBreak({ text }: Line, head: NumberedHead | undefined): boolean {
+    return this.isInDoubt && (head === undefined ? this.#isEvidence(text) : !this.#isDue(head));
   }
 
   /** A client may guess the number. The node's next entry then has it too, which is worth waiting for before a crash is reported. */
@@ -136,16 +149,19 @@ export class LineCounter {
       return;
     }
     const { number } = head;
+    if (number === 1) {
+      this.#awaited.clear();
+    }
     const isOvertaken = this.#awaited.get(number);
     this.#awaited.delete(number);
-    this.#quoting = mayQuote(head) ? text : undefined;
+    const step = number - this.#latest;
+    const isInSequence = isOvertaken === true || this.#latest === 0 || number === 1 || (step > 0 && step < MAX_AWAITED);
+    this.#unproven = isInSequence ? Math.max(0, this.#unproven - 1) : STEADY_ENTRIES;
+    this.#quoting = this.#unproven === 0 && mayQuote(head) ? text : undefined;
     if (isOvertaken === true) {
       return;
     }
-    const skipped =
-      isOvertaken === undefined && this.#latest > 0 && number - this.#latest < MAX_AWAITED
-        ? number - this.#latest - 1
-        : 0;
+    const skipped = isOvertaken === undefined && this.#latest > 0 && step < MAX_AWAITED ? step - 1 : 0;
     for (let n = 1; n <= skipped; n++) {
       this.#awaited.set(this.#latest + n, true);
     }
@@ -159,10 +175,28 @@ export class LineCounter {
     if (quoting === undefined) {
       return undefined;
     }
-    const found = this.#awaited.entries().flatMap(([number]) => held.find(number, from, quoting) ?? []);
+    const gaps = this.#awaited
+      .entries()
+      .filter(
+        ([number, isOvertaken]) => isOvertaken && number < this.#latest && this.#latest - number <= STEADY_ENTRIES,
+      )
+      .map(([number]) => number);
+    // An overtaken entry follows at once, unless the log was filtered.
+    if (!gaps.every((number) => held.has(number, from, quoting))) {
+      return undefined;
+    }
+    const found = [...gaps, this.#latest + 1].flatMap((number) => held.find(number, from, quoting) ?? []);
     const next = Math.min(...found);
+    if (found.length === 0) {
+      return undefined;
+    }
+    // At its first entry, a filtered log has had no gap yet.
+    if (gaps.length === 0 && held.hasGapAfter(next)) {
+      this.#unproven = STEADY_ENTRIES;
+      return undefined;
+    }
     // Another goroutine may still log while Go prints a real panic.
-    return found.length === 0 || held.isWithinPanic(next) ? undefined : next;
+    return held.isWithinPanic(next) ? undefined : next;
   }
 }
 
@@ -173,6 +207,8 @@ const isNear = (a: NumberedHead, b: NumberedHead): boolean => Math.abs(timeOf(a)
 
 /** Keeps a search cheap if one number is repeated on purpose. */
 const MAX_REPEATS = 16;
+/** How many entries back a predecessor is looked for. Each is one more guess for a client. */
+const PREDECESSORS = 4;
 
 class HeldLines {
   readonly lines: readonly Line[];
@@ -185,11 +221,15 @@ class HeldLines {
     this.#byNumber = Map.groupBy(lines.keys(), (at) => this.heads[at]?.number);
   }
 
+  has(number: number, from: number, quoting: NumberedHead): boolean {
+    return this.#candidates(number, quoting).some((at) => at >= from);
+  }
+
   /** The entry with this number in the run of `quoting`. */
   find(number: number, from: number, quoting: NumberedHead): number | undefined {
     const all = this.#positions(number).filter((at) => at >= from);
     // Of several, the node's own entry is the one that the next number follows.
-    const near = this.#candidates(number, quoting).filter((at) => at >= from);
+    const near = this.#candidates(number, quoting).filter((at) => at >= from && !this.#continuesOther(at, from));
     const successor = this.#candidates(number + 1, quoting).at(-1) ?? Infinity;
     const last = near.findLast((at) => at < successor) ?? near.at(-1);
     if (last !== undefined) {
@@ -199,6 +239,16 @@ class HeldLines {
     // The node was idle, unless a new process has counted up to this number.
     const isIdle = number === quoting.number + 1 && this.#positions(quoting.number).every((at) => at < from);
     return all.find((at) => isIdle && at - from <= MAX_DISORDER);
+  }
+
+  /** Whether a restarted process, another node or a repeated part of the log has counted up to this entry. */
+  #continuesOther(at: number, from: number): boolean {
+    const { number } = this.heads[at]!;
+    return this.heads
+      .slice(from, at)
+      .filter((head) => head !== undefined)
+      .slice(-PREDECESSORS)
+      .some((head) => head.number === number - 1 && !isFatal(head.level));
   }
 
   /** Whether the entries before `next` are the node's own, which have overtaken it. */
@@ -216,6 +266,13 @@ class HeldLines {
       inRun(head.number).join() === String(at) &&
       inRun(head.number - 1).length + inRun(head.number + 1).length > 0
     );
+  }
+
+  hasGapAfter(at: number): boolean {
+    const { number } = this.heads[at]!;
+    const following = this.heads.slice(at + 1, at + MAX_DISORDER).find((head) => head !== undefined);
+    const step = (following?.number ?? number) - number;
+    return step > 1 && step < MAX_AWAITED && this.#positions(number + 1).every((one) => one < at);
   }
 
   isWithinPanic(at: number): boolean {

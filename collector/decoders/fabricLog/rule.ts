@@ -16,6 +16,8 @@ export interface Rule {
   readonly has?: string | undefined;
   /** Whether the message has several lines in the console format, and the rule needs all of them. */
   readonly multiline?: boolean | undefined;
+  /** Whether the record IDs of a `multiline` rule are based on the first line, and not on the records' content. */
+  readonly idsByFirstLine?: boolean | undefined;
   /** A fast additional check of the raw line from the message on; false for irrelevant lines. */
   readonly wanted?: ((line: string, at: number, state: FabricState) => boolean) | undefined;
   readonly apply: (entry: Entry, state: FabricState) => Outcome;

@@ -23,7 +23,13 @@ export const broadcastRules: Readonly<Record<string, LoggerRules>> = {
       { starts: '[channel: ', has: '] Broadcast is processing normal message from ', apply: arrived },
       { starts: '[channel: ', has: '] Broadcast is processing config update message from ', apply: updateArrived },
       { starts: '[channel: ', has: '] Broadcast has successfully enqueued message of type ', apply: enqueued },
-      { starts: '[channel: ', has: '] Rejecting broadcast of ', multiline: true, apply: rejected },
+      {
+        starts: '[channel: ',
+        has: '] Rejecting broadcast of ',
+        multiline: true,
+        idsByFirstLine: true,
+        apply: rejected,
+      },
     ],
   },
   'orderer.common.msgprocessor': {

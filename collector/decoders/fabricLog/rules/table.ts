@@ -62,7 +62,14 @@ function tableOf(parts: readonly Readonly<Record<string, LoggerRules>>[]): RuleT
 /** Indexes rules by their first character, because most lines of a debug log match no rule. */
 function indexed({ kind, note, rules: given }: LoggerRules): IndexedRules {
   // Objects with the same properties in the same order are faster in V8.
-  const rules = given.map(({ starts, has, multiline, wanted, apply }) => ({ starts, has, multiline, wanted, apply }));
+  const rules = given.map(({ starts, has, multiline, idsByFirstLine, wanted, apply }) => ({
+    starts,
+    has,
+    multiline,
+    idsByFirstLine,
+    wanted,
+    apply,
+  }));
   const firsts = new Set(rules.filter(({ starts }) => starts !== '').map(({ starts }) => starts.charCodeAt(0)));
   const fitting = (first: number) => rules.filter(({ starts }) => starts === '' || starts.charCodeAt(0) === first);
   return {
