@@ -15,6 +15,21 @@ export function operatorOf(written: string, isLenient: boolean): Operator | unde
   return SPELLINGS.find(([operator, others]) => (isLenient ? others.test(word) : word === operator))?.[0];
 }
 
+const VALUE = String.raw`(?:(?:"[^"]*")+|[^\s"()（）]+)`;
+const VALUE_GROUP = new RegExp(
+  String.raw`"[^"]*"?|(?<![^\s(（])(-?)(\p{L}[\p{L}\d_.]*)[:：] ?[(（] ?(${VALUE}(?: (?:OR|AND) ${VALUE})+) ?[)）]`,
+  'giu',
+);
+
+/** Writes Kibana's `state:(valid OR lost)` as `(state:valid OR state:lost)`. */
+export const expandValueGroups = (text: string): string =>
+  text.replaceAll(VALUE_GROUP, (all, minus: string, key: string, group?: string) => {
+    const words = group?.match(new RegExp(VALUE, 'g'));
+    return words
+      ? `${minus}(${words.map((word, n) => (n % 2 === 0 ? `${key}:${word}` : word.toUpperCase())).join(' ')})`
+      : all;
+  });
+
 /** The operators of a text, and the texts between them. A bracket that opens within a word belongs to it, as in `key:f(1)`. */
 export function splitAtOperators(text: string, isLenient: boolean): (Operator | { text: string })[] {
   const parts: (Operator | { text: string })[] = [];

@@ -70,12 +70,13 @@ test.each([
   ['a OR ()', 'A condition is missing at “( )”'],
   ['a OR ,', 'A condition is missing'],
   ['(a OR b', 'The bracket “(” is unmatched'],
-  ['state:(valid OR lost)', 'Put brackets around whole filters'],
+  ['state:(valid OR NOT lost)', 'Put brackets around whole filters'],
   ['a OR state:gone', 'this state does not exist'],
   ['a OR incident:x', 'applies to the whole search'],
   ['since:01/09/2026', 'the day or the month first'],
   ['since:2026/2/30', 'The day must exist'],
   ['since:2026/2/30 10:00 UTC', 'The day must exist'],
+  ['since:2026-09-01 10:00 SGT', 'a time zone is Z or an offset'],
   ['since:2026-09-01 10:00 CST', 'a time zone is Z or an offset'],
 ])('says what is wrong with the search %s', (text, message) => {
   expect(parseSearch(text, UTC).problems.map((one) => problemText(one, 'en'))).toEqual([
@@ -153,4 +154,25 @@ test('sets and reads only the filters that apply to the whole search', () => {
 test('tells a search with operators from a message that contains them', () => {
   expect(isCombinedSearch('asset1 OR asset2 OR asset3 OR asset4')).toBe(true);
   expect(isCombinedSearch("signature set did not satisfy policy AND('Org1MSP.peer')")).toBe(false);
+});
+
+test.for([
+  ['since:2026-09-01 10:00:00,123', 'since:2026-09-01T10:00:00.123'],
+  ['since:2026-09-01 10:00:00 +0000 UTC', 'since:2026-09-01T10:00Z'],
+  ['since:2026-09-01 10:00:00.5 +0800 CST', 'since:2026-09-01T02:00:00.5Z'],
+  ['since:2026-09-01 3pm', 'since:2026-09-01T15:00'],
+  ['since:2026年9月1日 下午3:05', 'since:2026-09-01T15:05'],
+  ['since:2026年9月1日上午9点', 'since:2026-09-01T09:00'],
+  ['since:2026年9月1日 10时30分5秒', 'since:2026-09-01T10:30:05'],
+  ['since:2026-09-01 3', '3 since:2026-09-01'],
+  ['state:(valid OR lost) cc:basic', '(state:valid OR state:lost) cc:basic'],
+  ['-state：（valid or lost）', 'NOT (state:valid OR state:lost)'],
+  ['Owner:(Max OR "Zoe OR Ann")', 'Owner:Max OR Owner:"Zoe OR Ann"'],
+  ['key:(a AND b)', 'key:a AND key:b'],
+  ['cc:basic not', 'cc:basic "not"'],
+  ['or state:valid', '"or" state:valid'],
+  ['fn: and', 'fn:and'],
+] as const)('reads %s as %s', ([written, plain]) => {
+  const zone = { timeZone: 'Asia/Shanghai' };
+  expect(parseSearch(written, zone)).toEqual({ ...parseSearch(plain, zone), problems: [] });
 });

@@ -1,7 +1,14 @@
 import { fieldWordsOf } from './contentsMatch.ts';
 import { conjunctsOf, type Expression, mapTerms } from './expression.ts';
 import { type FieldName, FIELDS } from './fields.ts';
-import { type Operator, operatorOf, parseOperators, splitAtOperators, writeOperators } from './operators.ts';
+import {
+  expandValueGroups,
+  type Operator,
+  operatorOf,
+  parseOperators,
+  splitAtOperators,
+  writeOperators,
+} from './operators.ts';
 import type { SearchProblem } from './problems.ts';
 import { isoSpelling, WRITTEN_DATE } from './writtenDates.ts';
 
@@ -132,13 +139,15 @@ const isPlainWord = (item: Operator | Token): boolean =>
  * in capitals. Brackets count only if there is an operator, or if one opens before a condition.
  */
 function readItems(written: string): (Operator | Token)[] {
-  const text = plainTypography(written);
+  const text = expandValueGroups(plainTypography(written));
   const split = (isLenient: boolean) =>
     splitAtOperators(text, isLenient).flatMap<Operator | Token>((part) =>
       typeof part === 'string' ? part : readTokens(part.text),
     );
   const lenient = split(true);
-  const items = lenient.some(isToken) && !lenient.some(isPlainWord) ? lenient : split(false);
+  // In `cc:basic not`, nothing follows that could be negated, so it is a word.
+  const isSearch = lenient.some(isToken) && !lenient.some(isPlainWord) && !('token' in parseOperators(lenient));
+  const items = isSearch ? lenient : split(false);
   const hasOperator = items.some((item, n) =>
     isToken(item) ? !isPlainWord(item) && items[n - 1] === '(' : item !== '(' && item !== ')',
   );

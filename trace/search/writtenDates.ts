@@ -11,9 +11,18 @@ const DATES = [
   `(?:${DAY}[ -])?${MONTH},?[ -]${YEAR}`,
   `${MONTH} ${DAY},? ${YEAR}`,
 ];
-/** Names such as CST stand for several zones. They are part of the time, so that it is refused and not read in another zone. */
-const ZONE = String.raw`(?:UTC|GMT)?(?<offset>[+-]\d\d?(?::?\d\d)?)|(?<utc>Z|UTC|GMT)|(?<named>[CEMP][SD]T|[CE]ES?T|[BIJK]ST)`;
-const TIME = String.raw`(?:(?:T|,? +|(?<=[日号]))(?<hour>\d\d?)(?<rest>:\d\d(?::\d\d(?:\.\d+)?)?)(?: ?(?<half>[ap])m)?(?: ?(?:${ZONE}))?)?`;
+const ZONE_NAME = '[CEMP][SD]T|[CE]ES?T|[BIJK]ST|A[CEW][SD]T|NZ[SD]T|HKT|SGT|MSK';
+/**
+ * Names such as CST stand for several zones. They are part of the time, so that it is refused and not read in another zone. Go prints the
+ * name after the offset.
+ */
+const ZONE = String.raw`(?:UTC|GMT)?(?<offset>[+-]\d\d?(?::?\d\d)?)(?: (?:UTC|GMT|${ZONE_NAME}))?|(?<utc>Z|UTC|GMT)|(?<named>${ZONE_NAME})`;
+const CLOCKS = [
+  String.raw`:(?<minute>\d\d)(?::(?<seconds>\d\d)(?:[.,](?<fraction>\d+))?)?`,
+  String.raw`[时点](?:(?<minuteZh>\d\d?)分?(?:(?<secondsZh>\d\d?)秒)?)?`,
+  '(?= ?[ap]m)',
+];
+const TIME = String.raw`(?:(?:T|,? +|(?<=[日号]))(?:(?<halfZh>[上下])午 ?)?(?<hour>\d\d?)(?:${CLOCKS.join('|')})(?: ?(?<half>[ap])m)?(?: ?(?:${ZONE}))?)?`;
 const FORMS = DATES.map((date) => new RegExp(`^${date}${TIME}$`, 'i'));
 
 /** A pattern without groups for a date, perhaps with a time. It can contain spaces. */
@@ -35,7 +44,7 @@ const two = (number: string | number) => String(number).padStart(2, '0');
 /** Writes `2026/9/1`, `2026年9月1日` or `Sep 1, 2026 3:00 PM` as ISO 8601 does. Any other text is unchanged. */
 export function isoSpelling(text: string): string {
   const parts = partsOf(text);
-  const { year, first, second, hour, rest, half, offset, utc, named } = parts;
+  const { year, first, second, hour, half = parts['halfZh'], offset, utc, named } = parts;
   if (year === undefined || named !== undefined || isAmbiguousDate(text) || (half && Number(hour) > 12)) {
     return text;
   }
@@ -45,7 +54,9 @@ export function isoSpelling(text: string): string {
   if (hour === undefined) {
     return date;
   }
-  const hours = half === undefined ? hour : (Number(hour) % 12) + (half.toLowerCase() === 'p' ? 12 : 0);
+  const hours = half === undefined ? hour : (Number(hour) % 12) + (/[p下]/i.test(half) ? 12 : 0);
+  const { minute = parts['minuteZh'] ?? '0', seconds = parts['secondsZh'], fraction } = parts;
+  const rest = `:${two(minute)}${seconds === undefined ? '' : `:${two(seconds)}`}${fraction === undefined ? '' : `.${fraction}`}`;
   return `${date}T${two(hours)}${rest}${utc === undefined ? isoOffset(offset) : 'Z'}`;
 }
 
