@@ -6,7 +6,7 @@ import { runAsync } from '../core/task.ts';
 import { TraceAssembler } from '../core/traceAssembler.ts';
 import { blockRows } from './rows.ts';
 import type { Hit } from './cluster.ts';
-import type { Outcome, SummaryContent, ShareTask } from './documents.ts';
+import type { Outcome, SummaryContent, SummaryDocument, ShareTask } from './documents.ts';
 import { evidenceOf } from '../core/evidence.ts';
 import { loadEvidence } from './evidence.ts';
 import type { World } from '../core/rows.ts';
@@ -54,6 +54,7 @@ export async function summariseIds(parts: Parts, ids: readonly string[], step: T
   const writer = new SummaryWriter(names.traces, there, step);
   const failures: string[] = [];
   const left = new Set<string>();
+  const withBasis: string[] = [];
   let cause: unknown;
   for (const row of visible) {
     if (step.revisions.given >= step.revisions.last) {
@@ -75,8 +76,11 @@ export async function summariseIds(parts: Parts, ids: readonly string[], step: T
       // A failure must not block the other traces. This one keeps its old summary until its next record.
       failures.push(`${row.txId} of channel "${row.channel}": ${String(error)}`);
       cause ??= error;
-      writer.keep(row);
+      withBasis.push(...writer.keepFailed(row));
     }
+  }
+  if (withBasis.length > 0) {
+    writer.dropBases(await cluster.all<SummaryDocument>(names.traces, { query: { ids: { values: withBasis } } }));
   }
   await cluster.write(writer.finish(), [names.traces]);
   const asked = new Set(texts);
@@ -145,6 +149,30 @@ class SummaryWriter {
     const traceId = traceIdOf(channel, txId);
     this.#there.delete(traceId);
     this.#there.delete(untilId(traceId));
+  }
+
+  /**
+   * Keeps the summary, but not what makes every refresh try it again: an expired document, and a read basis.
+   * @returns the IDs of the documents for `dropBases`
+   */
+  keepFailed({ channel, txId }: Row): string[] {
+    const traceId = traceIdOf(channel, txId);
+    const hasBasis = valueOf(this.#there.get(traceId), 'readBasis') !== undefined;
+    this.#there.delete(traceId);
+    if (Number(valueOf(this.#there.get(untilId(traceId)), 'until')) > this.#step.now) {
+      this.#there.delete(untilId(traceId));
+    }
+    return hasBasis ? [traceId] : [];
+  }
+
+  /** Writes whole documents, because an update cannot have an external version. */
+  dropBases(hits: readonly Hit<SummaryDocument>[]): void {
+    // Of a summary in two indices, the older copy is being deleted.
+    const newest = new Map(hits.toSorted((a, b) => (a.index < b.index ? -1 : 1)).map((hit) => [hit.id, hit]));
+    for (const { index, id, source } of newest.values()) {
+      this.#add({ index: this.#action(index, id) });
+      this.#add({ ...source, readBasis: undefined });
+    }
   }
 
   /** The remaining documents do not belong to a trace. */
