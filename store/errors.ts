@@ -67,3 +67,7 @@ export const storeTrouble = (error: unknown): string | null => {
 export function storeTroubleText(error: unknown): Text | null {
   return error instanceof StoreError ? (TROUBLES[error.code] ?? null) : null;
 }
+
+/** Whether a store that could be read has refused a write: because of the credentials, a setting or a full disk. */
+export const isWriteRefused = (error: unknown): error is StoreError =>
+  error instanceof StoreError && ['cannot_open', 'read_only', 'disk_full'].includes(error.code);

@@ -1,8 +1,8 @@
 import { ABSENCE, outdatedBases } from '../core/readBasis.ts';
 import { LONGEST_CALL_US, LONGEST_HOLD_US } from '../core/undecided.ts';
 import { type Cluster, type Hit, PAGE } from './cluster.ts';
-import type { BlockDocument, Mark } from './documents.ts';
-import { readMarkOf, readMarkSearch } from './evidence.ts';
+import type { BlockDocument, HeightDocument, Mark } from './documents.ts';
+import { heightSearch, heightsOf, readMarkOf, readMarkSearch } from './evidence.ts';
 import { idTerms } from './searchPages.ts';
 import { BLOCK_POINTS, TX_POINTS } from '../core/recordKind.ts';
 
@@ -19,7 +19,9 @@ export type OfSummaries = Exclude<Mark, { what: 'trace' }>;
 
 function queryOf(mark: OfSummaries): object {
   if (mark.what === 'all') {
-    return { match_all: {} };
+    return 'inNoBlock' in mark
+      ? { bool: { filter: [{ range: { block: { lt: 0 } } }], must_not: [{ term: { state: 'query' } }] } }
+      : { match_all: {} };
   }
   if (mark.what === 'channel') {
     return { term: { channel: mark.channel } };
@@ -85,6 +87,16 @@ export async function outdatedMark(cluster: Cluster, now: number): Promise<OfSum
   const { index, body } = readMarkSearch(cluster);
   const { hits } = await cluster.search(index, body);
   return { what: 'outdated', bases: outdatedBases(readMarkOf(hits), now) };
+}
+
+/** Returns the marks for all summaries that may need a read basis: in no block, or in a block that a peer has not reached. */
+export async function readDependentMarks(cluster: Cluster): Promise<Mark[]> {
+  const { index, body } = heightSearch(cluster);
+  const heights = heightsOf((await cluster.all<HeightDocument>(index, body)).map(({ source }) => source));
+  const unreached = Array.from(heights, ([channel, nodes]): Mark => {
+    return { what: 'blocks', channel, first: Math.min(...nodes.values()) + 1, until: Number.MAX_SAFE_INTEGER };
+  });
+  return [{ what: 'all', inNoBlock: true }, ...unreached];
 }
 
 /** Returns the number of summaries that a mark covers. */

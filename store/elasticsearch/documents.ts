@@ -243,6 +243,8 @@ export interface MarkDocument {
 /** Summaries that were changed by something other than their own new records: a fact, a height, or deleted records. */
 export type Mark =
   | FactEffect
+  /** Transactions in no block, except queries. It is a form of `all`, so that an earlier release can process it. */
+  | { readonly what: 'all'; readonly inNoBlock: true }
   /** Transactions in blocks `first` to `until` of the channel. */
   | { readonly what: 'blocks'; readonly channel: string; readonly first: number; readonly until: number }
   /** Undecided transactions (undecided.ts) of the channel that started between two times. Never stored. */

@@ -1,6 +1,7 @@
-import { StoreError } from '../errors.ts';
+import { isWriteRefused, StoreError } from '../errors.ts';
 import { highestRevision } from './changes.ts';
 import type { Cluster } from './cluster.ts';
+import { readDependentMarks } from './concerned.ts';
 import type { FollowerDocument } from './documents.ts';
 import { FOLLOWER_ID, nextBehind, SCHEMA_VERSION } from './indices.ts';
 import { BLOCK_MAPPING, recordMapping, SUMMARY_MAPPING, templatesOf } from './mappings.ts';
@@ -108,10 +109,12 @@ async function mapReadBasis(cluster: Cluster): Promise<void> {
   }
   try {
     await putTemplates(cluster);
+    // The mapping comes last, so that the next start repeats an interrupted attempt.
+    await writeMarks(cluster, await readDependentMarks(cluster));
     await extendMappings(cluster);
   } catch (error) {
-    // Credentials that only allow reading must still open the store.
-    if (!(error instanceof StoreError && error.code === 'cannot_open')) {
+    // A store that can only be read must still open: with credentials for reading, or with blocked indices.
+    if (!isWriteRefused(error)) {
       throw error;
     }
   }

@@ -4,9 +4,11 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { CHANNEL, T0, TX_ID } from '#test/kit/trace/exampleNetwork.ts';
 import { exampleContents, storedContents } from '../conformance/contentsSuite.ts';
 import { readEverything, refreshAll } from '../conformance/readEverything.ts';
 import { exampleSpan, traceId } from '../conformance/exampleSpans.ts';
+import type { TraceStore } from '../traceStore.ts';
 import { openSqliteStore } from './sqliteStore.ts';
 
 /** The recorded 2.5.9 network as version 1 of the format holds it (test/vectors/README.md). */
@@ -185,4 +187,27 @@ test('a store of version 6 has no contents when it is read, and gets a table for
   expect(await store.contents([contents])).toEqual([contents]);
   expect(await store.info()).toMatchObject({ schemaVersion: 7, records: 556, traces: 71 });
   await store.close();
+});
+
+const clock = () => T0 / 1000 + 60_000;
+const rowsOf = async (store: TraceStore) =>
+  (await store.traces({})).items.map(({ state, missing }) => `${state} ${missing}`).toSorted();
+
+test('reads a store without read bases, and corrects its outdated summaries once when it can write', async () => {
+  const written = gunzipSync(readFileSync(new URL('sqlite-7.db.gz', VERSION_1)));
+  writeFileSync(path, written);
+  const reader = await openSqliteStore(path, { readOnly: true, clock });
+  await refreshAll(reader);
+  expect(await rowsOf(reader)).toEqual(['unknown 0', 'valid 0', 'valid 0', 'valid 0', 'valid 0']);
+  expect(await reader.trace({ channel: CHANNEL, txId: TX_ID })).toMatchObject({ state: 'rejected' });
+  await reader.close();
+  expect(readFileSync(path).equals(written)).toBe(true);
+
+  for (const refreshed of [3, 0]) {
+    const store = await openSqliteStore(path, { clock });
+    expect(await store.refresh()).toMatchObject({ refreshed, remaining: 0 });
+    expect(await rowsOf(store)).toEqual(['rejected 0', 'valid 0', 'valid 0', 'valid 1', 'valid 1']);
+    await store.close();
+  }
+  expect(schemaVersion()).toBe(7);
 });

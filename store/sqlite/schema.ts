@@ -2,7 +2,7 @@ import { StoreError } from '../errors.ts';
 import type { Database } from './database.ts';
 import { moveFormerSeals } from './formerSeals.ts';
 import { hasKeyTables, KEY_SCOPES, KEY_TABLES } from './keys/keyTables.ts';
-import { STALE_ALL } from './stale.ts';
+import { STALE_ALL, STALE_BLOCKS } from './stale.ts';
 
 /** `PRAGMA application_id` of a store, "FTLs", which distinguishes it from other SQLite databases. */
 const APPLICATION_ID = 0x46544c73;
@@ -162,8 +162,13 @@ ${['block', 'shape', 'edges'].map(countDeletions).join('')}
 /** Needs no version either. Only refresh and retention use it. */
 const READ_BASES = `
 -- For summaries that depend on the collectors' read position (core/readBasis.ts).
-CREATE TABLE IF NOT EXISTS read_basis (tx INTEGER PRIMARY KEY, basis TEXT NOT NULL);
-CREATE INDEX IF NOT EXISTS read_basis_order ON read_basis (basis);
+CREATE TABLE read_basis (tx INTEGER PRIMARY KEY, basis TEXT NOT NULL);
+CREATE INDEX read_basis_order ON read_basis (basis);
+-- The existing summaries that may need a basis: of transactions in no block, and in blocks that a peer has not reached.
+INSERT OR IGNORE INTO dirty (tx) SELECT summary.tx FROM shape CROSS JOIN summary ON summary.shape = shape.key
+  WHERE shape.code IS NULL AND shape.json ->> 'state' <> 'query' AND summary.block = -1;
+INSERT OR IGNORE INTO stale (what, channel, first, until)
+  SELECT ${STALE_BLOCKS}, channel, min(block) + 1, ${Number.MAX_SAFE_INTEGER} FROM height GROUP BY channel;
 `;
 
 const hasReadBases = (db: Database): boolean =>
@@ -255,7 +260,9 @@ export function migrate(db: Database): void {
       if (!hasKeyTables(db)) {
         db.exec(KEY_SCOPES + KEY_TABLES('main') + INDEX_KEYS_ANEW);
       }
-      db.exec(READ_BASES);
+      if (!hasReadBases(db)) {
+        db.exec(READ_BASES);
+      }
       db.exec(`PRAGMA application_id = ${APPLICATION_ID}; PRAGMA user_version = ${SCHEMA_VERSION}`);
     });
   }

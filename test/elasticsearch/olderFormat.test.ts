@@ -2,12 +2,13 @@ import { expect, it } from 'vitest';
 import { exampleContents, storedContents } from '#store/conformance/contentsSuite.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { readEverything, refreshAll } from '#store/conformance/readEverything.ts';
-import { endorsed, listed, mark } from '#store/conformance/undecidedRecords.ts';
+import { committed, endorsed, listed, mark } from '#store/conformance/undecidedRecords.ts';
 import { callKey } from '#store/core/statistics/traceCounts.ts';
 import { eachBlockEdge } from '#store/elasticsearch/blockEdges.ts';
 import type { BlockEdgesDocument, EdgeDocument } from '#store/elasticsearch/documents.ts';
 import { SCHEMA_VERSION } from '#store/elasticsearch/indices.ts';
 import { openStore } from '#store/openStore.ts';
+import { networkFacts, P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
 import { BREAKDOWNS } from '#trace/statistics.ts';
 import { largeNetworkRecords } from '../perf/largeNetwork.ts';
 import { askCluster } from './askCluster.ts';
@@ -54,7 +55,7 @@ async function makeOlder(prefix: string, format: number): Promise<void> {
   const index = `${prefix}-traces-000001`;
   const { hits } = (await askCluster('GET', `${index}/_search?size=1000`)) as Found;
   const lines = hits.hits.flatMap(({ _id: id, _source: source }) => {
-    const older = withAllEdges(source);
+    const { readBasis: _basis, ...older } = withAllEdges(source);
     return [{ index: { _id: id } }, { ...(format === 1 ? ofFormat1(older) : older), digest: 'older' }];
   });
   const mapped = (await askCluster<Record<string, Mapped>>('GET', `${index}/_mapping`))[index]!;
@@ -137,6 +138,30 @@ it('follows the read position in a store whose summaries had no field for it', a
   await store.append([], mark(8, true));
   await refreshAll(store);
   expect(await store.countTraces({ finding: 'never_ordered' }, 9)).toBe(1);
+});
+
+it('reads blocked indices without read bases, and corrects their outdated summaries once when it can write', async () => {
+  const place = newPlace();
+  const before = await place.open();
+  const blocks = [...listed(1, -5), ...listed(2, 0), committed(P01, 2, 0), committed(P02, 1, -5)];
+  await before.append([...networkFacts(), ...blocks, endorsed], mark(1, true));
+  await refreshAll(before);
+  await before.append([], mark(60, true));
+  await before.close();
+  await makeOlder(place.prefix, SCHEMA_VERSION);
+
+  for (const [isBlocked, refreshed, corrected] of [
+    [true, 0, 0],
+    [false, 3, 1],
+    [false, 0, 1],
+  ] as const) {
+    await askCluster('PUT', `${place.prefix}-*/_settings`, { 'index.blocks.write': isBlocked });
+    const store = await place.open();
+    expect(await store.refresh()).toMatchObject({ refreshed, remaining: 0 });
+    expect(await store.countTraces({ finding: 'never_ordered' }, 9)).toBe(corrected);
+    expect((await store.traces({ block: 2 })).items).toMatchObject([{ missing: corrected }, { missing: corrected }]);
+    await store.close();
+  }
 });
 
 it('adds a journal to a store that lacks one, without rebuilding its summaries', async () => {

@@ -4,13 +4,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Issued, issueAuthority, issueTls } from '#localnet/material/issue.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
+import { refreshAll } from '#store/conformance/readEverything.ts';
+import { endorsed, listed, mark, SECOND } from '#store/conformance/undecidedRecords.ts';
 import { parseElasticsearchUrl } from '#store/elasticsearch/address.ts';
 import { Connection } from '#store/elasticsearch/connection.ts';
 import { indexNames } from '#store/elasticsearch/indices.ts';
+import { SUMMARY_MAPPING } from '#store/elasticsearch/mappings.ts';
 import { openStore } from '#store/openStore.ts';
 import { GRAFANA_ROLE } from '../../elk/setup/security.ts';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
+import { T0, TX_ID } from '../kit/trace/exampleNetwork.ts';
 
 /** Without API keys, which the minimal distribution lacks an analyser for. */
 const PASSWORD = 'open sesame, please';
@@ -35,13 +39,18 @@ beforeAll(async () => {
     files: {
       'server.key': server.keyPem,
       'server.crt': server.certificatePem,
-      users: `ftl:${PASSWORD}\nguest:${PASSWORD}\ngrafana:${PASSWORD}\n`,
-      users_roles: 'ftl:ftl\ngrafana:grafana\n',
+      users: `ftl:${PASSWORD}\nguest:${PASSWORD}\ngrafana:${PASSWORD}\nreader:${PASSWORD}\nobserver:${PASSWORD}\n`,
+      users_roles: 'ftl:ftl\ngrafana:grafana\nreader:reader\nobserver:observer\n',
       'roles.yml': `ftl:
   cluster: [monitor, manage_index_templates]
   indices:
     - names: ['ftl-*']
       privileges: [all]
+reader:
+  indices: [{ names: ['ftl-*'], privileges: [read] }]
+observer:
+  cluster: [monitor]
+  indices: [{ names: ['ftl-*'], privileges: [read, view_index_metadata, monitor] }]
 grafana: ${JSON.stringify(GRAFANA_ROLE)}
 `,
     },
@@ -93,11 +102,11 @@ test('reads the password from a file or the environment, and never prints it', a
   });
   expect(imported).toMatchObject({ status: 0, stdout: expect.stringMatching(/[1-9]\d* new records/) as string });
   expect(imported.stderr + imported.stdout).not.toContain(PASSWORD);
-  const listed = await runFtl(['traces', ...store, ...access], {
+  const shown = await runFtl(['traces', ...store, ...access], {
     cwd: folder,
     environment: { FTL_ELASTICSEARCH_PASSWORD: PASSWORD },
   });
-  expect(listed).toMatchObject({ status: 0 });
+  expect(shown).toMatchObject({ status: 0 });
   const refused = await runFtl(['traces', ...store, ...access], {
     cwd: folder,
     environment: { FTL_ELASTICSEARCH_PASSWORD: `${PASSWORD}!` },
@@ -129,3 +138,45 @@ test("lets Grafana's role check the cluster's health and read the records, but n
     ).rejects.toThrow('do not allow it');
   }
 });
+
+test.for(['reader', 'observer'])(
+  'lists transactions for the read-only role %s, without read bases and with outdated ones',
+  async (user) => {
+    const url = `elasticsearch:${node.url}/ftl-${user}`;
+    const access = { user: 'ftl', password: PASSWORD, ca: authority.certificatePem };
+    const open = async () => {
+      const store = await openStore(url, { elasticsearch: access, clock: () => (T0 + 60 * SECOND) / 1000 });
+      onTestFinished(() => store.close());
+      return store;
+    };
+    const ca = join(folder, 'ca.pem');
+    writeFileSync(ca, access.ca);
+    const list = () =>
+      runFtl(['traces', '--store', url, '--elasticsearch-user', user, '--elasticsearch-ca', ca], {
+        cwd: folder,
+        environment: { FTL_ELASTICSEARCH_PASSWORD: PASSWORD },
+      });
+    const found = { status: 0, stdout: expect.stringContaining(TX_ID.slice(0, 12)) as string };
+
+    const older = await open();
+    const writer = new Connection(parseElasticsearchUrl(url), access);
+    onTestFinished(() => writer.close());
+    const { traces } = indexNames(writer.prefix);
+    const { readBasis: _, ...properties } = SUMMARY_MAPPING['properties'] as Record<string, object>;
+    const body = { aliases: { [traces]: { is_write_index: true } }, mappings: { dynamic: false, properties } };
+    await writer.run((client) => client.indices.delete({ index: `${traces}-000001` }));
+    await writer.run((client) => client.indices.deleteIndexTemplate({ name: traces }));
+    await writer.run((client) => client.transport.request({ method: 'PUT', path: `/${traces}-000001`, body }));
+    await older.append([...listed(1, -5), endorsed], mark(1, true));
+    await refreshAll(older);
+    const first = await list();
+    expect(first).toMatchObject(found);
+    // Without the privilege `monitor`, FTL cannot tell whether anything is due.
+    expect(first.stderr.includes('may be out of date')).toBe(user === 'reader');
+
+    const store = await open();
+    await refreshAll(store);
+    await store.append([], mark(60, true));
+    expect(await list()).toMatchObject({ ...found, stderr: expect.stringContaining('may be out of date') as string });
+  },
+);
