@@ -1,6 +1,7 @@
 import { userInfo } from 'node:os';
 import type { Command } from 'commander';
-import type { LoadedOptions } from '#config/loadOptions.ts';
+import { ConfigError, type LoadedOptions } from '#config/loadOptions.ts';
+import { isStoreUrl } from '#config/storeUrl.ts';
 import { Accounts } from '#server/access/accounts.ts';
 import { AccountsFile } from '#server/access/accountsFile.ts';
 import { type Actor, AuditTrail } from '#server/access/auditTrail.ts';
@@ -24,6 +25,11 @@ export interface OpenAccounts {
 /** Runs a command on the accounts file, which a running FTL may use at the same time. */
 export async function withAccounts(command: Command, run: (open: OpenAccounts) => Promise<void> | void): Promise<void> {
   const loaded = optionsOf(command, ['accounts', 'store']);
+  const { accounts, store } = loaded.options;
+  // The accounts would go to the default folder, and the server of this store would stay open to everybody.
+  if (accounts === '' && !isStoreUrl(store)) {
+    throw new ConfigError(`"${store}" is not a store: write sqlite:PATH or elasticsearch:http://HOST:9200.`);
+  }
   const file = new AccountsFile(accountsFileOf(loaded.options));
   try {
     await run({
