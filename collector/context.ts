@@ -65,7 +65,7 @@ export function createContext(
     },
   );
   gauges.queued = () => pipeline.queued;
-  const masks = new MaskWatch(options.contents?.masks ?? [], pipeline);
+  const masks = new MaskWatch(options.contents?.masks ?? options.masksWithoutContents ?? [], pipeline);
   const blocks = new BlockSource({ ...blockOptions(options), maskObserver: masks });
   return { nodes, metrics, deadLetters, pipeline, blocks, masks, ignore: ownFiles(letters?.path), clock };
 }

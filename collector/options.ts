@@ -43,6 +43,8 @@ export interface CommonOptions {
   readonly blockChannel?: string;
   /** Without it, the contents of transactions are not collected. */
   readonly contents?: ContentsOptions;
+  /** Masks that are set although no contents are collected. They still hide the values of differing endorsements. */
+  readonly masksWithoutContents?: readonly string[];
 }
 
 export interface CollectorOptions extends CommonOptions {

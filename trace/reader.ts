@@ -122,6 +122,7 @@ export interface LimitedReader extends TraceReader {
   incidents(): Promise<IncidentReport>;
   /** The collectors' heartbeats. Other checkpoints name files. */
   heartbeats(): Promise<Map<string, string>>;
+  hasMasks(): Promise<boolean>;
   /** Without amounts; null while FTL keeps up. */
   lag(): Promise<Lag | null>;
 }

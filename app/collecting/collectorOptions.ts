@@ -29,9 +29,9 @@ export function commonCollectorOptions(options: CollectorSettings & StorePlace):
 function contentsOptions(
   { contents, contentsMask, contentsLimit }: CollectorSettings,
   retentions: readonly string[] = [],
-): Pick<CommonOptions, 'contents'> {
+): Pick<CommonOptions, 'contents' | 'masksWithoutContents'> {
   if (contents.length === 0) {
-    return {};
+    return contentsMask.length === 0 ? {} : { masksWithoutContents: contentsMask };
   }
   for (const mask of contents.includes('*') ? [] : contentsMask) {
     const { chaincode } = parseMask(mask);

@@ -54,6 +54,15 @@ it('reports no mask before there are contents', async () => {
   expect((await imported('Colour', { paths: blocks.slice(0, 1) })).unmatchedMasks).toEqual([]);
 });
 
+it('notes a mask in the store although no contents are collected', async () => {
+  const store = new MemoryRecords();
+  await importAll(
+    { ...commonCollectorOptions({ ...optionsWith('Owner'), contents: [] }), paths: blocks },
+    modules(store),
+  );
+  expect([...(await store.checkpoints('mask:')).keys()]).toEqual([maskMark('set', 'Owner')]);
+});
+
 it('does not report a mask that matched in an earlier run', async () => {
   const store = new MemoryRecords();
   store.saved.set(maskMark('matched', 'Rare'), 'true');

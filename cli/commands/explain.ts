@@ -70,11 +70,14 @@ async function readTraces(command: Command, txIds: readonly string[]): Promise<T
     return null;
   }
   const { withStore } = await import('../refreshedStore.ts');
+  const { maskedTrace } = await import('#trace/contents/endorsedValues.ts');
   const traces: Trace[] = [];
   try {
     await withStore(options, async (store) => {
       const found = await Promise.all((await transactionsOf(store, txIds)).map((key) => store.trace(key)));
-      traces.push(...found.filter((trace) => trace !== null));
+      for (const trace of found.filter((one) => one !== null)) {
+        traces.push(await maskedTrace(store, trace));
+      }
     });
   } catch (error) {
     if (!(error instanceof Error && 'code' in error)) {

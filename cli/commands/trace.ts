@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { maskedTrace } from '#trace/contents/endorsedValues.ts';
 import { transactionContents } from '#server/contents/transactionContents.ts';
 import { withIncidents } from '#server/incidents/findIncidents.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
@@ -29,12 +30,12 @@ Exit status: 0 if found, 1 if not found or ambiguous.`,
     .action(async (txId: string) => {
       requireLongPrefix(command, txId);
       await withStore(optionsOf(command).options, async (store) => {
-        const { channel } = command.opts() as { channel?: string };
+        const { channel } = command.opts<{ channel?: string }>();
         const found = await lookUpTrace(store, txId, channel === '-' ? '' : channel);
         if (found === null) {
           return;
         }
-        const trace = await withIncidents(store, found);
+        const trace = await withIncidents(store, await maskedTrace(store, found));
         const spans = await store.spans(trace);
         const { contents, missing } = await transactionContents(store, (keys) => store.contents(keys), trace);
         if (command.opts().json === true) {

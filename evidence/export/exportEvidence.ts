@@ -1,3 +1,4 @@
+import { hasValues, recordWithoutValues, traceWithoutValues } from '#trace/contents/endorsedValues.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { Visibility } from '#trace/visibility.ts';
@@ -14,6 +15,8 @@ import { StreamSegments, type WrittenRecord } from './streamSegments.ts';
 export interface ExportOptions extends PlanOptions {
   /** Version of FTL. */
   readonly ftl: string;
+  /** Leaves out the values in which endorsements differ. */
+  readonly withoutEndorsedValues?: boolean;
 }
 
 export type ExportPhase = 'transactions' | 'blocks' | 'records';
@@ -51,7 +54,7 @@ class Export {
   readonly #modules: ExportModules;
   readonly #writer: EvidenceWriter;
   readonly #transactions: ExportedTransaction[] = [];
-  readonly #segments = new StreamSegments();
+  readonly #segments: StreamSegments;
   readonly #certificates = new Certificates();
   readonly #placed: PlacedTransaction[] = [];
 
@@ -59,6 +62,7 @@ class Export {
     this.#options = options;
     this.#modules = modules;
     this.#writer = writer;
+    this.#segments = new StreamSegments((record) => options.withoutEndorsedValues === true && hasValues(record));
   }
 
   async run(plan: ExportPlan): Promise<Manifest> {
@@ -112,8 +116,19 @@ class Export {
         index: block?.index ?? null,
       });
       this.#placed.push({ channel, txId, block });
-      yield `${JSON.stringify(trace)}\n`;
+      yield `${JSON.stringify(this.#shown(trace, traceWithoutValues))}\n`;
     }
+  }
+
+  #shown<T>(whole: T, withoutValues: (whole: T) => T): T {
+    const shown = this.#options.withoutEndorsedValues === true ? withoutValues(whole) : whole;
+    if (shown !== whole) {
+      this.#writer.miss(
+        'records',
+        'The values in which endorsements differ were left out, because the exporter may not see them.',
+      );
+    }
+    return shown;
   }
 
   async #blocks(plan: ExportPlan): Promise<void> {
@@ -166,7 +181,7 @@ class Export {
         const name = isSame ? one.id : `${one.id}\0${key.txId}`;
         if (!written.has(name) && !this.#segments.covers(one.record)) {
           written.add(name);
-          yield `${JSON.stringify(one)}\n`;
+          yield `${JSON.stringify(this.#shown(one, recordWithoutValues))}\n`;
         }
       }
     }

@@ -21,6 +21,7 @@ interface Range {
 
 interface Line extends ChainedRecord {
   readonly line: string;
+  readonly isWithheld: boolean;
 }
 
 /** The part of a node's stream that is needed. */
@@ -65,6 +66,12 @@ class Stream {
 export class StreamSegments {
   readonly #streams = new Map<string, Stream>();
   readonly #covered = new Set<string>();
+  readonly #isWithheld: (record: TraceRecord) => boolean;
+
+  /** A record cannot be changed or skipped without breaking the chain, so a part with a withheld record is left out. */
+  constructor(isWithheld: (record: TraceRecord) => boolean) {
+    this.#isWithheld = isWithheld;
+  }
 
   /** Notes a record of a transaction, if its node numbers and hashes its records. */
   need(record: TraceRecord): void {
@@ -103,7 +110,7 @@ export class StreamSegments {
       stream.certificate = chained.seal.certificate ?? stream.certificate;
     }
     if (stream.isNear(chained.seq)) {
-      stream.lines.set(chained.seq, { ...chained, line: line() });
+      stream.lines.set(chained.seq, { ...chained, line: line(), isWithheld: this.#isWithheld(record) });
     }
   }
 
@@ -129,6 +136,13 @@ export class StreamSegments {
     const intact = start < 0 || before === null ? [] : intactLines(found.slice(start), before);
     const seal = intact.findIndex((one) => one.seal !== null && one.seal.seq >= last);
     const lines = seal < 0 ? intact : intact.slice(0, seal + 1);
+    if (lines.some(({ isWithheld }) => isWithheld)) {
+      writer.miss(
+        'records',
+        `The records ${first} to ${last} of ${stream.node} are not shown as the node wrote them, because they are hashed together with values that the exporter may not see.`,
+      );
+      return;
+    }
     const end = lines.at(-1);
     if (end === undefined || before === null || end.seq < last) {
       writer.miss(

@@ -1,9 +1,10 @@
 import type { Request, Response } from 'express';
+import { hasMasks } from '#trace/checkpoints/maskMarks.ts';
 import type { Contents } from '#trace/contents/contents.ts';
 import { recordWithoutValues, traceWithoutValues } from '#trace/contents/endorsedValues.ts';
 import type { StoredRecord } from '#trace/record.ts';
 import type { Trace } from '#trace/trace.ts';
-import type { ContentsLookup } from '#trace/reader.ts';
+import type { AnyReader, ContentsLookup } from '#trace/reader.ts';
 import { contentsParameters, searchTexts, type TraceKey, type TraceQuery } from '#trace/search/traceQuery.ts';
 import type { Access } from '../access/access.ts';
 import { recordContents } from '../access/recordContents.ts';
@@ -45,21 +46,26 @@ export class ContentsAccess {
     return found;
   }
 
+  /** Whether the user may see the values in which endorsements differ. `maskedTrace` says why a mask hides them from everybody. */
+  async showsEndorsedValues(store: AnyReader): Promise<boolean> {
+    return this.isAllowed && !(await hasMasks(store));
+  }
+
   /**
-   * Returns the trace as the user may see it: without the right, it lacks the values in which endorsements differ.
+   * Returns the trace as the user may see it, with or without these values.
    * @throws ApiProblem `audit_trail_unavailable`
    */
-  shownTrace(trace: Trace): Trace {
-    return this.#shown(trace, traceWithoutValues(trace));
+  shownTrace(store: AnyReader, trace: Trace): Promise<Trace> {
+    return this.#shown(store, trace, traceWithoutValues(trace));
   }
 
   /** Like `shownTrace`, for its records. */
-  shownRecords(records: readonly StoredRecord[]): StoredRecord[] {
-    return records.map((record) => this.#shown(record, recordWithoutValues(record)));
+  shownRecords(store: AnyReader, records: readonly StoredRecord[]): Promise<StoredRecord[]> {
+    return Promise.all(records.map((record) => this.#shown(store, record, recordWithoutValues(record))));
   }
 
-  #shown<T>(whole: T, withoutValues: T): T {
-    if (!this.isAllowed || whole === withoutValues) {
+  async #shown<T>(store: AnyReader, whole: T, withoutValues: T): Promise<T> {
+    if (whole === withoutValues || !(await this.showsEndorsedValues(store))) {
       return withoutValues;
     }
     this.noteShown();

@@ -9,6 +9,8 @@ export interface EvidenceRequest {
   readonly store: UserStore;
   /** What the user may see, which is all that `store` contains; null for the whole network. */
   readonly visibility: Visibility | null;
+  /** Leaves out the values in which endorsements differ. */
+  readonly withoutEndorsedValues: boolean;
   readonly mostTransactions: number;
 }
 

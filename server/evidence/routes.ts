@@ -3,7 +3,7 @@ import { EvidenceError } from '#evidence/evidenceError.ts';
 import { Missing, type Subject } from '#evidence/format.ts';
 import { isBound } from '#trace/visibility.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
-import type { ContentsContext } from '../contents/contentsAccess.ts';
+import type { ContentsAccess, ContentsContext } from '../contents/contentsAccess.ts';
 import type { EvidenceExport, EvidenceRequest } from './evidenceExport.ts';
 import { type Principal, requireOperator } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
@@ -105,7 +105,7 @@ export const exportEvidence = rawOperation({
     }
     running++;
     try {
-      await evidence.write(requestOf(subject, store, principal), () =>
+      await evidence.write(await requestOf(subject, store, principal, contents), () =>
         response.status(200).attachment(name).set({ 'Content-Type': 'application/zip', 'Cache-Control': 'no-store' }),
       );
     } catch (error) {
@@ -150,7 +150,7 @@ export const listMissingEvidence = jsonOperation({
     running++;
     try {
       const subject = await subjectOf(query, store);
-      return { body: { items: await evidence.missingBlocks(requestOf(subject, store, principal)) } };
+      return { body: { items: await evidence.missingBlocks(await requestOf(subject, store, principal, contents)) } };
     } catch (error) {
       throw await problemOf(error, query, store);
     } finally {
@@ -173,8 +173,19 @@ function admitted(principal: Principal, { evidence }: EvidenceContext['options']
   return evidence;
 }
 
-function requestOf(subject: Subject, store: EvidenceRequest['store'], { visibility }: Principal): EvidenceRequest {
-  return { subject, store, visibility: isBound(visibility) ? visibility : null, mostTransactions: MOST_TRANSACTIONS };
+async function requestOf(
+  subject: Subject,
+  store: EvidenceRequest['store'],
+  { visibility }: Principal,
+  contents: ContentsAccess,
+): Promise<EvidenceRequest> {
+  return {
+    subject,
+    store,
+    visibility: isBound(visibility) ? visibility : null,
+    withoutEndorsedValues: !(await contents.showsEndorsedValues(store)),
+    mostTransactions: MOST_TRANSACTIONS,
+  };
 }
 
 async function subjectOf(

@@ -63,7 +63,7 @@ async function findErrorMessages(
     }
     searched += 1;
     const trace = await store.trace({ channel: summary.channel, txId: summary.txId });
-    const findings = trace === null ? [] : contents.shownTrace(trace).findings;
+    const findings = trace === null ? [] : (await contents.shownTrace(store, trace)).findings;
     const found = findings.find(({ message }) => plain(message).includes(wanted));
     if (found !== undefined) {
       items.push({ trace: summary, message: found.message });

@@ -92,7 +92,7 @@ export const getTrace = jsonOperation({
     if (found === null) {
       throw traceNotFound();
     }
-    const trace = await withIncidents(store, contents.shownTrace(found));
+    const trace = await withIncidents(store, await contents.shownTrace(store, found));
     const cache = isComplete(trace) ? 'revalidate' : 'store';
     if (query.records !== 'true') {
       return { body: trace, cache };
@@ -102,7 +102,7 @@ export const getTrace = jsonOperation({
     const body = {
       ...trace,
       format: TRACE_FILE_FORMAT,
-      records: contents.shownRecords(records),
+      records: await contents.shownRecords(store, records),
       ...(hasSpans && { spans }),
     } as const;
     return { body, cache, fileName: `${trace.txId.replaceAll(/\W/g, '_').slice(0, 16)}.json` };
@@ -130,7 +130,7 @@ export const listRecords = jsonOperation({
     if (items.length === 0) {
       throw traceNotFound();
     }
-    return { body: { items: contents.shownRecords(items) } };
+    return { body: { items: await contents.shownRecords(store, items) } };
   },
 });
 

@@ -205,6 +205,8 @@ it.each([
   `traces?key=${MARKERS.key}`,
   `traces?text=${MARKERS.client}`,
   `traces?function=${MARKERS.function}`,
+  `traces?q=key:${MARKERS.key} OR fn:${MARKERS.function}`,
+  `traces?q=NOT (NOT ${MARKERS.client} AND NOT key:${MARKERS.key})`,
   `keys?prefix=${MARKERS.key}`,
   `error-messages?text=${MARKERS.key}`,
 ])('does not confirm a guess of another organisation with %s', async (path) => {

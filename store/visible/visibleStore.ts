@@ -23,6 +23,7 @@ import { starterOf } from '#trace/organizationOf.ts';
 import { readLag, withoutAmounts } from '#trace/lag.ts';
 import type { Lag } from '#trace/verdict/lagSchema.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
+import { hasMasks } from '#trace/checkpoints/maskMarks.ts';
 import type { Activity, FunctionFigures, StateCounts, Statistics, StatisticsQuery } from '#trace/statistics.ts';
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
 import type { Changes, FindOptions, LimitedReader } from '#trace/reader.ts';
@@ -306,6 +307,10 @@ export class VisibleStore implements LimitedReader, JournalStore {
 
   heartbeats(): Promise<Map<string, string>> {
     return this.#store.checkpoints(HEARTBEAT_PREFIX);
+  }
+
+  hasMasks(): Promise<boolean> {
+    return hasMasks(this.#store);
   }
 
   async lag(): Promise<Lag | null> {

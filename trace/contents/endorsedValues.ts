@@ -1,12 +1,14 @@
+import { hasMasks } from '../checkpoints/maskMarks.ts';
 import { withoutValue } from '../findings/endorsementsDiffer.ts';
 import { withMessage } from '../findings/withMessages.ts';
-import type { StoredRecord } from '../record.ts';
+import type { AnyReader } from '../reader.ts';
+import type { StoredRecord, TraceRecord } from '../record.ts';
 import { mapValues, valuesIn } from '../texts/mapValues.ts';
 import type { Finding, Trace } from '../trace.ts';
 
 /**
- * A gateway logs the values in which two endorsements differ. They are the only contents in traces and their records. Both functions return
- * the same object if it has none.
+ * A gateway logs the values in which two endorsements differ. They are the only contents in traces and their records. A trace or record
+ * without them is returned as the same object.
  */
 export function traceWithoutValues(trace: Trace): Trace {
   const { endorsementDifferences: differences = [], findings, hidden = [] } = trace;
@@ -24,7 +26,7 @@ export function traceWithoutValues(trace: Trace): Trace {
     findings: findings.map((one) =>
       one.text === undefined ? one : withMessage({ ...one, text: mapValues(one.text, withoutValue) }),
     ),
-    hidden: [...hidden, 'endorsementDifferences'],
+    hidden: [...new Set([...hidden, 'endorsementDifferences' as const])],
   };
 }
 
@@ -32,13 +34,22 @@ export function traceWithoutValues(trace: Trace): Trace {
 const quotesValue = ({ code, text }: Finding): boolean =>
   code === 'endorsements_differ' && text !== undefined && valuesIn(text).some((value) => withoutValue(value) !== value);
 
+/**
+ * With any mask, the values are withheld as a whole. Logs cut them, and name neither the other values of the transaction nor the
+ * chaincodes that it called, so no part is known to be free of masked values.
+ */
+export async function maskedTrace(store: AnyReader, trace: Trace): Promise<Trace> {
+  return (await hasMasks(store)) ? traceWithoutValues(trace) : trace;
+}
+
+export const hasValues = ({ ftl: { difference } }: TraceRecord): boolean =>
+  (difference?.initial ?? difference?.invoked) !== undefined;
+
 export function recordWithoutValues(stored: StoredRecord): StoredRecord {
-  if (stored.record.ftl.difference === undefined) {
+  if (!hasValues(stored.record)) {
     return stored;
   }
   const { message: _message, ftl, ...head } = stored.record;
-  const { initial, invoked, ...difference } = stored.record.ftl.difference;
-  return (initial ?? invoked) === undefined
-    ? stored
-    : { id: stored.id, record: { ...head, ftl: { ...ftl, difference } } };
+  const { initial: _initial, invoked: _invoked, ...difference } = ftl.difference!;
+  return { id: stored.id, record: { ...head, ftl: { ...ftl, difference } } };
 }

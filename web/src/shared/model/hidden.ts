@@ -10,7 +10,8 @@ export const hiddenTexts = defineTexts('hidden', {
     contents:
       'Another organisation started this transaction. The function, the name of the client, keys and error texts are hidden from you.',
     others: 'Details about nodes and transactions of other organisations are hidden from you.',
-    values: 'The values that the endorsers returned are hidden. They need the right to see contents.',
+    values:
+      'The values that the endorsers returned are hidden. They need the right to see contents, and masks hide them from everybody.',
     keys: 'The keys are hidden, because another organisation started the transaction.',
     othersHidden: 'others hidden',
     ownTransactions: '{{count}} visible to you, others hidden',
@@ -22,7 +23,7 @@ export const hiddenTexts = defineTexts('hidden', {
     why: '已隐藏，因为交易由其他组织发起',
     contents: '此交易由其他组织发起。函数、客户端名称、键和错误文本已对您隐藏。',
     others: '其他组织的节点和交易的详情已对您隐藏。',
-    values: '背书节点返回的值已隐藏。查看这些值需要查看交易内容的权限。',
+    values: '背书节点返回的值已隐藏。查看这些值需要查看交易内容的权限；设有屏蔽规则时，对所有人隐藏。',
     keys: '键已隐藏，因为交易由其他组织发起。',
     othersHidden: '其他已隐藏',
     ownTransactions: '对您可见 {{count}} 笔，其他已隐藏',
