@@ -273,7 +273,9 @@ describe('GET /api/v1/live', () => {
 describe('a stream with a query', () => {
   it('sends matching traces, and an unmatched event when one stops matching', async () => {
     const server = await running();
-    const reader = await listen(server, {}, `?channel=${CHANNEL}&code=NONE&events=trace`);
+    // In the sample's channel, a new block also changes the transactions that were never ordered.
+    const channel = 'newchannel';
+    const reader = await listen(server, {}, `?channel=${channel}&code=NONE&events=trace`);
     await reader.nextBlock();
     const next = async () => {
       const event = await reader.next();
@@ -281,9 +283,9 @@ describe('a stream with a query', () => {
       return [event?.event, trace.txId, trace.code];
     };
     await server.add(endorsed(txId(1), OTHER_CHANNEL, '30'));
-    await server.add(endorsed(txId(2), CHANNEL, '31'));
+    await server.add(endorsed(txId(2), channel, '31'));
     expect(await next()).toEqual(['trace', txId(2), null]);
-    await server.add(committedBlock([txId(2)], CHANNEL, BLOCK + 1, '32'));
+    await server.add(committedBlock([txId(2)], channel, BLOCK + 1, '32'));
     expect(await next()).toEqual(['unmatched', txId(2), 'VALID']);
   });
 

@@ -63,7 +63,8 @@ test('gives a block a new revision and refreshes its transactions when a record 
     [{ ...seen, tx_id: 'a', block: { number: 7 } }, [7], 1],
     // A peer that turns up in the channel concerns every transaction.
     [{ ...commit, ...list }, [8], 3],
-    [{ ...commitOfNobody, ...list }, [8], 2],
+    // No block lists the first transaction, so each list of a block concerns it too.
+    [{ ...commitOfNobody, ...list }, [8], 3],
     [{ ...commit, point: 'gossip.duplicates', block: { number: 8 } }, [], 0],
     [{ ...seen, tx_id: 'b', ms: 5 }, [], 1],
   ];
