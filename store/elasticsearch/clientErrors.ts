@@ -106,11 +106,9 @@ function describe(error: unknown): readonly [StoreErrorCode, string] {
 
 const SUPPORTED_STORES = 'Use Elasticsearch 9 or SQLite.';
 
-/** OpenSearch 3 names itself in each response. Release 2 does so only when its security plugin asks for a password. */
+/** OpenSearch 3 names itself in a header, unlike release 2. The client removes the headers from errors such as 401. */
 function isFromOpenSearch(error: unknown): boolean {
-  const hasResponse = error instanceof errors.ResponseError || error instanceof errors.ProductNotSupportedError;
-  const headers = (hasResponse ? error.meta?.headers : undefined) ?? {};
-  return 'x-opensearch-version' in headers || /OpenSearch/.test(headers['www-authenticate'] ?? '');
+  return error instanceof errors.ProductNotSupportedError && 'x-opensearch-version' in (error.meta?.headers ?? {});
 }
 
 const BLOCKS = {

@@ -186,7 +186,6 @@ describe('the connection to a cluster', () => {
   it.each([
     [200, { 'X-OpenSearch-Version': 'OpenSearch/3.3.0 (opensearch)' }, 'it is OpenSearch'],
     [404, { 'X-OpenSearch-Version': 'OpenSearch/3.3.0 (opensearch)' }, 'it is OpenSearch'],
-    [401, { 'WWW-Authenticate': 'Basic realm="OpenSearch Security"' }, 'it is OpenSearch'],
     [404, {}, 'It may be OpenSearch'],
   ])('names OpenSearch after the status %i with the headers %j', async (status, headers, message) => {
     const url = await gateway((_, response) => {
