@@ -1,5 +1,6 @@
 import type { FactEffect } from '../core/factEffects.ts';
 import type { BasisRange } from '../core/readBasis.ts';
+import type { DeletionHint } from '../core/sums/deletionHint.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import type { TxState } from '#trace/states.ts';
@@ -102,6 +103,8 @@ export interface SummaryDocument {
   readonly written: readonly string[];
   /** Keys in `written` that the transaction deleted. Not indexed. */
   readonly removed: readonly string[];
+  /** Not indexed. Absent in summaries of earlier releases. */
+  readonly deletions?: DeletionHint;
   /** How it used each key, for the histories of keys (keyTerms.ts). Absent up to version 5. */
   readonly keyUses: readonly string[];
   /** The collected block whose first transaction it is. Further ones, which begin with a duplicate, are apart so that this can be counted. */

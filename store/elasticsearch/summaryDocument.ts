@@ -4,6 +4,7 @@ import { dependenceOf } from '#trace/assemble/dependence.ts';
 import { SHAPE_ATTRIBUTES } from '#trace/search/attributes.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { handleKey } from '../core/factEffects.ts';
+import { deletionHint } from '../core/sums/deletionHint.ts';
 import { isUndecided } from '../core/undecided.ts';
 import { callKey, findingKind } from '../core/statistics/traceCounts.ts';
 import { blockOpenedBy } from '../core/keys/indexedUses.ts';
@@ -68,6 +69,7 @@ export function summaryOf(outline: Outline, evidence: Evidence): SummaryContent 
     keys,
     written,
     removed,
+    deletions: deletionHint(evidence.own),
     keyUses: keyTermsOf(evidence.own, summary),
     opens: opened[0],
     reopens: opened.length > 1 ? opened.slice(1) : undefined,

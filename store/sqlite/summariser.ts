@@ -4,7 +4,7 @@ import { evidenceOf } from '../core/evidence.ts';
 import type { Row } from '../core/resolution.ts';
 import { runSync } from '../core/task.ts';
 import { TraceAssembler } from '../core/traceAssembler.ts';
-import { type DeletionHint, deletionHint } from './behaviour/deletionHint.ts';
+import { type DeletionHint, deletionHint } from '../core/sums/deletionHint.ts';
 import { readCounter, writeCounter } from './counters.ts';
 import { type Database, IN_LIST } from './database.ts';
 import { writeDependences } from './dependences.ts';

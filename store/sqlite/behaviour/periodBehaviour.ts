@@ -8,7 +8,7 @@ import {
   outcomeOf,
   ownContents,
 } from '#trace/behaviour/acts.ts';
-import { type Act, type Hour, hoursOf, joinedHours } from '#trace/behaviour/hours.ts';
+import { type Act, type Hour, hoursOf } from '#trace/behaviour/hours.ts';
 import { entriesOf } from '#trace/behaviour/sums.ts';
 import { loadKeySets } from '../../core/keys/keySets.ts';
 import type { TimeRange } from '../../core/statistics/slices.ts';
@@ -20,11 +20,10 @@ import { coverRange, type RangeReader, TERM_WORK } from '../sums/coverRange.ts';
 import { IN_RANGE, type Steps } from '../sums/steps.ts';
 import type { Level } from '../sums/sumTables.ts';
 import { ID_TEXT } from '../txId.ts';
-import { decodeBehaviour, encodeBehaviour, type Presence } from './behaviourCodec.ts';
-import { type DeletionHint, NO_DELETIONS } from './deletionHint.ts';
+import { decodeBehaviour, encodeBehaviour, type Presence } from '../../core/sums/behaviourCodec.ts';
+import { type DeletionHint, NO_DELETIONS } from '../../core/sums/deletionHint.ts';
+import { addPresence, joinedByChannel, MAX_ENTRIES, presenceName } from '../../core/sums/behaviour.ts';
 
-/** A period is read and written in one step. One with more entries has no sums, and its parts are read instead. */
-const MAX_ENTRIES = 20_000;
 const PIECE = 1000;
 /** The work of reading a summary with its ID, and of decoding a transaction's records or contents. */
 const WORK = { summary: 4, decoding: 30 };
@@ -133,8 +132,7 @@ export class PeriodBehaviour implements RangeReader {
 
   #presenceOf(key: number): Presence {
     const { shapes, meanings } = this.#parts;
-    const shape = shapes.shape(key);
-    const name = `${meanings.audienceOf(key).key} ${clientOf(shape) === null ? shape.creator : ''}`;
+    const name = presenceName(meanings.audienceOf(key).key, shapes.shape(key));
     const presence = this.#presences.get(name) ?? { shape: key, transactions: 0, oldestAt: Infinity, days: [] };
     this.#presences.set(name, presence);
     return presence;
@@ -150,18 +148,8 @@ export class PeriodBehaviour implements RangeReader {
 
   /** Joins the parts of each hour. Returns whether the sums are small enough. */
   #join(): boolean {
-    this.#hours = [...Map.groupBy(this.#hours, ({ first }) => first.channel).values()].flatMap(joinedHours);
+    this.#hours = joinedByChannel(this.#hours);
     this.#entries = entriesOf(this.#hours);
     return this.#entries + this.#presences.size <= MAX_ENTRIES;
-  }
-}
-
-function addPresence(to: Presence, transactions: number, oldestAt: number, days: readonly number[]): void {
-  to.transactions += transactions;
-  to.oldestAt = Math.min(to.oldestAt, oldestAt);
-  for (const day of days) {
-    if (!to.days.includes(day)) {
-      to.days.push(day);
-    }
   }
 }

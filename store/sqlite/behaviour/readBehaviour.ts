@@ -1,11 +1,10 @@
-import { hasKnownClient } from '#trace/behaviour/acts.ts';
 import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
-import { mspIdOf } from '#trace/organizationOf.ts';
-import { isOwn, seenBy, type View } from '#trace/search/view.ts';
+import type { View } from '#trace/search/view.ts';
+import { shownBehaviour } from '../../core/sums/behaviour.ts';
 import type { Parts } from '../parts.ts';
 import { UnsettledTimes } from '../statistics/unsettledTimes.ts';
 import type { Level } from '../sums/sumTables.ts';
-import { decodeBehaviour } from './behaviourCodec.ts';
+import { decodeBehaviour } from '../../core/sums/behaviourCodec.ts';
 
 /** Requires a snapshot. */
 export function behaviourPeriods({ db, counts }: Parts): SummedPeriod[] {
@@ -37,24 +36,7 @@ export function behaviourSums(
 ): BehaviourSums | null {
   const sql = 'SELECT data FROM behaviour_sum WHERE width = ? AND start = ? AND stamp = ?';
   const data = db.get(sql, (to - from) * 1000, from * 1000, stamp)?.[0];
-  if (data === undefined) {
-    return null;
-  }
-  const { presences, hours } = decodeBehaviour(data as Uint8Array, withValues);
-  const shown = presences.flatMap(({ shape: key, transactions, oldestAt, days }) => {
-    const shape = shapes.shape(key);
-    const seen = view === undefined ? shape : seenBy(view, shape);
-    return seen === null ? [] : { transactions, oldestAt, days: hasKnownClient(seen) ? days : [] };
-  });
-  return {
-    oldestAt: Math.min(...shown.map(({ oldestAt }) => oldestAt)),
-    transactions: shown.reduce((sum, { transactions }) => sum + transactions, 0),
-    days: [...new Set(shown.flatMap(({ days }) => days))],
-    hours:
-      view === undefined
-        ? hours
-        : hours.filter(
-            ({ identity, first }) => view.channels?.includes(first.channel) !== false && isOwn(view, mspIdOf(identity)),
-          ),
-  };
+  return data === undefined
+    ? null
+    : shownBehaviour(decodeBehaviour(data as Uint8Array, withValues), (key: number) => shapes.shape(key), view);
 }

@@ -1,21 +1,20 @@
 import { predicateOf } from '#trace/search/predicate.ts';
-import { isOwn, seenBy, withoutNames } from '#trace/search/view.ts';
+import { seenBy } from '#trace/search/view.ts';
 import { conditionOf } from '../../core/searchQuery.ts';
-import { ActivityTotals, type Tally } from '../../core/statistics/activityTotals.ts';
+import type { ActivityTotals, Tally } from '../../core/statistics/activityTotals.ts';
 import { bucketAt, type TimeRange } from '../../core/statistics/slices.ts';
 import { TraceCounts } from '../../core/statistics/traceCounts.ts';
 import type { Buckets, Selection } from '../../core/statistics/traceSource.ts';
+import { addCalls, shownActivity } from '../../core/sums/terms.ts';
 import type { Parts } from '../parts.ts';
 import type { Sql } from '../shapeSql.ts';
 import { coverRange, eachSummary, TERM_WORK } from '../sums/coverRange.ts';
-import { callOf, type Names, type SummedKind } from '../sums/meanings.ts';
+import type { SummedKind } from '../sums/meanings.ts';
 import { WHOLE } from '../sums/periodSums.ts';
 import { BY_START, IN_RANGE, type Steps } from '../sums/steps.ts';
-import { type Measure, type StoredSum, Sum } from '../sums/sum.ts';
+import { type Measure, type StoredSum, Sum } from '../../core/sums/sum.ts';
 import { NOT_UNSETTLED } from '../unsettled.ts';
 import type { UnsettledTimes } from './unsettledTimes.ts';
-
-const NO_NAMES = { chaincode: null, function: null, creator: null, participants: [] };
 
 /** The exact counts of the traces that one question selects. */
 export class SelectedSums {
@@ -54,24 +53,11 @@ export class SelectedSums {
         counts.addTraces(bucketAt(range.from, buckets.bucketUs), kind, count);
       }
     }
-    for (const [term, { count }] of yield* this.#read('calls', buckets.range)) {
-      const { key, hasFailed, isOfBlock } = callOf(term);
-      counts.calls.add(hasFailed, key, count);
-      counts.blockCalls += isOfBlock ? count : 0;
-    }
-    return counts;
+    return addCalls(counts, yield* this.#read('calls', buckets.range));
   }
 
   *activity(range: TimeRange): Steps<ActivityTotals> {
-    const { view } = this.#selection;
-    const totals = new ActivityTotals();
-    for (const [term, tally] of yield* this.#read('activity', range)) {
-      const names = { ...NO_NAMES, ...(JSON.parse(term) as Names) };
-      const shown = view === undefined || isOwn(view, names.starter ?? null) ? names : withoutNames(view, names);
-      shown.participants.forEach((id) => totals.addParticipant(id, tally));
-      totals.addFunction(shown.chaincode, shown.function, tally);
-    }
-    return totals;
+    return shownActivity(yield* this.#read('activity', range), this.#selection.view);
   }
 
   *#read(measure: Measure, range: TimeRange, withDuration = false): Steps<ReadonlyMap<string, Tally>> {

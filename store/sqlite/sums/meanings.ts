@@ -1,10 +1,10 @@
 import { BoundedMap } from '#base/boundedMap.ts';
-import { starterOf } from '#trace/organizationOf.ts';
-import { audienceOf, shownClient } from '#trace/search/view.ts';
+import { audienceOf } from '#trace/search/view.ts';
 import { callKey, kindOf, type TraceKind } from '../../core/statistics/traceCounts.ts';
+import { activityTerms, callTerm, nodeTerm } from '../../core/sums/terms.ts';
 import type { Shapes } from '../shapes.ts';
 import type { CountedRow } from './coverRange.ts';
-import { type Measure, NO_TIME, type Sum, type Terms } from './sum.ts';
+import { type Measure, NO_TIME, type Sum, type Terms } from '../../core/sums/sum.ts';
 
 /** A term of `kinds` as JSON. */
 export type SummedKind = TraceKind & { readonly hasDuration?: true };
@@ -16,24 +16,6 @@ export interface Calls extends Terms {
   readonly keys: readonly (string | null)[];
   readonly shared: Calls | null;
 }
-
-const callTerm = (key: string, hasFailed: boolean, isOfBlock: boolean) => `${+hasFailed}${+isOfBlock}${key}`;
-export const callOf = (term: string) => ({
-  hasFailed: term[0] === '1',
-  isOfBlock: term[1] === '1',
-  key: term.slice(2),
-});
-
-/** A term of `activity` as JSON: a function or a participant, with what decides whether a view hides its name. */
-export interface Names {
-  readonly starter?: string | null;
-  readonly chaincode?: string | null;
-  readonly function?: string | null;
-  readonly creator?: string | null;
-  readonly participants?: string[];
-}
-
-const namesTerm = (names: Names) => JSON.stringify(names);
 
 /** Traces that the same views show. */
 export interface Audience {
@@ -63,7 +45,7 @@ export class Meanings {
   readonly #nodes = cached(
     1000,
     (json: string): Terms => ({
-      own: (JSON.parse(json) as string[]).map((id) => this.#text(namesTerm({ participants: [id] }))),
+      own: (JSON.parse(json) as string[]).map((id) => this.#text(nodeTerm(id))),
       shared: null,
     }),
   );
@@ -95,19 +77,8 @@ export class Meanings {
   }
 
   #readActivity(key: number): Terms {
-    const shape = this.#shapes.shape(key);
-    const { chaincode, creator, participants } = shape;
-    const starter = starterOf(shape);
-    // These become one participant if the creator's name is hidden.
-    const clients = creator === null ? [] : [creator, ...shownClient(creator)];
-    const own: Names[] = [
-      { starter, chaincode, function: shape.function },
-      { starter, creator, participants: participants.filter((id) => clients.includes(id)) },
-    ];
-    return {
-      own: own.map((names) => this.#text(namesTerm(names))),
-      shared: this.#nodes(JSON.stringify(participants.filter((id) => !clients.includes(id)))),
-    };
+    const { own, nodes } = activityTerms(this.#shapes.shape(key));
+    return { own: own.map(this.#text), shared: this.#nodes(JSON.stringify(nodes)) };
   }
 }
 

@@ -2,7 +2,7 @@ import type { TimeRange } from '../../core/statistics/slices.ts';
 import type { Parts } from '../parts.ts';
 import { coverRange, eachSummary, type RangeReader, TERM_WORK } from './coverRange.ts';
 import { BY_START, type Steps } from './steps.ts';
-import { MEASURES, type StoredSum, Sum } from './sum.ts';
+import { MEASURES, type StoredSum, Sum } from '../../core/sums/sum.ts';
 import type { Level } from './sumTables.ts';
 
 /** With more in a channel, their sums would take more room than the summaries. The period then has only those of whole channels. */

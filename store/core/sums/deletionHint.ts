@@ -1,11 +1,11 @@
 import type { StoredRecord } from '#trace/record/record.ts';
-import { listOf } from '../../core/keyUses.ts';
+import { listOf } from '../keyUses.ts';
 
 export const NO_DELETIONS = 0;
 const NO_KEYS = 1;
 
 /**
- * The column `summary.deletions`, with which sums need not decode the records of most transactions again. Null if the transaction's key set
+ * Stored with a summary, so that sums need not decode the records of most transactions again. Null if the transaction's key set
  * has to tell, as for the summaries of earlier formats.
  */
 export type DeletionHint = typeof NO_DELETIONS | typeof NO_KEYS | null;

@@ -1,7 +1,7 @@
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
-import { addTally, type Tally } from '../../core/statistics/activityTotals.ts';
+import { addTally, type Tally } from '../statistics/activityTotals.ts';
 
-/** What is summed. Each is a column of `period_sum`, and meanings.ts defines its terms. */
+/** What is summed. A term of `kinds` is a `TraceKind` as JSON, and terms.ts defines the others. */
 export const MEASURES = ['kinds', 'calls', 'activity'] as const;
 export type Measure = (typeof MEASURES)[number];
 
@@ -57,13 +57,17 @@ export class Sum {
     return this.#tallies;
   }
 
-  encode(): StoredSum {
-    const json = JSON.stringify(
+  json(): string {
+    return JSON.stringify(
       Array.from(
         this.tallies(),
         ([term, { count, first, last }]): Entry => (first < 0 ? [term, count] : [term, count, first, last - first]),
       ),
     );
+  }
+
+  encode(): StoredSum {
+    const json = this.json();
     return json.length > MAX_PLAIN ? zstdCompressSync(json) : json;
   }
 }

@@ -3,25 +3,29 @@ import { HOUR_MS } from '#base/timeUnits.ts';
 import { addValues, type Hour, type Moment } from '#trace/behaviour/hours.ts';
 
 /** Transactions that the same views show, and whose creators they name or hide alike. */
-export interface Presence {
+export interface Presence<Shape = number> {
   /** Stands for all of them. */
-  readonly shape: number;
+  readonly shape: Shape;
   transactions: number;
   oldestAt: number;
   readonly days: number[];
 }
 
-/** The column `behaviour_sum.data`. */
-export interface StoredBehaviour {
-  readonly presences: readonly Presence[];
+/** What clients did in a period. SQLite stores the keys of shapes. */
+export interface StoredBehaviour<Shape = number> {
+  readonly presences: readonly Presence<Shape>[];
   /** Each is of one channel. */
   readonly hours: readonly Hour[];
 }
 
 /** Hours are one flat list of numbers, which is parsed several times faster than objects. Texts are positions in `texts`. */
-type Json = readonly [presences: readonly Presence[], texts: readonly string[], numbers: readonly number[]];
+type Json<Shape> = readonly [
+  presences: readonly Presence<Shape>[],
+  texts: readonly string[],
+  numbers: readonly number[],
+];
 
-export function encodeBehaviour({ presences, hours }: StoredBehaviour): Uint8Array {
+export function encodeBehaviour({ presences, hours }: StoredBehaviour<unknown>): Uint8Array {
   const texts = new Map<string, number>();
   const numbers: number[] = [];
   const text = (one: string) => texts.get(one) ?? texts.set(one, texts.size).size - 1;
@@ -42,12 +46,12 @@ export function encodeBehaviour({ presences, hours }: StoredBehaviour): Uint8Arr
       addMoment(maxIn);
     });
   }
-  const json: Json = [presences, [...texts.keys()], numbers];
+  const json: Json<unknown> = [presences, [...texts.keys()], numbers];
   return zstdCompressSync(JSON.stringify(json), { params: { [constants.ZSTD_c_compressionLevel]: 1 } });
 }
 
-export function decodeBehaviour(data: Uint8Array, withValues: boolean): StoredBehaviour {
-  const [presences, texts, numbers] = JSON.parse(zstdDecompressSync(data).toString()) as Json;
+export function decodeBehaviour<Shape = number>(data: Uint8Array, withValues: boolean): StoredBehaviour<Shape> {
+  const [presences, texts, numbers] = JSON.parse(zstdDecompressSync(data).toString()) as Json<Shape>;
   const hours: Hour[] = [];
   let [at, channel, number] = [0, '', 0];
   const next = () => numbers[at++]!;
