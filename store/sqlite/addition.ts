@@ -5,7 +5,7 @@ export interface Addition {
   /** A table, index or trigger that `create` makes. */
   readonly name: string;
   /** Runs while the file is opened, so it leaves work that grows with the history to later steps. */
-  readonly create: string;
+  readonly create: string | ((db: Database) => string);
   /** Temporary tables or views that take its place beside a read-only file. */
   readonly substitute?: string;
 }

@@ -30,6 +30,8 @@ const POLL_MS = 3;
 const TURN_MS = 200;
 const GAP_MS = 5;
 const NEVER_SET = new Int32Array(new SharedArrayBuffer(4));
+/** A write-ahead log is cut to this size when it restarts. */
+export const LOG_BYTES = 64 * 1024 * 1024;
 
 /**
  * The connection. Sets the pragmas, prepares each statement once, does not nest transactions, and converts SQLite's errors to `StoreError`.
@@ -45,6 +47,8 @@ export class Database {
   readonly #busyTimeoutMs: number;
   /** When the current run of writes began and when its last write ended (`performance.now`). */
   #turn = { began: 0, ended: -Infinity };
+  /** The size of the log when a reader last kept it from restarting. */
+  #heldLogBytes = 0;
   #closed = false;
 
   constructor(path: string, options: DatabaseOptions = {}) {
@@ -94,6 +98,20 @@ export class Database {
     this.#db.exec(sql);
   }
 
+  /** Runs a statement that changes `sqlite_schema`. */
+  editSchema(sql: string, ...values: SQLInputValue[]): void {
+    // Newer releases of Node forbid it by default.
+    const db = this.#db as { enableDefensive?(isOn: boolean): void };
+    db.enableDefensive?.(false);
+    try {
+      this.exec('PRAGMA writable_schema = ON');
+      this.#db.prepare(sql).run(...values);
+    } finally {
+      this.exec('PRAGMA writable_schema = RESET');
+      db.enableDefensive?.(true);
+    }
+  }
+
   run(sql: string, ...values: SQLInputValue[]): number {
     return Number(this.prepare(sql).run(...values).changes);
   }
@@ -117,6 +135,7 @@ export class Database {
    * callback must be synchronous.
    */
   write<T>(work: () => T): T {
+    this.#limitLog();
     this.#lock();
     try {
       return this.#commit(work);
@@ -137,12 +156,7 @@ export class Database {
 
   /** Empties the write-ahead log, which has earlier versions of pages. Gives up soon if another connection uses it. */
   emptyLog(): void {
-    this.exec(`PRAGMA busy_timeout = ${POLL_MS}`);
-    try {
-      this.exec('PRAGMA wal_checkpoint(TRUNCATE)');
-    } finally {
-      this.exec(`PRAGMA busy_timeout = ${this.#busyTimeoutMs}`);
-    }
+    this.#checkpoint('TRUNCATE');
   }
 
   /** A number that changes whenever another connection writes. */
@@ -151,11 +165,7 @@ export class Database {
   }
 
   bytes(): number {
-    const pages = this.number('PRAGMA page_count') * this.number('PRAGMA page_size');
-    if (this.path === ':memory:') {
-      return pages;
-    }
-    return pages + (statSync(`${this.path}-wal`, { throwIfNoEntry: false })?.size ?? 0);
+    return this.number('PRAGMA page_count') * this.number('PRAGMA page_size') + this.#logBytes();
   }
 
   close(): void {
@@ -165,6 +175,38 @@ export class Database {
     this.#closed = true;
     this.#statements.clear();
     this.#db.close();
+  }
+
+  #logBytes(): number {
+    return this.path === ':memory:' ? 0 : (statSync(`${this.path}-wal`, { throwIfNoEntry: false })?.size ?? 0);
+  }
+
+  /** Returns false if another connection prevented it. */
+  #checkpoint(mode: 'RESTART' | 'TRUNCATE'): boolean {
+    this.exec(`PRAGMA busy_timeout = ${POLL_MS}`);
+    try {
+      return this.number(`PRAGMA wal_checkpoint(${mode})`) === 0;
+    } finally {
+      this.exec(`PRAGMA busy_timeout = ${this.#busyTimeoutMs}`);
+    }
+  }
+
+  /**
+   * The log restarts only while no snapshot uses it, and the steps of a long question in another thread leave no such moment. So a writer
+   * waits for two of them to end. A longer snapshot, such as that of a backup, delays it once for each `LOG_BYTES`.
+   */
+  #limitLog(): void {
+    const bytes = this.readOnly ? 0 : this.#logBytes();
+    this.#heldLogBytes = bytes <= LOG_BYTES ? 0 : this.#heldLogBytes;
+    if (bytes <= this.#heldLogBytes + LOG_BYTES) {
+      return;
+    }
+    for (let waited = 0; waited < TURN_MS; waited += POLL_MS) {
+      if (this.#checkpoint('RESTART')) {
+        return;
+      }
+    }
+    this.#heldLogBytes = bytes;
   }
 
   #lock(): void {

@@ -3,7 +3,7 @@ import { hasAddition, type Addition } from './addition.ts';
 import { ARRIVALS } from './arrivals.ts';
 import { BEHAVIOUR_TABLE } from './behaviour/behaviourTable.ts';
 import { CONTENTS_INDEX } from './contentsIndex/segments.ts';
-import type { Database } from './database.ts';
+import { type Database, LOG_BYTES } from './database.ts';
 import { DEPENDENCES } from './dependences.ts';
 import { moveFormerSeals } from './formerSeals.ts';
 import { HISTORY_INDEXES } from './historyIndexes.ts';
@@ -264,7 +264,7 @@ export function migrate(db: Database): void {
   if (db.path !== ':memory:') {
     db.exec('PRAGMA journal_mode = WAL');
   }
-  db.exec('PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 4000; PRAGMA journal_size_limit = 67108864');
+  db.exec(`PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 4000; PRAGMA journal_size_limit = ${LOG_BYTES}`);
   // Contents that a mask replaced or retention deleted must not stay in freed space. Inserts free space too, so it is always on.
   db.exec('PRAGMA secure_delete = ON');
   const isWhole = hasQueue(db) && hasKeyTables(db) && hasReadBases(db) && hasIncidentTable(db);
@@ -288,7 +288,7 @@ export function migrate(db: Database): void {
         db.exec(INCIDENT_TABLE);
       }
       for (const { create } of lacking()) {
-        db.exec(create);
+        db.exec(typeof create === 'string' ? create : create(db));
       }
       db.exec(`PRAGMA application_id = ${APPLICATION_ID}; PRAGMA user_version = ${SCHEMA_VERSION}`);
     });

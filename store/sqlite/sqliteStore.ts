@@ -35,6 +35,7 @@ import { dropIncidents, incidentRows, incidentStamp, incidentVersions, saveIncid
 import { addToJournal, readJournal } from './journal.ts';
 import { FollowedFile } from './followedFile.ts';
 import { checkFormerResolutions } from './formerResolution.ts';
+import { HISTORY_INDEXES } from './historyIndexes.ts';
 import { IdScan } from './idScan.ts';
 import { Parts } from './parts.ts';
 import { dueInMs, readBacklog, refreshChunk, settleChunk } from './refresh.ts';
@@ -43,10 +44,11 @@ import { rowsOf } from './rows.ts';
 import { SearchRun, type SearchRunOptions } from './search.ts';
 import { SqliteTraceSource } from './statistics/traceSource.ts';
 import { writeVersion } from './statistics/unsettledTimes.ts';
+import { continueIndexes } from './steppedIndex.ts';
 import { SumWriter } from './sums/sumWriter.ts';
 
 /** A step of each kind of background work takes about as long as refreshing this many traces. */
-const TRACES_PER_STEP = { shortenedIds: 250, contents: 500, sums: 100 };
+const TRACES_PER_STEP = { indexes: 100, shortenedIds: 250, contents: 500, sums: 100 };
 /** A search stops at the limit of a count. Beyond this one, sums are faster. */
 const MAX_SEARCHED_COUNT = 50_000;
 
@@ -66,10 +68,11 @@ export interface SqliteStoreOptions extends StoreFileOptions {
 export async function openSqliteStore(path: string, options?: SqliteStoreOptions): Promise<TraceStore> {
   const backend = new SqliteBackend(path, options);
   const store = storeOver(backend);
+  const channels = store.channels.bind(store);
   // One request asks for these several times, above all that of a limited account.
   return Object.assign(store, {
     nodes: backend.untilWritten(store.nodes.bind(store)),
-    channels: backend.untilWritten(store.channels.bind(store)),
+    channels: backend.untilWritten(() => backend.prepareTotals().then(channels)),
     certificates: backend.untilWritten(store.certificates.bind(store)),
   });
 }
@@ -123,6 +126,11 @@ class SqliteBackend implements Backend {
     };
   }
 
+  /** Lets other work run while the traces of an earlier format are counted. */
+  async prepareTotals(): Promise<void> {
+    await this.#repeat(Infinity, () => this.#parts.counts.prepareTotals());
+  }
+
   async append(records: readonly StoredRecord[], checkpoints?: ReadonlyMap<string, string>): Promise<AppendResult> {
     return this.#do((wasReopened) => {
       // Writers get an error first, because they may have to send earlier records again.
@@ -148,6 +156,9 @@ class SqliteBackend implements Backend {
         await setImmediate();
       }
     }
+    const isBuilding = await this.#repeat(limit / TRACES_PER_STEP.indexes, () =>
+      continueIndexes(this.#parts.db, HISTORY_INDEXES),
+    );
     const isChecking = await this.#repeat(limit / TRACES_PER_STEP.shortenedIds, () =>
       checkFormerResolutions(this.#parts),
     );
@@ -166,7 +177,7 @@ class SqliteBackend implements Backend {
     const isSumming =
       this.#do(() => this.#current.sums.isDueAfter(refreshed, remaining)) &&
       (await this.#repeat(limit / TRACES_PER_STEP.sums, () => this.#current.sums.step()));
-    const due = isChecking || isIndexing || isSumming ? 0 : this.#do(() => dueInMs(this.#parts, quietMs));
+    const due = isBuilding || isChecking || isIndexing || isSumming ? 0 : this.#do(() => dueInMs(this.#parts, quietMs));
     return { refreshed, remaining, ...(due !== null && { dueInMs: due }) };
   }
 
@@ -289,6 +300,8 @@ class SqliteBackend implements Backend {
   }
 
   async dropBefore(time: string): Promise<{ readonly records: number; readonly traces: number }> {
+    // Without them, each step would read all transactions.
+    await this.#repeat(Infinity, () => continueIndexes(this.#parts.db, HISTORY_INDEXES));
     const dropped = await this.#drop(this.#do(() => new Retention(this.#parts, time)));
     this.#do(() => dropIncidents(this.#parts.db, time));
     return dropped;
@@ -306,6 +319,7 @@ class SqliteBackend implements Backend {
   }
 
   async info(): Promise<StoreInfo> {
+    await this.prepareTotals();
     return this.#read(() => {
       const { db } = this.#parts;
       return {

@@ -2,6 +2,7 @@ import { sampleBound } from '../../core/statistics/durationSample.ts';
 import { type Database, IN_LIST } from '../database.ts';
 import { BY_START } from './steps.ts';
 import { DEPTHS, type Level, MIN_DEPTH, periodStart } from './sumTables.ts';
+import { sumOf, TotalsScan } from './totalsScan.ts';
 
 const CHANGED = `tx ${IN_LIST} AND +tx > (SELECT last FROM uncounted)`;
 const DEPTH = [MIN_DEPTH - 1, ...DEPTHS.map((depth) => `(tie < ${sampleBound(2 ** depth)})`)].join(' + ');
@@ -13,9 +14,11 @@ const startsOf = (some: readonly number[], width: number) => [...new Set(some.ma
 export class SummaryCounts {
   readonly levels: readonly Level[];
   readonly #db: Database;
+  readonly #scan: TotalsScan;
 
   constructor(db: Database, levels: readonly Level[]) {
     this.#db = db;
+    this.#scan = new TotalsScan(db);
     this.levels = levels;
   }
 
@@ -59,19 +62,20 @@ export class SummaryCounts {
     this.afterInsert(keys);
   }
 
+  /** Returns whether more calls are needed before `byChannel` and `total` answer at once. */
+  prepareTotals(): boolean {
+    return !this.isComplete() && this.#scan.step();
+  }
+
   /** Number of traces by the key of their channel. */
   byChannel(): Map<number, number> {
-    const sql = this.isComplete()
-      ? 'SELECT channel, traces FROM channel_total'
-      : `SELECT shape.channel, sum(n) FROM (SELECT shape, count(*) AS n FROM summary GROUP BY shape) AS counted
-         JOIN shape ON shape.key = counted.shape GROUP BY 1`;
-    return new Map(this.#db.all(sql) as [number, number][]);
+    return this.isComplete()
+      ? new Map(this.#db.all('SELECT channel, traces FROM channel_total') as [number, number][])
+      : this.#scan.byChannel();
   }
 
   total(): number {
-    return this.#db.number(
-      this.isComplete() ? 'SELECT sum(traces) FROM channel_total' : 'SELECT count(*) FROM summary',
-    );
+    return sumOf(this.byChannel());
   }
 
   isWorthSumming({ width, minTraces }: Level, start: number): boolean {

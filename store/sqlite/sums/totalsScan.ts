@@ -1,0 +1,53 @@
+import type { Database } from '../database.ts';
+
+/** Entries of the index per step, which takes some 20 ms. */
+const STEP = 100_000;
+/** A count of more than a step is reused for this long per trace, so counting takes a few percent of the time. */
+const VALID_MS = 0.005;
+
+type Totals = Map<number, number>;
+type Place = readonly [shape: number, started: number];
+
+const NEXT = `SELECT shape, started FROM summary INDEXED BY summary_shape WHERE (shape, started) > (?, ?)
+  ORDER BY shape, started LIMIT 1 OFFSET ?`;
+const COUNT = `SELECT channel, sum(n) FROM (SELECT shape, count(*) AS n FROM summary INDEXED BY summary_shape
+  WHERE (shape, started) > (?, ?) AND (shape, started) <= (?, ?) GROUP BY shape) CROSS JOIN shape ON shape.key = shape GROUP BY 1`;
+
+/** Counts the traces of each channel while `channel_total` lacks those of an earlier format. Concurrent questions share its steps. */
+export class TotalsScan {
+  readonly #db: Database;
+  readonly #step: number;
+  #begun: { readonly after: Place; readonly totals: Totals } | null = null;
+  #last: { readonly totals: Totals; readonly validUntil: number } = { totals: new Map(), validUntil: -Infinity };
+
+  constructor(db: Database, step = STEP) {
+    this.#db = db;
+    this.#step = step;
+  }
+
+  /** Returns whether more steps are needed before `byChannel` answers at once. */
+  step(): boolean {
+    if (performance.now() < this.#last.validUntil) {
+      return false;
+    }
+    const { after, totals } = this.#begun ?? { after: [-1, 0], totals: new Map() as Totals };
+    const end = this.#db.get(NEXT, ...after, this.#step) as Place | undefined;
+    for (const [channel, traces] of this.#db.all(COUNT, ...after, ...(end ?? [Infinity, 0])) as [number, number][]) {
+      totals.set(channel, (totals.get(channel) ?? 0) + traces);
+    }
+    if (end === undefined) {
+      const validMs = this.#begun === null ? -Infinity : sumOf(totals) * VALID_MS;
+      this.#last = { totals, validUntil: performance.now() + validMs };
+    }
+    this.#begun = end === undefined ? null : { after: end, totals };
+    return end !== undefined;
+  }
+
+  /** By the key of the channel. */
+  byChannel(): Totals {
+    while (this.step()) {}
+    return this.#last.totals;
+  }
+}
+
+export const sumOf = (totals: Totals): number => totals.values().reduce((sum, traces) => sum + traces, 0);
