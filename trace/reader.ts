@@ -32,6 +32,11 @@ export interface Backlog {
   readonly past?: { readonly transactions: number; readonly until: string };
 }
 
+export interface BacklogOptions {
+  /** Only `transactions` is needed, which costs a cluster less. */
+  readonly isOnlyCount?: boolean;
+}
+
 export interface FindOptions {
   readonly channel?: string;
   readonly limit?: number;
@@ -141,7 +146,7 @@ export interface LimitedReader extends TraceReader {
 /** A reader that shows everything, also what incidents are derived from. */
 export interface WholeReader extends TraceReader {
   /** Cheap enough to call every second. Writes nothing, so it also works on a read-only store. */
-  backlog(): Promise<Backlog>;
+  backlog(options?: BacklogOptions): Promise<Backlog>;
   /** All checkpoints whose key starts with `prefix`. */
   checkpoints(prefix?: string): Promise<Map<string, string>>;
   /** The records about these blocks, by block number. Blocks without records are absent. */

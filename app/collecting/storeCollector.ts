@@ -134,7 +134,7 @@ export class StoreCollector implements RunningCollector {
         store: {
           checkpoints: (prefix) => store.checkpoints(prefix),
           refresh: (how) => store.refresh(how),
-          backlog: () => store.backlog(),
+          backlog: (how) => store.backlog(how),
           append: async (records, checkpoints = new Map()) => {
             if (generation !== this.#generation) {
               throw new StoreError('gone', 'The store has been replaced.');

@@ -161,7 +161,7 @@ export class History {
     const yieldsUntil = performance.now() + MAX_YIELD_MS;
     const mustWait = async () =>
       (this.#areSourcesBehind() && performance.now() < yieldsUntil) ||
-      ((await store.backlog?.())?.transactions ?? 0) > this.#options.maxBacklog;
+      ((await store.backlog?.({ isOnlyCount: true }))?.transactions ?? 0) > this.#options.maxBacklog;
     while (!signal.aborted && (await orAborted(mustWait(), signal))) {
       // New blocks need their definitions however long the past waits.
       await this.#prepare();

@@ -2,19 +2,20 @@ import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import { StoreError } from '../errors.ts';
 import type { AppendResult } from '../traceStore.ts';
+import type { AppendedDocument } from './appended.ts';
 import { writeCheckpoints } from './checkpoints.ts';
 import { type StoredContents, writeContents } from './contents.ts';
 import type { Parts } from './parts.ts';
 import { needsWrapping, wrap } from './recordDocument.ts';
 import { kindOf } from '../core/recordKind.ts';
-import { Watermarks } from './watermarks.ts';
+import { Watermarks, writtenWatermarks } from './watermarks.ts';
 
 const RECORD_ID = /^[0-9a-f]{16}$/;
 /** Number of concurrent requests. A shard processes each request in one thread. */
 const AT_ONCE = 4;
-/** Maximum length of a request in characters, and minimum length before a batch is split into several. */
+/** Maximum length of a request in characters, and minimum length before a batch is split into several. Each makes a segment. */
 const LONGEST_REQUEST = 2 << 20;
-const SHORTEST_REQUEST = 128 << 10;
+const SHORTEST_REQUEST = 512 << 10;
 const MAX_PARTIAL_WRITES = 100_000;
 
 /** A document to be sent. */
@@ -39,6 +40,7 @@ export class Appender {
    */
   readonly #before = new Set<string>();
   readonly #now = new Set<string>();
+  readonly #watermarks = writtenWatermarks();
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -66,12 +68,14 @@ export class Appender {
       (kindOf(record) === 'network' ? facts : ofTraces).push(item);
       watermarks.add(record);
     }
+    const created: AppendedDocument[] = [];
     const written = await settled([
-      this.#create(names.records, ofTraces),
+      this.#create(names.records, ofTraces, created),
       this.#create(names.network, facts),
       writeContents(cluster, contents),
-      cluster.write(watermarks.lines(names), [names.state, names.blocks]).then(() => 0),
+      watermarks.write(cluster, this.#watermarks).then(() => 0),
     ]);
+    this.#parts.appended.add(created);
     const added = written.reduce((sum, count) => sum + count, 0);
     if (checkpoints !== undefined) {
       await writeCheckpoints(this.#parts, checkpoints);
@@ -93,13 +97,13 @@ export class Appender {
   }
 
   /** Returns the number of new records. */
-  async #create(index: string, items: readonly Item[]): Promise<number> {
+  async #create(index: string, items: readonly Item[], created: AppendedDocument[] = []): Promise<number> {
     const chunks = chunksOf(items);
     let added = 0;
     const work = async () => {
       for (let chunk = chunks.shift(); chunk !== undefined; chunk = chunks.shift()) {
         // Not `added += await …`, which would add to the value from before the other requests finished.
-        const count = await this.#send(index, chunk);
+        const count = await this.#send(index, chunk, created);
         added += count;
       }
     };
@@ -107,19 +111,22 @@ export class Appender {
     return added;
   }
 
-  async #send(index: string, chunk: readonly Item[]): Promise<number> {
+  async #send(index: string, chunk: readonly Item[], created: AppendedDocument[]): Promise<number> {
     const { cluster } = this.#parts;
     let added = 0;
     for (let rest = chunk; rest.length > 0; ) {
       const items = await cluster.bulk(rest.map(({ line }) => line).join(''), index, {
         isAlias: index === cluster.names.records,
+        withPlaces: true,
       });
       const again: Item[] = [];
       let refusal: StoreError | null = null;
       for (const [n, item] of rest.entries()) {
         const answer = items[n] ?? { status: 500 };
-        const { status, error, repeated = false } = answer;
+        const { status, error, repeated = false, _index: place = index, _seq_no: seqNo = -1 } = answer;
         if (status < 300) {
+          const json = item.line.slice(item.line.indexOf('\n'));
+          created.push({ index: place, seqNo, id: item.id, json, time: item.record['@timestamp'] });
           added++;
           this.#now.add(item.id);
         } else if (status === 409) {

@@ -1,9 +1,13 @@
-import type { Backlog } from '../traceStore.ts';
+import { approximateTime } from '#base/timestamps.ts';
+import type { Backlog, BacklogOptions } from '#trace/reader.ts';
+import { PRESENT_US } from '../core/present.ts';
+import { isWriteRefused } from '../errors.ts';
 import { readFollower } from './changes.ts';
 import { markTotal, outdatedMark } from './concerned.ts';
 import type { FollowerDocument } from './documents.ts';
-import { headsOf } from './feed.ts';
+import { headsOf, indexOf, isOnlyShard } from './feed.ts';
 import type { Parts } from './parts.ts';
+import { readPresent, type UnreadByAge, unreadByAge } from './past.ts';
 import { type Positions, Unread } from './unread.ts';
 
 const MAX_SAMPLES = 1000;
@@ -54,24 +58,56 @@ export class BacklogReader {
     this.#parts = parts;
   }
 
-  async read(): Promise<Backlog> {
+  async read({ isOnlyCount = false }: BacklogOptions = {}): Promise<Backlog> {
     const follower = await readFollower(this.#parts.cluster);
     if (follower === null) {
       return { transactions: 0, oldestAt: null };
     }
     const { count, heads } = await waitingOf(this.#parts, follower);
-    const unread = new Unread(follower, heads).count;
-    const isWaiting = (then: Positions) =>
-      new Unread(follower, Object.fromEntries(Object.keys(heads).map((shard) => [shard, then[shard] ?? -1]))).count > 0;
-    const samples = [...this.#samples.slice(0, MAX_SAMPLES), { at: this.#parts.now() / 1000, heads }];
-    const first = samples.findIndex((sample) => isWaiting(sample.heads));
-    this.#samples = first < 0 ? [] : samples.slice(first);
-    const [oldest] = this.#samples;
+    const unread = new Unread(follower, heads);
     const { idsPerRecord = 1, pending = 0 } = follower;
-    const estimate = unread > 0 ? Math.ceil(unread * idsPerRecord) : count;
+    const estimate = unread.count > 0 ? Math.ceil(unread.count * idsPerRecord) : count;
+    const transactions = count === 0 ? 0 : Math.max(1, estimate, pending);
+    if (isOnlyCount) {
+      return { transactions, oldestAt: null };
+    }
+    const ages = await this.#agesOf(unread, heads);
+    const firsts = [...unread.gaps].map(([shard, gaps]) => ({ shard, first: gaps[0]![0] + 1, ...ages.get(shard) }));
+    const isWaiting = (then: Positions) => firsts.some(({ shard, first }) => (then[shard] ?? -1) >= (first ?? Infinity));
+    const samples = [...this.#samples.slice(0, MAX_SAMPLES), { at: this.#parts.now() / 1000, heads }];
+    const since = samples.findIndex((sample) => isWaiting(sample.heads));
+    this.#samples = since < 0 ? [] : samples.slice(since);
+    const [oldest] = this.#samples;
+    const until = Math.max(...ages.values().map((age) => age.until ?? -Infinity));
+    const present = Math.ceil((transactions * ages.values().reduce((sum, age) => sum + age.present, 0)) / unread.count);
     return {
-      transactions: count === 0 ? 0 : Math.max(1, estimate, pending),
+      transactions,
       oldestAt: oldest === undefined ? null : new Date(oldest.at).toISOString(),
+      ...(until >= 0 && { past: { transactions: Math.max(1, transactions - present), until: new Date(until).toISOString() } }),
     };
+  }
+
+  /** By shard. Empty if all records are known to be of the present. */
+  async #agesOf(unread: Unread, heads: Positions): Promise<ReadonlyMap<string, UnreadByAge>> {
+    const { cluster, appended } = this.#parts;
+    const { network, records } = cluster.names;
+    const shards = [...unread.gaps].filter(([shard]) => indexOf(shard) !== network);
+    const yesterday = this.#parts.now() - PRESENT_US;
+    const areRecent = shards.every(
+      ([shard, gaps]) =>
+        isOnlyShard(shard, heads) &&
+        gaps.every((gap) => appended.within(shard, gap)?.every(({ time }) => approximateTime(time) >= yesterday) === true),
+    );
+    const present = areRecent ? null : await readPresent(this.#parts);
+    if (present === null) {
+      return new Map();
+    }
+    await cluster.refresh(records).catch((error: unknown) => {
+      // Credentials for monitoring may not refresh, and see the records a few seconds later.
+      if (!isWriteRefused(error)) {
+        throw error;
+      }
+    });
+    return new Map(await Promise.all(shards.map(async ([shard, gaps]) => [shard, await unreadByAge(cluster, shard, gaps, present)] as const)));
   }
 }

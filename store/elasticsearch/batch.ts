@@ -21,6 +21,8 @@ import { blockLines, type Workload } from './workload.ts';
 const STEP = SHARE * SHARES_AT_ONCE;
 /** Limit of the growing pauses in which the leader waits for other processes. */
 const MAX_WAIT_MS = 500;
+/** Publishing makes a segment, which the cluster must merge later. */
+const PUBLISH_EVERY_MS = 3000;
 
 /** A share that was offered and is not done. */
 interface OpenShare {
@@ -51,6 +53,7 @@ export class Batch {
   #world: World | null = null;
   /** As of the start of the step. Later, a failed renewal may have read the document of the next leader. */
   #follower: FollowerDocument;
+  #publishedAt = performance.now();
   #isBegun = false;
   #isDone = false;
   /** IDs in the shares that the leader and that other processes have done. */
@@ -96,9 +99,10 @@ export class Batch {
   /**
    * Summarises at most `limit` IDs, or waits briefly for other processes, and starts a new turn. If the lease is no longer this process's
    * afterwards and the batch is not done, it must be dropped.
+   * @param mayDelay whether the caller comes again, and needs no summaries until then
    * @param atEnd runs while no process writes summaries
    */
-  async step(limit: number, atEnd: () => Promise<void>): Promise<Summarised[]> {
+  async step(limit: number, mayDelay: boolean, atEnd: () => Promise<void>): Promise<Summarised[]> {
     const lease = this.#lease;
     const { cluster } = this.#parts;
     const { names } = cluster;
@@ -109,15 +113,17 @@ export class Batch {
       await this.#collect();
       const isOver = work.isDone && !this.hasShares && this.#returned.length === 0;
       const isLastOfCall = own.done.reduce((room, { count }) => room - count, limit) < SHARE;
-      // When a revision is published, its changes must be visible.
-      if (isOver || isLastOfCall) {
-        await cluster.show(names.traces, names.blocks);
+      const isDue = isOver || (isLastOfCall && (!mayDelay || performance.now() - this.#publishedAt > PUBLISH_EVERY_MS));
+      // When a revision is published, its changes must be visible. Those of blocks already are.
+      if (isDue) {
+        await cluster.show(names.traces);
+        this.#publishedAt = performance.now();
       }
       if (isOver) {
         await work.commit();
         await atEnd();
       }
-      return { ...own, isShown: isOver || isLastOfCall, isDone: isOver };
+      return { ...own, isShown: isDue, isDone: isOver };
     });
     const [oldest] = this.#open.values();
     const isKept = await lease.change({
@@ -163,7 +169,7 @@ export class Batch {
       const second = work.take(Math.min(limit - first.length, SHARE));
       return this.#summariseOwn([first, second], false);
     }
-    const done = await this.#worker.work(free, limit);
+    const done = await this.#worker.work(free, limit, work.records);
     this.#shared.own += done.reduce((sum, { count }) => sum + count, 0);
     // Other processes have the last shares.
     for (let ms = LOOK_MS; done.length === 0 && ms < MAX_WAIT_MS && this.hasShares; ms *= 2) {
@@ -191,8 +197,8 @@ export class Batch {
     const blocks = await this.#work.fill();
     const revision = () => (this.#used = ++this.#revisions.given);
     await cluster.write(blockLines(names.blocks, blocks, { turn: this.#follower.turn, revision }), [names.blocks]);
-    // The state of transactions that are in no block depends on later blocks, and that of all on heights that were just written.
-    await cluster.show(names.blocks, names.state);
+    // The state of transactions that are in no block depends on later blocks. The next batch reads their times.
+    await cluster.show(names.blocks);
     this.#world = null;
   }
 
@@ -204,7 +210,7 @@ export class Batch {
       return { done: [], ids: [] };
     }
     this.#world ??= await readWorld(this.#parts, this.#work.network);
-    const turn = { ...this.#turn(force), revisions, world: this.#world };
+    const turn = { ...this.#turn(force), revisions, world: this.#world, known: this.#work.records };
     const done = await Promise.all(some.map(async (ids) => summariseIds(this.#parts, ids, turn)));
     this.#used = revisions.given > before ? revisions.given : this.#used;
     this.#work.add(done.flatMap(({ related }) => related));

@@ -1,4 +1,5 @@
 import type { StoredRecord } from '#trace/record/record.ts';
+import { NO_RECORDS } from './batchRecords.ts';
 import type { Cluster, Hit } from './cluster.ts';
 import { unwrap } from './recordDocument.ts';
 import { BLOCK_POINTS, kindOf } from '../core/recordKind.ts';
@@ -9,14 +10,16 @@ export async function blockRecords(
   cluster: Cluster,
   channel: string,
   numbers: readonly number[],
+  known = NO_RECORDS,
 ): Promise<Map<number, StoredRecord[]>> {
   const found = new Map<number, StoredRecord[]>(numbers.map((number) => [number, []]));
   if (numbers.length === 0) {
     return found;
   }
   const { records: index } = cluster.names;
-  const ofChannel = [{ term: { 'ftl.channel': channel } }, { terms: { 'ftl.point': BLOCK_POINTS } }];
-  const parts = await partsOfPages(cluster, ofChannel, { field: 'ftl.block.number', values: numbers });
+  const ofChannel = [{ term: { 'ftl.channel': channel } }, { terms: { 'ftl.point': BLOCK_POINTS } }, ...known.others];
+  const isNew = (number: number) => known.withBlock(channel, number).length > 0;
+  const parts = await partsOfPages(cluster, ofChannel, { field: 'ftl.block.number', values: numbers, isNew });
   const searchFor = (...clauses: readonly object[]) => ({
     index,
     body: bodyOf({ bool: { filter: [...ofChannel, ...clauses] } }),
@@ -30,7 +33,7 @@ export async function blockRecords(
     return n === 0 ? [ofRanges, ofBlocks] : [ofBlocks];
   });
   const seen = new Set<string>();
-  const add = (hit: Hit): void => {
+  const add = (hit: Pick<Hit, 'id' | 'source'>): void => {
     if (seen.has(hit.id)) {
       return;
     }
@@ -53,6 +56,8 @@ export async function blockRecords(
       }
     }
   };
+  numbers.forEach((number) => known.withBlock(channel, number).forEach(add));
+  known.aboutRanges(channel).forEach(add);
   for await (const hits of allHits(cluster, requests)) {
     hits.forEach(add);
   }

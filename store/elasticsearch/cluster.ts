@@ -56,6 +56,9 @@ interface WirePart extends WireAnswer {
 export interface BulkItem {
   readonly status: number;
   readonly error?: { readonly type?: string; readonly reason?: string };
+  /** Only with `withPlaces`. */
+  readonly _index?: string;
+  readonly _seq_no?: number;
   /** An earlier attempt may have succeeded without a response. */
   readonly repeated?: true;
 }
@@ -63,6 +66,9 @@ export interface BulkItem {
 interface BulkOptions {
   /** The index must be an alias. */
   readonly isAlias?: boolean;
+  readonly withPlaces?: boolean;
+  /** The indices that the actions name. */
+  readonly touched?: readonly string[];
 }
 
 interface Request {
@@ -87,6 +93,7 @@ interface Answer<T> {
 const WHOLE = { allow_partial_search_results: false } as const;
 /** Maximum number of hits per search. */
 export const PAGE = 5000;
+const OUTCOMES = 'items.*.status,items.*.error.type,items.*.error.reason,items.*.error.caused_by';
 const KEEP_ALIVE = '1m';
 
 /**
@@ -98,6 +105,8 @@ export class Cluster {
   readonly names: IndexNames;
   /** Aliases and indices written to since their last refresh. */
   readonly #unseen = new Set<string>();
+  /** The last refresh that was begun for such writes. It never rejects. */
+  readonly #showing = new Map<string, Promise<unknown>>();
 
   constructor(connection: Connection, names: IndexNames) {
     this.connection = connection;
@@ -264,16 +273,15 @@ export class Cluster {
 
   /** A request that is too long for a proxy is split. */
   async #bulkOnce(lines: string, index: string, options: BulkOptions): Promise<BulkItem[]> {
-    this.#unseen.add(index);
     let attempts = 0;
-    const { statusCode, body } = await this.connection.run(async (client) => {
+    const sent = this.connection.run(async (client) => {
       attempts++;
       return client.transport.request<{ items: readonly Readonly<Record<string, BulkItem>>[] }>(
         {
           method: 'POST',
           path: `/${index}/_bulk`,
           querystring: {
-            filter_path: 'items.*.status,items.*.error.type,items.*.error.reason,items.*.error.caused_by',
+            filter_path: options.withPlaces === true ? `${OUTCOMES},items.*._index,items.*._seq_no` : OUTCOMES,
             // If the alias is missing, Elasticsearch would otherwise create an index with its name and without a mapping.
             ...(options.isAlias === true && { require_alias: true }),
           },
@@ -282,6 +290,8 @@ export class Cluster {
         { meta: true, ignore: [413] },
       );
     });
+    // Only afterwards, because a refresh during the request may miss its writes.
+    const { statusCode, body } = await sent.finally(() => (options.touched ?? [index]).forEach((one) => this.#unseen.add(one)));
     if (statusCode === 413) {
       return this.#bulkInParts(lines, index, options);
     }
@@ -307,10 +317,7 @@ export class Cluster {
     if (lines === '' || index === undefined) {
       return [];
     }
-    for (const other of touched) {
-      this.#unseen.add(other);
-    }
-    const items = await this.bulk(lines, index);
+    const items = await this.bulk(lines, index, { touched });
     const failed = items.find((item) => !isDone(item));
     if (failed !== undefined) {
       throw this.errorOf(failed);
@@ -325,15 +332,22 @@ export class Cluster {
 
   /** Makes this process' writes to these indices visible to searches. */
   async show(...indices: readonly string[]): Promise<void> {
+    const running = async () => Promise.all(indices.flatMap((index) => this.#showing.get(index) ?? []));
+    // If one of them fails, its indices are unseen again.
+    await running();
     const unseen = indices.filter((index) => this.#unseen.has(index));
-    if (unseen.length > 0) {
-      await this.refresh(...unseen);
-    }
+    await Promise.all([running(), ...(unseen.length > 0 ? [this.refresh(...unseen)] : [])]);
   }
 
   /** Makes all writes to these indices visible to searches. */
   async refresh(...indices: readonly string[]): Promise<void> {
     const unseen = indices.filter((index) => this.#unseen.delete(index));
+    const refreshed = this.#refresh(indices, unseen);
+    unseen.forEach((index) => this.#showing.set(index, refreshed.catch(() => undefined)));
+    return refreshed;
+  }
+
+  async #refresh(indices: readonly string[], unseen: readonly string[]): Promise<void> {
     try {
       await this.send({
         method: 'POST',

@@ -1,6 +1,7 @@
 import { SUMMARY_KINDS } from '#trace/assemble/dependence.ts';
 import { ABSENCE, outdatedBases } from '../core/readBasis.ts';
 import { LONGEST_CALL_US, LONGEST_HOLD_US } from '../core/undecided.ts';
+import type { BatchRecords } from './batchRecords.ts';
 import { type Cluster, type Hit, PAGE } from './cluster.ts';
 import type { BlockDocument, Mark } from './documents.ts';
 import { readMarkOf, readMarkSearch } from './evidence.ts';
@@ -178,15 +179,22 @@ export async function idsInBlocks(
   channel: string,
   numbers: readonly number[],
   ranges: readonly BlockRange[],
+  known: BatchRecords,
 ): Promise<PlacedId[]> {
   const blocks = new Map<string, number>();
+  for (const number of numbers) {
+    for (const { source } of known.withBlock(channel, number)) {
+      const { tx_id: txId, txs = [] } = source.ftl;
+      (txId === undefined ? txs : [{ id: txId }, ...txs]).forEach(({ id }) => blocks.set(id, number));
+    }
+  }
   const inRanges = joined(ranges).map(([first, last]) => ({
     range: { 'ftl.block.number': { gte: first, lte: last } },
   }));
-  const perSearch = Math.max(MIN_BLOCKS, Math.ceil(numbers.length / SEARCHES_AT_ONCE));
-  const read = async (should: readonly object[]) => {
+  const perSearch = Math.max(MIN_BLOCKS, Math.ceil(numbers.length / (blocks.size > 0 ? 1 : SEARCHES_AT_ONCE)));
+  const read = async (should: readonly object[], among: readonly object[] = []) => {
     for (const field of ['ftl.tx_id', 'ftl.txs.id']) {
-      const query = filter({ term: { 'ftl.channel': channel } }, { bool: { should } });
+      const query = filter({ term: { 'ftl.channel': channel } }, { bool: { should } }, ...among);
       for (const { key, block } of await values(cluster, field, query)) {
         blocks.set(key, block.value ?? 0);
       }
@@ -194,7 +202,7 @@ export async function idsInBlocks(
   };
   await Promise.all(
     Array.from({ length: Math.ceil(numbers.length / perSearch) }, async (_, n) =>
-      read([{ terms: { 'ftl.block.number': numbers.slice(n * perSearch, (n + 1) * perSearch) } }]),
+      read([{ terms: { 'ftl.block.number': numbers.slice(n * perSearch, (n + 1) * perSearch) } }], known.others),
     ),
   );
   for (let at = 0; at < inRanges.length; at += MAX_CLAUSES) {

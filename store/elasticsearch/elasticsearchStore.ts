@@ -17,7 +17,7 @@ import type {
   StoreInfo,
   TraceStore,
 } from '../traceStore.ts';
-import type { Changes } from '#trace/reader.ts';
+import type { BacklogOptions, Changes } from '#trace/reader.ts';
 import type { Page, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { View } from '#trace/search/view.ts';
 import { Appender } from './append.ts';
@@ -57,7 +57,7 @@ export interface ElasticsearchStoreOptions {
  *   sent again and recognised by their IDs.
  * - A process immediately sees the records that it appended. The records of other processes become visible to `trace`, `records` and `find`
  *   after the `refresh_interval` of the records' index at the latest (5 seconds unless set in the component template `<prefix>-custom`).
- *   All processes see summaries as soon as `refresh` returns.
+ *   All processes see summaries as soon as `refresh` returns. With `quietMs` or `isBulk`, that may take further calls.
  * - One process at a time leads a batch of summaries (batch.ts). In other processes, `refresh` works on shares of it, or waits briefly for
  *   its turn and then returns what remains.
  * - If a record is sent again after the index that contains it was rolled over, it counts as new. Refresh deletes the duplicate.
@@ -106,9 +106,9 @@ class ElasticsearchBackend implements Backend {
     return this.#writing().#refresher.refresh(options);
   }
 
-  async backlog(): Promise<Backlog> {
+  async backlog(options?: BacklogOptions): Promise<Backlog> {
     this.#open();
-    return this.#backlog.read();
+    return this.#backlog.read(options);
   }
 
   async ask<T>(rule: (rows: Rows) => Task<T>): Promise<T> {

@@ -70,7 +70,7 @@ export async function loadEvidence(
     await Promise.all(
       [...Map.groupBy(traces, ({ channel }) => channel)].map(async ([channel, ofChannel]) => {
         const numbers = new Set(ofChannel.flatMap(({ txId }) => [...blocksOf(channel, txId)]));
-        return [channel, await blockRecords(cluster, channel, [...numbers])] as const;
+        return [channel, await blockRecords(cluster, channel, [...numbers], rows.known)] as const;
       }),
     ),
   );

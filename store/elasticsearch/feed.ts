@@ -35,6 +35,9 @@ export function indexOf(shard: string): string {
   return shard.slice(0, shard.lastIndexOf('/'));
 }
 
+export const isOnlyShard = (shard: string, heads: Positions): boolean =>
+  shard.endsWith('/0') && !Object.keys(heads).some((other) => other !== shard && indexOf(other) === indexOf(shard));
+
 export function inRange([after, last]: Range): object {
   return { range: { _seq_no: { gt: after, lte: last } } };
 }

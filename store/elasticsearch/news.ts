@@ -1,13 +1,19 @@
 import { approximateTime } from '#base/timestamps.ts';
 import { changesSummaries } from '#trace/record/points.ts';
+import type { TraceRecord } from '#trace/record/record.ts';
 import { normalId } from '../core/normalId.ts';
 import { kindOf, TX_POINTS } from '../core/recordKind.ts';
-import { type Cluster, type Hit, PAGE, toHit, type WireHit } from './cluster.ts';
+import type { Appended } from './appended.ts';
+import type { BatchRecords, RecordHit } from './batchRecords.ts';
+import { type Cluster, PAGE, toHit, type WireHit } from './cluster.ts';
 import { type AppliedDocument, peerKey } from './documents.ts';
 import { FEED_BODY, inRange, recordOfColumns, searchShard } from './feed.ts';
 import { idTerms } from './searchPages.ts';
 import type { Range } from './unread.ts';
 import { Watermarks } from './watermarks.ts';
+
+/** Number of whole records in a response. One may list hundreds of transactions. */
+const WHOLE_PAGE = 500;
 
 interface NewBlocks {
   /** The earliest time in a record, by block number. */
@@ -43,6 +49,18 @@ type Plain = Record<'ids' | 'prefixes', { readonly buckets: readonly { readonly 
   readonly writers: { readonly buckets: readonly Record<'first' | 'last', { hits: { hits: WireHit[] } }>[] };
 };
 
+/** Another program may have written anything that the mapping accepts. */
+function isRecordHit(hit: { readonly id: string; readonly source: unknown }): hit is RecordHit {
+  const { ftl, '@timestamp': time, 'service.node.name': node } = hit.source as Partial<TraceRecord>;
+  return (
+    typeof time === 'string' &&
+    typeof ftl?.point === 'string' &&
+    [node, ftl.channel, ftl.tx_id, ftl.tx_id_prefix].every((text) => text === undefined || typeof text === 'string') &&
+    (ftl.block === undefined || typeof ftl.block?.number === 'number') &&
+    (ftl.txs === undefined || (Array.isArray(ftl.txs) && ftl.txs.every((tx) => typeof tx?.id === 'string')))
+  );
+}
+
 /** The IDs, blocks and facts in a batch of new records. */
 export class News {
   records = 0;
@@ -50,11 +68,36 @@ export class News {
   readonly prefixes = new Set<string>();
   /** The points of facts that are in the index of all records. */
   readonly factPoints = new Set<string>();
+  /** Of the records of other writers. */
   readonly watermarks = new Watermarks();
   readonly heights = new Map<string, AppliedDocument>();
   readonly blocks = new Map<string, NewBlocks>();
   /** First and last block whose transactions the new records may list, by channel. Go's logs list none. */
   readonly listed = new Map<string, readonly [first: number, last: number]>();
+
+  /** Reads whole records while `into` has room. Consecutive ones cost the cluster a fraction of those that it finds by their IDs. */
+  async load(cluster: Cluster, shard: string, range: Range, into: BatchRecords, appended: Appended): Promise<void> {
+    const [after] = range;
+    let [, last] = range;
+    // Retention may have deleted some that this process has appended.
+    const { total } = await searchShard(cluster, shard, { size: 0, track_total_hits: true, query: inRange(range) });
+    for (const isIntact = total === last - after; last > after && !into.isFull; last -= WHOLE_PAGE) {
+      const page: Range = [Math.max(after, last - WHOLE_PAGE), last];
+      const own = isIntact ? appended.within(shard, page) : null;
+      const found: readonly { readonly id: string; readonly source: unknown }[] =
+        own?.map(({ id, json }) => ({ id, source: JSON.parse(json) as unknown })) ??
+        (await searchShard(cluster, shard, { size: WHOLE_PAGE, query: inRange(page) })).hits;
+      if (!found.every(isRecordHit)) {
+        break;
+      }
+      into.add(shard, page, found, own?.reduce((sum, { json }) => sum + json.length, 0) ?? JSON.stringify(found).length);
+      this.records += found.length;
+      found.toReversed().forEach(({ source }) => this.#add(source, own !== null));
+    }
+    if (last > after) {
+      await this.read(cluster, shard, [after, last]);
+    }
+  }
 
   /** Reads at most `PAGE` sequence numbers. */
   async read(cluster: Cluster, shard: string, range: Range): Promise<void> {
@@ -70,15 +113,16 @@ export class News {
     prefixes.buckets.forEach(({ key }) => this.prefixes.add(key));
     const ends = writers.buckets.flatMap(({ first, last }) => first.hits.hits.concat(last.hits.hits));
     for (const hit of [...hits, ...ends.map(toHit)]) {
-      this.#add(hit);
+      this.#add(recordOfColumns(hit), false);
     }
   }
 
-  #add(hit: Hit): void {
-    const record = recordOfColumns(hit);
+  #add(record: TraceRecord, isOwn: boolean): void {
     const { ftl } = record;
     const kind = kindOf(record);
-    this.watermarks.add(record);
+    if (!isOwn) {
+ this.watermarks.add(record);
+}
     if (kind === 'network') {
       this.factPoints.add(ftl.point);
     }

@@ -1,5 +1,6 @@
 import { SliceCache } from '../core/statistics/sliceCache.ts';
 import { TraceStatistics } from '../core/statistics/traceStatistics.ts';
+import { Appended } from './appended.ts';
 import { Cluster } from './cluster.ts';
 import type { Connection } from './connection.ts';
 import { Facts } from './facts.ts';
@@ -9,6 +10,7 @@ import { ElasticsearchTraceSource } from './statistics/traceSource.ts';
 /** Shared by all operations of the store. */
 export class Parts {
   readonly cluster: Cluster;
+  readonly appended = new Appended();
   readonly facts: Facts;
   readonly source: ElasticsearchTraceSource;
   readonly statistics: TraceStatistics;

@@ -33,12 +33,14 @@ class Call {
   readonly failed: Summarised[] = [];
   readonly #limit: number;
   readonly quietMs: number;
+  readonly mayDelay: boolean;
   /** Heads after which records are left to the next call. */
   readonly enough: Positions | undefined;
 
-  constructor(limit: number, quietMs: number, enough?: Positions) {
+  constructor({ limit = Infinity, quietMs = 0, isBulk = false }: RefreshOptions, enough?: Positions) {
     this.#limit = limit;
     this.quietMs = quietMs;
+    this.mayDelay = isBulk || quietMs > 0;
     this.enough = enough;
   }
 
@@ -94,8 +96,8 @@ export class Refresher {
    * `refreshed` and `remaining` count IDs. The number for unread records is an estimate. Rejects with `not_assembled` after all other
    * traces are done.
    */
-  async refresh({ limit = Infinity, quietMs = 0 }: RefreshOptions): Promise<RefreshResult> {
-    return this.#inTurn(async () => this.#refresh(new Call(limit, quietMs)));
+  async refresh(options: RefreshOptions): Promise<RefreshResult> {
+    return this.#inTurn(async () => this.#refresh(new Call(options)));
   }
 
   /**
@@ -128,7 +130,7 @@ export class Refresher {
   async #alone<T>(work: () => Promise<T>): Promise<T> {
     const heads = await headsOf(this.#parts.cluster);
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const { remaining } = await this.#refresh(new Call(Infinity, 0, heads));
+      const { remaining } = await this.#refresh(new Call({}, heads));
       await this.#lease.look();
       if (remaining === 0 && (await this.#lease.take())) {
         try {
@@ -179,7 +181,7 @@ export class Refresher {
       if (call.isFull(batch.hasShares)) {
         return { remaining: batch.remaining };
       }
-      call.add(await batch.step(call.room, async () => this.#rollOver()));
+      call.add(await batch.step(call.room, call.mayDelay, async () => this.#rollOver()));
       if (batch.isDone || !this.#lease.isMine) {
         this.#batch = null;
         this.#pace.workers = Math.max(1, batch.workers);

@@ -1,6 +1,7 @@
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import { normalId } from '../core/normalId.ts';
+import { type BatchRecords, NO_RECORDS } from './batchRecords.ts';
 import type { Cluster, Hit } from './cluster.ts';
 import { unwrap } from './recordDocument.ts';
 import { isTxId, kindOf, TX_POINTS } from '../core/recordKind.ts';
@@ -24,6 +25,7 @@ const TIMES_AT_ONCE = 1000;
 
 /** Everything related to some transaction IDs: rows, their records, and the blocks that contain them. */
 export interface LoadedRows extends Pick<IdTimes, 'timesOf'> {
+  readonly known: BatchRecords;
   readonly ids: LoadedIds;
   readonly resolution: Resolution;
   /** The own records of each row, by `rowName`. */
@@ -46,8 +48,9 @@ export async function loadRows(
   ids: readonly string[],
   lengths?: readonly number[],
   together: SearchTogether = (searches) => cluster.searches(searches),
+  known = NO_RECORDS,
 ): Promise<LoadedRows> {
-  const rows = new RowCollector();
+  const rows = new RowCollector(known);
   await addOwn(cluster, rows, ids, lengths, together);
   const { prefixes } = rows.ids;
   if (prefixes.length > 0) {
@@ -56,7 +59,7 @@ export async function loadRows(
   // Callers summarise the shortened IDs too. One of them may also be a full ID, whose records are then needed.
   const unloaded = prefixes.filter((prefix) => rows.ids.channelsOf(prefix).length > 0 && !ids.includes(prefix));
   if (unloaded.length > 0) {
-    return loadRows(cluster, [...ids, ...unloaded], lengths);
+    return loadRows(cluster, [...ids, ...unloaded], lengths, undefined, known);
   }
   await addTimes(cluster, rows, new Set(ids));
   return rows;
@@ -85,12 +88,16 @@ async function addOwn(
   lengths: readonly number[] | undefined,
   together: SearchTogether,
 ): Promise<void> {
+  const { known } = rows;
+  ids.flatMap((id) => known.withId(id)).forEach((hit) => rows.addRecord(hit));
+  prefixesOf(ids, lengths).flatMap((prefix) => known.withPrefix(prefix)).forEach((hit) => rows.addRecord(hit));
   if (ids.length > FEW) {
+    const isNew = (id: string) => known.withId(id).length > 0;
     const [parts, listed] = await Promise.all([
-      partsOfPages(cluster, [], { field: 'ftl.tx_id', values: ids }),
-      listedWith(cluster, ids),
+      partsOfPages(cluster, known.others, { field: 'ftl.tx_id', values: ids, isNew }),
+      listedWith(cluster, ids, known),
     ]);
-    const own = parts.map((part) => [ownSearch(cluster, part, lengths)]);
+    const own = parts.map((part) => [ownSearch(cluster, part, lengths, known)]);
     for await (const hits of allHits(cluster, own)) {
       hits.forEach((hit) => rows.addRecord(hit));
     }
@@ -98,7 +105,7 @@ async function addOwn(
       rows.addListed(txId, channel, number);
     }
   } else {
-    const own = ownSearch(cluster, ids, lengths);
+    const own = ownSearch(cluster, ids, lengths, known);
     const lists = listSearch(cluster, { terms: { 'ftl.txs.id': ids } }, ids.length > 1);
     const [ofRows, ofLists] = await together([own, lists]);
     for (const hit of await complete(cluster, own, ofRows)) {
@@ -112,7 +119,7 @@ async function addOwn(
 
 /** Returns at most `limit` IDs that begin with `prefix`, without their records. */
 export async function idsBeginningWith(cluster: Cluster, prefix: string, limit: number): Promise<string[]> {
-  const rows = new RowCollector();
+  const rows = new RowCollector(NO_RECORDS);
   const together = gathering(cluster);
   await Promise.all([
     addAlike(cluster, rows, [prefix], together, limit),
@@ -130,6 +137,11 @@ class RowCollector implements LoadedRows, IdTimes {
   readonly blocks = new Map<string, Set<number>>();
   readonly #seen = new Set<string>();
   readonly #ofBlocks = new Map<string, readonly StoredRecord[]>();
+  readonly known: BatchRecords;
+
+  constructor(known: BatchRecords) {
+ this.known = known;
+}
 
   timesOf(kind: 'full' | 'shortened', channel: string, txId: string): number[] {
     return (this.records.get(rowName(kind, channel, txId)) ?? []).map(timeOfRecord);
@@ -153,7 +165,7 @@ class RowCollector implements LoadedRows, IdTimes {
     return this.ids.shortened.flatMap((one) => resolution.distant(one).map((txId) => ({ channel: one.channel, txId })));
   }
 
-  addRecord(hit: Hit): void {
+  addRecord(hit: Pick<Hit, 'id' | 'source'>): void {
     const stored = unwrap(hit);
     const { ftl } = stored.record;
     const kind = kindOf(stored.record);
@@ -217,7 +229,7 @@ class RowCollector implements LoadedRows, IdTimes {
   }
 }
 
-function ownSearch({ names }: Cluster, ids: readonly string[], lengths: readonly number[] | undefined): Search {
+function prefixesOf(ids: readonly string[], lengths: readonly number[] | undefined): string[] {
   const prefixes = new Set(ids);
   for (const id of ids) {
     if (lengths === undefined) {
@@ -232,11 +244,15 @@ function ownSearch({ names }: Cluster, ids: readonly string[], lengths: readonly
       }
     }
   }
+  return [...prefixes];
+}
+
+function ownSearch({ names }: Cluster, ids: readonly string[], lengths: readonly number[] | undefined, known: BatchRecords): Search {
   const should = [
     { terms: { 'ftl.tx_id': ids } },
-    ...(lengths?.length === 0 ? [] : [{ terms: { 'ftl.tx_id_prefix': [...prefixes] } }]),
+    ...(lengths?.length === 0 ? [] : [{ terms: { 'ftl.tx_id_prefix': prefixesOf(ids, lengths) } }]),
   ];
-  return { index: names.records, body: bodyOf({ bool: { filter: [{ bool: { should } }] } }, {}) };
+  return { index: names.records, body: bodyOf({ bool: { filter: [{ bool: { should } }, ...known.others] } }, {}) };
 }
 
 const LIST_FIELDS = ['ftl.point', 'ftl.channel', 'ftl.tx_id', 'ftl.block.number', 'ftl.block.last'] as const;

@@ -42,6 +42,13 @@ export async function* allHits(
   }
 }
 
+interface Values<Value> {
+  readonly field: string;
+  readonly values: readonly Value[];
+  /** Whether the batch has records with it in memory. There are then rarely many others. */
+  readonly isNew: (value: Value) => boolean;
+}
+
 /**
  * Divides values of a field so that the records with those of each part fit into one page. A search with more hits would have to begin
  * anew. Every value is in one part, also without any record.
@@ -49,9 +56,9 @@ export async function* allHits(
 export async function partsOfPages<Value extends string | number>(
   cluster: Cluster,
   filter: readonly object[],
-  { field, values }: { readonly field: string; readonly values: readonly Value[] },
+  { field, values, isNew }: Values<Value>,
 ): Promise<Value[][]> {
-  if (values.length < 2) {
+  if (values.filter((value) => !isNew(value)).length < 2) {
     return [[...values]];
   }
   const { aggregations } = await cluster.search(cluster.names.records, {

@@ -1,3 +1,4 @@
+import { type BatchRecords, NO_RECORDS } from './batchRecords.ts';
 import type { Cluster } from './cluster.ts';
 import type { Offer, Outcome, ShareDocument, ShareTask } from './documents.ts';
 import { Lease } from './lease.ts';
@@ -55,11 +56,11 @@ export class ShareWorker {
   }
 
   /** Claims and summarises the first free shares that fit into `limit` IDs. Returns nothing if other processes were quicker. */
-  async work(free: readonly string[], limit: number): Promise<Summarised[]> {
+  async work(free: readonly string[], limit: number, known = NO_RECORDS): Promise<Summarised[]> {
     const rest = [...free];
     const one = async (): Promise<Summarised[]> => {
       for (let id = rest.shift(); id !== undefined; id = rest.shift()) {
-        const done = await this.#workOn(new Lease(this.#parts.cluster, id));
+        const done = await this.#workOn(new Lease(this.#parts.cluster, id), known);
         if (done !== null) {
           return [done];
         }
@@ -70,14 +71,14 @@ export class ShareWorker {
     return (await Promise.all(Array.from({ length }, one))).flat();
   }
 
-  async #workOn(lease: Lease<ShareDocument>): Promise<Summarised | null> {
+  async #workOn(lease: Lease<ShareDocument>, known: BatchRecords): Promise<Summarised | null> {
     if (!(await lease.claim())) {
       return null;
     }
     const { ids, revisions, ...task } = lease.document.task!;
     const counter = { given: revisions[0], last: revisions[1] };
     const done = await lease.during(async () =>
-      summariseIds(this.#parts, ids, { ...task, revisions: counter, world: await this.#worldOf(task) }),
+      summariseIds(this.#parts, ids, { ...task, known, revisions: counter, world: await this.#worldOf(task) }),
     );
     const { related, left } = done;
     const outcome: Outcome = { related, left, revision: counter.given > revisions[0] ? counter.given : 0 };

@@ -6,6 +6,7 @@ import { datedId } from '../core/occurrences.ts';
 import { runAsync } from '../core/task.ts';
 import { TraceAssembler } from '../core/traceAssembler.ts';
 import { blockRows } from './rows.ts';
+import type { BatchRecords } from './batchRecords.ts';
 import type { Hit } from './cluster.ts';
 import type { Outcome, SummaryContent, SummaryDocument, ShareTask } from './documents.ts';
 import { evidenceOf } from '../core/evidence.ts';
@@ -20,6 +21,7 @@ export interface Turn extends Omit<ShareTask, 'ids' | 'revisions'> {
   /** The last revision that was assigned, and the last that may be. */
   readonly revisions: { given: number; readonly last: number };
   readonly world: World;
+  readonly known: BatchRecords;
 }
 
 export interface Summarised extends Omit<Outcome, 'revision'> {
@@ -37,7 +39,7 @@ export interface Summarised extends Omit<Outcome, 'revision'> {
 export async function summariseIds(parts: Parts, ids: readonly string[], step: Turn): Promise<Summarised> {
   const { cluster } = parts;
   const { names } = cluster;
-  const rows = await loadRows(cluster, ids, step.lengths);
+  const rows = await loadRows(cluster, ids, step.lengths, undefined, step.known);
   const { resolution } = rows;
   // A shortened ID that resolves to a full one is not a trace. Its former summary is deleted in the same step.
   const texts = [...new Set([...ids, ...rows.ids.prefixes, ...datedIds(rows)])];

@@ -1,3 +1,4 @@
+import type { BatchRecords } from './batchRecords.ts';
 import type { Cluster } from './cluster.ts';
 import { idTerms } from './searchPages.ts';
 import { BLOCK_POINTS, TX_POINTS } from '../core/recordKind.ts';
@@ -15,12 +16,12 @@ export interface ListedTx {
  * Returns the blocks whose lists contain the IDs. Every peer writes such a list for every block, so the lists themselves would be many times
  * as long.
  */
-export async function listedWith(cluster: Cluster, ids: readonly string[]): Promise<ListedTx[]> {
+export async function listedWith(cluster: Cluster, ids: readonly string[], known: BatchRecords): Promise<ListedTx[]> {
   const ofTransaction = {
     bool: { filter: [{ terms: { 'ftl.point': TX_POINTS } }, { exists: { field: 'ftl.tx_id' } }] },
   };
   const should = [{ terms: { 'ftl.point': BLOCK_POINTS } }, ofTransaction];
-  const query = { bool: { filter: [{ terms: { 'ftl.txs.id': ids } }, { bool: { should } }] } };
+  const query = { bool: { filter: [{ terms: { 'ftl.txs.id': ids } }, { bool: { should } }, ...known.others] } };
   const sources = [
     { channel: { terms: { field: 'ftl.channel' } } },
     { number: { terms: { field: 'ftl.block.number' } } },
@@ -28,7 +29,7 @@ export async function listedWith(cluster: Cluster, ids: readonly string[]): Prom
   ];
   const size = Math.max(1, Math.floor(MAX_BUCKETS / (ids.length + 1)));
   const aggs = { txs: idTerms('ftl.txs.id', ids.length, { include: ids }) };
-  const listed: ListedTx[] = [];
+  const listed = ids.flatMap((id) => known.listing(id));
   for (let after: object | undefined; ; ) {
     const composite = { size, sources, ...(after !== undefined && { after }) };
     const body = { size: 0, track_total_hits: false, query, aggs: { listed: { composite, aggs } } };

@@ -15,6 +15,9 @@ export interface Progress {
 /** With more gaps in a shard, the oldest is read first. This limits the size of the progress, and how long a record can wait. */
 const MAX_GAPS = 100;
 
+const overlap = ([after, last]: Range, from: number, to: number): Range[] =>
+  Math.max(after, from) < Math.min(last, to) ? [[Math.max(after, from), Math.min(last, to)]] : [];
+
 interface Shard {
   /** Ascending. */
   readonly gaps: Range[];
@@ -62,6 +65,19 @@ export class Unread {
       }
     }
     return { positions, ahead };
+  }
+
+  hasTaken(shard: string, seqNo: number): boolean {
+    const { gaps = [], end = -1 } = this.#shards.get(shard) ?? {};
+    return seqNo <= end && !gaps.some(([after, last]) => seqNo > after && seqNo <= last);
+  }
+
+  /** Takes the unread numbers in a range. */
+  takeWithin(shard: string, [from, to]: Range): Range[] {
+    const gaps = this.#shards.get(shard)?.gaps ?? [];
+    const taken = gaps.flatMap((gap) => overlap(gap, from, to));
+    gaps.splice(0, Infinity, ...gaps.flatMap((gap) => overlap(gap, -1, from).concat(overlap(gap, to, Infinity))));
+    return taken;
   }
 
   /** Takes the newest unread numbers of a shard, at most `limit`; null if there are none. */

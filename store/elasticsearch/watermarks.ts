@@ -1,10 +1,15 @@
+import { LRUCache } from 'lru-cache';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { normalId } from '../core/normalId.ts';
 import { LATEST_TIME } from '#base/timestamps.ts';
+import type { Cluster } from './cluster.ts';
 import type { StateDocument } from './documents.ts';
-import { blockId, stateId, type IndexNames } from './indices.ts';
+import { blockId, stateId } from './indices.ts';
 import { kindOf } from '../core/recordKind.ts';
 import { BatchWatermarks } from '../core/watermarks.ts';
+
+/** Versions by document ID that need not be sent again. They expire, because somebody may delete the index. */
+export const writtenWatermarks = (): LRUCache<string, number> => new LRUCache({ max: 2000, ttl: 60_000 });
 
 /**
  * Data from records that goes beyond single traces, collected over a batch: channels, blocks, the highest committed block of each writer,
@@ -38,11 +43,23 @@ export class Watermarks {
     }
   }
 
-  /** Returns the actions for a bulk request. */
-  lines({ blocks, state }: IndexNames): string {
+  /** For a block whose document is written anyway. */
+  omitBlock(channel: string, number: number): void {
+    this.#blocks.get(channel)?.delete(number);
+  }
+
+  /** Returns whether there was anything to write. */
+  async write(cluster: Cluster, written?: LRUCache<string, number>): Promise<boolean> {
+    const { blocks, state } = cluster.names;
     const lines: string[] = [];
+    const versions = new Map<string, number>();
     const put = (document: StateDocument, key: readonly string[], version?: number) => {
-      const action = { _index: state, _id: stateId(document.kind, ...key) };
+      const id = stateId(document.kind, ...key);
+      if ((written?.get(id) ?? -1) >= (version ?? 0)) {
+        return;
+      }
+      versions.set(id, version ?? 0);
+      const action = { _index: state, _id: id };
       lines.push(
         JSON.stringify(
           version === undefined ? { create: action } : { index: { ...action, version, version_type: 'external' } },
@@ -71,6 +88,8 @@ export class Watermarks {
         put({ kind: 'type', node, type }, [node, type]);
       }
     }
-    return lines.length === 0 ? '' : `${lines.join('\n')}\n`;
+    await cluster.write(lines.map((line) => `${line}\n`).join(''), [state, blocks]);
+    versions.forEach((version, id) => written?.set(id, version));
+    return lines.length > 0;
   }
 }

@@ -6,6 +6,9 @@ import { TX_POINTS } from '../core/recordKind.ts';
 /** Up to this many old records are deleted one by one from indices that also contain newer ones. */
 const PICKED_APART = 1_000_000;
 const PAGE = 1000;
+/** By default, an index is written for this long. */
+const OVERDUE_US = 7 * 86_400_000_000;
+const SECOND_US = 1_000_000;
 
 export interface RetentionPlan {
   /** Microseconds. Older data is deleted. */
@@ -15,7 +18,7 @@ export interface RetentionPlan {
 }
 
 /** Determines which data older than `before` (microseconds) can be deleted. Returns null if there is none. */
-export async function planRetention(cluster: Cluster, before: number): Promise<RetentionPlan | null> {
+export async function planRetention(cluster: Cluster, before: number, pickedApart = PICKED_APART): Promise<RetentionPlan | null> {
   const indices = await indicesBehind(cluster, cluster.names.records);
   const answers = await cluster.searches(
     indices.map(({ index }) => ({
@@ -36,15 +39,30 @@ export async function planRetention(cluster: Cluster, before: number): Promise<R
   const whole = counted.filter(({ isWhole }) => isWhole);
   const plan = { before, whole: whole.map(({ index }) => index) };
   const others = counted.reduce((sum, { old, isWhole }) => sum + (isWhole ? 0 : old), 0);
-  if (others <= PICKED_APART) {
+  if (others <= pickedApart) {
     return plan;
   }
   if (whole.length === 0) {
-    return null;
+    return planOverdue(cluster, before - OVERDUE_US, pickedApart);
   }
   // Elasticsearch returns milliseconds, so this rounds up.
   const until = Math.max(...whole.map(({ newest }) => (newest ?? 0) * 1000 + 1000));
   return { ...plan, before: Math.min(before, until) };
+}
+
+/** A backfill puts years into the index of today, which does not expire with them. Each run deletes about `limit` of the oldest records. */
+async function planOverdue(cluster: Cluster, overdue: number, limit: number): Promise<RetentionPlan | null> {
+  const countBefore = async (time: number) =>
+    (await cluster.search(cluster.names.records, { size: 0, track_total_hits: limit, query: olderThan(time) })).total;
+  if (overdue <= 0 || (await countBefore(overdue)) === 0) {
+    return null;
+  }
+  let [low, high] = [0, overdue];
+  while (high - low > SECOND_US) {
+    const middle = Math.floor((low + high) / 2);
+    [low, high] = (await countBefore(middle)) < limit ? [middle, high] : [low, middle];
+  }
+  return { before: high, whole: [] };
 }
 
 /** Copies the records that active traces need to the newest index, then deletes the indices. Returns the number of deleted records. */

@@ -1,4 +1,6 @@
 import type { StoredRecord } from '#trace/record/record.ts';
+import type { Appended } from './appended.ts';
+import { BatchRecords } from './batchRecords.ts';
 import { type Hit, PAGE } from './cluster.ts';
 import {
   type AppliedDocument,
@@ -11,7 +13,7 @@ import {
 } from './documents.ts';
 import { effectsOfChange } from '../core/factEffects.ts';
 import { heightsOf } from './evidence.ts';
-import { HAS_FAILED, indexOf, inRange, searchShard } from './feed.ts';
+import { HAS_FAILED, indexOf, inRange, isOnlyShard, searchShard } from './feed.ts';
 import { blockId, stateId } from './indices.ts';
 import type { Parts } from './parts.ts';
 import { unwrap } from './recordDocument.ts';
@@ -29,8 +31,9 @@ import {
 } from './concerned.ts';
 import { writeMarks } from './marks.ts';
 import { News } from './news.ts';
+import { rangesOfPresent, readPresent } from './past.ts';
 import { dropDoubles } from './rollover.ts';
-import { type Positions, Unread } from './unread.ts';
+import { type Positions, type Range, Unread } from './unread.ts';
 import { Watermarks } from './watermarks.ts';
 
 /** Approximate maximum number of IDs in a batch, and of new records read to find them, for each process that works on it. */
@@ -38,6 +41,8 @@ const MAX_IDS = 5000;
 const MAX_RECORDS = 30_000;
 /** Maximum number of records of failed transactions that a batch takes out of turn from a shard. */
 const MAX_FAILED = 250;
+/** Fewer records say too little about the number of IDs for each. */
+const TYPICAL_RECORDS = 500;
 
 /** Number of summaries that a batch takes from a gradual mark, so that new records do not wait for all of them. */
 const GRADUAL_STEP = 2000;
@@ -76,6 +81,9 @@ export class Workload {
   /** What is left of gradual marks, by document ID. */
   readonly #unfinished = new Map<string, MarkDocument>();
   #idsPerRecord: number | undefined;
+  /** As of before the batch refreshes the indices, so that their watermarks are visible. */
+  readonly #appended: Appended;
+  readonly records = new BatchRecords();
   readonly unread: Unread;
   readonly lengths: Set<number>;
 
@@ -84,6 +92,7 @@ export class Workload {
     this.#heads = heads;
     this.#positions = follower.positions;
     this.#pace = pace;
+    this.#appended = parts.appended.snapshot();
     this.unread = new Unread(follower, heads);
     this.lengths = new Set(follower.prefixLengths);
   }
@@ -171,6 +180,7 @@ export class Workload {
   async commit(): Promise<void> {
     const { cluster } = this.#parts;
     const { state } = cluster.names;
+    this.#parts.appended.retain(this.unread);
     const lines: string[] = [];
     for (const { id, seqNo, primaryTerm } of this.#stored ?? []) {
       // A mark that was written again in the meantime is kept.
@@ -213,8 +223,6 @@ export class Workload {
 
   async #readHeights(): Promise<void> {
     const { cluster } = this.#parts;
-    // Without the heights of the last commit, the blocks since the one before it would be summarised again.
-    await cluster.show(cluster.names.state);
     const hits = await cluster.all<AppliedDocument>(cluster.names.state, { query: { term: { kind: 'applied' } } });
     this.#heights = new Map(hits.map(({ source }) => [peerKey(source), source]));
   }
@@ -268,7 +276,10 @@ export class Workload {
     for (const { record } of facts) {
       watermarks.add(record);
     }
-    await cluster.write(watermarks.lines(names), [names.state, names.blocks]);
+    // All summaries depend on the heights.
+    if (await watermarks.write(cluster)) {
+ await cluster.show(names.state);
+}
   }
 
   async #open(mark: Mark): Promise<void> {
@@ -299,19 +310,32 @@ export class Workload {
     }
   }
 
-  /** Reads the newest records. Each shard of an index has its part of every period, so all are read at the same pace. */
+  /** Reads the records of the present, and then the last stored ones. Each shard of an index has its part of every period, so all are read at the same pace. */
   async #readNews(): Promise<News> {
     const { cluster } = this.#parts;
     const { workers } = this.#pace;
     const news = new News();
+    const readRange = async (shard: string, range: Range) => {
+      // The leader's memory is of no use to other processes, and they wait meanwhile.
+      await (workers === 1 && isOnlyShard(shard, this.#heads)
+        ? news.load(cluster, shard, range, this.records, this.#appended)
+        : news.read(cluster, shard, range));
+      await dropDoubles(cluster, Object.keys(this.#heads).map(indexOf), shard, range);
+    };
+    const present = this.unread.count > PAGE ? await readPresent(this.#parts) : null;
+    for (const [shard, gaps] of this.unread.gaps) {
+      const ranges = present === null ? [] : await rangesOfPresent(cluster, shard, gaps, present);
+      for (const range of ranges.flatMap((one) => this.unread.takeWithin(shard, one))) {
+        await readRange(shard, range);
+      }
+    }
     while (news.records < MAX_RECORDS * workers && news.ids.size < MAX_IDS * workers && this.unread.count > 0) {
       const newest = this.unread.gaps.keys().map(indexOf).toArray().toSorted().at(-1);
       const shards = this.#shardsOf((index) => index === newest);
       const read = async (shard: string) => {
         const range = this.unread.take(shard, Math.min(PAGE, Math.ceil((PAGE * workers) / shards.length)));
         if (range !== null) {
-          await news.read(cluster, shard, range);
-          await dropDoubles(cluster, Object.keys(this.#heads).map(indexOf), shard, range);
+await readRange(shard, range);
         }
       };
       // The other processes wait, so read a page for each of them at once.
@@ -353,15 +377,16 @@ export class Workload {
       this.lengths.add(length);
     }
     await this.#moveFacts(news.factPoints);
-    await this.#writeWatermarks([], news.watermarks);
     for (const [channel, { numbers, ranges }] of news.blocks) {
-      this.add(await idsInBlocks(cluster, channel, [...numbers.keys()], ranges));
+      this.add(await idsInBlocks(cluster, channel, [...numbers.keys()], ranges, this.records));
+      numbers.keys().forEach((number) => news.watermarks.omitBlock(channel, number));
     }
+    await this.#writeWatermarks([], news.watermarks);
     this.add(news.ids);
     // A shortened ID is loaded with a full ID that begins with it, and then names any others as related.
     this.add(await idsOfPrefixes(cluster, this.#unmatched(news.prefixes)));
     this.add(this.#unmatched(news.prefixes));
-    if (news.records >= PAGE) {
+    if (news.records >= TYPICAL_RECORDS) {
       this.#idsPerRecord = this.#ids.size / news.records;
     }
     await this.#applyHeights(news.heights);
@@ -388,10 +413,9 @@ export class Workload {
   async #withEarlierTimes(blocks: readonly Timed[]): Promise<readonly Timed[]> {
     const { cluster } = this.#parts;
     const { names } = cluster;
-    await cluster.show(names.blocks);
     const times = new Map<string, number>();
     for (const [channel, some] of Map.groupBy(blocks, (block) => block.channel)) {
-      const filter = [{ term: { channel } }, { terms: { number: some.map(({ number }) => number) } }];
+      const filter = [{ term: { channel } }, { exists: { field: 'time' } }, { terms: { number: some.map(({ number }) => number) } }];
       for (const { source } of await cluster.all<BlockDocument>(names.blocks, { query: { bool: { filter } } })) {
         if (source.time !== undefined) {
           times.set(`${source.number} ${channel}`, source.time);

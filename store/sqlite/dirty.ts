@@ -1,4 +1,5 @@
 import type { SQLInputValue } from 'node:sqlite';
+import { PRESENT_US } from '../core/present.ts';
 import { readCounter, writeCounter } from './counters.ts';
 import { type Database, IN_LIST } from './database.ts';
 
@@ -10,8 +11,6 @@ export type Mark = readonly [tx: number, since: number, marked: number];
 
 /** Priority of a transaction of the past. Its `since` is its own time, so the past is summarised from the newest to the oldest. */
 const PAST = -2;
-/** The past ends this long before the newest summary. A log in an unknown time zone is off by less. */
-const PRESENT_US = 86_400_000_000;
 const OF_PRESENT = `dirty WHERE priority > ${PAST}`;
 /** Priority of a shortened ID. Its provisional trace usually gives way to that of the full ID, whose refresh removes this mark too. */
 export const PROVISIONAL = -1;

@@ -1,0 +1,55 @@
+import type { Hit } from './cluster.ts';
+import { indexOf } from './feed.ts';
+import type { Range, Unread } from './unread.ts';
+
+/** Characters of JSON. This is more than a backfill lets wait. */
+const MAX_LENGTH = 12 << 20;
+
+export interface AppendedDocument extends Pick<Hit, 'index' | 'id'> {
+  readonly seqNo: number;
+  readonly json: string;
+  /** The record's `@timestamp`. */
+  readonly time: string;
+}
+
+/** The documents of this process's last appends, so that refresh need not read them back. Their watermarks are written. */
+export class Appended {
+  #appends: { readonly documents: readonly AppendedDocument[]; readonly length: number }[] = [];
+
+  add(documents: readonly AppendedDocument[]): void {
+    if (documents.length === 0) {
+      return;
+    }
+    this.#appends.push({ documents, length: documents.reduce((sum, { json }) => sum + json.length, 0) });
+    // Refresh begins with the newest.
+    for (let length = this.#appends.reduce((sum, one) => sum + one.length, 0); length > MAX_LENGTH; ) {
+      length -= this.#appends.shift()!.length;
+    }
+  }
+
+  /** Without later appends. */
+  snapshot(): Appended {
+    const copy = new Appended();
+    copy.#appends = [...this.#appends];
+    return copy;
+  }
+
+  /**
+   * Ascending; null unless it has all of the range.
+   * @param shard the only one of its index, because the response to a write does not name the shard
+   */
+  within(shard: string, [after, last]: Range): AppendedDocument[] | null {
+    const name = indexOf(shard);
+    const found = this.#appends
+      .flatMap(({ documents }) => documents.filter(({ index, seqNo }) => seqNo > after && seqNo <= last && index === name))
+      .toSorted((a, b) => a.seqNo - b.seqNo);
+    return found.length === last - after && found.every(({ seqNo }, n) => seqNo === after + 1 + n) ? found : null;
+  }
+
+  /** Forgets the appends that are summarised. */
+  retain(unread: Unread): void {
+    this.#appends = this.#appends.filter(({ documents }) =>
+      documents.some(({ index, seqNo }) => !unread.hasTaken(`${index}/0`, seqNo)),
+    );
+  }
+}
