@@ -41,7 +41,9 @@ export class Appended {
   within(shard: string, [after, last]: Range): AppendedDocument[] | null {
     const name = indexOf(shard);
     const found = this.#appends
-      .flatMap(({ documents }) => documents.filter(({ index, seqNo }) => seqNo > after && seqNo <= last && index === name))
+      .flatMap(({ documents }) =>
+        documents.filter(({ index, seqNo }) => seqNo > after && seqNo <= last && index === name),
+      )
       .toSorted((a, b) => a.seqNo - b.seqNo);
     return found.length === last - after && found.every(({ seqNo }, n) => seqNo === after + 1 + n) ? found : null;
   }

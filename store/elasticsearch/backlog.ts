@@ -73,7 +73,8 @@ export class BacklogReader {
     }
     const ages = await this.#agesOf(unread, heads);
     const firsts = [...unread.gaps].map(([shard, gaps]) => ({ shard, first: gaps[0]![0] + 1, ...ages.get(shard) }));
-    const isWaiting = (then: Positions) => firsts.some(({ shard, first }) => (then[shard] ?? -1) >= (first ?? Infinity));
+    const isWaiting = (then: Positions) =>
+      firsts.some(({ shard, first }) => (then[shard] ?? -1) >= (first ?? Infinity));
     const samples = [...this.#samples.slice(0, MAX_SAMPLES), { at: this.#parts.now() / 1000, heads }];
     const since = samples.findIndex((sample) => isWaiting(sample.heads));
     this.#samples = since < 0 ? [] : samples.slice(since);
@@ -83,7 +84,9 @@ export class BacklogReader {
     return {
       transactions,
       oldestAt: oldest === undefined ? null : new Date(oldest.at).toISOString(),
-      ...(until >= 0 && { past: { transactions: Math.max(1, transactions - present), until: new Date(until).toISOString() } }),
+      ...(until >= 0 && {
+        past: { transactions: Math.max(1, transactions - present), until: new Date(until).toISOString() },
+      }),
     };
   }
 
@@ -96,7 +99,9 @@ export class BacklogReader {
     const areRecent = shards.every(
       ([shard, gaps]) =>
         isOnlyShard(shard, heads) &&
-        gaps.every((gap) => appended.within(shard, gap)?.every(({ time }) => approximateTime(time) >= yesterday) === true),
+        gaps.every(
+          (gap) => appended.within(shard, gap)?.every(({ time }) => approximateTime(time) >= yesterday) === true,
+        ),
     );
     const present = areRecent ? null : await readPresent(this.#parts);
     if (present === null) {
@@ -108,6 +113,10 @@ export class BacklogReader {
         throw error;
       }
     });
-    return new Map(await Promise.all(shards.map(async ([shard, gaps]) => [shard, await unreadByAge(cluster, shard, gaps, present)] as const)));
+    return new Map(
+      await Promise.all(
+        shards.map(async ([shard, gaps]) => [shard, await unreadByAge(cluster, shard, gaps, present)] as const),
+      ),
+    );
   }
 }

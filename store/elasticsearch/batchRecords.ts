@@ -31,7 +31,9 @@ export class BatchRecords {
 
   /** The clauses that select all other records. */
   get others(): object[] {
-    const own = this.#ranges.map(({ shard, range }) => all({ term: { _index: indexOf(shard) } }, { ...inRange(range) }));
+    const own = this.#ranges.map(({ shard, range }) =>
+      all({ term: { _index: indexOf(shard) } }, { ...inRange(range) }),
+    );
     return own.length === 0 ? [] : [not(anyOf(own))];
   }
 

@@ -291,7 +291,9 @@ export class Cluster {
       );
     });
     // Only afterwards, because a refresh during the request may miss its writes.
-    const { statusCode, body } = await sent.finally(() => (options.touched ?? [index]).forEach((one) => this.#unseen.add(one)));
+    const { statusCode, body } = await sent.finally(() =>
+      (options.touched ?? [index]).forEach((one) => this.#unseen.add(one)),
+    );
     if (statusCode === 413) {
       return this.#bulkInParts(lines, index, options);
     }
@@ -343,7 +345,12 @@ export class Cluster {
   async refresh(...indices: readonly string[]): Promise<void> {
     const unseen = indices.filter((index) => this.#unseen.delete(index));
     const refreshed = this.#refresh(indices, unseen);
-    unseen.forEach((index) => this.#showing.set(index, refreshed.catch(() => undefined)));
+    unseen.forEach((index) =>
+      this.#showing.set(
+        index,
+        refreshed.catch(() => undefined),
+      ),
+    );
     return refreshed;
   }
 

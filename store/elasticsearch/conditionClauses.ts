@@ -112,7 +112,11 @@ function match({ kind, values }: TextTest, field: string, prefixes: readonly str
 
 /** A full ID does not require a scan of all IDs. */
 const idsWith = (word: string): Clause =>
-  /^[0-9a-f]{64}$/.test(word) ? { term: { txIdLower: word } } : { wildcard: { txIdLower: `*${literal(word)}*` } };
+  anyOf(
+    ['txId', 'txIdLower'].map((field) =>
+      /^[0-9a-f]{64}$/.test(word) ? { term: { [field]: word } } : { wildcard: { [field]: `*${literal(word)}*` } },
+    ),
+  );
 
 const ofMsp = (pattern: string): Clause[] => [{ regexp: { creator: `${pattern}/.*` } }];
 

@@ -60,8 +60,8 @@ export interface SummaryDocument {
   readonly traceId: string;
   readonly channel: string;
   readonly txId: string;
-  /** `txId` in lower case, for searches within the ID. */
-  readonly txIdLower: string;
+  /** `txId` in lower case, for searches within the ID. Absent if it is the same. */
+  readonly txIdLower?: string | undefined;
   readonly started: number;
   readonly duration: number;
   readonly block: number;
@@ -91,8 +91,11 @@ export interface SummaryDocument {
     readonly deliver: number;
     readonly commit: number;
   };
-  /** The transaction's own edges with a known caller. They are nested, so that each duration stays with its edge. */
-  readonly edges: readonly EdgeDocument[];
+  /** The transaction's own edges with a known caller. `edgesOf` (ownEdges.ts) reads all three fields. */
+  readonly calls?: readonly string[] | undefined;
+  readonly callUs?: readonly number[] | undefined;
+  /** Nested. Those that took too long for `callUs`, and all up to version 6. */
+  readonly edges?: readonly EdgeDocument[] | undefined;
   /** The edges of its block. Absent if there are none, and up to version 3, where they are in `edges`. */
   readonly blockEdges?: BlockEdgesDocument | undefined;
   /** Start of the trace, for Kibana; absent if unknown. */

@@ -5,7 +5,7 @@ export const DEFAULT_PREFIX = 'ftl';
 /**
  * Version of the documents and mappings. A store with a newer version is rejected, and one with an older version is upgraded (prepare.ts).
  */
-export const SCHEMA_VERSION = 6;
+export const SCHEMA_VERSION = 7;
 
 /**
  * Names of a store's indices. `records` and `traces` are aliases. Writes go to the newest index behind them (`ftl-records-000001`, …), and

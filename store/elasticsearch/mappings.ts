@@ -112,6 +112,10 @@ function nest(fields: Readonly<Record<string, Mapping>>): Record<string, unknown
 const keyword = { type: 'keyword', ignore_above: LONGEST_TEXT };
 const id = { type: 'keyword', ignore_above: LONGEST_ID };
 const long = { type: 'long' };
+/** Nothing sorts or groups by these. */
+const onlySearched = { ...keyword, doc_values: false };
+/** Searches still work, by reading the values. */
+const onlyRead = { ...long, index: false };
 const unsearched = { type: 'object', enabled: false };
 
 export const SUMMARY_MAPPING: Mapping = {
@@ -135,16 +139,18 @@ export const SUMMARY_MAPPING: Mapping = {
     findings: keyword,
     findingKinds: keyword,
     findingIdentities: keyword,
-    words: keyword,
-    stages: { properties: { endorse: long, order: long, deliver: long, commit: long } },
+    words: onlySearched,
+    stages: { properties: { endorse: onlyRead, order: onlyRead, deliver: onlyRead, commit: onlyRead } },
+    calls: { type: 'keyword', index: false },
+    callUs: onlyRead,
     edges: {
       type: 'nested',
       dynamic: false,
       properties: { key: { type: 'keyword', ignore_above: 4096 }, failed: { type: 'boolean' }, us: long },
     },
-    blockEdges: { dynamic: false, properties: { id: keyword, shape: keyword } },
-    keys: keyword,
-    written: keyword,
+    blockEdges: { dynamic: false, properties: { id: keyword, shape: { ...keyword, index: false } } },
+    keys: onlySearched,
+    written: onlySearched,
     keyUses: { type: 'keyword', ignore_above: 8191 },
     opens: long,
     reopens: long,
@@ -156,7 +162,7 @@ export const SUMMARY_MAPPING: Mapping = {
     lastRecord: long,
     until: long,
     from: long,
-    settles: long,
+    settles: onlyRead,
     readBasis: keyword,
     summary: unsearched,
     digest: { type: 'keyword', index: false },
@@ -219,11 +225,12 @@ export function templatesOf(names: IndexNames = indexNames()): {
 } {
   const { prefix } = names;
   const meta = { version: SCHEMA_VERSION, _meta: { description: 'Made by FTL from the schema of a record.' } };
+  // The leader of a batch refreshes summaries and blocks itself.
   const kinds = [
     { name: names.records, pattern: `${names.records}-*`, mappings: recordMapping(), refresh: '5s' },
-    { name: names.traces, pattern: `${names.traces}-*`, mappings: SUMMARY_MAPPING, refresh: '1s' },
+    { name: names.traces, pattern: `${names.traces}-*`, mappings: SUMMARY_MAPPING, refresh: '30s' },
     { name: names.network, pattern: names.network, mappings: recordMapping(), refresh: '1s' },
-    { name: names.blocks, pattern: names.blocks, mappings: BLOCK_MAPPING, refresh: '1s' },
+    { name: names.blocks, pattern: names.blocks, mappings: BLOCK_MAPPING, refresh: '30s' },
     { name: names.state, pattern: names.state, mappings: STATE_MAPPING, refresh: '1s' },
     { name: names.journal, pattern: names.journal, mappings: JOURNAL_MAPPING, refresh: '1s' },
     { name: names.contents, pattern: names.contents, mappings: CONTENTS_MAPPING, refresh: '1s' },

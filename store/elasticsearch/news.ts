@@ -90,7 +90,12 @@ export class News {
       if (!found.every(isRecordHit)) {
         break;
       }
-      into.add(shard, page, found, own?.reduce((sum, { json }) => sum + json.length, 0) ?? JSON.stringify(found).length);
+      into.add(
+        shard,
+        page,
+        found,
+        own?.reduce((sum, { json }) => sum + json.length, 0) ?? JSON.stringify(found).length,
+      );
       this.records += found.length;
       found.toReversed().forEach(({ source }) => this.#add(source, own !== null));
     }
@@ -121,8 +126,8 @@ export class News {
     const { ftl } = record;
     const kind = kindOf(record);
     if (!isOwn) {
- this.watermarks.add(record);
-}
+      this.watermarks.add(record);
+    }
     if (kind === 'network') {
       this.factPoints.add(ftl.point);
     }

@@ -35,7 +35,12 @@ export interface UnreadByAge {
 const before = (time: number) => ({ range: { '@timestamp': { lt: formatTime(time) } } });
 const inAny = (gaps: readonly Range[]) => ({ bool: { should: gaps.map(inRange) } });
 
-export async function unreadByAge(cluster: Cluster, shard: string, gaps: readonly Range[], since: number): Promise<UnreadByAge> {
+export async function unreadByAge(
+  cluster: Cluster,
+  shard: string,
+  gaps: readonly Range[],
+  since: number,
+): Promise<UnreadByAge> {
   const aggs = {
     past: { filter: before(since), aggs: { end: { max: { field: '@timestamp' } } } },
     present: { filter: not(before(since)), aggs: { end: { min: { field: '_seq_no' } } } },
@@ -48,14 +53,23 @@ export async function unreadByAge(cluster: Cluster, shard: string, gaps: readonl
 }
 
 /** The newest ranges with unread records of the present. There are none unless records of the past wait too. */
-export async function rangesOfPresent(cluster: Cluster, shard: string, gaps: readonly Range[], since: number): Promise<Range[]> {
+export async function rangesOfPresent(
+  cluster: Cluster,
+  shard: string,
+  gaps: readonly Range[],
+  since: number,
+): Promise<Range[]> {
   const search = async (age: object, more: object) =>
     searchShard(cluster, shard, { size: 0, query: { bool: { filter: [inAny(gaps), age] } }, ...more });
   if ((await search(before(since), { track_total_hits: 1 })).total === 0) {
     return [];
   }
   const sources = [{ first: { histogram: { field: '_seq_no', interval: STRIDE, order: 'desc' } } }];
-  const { aggregations } = await search(not(before(since)), { aggs: { ranges: { composite: { size: MAX_RANGES, sources } } } });
-  const { buckets } = aggregations['ranges'] as { readonly buckets: readonly { readonly key: { readonly first: number } }[] };
+  const { aggregations } = await search(not(before(since)), {
+    aggs: { ranges: { composite: { size: MAX_RANGES, sources } } },
+  });
+  const { buckets } = aggregations['ranges'] as {
+    readonly buckets: readonly { readonly key: { readonly first: number } }[];
+  };
   return buckets.map(({ key }) => [key.first - 1, key.first - 1 + STRIDE]);
 }

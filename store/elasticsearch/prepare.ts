@@ -7,6 +7,9 @@ import { FOLLOWER_ID, nextBehind, SCHEMA_VERSION } from './indices.ts';
 import { BLOCK_MAPPING, recordMapping, SUMMARY_MAPPING, templatesOf } from './mappings.ts';
 import { writeMarks } from './marks.ts';
 
+/** The summaries of this and later versions give the same answers, so an upgrade keeps them. */
+const SAME_SUMMARIES_SINCE = 6;
+
 /** The follower document and its version in Elasticsearch. */
 interface Found {
   readonly _source?: FollowerDocument;
@@ -51,11 +54,19 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
   const isOlder = version !== undefined && version < SCHEMA_VERSION && !options.readOnly;
   const lack = await lackOf(cluster, follower?.positions ?? {});
   const isWhole = version !== undefined && lack.aliases.length === 0 && lack.indices.length === 0;
-  if (version === SCHEMA_VERSION && !options.readOnly) {
+  if (version !== undefined && version >= SAME_SUMMARIES_SINCE && !options.readOnly) {
     await mapLaterFields(cluster);
   }
   if (isWhole && !options.readOnly && follower!.prefixLengths.length > 0) {
     await markFormerResolutions(cluster);
+  }
+  if (isWhole && isOlder && version >= SAME_SUMMARIES_SINCE && options.mustUpgrade !== true) {
+    // A store that can only be read must still open.
+    return create(cluster, found, lack).catch((error: unknown) => {
+      if (!isWriteRefused(error)) {
+        throw error;
+      }
+    });
   }
   if (isWhole && !isOlder) {
     if (lack.optional.length > 0 && !options.readOnly) {
@@ -68,8 +79,14 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
     const gone = [...lack.aliases.map(({ alias }) => alias), ...lack.indices].join(', ');
     throw new StoreError('cannot_open', `${location} is not a complete store: ${gone} ${ARE_GONE}`);
   }
+  await create(cluster, found, lack);
+}
+
+async function create(cluster: Cluster, found: Found, lack: Lack): Promise<void> {
+  const { _source: follower } = found;
+  const version = follower?.schemaVersion;
   await putTemplates(cluster);
-  if (isOlder) {
+  if (version !== undefined && version < SCHEMA_VERSION) {
     await extendMappings(cluster);
   }
   // Together, so that the cluster starts their shards in few updates of its state.
@@ -80,12 +97,13 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
     ...[...lack.indices, ...lack.optional].map(async (index) => createIndex(cluster, index, {})),
   ]);
   // This comes last, so that a process that finds the follower document finds everything else too.
-  await (version === undefined ? putFollower(cluster) : summariseAnew(cluster, found, lack));
+  await (version === undefined ? putFollower(cluster) : upgradeFollower(cluster, found, lack));
 }
 
 interface PrepareOptions {
   readonly mustExist: boolean;
   readonly readOnly: boolean;
+  readonly mustUpgrade?: boolean;
 }
 
 /** Adds the fields of newer versions to the mappings. Existing summaries get these fields when they are recomputed. */
@@ -93,9 +111,18 @@ async function extendMappings(cluster: Cluster): Promise<void> {
   const { records, traces, blocks } = cluster.names;
   for (const [index, body] of [
     [records, recordMapping()],
-    [traces, SUMMARY_MAPPING],
     [blocks, BLOCK_MAPPING],
   ] as const) {
+    await cluster.send({ method: 'PUT', path: `/${index}/_mapping`, body, accept: [404] });
+  }
+  // An index keeps the options of the fields that it has.
+  type Mapped = Readonly<Record<string, { readonly mappings: { readonly properties?: object } }>>;
+  const mapped = await cluster.send<Mapped>({ method: 'GET', path: `/${traces}/_mapping`, accept: [404] });
+  for (const [index, { mappings }] of Object.entries(mapped.status === 404 ? {} : mapped.body)) {
+    const missing = Object.entries(SUMMARY_MAPPING['properties'] as object).filter(
+      ([name]) => !(name in (mappings.properties ?? {})),
+    );
+    const body = { properties: Object.fromEntries(missing) };
     await cluster.send({ method: 'PUT', path: `/${index}/_mapping`, body, accept: [404] });
   }
 }
@@ -153,20 +180,26 @@ async function putFollower(cluster: Cluster): Promise<void> {
 }
 
 /**
- * Reads all remaining records again after an upgrade, or after a part of the store was deleted. Summaries without any records are deleted.
+ * Reads all remaining records again after an upgrade that changes summaries, or after a part of the store was deleted. Summaries without any records are deleted.
  */
-async function summariseAnew(cluster: Cluster, found: Found, { aliases }: Lack): Promise<void> {
+async function upgradeFollower(cluster: Cluster, found: Found, { aliases, indices }: Lack): Promise<void> {
   const { names } = cluster;
   const { _source: before = BEGINNING, _seq_no: seqNo = -1, _primary_term: primaryTerm = -1 } = found;
   if (aliases.some(({ isEmpty }) => isEmpty)) {
     await writeMarks(cluster, [{ what: 'all' }]);
   }
+  const isKept = before.schemaVersion >= SAME_SUMMARIES_SINCE && aliases.length + indices.length === 0;
   // If another process has changed the document in the meantime, it has also found the missing parts, or will do so at its next start.
   await cluster.send({
     method: 'PUT',
     path: `/${names.state}/_doc/${FOLLOWER_ID}`,
     query: { if_seq_no: seqNo, if_primary_term: primaryTerm, refresh: true },
-    body: { ...before, schemaVersion: SCHEMA_VERSION, turn: before.turn + 1, positions: {} } satisfies FollowerDocument,
+    body: {
+      ...before,
+      schemaVersion: SCHEMA_VERSION,
+      turn: before.turn + 1,
+      ...(!isKept && { positions: {} }),
+    } satisfies FollowerDocument,
     accept: [409],
   });
 }

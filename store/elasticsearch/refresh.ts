@@ -7,9 +7,10 @@ import { waitingOf } from './backlog.ts';
 import { Batch } from './batch.ts';
 import type { FollowerDocument } from './documents.ts';
 import { headsOf } from './feed.ts';
-import { FOLLOWER_ID } from './indices.ts';
+import { FOLLOWER_ID, SCHEMA_VERSION } from './indices.ts';
 import { Lease } from './lease.ts';
 import type { Parts } from './parts.ts';
+import { prepare } from './prepare.ts';
 import { type Rollover, rollOver } from './rollover.ts';
 import { readShares, SHARE, shareIds, ShareWorker } from './shares.ts';
 import type { Summarised } from './summaries.ts';
@@ -213,6 +214,11 @@ export class Refresher {
     const { count: remaining, heads, dueInMs } = await waitingOf(this.#parts, lease.document);
     if (remaining === 0 || call.isFull(!lease.isFree)) {
       return { remaining, ...(dueInMs !== undefined && { dueInMs }) };
+    }
+    // The upgrade at the start was refused, and the indices lack fields of today's summaries.
+    if (lease.document.schemaVersion < SCHEMA_VERSION) {
+      await prepare(this.#parts.cluster, { mustExist: true, readOnly: false, mustUpgrade: true });
+      await lease.look();
     }
     const { refreshed } = call;
     const { turn } = lease.document;

@@ -90,7 +90,9 @@ async function addOwn(
 ): Promise<void> {
   const { known } = rows;
   ids.flatMap((id) => known.withId(id)).forEach((hit) => rows.addRecord(hit));
-  prefixesOf(ids, lengths).flatMap((prefix) => known.withPrefix(prefix)).forEach((hit) => rows.addRecord(hit));
+  prefixesOf(ids, lengths)
+    .flatMap((prefix) => known.withPrefix(prefix))
+    .forEach((hit) => rows.addRecord(hit));
   if (ids.length > FEW) {
     const isNew = (id: string) => known.withId(id).length > 0;
     const [parts, listed] = await Promise.all([
@@ -140,8 +142,8 @@ class RowCollector implements LoadedRows, IdTimes {
   readonly known: BatchRecords;
 
   constructor(known: BatchRecords) {
- this.known = known;
-}
+    this.known = known;
+  }
 
   timesOf(kind: 'full' | 'shortened', channel: string, txId: string): number[] {
     return (this.records.get(rowName(kind, channel, txId)) ?? []).map(timeOfRecord);
@@ -247,7 +249,12 @@ function prefixesOf(ids: readonly string[], lengths: readonly number[] | undefin
   return [...prefixes];
 }
 
-function ownSearch({ names }: Cluster, ids: readonly string[], lengths: readonly number[] | undefined, known: BatchRecords): Search {
+function ownSearch(
+  { names }: Cluster,
+  ids: readonly string[],
+  lengths: readonly number[] | undefined,
+  known: BatchRecords,
+): Search {
   const should = [
     { terms: { 'ftl.tx_id': ids } },
     ...(lengths?.length === 0 ? [] : [{ terms: { 'ftl.tx_id_prefix': prefixesOf(ids, lengths) } }]),

@@ -206,6 +206,9 @@ class SummaryWriter {
   }
 }
 
+/** 96 bits. It is only compared with that of the same trace. */
+const DIGEST_LENGTH = 16;
+
 interface Text {
   readonly json: string;
   readonly digest: string;
@@ -213,7 +216,7 @@ interface Text {
 
 function textOf(document: SummaryContent): Text {
   const json = JSON.stringify(document);
-  return { json, digest: hash('sha256', json, 'base64url') };
+  return { json, digest: hash('sha256', json, 'base64url').slice(0, DIGEST_LENGTH) };
 }
 
 /** Fields of a document in addition to its content. */

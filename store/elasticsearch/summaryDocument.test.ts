@@ -5,7 +5,7 @@ import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import { client, P1, peer, record, txIdOf } from '../conformance/exampleRecords.ts';
 import { summaryOf } from './summaryDocument.ts';
 
-it("limits a summary's edges to Elasticsearch's 10,000 nested documents", () => {
+it("limits a summary's edges to 10,000", () => {
   const channel = 'mychannel';
   const tx_id = txIdOf('feed');
   const records = Array.from({ length: 3 }, (_, n) =>
@@ -23,7 +23,7 @@ it("limits a summary's edges to Elasticsearch's 10,000 nested documents", () => 
   const trace = assemble(records, context);
   expect(trace.edges).toHaveLength(3);
   const evidence = { own: records, ofBlocks: [], context, blocks: [] };
-  expect(summaryOf(outlineOf(trace), evidence).edges).toHaveLength(3);
+  expect(summaryOf(outlineOf(trace), evidence).calls).toHaveLength(3);
   const many = { ...trace, edges: Array.from({ length: 5000 }, () => trace.edges).flat() };
-  expect(summaryOf(outlineOf(many), evidence).edges).toHaveLength(10_000);
+  expect(summaryOf(outlineOf(many), evidence).calls).toHaveLength(10_000);
 });

@@ -1,4 +1,3 @@
-import type { EdgeOutcome } from '#trace/assemble/edgeOutcome.ts';
 import type { Outline } from '#trace/assemble/outline.ts';
 import { dependenceOf } from '#trace/assemble/dependence.ts';
 import { SHAPE_ATTRIBUTES } from '#trace/search/attributes.ts';
@@ -6,20 +5,19 @@ import type { TraceSummary } from '#trace/trace.ts';
 import { handleKey } from '../core/factEffects.ts';
 import { deletionHint } from '../core/sums/deletionHint.ts';
 import { isUndecided } from '../core/undecided.ts';
-import { callKey, findingKind } from '../core/statistics/traceCounts.ts';
+import { findingKind } from '../core/statistics/traceCounts.ts';
 import { blockOpenedBy } from '../core/keys/indexedUses.ts';
 import { appliedWrites, type KeyUse, keyUsesOf, placeOf } from '../core/keyUses.ts';
 import { memoised } from '#base/memoised.ts';
 import { parseTime } from '#base/timestamps.ts';
 import { blockEdgesOf } from './blockEdges.ts';
-import { type EdgeDocument, ENDORSER, type SummaryContent } from './documents.ts';
+import { ENDORSER, type SummaryContent } from './documents.ts';
 import { keyTermsOf } from './keyTerms.ts';
+import { encodeEdges } from './ownEdges.ts';
 import type { Evidence } from '../core/evidence.ts';
 
 /** Value for missing times, durations and block numbers. */
 const NONE = -1;
-/** Elasticsearch allows 10,000 nested documents per document. Statistics do not count any further edges. The trace itself has them all. */
-const MAX_EDGES = 10_000;
 /** Shown for traces that were never committed. */
 const NO_CODE = 'NONE';
 
@@ -35,12 +33,14 @@ export function summaryOf(outline: Outline, evidence: Evidence): SummaryContent 
   const started = timeOf(summary.startedAt);
   const { keys, written, removed } = keysOf(evidence, summary);
   const opened = distinct(evidence.own.flatMap(({ record }) => blockOpenedBy(record) ?? [])).toSorted((a, b) => a - b);
+  const { calls, callUs, edges } = encodeEdges(outline.ownEdges);
+  const lower = txId.toLowerCase();
   // No spreads, which would make the literal several times slower. JSON leaves out what is undefined.
   return {
     traceId: summary.traceId,
     channel,
     txId,
-    txIdLower: txId.toLowerCase(),
+    txIdLower: lower === txId ? undefined : lower,
     started,
     duration: microsOf(summary.durationUs),
     block: summary.block?.number ?? NONE,
@@ -63,7 +63,9 @@ export function summaryOf(outline: Outline, evidence: Evidence): SummaryContent 
       deliver: microsOf(stages.deliver),
       commit: microsOf(stages.commit),
     },
-    edges: outline.ownEdges.flatMap(edgeOf).slice(0, MAX_EDGES),
+    calls,
+    callUs,
+    edges,
     blockEdges: sharedBlockEdgesOf(outline.blockEdges),
     '@timestamp': started === NONE ? undefined : (summary.startedAt ?? undefined),
     keys,
@@ -97,20 +99,6 @@ function keysOf({ own }: Evidence, summary: TraceSummary): Pick<SummaryContent, 
 
 function placeIn(block: TraceSummary['block']): number {
   return block === null || block.index === null ? 0 : placeOf(block.number, block.index);
-}
-
-function edgeOf(edge: EdgeOutcome): EdgeDocument[] {
-  if (edge.from === null) {
-    return [];
-  }
-  const { point, from, to, durationUs } = edge;
-  return [
-    {
-      key: callKey(point, from, to),
-      failed: edge.failed,
-      ...(durationUs !== null && { us: microsOf(durationUs) }),
-    },
-  ];
 }
 
 function timeOf(time: string | null): number {

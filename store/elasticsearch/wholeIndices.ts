@@ -18,7 +18,11 @@ export interface RetentionPlan {
 }
 
 /** Determines which data older than `before` (microseconds) can be deleted. Returns null if there is none. */
-export async function planRetention(cluster: Cluster, before: number, pickedApart = PICKED_APART): Promise<RetentionPlan | null> {
+export async function planRetention(
+  cluster: Cluster,
+  before: number,
+  pickedApart = PICKED_APART,
+): Promise<RetentionPlan | null> {
   const indices = await indicesBehind(cluster, cluster.names.records);
   const answers = await cluster.searches(
     indices.map(({ index }) => ({

@@ -278,8 +278,8 @@ export class Workload {
     }
     // All summaries depend on the heights.
     if (await watermarks.write(cluster)) {
- await cluster.show(names.state);
-}
+      await cluster.show(names.state);
+    }
   }
 
   async #open(mark: Mark): Promise<void> {
@@ -335,7 +335,7 @@ export class Workload {
       const read = async (shard: string) => {
         const range = this.unread.take(shard, Math.min(PAGE, Math.ceil((PAGE * workers) / shards.length)));
         if (range !== null) {
-await readRange(shard, range);
+          await readRange(shard, range);
         }
       };
       // The other processes wait, so read a page for each of them at once.
@@ -415,7 +415,11 @@ await readRange(shard, range);
     const { names } = cluster;
     const times = new Map<string, number>();
     for (const [channel, some] of Map.groupBy(blocks, (block) => block.channel)) {
-      const filter = [{ term: { channel } }, { exists: { field: 'time' } }, { terms: { number: some.map(({ number }) => number) } }];
+      const filter = [
+        { term: { channel } },
+        { exists: { field: 'time' } },
+        { terms: { number: some.map(({ number }) => number) } },
+      ];
       for (const { source } of await cluster.all<BlockDocument>(names.blocks, { query: { bool: { filter } } })) {
         if (source.time !== undefined) {
           times.set(`${source.number} ${channel}`, source.time);

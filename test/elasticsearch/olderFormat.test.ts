@@ -5,8 +5,8 @@ import { readEverything, refreshAll } from '#store/conformance/readEverything.ts
 import { committed, endorsed, listed, mark } from '#store/conformance/undecidedRecords.ts';
 import { callKey } from '#store/core/statistics/traceCounts.ts';
 import { eachBlockEdge } from '#store/elasticsearch/blockEdges.ts';
-import type { BlockEdgesDocument, EdgeDocument } from '#store/elasticsearch/documents.ts';
-import { SCHEMA_VERSION } from '#store/elasticsearch/indices.ts';
+import type { BlockEdgesDocument } from '#store/elasticsearch/documents.ts';
+import { edgesOf } from '#store/elasticsearch/ownEdges.ts';
 import { openStore } from '#store/openStore.ts';
 import { networkFacts, P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
 import { BREAKDOWNS } from '#trace/statistics.ts';
@@ -38,13 +38,13 @@ const NEWER: ReadonlySet<string> = new Set([
 
 /** Up to format 3, the edges of a block were among the transaction's own. */
 function withAllEdges({ blockEdges, ...source }: Record<string, unknown>): Record<string, unknown> {
-  const edges = [...(source['edges'] as EdgeDocument[])];
+  const edges = edgesOf(source);
   if (blockEdges !== undefined) {
     eachBlockEdge(blockEdges as BlockEdgesDocument, (point, from, to, failed, us) => {
       edges.push({ key: callKey(point, from, to), failed, ...(us !== undefined && { us }) });
     });
   }
-  return { ...source, edges };
+  return { ...source, edges, calls: undefined, callUs: undefined };
 }
 
 function ofFormat1(source: Record<string, unknown>): Record<string, unknown> {
@@ -69,13 +69,15 @@ async function makeOlder(prefix: string, format: number): Promise<void> {
     blockEdges: _blockEdges,
     readBasis: _readBasis,
     dependence: _mapped,
+    calls: _calls,
+    callUs: _callUs,
     ...properties
   } = mapped.mappings.properties;
   await askCluster('DELETE', index);
   await askCluster('DELETE', `_index_template/${prefix}-traces`);
   await askCluster('PUT', index, {
     aliases: { [`${prefix}-traces`]: { is_write_index: true } },
-    mappings: { dynamic: false, properties },
+    mappings: { dynamic: false, properties: { ...properties, words: { type: 'keyword' }, settles: { type: 'long' } } },
   });
   await askCluster('POST', `${index}/_bulk?refresh=true`, lines);
   const { _source: follower } = await askCluster<{ readonly _source: object }>('GET', `${prefix}-state/_doc/follower`);
@@ -133,13 +135,32 @@ it('gives the same statistics before, during and after rebuilding the summaries 
   expect(await askCluster('POST', `${place.prefix}-traces/_count`, inOldFormat)).toMatchObject({ count: 0 });
 });
 
+it('opens a format 6 store whole, and replaces its nested edges by one document for each trace', async () => {
+  const place = newPlace();
+  const before = await place.open();
+  await before.append(exampleRecords());
+  await refreshAll(before);
+  const [expected, { traces }] = [await before.statistics({}), await before.info()];
+  expect(expected.edges.some(({ point, medianUs }) => point === 'endorse' && medianUs !== null)).toBe(true);
+  await before.close();
+  await makeOlder(place.prefix, 6);
+  const store = await place.open();
+  for (const limit of [0, 2, Infinity]) {
+    await store.refresh({ limit });
+    expect(await store.statistics({})).toEqual(expected);
+  }
+  expect(await askCluster('GET', `${place.prefix}-traces/_stats/docs`)).toMatchObject({
+    _all: { primaries: { docs: { count: traces } } },
+  });
+});
+
 it('follows the read position in a store whose summaries had no field for it', async () => {
   const place = newPlace();
   const before = await place.open();
   await before.append(listed(1, -5));
   await refreshAll(before);
   await before.close();
-  await makeOlder(place.prefix, SCHEMA_VERSION);
+  await makeOlder(place.prefix, 6);
   const store = await place.open();
   await store.append([endorsed]);
   await refreshAll(store);
@@ -157,7 +178,7 @@ it('reads blocked indices without read bases, and corrects their outdated summar
   await refreshAll(before);
   await before.append([], mark(60, true));
   await before.close();
-  await makeOlder(place.prefix, SCHEMA_VERSION);
+  await makeOlder(place.prefix, 6);
 
   for (const [isBlocked, refreshed, corrected] of [
     [true, 0, 0],

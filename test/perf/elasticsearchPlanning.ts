@@ -75,7 +75,7 @@ async function plan() {
   const [begin, cpu] = [performance.now(), process.threadCpuUsage()];
   const work = new Workload(parts, lease.document, await headsOf(parts.cluster), { workers, failedUpTo: new Map() });
   await new Batch(parts, lease, new NoWorker(parts), work)
-    .step(SHARE, async () => {})
+    .step(SHARE, false, async () => {})
     .catch((error: unknown) => {
       if (error !== OFFERED) {
         throw error;

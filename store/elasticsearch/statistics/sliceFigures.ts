@@ -3,6 +3,7 @@ import { STAGE_NAMES } from '#trace/trace.ts';
 import { DurationSample, sampleBound, type SampleSize } from '../../core/statistics/durationSample.ts';
 import { bucketAt } from '../../core/statistics/slices.ts';
 import { originKey, TraceCounts } from '../../core/statistics/traceCounts.ts';
+import { edgeOfCall, edgesOf, type OwnEdges } from '../ownEdges.ts';
 import type { BlockEdgeReader } from './blockEdgeReader.ts';
 import { has, known, type TraceSet } from './traceSet.ts';
 
@@ -24,12 +25,13 @@ export function outcomeOf([stored, state]: readonly [...Outcome, ...unknown[]]):
 export async function countsOf(traces: TraceSet, blockEdges: BlockEdgeReader, bucketUs: number): Promise<TraceCounts> {
   const time = { histogram: { field: 'started', interval: bucketUs } };
   const withFindings = traces.where(has('findingKinds'));
-  const [outcomes, kinds, times, starters, identities, calls, ofBlocks] = await Promise.all([
+  const [outcomes, kinds, times, starters, identities, own, calls, ofBlocks] = await Promise.all([
     traces.groups<[...Outcome, time: number]>([...OUTCOME, time]),
     traces.groupsByStarter<Kind>(KIND),
     withFindings.groups<[kind: string, time: number]>(['findingKinds', time]),
     withFindings.groupsByStarter<[kind: string]>(['findingKinds']),
     withFindings.groups<[kindAndId: string]>([known('findingIdentities')]),
+    traces.groups<[call: string]>([known('calls')]),
     traces.edges().groups<[call: string, hasFailed: boolean]>([known('edges.key'), 'edges.failed']),
     blockEdges.byShape(traces),
   ]);
@@ -44,6 +46,13 @@ export async function countsOf(traces: TraceSet, blockEdges: BlockEdgeReader, bu
     const [kind = '', id = ''] = key[0].split('\0');
     counts.findingIdentities.add(kind, id, count);
   }
+  for (const {
+    key: [call],
+    doc_count: count,
+  } of own) {
+    const { key, failed } = edgeOfCall(call);
+    counts.calls.add(failed, key, count);
+  }
   calls.forEach(({ key: [call, hasFailed], doc_count: count }) => counts.calls.add(hasFailed, call, count));
   for (const [edges, count] of ofBlocks) {
     counts.blockCalls += edges.calls.length * count;
@@ -55,8 +64,9 @@ export async function countsOf(traces: TraceSet, blockEdges: BlockEdgeReader, bu
 /** Reads durations as groups, which costs the cluster a fraction of what as many hits would. */
 export async function sampleOf(all: TraceSet, blockEdges: BlockEdgeReader, size: SampleSize): Promise<DurationSample> {
   const chosen = oneIn(all, size.every);
-  const [traces, calls, ofBlocks] = await Promise.all([
+  const [traces, own, calls, ofBlocks] = await Promise.all([
     chosen.groupsByStarter<[...Kind, ...durations: number[]]>([...KIND, ...DURATIONS]),
+    chosen.where(has('callUs')).values('calls', 'callUs'),
     chosen.edges().groups<[call: string, us: number | null]>([known('edges.key'), 'edges.us']),
     blockEdges.withDurations(size.everyWithBlock === size.every ? chosen : oneIn(all, size.everyWithBlock)),
   ]);
@@ -73,6 +83,7 @@ export async function sampleOf(all: TraceSet, blockEdges: BlockEdgeReader, size:
       sample.calls.add(group, us);
     }
   };
+  own.flatMap((fields) => edgesOf(fields as OwnEdges)).forEach(({ key, us = -1 }) => add(key, us, 1));
   calls.forEach(({ key: [call, us], doc_count: count }) => add(call, us ?? -1, count));
   ofBlocks.forEach(([edges, count]) => edges.calls.forEach((call, n) => add(call, edges.us[n]!, count)));
   return sample;

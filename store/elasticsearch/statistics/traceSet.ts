@@ -1,8 +1,11 @@
 import { mspIdOf, unnamedClient } from '#trace/organizationOf.ts';
-import { PAGE } from '../cluster.ts';
+import { type Hit, PAGE } from '../cluster.ts';
 
 /** Answers a search of the summaries that match all clauses with its aggregations. */
 export type Aggregate = (filter: readonly object[], aggs: object) => Promise<Readonly<Record<string, unknown>>>;
+
+/** Returns the doc values of each summary that matches all clauses. */
+type ReadValues = (filter: readonly object[], fields: readonly string[]) => Promise<readonly Hit['fields'][]>;
 
 /** A group's values in the order of the fields. Null stands for a missing value. */
 type Values = readonly (string | number | boolean | null)[];
@@ -27,16 +30,22 @@ const UNNAMED_CLIENTS = { terms: { field: 'participants', include: unnamedClient
 /** Some summaries, which the cluster counts in groups. */
 export class TraceSet {
   readonly #aggregate: Aggregate;
+  readonly #values: ReadValues;
   readonly #filter: readonly object[];
   #waiting: { readonly aggs: object[]; readonly answer: ReturnType<Aggregate> } | null = null;
 
-  constructor(aggregate: Aggregate, filter: readonly object[]) {
+  constructor(aggregate: Aggregate, filter: readonly object[], values: ReadValues) {
+    this.#values = values;
     this.#aggregate = aggregate;
     this.#filter = filter;
   }
 
   where(...clauses: readonly object[]): TraceSet {
-    return new TraceSet(this.#aggregate, [...this.#filter, ...clauses]);
+    return new TraceSet(this.#aggregate, [...this.#filter, ...clauses], this.#values);
+  }
+
+  async values(...fields: readonly string[]): ReturnType<ReadValues> {
+    return this.#values(this.#filter, fields);
   }
 
   /** Aggregations that are asked for at the same time share a search, because each search visits every segment of the index. */
@@ -53,9 +62,9 @@ export class TraceSet {
     return (await this.#waiting.answer)[name] as Result;
   }
 
-  /** The edges that these summaries contain themselves. They cannot be narrowed with `where`. */
+  /** The nested edges of these summaries. They cannot be narrowed with `where`. */
   edges(): Pick<TraceSet, 'groups'> {
-    return new TraceSet(async (_filter, aggs) => this.aggregate({ nested: { path: 'edges' }, aggs }), []);
+    return new TraceSet(async (_filter, aggs) => this.aggregate({ nested: { path: 'edges' }, aggs }), [], this.#values);
   }
 
   /** Counts each combination of the fields' values, page by page. @param aggs further aggregations for each group */

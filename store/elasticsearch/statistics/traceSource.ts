@@ -102,6 +102,11 @@ export class ElasticsearchTraceSource implements SliceSource {
     const traces = new TraceSet(
       async (clauses, aggs) => (await search(clauses, { size: 0, aggs }))?.aggregations ?? {},
       [],
+      async (clauses, fields) => {
+        const query = { bool: { filter: [...selected, ...clauses] } };
+        const body = { query, stored_fields: '_none_', docvalue_fields: fields, ...RUNTIME_FIELDS };
+        return (await this.#cluster.all(this.#cluster.names.traces, body)).map((hit) => hit.fields);
+      },
     );
     return { search, traces };
   }
