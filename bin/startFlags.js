@@ -14,8 +14,10 @@ const SEMI_SPACE_MB = new Map([
 const HEAP_GROWTH_PERCENT = new Map([
   ['peer', 70],
   ['orderer', 130],
-  // Its batches outlive the young generation, so with less it marks the whole heap for each of them.
+  // Their batches outlive the young generation, so with less they mark the whole heap for each of them.
   ['import', 130],
+  ['start', 110],
+  ['collect', 110],
 ]);
 
 /**
@@ -60,6 +62,8 @@ export function heapFlags(command = process.argv[2]) {
     // A block outlives a collection, from which V8 concludes that all decoded transactions will. It then allocates them in the old
     // generation, where they and their bytes stay until a major collection.
     ...(isNode(command) ? ['--no-allocation-site-pretenuring'] : []),
+    // The tracer's minor collections are so short that waking helper threads costs more than they save.
+    ...(isNode(command) ? [] : ['--no-parallel-scavenge']),
   ];
 }
 

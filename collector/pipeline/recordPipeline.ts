@@ -21,6 +21,9 @@ export interface PipelineOptions extends BatcherOptions, WriterOptions {}
 
 export const PIPELINE_DEFAULTS: PipelineOptions = { ...BATCHER_DEFAULTS, ...WRITER_DEFAULTS };
 
+/** One for all blocks, because a batch also ends at a number of sources. */
+const NO_CHECKPOINT: CheckpointSource = { checkpoint: () => null };
+
 export interface PipelineModules {
   readonly store: RecordStore;
   readonly summaries: Summaries;
@@ -114,8 +117,7 @@ export class RecordPipeline {
     for (const record of records) {
       this.#batcher.add(record);
     }
-    const source: CheckpointSource = { checkpoint: () => checkpoint ?? null };
-    this.#batcher.lineDone(source);
+    this.#batcher.lineDone(checkpoint === undefined ? NO_CHECKPOINT : { checkpoint: () => checkpoint });
   }
 
   /** Adds a record to those of the line that is being decoded, so that one checkpoint covers them. For observers. */

@@ -264,7 +264,7 @@ export function migrate(db: Database): void {
   if (db.path !== ':memory:') {
     db.exec('PRAGMA journal_mode = WAL');
   }
-  db.exec(`PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 4000; PRAGMA journal_size_limit = ${LOG_BYTES}`);
+  db.exec(`PRAGMA synchronous = NORMAL; PRAGMA wal_autocheckpoint = 10000; PRAGMA journal_size_limit = ${LOG_BYTES}`);
   // Contents that a mask replaced or retention deleted must not stay in freed space. Inserts free space too, so it is always on.
   db.exec('PRAGMA secure_delete = ON');
   const isWhole = hasQueue(db) && hasKeyTables(db) && hasReadBases(db) && hasIncidentTable(db);

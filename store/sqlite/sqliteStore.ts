@@ -175,7 +175,7 @@ class SqliteBackend implements Backend {
     }
     const isIndexing = await this.#repeat(limit / TRACES_PER_STEP.contents, () => indexContents(this.#parts.db));
     const isSumming =
-      this.#do(() => this.#current.sums.isDueAfter(refreshed, remaining)) &&
+      this.#do(() => this.#current.sums.isDueAfter(refreshed, remaining, quietMs > 0)) &&
       (await this.#repeat(limit / TRACES_PER_STEP.sums, () => this.#current.sums.step()));
     const due = isBuilding || isChecking || isIndexing || isSumming ? 0 : this.#do(() => dueInMs(this.#parts, quietMs));
     return { refreshed, remaining, ...(due !== null && { dueInMs: due }) };

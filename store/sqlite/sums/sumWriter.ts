@@ -5,7 +5,7 @@ import { advance, STEP, type Steps } from './steps.ts';
 
 /** A period gets its sums this long after its end, when most of its records have arrived. */
 const DELAY_US = 30_000_000;
-/** While summaries wait, they probably change the same periods again. So sums are written only after every so many. */
+/** While summaries wait or records keep coming, they probably change the same periods again. So sums are written only after every so many. */
 const BACKLOG_TRACES = 10_000;
 /** The work of taking in a summary of an earlier format, and of a write transaction. */
 const EARLIER_WORK = 5;
@@ -27,6 +27,8 @@ export class SumWriter {
   #last = BEFORE_ALL;
   /** Since nothing was left to do. */
   #refreshed = 0;
+  /** An earlier run or a conversion may have left any amount of work. */
+  #hasCaughtUp = false;
 
   constructor(parts: Parts, step = STEP) {
     this.#parts = parts;
@@ -34,9 +36,10 @@ export class SumWriter {
   }
 
   /** Whether to write sums after a refresh with this result. */
-  isDueAfter(refreshed: number, remaining: number): boolean {
+  isDueAfter(refreshed: number, remaining: number, isUnderLoad = false): boolean {
     this.#refreshed += refreshed;
-    return !this.#parts.db.readOnly && (remaining === 0 || this.#refreshed >= BACKLOG_TRACES);
+    const isAtRest = remaining === 0 && !(isUnderLoad && this.#hasCaughtUp);
+    return !this.#parts.db.readOnly && (isAtRest || this.#refreshed >= BACKLOG_TRACES);
   }
 
   /** Returns whether more steps are needed. */
@@ -52,6 +55,7 @@ export class SumWriter {
       this.#begun = null;
       if (period === null) {
         this.#refreshed = 0;
+        this.#hasCaughtUp = true;
         return false;
       }
       const { work, end } = db.read(() => advance(period.steps, left));

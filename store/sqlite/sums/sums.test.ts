@@ -309,3 +309,14 @@ test('states the error of percentiles only if they come from a sample', async ()
   expect((await totalOf(10)).rankError).toBeGreaterThan((await totalOf(40)).rankError!);
   expect(percentilesOf([numbers(20_000)], 2).rankError).toBe(0.01);
 });
+
+test('writes sums under load only after many traces, once those of an earlier run are written', () => {
+  const db = openDatabase(':memory:', {});
+  const writer = new SumWriter(new Parts(db));
+  expect(writer.isDueAfter(1, 0, true)).toBe(true);
+  expect(writer.step()).toBe(false);
+  expect(writer.isDueAfter(5000, 0, true)).toBe(false);
+  expect(writer.isDueAfter(0, 0, false)).toBe(true);
+  expect(writer.isDueAfter(5000, 0, true)).toBe(true);
+  db.close();
+});
