@@ -1,9 +1,10 @@
+import { setImmediate } from 'node:timers/promises';
 import { decodeRecord } from '#collector/decoders/ftlRecord.ts';
 import { linesOf } from '#collector/sources/linesOf.ts';
 import type { WrittenRecord } from '#evidence/export/streamSegments.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
-const PAGE = 5000;
+const PAGE = 2000;
 
 /** All records of a store. Their lines are as the nodes wrote them, because the store keeps all fields in order. */
 export async function* recordsOf(store: Pick<TraceStore, 'exportRecords'>): AsyncGenerator<WrittenRecord, void> {
@@ -14,6 +15,7 @@ export async function* recordsOf(store: Pick<TraceStore, 'exportRecords'>): Asyn
       yield { record, line: () => JSON.stringify(record) };
     }
     after = page.next;
+    await setImmediate();
   } while (after !== null);
 }
 

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { gapText } from '#trace/keys/gapText.ts';
 import type { KeyName } from '#trace/keys/keyHistory.ts';
 import type { TraceReader } from '#trace/reader.ts';
@@ -31,6 +32,7 @@ export async function keyTransactions(
       throw new EvidenceError('too_large', `The history of the key has more than ${most} transactions.`);
     }
     cursor = page.next ?? undefined;
+    await setImmediate();
   } while (cursor !== undefined);
   if (transactions.length === 0) {
     throw new EvidenceError('not_found', 'No transactions match.');

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -126,6 +127,7 @@ export const exportKeyHistory = rawOperation({
         const page = await pageAfter(next);
         yield keyCsvRows(name, page);
         ({ next } = page);
+        await setImmediate();
       }
     }
     await pipeline(Readable.from(request.method === 'HEAD' ? [] : parts()), response).catch(

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { sleep } from '#base/clock.ts';
 import { BackfillFilter } from '#trace/history/backfillFilter.ts';
 import type { Changes } from '#trace/reader.ts';
@@ -80,7 +81,9 @@ export class StoreChanges {
       const pause = Math.min(...Array.from(this.#followers, ({ everyMs }) => everyMs));
       await sleep(pause, AbortSignal.any([signal, this.#wake.signal]));
       try {
-        while (goesOn() && (await this.#look())) {}
+        while (goesOn() && (await this.#look())) {
+          await setImmediate();
+        }
         this.#isFailing = false;
       } catch (error) {
         const isFirst = !this.#isFailing;

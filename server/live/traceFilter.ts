@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { approximateTime, formatTime } from '#base/timestamps.ts';
 import { conditionOf } from '#store/core/searchQuery.ts';
 import type { TraceStore } from '#store/traceStore.ts';
@@ -67,6 +68,9 @@ export class TraceFilter {
         found.add(traceId);
       }
       cursor = page.next;
+      if (cursor !== null) {
+        await setImmediate();
+      }
     }
     return found;
   }
