@@ -5,6 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { configurationPage } from '../../build/configurationPage.ts';
 import { ConfigError, loadOptions } from './loadOptions.ts';
 import { durationMs, environmentName, type OptionKey, OPTIONS } from './options.ts';
+import { isSameStore } from './storeUrl.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ftl-config-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -118,5 +119,41 @@ test.each(['*/北京、上海/*.log', 'peer0/*/a,b-*.log'])(
     mkdirSync(join(folder, 'peer0/北京、上海'), { recursive: true });
     writeFileSync(join(folder, 'peer0/北京、上海/a,b-1.log'), '');
     expect(fromEverySource('logs', `${folder}/${glob},*.log`)[0]).toEqual([`${folder}/${glob}`, '*.log']);
+  },
+);
+
+const PASTED = JSON.stringify({ name: 'org1', organizations: { Org1: { adminPrivateKey: { pem: 'KEY' } } } });
+
+test.each<[string, unknown]>([
+  ['JSON', PASTED],
+  ['YAML', '---\nname: org1\nkey: KEY'],
+  ['words of a shell', ['name:', 'org1', 'key:', 'KEY']],
+  ['Base64', btoa(PASTED)],
+  ['a mapping', JSON.parse(PASTED)],
+])('refuses a profile or an identity that is pasted as %s, without quoting it', (_, value) => {
+  for (const key of ['profile', 'wallet']) {
+    expect(() => loadOptions({ flags: { [key]: value }, environment: {} })).toThrow(
+      new ConfigError(`--${key} must be the path of a file, not its content. Save it to a file, and give that path.`),
+    );
+  }
+});
+
+test('accepts paths of profiles that do not exist yet, and URLs with an @ that is not part of a password', () => {
+  const flags = {
+    profile: [String.raw`C:\my profiles\org1.json`, 'config.json#test'],
+    alertPush: ['http://hooks:8080/a@b', 'http://[::1]:81/a@b', 'http://hooks:8080?to=a@b'],
+    prometheusUrl: 'http://ann:12%2Fx@prometheus:9090',
+  };
+  expect(loadOptions({ flags, environment: {} }).options).toMatchObject(flags);
+});
+
+test.each(['12/x', '1234/x', '12#x', 'ab/x'])(
+  'refuses the unencoded password %s in a URL, without quoting it',
+  (password) => {
+    const url = `http://ann:${password}@host:9090`;
+    for (const key of ['prometheusUrl', 'alertPush', 'otlpExport']) {
+      expect(() => loadOptions({ flags: { [key]: url }, environment: {} })).toThrow('is "http://ann:***@host:9090"');
+    }
+    expect(() => isSameStore(`elasticsearch:${url}`, '')).toThrow(/^The store URL holds credentials/);
   },
 );

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { parse } from 'yaml';
 import { environmentName, flagName, OPTIONS, type OptionKey, type Options, type OptionSpec } from './options.ts';
 import { readText } from '#base/readText.ts';
+import { withoutUrlPassword } from '#base/urlPassword.ts';
 
 /** An invalid option. The message names its source and the expected value. */
 export class ConfigError extends Error {
@@ -67,14 +68,25 @@ export interface FoundValue {
 /** @throws ConfigError for an invalid value */
 export function parseOption(key: OptionKey, { value, where }: FoundValue): unknown {
   const spec = OPTIONS[key] as OptionSpec<unknown>;
+  if (spec.namesKeyFiles && [value].flat().some(isFileContent)) {
+    throw new ConfigError(
+      `${where} must be the path of a file, not its content. Save it to a file, and give that path.`,
+    );
+  }
   const parsed = spec.type.safeParse(entriesOf(spec, { value, where }));
   if (!parsed.success) {
     const issue = parsed.error.issues[0];
-    const shown = spec.secret ? 'invalid' : JSON.stringify(value);
+    const shown = spec.secret ? 'invalid' : withoutUrlPassword(JSON.stringify(value) ?? 'undefined');
     throw new ConfigError(`${where} is ${shown}: ${issue?.message ?? 'invalid'}. ${spec.meaning}`);
   }
   return parsed.data;
 }
+
+/** JSON, YAML, PEM or Base64. */
+const CONTENT = /["']\s*:|\w\w:(?:\s|$)|^\{\w+:|-----BEGIN|[A-Za-z\d+]{70}/;
+
+const isFileContent = (value: unknown): boolean =>
+  typeof value === 'string' ? CONTENT.test(value) && !existsSync(value) : typeof value === 'object' && value !== null;
 
 /** Reads the value of a list option in the same way from every source. Other values are unchanged. */
 function entriesOf({ list, mayBeBlank }: OptionSpec<unknown>, { value, where }: FoundValue): unknown {

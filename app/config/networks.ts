@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { withoutUrlPassword } from '#base/urlPassword.ts';
 import { ConfigError, type LoadedOptions, parseOption } from './loadOptions.ts';
 import { OPTIONS, type OptionKey, type Options } from './options.ts';
 import { LISTENING_SOURCES, SOURCES } from './options/collectorOptions.ts';
@@ -155,7 +156,8 @@ function networkOf(name: string, content: unknown, top: Options, where: string):
   };
   const store = String(own('store'));
   if (!isStoreUrl(store)) {
-    throw new ConfigError(`${where}: the store of \`${name}\` is \`${store}\`. Write \`sqlite:${store}\` for a file.`);
+    const shown = withoutUrlPassword(store);
+    throw new ConfigError(`${where}: the store of \`${name}\` is \`${shown}\`. Write \`sqlite:${shown}\` for a file.`);
   }
   const options = Object.fromEntries((Object.keys(OPTIONS) as OptionKey[]).map((key) => [key, own(key)]));
   return { name, title, options: { ...(options as Options), networks: [], networkFolder: folder } };

@@ -21,6 +21,12 @@ const HOW =
 export function parseAddress(url: string, errorOf: (message: string) => Error): ElasticsearchAddress {
   const unusable = (what: string): Error => errorOf(`${what}: ${HOW}.`);
   const rest = url.replace(/^elasticsearch:/i, '');
+  // Not by the parser, which takes a password such as `12/x` for a port and a prefix.
+  if (/^(?!cloud:).*@/i.test(rest)) {
+    throw errorOf(
+      'The store URL holds credentials, and URLs are shown in logs and lists of processes: set FTL_ELASTICSEARCH_USER and FTL_ELASTICSEARCH_PASSWORD, or FTL_ELASTICSEARCH_API_KEY.',
+    );
+  }
   if (/^cloud:/i.test(rest)) {
     const [cloudId = '', prefix, ...more] = rest.slice('cloud:'.length).split('/');
     if (!/^[^:]*:[A-Za-z0-9+=]+$/.test(cloudId) || more.length > 0) {
@@ -37,11 +43,6 @@ export function parseAddress(url: string, errorOf: (message: string) => Error): 
     const node = parse(whole);
     if (node === null) {
       throw unusable('The store URL names no node');
-    }
-    if (node.username !== '' || node.password !== '') {
-      throw errorOf(
-        'The store URL holds credentials, and URLs are shown in logs and lists of processes: set FTL_ELASTICSEARCH_USER and FTL_ELASTICSEARCH_PASSWORD, or FTL_ELASTICSEARCH_API_KEY.',
-      );
     }
     if (node.search !== '' || node.hash !== '') {
       throw unusable('The store URL has more than nodes and a prefix');

@@ -45,6 +45,8 @@ it.each([
   'sent Authorization: «Token abc» to it',
   'args ["--id.secret",«"pw"»,"-d"]',
   '  - COUCHDB_PASSWORD=«two words»',
+  'Get http://admin:«12/x»@couchdb0 failed',
+  'Get http://admin:«1234/x»@couchdb0:5984/ failed',
   'curl -u admin:«pw» http://couchdb0:5984',
   'enroll -u https://admin:«pw»@ca:7054',
   'datasource root:«p:w»@tcp(db:3306)/ca',

@@ -1,3 +1,5 @@
+import { URL_PASSWORD } from '#base/urlPassword.ts';
+
 export const REMOVED = '(removed)';
 
 /** Shorter values are part of too many words. */
@@ -28,7 +30,7 @@ const RULES: readonly RegExp[] = [
   new RegExp(String.raw`(${NAME}\\{0,3}["']?${ASSIGNED}\s*)${VALUE}`, 'gi'),
   new RegExp(String.raw`(<[\w:.-]{0,40}${NAME}>)[^<]+(?=</)`, 'gi'),
   new RegExp(String.raw`(--[\w.-]{0,40}${NAME}(?: +|\\?["'], ?))${VALUE}`, 'gi'),
-  /(:\/\/[^\s:/@"]{0,200}:)(?!\d+\/)[^\s"]{1,500}(?=@)/g,
+  URL_PASSWORD,
   // The MySQL database of a Fabric CA.
   /(\w:)[^\s"]{1,200}(?=@tcp\()/g,
   // The first administrator of a Fabric CA, and the user of curl.

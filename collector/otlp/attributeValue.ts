@@ -1,3 +1,4 @@
+import { hasMisreadPassword, withoutUrlPassword } from '#base/urlPassword.ts';
 import type { AnyValue, Int64 } from './definitions.ts';
 
 /** A value as in JSON. */
@@ -61,5 +62,6 @@ function integerOf(value: Int64): number | string {
 }
 
 function withoutSecrets(url: string): string {
-  return url.replace(/[?#].*$/s, '').replace(/^([a-z][a-z0-9+.-]*:)?\/\/[^/]*@/i, '$1//');
+  const masked = url.includes('@') && hasMisreadPassword(URL.parse(url)) ? withoutUrlPassword(url) : url;
+  return masked.replace(/[?#].*$/s, '').replace(/^([a-z][a-z0-9+.-]*:)?\/\/[^/]*@/i, '$1//');
 }

@@ -80,6 +80,7 @@ export const COLLECTOR_OPTIONS = {
   }),
   profile: source({
     carries: 'blocks',
+    namesKeyFiles: true,
     type: Strings,
     fallback: [] as string[],
     placeholder: '<file...>',
@@ -88,6 +89,7 @@ export const COLLECTOR_OPTIONS = {
       "Connection profiles (JSON or YAML), or Hyperledger Explorer's `config.json`. Blocks of all channels are pulled from their peers.",
   }),
   wallet: option({
+    namesKeyFiles: true,
     type: z.string(),
     fallback: '',
     placeholder: '<path>',

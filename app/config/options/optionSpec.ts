@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { hasMisreadPassword } from '#base/urlPassword.ts';
 
 export interface OptionSpec<T> {
   readonly type: z.ZodType<T>;
@@ -12,6 +13,8 @@ export interface OptionSpec<T> {
   readonly mayBeBlank?: true;
   /** Not available as a flag, because other users of the machine can read the arguments of a process. Messages do not show the value. */
   readonly secret?: true;
+  /** The value names files with keys. Their content in its place is refused, because messages show paths. */
+  readonly namesKeyFiles?: true;
   /** The value is a file with a list, or in YAML the list itself. Its reader validates each entry with this schema, which editors get too. */
   readonly entry?: z.ZodType;
 }
@@ -19,7 +22,12 @@ export interface OptionSpec<T> {
 export const option = <T>(spec: OptionSpec<T>): OptionSpec<T> => spec;
 export const Strings = z.array(z.string().min(1));
 export const Duration = z.string().regex(/^\d+(ms|s|m|h|d)$/, 'a number with ms, s, m, h or d, such as 30d');
-export const HttpUrl = z.url({ protocol: /^https?$/, error: 'must be a URL that starts with http:// or https://' });
+export const HttpUrl = z
+  .url({ protocol: /^https?$/, error: 'must be a URL that starts with http:// or https://' })
+  .refine(
+    (url) => !hasMisreadPassword(URL.parse(url)),
+    'write / in a password as %2F, ? as %3F and # as %23, or @ in a path as %40',
+  );
 
 /** The values of a table of options. */
 export type ValuesOf<Table> = { -readonly [K in keyof Table]: Table[K] extends OptionSpec<infer T> ? T : never };

@@ -1,3 +1,5 @@
+import { withoutUrlPassword } from '#base/urlPassword.ts';
+
 /** The operations service of a node (Fabric, `operations.listenAddress`). */
 export interface NodeTarget {
   /** The node's ID in traces: MSP ID + '/' + name. */
@@ -56,7 +58,9 @@ function nodeTarget(address: string, labels: Readonly<Record<string, string>>): 
     throw new RangeError(`the label \`kind\` of ${node} must be \`peer\` or \`orderer\`, not ${JSON.stringify(kind)}`);
   }
   if ((scheme !== 'http' && scheme !== 'https') || !/^(?:\[[\da-f:.]+\]|[\w.-]+):\d{1,5}$/i.test(address)) {
-    throw new RangeError(`${scheme}://${address} is not a valid address of an operations service; use HOST:PORT`);
+    throw new RangeError(
+      `${withoutUrlPassword(`${scheme}://${address}`)} is not a valid address of an operations service; use HOST:PORT`,
+    );
   }
   if (!PATH.test(path)) {
     throw new RangeError(
