@@ -1,14 +1,16 @@
 import { join } from 'node:path';
 import { pino } from 'pino';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { LineKeeper } from '#collector/lines/lineKeeper.ts';
 import { peer, record, txIdOf } from '#store/conformance/exampleRecords.ts';
+import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
 import { BrowserSession } from '#test/kit/server/browserSession.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { AuditTrailPage } from '../access/routes/auditTrail.ts';
 import { everybody } from '../http/principal.ts';
+import { listLogLines } from './routes.ts';
 import { LogPage } from './schemas.ts';
 
 const TX = txIdOf('5ea1');
@@ -72,6 +74,24 @@ it('merges the writers from the start of a transaction, and ties only the line w
     'chaincode time',
     'couchdb time',
   ]);
+});
+
+it('lists the nodes again only after the network has changed', async () => {
+  const store = await openSqliteStore(':memory:');
+  onTestFinished(() => store.close());
+  const nodes = vi.spyOn(store, 'nodes');
+  const request = {
+    query: { direction: 'earlier', limit: 1 },
+    principal: { rawLogs: true },
+    request: { res: { locals: {} } },
+  };
+  const page = () => listLogLines.handle(request as never, { store, access: null, options: { rawLogs } } as never);
+  await page();
+  await page();
+  expect(nodes).toHaveBeenCalledTimes(1);
+  await store.append([record({ point: 'node.start', node: 'another', sender: peer('another') })]);
+  await page();
+  expect(nodes).toHaveBeenCalledTimes(2);
 });
 
 it.each([

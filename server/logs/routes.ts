@@ -1,6 +1,7 @@
 import { withLinesFile } from '#store/lines/linesFile.ts';
 import { hasMasks } from '#trace/checkpoints/maskMarks.ts';
 import { isLimited } from '#trace/reader.ts';
+import type { Network } from '#trace/topology/network.ts';
 import type { Access } from '../access/access.ts';
 import { recordContents } from '../access/recordContents.ts';
 import { NoInput } from '../http/noInput.ts';
@@ -39,6 +40,9 @@ const EXAMPLE: LogPage = {
   nodes: [PEER],
 };
 
+/** A node that names itself changes the network, so the pages in between share the list. */
+const KNOWN_NODES = new WeakMap<Network, ReadonlySet<string>>();
+
 export const listLogLines = jsonOperation({
   id: 'listLogLines',
   path: '/api/v1/logs',
@@ -59,7 +63,8 @@ export const listLogLines = jsonOperation({
     const trace =
       query.txId === undefined ? null : await store.trace(await resolveKey(store, query.txId, scopeOf(query)));
     const network = await store.network();
-    const known = new Set((await store.nodes()).map(({ id }) => id));
+    const known = KNOWN_NODES.get(network) ?? new Set((await store.nodes()).map(({ id }) => id));
+    KNOWN_NODES.set(network, known);
     recordContents(access, request, 'logs_viewed');
     return { body: withLinesFile(rawLogs.path, 'read', (db) => logPage(db, query, network, known, trace)) ?? EMPTY };
   },
