@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { format, join, parse, resolve } from 'node:path';
 import type { Logger } from 'pino';
-import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
 import { inBatches } from '#base/inBatches.ts';
+import { repeatEvery } from '#base/repeatEvery.ts';
 import { ROWS_AT_ONCE } from '#diagnosis/incidents/stored/incidentStore.ts';
 import { dropLinesBefore, pinIncidents } from '#store/lines/expiry.ts';
 import { linesFileOf, withLinesFile } from '#store/lines/linesFile.ts';
@@ -39,14 +39,13 @@ function earlierStoresOf(file: string): string[] {
 export function startEarlierStoresUpkeep(file: string, rules: DataRules, logger: Logger): () => Promise<void> {
   const ending = new AbortController();
   const { signal } = ending;
-  const run = async (): Promise<void> => {
-    while (!signal.aborted) {
-      await applyToEarlierStores(file, rules, logger, signal).catch((err: unknown) =>
-        logger.error({ err }, 'failed to list the stores of earlier networks, retrying later'),
-      );
-      await sleep(RETENTION_EVERY_MS, signal, BACKGROUND_CLOCK);
-    }
-  };
+  const run = () =>
+    repeatEvery(
+      RETENTION_EVERY_MS,
+      signal,
+      () => applyToEarlierStores(file, rules, logger, signal),
+      (err) => logger.error({ err }, 'failed to list the stores of earlier networks, retrying later'),
+    );
   const hasRules = (rules.keepMs ?? rules.keepContentsMs ?? null) !== null || rules.masks.length > 0;
   const running = hasRules ? run() : Promise.resolve();
   return () => {

@@ -2,6 +2,7 @@ import type { WholeReader } from '#trace/reader.ts';
 import { CONTAINER_EXITS, runsNode } from '#trace/record/containerEvent.ts';
 import { EXITS } from '#trace/record/nodeEvents.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
+import { commitsOfMost } from '#trace/topology/commitsOfMost.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { nodeOfContainer } from '#diagnosis/signals/containers.ts';
 import {
@@ -46,18 +47,23 @@ export async function findRecreation(store: WholeReader): Promise<Recreation | n
   return null;
 }
 
-/** The first signs of a new network, in either order: a channel has a second genesis block, or most of its peers joined it twice. */
-export async function mayBeRecreated(store: WholeReader): Promise<boolean> {
+/** Counts the first signs of a new network, which come in either order: a channel has another genesis block, or most of its peers joined it again. */
+export async function recreationSigns(store: WholeReader): Promise<number> {
+  let signs = 0;
   for (const [channel, roots] of Map.groupBy(genesisBlocks(await store.network()), (one) => one.channel)) {
-    const joins = [...Map.groupBy(commitsIn(await ledgerRecords(store, channel, 0, 1)), writerOf).values()];
-    // A node's log and its own records both have a join.
-    const again = joins.filter((own) => own.length > new Set(own.map(({ ftl }) => ftl.source)).size);
-    if (roots.length > 1 || again.length > joins.length / 2) {
-      return true;
-    }
+    const byPeer = Map.groupBy(commitsIn(await ledgerRecords(store, channel, 0, 1)), writerOf);
+    signs += roots.length - 1 + Math.max(0, commitsOfMost(byPeer.values().map(countJoins)) - 1);
   }
-  return false;
+  return signs;
 }
+
+/** A node's log and its own records both have each join. */
+const countJoins = (own: readonly TraceRecord[]): number =>
+  Math.max(
+    ...Map.groupBy(own, ({ ftl }) => ftl.source)
+      .values()
+      .map(({ length }) => length),
+  );
 
 /** Null if the chain of `genesis` has not replaced the earlier one of its channel. */
 async function replacedAt(

@@ -2,7 +2,7 @@ import { appendFileSync, copyFileSync, existsSync, mkdirSync, readdirSync, readF
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import pino from 'pino';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { loadOptions } from '#app/config/loadOptions.ts';
 import { networksOf } from '#app/config/networks.ts';
 import { LEDGER_KEY_PREFIX } from '#collector/containers/containerContext.ts';
@@ -21,7 +21,8 @@ import { importFiles } from '../cli/importFiles.ts';
 import { askStore } from '../cli/refreshedStore.ts';
 import { startService } from '../service.ts';
 import { applyToEarlierStores } from './earlierStores.ts';
-import { findRecreation, mayBeRecreated } from './findRecreation.ts';
+import { findRecreation, recreationSigns } from './findRecreation.ts';
+import { RecreationWatch } from './recreationWatch.ts';
 import { separateNetworks } from './separateNetworks.ts';
 
 /** Networks of Go Fabric with the same names of nodes and channel, in the order of their creation. */
@@ -145,9 +146,28 @@ test('does not take conflicting blocks without a new genesis block for a new net
 
 test('suspects a new network from the joins of its peers, before its genesis block is read', async () => {
   const store = await open(':memory:', await recordsOf(FIRST));
-  expect(await mayBeRecreated(store)).toBe(false);
+  expect(await recreationSigns(store)).toBe(0);
   await store.append((await recordsOf(SECOND)).filter((one) => !isBlock(one)));
-  expect(await mayBeRecreated(store)).toBe(true);
+  expect(await recreationSigns(store)).toBe(1);
+});
+
+test('holds alerts again at a later sign of a new network, but not without a break', async () => {
+  const first = await recordsOf(FIRST);
+  const joins = first.filter(({ record: { ftl } }) => ftl.point === 'gossip.commit' && ftl.block?.number === 0);
+  const store = await open(':memory:', first);
+  const watch = new RecreationWatch(store, pino({ level: 'silent' }), true);
+  watch.stop();
+  const start = Date.now();
+  const now = vi.spyOn(Date, 'now');
+  onTestFinished(() => now.mockRestore());
+  const isHeldAt = async (second: number, again: readonly StoredRecord[] = []) => {
+    now.mockReturnValue(start + second * 1000);
+    await store.append(again.map(({ id, record }) => ({ id: `${second}`.padStart(4, '0') + id.slice(4), record })));
+    await watch.lookForSigns();
+    return watch.isUndecided;
+  };
+  expect([await isHeldAt(0), await isHeldAt(1, joins), await isHeldAt(60)]).toEqual([false, true, true]);
+  expect([await isHeldAt(61, joins), await isHeldAt(500), await isHeldAt(600, joins)]).toEqual([false, false, true]);
 });
 
 test.each([

@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
+import { repeatEvery } from '#base/repeatEvery.ts';
 import { type Warning, warningOf } from '#server/http/warnings.ts';
 import type { Succession } from '#server/monitoring/push/alertPush.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
@@ -7,7 +8,7 @@ import { readUnreadMarks } from '#trace/checkpoints/unreadMarks.ts';
 import type { WholeReader } from '#trace/reader.ts';
 import { english } from '#trace/texts/render.ts';
 import { genesisBlocks } from './chains.ts';
-import { findRecreation, mayBeRecreated } from './findRecreation.ts';
+import { findRecreation, recreationSigns } from './findRecreation.ts';
 import { parseSeparation, RECREATION_TEXTS, SEPARATION_MARK, type Separation } from './separation.ts';
 
 const LOOK_MS = 2000;
@@ -17,6 +18,10 @@ const WARN_LOOK_MS = 15_000;
 const MAX_PAUSE_PER_LOOK = 100;
 /** Time from the first sign of a new network until all its sources are read. */
 const DECISION_MS = 60_000;
+/** A hold begins at most this often, so that a peer that keeps joining again cannot silence the alerts. */
+const REARM_MS = 2 * DECISION_MS;
+/** A new incident is checked at once, so these looks only date the signs. */
+const SIGNS_LOOK_MS = 15_000;
 const NOTICE_MS = 3_600_000;
 
 /** Notices that the network was created again. It asks the store, so it works with every source, and with a collector in any thread. */
@@ -29,7 +34,8 @@ export class RecreationWatch implements Succession {
   #separation: Separation | null = null;
   #isMixed = false;
   #isReplaced = false;
-  #firstSignAt: number | null = null;
+  #signs = 0;
+  #heldSince = -Infinity;
   #genesisBlocks = 0;
   /** Since the last new genesis block. */
   #looks = 0;
@@ -39,6 +45,12 @@ export class RecreationWatch implements Succession {
     this.#logger = logger;
     this.#canSeparate = canSeparate;
     void this.#run();
+    void repeatEvery(
+      SIGNS_LOOK_MS,
+      this.#ending.signal,
+      () => this.lookForSigns(),
+      (err) => logger.debug({ err }, 'failed to look for signs of a new network'),
+    );
   }
 
   /** Resolves when the networks should be separated. */
@@ -50,9 +62,16 @@ export class RecreationWatch implements Succession {
     return this.#isReplaced;
   }
 
-  async isUndecided(): Promise<boolean> {
-    this.#firstSignAt ??= this.#canSeparate && (await mayBeRecreated(this.#store)) ? Date.now() : null;
-    return this.#firstSignAt !== null && Date.now() - this.#firstSignAt < DECISION_MS;
+  get isUndecided(): boolean {
+    return Date.now() - this.#heldSince < DECISION_MS;
+  }
+
+  async lookForSigns(): Promise<void> {
+    const signs = this.#canSeparate ? await recreationSigns(this.#store) : 0;
+    if (signs > this.#signs && Date.now() - this.#heldSince >= REARM_MS) {
+      this.#heldSince = Date.now();
+    }
+    this.#signs = signs;
   }
 
   warnings(): Warning[] {

@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
+import { repeatEvery } from '#base/repeatEvery.ts';
 import { applyRetention } from '#store/applyRetention.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
@@ -33,19 +33,12 @@ export function startRetention(
     return () => {};
   }
   const ending = new AbortController();
-  const { signal } = ending;
-  void (async () => {
-    while (!signal.aborted) {
-      try {
-        await dropExpired({ keepMs, keepContentsMs }, { store, logger });
-      } catch (error) {
-        if (!signal.aborted) {
-          logger.error({ err: error }, 'failed to delete old records, retrying later');
-        }
-      }
-      await sleep(everyMs, signal, BACKGROUND_CLOCK);
-    }
-  })();
+  void repeatEvery(
+    everyMs,
+    ending.signal,
+    () => dropExpired({ keepMs, keepContentsMs }, { store, logger }),
+    (err) => logger.error({ err }, 'failed to delete old records, retrying later'),
+  );
   return () => ending.abort();
 }
 

@@ -37,9 +37,6 @@ export interface PeerLedger {
 
 export const CHAINS = 'ledgersData/chains/chains';
 
-export const isFabricNode = <T extends Pick<FoundNode, 'kind'>>(node: T): node is T & { kind: 'peer' | 'orderer' } =>
-  node.kind === 'peer' || node.kind === 'orderer';
-
 /** Nodes that were enrolled under one ID, as in the manual of bevel-operator-fabric, have the same common name. */
 export function withoutSharedName(node: ContainerNode, all: readonly ContainerNode[]): ContainerNode {
   const { name, msp, commonName } = node;

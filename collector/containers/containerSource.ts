@@ -1,4 +1,5 @@
 import { sleep } from '#base/clock.ts';
+import { isFabricNode } from '#trace/checkpoints/foundNodes.ts';
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
 import type { FileLag } from '../metrics.ts';
 import { earliestRead, type Source } from '../source.ts';
@@ -11,7 +12,7 @@ import {
   retryDelay,
 } from './containerContext.ts';
 import { containerKind } from './containerKind.ts';
-import { isFabricNode, withoutSharedName } from './containerNode.ts';
+import { withoutSharedName } from './containerNode.ts';
 import { Failure } from './failure.ts';
 import { FollowedContainer } from './followedContainer.ts';
 import type { Container, Platform } from './platform.ts';

@@ -1,12 +1,13 @@
 import { z } from 'zod';
 import { tryParseJson } from '#base/json.ts';
+import { isFabricNode } from '#trace/checkpoints/foundNodes.ts';
 import type { FoundNode } from '#trace/checkpoints/inventory.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { LONG_LINE_HEAD } from '../sources/lineSplitter.ts';
 import { CONTAINER_KEY_PREFIX, type ContainerContext } from './containerContext.ts';
 import { packageIdOf } from './containerKind.ts';
-import { type ContainerNode, isFabricNode, type PeerLedger } from './containerNode.ts';
+import type { ContainerNode, PeerLedger } from './containerNode.ts';
 import { LogFollower, type LogSink } from './logFollower.ts';
 import { LogPosition, positionAt } from './logPosition.ts';
 import { LogWriters, Writers } from './logWriters.ts';

@@ -1,10 +1,11 @@
 import { z } from 'zod';
+import { isFabricNode } from '#trace/checkpoints/foundNodes.ts';
 import type { FoundNode } from '#trace/checkpoints/inventory.ts';
 import { identityId } from '#trace/record/identity.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
 import { identityRecord } from '../nodesFile.ts';
 import { contentId } from '../pipeline/recordId.ts';
-import { type ContainerNode, isFabricNode } from './containerNode.ts';
+import type { ContainerNode } from './containerNode.ts';
 
 /** What the nodes call themselves in the log, by the names that their settings gave them. */
 export const Writers = z.array(z.tuple([z.string(), z.object({ name: z.string(), msp: z.string().optional() })]));

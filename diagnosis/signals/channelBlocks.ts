@@ -1,3 +1,4 @@
+import { commitsOfMost } from '#trace/topology/commitsOfMost.ts';
 import type { BlockWork } from './blockWork.ts';
 import type { NodeNames } from './nodeNames.ts';
 import { byTime, SECOND } from './time.ts';
@@ -116,7 +117,7 @@ function currentHashes(
     }
     hashes.set(peer, hash);
   }
-  if (changedAt.size <= hashes.size / 2) {
+  if (changedAt.size === 0 || commitsOfMost(hashes.keys().map((peer) => (changedAt.has(peer) ? 2 : 1))) === 1) {
     return hashes;
   }
   const since = Math.min(...changedAt.values());

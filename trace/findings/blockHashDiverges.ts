@@ -3,6 +3,7 @@ import type { HashWitness } from '../assemble/traceWithoutFindings.ts';
 import { joined, SEMICOLON } from '../texts/phrases.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text } from '../texts/text.ts';
+import { commitsOfMost } from '../topology/commitsOfMost.ts';
 import { adoptedCodes } from './adoptedCodes.ts';
 import type { FindingRule } from './rule.ts';
 import { distinct, enumerate, listOf } from './wording.ts';
@@ -43,10 +44,7 @@ const hashesIn = (some: readonly HashWitness[]) => new Set(some.map(({ hash }) =
 const isCommittedAgain = memoised((witnesses: readonly HashWitness[]): boolean => {
   const all = hashesIn(witnesses);
   const peers = [...Map.groupBy(witnesses, ({ peer }) => peer).values()].filter((own) => own[0]!.peer !== null);
-  return (
-    witnesses[0]!.kind === 'commit' &&
-    peers.filter((own) => hashesIn(own) === all).length > Math.max(1, peers.length / 2)
-  );
+  return witnesses[0]!.kind === 'commit' && peers.length > 1 && commitsOfMost(peers.map(hashesIn)) === all;
 });
 
 export const blockHashDiverges: FindingRule = {

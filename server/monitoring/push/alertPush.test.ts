@@ -1,7 +1,7 @@
 import { json } from 'node:stream/consumers';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { tlsMaterial } from '#test/kit/organization/tlsMaterial.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { standIn } from '#test/kit/server/standIn.ts';
@@ -23,7 +23,7 @@ async function pushing(options: Partial<AlertPushOptions>, tls?: Parameters<type
     });
   }, tls);
   onTestFinished(() => destination[Symbol.asyncDispose]());
-  const succession = { isReplaced: false, isUndecided: async () => false };
+  const succession = { isReplaced: false, isUndecided: false, lookForSigns: vi.fn(async () => {}) };
   const push = new AlertPush(
     { urls: [`${destination.url.href}secret`], format: 'webhook', network: null, pageUrl: '', ...options },
     {
@@ -194,10 +194,20 @@ test.for<[string, Partial<typeof OPEN>, Partial<typeof OPEN>]>([
 
 test('holds back new alerts while the network may have been created again', async () => {
   const { after, succession } = await pushing({});
-  succession.isUndecided = async () => true;
+  succession.lookForSigns.mockImplementationOnce(async () => void (succession.isUndecided = true));
   expect(await after(0)).toEqual([]);
-  succession.isUndecided = async () => false;
+  succession.isUndecided = false;
   expect(await after(2)).toMatchObject([{ body: { status: 'firing' } }]);
+});
+
+test('looks for signs of a new network only when an incident is new', async () => {
+  const { after, state, succession } = await pushing({});
+  await after(0);
+  await after(2);
+  expect(succession.lookForSigns).toHaveBeenCalledTimes(1);
+  state.report = reportOf([OPEN, { ...OPEN, id: 'another' }]);
+  await after(2);
+  expect(succession.lookForSigns).toHaveBeenCalledTimes(2);
 });
 
 test.each([true, false])('resolves its alerts on closing only if the network was replaced: %s', async (isReplaced) => {

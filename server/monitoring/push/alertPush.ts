@@ -19,8 +19,10 @@ export interface AlertPushOptions extends DestinationOptions {
 /** Whether a network that was created again takes the place of this one. */
 export interface Succession {
   /** The store may mix both for now, which gives incidents that neither had. */
-  isUndecided(): Promise<boolean>;
+  readonly isUndecided: boolean;
   readonly isReplaced: boolean;
+  /** Reads the store, and brings `isUndecided` up to date. */
+  lookForSigns(): Promise<void>;
 }
 
 interface AlertPushModules {
@@ -42,6 +44,7 @@ export class AlertPush {
   readonly #destinations: readonly PushDestination[];
   readonly #stop = new AbortController();
   readonly #firing = new FiringIncidents();
+  #checkedIds: ReadonlySet<string> = new Set();
   #reading: Promise<void> | null = null;
   #timer: NodeJS.Timeout | undefined;
 
@@ -80,7 +83,7 @@ export class AlertPush {
   /** Never rejects. While the store cannot be read, the known alerts keep firing. */
   async look(): Promise<void> {
     this.#reading ??= this.#incidents()
-      .then(async (report) => ((await this.#succession?.isUndecided()) === true ? undefined : this.#update(report)))
+      .then(async (report) => ((await this.#isHeld(report)) ? undefined : this.#update(report)))
       .catch(() => {})
       .finally(() => (this.#reading = null));
     await this.#reading;
@@ -126,6 +129,15 @@ export class AlertPush {
       endsAt: this.#now(),
     }));
     await destination.flush();
+  }
+
+  /** A new incident may come from records that arrived after the last look for signs. */
+  async #isHeld({ incidents }: GatedReport): Promise<boolean> {
+    if (incidents.some(({ id }) => !this.#checkedIds.has(id))) {
+      await this.#succession?.lookForSigns();
+      this.#checkedIds = new Set(incidents.map(({ id }) => id));
+    }
+    return this.#succession?.isUndecided === true;
   }
 
   #update(report: GatedReport): void {
