@@ -8,10 +8,12 @@
  * --contents                   also stores what the transactions did
  * --match PATTERN              only the questions that match
  * --restart                    a start for each question. Otherwise each is asked once, and may profit from earlier ones
+ * --elasticsearch URL/PREFIX   stores `PREFIX-LENGTH` in a local cluster, whose CPU time is added, so nothing else should use it. They are
+ *                              kept and reused, and only `import` replaces one. `later` changes them, and is right only once
  * --command PATH               the `ftl` of another checkout
  */
 import { spawn } from 'node:child_process';
-import { constants, copyFileSync, existsSync, globSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -20,6 +22,7 @@ import { LATER_BLOCKS, writeLongLedger } from '#test/kit/longLedger/writeLongLed
 import { spawnFtl } from '#test/kit/processes/ftlProcess.ts';
 import { costOf, get, longestHealthWait, type Server, withServer } from './history/measuredProcesses.ts';
 import { questions, VALUES } from './history/questions.ts';
+import { elasticsearchStores, type Ledger, SQLITE_STORES, type StoreName } from './history/stores.ts';
 import { type Figure, printFigures, printHead } from './history/table.ts';
 import { peakResidentMb, processUse, totalOf, treeCpuMs } from './processUse.ts';
 
@@ -33,28 +36,31 @@ const { values, positionals } = parseArgs({
     match: { type: 'string', default: '' },
     restart: { type: 'boolean', default: false },
     command: { type: 'string' },
+    elasticsearch: { type: 'string' },
   },
 });
 const IDLE_MS = 20_000;
 const LAST_HOUR = 1000;
-const STORE = 'store.db';
-const SCRATCH = 'scratch.db';
-
-interface Ledger {
-  readonly transactions: number;
-  /** Each `ftl` runs in it. */
-  readonly folder: string;
-}
+const stores = values.elasticsearch === undefined ? SQLITE_STORES : elasticsearchStores(values.elasticsearch);
 
 const within = ({ folder }: Ledger) => ({ cwd: folder, ...(values.command && { command: resolve(values.command) }) });
-const storeFlags = (name: string) => ['--store', `sqlite:${name}`, ...(values.contents ? ['--contents', 'basic'] : [])];
-const filesOf = ({ folder }: Ledger, store: string) =>
-  globSync(`${store}*`, { cwd: folder }).map((name) => join(folder, name));
-const remove = (ledger: Ledger, store: string) =>
-  filesOf(ledger, store).forEach((file) => rmSync(file, { recursive: true }));
-const importInto = (ledger: Ledger, store: string, path: string) =>
-  costOf(spawnFtl(['import', ...storeFlags(store), path], within(ledger)));
-const cpu = (name: string, value: number): Figure => ({ name, value, unit: 'ms', goal: 'twice' });
+const storeFlags = (ledger: Ledger, store: StoreName) => [
+  '--store',
+  stores.url(ledger, store),
+  ...(values.contents ? ['--contents', 'basic'] : []),
+];
+const importInto = (ledger: Ledger, store: StoreName, path: string) =>
+  costOf(spawnFtl(['import', ...storeFlags(ledger, store), path], within(ledger)));
+
+/** Returns a function that makes a figure of FTL's CPU time and that of the store's server since now. */
+async function cpuMeter(): Promise<(name: string, ownMs: number) => Promise<Figure>> {
+  const before = await stores.serverCpuMs();
+  return async (name, ownMs) => {
+    const serverMs = (await stores.serverCpuMs()) - before;
+    return { name, value: ownMs + serverMs, serverMs, unit: 'ms', goal: 'twice' };
+  };
+}
+
 const memory = (name: string, value: number): Figure => ({
   name: `memory, ${name}`,
   value,
@@ -66,12 +72,14 @@ async function measureImport(ledger: Ledger): Promise<Figure[]> {
   const floor = await costOf(
     spawn(process.execPath, [join(import.meta.dirname, 'history/floor.ts'), join(ledger.folder, 'ledger')]),
   );
-  remove(ledger, STORE);
-  const { cpuMs, peakMb } = await importInto(ledger, STORE, 'ledger');
-  const bytes = filesOf(ledger, STORE).reduce((sum, file) => sum + statSync(file).size, 0);
+  await stores.remove(ledger, 'store');
+  const cpu = await cpuMeter();
+  const { cpuMs, peakMb } = await importInto(ledger, 'store', 'ledger');
+  const { goal: _goal, ...whole } = await cpu('import', cpuMs);
+  const bytes = await stores.bytes(ledger);
   return [
     { name: 'floor of decoding', value: floor.cpuMs, unit: 'ms' },
-    { name: 'import', value: cpuMs, unit: 'ms' },
+    whole,
     { name: 'import against the floor', value: cpuMs / floor.cpuMs, unit: '×', goal: 'floor' },
     memory('import', peakMb),
     { name: 'disk for a transaction', value: bytes / ledger.transactions, unit: 'B' },
@@ -79,25 +87,29 @@ async function measureImport(ledger: Ledger): Promise<Figure[]> {
 }
 
 async function ensureStore(ledger: Ledger): Promise<void> {
-  if (!existsSync(join(ledger.folder, STORE))) {
-    await importInto(ledger, STORE, 'ledger');
+  if ((await stores.bytes(ledger)) === 0) {
+    await importInto(ledger, 'store', 'ledger');
   }
 }
 
 async function serving<T>(ledger: Ledger, use: (server: Server) => Promise<T>): Promise<T> {
   await ensureStore(ledger);
-  return withServer(['serve', '--store', `sqlite:${STORE}`], within(ledger), use);
+  await stores.clearCaches(ledger);
+  return withServer(['serve', '--store', stores.url(ledger, 'store')], within(ledger), use);
 }
 
-const measureStart = (ledger: Ledger): Promise<Figure[]> =>
-  serving(ledger, async (server) => {
+async function measureStart(ledger: Ledger): Promise<Figure[]> {
+  await ensureStore(ledger);
+  const cpu = await cpuMeter();
+  return serving(ledger, async (server) => {
     // On a busy machine, the first verdict may take longer than the pause.
     const waitMs = await longestHealthWait(server, Promise.all([pause(IDLE_MS), get(server, '/api/v1/status')]));
     return [
-      { ...cpu('start, verdict and 20 s of idling', treeCpuMs(server.pid)), waitMs },
+      { ...(await cpu('start, verdict and 20 s of idling', treeCpuMs(server.pid))), waitMs },
       memory('start', peakResidentMb(server.pid)),
     ];
   });
+}
 
 async function ask(server: Server, asked: readonly string[]): Promise<Figure[]> {
   const { items } = JSON.parse((await get(server, '/api/v1/traces?limit=1')).text) as { items: [{ txId: string }] };
@@ -105,6 +117,7 @@ async function ask(server: Server, asked: readonly string[]): Promise<Figure[]> 
   const known: Record<string, string> = { ...VALUES, txId, idStart: txId.slice(0, 8), idMiddle: txId.slice(21, 31) };
   const figures: Figure[] = [];
   for (const question of asked) {
+    const cpu = await cpuMeter();
     const before = totalOf(processUse(server.pid));
     const answer = get(
       server,
@@ -114,7 +127,7 @@ async function ask(server: Server, asked: readonly string[]): Promise<Figure[]> 
     const { status } = await answer;
     const used = totalOf(processUse(server.pid)) - before;
     figures.push({
-      ...cpu(question.replace('/api/v1', ''), used),
+      ...(await cpu(question.replace('/api/v1', ''), used)),
       waitMs,
       note: status === 200 ? '' : `status ${status}`,
     });
@@ -135,13 +148,14 @@ async function measureQuestions(ledger: Ledger): Promise<Figure[]> {
   return [...figures, memory('questions', Math.max(...peaks))];
 }
 
-/** In a copy, because a store takes each block only once. */
+/** In a copy if possible, because a store takes each block only once. */
 async function measureLaterBlocks(ledger: Ledger): Promise<Figure[]> {
   await ensureStore(ledger);
-  copyFileSync(join(ledger.folder, STORE), join(ledger.folder, SCRATCH), constants.COPYFILE_FICLONE);
+  const store = stores.copy(ledger);
   const figures: Figure[] = [];
   for (const file of LATER_BLOCKS) {
-    figures.push(cpu(`import of ${file}`, (await importInto(ledger, SCRATCH, file)).cpuMs));
+    const cpu = await cpuMeter();
+    figures.push(await cpu(`import of ${file}`, (await importInto(ledger, store, file)).cpuMs));
   }
   return figures;
 }
@@ -156,11 +170,17 @@ async function untilLastHourShows(server: Server): Promise<void> {
   }
 }
 
-const measureToday = (ledger: Ledger): Promise<Figure[]> =>
-  withServer(['start', ...storeFlags(SCRATCH), '--blocks', 'ledger'], within(ledger), async (server) => {
-    const waitMs = await longestHealthWait(server, untilLastHourShows(server));
-    return [{ ...cpu('first start until the last hour shows', treeCpuMs(server.pid)), waitMs }];
-  });
+async function measureToday(ledger: Ledger): Promise<Figure[]> {
+  const cpu = await cpuMeter();
+  return withServer(
+    ['start', ...storeFlags(ledger, 'scratch'), '--blocks', 'ledger'],
+    within(ledger),
+    async (server) => {
+      const waitMs = await longestHealthWait(server, untilLastHourShows(server));
+      return [{ ...(await cpu('first start until the last hour shows', treeCpuMs(server.pid))), waitMs }];
+    },
+  );
+}
 
 const PARTS: Readonly<Record<string, (ledger: Ledger) => Promise<Figure[]>>> = {
   import: measureImport,
@@ -186,9 +206,9 @@ try {
     const byLength: Figure[][] = [];
     for (const ledger of ledgers) {
       // An interrupted run may have left it.
-      remove(ledger, SCRATCH);
+      await stores.remove(ledger, 'scratch');
       byLength.push(await PARTS[part]!(ledger));
-      remove(ledger, SCRATCH);
+      await stores.remove(ledger, 'scratch');
     }
     printFigures(byLength);
   }

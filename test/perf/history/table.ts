@@ -8,6 +8,8 @@ const GOALS = {
 export interface Figure {
   readonly name: string;
   readonly value: number;
+  /** The part of the value that the store's server used. */
+  readonly serverMs?: number;
   readonly unit: 'ms' | 'MB' | 'B' | '×';
   readonly goal?: keyof typeof GOALS;
   /** The longest wait for `/healthz` meanwhile, in milliseconds. */
@@ -16,8 +18,8 @@ export interface Figure {
 }
 
 const printRow = (cells: readonly string[]): void => console.log(`| ${cells.join(' | ')} |`);
-const shown = ({ value, unit }: Figure): string =>
-  `${value.toLocaleString('en', { maximumFractionDigits: unit === '×' ? 1 : 0 })} ${unit}`;
+const shown = ({ value, unit, serverMs }: Figure): string =>
+  `${value.toLocaleString('en', { maximumFractionDigits: unit === '×' ? 1 : 0 })} ${unit}${serverMs ? ` (server ${serverMs.toLocaleString('en')})` : ''}`;
 
 export function printHead(lengths: readonly number[]): void {
   const cells = [
