@@ -3,14 +3,17 @@ import { checkChangesQuery, MAX_CHANGED_BLOCKS, pageOfChanges } from '../core/ch
 import type { Cluster, Hit } from './cluster.ts';
 import type { BlockDocument, FollowerDocument, SummaryDocument } from './documents.ts';
 import { FOLLOWER_ID } from './indices.ts';
-import type { Parts } from './parts.ts';
 import { holdsAt, SHOWN, toSummary } from './validity.ts';
 
 /**
  * Summaries and blocks in the order of their last change. The leader of a batch assigns the revisions. Only published ones are read,
  * so that a reader never skips one that is still being written.
  */
-export async function changesAfter(parts: Parts, revision: number, limit: number): Promise<Changes> {
+export async function changesAfter(
+  parts: { readonly cluster: Cluster; now(): number },
+  revision: number,
+  limit: number,
+): Promise<Changes> {
   checkChangesQuery(revision, limit);
   const { cluster } = parts;
   const { names } = cluster;
@@ -36,7 +39,7 @@ export async function changesAfter(parts: Parts, revision: number, limit: number
   );
 }
 
-export async function newestRevision({ cluster }: Parts): Promise<number> {
+export async function newestRevision({ cluster }: { readonly cluster: Cluster }): Promise<number> {
   return (await readFollower(cluster))?.revision ?? 0;
 }
 

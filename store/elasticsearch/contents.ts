@@ -90,7 +90,9 @@ export async function dropContents(cluster: Cluster, time: string): Promise<numb
   const query = { range: { time: { lt: retentionTime(time) } } };
   for (let dropped = 0; ; ) {
     await cluster.refresh(index);
-    const { hits } = await cluster.search(index, { size: PAGE, track_total_hits: false, _source: false, query });
+    // The oldest first, by which sums notice it even after a crash.
+    const body = { size: PAGE, track_total_hits: false, _source: false, query, sort: ['time'] };
+    const { hits } = await cluster.search(index, body);
     if (hits.length === 0) {
       return dropped;
     }

@@ -8,7 +8,7 @@ import { type Cluster, type Hit, PAGE } from './cluster.ts';
 /** A term has at most 32,766 bytes, so long texts are stored in pieces. They overlap by more than any search is long. */
 const PIECE = 4000;
 const OVERLAP = 4 * MAX_SEARCHED_LENGTH;
-const ONLY_IDS = { _source: false, docvalue_fields: ['traceId'] } as const;
+export const ONLY_IDS = { _source: false, docvalue_fields: ['traceId'] } as const;
 
 /** The terms by which a transaction's contents are found. A field has one for each end of its path: `owner`, `write.owner`. */
 export function searchedTerms(contents: RecordedContents): Record<'texts' | 'fields' | 'numbers', string[]> {
@@ -62,7 +62,7 @@ function matchClause(match: ContentsMatch): Clause {
 const testClause = ({ match, organizations: msp }: ContentsTest): Clause =>
   all(matchClause(match), ...(msp === undefined ? [] : [{ terms: { msp } }]));
 
-const traceIdsOf = (hits: readonly Hit[]): string[] => hits.map(({ fields }) => String(fields['traceId']?.[0]));
+export const traceIdsOf = (hits: readonly Hit[]): string[] => hits.map(({ fields }) => String(fields['traceId']?.[0]));
 
 /** The trace IDs that pass each test. A test that a page or more of them pass is absent. */
 export async function listPassing(cluster: Cluster, tests: readonly ContentsTest[]): Promise<Map<Test, string[]>> {

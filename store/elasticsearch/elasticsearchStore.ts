@@ -1,4 +1,5 @@
 import type { IncidentRow } from '#diagnosis/incidents/stored/incidentStore.ts';
+import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { type Backend, storeOver } from '../core/answers.ts';
@@ -38,6 +39,8 @@ import { dropBefore } from './retention.ts';
 import { rowsOf } from './rows.ts';
 import { type Rollover, ROLLOVER_DEFAULTS } from './rollover.ts';
 import { countTraces, searchTraces } from './searchTraces.ts';
+import { behaviourPeriods, behaviourSums } from './sums/readBehaviour.ts';
+import { SumWriter } from './sums/sumWriter.ts';
 
 export interface ElasticsearchStoreOptions {
   /** Rejects writes. */
@@ -45,6 +48,8 @@ export interface ElasticsearchStoreOptions {
   /** Rejects with `cannot_open` instead of creating templates and indices. */
   readonly mustExist?: boolean;
   readonly rollover?: Rollover;
+  /** In the shortest periods with sums. */
+  readonly tracesPerPeriod?: number;
   /** Milliseconds since 1970 (`Date.now`). */
   readonly clock?: () => number;
 }
@@ -84,6 +89,7 @@ class ElasticsearchBackend implements Backend {
   readonly #appender: Appender;
   readonly #refresher: Refresher;
   readonly #backlog: BacklogReader;
+  readonly #sums: SumWriter;
   readonly #readOnly: boolean;
 
   constructor(parts: Parts, options: ElasticsearchStoreOptions) {
@@ -91,6 +97,7 @@ class ElasticsearchBackend implements Backend {
     this.#appender = new Appender(parts);
     this.#refresher = new Refresher(parts, options.rollover ?? ROLLOVER_DEFAULTS);
     this.#backlog = new BacklogReader(parts);
+    this.#sums = new SumWriter(parts, options.tracesPerPeriod);
     this.#readOnly = options.readOnly === true;
   }
 
@@ -103,7 +110,8 @@ class ElasticsearchBackend implements Backend {
   }
 
   async refresh(options: RefreshOptions = {}): Promise<RefreshResult> {
-    return this.#writing().#refresher.refresh(options);
+    const result = await this.#writing().#refresher.refresh(options);
+    return result.remaining === 0 && (await this.#sums.refresh(options)) ? { ...result, dueInMs: 0 } : result;
   }
 
   async backlog(options?: BacklogOptions): Promise<Backlog> {
@@ -133,6 +141,14 @@ class ElasticsearchBackend implements Backend {
 
   async statistics(query: StatisticsQuery): Promise<Statistics> {
     return this.#open().statistics.statistics(query);
+  }
+
+  async behaviourPeriods(): Promise<readonly SummedPeriod[]> {
+    return behaviourPeriods(this.#open());
+  }
+
+  async behaviourSums(period: SummedPeriod, withValues: boolean, view?: View): Promise<BehaviourSums | null> {
+    return behaviourSums(this.#open(), period, withValues, view);
   }
 
   async changes(revision: number, options: { readonly limit?: number } = {}): Promise<Changes> {
@@ -179,11 +195,16 @@ class ElasticsearchBackend implements Backend {
     const contents = await this.dropContentsBefore(time);
     const { records, traces } = await dropBefore(this.#writing().#parts, this.#refresher, time);
     await dropIncidents(this.#parts.cluster, time);
+    await this.#sums.step();
     return { records: records + contents, traces };
   }
 
   async dropContentsBefore(time: string): Promise<number> {
-    return dropContents(this.#writing().#parts.cluster, time);
+    const dropped = await dropContents(this.#writing().#parts.cluster, time);
+    if (dropped > 0) {
+      await this.#sums.step();
+    }
+    return dropped;
   }
 
   async info(): Promise<StoreInfo> {

@@ -6,7 +6,10 @@ import type { Positions, Range } from './unread.ts';
  * Returns the global checkpoint of each shard of records and facts. This is the highest sequence number up to which all copies of the shard have every
  * operation. After a subsequent refresh, a search finds all of these operations. Beyond the checkpoint, there may be gaps.
  */
-export async function headsOf(cluster: Cluster): Promise<Positions> {
+export async function headsOf(
+  cluster: Cluster,
+  indices = [cluster.names.records, cluster.names.network],
+): Promise<Positions> {
   interface Shard {
     readonly routing?: { readonly primary?: boolean };
     readonly seq_no?: { readonly global_checkpoint: number };
@@ -15,7 +18,7 @@ export async function headsOf(cluster: Cluster): Promise<Positions> {
     readonly indices?: Readonly<Record<string, { readonly shards?: Readonly<Record<string, readonly Shard[]>> }>>;
   }>({
     method: 'GET',
-    path: `/${cluster.names.records},${cluster.names.network}/_stats/docs`,
+    path: `/${indices.join()}/_stats/docs`,
     query: { level: 'shards', filter_path: 'indices.*.shards.*.seq_no,indices.*.shards.*.routing.primary' },
   });
   const heads: Record<string, number> = {};

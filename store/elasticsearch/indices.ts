@@ -22,6 +22,8 @@ export interface IndexNames {
   readonly contents: string;
   /** Exists only if a collector reads it. */
   readonly inbox: string;
+  /** Exists once there are enough summaries. */
+  readonly sums: string;
 }
 
 /** @param prefix lower-case letters, digits, `-`, `_`; begins with a letter */
@@ -36,6 +38,7 @@ export function indexNames(prefix: string = DEFAULT_PREFIX): IndexNames {
     journal: `${prefix}-journal`,
     contents: `${prefix}-contents`,
     inbox: `${prefix}-inbox`,
+    sums: `${prefix}-sums`,
   };
 }
 

@@ -23,6 +23,7 @@ export async function readInfo(parts: Parts): Promise<StoreInfo> {
     names.state,
     names.journal,
     names.contents,
+    names.sums,
   ];
   const { body: stats } = await cluster.send<{
     readonly _all?: { readonly total?: { readonly store?: { readonly size_in_bytes?: number } } };

@@ -213,6 +213,8 @@ function settings(refreshInterval: string): Mapping {
  * The inbox has no template, because `<prefix>-custom` must not give it more shards. No field is mapped, so no event can be rejected.
  */
 export const INBOX_INDEX: Mapping = { settings: settings('500ms'), mappings: { enabled: false } };
+/** Its documents are only read by ID. */
+export const SUMS_INDEX: Mapping = { settings: settings('30s'), mappings: { enabled: false } };
 
 /**
  * Returns the component templates, and the index templates composed of them. Custom settings (shards, codec, lifecycle) belong in the

@@ -6,12 +6,14 @@ import type { Connection } from './connection.ts';
 import { Facts } from './facts.ts';
 import { indexNames } from './indices.ts';
 import { ElasticsearchTraceSource } from './statistics/traceSource.ts';
+import { SumIndex } from './sums/sumIndex.ts';
 
 /** Shared by all operations of the store. */
 export class Parts {
   readonly cluster: Cluster;
   readonly appended = new Appended();
   readonly facts: Facts;
+  readonly sumIndex: SumIndex;
   readonly source: ElasticsearchTraceSource;
   readonly statistics: TraceStatistics;
 
@@ -22,7 +24,8 @@ export class Parts {
     this.#clock = clock;
     this.cluster = new Cluster(connection, indexNames(connection.prefix));
     this.facts = new Facts(this.cluster);
-    this.source = new ElasticsearchTraceSource(this.cluster, () => this.now());
+    this.sumIndex = new SumIndex(this.cluster);
+    this.source = new ElasticsearchTraceSource(this.cluster, this.sumIndex, () => this.now());
     this.statistics = new TraceStatistics(new SliceCache(this.source, 128 * 2 ** 20));
   }
 

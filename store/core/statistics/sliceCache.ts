@@ -6,7 +6,7 @@ import { type Interval, type Slice, slicesOf, type TimeRange } from './slices.ts
 import { TraceCounts } from './traceCounts.ts';
 import type { Buckets, SelectedTraces, Selection, TraceFigures, TraceSource } from './traceSource.ts';
 
-/** A back end without stored sums, which loads slices of time. */
+/** A back end that loads slices of time where it has no stored sums. */
 export interface SliceSource extends Pick<TraceSource, 'version'> {
   /** Number of slices that are loaded at the same time. */
   readonly concurrency: number;
@@ -17,11 +17,19 @@ export interface SliceSource extends Pick<TraceSource, 'version'> {
 export interface SelectedSlices {
   /** The first or last start time; null if no trace has one. */
   outermost(range: TimeRange, order: 'asc' | 'desc'): Promise<number | null>;
-  /** Covers all traces of the range, ascending. No interval is in two buckets. */
-  intervals(range: TimeRange, bucketUs: number): Promise<Interval[]>;
-  counts(slice: Slice, bucketUs: number): Promise<TraceCounts>;
-  sample(slice: Slice, size: SampleSize): Promise<DurationSample>;
-  activity(slice: Slice): Promise<ActivityTotals>;
+  /** These two together are the counts. */
+  kinds(buckets: Buckets): Promise<Sliced<TraceCounts>>;
+  calls(buckets: Buckets): Promise<Sliced<TraceCounts>>;
+  sample(buckets: Buckets, size: SampleSize): Promise<Sliced<DurationSample>>;
+  activity(buckets: Buckets): Promise<Sliced<ActivityTotals>>;
+}
+
+export interface Sliced<Figures> {
+  /** What stored sums tell. */
+  readonly summed?: Figures;
+  /** Cover all other traces, ascending. No interval is in two buckets. */
+  readonly intervals: readonly Interval[];
+  readonly read: (slice: Slice) => Promise<Figures>;
 }
 
 interface SliceFigures {
@@ -55,24 +63,23 @@ export class SliceCache implements TraceSource {
     };
   }
 
-  async #divide(
-    { channel, view }: Selection,
-    traces: SelectedSlices,
-    { range, bucketUs }: Buckets,
-  ): Promise<TraceFigures> {
-    const slices = slicesOf(await traces.intervals(range, bucketUs), bucketUs);
-    const load = async <Figures extends SliceFigures>(kind: unknown, read: (slice: Slice) => Promise<Figures>) =>
-      pLimit(this.#source.concurrency).map(slices, async (slice) =>
+  #divide({ channel, view }: Selection, traces: SelectedSlices, buckets: Buckets): TraceFigures {
+    const { bucketUs } = buckets;
+    const load = async <Figures extends SliceFigures>(kind: unknown, { summed, intervals, read }: Sliced<Figures>) => {
+      const loaded = await pLimit(this.#source.concurrency).map(slicesOf(intervals, bucketUs), async (slice) =>
         this.#figures(JSON.stringify([kind, channel, view, slice.from, slice.to]), slice, read),
       );
+      return summed === undefined ? loaded : [summed, ...loaded];
+    };
     return {
       async counts() {
-        const loaded = await load(['counts', bucketUs], async (slice) => traces.counts(slice, bucketUs));
-        return loaded.reduce((all, one) => all.addAll(one), new TraceCounts());
+        const kinds = await load(['kinds', bucketUs], await traces.kinds(buckets));
+        const calls = await load('calls', await traces.calls(buckets));
+        return [...kinds, ...calls].reduce((all, one) => all.addAll(one), new TraceCounts());
       },
-      samples: async (size) => load(size, async (slice) => traces.sample(slice, size)),
+      samples: async (size) => load(size, await traces.sample(buckets, size)),
       async activity() {
-        const loaded = await load('activity', async (slice) => traces.activity(slice));
+        const loaded = await load('activity', await traces.activity(buckets));
         return loaded.reduce((all, one) => all.addAll(one), new ActivityTotals());
       },
     };

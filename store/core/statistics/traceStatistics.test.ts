@@ -35,10 +35,10 @@ function setUp(maxBytes = 2 ** 20) {
     version: async () => `${state.version}`,
     select: async () => ({
       outermost: async () => 0,
-      intervals: async () => state.intervals,
-      counts,
-      sample: async () => new DurationSample(),
-      activity: async () => new ActivityTotals(),
+      kinds: async () => ({ intervals: state.intervals, read: counts }),
+      calls: async () => ({ intervals: [], read: counts }),
+      sample: async () => ({ intervals: state.intervals, read: async () => new DurationSample() }),
+      activity: async () => ({ intervals: state.intervals, read: async () => new ActivityTotals() }),
     }),
   };
   const statistics = new TraceStatistics(new SliceCache(source, maxBytes));

@@ -22,18 +22,15 @@ export function outcomeOf([stored, state]: readonly [...Outcome, ...unknown[]]):
   return { code, state: state ?? stateByCode(code) };
 }
 
-export async function countsOf(traces: TraceSet, blockEdges: BlockEdgeReader, bucketUs: number): Promise<TraceCounts> {
+export async function kindsOf(traces: TraceSet, bucketUs: number): Promise<TraceCounts> {
   const time = { histogram: { field: 'started', interval: bucketUs } };
   const withFindings = traces.where(has('findingKinds'));
-  const [outcomes, kinds, times, starters, identities, own, calls, ofBlocks] = await Promise.all([
+  const [outcomes, kinds, times, starters, identities] = await Promise.all([
     traces.groups<[...Outcome, time: number]>([...OUTCOME, time]),
     traces.groupsByStarter<Kind>(KIND),
     withFindings.groups<[kind: string, time: number]>(['findingKinds', time]),
     withFindings.groupsByStarter<[kind: string]>(['findingKinds']),
     withFindings.groups<[kindAndId: string]>([known('findingIdentities')]),
-    traces.groups<[call: string]>([known('calls')]),
-    traces.edges().groups<[call: string, hasFailed: boolean]>([known('edges.key'), 'edges.failed']),
-    blockEdges.byShape(traces),
   ]);
   const counts = new TraceCounts();
   outcomes.forEach(({ key, doc_count: count }) => counts.addOutcome(bucketAt(key[2], bucketUs), outcomeOf(key), count));
@@ -46,6 +43,16 @@ export async function countsOf(traces: TraceSet, blockEdges: BlockEdgeReader, bu
     const [kind = '', id = ''] = key[0].split('\0');
     counts.findingIdentities.add(kind, id, count);
   }
+  return counts;
+}
+
+export async function callsOf(traces: TraceSet, blockEdges: BlockEdgeReader): Promise<TraceCounts> {
+  const [own, calls, ofBlocks] = await Promise.all([
+    traces.groups<[call: string]>([known('calls')]),
+    traces.edges().groups<[call: string, hasFailed: boolean]>([known('edges.key'), 'edges.failed']),
+    blockEdges.byShape(traces),
+  ]);
+  const counts = new TraceCounts();
   for (const {
     key: [call],
     doc_count: count,
@@ -62,13 +69,16 @@ export async function countsOf(traces: TraceSet, blockEdges: BlockEdgeReader, bu
 }
 
 /** Reads durations as groups, which costs the cluster a fraction of what as many hits would. */
-export async function sampleOf(all: TraceSet, blockEdges: BlockEdgeReader, size: SampleSize): Promise<DurationSample> {
-  const chosen = oneIn(all, size.every);
+export async function sampleOf(
+  chosen: TraceSet,
+  blockEdges: BlockEdgeReader,
+  size: SampleSize,
+): Promise<DurationSample> {
   const [traces, own, calls, ofBlocks] = await Promise.all([
     chosen.groupsByStarter<[...Kind, ...durations: number[]]>([...KIND, ...DURATIONS]),
     chosen.where(has('callUs')).values('calls', 'callUs'),
     chosen.edges().groups<[call: string, us: number | null]>([known('edges.key'), 'edges.us']),
-    blockEdges.withDurations(size.everyWithBlock === size.every ? chosen : oneIn(all, size.everyWithBlock)),
+    blockEdges.withDurations(size.everyWithBlock === size.every ? chosen : oneIn(chosen, size.everyWithBlock)),
   ]);
   const sample = new DurationSample();
   for (const [key, starter, count] of traces) {
@@ -89,7 +99,7 @@ export async function sampleOf(all: TraceSet, blockEdges: BlockEdgeReader, size:
   return sample;
 }
 
-const oneIn = (traces: TraceSet, every: number): TraceSet =>
+export const oneIn = (traces: TraceSet, every: number): TraceSet =>
   every === 1
     ? traces
     : traces.where({ range: { traceId: { lt: sampleBound(every).toString(16).padStart(12, '0') } } });

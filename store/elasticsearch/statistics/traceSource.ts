@@ -1,16 +1,22 @@
 import type { StateCounts, StatisticsQuery } from '#trace/statistics.ts';
 import { conditionOf } from '../../core/searchQuery.ts';
-import type { TimeRange } from '../../core/statistics/slices.ts';
-import { recordOf, TraceCounts } from '../../core/statistics/traceCounts.ts';
-import type { SelectedSlices, SliceSource } from '../../core/statistics/sliceCache.ts';
-import type { Selection } from '../../core/statistics/traceSource.ts';
+import type { SelectedSlices, Sliced, SliceSource } from '../../core/statistics/sliceCache.ts';
+import { rangeOf, type Slice, type TimeRange } from '../../core/statistics/slices.ts';
+import { recordOf, TraceCounts, type TraceKind } from '../../core/statistics/traceCounts.ts';
+import type { Buckets as TimeBuckets, Selection } from '../../core/statistics/traceSource.ts';
+import { addCalls, shownActivity } from '../../core/sums/terms.ts';
+import { newestRevision } from '../changes.ts';
+import { all, anyOf } from '../clause.ts';
 import type { Cluster } from '../cluster.ts';
 import { clauseOf, RUNTIME_FIELDS } from '../conditionClauses.ts';
 import { gathering } from '../searchTogether.ts';
+import { overlap, startedIn, UNSETTLED } from '../sums/period.ts';
+import { type Cover, SelectedSums } from '../sums/selectedSums.ts';
+import type { SumIndex } from '../sums/sumIndex.ts';
 import { holdsAt } from '../validity.ts';
 import { BlockEdgeReader } from './blockEdgeReader.ts';
 import { activityOf } from './sliceActivity.ts';
-import { countsOf, type Outcome, OUTCOME, outcomeOf, sampleOf } from './sliceFigures.ts';
+import { callsOf, kindsOf, oneIn, type Outcome, OUTCOME, outcomeOf, sampleOf } from './sliceFigures.ts';
 import { type Buckets, type Counted, TraceSet } from './traceSet.ts';
 
 /**
@@ -21,78 +27,94 @@ const REVISIONS = { sum: { field: 'revision' } };
 const NEXT_EXPIRY = { min: { field: 'until' } };
 type Versioned = Counted<number> & Readonly<Record<'revisions' | 'expiry', { readonly value: number | null }>>;
 
-const within = ({ from, to }: TimeRange) => ({ range: { started: { gte: from, lt: to } } });
-
-/** Loads the figures of statistics with aggregations. */
+/** Loads the figures of statistics from stored sums, and the rest with aggregations. */
 export class ElasticsearchTraceSource implements SliceSource {
   /** Keeps a small cluster busy while this process reads the answers, and leaves room for other requests. */
   readonly concurrency = 3;
   readonly #cluster: Cluster;
+  readonly #sumIndex: SumIndex;
   readonly #now: () => number;
   readonly #blockEdges: BlockEdgeReader;
 
   /** @param now microseconds since 1970 */
-  constructor(cluster: Cluster, now: () => number) {
+  constructor(cluster: Cluster, sumIndex: SumIndex, now: () => number) {
     this.#cluster = cluster;
+    this.#sumIndex = sumIndex;
     this.#now = now;
     this.#blockEdges = new BlockEdgeReader(cluster);
   }
 
-  /** The search over all summaries has no time in it, so the cluster answers it from its cache until they change. */
+  /** Summaries up to the published revision can only become fewer, so only the later ones are added up. */
   async version(): Promise<string> {
     const index = this.#cluster.names.traces;
     await this.#cluster.show(index);
+    const published = await newestRevision({ cluster: this.#cluster });
+    const unpublished = { range: { revision: { gt: published } } };
     const later = { range: { until: { gt: this.#now() } } };
     const answers = await this.#cluster.searches([
-      { index, body: { size: 0, track_total_hits: true, aggs: { revisions: REVISIONS } } },
+      { index, body: { size: 0, track_total_hits: true } },
+      { index, body: { size: 0, track_total_hits: true, query: unpublished, aggs: { revisions: REVISIONS } } },
       { index, body: { size: 0, track_total_hits: true, query: later, aggs: { expiry: NEXT_EXPIRY } } },
     ]);
-    return JSON.stringify(answers.map(({ total, aggregations }) => [total, aggregations]));
+    return JSON.stringify([published, answers.map(({ total, aggregations }) => [total, aggregations])]);
   }
 
   async select(selection: Selection): Promise<SelectedSlices> {
     const { search, traces } = this.#selected(selection);
+    const sums = new SelectedSums(this.#cluster, this.#sumIndex, selection);
+    const blockEdges = this.#blockEdges;
     return {
       async outermost(range, order) {
         // The cluster finds the first hit of a sorted search in its index, whereas an aggregation reads the time of each trace.
-        const answer = await search([within(range)], { size: 1, stored_fields: '_none_', sort: [{ started: order }] });
+        const answer = await search([startedIn(range)], {
+          size: 1,
+          stored_fields: '_none_',
+          sort: [{ started: order }],
+        });
         return (answer?.hits[0]?.sort?.[0] ?? null) as number | null;
       },
-      async intervals(range, bucketUs) {
-        const { buckets } = await traces.where(within(range)).aggregate<Buckets<Versioned>>({
-          histogram: { field: 'started', interval: bucketUs, min_doc_count: 1 },
-          aggs: { revisions: REVISIONS, expiry: NEXT_EXPIRY },
-        });
-        return buckets.map(({ key, doc_count: count, revisions, expiry }) => ({
-          from: Math.max(range.from, key),
-          to: Math.min(range.to, key + bucketUs),
-          traces: count,
-          version: `${count} ${revisions.value} ${expiry.value}`,
-        }));
+      async kinds(buckets) {
+        const cover = await sums.cover('kinds', buckets.range, buckets.bucketUs);
+        const read = checked(async (some) => kindsOf(some, buckets.bucketUs));
+        return { summed: kindsIn(cover), ...(await sliced(traces, buckets, cover.gaps, read)) };
       },
-      counts: async (slice, bucketUs) => {
-        const counts = await countsOf(traces.where(within(slice)), this.#blockEdges, bucketUs);
-        // A replica that is behind may have answered.
-        counts.isOutdated = counts.traces !== slice.traces;
-        return counts;
+      async calls(buckets) {
+        const cover = await sums.cover('calls', buckets.range);
+        const read = checked(async (some) => callsOf(some, blockEdges));
+        return {
+          summed: addCalls(new TraceCounts(), talliesIn(cover)),
+          ...(await sliced(traces, buckets, cover.gaps, read)),
+        };
       },
-      sample: async (slice, size) => sampleOf(traces.where(within(slice)), this.#blockEdges, size),
-      activity: async (slice) => activityOf(traces.where(within(slice)), selection.view),
+      sample: async (buckets, size) =>
+        sliced(oneIn(traces, size.every), buckets, [buckets.range], async (some) => sampleOf(some, blockEdges, size)),
+      async activity(buckets) {
+        const cover = await sums.cover('activity', buckets.range);
+        const read = async (some: TraceSet) => activityOf(some, selection.view);
+        return {
+          summed: shownActivity(talliesIn(cover), selection.view),
+          ...(await sliced(traces, buckets, cover.gaps, read)),
+        };
+      },
     };
   }
 
   async countStates(query: Pick<StatisticsQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {
     await this.#cluster.show(this.#cluster.names.traces);
-    const counts = new TraceCounts();
-    for (const { key, doc_count: count } of await this.#selected(query).traces.groups<Outcome>(OUTCOME)) {
+    const { from: _from, to: _to, ...selection } = query;
+    const range = rangeOf(query);
+    const cover = await new SelectedSums(this.#cluster, this.#sumIndex, selection).cover('kinds', range);
+    const counts = kindsIn(cover);
+    const rest = unsummed(this.#selected(selection).traces, range, cover.gaps);
+    for (const { key, doc_count: count } of await rest.groups<Outcome>(OUTCOME)) {
       counts.addOutcome(null, outcomeOf(key), count);
     }
     return recordOf(counts.states.totals());
   }
 
   /** Searches that start at the same time share a request. */
-  #selected(query: Pick<StatisticsQuery, 'from' | 'to' | 'channel' | 'view'>) {
-    const selected = [holdsAt(this.#now()), clauseOf(conditionOf(query))];
+  #selected(selection: Selection) {
+    const selected = [holdsAt(this.#now()), clauseOf(conditionOf(selection))];
     const together = gathering(this.#cluster);
     const search = async (clauses: readonly object[], more: object) => {
       const filter = [...selected, ...clauses];
@@ -111,3 +133,52 @@ export class ElasticsearchTraceSource implements SliceSource {
     return { search, traces };
   }
 }
+
+const talliesIn = ({ sums }: Cover) => sums.get(0)?.tallies() ?? new Map<never, never>();
+
+function kindsIn({ sums }: Cover): TraceCounts {
+  const counts = new TraceCounts();
+  for (const [bucket, sum] of sums) {
+    sum.tallies().forEach(({ count }, term) => counts.addTraces(bucket, JSON.parse(term) as TraceKind, count));
+  }
+  return counts;
+}
+
+const clipped = (gaps: readonly TimeRange[], range: TimeRange): TimeRange[] =>
+  gaps
+    .filter((gap) => overlap(gap, range))
+    .map(({ from, to }) => ({ from: Math.max(from, range.from), to: Math.min(to, range.to) }));
+
+function unsummed(traces: TraceSet, range: TimeRange, gaps: readonly TimeRange[]): TraceSet {
+  const own = clipped(gaps, range);
+  const isWhole = own[0]?.from === range.from && own[0].to === range.to;
+  return traces.where(isWhole ? startedIn(range) : anyOf([...own.map(startedIn), all(UNSETTLED, startedIn(range))]));
+}
+
+async function sliced<Figures>(
+  traces: TraceSet,
+  { range, bucketUs }: TimeBuckets,
+  gaps: readonly TimeRange[],
+  read: (traces: TraceSet, slice: Slice) => Promise<Figures>,
+): Promise<Sliced<Figures>> {
+  const { buckets } = await unsummed(traces, range, gaps).aggregate<Buckets<Versioned>>({
+    histogram: { field: 'started', interval: bucketUs, min_doc_count: 1 },
+    aggs: { revisions: REVISIONS, expiry: NEXT_EXPIRY },
+  });
+  const intervals = buckets.map(({ key, doc_count: count, revisions, expiry }) => {
+    const [from, to] = [Math.max(range.from, key), Math.min(range.to, key + bucketUs)];
+    const version = JSON.stringify([count, revisions.value, expiry.value, clipped(gaps, { from, to })]);
+    return { from, to, traces: count, version };
+  });
+  return { intervals, read: async (slice) => read(unsummed(traces, slice, gaps), slice) };
+}
+
+/** A replica that is behind may answer. */
+const checked = (read: (traces: TraceSet) => Promise<TraceCounts>) => async (traces: TraceSet, slice: Slice) => {
+  const [counts, found] = await Promise.all([
+    read(traces),
+    traces.aggregate<Counted<never>>({ filter: { match_all: {} } }),
+  ]);
+  counts.isOutdated = found.doc_count !== slice.traces;
+  return counts;
+};

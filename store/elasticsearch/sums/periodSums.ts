@@ -1,0 +1,186 @@
+import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
+import { getOrMake } from '#base/getOrMake.ts';
+import { DAY_MS } from '#base/timeUnits.ts';
+import { type Act, type Hour, hoursOf } from '#trace/behaviour/hours.ts';
+import { entriesOf } from '#trace/behaviour/sums.ts';
+import type { Shape } from '#trace/search/attributes.ts';
+import { audienceOf } from '#trace/search/view.ts';
+import { callKey, kindOf } from '../../core/statistics/traceCounts.ts';
+import { addPresence, joinedByChannel, MAX_ENTRIES, presenceName } from '../../core/sums/behaviour.ts';
+import {
+  decodeBehaviour,
+  encodeBehaviour,
+  type Presence,
+  type StoredBehaviour,
+} from '../../core/sums/behaviourCodec.ts';
+import { type Measure, MEASURES, NO_TIME, Sum, type Terms } from '../../core/sums/sum.ts';
+import { activityTerms, callTerm, nodeTerm } from '../../core/sums/terms.ts';
+import { eachBlockEdge } from '../blockEdges.ts';
+import type { BlockEdgesDocument } from '../documents.ts';
+import { type Column, type Scope, SCOPES } from './period.ts';
+import type { SummedTrace } from './summedTraces.ts';
+
+/** Terms in all sums of a column. With more, its parts are read instead. */
+const MAX_TERMS = 50_000;
+/** Characters of a document. Many proxies refuse longer requests. */
+const MAX_LENGTH = 1_000_000;
+
+/** The sum of a channel or an audience as JSON, and a trace that stands for all of its traces. */
+type Row = readonly [shape: Shape, sum: string];
+
+export const rowsIn = (data: string): Row[] =>
+  JSON.parse(zstdDecompressSync(Buffer.from(data, 'base64')).toString()) as Row[];
+export const behaviourIn = (data: string, withValues: boolean): StoredBehaviour<Shape> =>
+  decodeBehaviour(Buffer.from(data, 'base64'), withValues);
+
+/** Adds up one column of a period, from traces or from the data of its parts. */
+interface ColumnSums {
+  addTraces(alike: Alike): void;
+  addStored(data: string): void;
+  /** Null if it cannot be stored. */
+  encode(): Uint8Array | null;
+}
+
+/** Traces with the same shape. */
+interface Alike {
+  readonly shape: Shape;
+  readonly traces: readonly SummedTrace[];
+}
+
+const COLUMNS = new Map<Column, () => ColumnSums>([
+  ...MEASURES.flatMap((measure) =>
+    SCOPES.map((scope) => [`${measure}-${scope}`, () => new MeasureSums(measure, scope)] as const),
+  ),
+  ['behaviour', () => new BehaviourOfPeriod()],
+]);
+
+export function sumsOfTraces(traces: readonly SummedTrace[]): Map<Column, string> {
+  const settled = traces.filter(({ isSettled }) => isSettled);
+  const groups = Array.from(Map.groupBy(settled, shapeOf), ([json, own]) => ({
+    shape: JSON.parse(json) as Shape,
+    traces: own,
+  }));
+  // Statistics add the unsettled traces themselves, but profiles take a period whole.
+  const columns = [...COLUMNS.keys()].filter((column) => column !== 'behaviour' || settled.length === traces.length);
+  return dataOf(columns, (sums) => groups.forEach((alike) => sums.addTraces(alike)));
+}
+
+export function sumsOfParts(parts: readonly ReadonlyMap<Column, string | undefined>[]): Map<Column, string> {
+  const columns = [...COLUMNS.keys()].filter((column) => parts.every((part) => part.get(column) !== undefined));
+  return dataOf(columns, (sums, column) => parts.forEach((part) => sums.addStored(part.get(column)!)));
+}
+
+function dataOf(columns: readonly Column[], fill: (sums: ColumnSums, column: Column) => void): Map<Column, string> {
+  return new Map(
+    columns.flatMap((column) => {
+      const sums = COLUMNS.get(column)!();
+      fill(sums, column);
+      const bytes = sums.encode();
+      const data = bytes && Buffer.from(bytes).toString('base64');
+      return data === null || data.length > MAX_LENGTH ? [] : [[column, data]];
+    }),
+  );
+}
+
+function shapeOf({ summary }: SummedTrace): string {
+  const { channel, type, chaincode, function: name, creator, code, state, endorsers, participants, findings } = summary;
+  const shape: Shape = {
+    channel,
+    type,
+    chaincode,
+    function: name,
+    creator,
+    code,
+    state,
+    endorsers,
+    participants,
+    findings,
+  };
+  return JSON.stringify(shape);
+}
+
+class MeasureSums implements ColumnSums {
+  readonly #measure: Measure;
+  readonly #scope: Scope;
+  readonly #rows = new Map<string, readonly [Shape, Sum]>();
+  readonly #blockCalls = new Map<string, Terms>();
+
+  constructor(measure: Measure, scope: Scope) {
+    this.#measure = measure;
+    this.#scope = scope;
+  }
+
+  addTraces({ shape, traces }: Alike): void {
+    const sum = this.#sumOf(shape);
+    if (this.#measure === 'calls') {
+      for (const { edges, blockEdges } of traces) {
+        const own = edges.map(({ key, failed }) => callTerm(key, failed, false));
+        const shared = blockEdges ? getOrMake(this.#blockCalls, blockEdges.shape, () => callsOf(blockEdges)) : null;
+        sum.addTrace({ own, shared }, NO_TIME);
+      }
+      return;
+    }
+    const terms = { own: this.#measure === 'kinds' ? [JSON.stringify(kindOf(shape))] : namesOf(shape), shared: null };
+    traces.forEach(({ started }) => sum.addTrace(terms, started));
+  }
+
+  addStored(data: string): void {
+    rowsIn(data).forEach(([shape, json]) => this.#sumOf(shape).addStored(json));
+  }
+
+  encode(): Uint8Array | null {
+    const rows = [...this.#rows.values()];
+    const terms = rows.reduce((count, [, sum]) => count + sum.tallies().size, 0);
+    return terms > MAX_TERMS
+      ? null
+      : zstdCompressSync(JSON.stringify(rows.map(([shape, sum]): Row => [shape, sum.json()])));
+  }
+
+  #sumOf(shape: Shape): Sum {
+    const key = this.#scope === 'channel' ? shape.channel : audienceOf(shape);
+    return getOrMake(this.#rows, key, () => [shape, new Sum()] as const)[1];
+  }
+}
+
+function namesOf(shape: Shape): string[] {
+  const { own, nodes } = activityTerms(shape);
+  return [...own, ...nodes.map(nodeTerm)];
+}
+
+function callsOf(edges: BlockEdgesDocument): Terms {
+  const own: string[] = [];
+  eachBlockEdge(edges, (point, from, to, hasFailed) => own.push(callTerm(callKey(point, from, to), hasFailed, true)));
+  return { own, shared: null };
+}
+
+class BehaviourOfPeriod implements ColumnSums {
+  readonly #presences = new Map<string, Presence<Shape>>();
+  readonly #hours: (readonly Hour[])[] = [];
+
+  addTraces({ shape, traces }: Alike): void {
+    const presence = this.#presenceOf(shape);
+    for (const { started } of traces) {
+      const at = Math.floor(started / 1000);
+      addPresence(presence, 1, at, [Math.floor(at / DAY_MS)]);
+    }
+    this.#hours.push(hoursOf(traces.flatMap(({ act }): Act[] => (act === null ? [] : [act]))));
+  }
+
+  addStored(data: string): void {
+    const { presences, hours } = behaviourIn(data, true);
+    for (const { shape, transactions, oldestAt, days } of presences) {
+      addPresence(this.#presenceOf(shape), transactions, oldestAt, days);
+    }
+    this.#hours.push(hours);
+  }
+
+  encode(): Uint8Array | null {
+    const [presences, hours] = [[...this.#presences.values()], joinedByChannel(this.#hours.flat())];
+    return entriesOf(hours) + presences.length > MAX_ENTRIES ? null : encodeBehaviour({ presences, hours });
+  }
+
+  #presenceOf(shape: Shape): Presence<Shape> {
+    const name = presenceName(audienceOf(shape), shape);
+    return getOrMake(this.#presences, name, () => ({ shape, transactions: 0, oldestAt: Infinity, days: [] }));
+  }
+}

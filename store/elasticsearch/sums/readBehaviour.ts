@@ -1,0 +1,26 @@
+import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
+import type { View } from '#trace/search/view.ts';
+import { shownBehaviour } from '../../core/sums/behaviour.ts';
+import type { Parts } from '../parts.ts';
+import { documentId } from './period.ts';
+import { behaviourIn } from './periodSums.ts';
+import { ValidPeriods } from './validPeriods.ts';
+
+export async function behaviourPeriods({ cluster, sumIndex }: Parts): Promise<SummedPeriod[]> {
+  const { directory } = await sumIndex.directory();
+  const valid = await new ValidPeriods(cluster, sumIndex).byContentsToo(directory);
+  const periods = await sumIndex.descend(valid, async (level) =>
+    Object.groupBy(level, ({ columns }) => (columns.includes('behaviour') ? 'taken' : 'opened')),
+  );
+  return periods.map(({ from, to, id }) => ({ from: from / 1000, to: to / 1000, stamp: id }));
+}
+
+export async function behaviourSums(
+  { sumIndex }: Parts,
+  { stamp }: SummedPeriod,
+  withValues: boolean,
+  view?: View,
+): Promise<BehaviourSums | null> {
+  const [data] = await sumIndex.read([documentId(stamp, 'behaviour')]);
+  return data === undefined ? null : shownBehaviour(behaviourIn(data, withValues), (shape) => shape, view);
+}

@@ -1,0 +1,116 @@
+import { LRUCache } from 'lru-cache';
+import { inBatches } from '#base/inBatches.ts';
+import type { BulkItem, Cluster } from '../cluster.ts';
+import type { Positions } from '../unread.ts';
+import { byTime, documentId, type Period } from './period.ts';
+
+const DIRECTORY_ID = 'directory';
+const AT_ONCE = 250;
+const MAX_KEPT_BYTES = 16 << 20;
+
+/** The only document of the index that changes. */
+export interface Directory {
+  /** The widest periods, ascending. They include all changes up to this revision and these sequence numbers of contents. */
+  readonly roots: readonly Period[];
+  readonly revision: number;
+  readonly contents: Positions;
+  /** Documents that may exist although no period has them. After a crash, the next writer deletes them. */
+  readonly garbage: readonly string[];
+}
+
+/** The parameters with which a write succeeds only if nobody else has written. */
+export type Precondition = Readonly<Record<string, string | number>>;
+export const IS_ABSENT: Precondition = { op_type: 'create' };
+
+interface Found extends Pick<BulkItem, 'error'> {
+  readonly _id: string;
+  readonly _source?: { readonly data: string };
+  readonly _seq_no: number;
+  readonly _primary_term: number;
+}
+
+const isUnchanged = ({ _seq_no: seqNo, _primary_term: term }: Found) => ({ if_seq_no: seqNo, if_primary_term: term });
+
+/** Reads and writes the index `sums`. Its documents are only read by ID, so it needs no refresh. */
+export class SumIndex {
+  readonly #cluster: Cluster;
+  readonly #kept = new LRUCache<string, string>({
+    maxSize: MAX_KEPT_BYTES,
+    sizeCalculation: ({ length }) => 100 + length,
+  });
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  /** It is empty without the index, or without the privilege to read it. */
+  async directory(): Promise<{ readonly directory: Directory; readonly precondition: Precondition }> {
+    const path = `/${this.#cluster.names.sums}/_doc/${DIRECTORY_ID}`;
+    const { body } = await this.#cluster.send<Found>({ method: 'GET', path, accept: [403, 404] });
+    const { _source: source } = body;
+    return source === undefined
+      ? { directory: { roots: [], revision: 0, contents: {}, garbage: [] }, precondition: IS_ABSENT }
+      : { directory: JSON.parse(source.data) as Directory, precondition: isUnchanged(body) };
+  }
+
+  /** Null if another process was faster. */
+  async save(directory: Directory, precondition: Precondition): Promise<Precondition | null> {
+    const { sums } = this.#cluster.names;
+    const { status, body } = await this.#cluster.send<Found>({
+      method: 'PUT',
+      path: `/${sums}/_doc/${DIRECTORY_ID}`,
+      query: precondition,
+      body: { data: JSON.stringify(directory) },
+      accept: [409],
+    });
+    return status === 409 ? null : isUnchanged(body);
+  }
+
+  /** The data of each document; undefined if it was deleted meanwhile. */
+  async read(ids: readonly string[]): Promise<(string | undefined)[]> {
+    const found = new Map(ids.map((id) => [id, this.#kept.get(id)]));
+    const missing = ids.filter((id) => found.get(id) === undefined);
+    for await (const some of inBatches(missing, AT_ONCE)) {
+      const path = `/${this.#cluster.names.sums}/_mget`;
+      const { body } = await this.#cluster.send<{ docs: Found[] }>({ method: 'POST', path, body: { ids: some } });
+      for (const { _id: id, _source: source, error } of body.docs) {
+        if (error !== undefined && error.type !== 'index_not_found_exception') {
+          throw this.#cluster.errorOf({ status: 503, error });
+        }
+        found.set(id, source?.data);
+        this.#kept.set(id, source?.data);
+      }
+    }
+    return ids.map((id) => found.get(id));
+  }
+
+  /** The widest periods that `choose` takes, ascending. It gets one level at a time, and returns those whose parts it wants next. */
+  async descend(
+    roots: readonly Period[],
+    choose: (level: readonly Period[]) => Promise<{ readonly taken?: Period[]; readonly opened?: Period[] }>,
+  ): Promise<Period[]> {
+    const levels: Period[][] = [];
+    for (let level = roots; level.length > 0; ) {
+      const { taken = [], opened = [] } = await choose(level);
+      levels.push(taken);
+      const joined = opened.filter(({ columns }) => columns.includes('parts'));
+      const parts = await this.read(joined.map(({ id }) => documentId(id, 'parts')));
+      level = parts.flatMap((data = '[]') => JSON.parse(data) as Period[]);
+    }
+    return levels.flat().toSorted(byTime);
+  }
+
+  async write(documents: ReadonlyMap<string, string>): Promise<void> {
+    await this.#bulk(Array.from(documents, ([id, data]) => `{"index":{"_id":"${id}"}}\n${JSON.stringify({ data })}\n`));
+  }
+
+  async delete(ids: readonly string[]): Promise<void> {
+    await this.#bulk(ids.map((id) => `{"delete":{"_id":"${id}"}}\n`));
+  }
+
+  async #bulk(actions: readonly string[]): Promise<void> {
+    for await (const some of inBatches(actions, AT_ONCE)) {
+      await this.#cluster.write(some.join(''), [this.#cluster.names.sums]);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+import { inBatches } from '#base/inBatches.ts';
+import { approximateTime } from '#base/timestamps.ts';
+import { actOf, isAct } from '#trace/behaviour/acts.ts';
+import type { Act } from '#trace/behaviour/hours.ts';
+import { MAX_KEY_SETS } from '#trace/keys/keySet.ts';
+import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
+import { CONTENTS_RULES } from '../../core/contents.ts';
+import { loadKeySets } from '../../core/keys/keySets.ts';
+import type { TimeRange } from '../../core/statistics/slices.ts';
+import { NO_DELETIONS } from '../../core/sums/deletionHint.ts';
+import { runAsync } from '../../core/task.ts';
+import type { EdgeDocument, SummaryDocument } from '../documents.ts';
+import { edgesOf } from '../ownEdges.ts';
+import type { Parts } from '../parts.ts';
+import { rowsOf } from '../rows.ts';
+import { toSummary } from '../validity.ts';
+import { startedIn } from './period.ts';
+
+/** What sums need of a summary's document. */
+export interface SummedTrace extends Pick<SummaryDocument, 'summary' | 'started' | 'blockEdges'> {
+  readonly edges: readonly EdgeDocument[];
+  readonly isSettled: boolean;
+  readonly act: Act | null;
+  /** Microseconds; infinite without contents. */
+  readonly oldestContents: number;
+}
+
+/** Ascending. Whole documents cost the cluster less than some of their fields. */
+export async function summedTraces(parts: Parts, range: TimeRange): Promise<SummedTrace[]> {
+  const { cluster } = parts;
+  const rows = rowsOf(parts);
+  const hits = await cluster.all<SummaryDocument>(cluster.names.traces, { query: startedIn(range) });
+  const hasContents = await runAsync(CONTENTS_RULES.hasContents(rows));
+  const traces: SummedTrace[] = [];
+  for await (const some of inBatches(hits, MAX_KEY_SETS)) {
+    const documents = some.map(({ source }) => Object.assign(source, { summary: toSummary(source, Infinity) }));
+    const inBlocks = documents.filter(({ summary }) => isAct(summary) && summary.block !== null);
+    const withoutHint = documents.filter(
+      ({ summary, deletions = null }) => summary.state === 'valid' && deletions === null,
+    );
+    const sets = await runAsync(loadKeySets(rows, withoutHint));
+    const keys = new Map(withoutHint.map((document, n) => [document, sets[n]]));
+    const contents = Map.groupBy(
+      hasContents ? await runAsync(CONTENTS_RULES.contents(rows, inBlocks)) : [],
+      nameOfTrace,
+    );
+    for (const document of documents) {
+      const { summary, started, blockEdges, from, until, deletions } = document;
+      const copies = contents.get(nameOfTrace(summary)) ?? [];
+      const act = isAct(summary) ? actOf(summary, keys.get(document) ?? undefined, copies) : null;
+      traces.push({
+        summary,
+        started,
+        edges: edgesOf(document),
+        blockEdges,
+        isSettled: from === undefined && until === undefined,
+        act: act?.outcome === 'valid' && deletions === NO_DELETIONS ? { ...act, deletions: 0 } : act,
+        oldestContents: Math.min(...copies.map(({ time }) => approximateTime(time))),
+      });
+    }
+  }
+  return traces.toSorted((a, b) => a.started - b.started);
+}

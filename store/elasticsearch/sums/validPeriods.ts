@@ -1,0 +1,87 @@
+import { inBatches } from '#base/inBatches.ts';
+import type { Clause } from '../clause.ts';
+import { type Cluster, PAGE } from '../cluster.ts';
+import { ONLY_IDS, traceIdsOf } from '../contentsSearch.ts';
+import { searchShard } from '../feed.ts';
+import type { Buckets, Counted } from '../statistics/traceSet.ts';
+import { type Period, startedIn } from './period.ts';
+import type { Directory, SumIndex } from './sumIndex.ts';
+
+const AT_ONCE = 200;
+
+/** Finds the widest periods whose sums still hold. No writer of summaries or contents has to announce a change. */
+export class ValidPeriods {
+  readonly #cluster: Cluster;
+  readonly #index: SumIndex;
+  /** The periods that were found to be wrong. */
+  readonly outdated: Period[] = [];
+
+  constructor(cluster: Cluster, index: SumIndex) {
+    this.#cluster = cluster;
+    this.#index = index;
+  }
+
+  /** A new or changed summary has a later revision. Without one, a summary that was deleted or has moved away lowers the count. */
+  async bySummaries({ roots, revision }: Directory): Promise<Period[]> {
+    await this.#cluster.show(this.#cluster.names.traces);
+    return this.#without(roots, { range: { revision: { gt: revision } } });
+  }
+
+  /** Contents have no revision. New and masked ones have later sequence numbers, and retention deletes the oldest first. */
+  async byContentsToo(directory: Directory): Promise<Period[]> {
+    const cluster = this.#cluster;
+    let periods = await this.bySummaries(directory);
+    await cluster.show(cluster.names.contents);
+    for (const [shard, position] of Object.entries(directory.contents)) {
+      for (let after = position; after < Infinity && periods.length > 0; ) {
+        const { hits } = await searchShard(cluster, shard, {
+          ...ONLY_IDS,
+          query: { range: { _seq_no: { gt: after } } },
+        });
+        periods = hits.length === 0 ? periods : await this.#without(periods, { terms: { traceId: traceIdsOf(hits) } });
+        after = hits.length < PAGE ? Infinity : Number(hits.at(-1)?.sort?.[0]);
+      }
+    }
+    if (periods.every(({ oldestContents }) => oldestContents === null)) {
+      return periods;
+    }
+    const body = { size: 0, track_total_hits: false, aggs: { oldest: { min: { field: 'time' } } } };
+    const { aggregations } = await cluster.search(cluster.names.contents, body);
+    const oldest = (aggregations['oldest'] as { readonly value: number | null } | undefined)?.value ?? Infinity;
+    return this.where(periods, async (level) =>
+      level.map(({ oldestContents }) => (oldestContents ?? Infinity) >= oldest),
+    );
+  }
+
+  /** @param test whether each period holds, and with it all its parts */
+  async where(periods: readonly Period[], test: (level: readonly Period[]) => Promise<boolean[]>): Promise<Period[]> {
+    return this.#index.descend(periods, async (level) => {
+      const holds = await test(level);
+      const groups = Object.groupBy(level, (_, n) => (holds[n] ? 'taken' : 'opened'));
+      groups.opened?.forEach((period) => this.outdated.push(period));
+      return groups;
+    });
+  }
+
+  async #without(periods: readonly Period[], changed: Clause): Promise<Period[]> {
+    const { traces: index } = this.#cluster.names;
+    const body = { size: 0, track_total_hits: false };
+    return this.where(periods, async (level) => {
+      const holds: boolean[] = [];
+      for await (const some of inBatches(level, AT_ONCE)) {
+        const aggs = { periods: { filters: { filters: some.map(startedIn) } } };
+        const answers = await this.#cluster.searches([
+          { index, body: { ...body, aggs } },
+          { index, body: { ...body, aggs, query: changed } },
+        ]);
+        const [all, changes] = answers.map(
+          ({ aggregations }) => (aggregations['periods'] as Buckets<Counted<never>> | undefined)?.buckets,
+        );
+        holds.push(
+          ...some.map(({ summaries }, n) => all?.[n]?.doc_count === summaries && changes?.[n]?.doc_count === 0),
+        );
+      }
+      return holds;
+    });
+  }
+}
