@@ -1,7 +1,7 @@
 import type { StoreInfo } from '../traceStore.ts';
 import { behind, SCHEMA_VERSION } from './indices.ts';
 import type { Parts } from './parts.ts';
-import { holdsAt } from './validity.ts';
+import { SETTLED } from './validity.ts';
 
 /** Counts include only what is visible to searches. `bytes` is the size of the store's indices on all nodes, including replicas. */
 export async function readInfo(parts: Parts): Promise<StoreInfo> {
@@ -12,7 +12,7 @@ export async function readInfo(parts: Parts): Promise<StoreInfo> {
   const [records, network, traces, contents] = await cluster.searches(
     [names.records, names.network, names.traces, names.contents].map((index) => ({
       index,
-      body: index === names.traces ? { ...body, query: holdsAt(parts.now()) } : body,
+      body: index === names.traces ? { ...body, query: SETTLED } : body,
     })),
   );
   const indices = [

@@ -18,12 +18,10 @@ import { INDEXED, keyTerm, nameOfTerm, namespaceTerm, WRITE } from './keyTerms.t
 import type { Parts } from './parts.ts';
 import { unwrap } from './recordDocument.ts';
 import { gathering } from './searchTogether.ts';
-import { SHOWN, toSummary } from './validity.ts';
+import { SETTLED, SHOWN, toSummary } from './validity.ts';
 
 type Shown = Pick<SummaryDocument, (typeof SHOWN)[number]>;
 
-/** Of a trace with two documents, the one that holds if no more records arrive. They have the same keys. */
-const SETTLED = not({ exists: { field: 'until' } });
 const IN_BLOCK = { range: { place: { gt: 0, lt: END } } };
 
 const KEY_FIELDS = ['channel', 'tx_id', 'block.number', 'tx_index', 'code', 'rw_sets', 'conflict', 'tx_bytes'];

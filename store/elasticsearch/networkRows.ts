@@ -3,7 +3,7 @@ import type { ChannelRow } from '../core/rows.ts';
 import type { Cluster, SearchAnswer } from './cluster.ts';
 import type { StateDocument } from './documents.ts';
 import type { Parts } from './parts.ts';
-import { holdsAt } from './validity.ts';
+import { SETTLED } from './validity.ts';
 
 /** A malicious stream may contain a new channel in each line. Heights and counts are returned for at most this many channels. */
 const MAX_CHANNELS = 10_000;
@@ -30,7 +30,7 @@ export async function channelTotals(parts: Parts, channels: readonly string[]): 
       index: names.blocks,
       body: { size: 0, aggs: { channels: { ...byChannel, aggs: { highest: { max: { field: 'number' } } } } } },
     },
-    { index: names.traces, body: { size: 0, query: holdsAt(parts.now()), aggs: { channels: byChannel } } },
+    { index: names.traces, body: { size: 0, query: SETTLED, aggs: { channels: byChannel } } },
   ]);
   const [blocks, traces] = answers.map(bucketsOf);
   return channels.map((channel) => ({

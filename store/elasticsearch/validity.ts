@@ -8,6 +8,12 @@ export function holdsAt(now: number): { readonly bool: object } {
   return { bool: { must_not: [{ range: { from: { gt: now } } }, { range: { until: { lte: now } } }] } };
 }
 
+/**
+ * Selects one document of each trace: of two, the one that holds if no more records arrive. It has no time in it, so the cluster keeps the
+ * counts of an index until that changes.
+ */
+export const SETTLED = { bool: { must_not: [{ exists: { field: 'until' } }] } };
+
 /** The fields of a document that `toSummary` needs. */
 export const SHOWN = ['summary', 'until', 'settles'] as const;
 

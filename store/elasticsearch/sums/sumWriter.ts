@@ -68,7 +68,8 @@ export class SumWriter {
     if (isEmpty && revision < this.#size) {
       return false;
     }
-    const contents = await headsOf(cluster, [cluster.names.contents]);
+    // A pattern, because somebody may have deleted the index.
+    const contents = await headsOf(cluster, [`${cluster.names.contents}*`]);
     if (!isDeepStrictEqual(contents, directory.contents)) {
       await cluster.refresh(cluster.names.contents);
     }
