@@ -2,16 +2,19 @@ import type { RecordedContents } from '#trace/record/contents.ts';
 import type { ContentsTest, Test } from '#trace/search/condition.ts';
 import type { ContentsMatch } from '#trace/search/contentsMatch.ts';
 import { MAX_SEARCHED_LENGTH, searchedContents } from '#trace/search/searchedContents.ts';
-import { all, type Clause, literal } from './clause.ts';
+import { all, anyOf, type Clause, literal } from './clause.ts';
 import { type Cluster, type Hit, PAGE } from './cluster.ts';
 
 /** A term has at most 32,766 bytes, so long texts are stored in pieces. They overlap by more than any search is long. */
 const PIECE = 4000;
 const OVERLAP = 4 * MAX_SEARCHED_LENGTH;
+const GRAM = 3;
+/** Characters of a transaction that get trigrams, which take four times the space. A search scans the other texts. */
+const MAX_WITH_GRAMS = 4000;
 export const ONLY_IDS = { _source: false, docvalue_fields: ['traceId'] } as const;
 
 /** The terms by which a transaction's contents are found. A field has one for each end of its path: `owner`, `write.owner`. */
-export function searchedTerms(contents: RecordedContents): Record<'texts' | 'fields' | 'numbers', string[]> {
+export function searchedTerms(contents: RecordedContents): Record<'grams' | 'texts' | 'fields' | 'numbers', string[]> {
   const searched = searchedContents(contents);
   const [fields, numbers] = [new Set<string>(), new Set<string>()];
   for (const { path, text, number } of searched.fields) {
@@ -23,7 +26,30 @@ export function searchedTerms(contents: RecordedContents): Record<'texts' | 'fie
       }
     }
   }
-  return { texts: searched.texts.flatMap(piecesOf), fields: [...fields], numbers: [...numbers] };
+  let room = MAX_WITH_GRAMS;
+  const { indexed = [], scanned = [] } = Object.groupBy(
+    searched.texts.toSorted((a, b) => a.length - b.length),
+    ({ length }) => (length > 0 && (room -= length) >= 0 ? 'indexed' : 'scanned'),
+  );
+  const grams = indexed.map((text) => gramsOf(text).join(' '));
+  return { grams, texts: scanned.flatMap(piecesOf), fields: [...fields], numbers: [...numbers] };
+}
+
+/** One from each position, so the last are shorter. They have no spaces, and a folded text has no control characters of its own. */
+function gramsOf(text: string): string[] {
+  const characters = Array.from(text, (one) => (/\s/.test(one) ? `\u0080${one.codePointAt(0)};` : one));
+  return characters.map((_, n) => characters.slice(n, n + GRAM).join(''));
+}
+
+/** A text contains another exactly if it has that one's trigrams in a row. Up to version 6, all texts are in `texts`. */
+function textClause(text: string): Clause {
+  const grams = gramsOf(text);
+  return anyOf([
+    grams.length < GRAM
+      ? { prefix: { grams: grams[0] ?? '' } }
+      : { match_phrase: { grams: grams.slice(0, 1 - GRAM).join(' ') } },
+    { wildcard: { texts: `*${literal(text)}*` } },
+  ]);
 }
 
 function piecesOf(text: string): string[] {
@@ -48,7 +74,7 @@ function sortable(number: number): string {
 
 function matchClause(match: ContentsMatch): Clause {
   if ('text' in match) {
-    return { wildcard: { texts: `*${literal(match.text)}*` } };
+    return textClause(match.text);
   }
   if ('exists' in match) {
     return match.exists === '' ? { exists: { field: 'fields' } } : { prefix: { fields: `${match.exists}\t` } };

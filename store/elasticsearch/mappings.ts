@@ -194,9 +194,18 @@ const JOURNAL_MAPPING: Mapping = {
 };
 
 const term = { type: 'keyword', doc_values: false };
-const CONTENTS_MAPPING: Mapping = {
+export const CONTENTS_MAPPING: Mapping = {
   dynamic: false,
-  properties: { traceId: id, channel: keyword, msp: keyword, time: long, texts: term, fields: term, numbers: term },
+  properties: {
+    traceId: id,
+    channel: keyword,
+    msp: keyword,
+    time: long,
+    grams: { type: 'text', analyzer: 'whitespace', norms: false },
+    texts: term,
+    fields: term,
+    numbers: term,
+  },
 };
 
 interface Template {

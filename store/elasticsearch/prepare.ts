@@ -4,7 +4,7 @@ import type { Cluster } from './cluster.ts';
 import type { FollowerDocument } from './documents.ts';
 import { markFormerResolutions } from './formerResolution.ts';
 import { FOLLOWER_ID, nextBehind, SCHEMA_VERSION } from './indices.ts';
-import { BLOCK_MAPPING, recordMapping, SUMMARY_MAPPING, templatesOf } from './mappings.ts';
+import { BLOCK_MAPPING, CONTENTS_MAPPING, recordMapping, SUMMARY_MAPPING, templatesOf } from './mappings.ts';
 import { writeMarks } from './marks.ts';
 
 /** The summaries of this and later versions give the same answers, so an upgrade keeps them. */
@@ -108,10 +108,11 @@ interface PrepareOptions {
 
 /** Adds the fields of newer versions to the mappings. Existing summaries get these fields when they are recomputed. */
 async function extendMappings(cluster: Cluster): Promise<void> {
-  const { records, traces, blocks } = cluster.names;
+  const { records, traces, blocks, contents } = cluster.names;
   for (const [index, body] of [
     [records, recordMapping()],
     [blocks, BLOCK_MAPPING],
+    [contents, CONTENTS_MAPPING],
   ] as const) {
     await cluster.send({ method: 'PUT', path: `/${index}/_mapping`, body, accept: [404] });
   }

@@ -6,6 +6,7 @@ import { committed, endorsed, listed, mark } from '#store/conformance/undecidedR
 import { callKey } from '#store/core/statistics/traceCounts.ts';
 import { eachBlockEdge } from '#store/elasticsearch/blockEdges.ts';
 import type { BlockEdgesDocument } from '#store/elasticsearch/documents.ts';
+import { CONTENTS_MAPPING } from '#store/elasticsearch/mappings.ts';
 import { edgesOf } from '#store/elasticsearch/ownEdges.ts';
 import { openStore } from '#store/openStore.ts';
 import { networkFacts, P01, P02 } from '#test/kit/trace/exampleNetwork.ts';
@@ -240,6 +241,29 @@ it('adds a journal to a store that lacks one, without rebuilding its summaries',
   expect(await store.journal(0)).toHaveLength(1);
   expect(await readEverything(store)).toEqual(expected);
   await store.close();
+});
+
+it('finds a text in the contents of format 6, and in those that it adds to their index', async () => {
+  const place = newPlace();
+  const [earlier, later] = ['aa', 'bb'].map((name) => exampleContents(name, { Owner: 'Zoe Smith' }));
+  const before = await place.open();
+  await before.append(blockRecords({ number: 1, txs: { [earlier!.txId]: 'VALID', [later!.txId]: 'VALID' } }));
+  await before.refresh();
+  const index = `${place.prefix}-contents`;
+  for (const path of [index, `_index_template/${index}`]) {
+    await askCluster('DELETE', path);
+  }
+  const { grams: _grams, ...properties } = CONTENTS_MAPPING['properties'] as Record<string, object>;
+  await askCluster('PUT', index, { mappings: { dynamic: false, properties } });
+  await askCluster('PUT', `${index}/_doc/1`, {
+    traceId: (await before.trace(earlier!))!.traceId,
+    texts: ['zoe smith'],
+  });
+  await before.close();
+  await makeOlder(place.prefix, 6);
+  const store = await place.open();
+  await store.append([storedContents(later!)]);
+  expect(await store.countTraces({ content: 'oe sm', withContents: true }, 3)).toBe(2);
 });
 
 it('reads a format 5 store as one without contents, and adds their index when it opens it for writing', async () => {
