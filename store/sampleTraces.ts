@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { TimeSlice } from '#trace/differences/latencyMap.ts';
 import type { TraceSearch } from '#trace/reader.ts';
-import type { TraceConditions } from '#trace/search/traceQuery.ts';
+import type { ThinSample, TraceConditions } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { allTraces } from './allTraces.ts';
 
@@ -13,7 +13,22 @@ export interface Sample {
   readonly traces: readonly TraceSummary[];
   /** Of equal length, without gaps, from the first to the last transaction. */
   readonly slices: readonly TimeSlice[];
+  /** The totals are scaled up from the sample. */
+  readonly isEstimated?: true;
 }
+
+/** A sample that takes the place of counting; null if the matches are to be counted. */
+export type Estimator = (query: TraceConditions, most: number) => Promise<ThinSample<TraceSummary> | null>;
+
+/** Estimates only in a time range with more than `exactUpTo` transactions. */
+export const estimatorOf =
+  (store: TraceSearch, exactUpTo = 100_000): Estimator =>
+  async (query, most) => {
+    const { from, to } = query;
+    const isLong = async () =>
+      (await store.countTraces({ ...(from && { from }), ...(to && { to }) }, exactUpTo + 1)) > exactUpTo;
+    return store.thinSample !== undefined && (await isLong()) ? store.thinSample(query, most) : null;
+  };
 
 const MAX_SLICES = 60;
 /** Round lengths of a slice, in seconds. */
@@ -28,7 +43,12 @@ const iso = (millis: number): string => new Date(millis).toISOString();
  * The matching transactions whose start is known. Of more than `most`, each slice of time gives its newest ones, in proportion to how many
  * it has. The newest of all would say nothing about the beginning of a long time range.
  */
-export async function sampleTraces(store: Store, conditions: TraceConditions, most: number): Promise<Sample> {
+export async function sampleTraces(
+  store: Store,
+  conditions: TraceConditions,
+  most: number,
+  estimate?: Estimator,
+): Promise<Sample> {
   const query = { from: iso(0), ...conditions };
   const [first, last] = await Promise.all(
     (['asc', 'desc'] as const).map(async (order) => (await store.traces({ ...query, order, limit: 1 })).items[0]),
@@ -38,17 +58,11 @@ export async function sampleTraces(store: Store, conditions: TraceConditions, mo
   }
   const bounds = sliceBounds(startOf(first), startOf(last));
   if ((await store.countTraces(query, most + 1)) <= most) {
-    const traces = await read(store, query, most);
-    const bySlice = Map.groupBy(traces, (trace) => {
-      const start = startOf(trace);
-      // One may have arrived meanwhile.
-      return bounds.find(({ to }) => start < to) ?? bounds.at(-1);
-    });
-    const slices = bounds.map((slice) => {
-      const own = bySlice.get(slice) ?? [];
-      return { from: slice.from, to: slice.to, total: own.length, traces: own };
-    });
-    return { total: traces.length, traces, slices };
+    return sliced({ items: await read(store, query, most), oneIn: 1 }, bounds);
+  }
+  const thin = await estimate?.(query, most);
+  if (thin && thin.items.length > 0) {
+    return { ...sliced(thin, bounds), isEstimated: true };
   }
   // The outer slices reach beyond the time range of the query.
   const queries = bounds.map(({ from, to }, n) => ({
@@ -68,6 +82,19 @@ export async function sampleTraces(store: Store, conditions: TraceConditions, mo
     slices.push({ ...bounds[n]!, total: totals[n]!, traces });
   }
   return { total, traces: slices.flatMap(({ traces }) => traces), slices };
+}
+
+function sliced({ items, oneIn }: ThinSample<TraceSummary>, bounds: ReturnType<typeof sliceBounds>): Sample {
+  const bySlice = Map.groupBy(items, (trace) => {
+    const start = startOf(trace);
+    // One may have arrived meanwhile.
+    return bounds.find(({ to }) => start < to) ?? bounds.at(-1);
+  });
+  const slices = bounds.map((slice) => {
+    const own = bySlice.get(slice) ?? [];
+    return { from: slice.from, to: slice.to, total: own.length * oneIn, traces: own };
+  });
+  return { total: items.length * oneIn, traces: items, slices };
 }
 
 const startOf = ({ startedAt }: TraceSummary): number => Date.parse(startedAt ?? '');

@@ -3,7 +3,7 @@ import type { BlockDetails, BlockOverview } from './block.ts';
 import type { Contents } from './record/contents.ts';
 import type { KeyReader } from './keys/keyReader.ts';
 import type { StoredRecord } from './record/record.ts';
-import type { Page, TraceKey, TraceQuery } from './search/traceQuery.ts';
+import type { Page, PartialCount, PartialPage, ThinSample, TraceKey, TraceQuery } from './search/traceQuery.ts';
 import type { View } from './search/view.ts';
 import type { SpanList } from './spans/span.ts';
 import type { Activity, StateCounts, Statistics, StatisticsQuery } from './statistics.ts';
@@ -86,6 +86,14 @@ export interface TraceSearch {
   traces(query: TraceQuery): Promise<Page<TraceSummary>>;
   /** Number of traces that match, at most `limit`. The query's order and page make no difference. */
   countTraces(query: TraceQuery, limit: number): Promise<number>;
+  /**
+   * Like `traces` and `countTraces`, but they stop after about `maxExamined` transactions. A limited reader has neither, because the place
+   * of the stop would tell how many are hidden.
+   */
+  partialTraces?(query: TraceQuery, maxExamined: number): Promise<PartialPage<TraceSummary>>;
+  partialCount?(query: TraceQuery, limit: number, maxExamined: number): Promise<PartialCount>;
+  /** At most `most` matches. Null if the store has no sample for these conditions, or counts them from sums. */
+  thinSample?(query: TraceQuery, most: number): Promise<ThinSample<TraceSummary> | null>;
   /** The states of all traces of a time range, as in `statistics`, but much faster. */
   countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts>;
   /** Who took part in transactions, and what they called, as far as the view shows it. */

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { z } from 'zod';
-import { sampleTraces } from '#store/sampleTraces.ts';
+import { estimatorOf, sampleTraces } from '#store/sampleTraces.ts';
 import { at, O1, orderer, P1, P2, peer, record, txIdOf } from '#store/conformance/exampleRecords.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import type { Principal } from '../http/principal.ts';
@@ -114,4 +114,26 @@ test('a sample of transactions covers the whole time range, and knows the total'
 test('a share of the slowest above a half is refused with the name of the parameter', async () => {
   const response = await server.get('/api/v1/differences?slowest=95');
   expect([response.status, await response.json()]).toMatchObject([400, { issues: [{ path: 'slowest' }] }]);
+});
+
+test('estimates a total only in a long time range, and only if sums cannot count it', async () => {
+  const { store } = server;
+  const fast = { maxDurationUs: 500_000 };
+  const { total, traces, slices, isEstimated } = await sampleTraces(store, fast, 100, estimatorOf(store, COUNT - 1));
+  expect([isEstimated, total, slices.reduce((sum, slice) => sum + slice.total, 0)]).toEqual([
+    true,
+    8 * traces.length,
+    total,
+  ]);
+  expect(new Set(traces.map((trace) => trace.function))).toEqual(new Set(['Transfer']));
+  expect(Math.abs(total - 190)).toBeLessThan(80);
+  expect((await store.thinSample!(fast, traces.length - 1))?.oneIn).toBe(16);
+  for (const [query, exactUpTo] of [
+    [fast, COUNT],
+    [{ function: 'Transfer' }, 1],
+    [{ not: { startedBy: 'Org2MSP' } }, 1],
+  ] as const) {
+    const exact = await sampleTraces(store, query, 100, estimatorOf(store, exactUpTo));
+    expect([exact.total, exact.isEstimated]).toEqual([190, undefined]);
+  }
 });

@@ -1,4 +1,4 @@
-import { sampleTraces } from '#store/sampleTraces.ts';
+import { estimatorOf, type Sample, sampleTraces } from '#store/sampleTraces.ts';
 import { compareGroups, FALSE_ALARM_RATE, MIN_DIFFERENCE } from '#trace/differences/compareGroups.ts';
 import { latencyMapOf } from '#trace/differences/latencyMap.ts';
 import { DIMENSIONS } from '#trace/differences/schemas.ts';
@@ -19,6 +19,12 @@ export const MAX_MAPPED = 10_000;
 
 const sampled = (most: number) =>
   `Of more than ${most.toLocaleString('en')} transactions, a sample is read that is spread over the time range.`;
+
+const counted = ({ total, traces, isEstimated }: Omit<Sample, 'slices'>) => ({
+  total,
+  read: traces.length,
+  ...(isEstimated && { isEstimated }),
+});
 
 type Context = RequestContext & ContentsContext;
 
@@ -54,12 +60,13 @@ export const getLatencyMap = jsonOperation({
   },
   problems: ['invalid_request', 'forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel',
-  async handle({ query }, context: Context) {
+  async handle({ query: { estimate, ...query } }, context: Context) {
     const { store, contents } = context;
+    const estimator = estimate === true ? estimatorOf(store) : undefined;
     const search = await readTraceQuery(store, query, contents);
-    const { total, traces, slices } = await sampleTraces(store, timedOf(search), MAX_MAPPED);
-    const notices = await noticesFor(context, search, total === 0, query.strict);
-    return { body: { ...latencyMapOf(slices), total, read: traces.length, ...notices } };
+    const sample = await sampleTraces(store, timedOf(search), MAX_MAPPED, estimator);
+    const notices = await noticesFor(context, search, sample.total === 0, query.strict);
+    return { body: { ...latencyMapOf(sample.slices), ...counted(sample), ...notices } };
   },
 });
 
@@ -110,8 +117,9 @@ A difference is significant if the shares differ by ${MIN_DIFFERENCE * 100} perc
   },
   problems: ['invalid_request', 'forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel&slowest=5',
-  async handle({ query }, context: Context) {
+  async handle({ query: { estimate, ...query } }, context: Context) {
     const { store, contents } = context;
+    const estimator = estimate === true ? estimatorOf(store) : undefined;
     const {
       slowest,
       'area.from': from,
@@ -123,7 +131,9 @@ A difference is significant if the shares differ by ${MIN_DIFFERENCE * 100} perc
     const search = await readTraceQuery(store, conditions, contents);
     const drawn = given({ slowest, from: from && asUtc(from), to: to && asUtc(to), minDurationUs, maxDurationUs });
     const { selected, rest, area, selectedBy } =
-      Object.keys(drawn).length === 0 ? await selectSearch(store, search) : await selectArea(store, search, drawn);
+      Object.keys(drawn).length === 0
+        ? await selectSearch(store, search, estimator)
+        : await selectArea(store, search, drawn, estimator);
     const notices = await noticesFor(context, search, selected.total === 0, query.strict);
     const all = await withValues(store, [...selected.traces, ...rest.traces]);
     const comparison = await compareGroups(
@@ -132,8 +142,8 @@ A difference is significant if the shares differ by ${MIN_DIFFERENCE * 100} perc
     );
     return {
       body: {
-        selected: { total: selected.total, read: selected.traces.length },
-        rest: { total: rest.total, read: rest.traces.length },
+        selected: counted(selected),
+        rest: counted(rest),
         area,
         selectedBy,
         ...comparison,

@@ -4,7 +4,15 @@ import { Iso, Micros } from '../http/schemas.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
 import { FIELD_SCHEMAS } from '../traces/fieldSchemas.ts';
 
-export const LatencyMapQuery = z.strictObject({ ...FIELD_SCHEMAS, ...STRICT });
+export const LatencyMapQuery = z.strictObject({
+  ...FIELD_SCHEMAS,
+  ...STRICT,
+  estimate: z
+    .enum(['true', 'false'])
+    .describe('Whether totals may be estimated where counting would take long')
+    .transform((value) => value === 'true')
+    .optional(),
+});
 
 export const DifferencesQuery = LatencyMapQuery.extend({
   slowest: z.coerce.number().positive().max(50).describe('Selects the slowest of the matches, in percent').optional(),
@@ -17,6 +25,7 @@ export const DifferencesQuery = LatencyMapQuery.extend({
 const Counted = z.object({
   total: z.int().describe('Number of transactions'),
   read: z.int().describe('Number of those that were read. If it is lower, they are a sample'),
+  isEstimated: z.literal(true).describe('With `estimate=true`: `total` is scaled up from the sample').optional(),
 });
 
 export const LatencyMapAnswer = LatencyMap.extend({ ...Counted.shape, ...NAME_NOTICES });

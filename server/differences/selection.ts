@@ -1,4 +1,4 @@
-import { type Sample, sampleTraces } from '#store/sampleTraces.ts';
+import { type Estimator, type Sample, sampleTraces } from '#store/sampleTraces.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { TIMED_STATES } from '#store/core/statistics/timedStates.ts';
 import { type Groups, percentileOf } from '#trace/differences/compareGroups.ts';
@@ -14,7 +14,7 @@ export const MAX_COMPARED = 5000;
 /** A rectangle of the heat map. */
 export type Area = Pick<TraceConditions, 'from' | 'to' | 'minDurationUs' | 'maxDurationUs'>;
 
-export interface Selection extends Groups<Pick<Sample, 'total' | 'traces'>> {
+export interface Selection extends Groups<Pick<Sample, 'total' | 'traces' | 'isEstimated'>> {
   /** Null if a whole search is selected. */
   readonly area: Area | null;
   /** The search selects by these, so a difference in them says nothing. */
@@ -36,13 +36,18 @@ const SELECTED_BY = [
 ] as const satisfies readonly (readonly [keyof TraceConditions, Dimension])[];
 
 /** The matches of a search, and the other transactions of its time range and its channels. */
-export async function selectSearch(store: TraceSearch, search: TraceConditions): Promise<Selection> {
+export async function selectSearch(
+  store: TraceSearch,
+  search: TraceConditions,
+  estimate?: Estimator,
+): Promise<Selection> {
   const { from, to, channel } = search;
   const scope = { ...(from && { from }), ...(to && { to }), ...(channel !== undefined && { channel }) };
   const selectedBy = SELECTED_BY.filter(([field]) =>
     searchTerms(search).some((term: TraceConditions) => term[field] !== undefined),
   ).map(([, dimension]) => dimension);
-  return { ...(await split(store, search, await sampleTraces(store, scope, MAX_COMPARED))), area: null, selectedBy };
+  const all = await sampleTraces(store, scope, MAX_COMPARED, estimate);
+  return { ...(await split(store, search, all, estimate)), area: null, selectedBy };
 }
 
 /** An area of the heat map of a search, or its slowest transactions, and the rest of that heat map. */
@@ -50,13 +55,14 @@ export async function selectArea(
   store: TraceSearch,
   search: TraceConditions,
   { slowest, ...drawn }: Area & { readonly slowest?: number },
+  estimate?: Estimator,
 ): Promise<Selection> {
   const timed = timedOf(search);
-  const all = await sampleTraces(store, timed, MAX_COMPARED);
+  const all = await sampleTraces(store, timed, MAX_COMPARED, estimate);
   const durations = all.traces.flatMap(({ durationUs }) => durationUs ?? []);
   const limit = slowest === undefined ? null : percentileOf(durations, 1 - slowest / 100);
   const area = limit === null ? drawn : within(drawn, { minDurationUs: Math.round(limit) + 1 });
-  return { ...(await split(store, { ...timed, ...within(timed, area) }, all)), area, selectedBy: [] };
+  return { ...(await split(store, { ...timed, ...within(timed, area) }, all, estimate)), area, selectedBy: [] };
 }
 
 function within(a: Area, b: Area): Area {
@@ -74,13 +80,18 @@ function within(a: Area, b: Area): Area {
 }
 
 /** The selected ones get a sample of their own, because that of all may have none of them. */
-async function split(store: TraceSearch, query: TraceConditions, all: Sample): Promise<Groups<Selection['rest']>> {
-  const selected = await sampleTraces(store, query, MAX_COMPARED);
+async function split(
+  store: TraceSearch,
+  query: TraceConditions,
+  all: Sample,
+  estimate?: Estimator,
+): Promise<Groups<Selection['rest']>> {
+  const selected = await sampleTraces(store, query, MAX_COMPARED, estimate);
   const isWhole = selected.traces.length === selected.total;
   const matching = new Set((isWhole ? selected.traces : await matchesAmong(store, query, all.traces)).map(nameOfTrace));
   const traces = all.traces.filter((trace) => !matching.has(nameOfTrace(trace)));
   const total = all.traces.length === all.total ? traces.length : Math.max(traces.length, all.total - selected.total);
-  return { selected, rest: { total, traces } };
+  return { selected, rest: { total, traces, ...((all.isEstimated ?? selected.isEstimated) && { isEstimated: true }) } };
 }
 
 async function matchesAmong(

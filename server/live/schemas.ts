@@ -10,6 +10,7 @@ export const LiveQuery = TraceListQuery.omit({
   limit: true,
   cursor: true,
   count: true,
+  partial: true,
 }).extend({
   after: z.coerce.number().int().min(0).describe('Last revision that the client has received').optional(),
   events: z

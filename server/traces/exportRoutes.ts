@@ -82,7 +82,9 @@ function exportOperation({ id, extension, mediaType, summary, description, headi
     summary,
     description,
     params: NoInput,
-    query: TraceListQuery.omit({ limit: true, cursor: true, count: true }).extend({ timeZone: TimeZone }),
+    query: TraceListQuery.omit({ limit: true, cursor: true, count: true, partial: true }).extend({
+      timeZone: TimeZone,
+    }),
     answer: {
       mediaType,
       description: 'All matching transactions',

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { SpanList } from '#trace/spans/span.ts';
 import { exampleSpan, traceId } from '#store/conformance/exampleSpans.ts';
 import { StoreError } from '#store/errors.ts';
@@ -38,6 +38,41 @@ describe('GET /api/v1/traces', () => {
     const valid = await expectAnswer(await server.get(`/api/v1/traces?channel=${CHANNEL}&code=VALID`), TraceList);
     expect(valid.items.map((trace) => trace.txId).toSorted()).toEqual([COMPLETE, IN_BOTH].toSorted());
     expect(valid.next).toBeNull();
+  });
+
+  it('stops early only with partial=true, and says how far it has searched', async () => {
+    const ids = Array.from({ length: 3 }, (_, n) => `${n}`.padEnd(64, 'e'));
+    const long = await testServer(
+      {},
+      ids.flatMap((id) => endorsed(id, CHANNEL, '10')),
+      replacing({
+        partialTraces: async () => ({ items: [], next: 'rest', searchedTo: 1_000_000 }),
+        partialCount: async () => ({ count: 0, isStopped: true }),
+      }),
+    );
+    onTestFinished(() => long.stop());
+    const ask = async (more: string) =>
+      expectAnswer(await long.get(`/api/v1/traces?text=eeeee&count=true${more}`), TraceList);
+    expect(await ask('')).toMatchObject({ next: null, total: { count: 3, isExact: true } });
+    expect(await ask('&partial=true')).toMatchObject({
+      next: 'rest',
+      searchedTo: { startedAt: '1970-01-01T00:00:01.000000Z' },
+      total: { count: 0, isExact: false },
+    });
+  });
+
+  it('takes eight digits for the beginning of an ID if one begins so, and otherwise finds them anywhere', async () => {
+    const ids = ['12345678a', 'ff12345678a'].map((start) => start.padEnd(64, '0'));
+    const own = await testServer(
+      {},
+      ids.flatMap((id) => endorsed(id, CHANNEL, '10')),
+    );
+    onTestFinished(() => own.stop());
+    const ask = async (text: string) =>
+      (await expectAnswer(await own.get(`/api/v1/traces?text=${text}&partial=true`), TraceList)).items
+        .map(({ txId }) => txId)
+        .toSorted();
+    expect([await ask('12345678A'), await ask('2345678a')]).toEqual([[ids[0]], ids]);
   });
 
   it('filters by state, and matches any of several states', async () => {

@@ -11,7 +11,6 @@ import { noticesOf } from '../names/nameNotices.ts';
 import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import {
-  MAX_COUNTED,
   RecordList,
   TRACE_FILE_FORMAT,
   TraceFile,
@@ -21,6 +20,7 @@ import {
   TraceQuery,
   TraceRefQuery,
 } from './schemas.ts';
+import { pageOf, totalOf } from './partialSearch.ts';
 import { readTraceQuery } from './traceConditions.ts';
 import { resolveKey, traceNotFound } from './traceKeys.ts';
 
@@ -50,12 +50,12 @@ For a user with the right to see contents, the words of \`text\` are also search
   problems: ['invalid_request', 'forbidden', 'incident_not_found'],
   exampleQuery: 'channel=mychannel&code=VALID&limit=20',
   async handle(
-    { query: { count: isCounted = false, ...query } },
+    { query: { count: isCounted = false, partial: isPartial = false, ...query } },
     { store, contents }: RequestContext & ContentsContext,
   ) {
     const asked = await readTraceQuery(store, query, contents);
-    const found = await store.traces(asked);
-    const isEmpty = found.items.length === 0;
+    const found = await pageOf(store, asked, isPartial);
+    const isEmpty = found.items.length === 0 && found.next === null;
     const unknown = asked.cursor === undefined ? await unknownNamesOfSearch(store, asked, isEmpty) : [];
     const ofContents = asked.cursor === undefined ? await contentsNotices(store, asked, { contents, isEmpty }) : [];
     // A word that looks like a field may be a key, so it is not an error.
@@ -65,8 +65,8 @@ For a user with the right to see contents, the words of \`text\` are also search
       return { body: page };
     }
     const isWhole = page.next === null && asked.cursor === undefined;
-    const count = isWhole ? page.items.length : await store.countTraces(asked, MAX_COUNTED + 1);
-    return { body: { ...page, total: { count: Math.min(count, MAX_COUNTED), isExact: count <= MAX_COUNTED } } };
+    const total = isWhole ? { count: page.items.length, isExact: true } : await totalOf(store, asked, isPartial);
+    return { body: { ...page, total } };
   },
 });
 

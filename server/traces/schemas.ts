@@ -20,6 +20,13 @@ export const TraceListQuery = z.strictObject({
     .describe('Whether to add `total`, the number of matching transactions. It is exact up to 10,000')
     .transform((value) => value === 'true')
     .optional(),
+  partial: z
+    .enum(['true', 'false'])
+    .describe(
+      'Whether a search that no index answers may stop early. The page then has `searchedTo`, and `next` continues',
+    )
+    .transform((value) => value === 'true')
+    .optional(),
 });
 
 /** A full transaction ID, or the first 8 or more characters of one. */
@@ -37,6 +44,12 @@ export const MAX_COUNTED = 10_000;
 export const TraceList = page(TraceSummary).extend({
   /** Number of matching transactions on all pages, if `count=true`. */
   total: z.object({ count: z.int().max(MAX_COUNTED), isExact: z.boolean() }).optional(),
+  searchedTo: z
+    .object({ startedAt: z.string().optional(), durationUs: z.number().optional(), block: z.int().optional() })
+    .describe(
+      'Where a search with `partial=true` stopped, by its sort order. Empty among transactions without that value',
+    )
+    .optional(),
   ...NAME_NOTICES,
 });
 export { TraceSummary };

@@ -11,11 +11,11 @@ import { asUtc, given } from '../http/given.ts';
 import { invalidInput } from '../http/problems.ts';
 import type { TraceListQuery } from './schemas.ts';
 import { readExpression } from './searchExpression.ts';
-import { completeNames, knownOrganizations } from './writtenNames.ts';
+import { completeNames, knownOrganizations, withIdStarts } from './writtenNames.ts';
 
 const TYPES = new Map<string, ValueType>(FIELDS.map(([name, { value }]) => [name, value]));
 
-type Parameters = Omit<z.output<typeof TraceListQuery>, 'count'>;
+type Parameters = Omit<z.output<typeof TraceListQuery>, 'count' | 'partial'>;
 
 /** Decides whether a search may look into contents. For a request, that is its `ContentsAccess`. */
 export interface ContentsSearch {
@@ -33,7 +33,7 @@ export async function readTraceQuery(
   contents?: ContentsSearch,
 ): Promise<TraceQuery> {
   const organizations = namesOrganization(parameters.q ?? '') ? await knownOrganizations(store) : [];
-  const named = await completeNames(store, traceQueryOf(parameters, organizations));
+  const named = await withIdStarts(store, await completeNames(store, traceQueryOf(parameters, organizations)));
   const { withContents } = (await contents?.search(store, named)) ?? {};
   const query = withContents === true ? { ...named, withContents } : named;
   if (incident === undefined) {

@@ -7,6 +7,7 @@ type Store = Pick<UserStore, 'nodes' | 'traces'>;
 
 /** Clients are in no list. Those of the newest transactions are known. */
 const NEWEST = 1000;
+const ID_STARTS = /(?<!\S)[0-9a-f]{8,63}(?!\S)/g;
 const CALLED = /^([^.\s]+)\.([^\s]+)$/;
 
 /**
@@ -25,6 +26,17 @@ export async function completeNames(store: Store, query: TraceQuery): Promise<Tr
     ...(participant !== undefined && { participant: await complete(store, participant) }),
     ...(not?.participant !== undefined && { not: { ...not, participant: await complete(store, not.participant) } }),
   };
+}
+
+/** Digits that begin a known ID mean that ID, as in the search box. Other IDs contain them only by chance, and no index finds those. */
+export async function withIdStarts(store: Store, query: TraceQuery): Promise<TraceQuery> {
+  const idStarts: string[] = [];
+  for (const txId of new Set(query.text?.toLowerCase().match(ID_STARTS))) {
+    if ((await store.traces({ txId, limit: 1 })).items.length > 0) {
+      idStarts.push(txId);
+    }
+  }
+  return idStarts.length === 0 ? query : { ...query, idStarts };
 }
 
 /** The MSP IDs whose beginnings a search may use. */

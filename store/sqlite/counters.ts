@@ -4,7 +4,7 @@ import type { Database } from './database.ts';
  * Counters of the whole store, kept in the file so that all processes see the same values. `unindexed`: transactions up to this key may
  * come from an earlier version of the schema and lack rows in `key_use`. It is 0 once all of them have these rows. `hold`: the microseconds for
  * which refresh postponed shortened IDs at the time `heldAt` (dirty.ts). `unswept`: records that retention has deleted since it last
- * looked for unused edges. `untimed`: see formerResolution.ts.
+ * looked for unused edges. `sweeping`: the key of the next summary that it reads for that. `untimed`: see formerResolution.ts.
  */
 export type Counter =
   | 'records'
@@ -16,6 +16,7 @@ export type Counter =
   | 'hold'
   | 'heldAt'
   | 'unswept'
+  | 'sweeping'
   | 'untimed';
 
 export function readCounter(db: Database, counter: Counter): number {

@@ -26,12 +26,12 @@ export class IdScan {
   #found: { readonly digits: string; readonly keys: number[]; last: number } | null = null;
 
   /** @param step IDs per step */
-  constructor(db: Database, { text, from, block, txId }: TraceQuery, step = STEP) {
+  constructor(db: Database, { text, from, block, txId, idStarts }: TraceQuery, step = STEP) {
     this.#db = db;
     this.#step = step;
     const digits = RARE_DIGITS.exec(text?.toLowerCase() ?? '')?.[0];
     // These conditions leave fewer traces to visit.
-    if (digits !== undefined && from === undefined && block === undefined && txId === undefined) {
+    if (digits !== undefined && [from, block, txId, idStarts].every((one) => one === undefined)) {
       this.#found = { digits, keys: [], last: 0 };
     }
   }

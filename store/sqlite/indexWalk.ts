@@ -1,5 +1,5 @@
 import type { NumberAttribute } from '#trace/search/attributes.ts';
-import type { RangeTest } from '#trace/search/condition.ts';
+import type { Bounds } from './blockPeriods.ts';
 import type { Database } from './database.ts';
 import type { Sql } from './shapeSql.ts';
 
@@ -9,7 +9,8 @@ export type Place = readonly [value: number, tie: number];
 /** Some summaries, and the index that finds them. */
 export interface Stretch extends Sql {
   readonly index: string;
-  readonly isLast: boolean;
+  /** Where it ends in the order of its walk; null for the last one. */
+  readonly end: Place | null;
 }
 
 /** A way to reach all summaries that can match a search. */
@@ -24,13 +25,13 @@ export interface Walk {
 /** For a condition that lists its transactions. */
 export const listWalk = (length: number): Walk => ({
   hasAtMost: (summaries) => length <= summaries,
-  stretches: () => [{ index: 'NOT INDEXED', sql: 'TRUE', values: [], isLast: true }],
+  stretches: () => [{ index: 'NOT INDEXED', sql: 'TRUE', values: [], end: null }],
 });
 
 interface IndexPart {
   readonly column: NumberAttribute;
   readonly order: 'asc' | 'desc';
-  readonly range: RangeTest | undefined;
+  readonly range: Bounds | undefined;
   readonly cursor: Place | null;
   /** Only with the column `started`. */
   readonly shapes: Sql | null;
@@ -59,8 +60,34 @@ export function indexWalk(db: Database, { column, order, range, cursor, shapes }
       for (let from: Place | undefined = first; from !== undefined; ) {
         const end: Place | undefined =
           size === Infinity ? undefined : placeAt(from, size - 1, `ORDER BY ${column} ${order}, tie ${order}`);
-        yield { index, sql, values: between(from, end ?? last), isLast: end === undefined };
+        yield { index, sql, values: between(from, end ?? last), end: end ?? null };
         from = end;
+      }
+    },
+  };
+}
+
+/** Walks only some ascending ranges of a part. `hasAtMost` also counts what lies between them. */
+export function skippingWalk(db: Database, part: IndexPart, ranges: readonly Bounds[]): Walk {
+  const { order, cursor, range: { min, max } = { min: -Infinity, max: Infinity } } = part;
+  const isAscending = order === 'asc';
+  // Before all summaries of the next value, so that a search which continues there has left the range.
+  const endOf = (range: Bounds): Place =>
+    isAscending ? [range.max + 1, -1] : [range.min - 1, Number.MAX_SAFE_INTEGER];
+  const ahead = (isAscending ? ranges : ranges.toReversed())
+    .map((range) => ({ min: Math.max(min, range.min), max: Math.min(max, range.max) }))
+    .filter((range) => range.min <= range.max)
+    .filter((range) => cursor === null || (isAscending ? range.max >= cursor[0] : range.min <= cursor[0]));
+  return {
+    ...indexWalk(db, part),
+    *stretches(size) {
+      for (const range of ahead) {
+        for (const stretch of indexWalk(db, { ...part, range }).stretches(size)) {
+          yield { ...stretch, end: stretch.end ?? (range === ahead.at(-1) ? null : endOf(range)) };
+        }
+      }
+      if (ahead.length === 0) {
+        yield { index: 'NOT INDEXED', sql: 'FALSE', values: [], end: null };
       }
     },
   };

@@ -2,11 +2,13 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { ALIKE, at, blockRecords, exampleRecords, P2, record, txIdOf } from '../conformance/exampleRecords.ts';
 import { Appender } from './append.ts';
+import { writeCounter } from './counters.ts';
 import type { Database } from './database.ts';
 import { openDatabase } from './openDatabase.ts';
 import { Parts } from './parts.ts';
 import { refreshChunk } from './refresh.ts';
 import { Retention } from './retention.ts';
+import { sweepEdges } from './unusedEdges.ts';
 
 const stores: Database[] = [];
 let parts: Parts;
@@ -73,10 +75,30 @@ test('scans no table of transactions or blocks while nothing expires', () => {
 });
 
 test('deletes shapes and edges with the last summaries that use them', () => {
-  const counts = () => ['shape', 'edges'].map((table) => parts.db.number(`SELECT count(*) FROM ${table}`));
+  const counts = () =>
+    ['shape', 'edges', 'block_period'].map((table) => parts.db.number(`SELECT count(*) FROM ${table}`));
   expect(counts()).not.toContain(0);
   finished(new Retention(parts, at(1e9)));
-  expect(counts()).toEqual([0, 0]);
+  expect(counts()).toEqual([0, 0, 0]);
+});
+
+test.each([1, 2, 3, 4])('keeps the edges that a new summary uses after step %i of a sweep', (steps) => {
+  const { db } = parts;
+  const edges = () => db.number('SELECT count(*) FROM edges');
+  const before = edges();
+  parts.counts.beforeDelete(JSON.stringify(db.all('SELECT tx FROM summary WHERE tx > 1').flat()));
+  db.exec('DELETE FROM summary WHERE tx > 1; DELETE FROM unsettled');
+  writeCounter(db, 'unswept', 1e6);
+  for (let step = 0; step < steps; step++) {
+    expect(parts.write(() => sweepEdges(db, 1))).toBe(true);
+  }
+  new Appender(parts).append(blockRecords({ number: 22, txs: { [txIdOf('22')]: 'VALID' } }));
+  while (refreshChunk(parts, 500).remaining > 0) {}
+  while (parts.write(() => sweepEdges(db, 1))) {}
+  parts.forget();
+  const used = db.all('SELECT edges FROM summary').flatMap(([key]) => parts.shapes.edges(key as number));
+  expect(used).not.toEqual([]);
+  expect(edges()).toBeLessThan(before);
 });
 
 test('stays consistent when a retention step fails, and resumes on the next run', () => {

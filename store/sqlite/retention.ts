@@ -1,5 +1,6 @@
 import { isNear, type Occurrence } from '../core/occurrences.ts';
 import { retentionTime } from '../core/retention.ts';
+import { dropBlockPeriods } from './blockPeriods.ts';
 import { dropContents } from './contents.ts';
 import { readCounter, writeCounter } from './counters.ts';
 import { IN_LIST } from './database.ts';
@@ -12,12 +13,7 @@ import { timeOf } from './recordDecoder.ts';
 import { markStale, STALE_BLOCKS } from './stale.ts';
 import { TransactionBatch } from './transactionBatch.ts';
 import type { Transaction } from './transactions.ts';
-
-/** Unused edges only take space. Finding them reads all summaries, so it waits until this share of the records has been deleted. */
-const SWEPT_SHARE = 0.1;
-
-/** Keys of the edges of blocks, to which the edges of traces refer (`EdgeParts`). 0 if there are none. */
-const BLOCK_EDGES = `SELECT CASE json_type(json, '$[0]') WHEN 'integer' THEN json ->> '$[0]' ELSE 0 END FROM edges`;
+import { sweepEdges } from './unusedEdges.ts';
 
 /** Maximum number of rows checked per transaction, and maximum time for which the write lock is held. */
 const CHUNK = 500;
@@ -33,7 +29,7 @@ export class Retention {
   readonly #parts: Parts;
   readonly #before: number;
   readonly #chunk: number;
-  #phase: 'contents' | 'blocks' | 'transactions' | 'spans' | 'rest' | 'space' | 'done' = 'contents';
+  #phase: 'contents' | 'blocks' | 'transactions' | 'spans' | 'rest' | 'edges' | 'space' | 'done' = 'contents';
   #afterContents: 'blocks' | 'space' = 'blocks';
   #after = FIRST;
   #hasDroppedContents = false;
@@ -92,12 +88,14 @@ export class Retention {
       this.#transactions();
     } else if (this.#phase === 'spans') {
       this.#spans();
-    } else {
+    } else if (this.#phase === 'rest') {
       this.#rest();
+    } else if (!sweepEdges(this.#parts.db, this.#chunk)) {
+      this.#next('space');
     }
   }
 
-  #next(phase: 'blocks' | 'transactions' | 'spans' | 'rest' | 'space'): void {
+  #next(phase: 'blocks' | 'transactions' | 'spans' | 'rest' | 'edges' | 'space'): void {
     this.#phase = phase;
     this.#after = FIRST;
   }
@@ -243,11 +241,7 @@ export class Retention {
     this.records += this.#parts.facts.dropEvents(this.#before);
     db.run(`DELETE FROM shape WHERE NOT EXISTS (SELECT 1 FROM summary WHERE shape = shape.key)
       AND key NOT IN (SELECT shape FROM unsettled)`);
-    if (readCounter(db, 'unswept') >= SWEPT_SHARE * readCounter(db, 'records')) {
-      db.run(`WITH used AS MATERIALIZED (SELECT edges FROM summary UNION SELECT edges FROM unsettled)
-        DELETE FROM edges WHERE key NOT IN used AND key NOT IN (${BLOCK_EDGES} WHERE key IN used)`);
-      writeCounter(db, 'unswept', 0);
-    }
-    this.#next('space');
+    dropBlockPeriods(db, this.#before);
+    this.#next('edges');
   }
 }

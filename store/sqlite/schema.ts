@@ -2,15 +2,18 @@ import { StoreError } from '../errors.ts';
 import { hasAddition, type Addition } from './addition.ts';
 import { ARRIVALS } from './arrivals.ts';
 import { BEHAVIOUR_TABLE } from './behaviour/behaviourTable.ts';
+import { BLOCK_PERIODS } from './blockPeriods.ts';
 import { CONTENTS_INDEX } from './contentsIndex/segments.ts';
 import { type Database, LOG_BYTES } from './database.ts';
 import { DEPENDENCES } from './dependences.ts';
 import { moveFormerSeals } from './formerSeals.ts';
 import { HISTORY_INDEXES } from './historyIndexes.ts';
 import { hasIncidentTable, INCIDENT_TABLE } from './incidents.ts';
+import { COLLECTED_COUNTS } from './keys/collectedBlocks.ts';
 import { hasKeyTables, KEY_SCOPES, KEY_TABLES } from './keys/keyTables.ts';
 import { SUMMARISE_ANEW } from './stale.ts';
 import { SUM_TABLES } from './sums/sumTables.ts';
+import { UNSEEN_EDGES } from './unusedEdges.ts';
 
 /** `PRAGMA application_id` of a store, "FTLs", which distinguishes it from other SQLite databases. */
 const APPLICATION_ID = 0x46544c73;
@@ -153,6 +156,9 @@ const VERSION_8: readonly Addition[] = [
   BEHAVIOUR_TABLE,
   ARRIVALS,
   DEPENDENCES,
+  BLOCK_PERIODS,
+  COLLECTED_COUNTS,
+  UNSEEN_EDGES,
 ];
 
 const countDeletions = (table: string) => `

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { at, blockRecords, exampleRecords, record, txIdOf } from '../conformance/exampleRecords.ts';
+import { at, blockRecords, exampleRecords, P1, peer, record, txIdOf } from '../conformance/exampleRecords.ts';
 import { blocksOnPage } from '../core/pages.ts';
 import type { BlockSummary } from '#trace/block.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
@@ -49,6 +49,7 @@ test.each<TraceQuery>([
   { code: 'VALID', sort: 'durationUs', from: at(20_000), to: at(25_000), limit: 3 },
   { sort: 'block', order: 'asc', from: at(50_000), limit: 7 },
   { block: 12, limit: 1 },
+  { code: 'MVCC_READ_CONFLICT', text: 'ab', limit: 2 },
 ])('returns the same pages and counts in small steps as in one step: %j', (query) => {
   for (const window of [1, 7, 4000]) {
     const counting = new SearchRun(parts, query, { window, count: 1000 });
@@ -80,6 +81,56 @@ test.each<TraceQuery>([
   while (refreshChunk(parts, 500).remaining > 0) {}
   expect(run(query, 4)).toEqual(before);
 });
+
+/** All pages of a search that stops after each step. */
+function inParts(query: TraceQuery) {
+  const pages = [];
+  for (let cursor: string | null | undefined; cursor !== null; cursor = pages.at(-1)!.next) {
+    const made = new SearchRun(parts, { ...query, ...(cursor && { cursor }) }, { window: 3, maxExamined: 3 });
+    expect(made.step()).toBe(false);
+    expect(pages.push(made.result())).toBeLessThan(200);
+  }
+  return pages;
+}
+
+test.each<TraceQuery>([
+  { text: 'f0' },
+  { text: '7', limit: 2, order: 'asc' },
+  { text: 'f0', sort: 'durationUs' },
+  { text: 'f0', sort: 'block', from: at(12_000) },
+])('finds each match once if a search stops early and continues, also among unsettled traces: %j', (query) => {
+  db.run(`INSERT OR IGNORE INTO unsettled SELECT tx, ${Number.MAX_SAFE_INTEGER}, started, tie, duration, block, shape, edges, data
+    FROM summary WHERE tx % 3 = 0`);
+  const pages = inParts(query);
+  expect(pages.flatMap(({ items }) => items)).toEqual(run({ ...query, limit: 1000 }).result.items);
+  expect(pages.some(({ searchedTo }) => searchedTo !== undefined)).toBe(true);
+  expect(pages.at(-1)).not.toHaveProperty('searchedTo');
+  const counting = new SearchRun(parts, query, { window: 3, maxExamined: 3, count: 1000 });
+  expect([counting.step(), counting.isStopped]).toEqual([false, true]);
+});
+
+test.each(['asc', 'desc'] as const)(
+  'skips the blocks outside a time range, but finds a wrong clock in them: %s',
+  (order) => {
+    for (let number = 200; number < 1000; number += 10) {
+      new Appender(parts).append(blockRecords({ number, txs: { [txIdOf(`${number}c`)]: 'VALID' } }));
+    }
+    for (const number of [100, 5000]) {
+      const txId = txIdOf(`${number}d`);
+      const about = { ms: 500_000, channel: 'mychannel', tx_id: txId, node: P1, receiver: peer(P1) };
+      new Appender(parts).append([
+        record({ ...about, point: 'endorse.request' }),
+        record({ ...about, point: 'block.tx', source: 'block', block: { number }, tx_index: 0, code: 'VALID' }),
+      ]);
+    }
+    while (refreshChunk(parts, 500).remaining > 0) {}
+    const query = { sort: 'block', order, from: at(400_000), to: at(700_000), limit: 1000 } as const;
+    const { items } = run(query).result;
+    expect(items.map(({ block }) => block?.number)).toEqual(expect.arrayContaining([100, 500, 5000]));
+    expect(inParts(query).flatMap((page) => page.items)).toEqual(items);
+    expect(run({ ...query, limit: 2 }, 4).steps).toBeLessThanOrEqual(3);
+  },
+);
 
 test('a match of a new shape is found if it is written between two steps', () => {
   const made = new SearchRun(parts, { code: 'BAD_RWSET' });

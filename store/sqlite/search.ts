@@ -2,7 +2,7 @@ import type { TraceSummary } from '#trace/trace.ts';
 import { foreignCursor, writeCursor } from '../core/cursor.ts';
 import { conditionOf, readSearchCursor, type SearchOrder, searchPage, SORTED_BY } from '../core/searchQuery.ts';
 import type { Condition } from '#trace/search/condition.ts';
-import type { Page, TraceQuery } from '#trace/search/traceQuery.ts';
+import type { PartialPage, TraceQuery } from '#trace/search/traceQuery.ts';
 import { ContentsScan } from './contentsIndex/contentsScan.ts';
 import { IN_LIST, type Row } from './database.ts';
 import type { FoundIds } from './idScan.ts';
@@ -28,6 +28,8 @@ export interface SearchRunOptions {
   readonly count?: number;
   /** The result of an `IdScan` for the query. */
   readonly ids?: FoundIds | null;
+  /** Stops once it has passed about this many summaries in its order. */
+  readonly maxExamined?: number;
 }
 
 interface Start {
@@ -55,8 +57,12 @@ export class SearchRun {
   #next: (() => void) | null = null;
   /** Takes the place of `#found` in a count. */
   #counted = 0;
+  readonly #maxExamined: number;
+  #stoppedAt: Place | null = null;
 
-  constructor(parts: Parts, query: TraceQuery, { window = WINDOW, count: most, ids = null }: SearchRunOptions = {}) {
+  constructor(parts: Parts, query: TraceQuery, options: SearchRunOptions = {}) {
+    const { window = WINDOW, count: most, ids = null, maxExamined = Infinity } = options;
+    this.#maxExamined = maxExamined;
     this.#parts = parts;
     this.#window = window;
     const page = searchPage(query);
@@ -124,12 +130,14 @@ export class SearchRun {
       }
     }
     const listed = listedBy('all', wheres);
-    const steps = searchSteps(db, { column, order, cursor, isCount, shapes, others, listed, window: this.#window });
+    const steps = searchSteps(parts, { column, order, cursor, isCount, shapes, others, listed, window: this.#window });
     let current: Walk | undefined;
+    let examined = 0;
     this.#next = () => {
       const [walk, stretch] = steps.next().value!;
       if (walk !== current) {
         current = walk;
+        examined = 0;
         this.#found = [];
         this.#counted = 0;
       }
@@ -143,7 +151,11 @@ export class SearchRun {
       } else {
         this.#found = this.#sorted([...this.#found, ...find(matches, limit + 1)]).slice(0, limit + 1);
       }
-      if (stretch.isLast || this.#counted > limit || (isSorted && this.#found.length > limit)) {
+      examined += this.#window;
+      if (stretch.end === null || this.#counted > limit || (isSorted && this.#found.length > limit)) {
+        this.#next = null;
+      } else if (isSorted && examined >= this.#maxExamined) {
+        this.#stoppedAt = stretch.end;
         this.#next = null;
       }
     };
@@ -158,30 +170,43 @@ export class SearchRun {
     return this.#next !== null;
   }
 
+  /** Whether `maxExamined` ended the search. */
+  get isStopped(): boolean {
+    return this.#stoppedAt !== null;
+  }
+
   /** Returns the number of matches after the last step. */
   count(): number {
     return Math.min(this.#counted + this.#unsettled.length, this.#query.limit + 1);
   }
 
   /** Returns the result after the last step. */
-  result(): Page<TraceSummary> {
+  result(): PartialPage<TraceSummary> {
     const { limit, sort, order } = this.#query;
-    const rows = this.#sorted(this.#matches());
-    const page = rows.slice(0, limit);
-    const last = page.at(-1);
-    const next =
-      rows.length > limit && last !== undefined
-        ? writeCursor([sort, order, last[SORT_VALUE[sort]] as number, last[1] as number])
-        : null;
-    return { items: page.map((row) => toSummary(this.#parts, row)), next };
+    const stop = this.#stoppedAt;
+    // Unsettled summaries beyond the stop belong to a later page.
+    const rows = this.#sorted(this.#matches()).filter(
+      (row) => stop === null || this.#compare(this.#placeOf(row), stop) <= 0,
+    );
+    const items = rows.slice(0, limit).map((row) => toSummary(this.#parts, row));
+    if (rows.length > limit) {
+      return { items, next: writeCursor([sort, order, ...this.#placeOf(rows[limit - 1]!)]) };
+    }
+    return stop === null
+      ? { items, next: null }
+      : { items, next: writeCursor([sort, order, ...stop]), searchedTo: stop[0] < 0 ? null : stop[0] };
+  }
+
+  #placeOf(row: Row): Place {
+    return [row[SORT_VALUE[this.#query.sort]] as number, row[1] as number];
+  }
+
+  #compare(a: Place, b: Place): number {
+    return (this.#query.order === 'asc' ? 1 : -1) * (a[0] - b[0] || a[1] - b[1]);
   }
 
   #sorted(rows: readonly Row[]): Row[] {
-    const at = SORT_VALUE[this.#query.sort];
-    const sign = this.#query.order === 'asc' ? 1 : -1;
-    return rows.toSorted(
-      (a, b) => sign * ((a[at] as number) - (b[at] as number) || (a[1] as number) - (b[1] as number)),
-    );
+    return rows.toSorted((a, b) => this.#compare(this.#placeOf(a), this.#placeOf(b)));
   }
 
   #matches(): readonly Row[] {

@@ -1,12 +1,17 @@
 import type { NumberAttribute } from '#trace/search/attributes.ts';
 import type { Condition, RangeTest } from '#trace/search/condition.ts';
+import { hasAddition } from './addition.ts';
+import { BLOCK_PERIODS, blocksOfPeriod } from './blockPeriods.ts';
 import type { Database } from './database.ts';
-import { indexWalk, listWalk, type Place, type Stretch, type Walk } from './indexWalk.ts';
+import { indexWalk, listWalk, type Place, skippingWalk, type Stretch, type Walk } from './indexWalk.ts';
+import type { Parts } from './parts.ts';
 import { FEW } from './searchConditions.ts';
 import type { Sql } from './shapeSql.ts';
 
 /** Passing this many entries of an index takes some 50 ms. */
 const MAX_COMPARED = 600_000;
+/** Merging the index of several shapes costs about this many times as much for each entry as passing the index of starts. */
+const MERGE_COST = 8;
 
 export interface PlannedSearch {
   readonly column: NumberAttribute;
@@ -33,13 +38,14 @@ const stepsOf = (walk: Walk, size: number) =>
  * it as soon as another index has fewer candidates than it has already passed. So the summaries outside a time range, or of other shapes,
  * add little to its cost.
  */
-export function* searchSteps(db: Database, search: PlannedSearch): Generator<SearchStep, void> {
+export function* searchSteps({ db, counts }: Parts, search: PlannedSearch): Generator<SearchStep, void> {
   const { column: sorted, order, shapes, others, window } = search;
   const ranges = others.filter((one): one is RangeTest => one.kind === 'between' && one.isNegated !== true);
-  const walkOf = (column: NumberAttribute, within: Sql | null = null) => {
-    const range = ranges.find(({ attribute }) => attribute === column);
-    return indexWalk(db, { column, order, range, cursor: column === sorted ? search.cursor : null, shapes: within });
+  const rangeOf = (column: NumberAttribute) => ranges.find(({ attribute }) => attribute === column);
+  const partOf = (column: NumberAttribute, within: Sql | null = null) => {
+    return { column, order, range: rangeOf(column), cursor: column === sorted ? search.cursor : null, shapes: within };
   };
+  const walkOf = (column: NumberAttribute, within?: Sql | null) => indexWalk(db, partOf(column, within));
   const unsorted = ranges.filter(({ attribute }) => attribute !== sorted);
   const isOnlyRange = others.length === ranges.length && unsorted.length === 0;
   const hasOnlyMatches = isOnlyRange && (shapes === null || sorted === 'started');
@@ -58,8 +64,14 @@ export function* searchSteps(db: Database, search: PlannedSearch): Generator<Sea
     yield* stepsOf(few, Infinity);
     return;
   }
+  let inOrder = walkOf(sorted);
+  if (sorted === 'block' && hasAddition(db, BLOCK_PERIODS) && counts.isComplete()) {
+    inOrder = skippingWalk(db, partOf(sorted), blocksOfPeriod(db, rangeOf('started'), shapes));
+  } else if (sorted === 'started' && shapes !== null && !hasOnlyMatches && areRare(db, shapes, inOrder, window)) {
+    inOrder = walkOf(sorted, shapes);
+  }
   let passed = 0;
-  for (const step of stepsOf(walkOf(sorted), window)) {
+  for (const step of stepsOf(inOrder, window)) {
     yield step;
     if (hasOnlyMatches) {
       yield* stepsOf(walkOf(sorted, shapes), Infinity);
@@ -73,4 +85,12 @@ export function* searchSteps(db: Database, search: PlannedSearch): Generator<Sea
       return;
     }
   }
+}
+
+/** Judges by the first stretch of a walk. */
+function areRare(db: Database, shapes: Sql, walk: Walk, window: number): boolean {
+  const [first] = walk.stretches(window);
+  const { index, sql, values, end } = first!;
+  const count = `SELECT count(*) FROM summary ${index} WHERE ${sql} AND +shape IN (${shapes.sql})`;
+  return end !== null && db.number(count, ...values, ...shapes.values) * MERGE_COST < window;
 }

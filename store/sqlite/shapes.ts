@@ -134,6 +134,7 @@ export class Shapes {
       typeof stored === 'number'
         ? stored
         : Number(this.#db.prepare('INSERT INTO edges (hash, json) VALUES (?, ?)').run(hash, json).lastInsertRowid);
+    this.#db.run('DELETE FROM unseen_edges WHERE key = ?', key);
     this.#edgeKeys.set(json, key);
     return key;
   }

@@ -20,7 +20,7 @@ import type {
   TraceStore,
 } from '../traceStore.ts';
 import type { Changes } from '#trace/reader.ts';
-import type { Page, TraceQuery } from '#trace/search/traceQuery.ts';
+import type { Page, PartialCount, PartialPage, ThinSample, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { View } from '#trace/search/view.ts';
 import { Appender } from './append.ts';
 import { behaviourPeriods, behaviourSums } from './behaviour/readBehaviour.ts';
@@ -223,17 +223,35 @@ class SqliteBackend implements Backend {
     return summed === null ? (await this.#search(query, { count: limit })).count() : Math.min(summed, limit);
   }
 
+  async partialTraces(query: TraceQuery, maxExamined: number): Promise<PartialPage<TraceSummary>> {
+    const run = await this.#search(query, { maxExamined });
+    return this.#read(() => run.result());
+  }
+
+  async partialCount(
+    { cursor: _cursor, sort: _sort, ...query }: TraceQuery,
+    limit: number,
+    maxExamined: number,
+  ): Promise<PartialCount> {
+    const run = await this.#search(query, { count: limit, maxExamined });
+    return { count: run.count(), isStopped: run.isStopped };
+  }
+
   /** Returns the search after its last step. */
   async #search(query: TraceQuery, options: SearchRunOptions = {}): Promise<SearchRun> {
-    const scan = new IdScan(this.#parts.db, query);
-    while (this.#read(() => scan.step())) {
+    const scan = options.maxExamined === undefined ? new IdScan(this.#parts.db, query) : null;
+    while (this.#read(() => scan?.step() === true)) {
       await setImmediate();
     }
-    const run = this.#read(() => new SearchRun(this.#parts, query, { ...options, ids: scan.result }));
+    const run = this.#read(() => new SearchRun(this.#parts, query, { ...options, ids: scan?.result ?? null }));
     while (this.#read(() => run.step())) {
       await setImmediate();
     }
     return run;
+  }
+
+  async thinSample(query: TraceQuery, most: number): Promise<ThinSample<TraceSummary> | null> {
+    return this.#do(() => this.#current).source.thinSample(query, most);
   }
 
   async countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {

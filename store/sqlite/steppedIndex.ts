@@ -14,7 +14,7 @@ interface Definition {
   readonly table: string;
   /** Plain columns that are never null, with commas. */
   readonly columns: string;
-  /** The first column of the table's primary key (`key`). Any others must be in `columns`. */
+  /** The first column of the table's primary key (`key`), without `columns`. Any others must be in `columns`. */
   readonly key?: string;
   /** Of a partial index. It may use only `columns`. */
   readonly where?: string;
@@ -49,6 +49,7 @@ function beginningSql(index: Definition): string {
   const { name, table, columns, key = 'key' } = index;
   const entry = `${columns}, ${key}`;
   const isEntryOf = (row: string) => `(${entry}) = (${entry.replaceAll(/\w+/g, `${row}.$&`)})`;
+  const lowest = `(SELECT min(${key}) FROM ${table})`;
   const add = fillSql(index, isEntryOf('new'));
   const remove = `DELETE FROM ${name}_unfinished WHERE ${isEntryOf('old')}`;
   return `
@@ -56,7 +57,7 @@ CREATE TABLE ${name}_unfinished (${entry}, PRIMARY KEY (${entry})) WITHOUT ROWID
 CREATE TRIGGER ${name}_insert AFTER INSERT ON ${table} BEGIN ${add}; END;
 CREATE TRIGGER ${name}_update AFTER UPDATE OF ${entry} ON ${table} BEGIN ${remove}; ${add}; END;
 CREATE TRIGGER ${name}_delete AFTER DELETE ON ${table} BEGIN ${remove}; END;
-INSERT INTO meta (name, value) VALUES ('${progressOf(index)}', ${Number.MIN_SAFE_INTEGER});`;
+INSERT INTO meta (name, value) VALUES ('${progressOf(index)}', ${lowest});`;
 }
 
 /** Performs a step of the first unfinished index. Returns false if there was none. */
@@ -76,11 +77,11 @@ function step(db: Database, index: Definition): boolean {
   const sql = `SELECT ${key} FROM ${table} WHERE ${key} > ? ORDER BY ${key} LIMIT 1 OFFSET ${INDEX_STEP - 1}`;
   const until = db.get(sql, after)?.[0];
   if (until !== undefined) {
-    db.run(fillSql(index, `${key} > ? AND ${key} <= ?`), after, until);
+    db.run(fillSql(index, `${key} >= ? AND ${key} <= ?`), after, until);
     db.run('UPDATE meta SET value = ? WHERE name = ?', until, progressOf(index));
     return true;
   }
-  db.run(fillSql(index, `${key} > ?`), after);
+  db.run(fillSql(index, `${key} >= ?`), after);
   db.run('DELETE FROM meta WHERE name = ?', progressOf(index));
   // This also makes other connections read the schema again.
   db.exec(`DROP TRIGGER ${name}_insert; DROP TRIGGER ${name}_update; DROP TRIGGER ${name}_delete`);

@@ -32,7 +32,7 @@ import type { BlockDetails, BlockOverview } from '#trace/block.ts';
 import type { LimitedIncidentSource } from '#diagnosis/incidents/shownIncidents.ts';
 import type { Changes, FindOptions } from '#trace/reader.ts';
 import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
-import type { Page, TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
+import type { Page, ThinSample, TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { JournalStore, TraceStore, UserStore } from '../traceStore.ts';
 import { withoutContents, withoutOthers } from './hideRecords.ts';
 import { conflictSeenBy, withoutPhantomKey } from './hideConflicts.ts';
@@ -109,6 +109,12 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
 
   async countTraces(query: TraceQuery, limit: number): Promise<number> {
     return this.#store.countTraces({ ...query, view: await this.view() }, limit);
+  }
+
+  async thinSample(query: TraceQuery, most: number): Promise<ThinSample<TraceSummary> | null> {
+    const view = await this.view();
+    const sample = (await this.#store.thinSample?.({ ...query, view }, most)) ?? null;
+    return sample && { ...sample, items: sample.items.flatMap((trace) => seenBy(view, trace) ?? []) };
   }
 
   async countStates(query: Pick<TraceQuery, 'from' | 'to'>): Promise<StateCounts> {

@@ -47,6 +47,18 @@ async function expectTotal(query: string): Promise<number> {
   return count;
 }
 
+test('says how far a search has looked, and searches the rest on request', async () => {
+  const { items, next } = await search('limit=1');
+  const json = { items: [], next, searchedTo: { startedAt: items[0]?.startedAt }, total: { count: 0, isExact: false } };
+  await page.route(/\/api\/v1\/traces\?.*partial=true/, (route) => route.fulfill({ json }));
+  await page.goto(`${ftl.url.replace(/\/$/, '')}/transactions?q=code:MVCC_READ_CONFLICT`);
+  await page.getByText('Searched as far as').waitFor();
+  expect(await page.getByText('∅').count()).toBe(0);
+  await page.getByRole('button', { name: 'Search the rest' }).click();
+  await expectTotal(`code=MVCC_READ_CONFLICT&to=${items[0]?.startedAt}`);
+  expect(await page.getByText('Searched as far as').count()).toBe(0);
+});
+
 test('finds the transactions that Org2 started in the last hour in three clicks', async () => {
   await page.getByRole('button', { name: 'last hour' }).click();
   // A filter extends the search that is drawn.

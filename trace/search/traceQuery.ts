@@ -4,6 +4,7 @@ import {
   among,
   any,
   type Condition,
+  has,
   inContents,
   InvalidCondition,
   NEVER,
@@ -52,6 +53,8 @@ export interface TraceConditions extends SearchTerm {
   readonly where?: Expression<SearchTerm>;
   /** The contents have a field with this name, or any field if it is empty. Without `withContents`, nothing matches. */
   readonly hasField?: string;
+  /** Words of `text`, in lower case, that match an ID only at its beginning. */
+  readonly idStarts?: readonly string[];
   /** Selects what the view shows. All conditions apply to the transactions as it shows them; the results contain them whole. */
   readonly view?: View;
   /**
@@ -78,10 +81,27 @@ export interface Page<T> {
   readonly next: string | null;
 }
 
+export interface PartialPage<T> extends Page<T> {
+  /** Only if the search stopped early: the value of its sort column there; null among the transactions without one. */
+  readonly searchedTo?: number | null;
+}
+
+/** The matches among one transaction in `oneIn`, chosen by trace ID. */
+export interface ThinSample<T> {
+  readonly items: readonly T[];
+  readonly oneIn: number;
+}
+
+export interface PartialCount {
+  readonly count: number;
+  /** The search stopped early, so there may be more. */
+  readonly isStopped: boolean;
+}
+
 /** All that a query selects by, its view included. @throws InvalidCondition */
 export function queryCondition(query: TraceConditions): Condition {
   const condition = all(
-    termCondition(query),
+    withIdStarts(termCondition(query), query.idStarts),
     query.where === undefined ? ALWAYS : expressionCondition(query.where),
     query.hasField === undefined ? ALWAYS : inContents({ exists: folded(query.hasField) }),
     query.among === undefined ? ALWAYS : among(query.among),
@@ -92,6 +112,15 @@ export function queryCondition(query: TraceConditions): Condition {
 
 const termCondition = (term: SearchTerm): Condition =>
   all(...fieldConditions({ ...term }), ...fieldConditions(term.not ?? {}).map(not));
+
+const withIdStarts = (condition: Condition, starts: readonly string[] | undefined): Condition =>
+  starts === undefined
+    ? condition
+    : replaceTests(condition, (test) =>
+        test.attribute === 'txId' && test.values.every((word) => starts.includes(word))
+          ? has('txId', 'startsWith', test.values)
+          : test,
+      );
 
 function expressionCondition(expression: Expression<SearchTerm>): Condition {
   if (expression.kind === 'term') {

@@ -1,8 +1,7 @@
-import type { SQLInputValue } from 'node:sqlite';
-import { type KeyName, type ListedKey, MAX_LISTED_VERSIONS } from '#trace/keys/keyHistory.ts';
+import { type ListedKey, MAX_LISTED_VERSIONS } from '#trace/keys/keyHistory.ts';
 import type { TraceKey } from '#trace/search/traceQuery.ts';
 import { readCheckpoints } from '../checkpoints.ts';
-import { nameIn, scopeOf, SEPARATOR } from '../../core/keys/indexedUses.ts';
+import { nameIn, scopeOf } from '../../core/keys/indexedUses.ts';
 import {
   type Between,
   isUnlisted,
@@ -22,10 +21,10 @@ import { listedKeys } from '../listedKeys.ts';
 import type { Parts } from '../parts.ts';
 import { SUMMARY_COLUMNS, toSummary } from '../search.ts';
 import type { Sql } from '../shapeSql.ts';
-import { AFTER_PREFIX, BANDS, hasKeyTables, scopeBits, unlistedHash } from './keyTables.ts';
+import { collectedBlocks } from './collectedBlocks.ts';
+import { nextNames } from './keyNames.ts';
+import { BANDS, hasKeyTables, scopeBits, unlistedHash } from './keyTables.ts';
 
-/** Names per step of a list, which takes a few milliseconds. */
-const WINDOW = 20_000;
 const EVERYWHERE = { after: 0, before: END };
 const FIELDS = ['rw_sets', 'conflict'] as const;
 
@@ -62,13 +61,7 @@ export function keyIndexRows(parts: Parts): KeyIndexRows {
       return db.all(sql, rowsOf(keys), ...shapes.values).map((row) => toSummary(parts, row));
     },
 
-    collectedBlocks(channel, from, to) {
-      const sql =
-        'SELECT count(*), min(number), max(number) FROM collected WHERE channel = ? AND number BETWEEN ? AND ?';
-      const [count, first, last] = db.get(sql, channels.keyOf(channel), from, to) as [number, number, number];
-      return { count, first, last };
-    },
-
+    collectedBlocks: (channel, from, to) => collectedBlocks(db, channels.keyOf(channel) ?? -1, from, to),
     checkpoints: (prefix) => readCheckpoints(db, prefix),
   };
 }
@@ -106,22 +99,12 @@ function countUsers(parts: Parts, key: ShownKey, role: KeyRole, limit: number): 
   return parts.db.number(`SELECT count(*) FROM (SELECT 1 ${sql} LIMIT ?)`, ...values, limit);
 }
 
-function keyNames(parts: Parts, { channel, namespace, prefix, isWhole, after, limit, shown }: KeyNameQuery) {
-  const { db } = parts;
-  const start = after === null || Buffer.compare(Buffer.from(after.key), Buffer.from(prefix)) < 0 ? null : after;
-  const range = `(name, scope) > (?, ?) AND ${isWhole ? 'name <= ?' : `name < ${AFTER_PREFIX}`}`;
-  const bounds: SQLInputValue[] = [...(start ? [start.key, scopeOf(start.channel, start)] : [prefix, '']), prefix];
-  const window = `SELECT name, scope FROM key_name WHERE ${range} ORDER BY name, scope`;
-  const inScope = [
-    channel === undefined ? '' : channel + SEPARATOR,
-    namespace === undefined ? '' : SEPARATOR + namespace + SEPARATOR,
-  ];
-  const sql = `SELECT name, scope FROM (${window} LIMIT ${WINDOW}) WHERE instr(scope, ?) = 1 AND instr(scope, ?) > 0 LIMIT ?`;
-  const rows = db.all(sql, ...bounds, ...inScope, limit) as [string, string][];
-  const last = rows.length === limit ? rows.at(-1) : db.get(`${window} LIMIT 1 OFFSET ${WINDOW - 1}`, ...bounds);
+function keyNames(parts: Parts, query: KeyNameQuery) {
+  const { shown } = query;
+  const { rows, last } = nextNames(parts.db, query);
   return {
     items: rows.flatMap(([key, scope]) => listed(parts, { name: nameIn(scope, key), shown }) ?? []),
-    last: last === undefined ? null : (nameIn(last[1] as string, last[0] as string) satisfies KeyName),
+    last: last === undefined ? null : nameIn(last[1], last[0]),
   };
 }
 

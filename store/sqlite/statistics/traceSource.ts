@@ -1,19 +1,18 @@
 import { setImmediate } from 'node:timers/promises';
-import { predicateOf } from '#trace/search/predicate.ts';
-import type { TraceConditions } from '#trace/search/traceQuery.ts';
+import type { ThinSample, TraceConditions } from '#trace/search/traceQuery.ts';
 import type { StateCounts, StatisticsQuery } from '#trace/statistics.ts';
-import { conditionOf, valuesOf } from '../../core/searchQuery.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import { conditionOf } from '../../core/searchQuery.ts';
 import { rangeOf, type TimeRange } from '../../core/statistics/slices.ts';
 import { increase, recordOf } from '../../core/statistics/traceCounts.ts';
 import type { Ends, SelectedTraces, Selection, TraceSource } from '../../core/statistics/traceSource.ts';
 import type { Parts } from '../parts.ts';
 import { advance, BY_START, STEP, type Steps } from '../sums/steps.ts';
 import { readSample } from './readSample.ts';
+import { isOfSample, sampleMatches } from './sampleMatches.ts';
 import { SelectedSums, selectsAll } from './selectedSums.ts';
+import { summedSearch } from './summedSearch.ts';
 import { UnsettledTimes, writeVersion } from './unsettledTimes.ts';
-
-/** No view hides what they test. */
-const CONDITIONS_OF_KINDS = new Set(['state', 'code', 'finding']);
 
 /** Runs reads on one snapshot. */
 type Read = <T>(work: () => T) => T;
@@ -64,27 +63,19 @@ export class SqliteTraceSource implements TraceSource {
 
   /** The number of a search's matches; null if sums do not tell its conditions apart. */
   async countTraces(query: TraceConditions): Promise<number | null> {
-    const {
-      from: _from,
-      to: _to,
-      withContents: _withContents,
-      channel: channels,
-      view,
-      minDurationUs,
-      ...rest
-    } = query;
-    const isOfKinds = Object.keys(rest).every((name) => CONDITIONS_OF_KINDS.has(name));
-    const [channel, ...others] = valuesOf(channels) ?? [];
-    const isOfOneChannel = channels === undefined || (channel !== undefined && others.length === 0);
-    if (!isOfKinds || !isOfOneChannel || (minDurationUs ?? 0) !== 0) {
+    const summed = summedSearch(query);
+    if (summed === null) {
       return null;
     }
-    const matches = predicateOf(conditionOf(rest));
-    const needsDuration = minDurationUs !== undefined;
-    const sums = this.#sumsOf({ ...(channel !== undefined && { channel }), ...(view && { view }) });
-    return (await this.#run(sums.kinds(rangeOf(query), needsDuration)))
-      .filter(([kind]) => matches(kind) && (!needsDuration || kind.hasDuration === true))
-      .reduce((sum, [, { count }]) => sum + count, 0);
+    const kinds = await this.#run(this.#sumsOf(summed.selection).kinds(rangeOf(query), summed.needsDuration));
+    return kinds.filter(([kind]) => summed.matches(kind)).reduce((sum, [, { count }]) => sum + count, 0);
+  }
+
+  async thinSample(query: TraceConditions, most: number): Promise<ThinSample<TraceSummary> | null> {
+    const condition = conditionOf(query);
+    return summedSearch(query) === null && isOfSample(condition) && this.#read(() => this.#parts.counts.isComplete())
+      ? this.#run(sampleMatches(this.#parts, condition, rangeOf(query), most))
+      : null;
   }
 
   #sumsOf(selection: Selection): SelectedSums {

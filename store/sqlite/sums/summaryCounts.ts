@@ -1,4 +1,5 @@
 import { sampleBound } from '../../core/statistics/durationSample.ts';
+import { widenBlockPeriods } from '../blockPeriods.ts';
 import { type Database, IN_LIST } from '../database.ts';
 import { BY_START } from './steps.ts';
 import { DEPTHS, type Level, MIN_DEPTH, periodStart } from './sumTables.ts';
@@ -26,6 +27,7 @@ export class SummaryCounts {
   afterInsert(keys: string): void {
     const copy = `INSERT INTO sampled SELECT ${DEPTH}, started, tx, tie, duration, shape, edges, data ${SAMPLED}`;
     this.#change(keys, 1, copy);
+    widenBlockPeriods(this.#db, keys);
   }
 
   /** @param keys of `tx`, as JSON */

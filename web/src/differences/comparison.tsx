@@ -70,6 +70,7 @@ export function Comparison({ found, listPath }: { readonly found: Differences; r
           selectedBy.length > 0 && text('selectedBy', { names: names(selectedBy) }),
           (selected.read < selected.total || rest.read < rest.total) &&
             text('sampled', { selected: formatCount(selected.read), rest: formatCount(rest.read) }),
+          rest.isEstimated === true && text('estimated'),
           text('method'),
         ]
           .filter(Boolean)

@@ -107,6 +107,7 @@ export function LatencyPage() {
             <p>
               {text('mapped', { count: map.total, number: formatCount(map.total) })}{' '}
               {map.read < map.total && text('mapSampled', { number: formatCount(map.read) })}
+              {map.isEstimated && ` ${text('estimated')}`}
             </p>
             <HeatMap map={map} selected={area} onSelect={select} />
           </>

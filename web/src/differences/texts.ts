@@ -13,6 +13,7 @@ export const differenceTexts = defineTexts('differences', {
       'No committed transaction with a known duration matches. Durations come from the logs of peers and orderers.',
     mapped_one: '{{number}} transaction, by when it started and how long it took.',
     mapped_other: '{{number}} transactions, by when they started and how long they took.',
+    estimated: 'The numbers of transactions are estimates.',
     mapSampled: 'The cells are estimated from a sample of {{number}}, which may lack rare outliers.',
     mapLabel: 'Heat map of transactions by start and duration',
     mapHelp:
@@ -81,6 +82,7 @@ export const differenceTexts = defineTexts('differences', {
     compareSearch: '将此搜索与其余交易比较',
     nothingTimed: '没有符合条件且耗时已知的已提交交易。耗时来自节点和排序节点的日志。',
     mapped_other: '{{number}} 笔交易，按开始时间和耗时分布。',
+    estimated: '交易数量为估算值。',
     mapSampled: '各单元格由 {{number}} 笔交易的样本估算，可能遗漏罕见的异常值。',
     mapLabel: '按开始时间和耗时分布的交易热力图',
     mapHelp: '拖动选择一个区域，查看它有何不同。键盘：方向键移动，Shift 加方向键扩大，Enter 选定。',

@@ -1,5 +1,6 @@
 import { Button } from 'antd';
 import { Link } from 'react-router';
+import type { MAX_COUNTED } from '../../../server/traces/schemas.ts';
 import { paths } from '../shared/api/client.ts';
 import type { TraceListQuery } from '../shared/api/types.ts';
 import { latencyPath, newRulePath } from '../shared/model/paths.ts';
@@ -11,20 +12,27 @@ import { useTotal } from './searchQueries.ts';
 import { StageLegend } from './stageBarView.tsx';
 import { searchTexts } from './texts.ts';
 
+const MAX_TOTAL = 10_000 satisfies typeof MAX_COUNTED;
+
 interface Props {
   /** As in the search box. */
   readonly search: string;
   /** The listed query, with absolute times. */
   readonly conditions: TraceListQuery;
   readonly sorting: Sorting;
+  /** The rows of the loaded pages, and whether these are all. */
+  readonly listed: { readonly count: number; readonly isExact: boolean };
   /** Number of rows that were added to the list since it was loaded. */
   readonly added: number;
 }
 
 /** The number of matches, and all of them as a file. */
-export function ResultsHead({ search, conditions, sorting, added }: Props) {
+export function ResultsHead({ search, conditions, sorting, listed, added }: Props) {
   const text = searchTexts.useText();
-  const total = useTotal(conditions).data;
+  const counted = useTotal(conditions).data;
+  const isStopped = counted?.isExact === false && counted.count < MAX_TOTAL;
+  // The list may have searched further than the count.
+  const total = isStopped && listed.count >= counted.count ? listed : counted;
   const timeless = ['since', 'until', 'incident'].reduce((rest, key) => withToken(rest, key, null), search);
   const mayOperate = useMayOperate();
   const number = (total?.count ?? 0) + added;
@@ -37,7 +45,7 @@ export function ResultsHead({ search, conditions, sorting, added }: Props) {
           ? ''
           : total.isExact
             ? text('total', { count: number })
-            : text('totalOver', { number: total.count.toLocaleString('en') })}
+            : text(isStopped ? 'totalAtLeast' : 'totalOver', { number: total.count.toLocaleString('en') })}
       </output>
       <Link to={latencyPath(search, isPart ? 'search' : 'slowest')}>{text(isPart ? 'differences' : 'whySlowest')}</Link>
       <StageLegend />

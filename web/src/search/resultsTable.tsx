@@ -21,7 +21,9 @@ interface Props {
   readonly unmatched: ReadonlySet<string>;
   readonly sorting: Sorting;
   readonly onSort: (sorting: Sorting) => void;
+  /** Whether scrolling loads more rows. */
   readonly more: boolean;
+  readonly isAtEnd: boolean;
   readonly loadingMore: boolean;
   readonly failedMore: boolean;
   readonly onMore: () => void;
@@ -46,6 +48,7 @@ export function ResultsTable({
   sorting,
   onSort,
   more,
+  isAtEnd,
   loadingMore,
   failedMore,
   onMore,
@@ -127,7 +130,7 @@ export function ResultsTable({
       <output className="results-foot">
         {text('shown', { count: rows.length })}
         {loadingMore && text('loadingMore')}
-        {!more && text('end')}
+        {isAtEnd && text('end')}
         {unmatched.size > 0 && text('unmatched', { count: unmatched.size })}
         {failedMore && (
           <>

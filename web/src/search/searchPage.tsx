@@ -29,6 +29,7 @@ import { ResultsTable, SORTS, type Sorting } from './resultsTable.tsx';
 import { SearchBox } from './searchBox.tsx';
 import { SearchFilters } from './searchFilters.tsx';
 import { explanationQuery, isTransaction, useMissedRows, useTraces } from './searchQueries.ts';
+import { StoppedSearch } from './stoppedSearch.tsx';
 import { searchTexts } from './texts.ts';
 import { useSettling } from './useSettling.ts';
 import './search.css';
@@ -84,6 +85,8 @@ export function SearchPage() {
   const rows = useMemo(() => shownRows(liveState, listed), [liveState, listed]);
   const waiting = liveState.waiting.length;
   const empty = list.isSuccess && rows.length === 0;
+  const searchedTo = list.data?.at(-1)?.searchedTo;
+  const hasNoMatch = empty && searchedTo === undefined;
   // Until all pages are loaded, the rest may contain them.
   const missing = empty || !list.isSuccess || list.hasNextPage ? [] : missingIds(parsed.filter.txId, rows);
   const onScreen = useMemo(() => new Set(rows.map(rowKey)), [rows]);
@@ -193,7 +196,7 @@ export function SearchPage() {
         )}
         {/* A live row may be the first use of the name. */}
         {liveState.admitted.length === 0 && <NameNotices notices={list.data?.[0]?.notices} />}
-        {explanation === null && <Choices text={text} isEmpty={empty} />}
+        {explanation === null && <Choices text={text} isEmpty={hasNoMatch} />}
         {missing.length > 0 && (
           <p className="missing-ids">{words('missingIds', { ids: missing.map(shortTxId).join(', ') })}</p>
         )}
@@ -219,11 +222,27 @@ export function SearchPage() {
       )}
       {list.isError && !list.data && <ErrorNotice error={list.error} onRetry={() => void list.refetch()} />}
       {empty && text === '' && <NothingYet />}
-      {empty && text !== '' && (
+      {searchedTo !== undefined && (
+        <StoppedSearch
+          searchedTo={searchedTo}
+          isLoading={list.isFetchingNextPage}
+          onContinue={() => void list.fetchNextPage()}
+        />
+      )}
+      {empty && list.isFetchNextPageError && (
+        <ErrorNotice error={list.error} onRetry={() => void list.fetchNextPage()} />
+      )}
+      {hasNoMatch && text !== '' && (
         <NothingFound text={text} isUnknownError={asked.isSuccess} onShowAll={() => put({ q: null })} />
       )}
       {rows.length > 0 && conditions !== null && (
-        <ResultsHead search={text} conditions={conditions} sorting={sorting} added={liveState.admitted.length} />
+        <ResultsHead
+          search={text}
+          conditions={conditions}
+          sorting={sorting}
+          listed={{ count: listed.length, isExact: !list.hasNextPage }}
+          added={liveState.admitted.length}
+        />
       )}
       {rows.length > 0 && (
         <ResultsTable
@@ -234,7 +253,8 @@ export function SearchPage() {
           onSort={(next) =>
             put({ sort: next.sort === 'startedAt' ? null : next.sort, order: next.order === 'asc' ? 'asc' : null })
           }
-          more={list.hasNextPage}
+          more={list.hasNextPage && searchedTo === undefined}
+          isAtEnd={!list.hasNextPage}
           loadingMore={list.isFetchingNextPage}
           failedMore={list.isFetchNextPageError}
           onMore={() => void list.fetchNextPage()}

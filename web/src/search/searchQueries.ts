@@ -7,19 +7,22 @@ import { fitForAddress, mayBeError } from './model/errorText.ts';
 const PAGE = 100;
 
 /**
- * `makeQuery` is called only for the first page, so that relative times do not change while the user scrolls.
+ * `makeQuery` is called only for the first page, so that relative times do not change while the user scrolls. Once a search has
+ * stopped early, its further pages search all the rest.
  *
  * @param key null while the query is not known yet
  */
 export function useTraces(key: readonly unknown[] | null, makeQuery: () => TraceListQuery) {
+  const firstPage = () => ({ ...makeQuery(), limit: PAGE, partial: true });
   return useInfiniteQuery<TraceList, ApiError, TraceList[], readonly unknown[], TraceListQuery | null>({
     queryKey: ['traces', ...(key ?? [])],
     enabled: key !== null,
     initialPageParam: null,
-    queryFn: ({ pageParam, signal }) =>
-      getJson<TraceList>(paths.traces(pageParam ?? { ...makeQuery(), limit: PAGE }), signal),
+    queryFn: ({ pageParam, signal }) => getJson<TraceList>(paths.traces(pageParam ?? firstPage()), signal),
     getNextPageParam: (last, _pages, lastParam) =>
-      last.next === null ? undefined : { ...(lastParam ?? { ...makeQuery(), limit: PAGE }), cursor: last.next },
+      last.next === null
+        ? undefined
+        : { ...(lastParam ?? firstPage()), cursor: last.next, ...(last.searchedTo && { partial: false }) },
     select: (data) => data.pages,
   });
 }
@@ -36,7 +39,7 @@ export function explanationQuery(text: string) {
 
 /** The number of matching transactions on all pages. */
 export function useTotal(conditions: TraceListQuery) {
-  const path = paths.traces({ ...conditions, limit: 1, count: true });
+  const path = paths.traces({ ...conditions, limit: 1, count: true, partial: true });
   return useQuery<TraceList['total'], ApiError>({
     queryKey: ['total', path],
     queryFn: async ({ signal }) => (await getJson<TraceList>(path, signal)).total,
@@ -88,21 +91,21 @@ export async function isTransaction(txId: string): Promise<boolean> {
  * Loads the newest rows when a stream has started, because some may have arrived between the list and the stream.
  *
  * @param conditions of the search; null while the stream is closed
- * @param onRows receives the rows, and whether these are all matching rows
+ * @param onRows receives the rows, and whether these are all recent matching rows
  */
 export function useMissedRows(
   conditions: TraceListQuery | null,
   onRows: (newest: readonly TraceSummary[], isAll: boolean) => void,
 ): void {
   const told = useEffectEvent(onRows);
-  const path = conditions === null ? null : paths.traces({ ...conditions, limit: PAGE });
+  const path = conditions === null ? null : paths.traces({ ...conditions, limit: PAGE, partial: true });
   useEffect(() => {
     if (path === null) {
       return undefined;
     }
     const left = new AbortController();
     void getJson<TraceList>(path, left.signal)
-      .then(({ items, next }) => told(items, next === null))
+      .then(({ items, next, searchedTo }) => told(items, next === null || searchedTo !== undefined))
       // The list itself shows the error.
       .catch(() => undefined);
     return () => left.abort();

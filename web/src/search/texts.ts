@@ -39,6 +39,11 @@ export const searchTexts = defineTexts('search', {
 
     total_one: '{{count}} transaction',
     total_other: '{{count}} transactions',
+    totalAtLeast: '{{number}} or more transactions',
+    stoppedAt: 'Searched as far as {{place}}. The rest may have matches, and takes longer to search.',
+    stopped: 'Searched a part of the transactions. The rest may have matches, and takes longer to search.',
+    stoppedBlock: 'block {{number}}',
+    searchRest: 'Search the rest',
     totalOver: 'more than {{number}} transactions',
     saveAsRule: 'Make it a rule',
     csv: 'Download CSV',
@@ -157,6 +162,11 @@ export const searchTexts = defineTexts('search', {
     missed: '遗漏了部分更新。重新加载列表',
 
     total_other: '{{count}} 笔交易',
+    totalAtLeast: '至少 {{number}} 笔交易',
+    stoppedAt: '已搜索至 {{place}}。其余交易中可能有匹配项，搜索需要更长时间。',
+    stopped: '已搜索部分交易。其余交易中可能有匹配项，搜索需要更长时间。',
+    stoppedBlock: '区块 {{number}}',
+    searchRest: '搜索其余交易',
     totalOver: '超过 {{number}} 笔交易',
     saveAsRule: '设为规则',
     csv: '下载 CSV',

@@ -223,8 +223,8 @@ export const paths = {
   keyHistoryCsv: (query: Query) => `${api()}/keys/history.csv${search(query)}`,
   provenance: (txId: string, channel: string, direction: string) =>
     `${api()}/traces/${encodeURIComponent(txId)}/provenance${search({ channel, direction })}`,
-  latencyMap: (query: TraceListQuery) => `${api()}/latency-map${search(query)}`,
-  differences: (query: TraceListQuery) => `${api()}/differences${search(query)}`,
+  latencyMap: (query: TraceListQuery) => `${api()}/latency-map${search({ ...query, estimate: true })}`,
+  differences: (query: TraceListQuery) => `${api()}/differences${search({ ...query, estimate: true })}`,
   monitoring: () => `${api()}/monitoring`,
   endedAlerts: () => `${api()}/alerts?state=ended`,
   alertTest: () => `${api()}/alerts/test`,

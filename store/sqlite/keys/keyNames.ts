@@ -1,0 +1,51 @@
+import { relaxed } from '#trace/search/condition.ts';
+import { predicateOf } from '#trace/search/predicate.ts';
+import { nameIn, scopeOf } from '../../core/keys/indexedUses.ts';
+import type { KeyNameQuery } from '../../core/keys/keyIndexRows.ts';
+import { hasAddition } from '../addition.ts';
+import { type Database, IN_LIST } from '../database.ts';
+import { KEYS_BY_SCOPE } from '../historyIndexes.ts';
+import { AFTER_PREFIX } from './keyTables.ts';
+
+type NameRow = [name: string, scope: string];
+
+/** Names per step without the index, which takes a few milliseconds. */
+const WINDOW = 5000;
+
+/** One lookup for each, whereas DISTINCT reads the whole index. */
+const SCOPES = `WITH RECURSIVE found (scope) AS (
+    SELECT min(scope) FROM key_name UNION ALL
+    SELECT (SELECT min(scope) FROM key_name WHERE scope > found.scope) FROM found WHERE scope IS NOT NULL
+  ) SELECT scope FROM found WHERE scope IS NOT NULL`;
+
+/** The next names of a list of keys. `last` is where the following step begins, unless the list ends. */
+export function nextNames(db: Database, query: KeyNameQuery): { rows: NameRow[]; last: NameRow | undefined } {
+  const { prefix, isWhole, after, limit } = query;
+  const start = after === null || Buffer.compare(Buffer.from(after.key), Buffer.from(prefix)) < 0 ? null : after;
+  const [name, scope] = start ? [start.key, scopeOf(start.channel, start)] : [prefix, ''];
+  const range = `name >= ? AND (+name, +scope) > (?, ?) AND ${isWhole ? 'name <= ?' : `name < ${AFTER_PREFIX}`}
+    ORDER BY name, scope LIMIT ?`;
+  const bounds = [name, name, scope, prefix];
+  const isAsked = scopeTest(query);
+  if (hasAddition(db, KEYS_BY_SCOPE)) {
+    const scopes = (db.all(SCOPES).flat() as string[]).filter(isAsked);
+    const sql = `SELECT name, scope FROM key_name INDEXED BY ${KEYS_BY_SCOPE.name} WHERE scope ${IN_LIST} AND ${range}`;
+    const rows = db.all(sql, JSON.stringify(scopes), ...bounds, limit) as NameRow[];
+    return { rows, last: rows[limit - 1] };
+  }
+  const window = db.all(`SELECT name, scope FROM key_name WHERE ${range}`, ...bounds, WINDOW) as NameRow[];
+  const rows = window.filter((row) => isAsked(row[1])).slice(0, limit);
+  return { rows, last: rows[limit - 1] ?? window[WINDOW - 1] };
+}
+
+function scopeTest({ channel, namespace, shown }: KeyNameQuery): (scope: string) => boolean {
+  const mayBeShown = predicateOf(relaxed(shown, ({ attribute }) => attribute === 'channel'));
+  return (scope) => {
+    const name = nameIn(scope, '');
+    return (
+      (channel ?? name.channel) === name.channel &&
+      (namespace ?? name.namespace) === name.namespace &&
+      mayBeShown({ channel: name.channel })
+    );
+  };
+}
