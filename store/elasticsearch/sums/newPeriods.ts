@@ -3,8 +3,8 @@ import { setImmediate } from 'node:timers/promises';
 import type { TimeRange } from '../../core/statistics/slices.ts';
 import type { Parts } from '../parts.ts';
 import { byTime, type Column, documentId, documentsOf, gapsIn, type Period, startedIn, summariesIn } from './period.ts';
-import { sumsOfParts, sumsOfTraces } from './periodSums.ts';
-import { type SummedTrace, summedTraces } from './summedTraces.ts';
+import { type SummedTrace, sumsOfParts, sumsOfTraces } from './periodSums.ts';
+import { summedTraces } from './summedTraces.ts';
 
 /** A joined period has at least this many times the traces of each part, which limits the depth of the tree. */
 const GROWTH = 4;

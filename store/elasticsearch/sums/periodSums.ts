@@ -16,14 +16,22 @@ import {
 import { type Measure, MEASURES, NO_TIME, Sum, type Terms } from '../../core/sums/sum.ts';
 import { activityTerms, callTerm, nodeTerm } from '../../core/sums/terms.ts';
 import { eachBlockEdge } from '../blockEdges.ts';
-import type { BlockEdgesDocument } from '../documents.ts';
+import type { BlockEdgesDocument, EdgeDocument, SummaryDocument } from '../documents.ts';
 import { type Column, type Scope, SCOPES } from './period.ts';
-import type { SummedTrace } from './summedTraces.ts';
 
 /** Terms in all sums of a column. With more, its parts are read instead. */
 const MAX_TERMS = 50_000;
 /** Characters of a document. Many proxies refuse longer requests. */
 const MAX_LENGTH = 1_000_000;
+
+/** What sums need of a summary's document. */
+export interface SummedTrace extends Pick<SummaryDocument, 'summary' | 'started' | 'blockEdges'> {
+  readonly edges: readonly EdgeDocument[];
+  readonly isSettled: boolean;
+  readonly act: Act | null;
+  /** Microseconds; infinite without contents. */
+  readonly oldestContents: number;
+}
 
 /** The sum of a channel or an audience as JSON, and a trace that stands for all of its traces. */
 type Row = readonly [shape: Shape, sum: string];

@@ -1,7 +1,6 @@
 import { inBatches } from '#base/inBatches.ts';
 import { approximateTime } from '#base/timestamps.ts';
 import { actOf, isAct } from '#trace/behaviour/acts.ts';
-import type { Act } from '#trace/behaviour/hours.ts';
 import { MAX_KEY_SETS } from '#trace/keys/keySet.ts';
 import { nameOfTrace } from '#trace/search/nameOfTrace.ts';
 import { CONTENTS_RULES } from '../../core/contents.ts';
@@ -9,21 +8,13 @@ import { loadKeySets } from '../../core/keys/keySets.ts';
 import type { TimeRange } from '../../core/statistics/slices.ts';
 import { NO_DELETIONS } from '../../core/sums/deletionHint.ts';
 import { runAsync } from '../../core/task.ts';
-import type { EdgeDocument, SummaryDocument } from '../documents.ts';
+import type { SummaryDocument } from '../documents.ts';
 import { edgesOf } from '../ownEdges.ts';
 import type { Parts } from '../parts.ts';
 import { rowsOf } from '../rows.ts';
 import { toSummary } from '../validity.ts';
 import { startedIn } from './period.ts';
-
-/** What sums need of a summary's document. */
-export interface SummedTrace extends Pick<SummaryDocument, 'summary' | 'started' | 'blockEdges'> {
-  readonly edges: readonly EdgeDocument[];
-  readonly isSettled: boolean;
-  readonly act: Act | null;
-  /** Microseconds; infinite without contents. */
-  readonly oldestContents: number;
-}
+import type { SummedTrace } from './periodSums.ts';
 
 /** Ascending. Whole documents cost the cluster less than some of their fields. */
 export async function summedTraces(parts: Parts, range: TimeRange): Promise<SummedTrace[]> {
