@@ -1,3 +1,4 @@
+import { countUntil } from '#base/countUntil.ts';
 import { BEFORE_START_MS } from '#trace/topology/consensusLeaders.ts';
 import type { Hypothesis } from '../checks/hypothesis.ts';
 import { between, endOf, isoOf, isWithin, lastUntil, type Period, SECOND } from '../signals/time.ts';
@@ -66,8 +67,9 @@ function periodsOf(
       return { state, from: since, to: back ?? outage.to };
     });
   const lastLife = timeline.isFollowedAt(window.to) && life.length > 0 ? Infinity : (life.at(-1)?.at ?? -Infinity);
+  const absenceAt = periodFinder(absences.filter(({ state }) => state !== null));
   const stateAt = (at: number): State | null => {
-    const absence = absences.find((one) => one.state !== null && isWithin(at, one) && at !== one.to);
+    const absence = absenceAt(at);
     if (absence !== undefined) {
       return absence.state;
     }
@@ -109,4 +111,21 @@ function periodsOf(
     }
   }
   return periods;
+}
+
+/** Finds the first period that contains a time, without passing all those of a crash loop. */
+function periodFinder<T extends Period>(periods: readonly T[]): (at: number) => T | undefined {
+  let [latest, earliest] = [-Infinity, Infinity];
+  const ends = periods.map((one) => (latest = Math.max(latest, endOf(one))));
+  const starts = periods
+    .toReversed()
+    .map(({ from }) => (earliest = Math.min(earliest, from)))
+    .toReversed();
+  return (at) =>
+    periods
+      .slice(
+        countUntil(ends, (end) => end <= at),
+        countUntil(starts, (start) => start <= at),
+      )
+      .find((one) => isWithin(at, one) && at !== one.to);
 }

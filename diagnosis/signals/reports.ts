@@ -102,16 +102,11 @@ export function reportsOf(
 }
 
 /** Sorted by time. */
-export function leaderViewsOf({ facts }: Network, names: NodeNames): LeaderView[] {
-  return facts.flatMap(({ id, record }): LeaderView[] => {
-    const { point, sender, channel, consensus, stage, source } = record.ftl;
+export function leaderViewsOf(network: Network, names: NodeNames): LeaderView[] {
+  return network.factsAt('leader.consensus').flatMap(({ id, record }): LeaderView[] => {
+    const { sender, channel, consensus, stage, source } = record.ftl;
     // A turn of the rotation is recorded only before a complaint about it.
-    if (
-      point !== 'leader.consensus' ||
-      stage === 'rotation' ||
-      channel === undefined ||
-      consensus?.leader === undefined
-    ) {
+    if (stage === 'rotation' || channel === undefined || consensus?.leader === undefined) {
       return [];
     }
     const orderer = names.ofWriter(record, sender);
@@ -126,10 +121,10 @@ export function leaderViewsOf({ facts }: Network, names: NodeNames): LeaderView[
 }
 
 /** Sorted by time. */
-export function leaderComplaintsOf({ facts }: Network, names: NodeNames): LeaderComplaint[] {
-  return facts.flatMap(({ record }): LeaderComplaint[] => {
-    const { point, stage: reason, channel, sender, consensus, duration_us } = record.ftl;
-    if (point !== 'leader.complaint' || channel === undefined || consensus?.leader === undefined) {
+export function leaderComplaintsOf(network: Network, names: NodeNames): LeaderComplaint[] {
+  return network.factsAt('leader.complaint').flatMap(({ record }): LeaderComplaint[] => {
+    const { stage: reason, channel, sender, consensus, duration_us } = record.ftl;
+    if (channel === undefined || consensus?.leader === undefined) {
       return [];
     }
     const at = Date.parse(record['@timestamp']);

@@ -92,10 +92,9 @@ export function explainedErrors(
 
 /** A crash from a known defect can recur after its incident has ended, until a later start that may have been an upgrade. */
 function unfixedDefects({ events, starts }: NodeSummary): ExplainedError[] {
+  const lastStart = starts.length === 0 ? -Infinity : Date.parse(starts.at(-1)!);
   return events
-    .filter(
-      ({ kind, to }) => kind === 'panic' && starts.every((start) => Date.parse(start) - Date.parse(to) < RESTART_MS),
-    )
+    .filter(({ kind, to }) => kind === 'panic' && lastStart - Date.parse(to) < RESTART_MS)
     .flatMap(({ node, to, message, release }) => {
       const cause = findCause(message, release);
       return cause?.isDefect === true ? [{ node, to, message, cause }] : [];

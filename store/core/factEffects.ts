@@ -42,9 +42,11 @@ export function effectsOfChange(before: NetworkState, after: NetworkState, now: 
   const channels = [
     ...new Set([before, after].flatMap(({ network, heights }) => network.channels.concat(heights.keys().toArray()))),
   ];
-  const byName = ({ network, heights }: NetworkState) =>
-    new Map(premisesOf(network, heights, channels, now).map((one) => [`${one.channel}\0${one.name}`, one]));
-  const [old, current] = [byName(before), byName(after)];
+  const byName = ({ network, heights }: NetworkState, other: NetworkState) =>
+    new Map(
+      premisesOf(network, other.network, heights, channels, now).map((one) => [`${one.channel}\0${one.name}`, one]),
+    );
+  const [old, current] = [byName(before, after), byName(after, before)];
   const changes = new Map<string, { readonly premise: Premise; readonly ranges: Range[] }>();
   for (const [name, premise] of new Map([...old, ...current])) {
     const { channel, of, reach = 0 } = premise;

@@ -3,7 +3,7 @@ import { inTimeOrder } from '#trace/record/recordLists.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { redundantReports } from '#trace/topology/nodeEventsOf.ts';
 
-/** Number of new facts after which redundant ones are set aside, because the network is built from all facts after each new one. */
+/** Number of new facts after which redundant ones are set aside, because each process holds all facts in memory. */
 export const FACTS_BETWEEN_CLEANUPS = 500;
 
 /** The IDs of the facts without which the network stays the same. @param facts in any order; at least all node events */

@@ -89,7 +89,7 @@ export class Facts {
       if (areFewer || total > this.#read) {
         const all = new Map<string, StoredRecord>();
         await this.#add({ match_all: {} }, all);
-        [this.#facts, this.#left] = [all, 0];
+        [this.#facts, this.#left, this.#network] = [all, 0, null];
       }
       if (this.#facts.size > this.#most) {
         this.#dropRedundant();
@@ -115,6 +115,7 @@ export class Facts {
     for (const id of redundantFacts(facts, (this.#network ??= buildNetwork(facts)))) {
       if (this.#facts.delete(id)) {
         this.#left++;
+        this.#network = null;
       }
     }
     this.#most = this.#facts.size + FACTS_BETWEEN_CLEANUPS;
@@ -125,10 +126,12 @@ export class Facts {
       query: { bool: { filter: [query], must_not: OTHERS } },
       seq_no_primary_term: true,
     });
+    const fresh: StoredRecord[] = [];
     for (const hit of hits) {
-      facts.set(hit.id, unwrap(hit));
+      fresh.push(unwrap(hit));
+      facts.set(hit.id, fresh.at(-1)!);
       this.#newest = Math.max(this.#newest, hit.seqNo ?? -1);
     }
-    this.#network = null;
+    this.#network = facts === this.#facts ? (this.#network?.extended(fresh) ?? null) : null;
   }
 }

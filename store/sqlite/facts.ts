@@ -95,7 +95,7 @@ export class Facts {
     return count;
   }
 
-  /** The network, rebuilt only after new facts. */
+  /** The network, extended by the facts since the last call. */
   network(): Network {
     const version = readCounter(this.#db, 'facts');
     if (this.#current?.version !== version) {
@@ -159,7 +159,7 @@ export class Facts {
       return null;
     }
     const fresh = rows.filter(([, json]) => json !== null).map(parse);
-    return fresh.length === 0 ? known.network : buildNetwork(known.network.facts.concat(fresh));
+    return known.network.extended(fresh);
   }
 
   #networkAt(version: number): Network {

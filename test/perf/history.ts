@@ -1,6 +1,6 @@
 /**
  * What the length of a ledger costs, in CPU time (Linux): `node test/perf/history.ts [PART…]`. The parts are `import`, `start`,
- * `questions`, `later` and `today`.
+ * `questions`, `later`, `today` and `facts`.
  *
  * --transactions 20000,200000  the lengths
  * --years 1                    the span of the ledgers that it writes
@@ -25,6 +25,7 @@ import { questions, VALUES } from './history/questions.ts';
 import { elasticsearchStores, type Ledger, SQLITE_STORES, type StoreName } from './history/stores.ts';
 import { type Figure, printFigures, printHead } from './history/table.ts';
 import { peakResidentMb, processUse, totalOf, treeCpuMs } from './processUse.ts';
+import { measureFacts } from './history/facts.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -188,6 +189,7 @@ const PARTS: Readonly<Record<string, (ledger: Ledger) => Promise<Figure[]>>> = {
   questions: measureQuestions,
   later: measureLaterBlocks,
   today: measureToday,
+  facts: measureFacts,
 };
 const parts = positionals.length > 0 ? positionals : Object.keys(PARTS);
 if (!parts.every((part) => part in PARTS)) {

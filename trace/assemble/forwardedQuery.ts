@@ -34,9 +34,9 @@ const CALLS = new WeakMap<Network, ReadonlyMap<string, readonly Call[]>>();
 export function callsOf(network: Network): ReadonlyMap<string, readonly Call[]> {
   let calls = CALLS.get(network);
   if (calls === undefined) {
-    const all = network.facts.flatMap(({ record }) => {
-      const { point, sender, duration_us: duration = 0 } = record.ftl;
-      if (point !== 'gateway.forward' || sender === undefined) {
+    const all = network.factsAt('gateway.forward').flatMap(({ record }) => {
+      const { sender, duration_us: duration = 0 } = record.ftl;
+      if (sender === undefined) {
         return [];
       }
       const to = parseMicros(record['@timestamp']);

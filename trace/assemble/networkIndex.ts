@@ -1,8 +1,12 @@
+import { memoised } from '#base/memoised.ts';
 import { countUntil } from '#base/countUntil.ts';
 import { getOrMake } from '#base/getOrMake.ts';
 import type { ChannelConfig } from '../record/recordedNetwork.ts';
-import type { Network, NetworkNode } from '../topology/network.ts';
+import type { MemberChange, Network, NetworkNode, Subscription } from '../topology/network.ts';
 import { parseMicros } from './time.ts';
+import { type Groups, joinGroups } from '../topology/folds.ts';
+import type { LeaderTerm } from '../topology/summaries.ts';
+import type { LeaderReport } from '../topology/leaderReports.ts';
 
 /** A period in which a peer pulled a channel's blocks from an orderer. */
 export interface PullInterval {
@@ -18,6 +22,7 @@ interface NetworkIndex {
   readonly nodes: ReadonlyMap<string, NetworkNode>;
   readonly orderers: readonly string[];
   readonly starts: ReadonlyMap<string, readonly number[]>;
+  readonly gossipTerms: Map<string, Groups<string, LeaderTerm>>;
   readonly pulls: Map<string, ReadonlyMap<string, readonly PullInterval[]>>;
   readonly channelPeers: Map<string, readonly string[]>;
   readonly presences: Map<string, ReadonlyMap<string, readonly Presence[]>>;
@@ -37,7 +42,13 @@ function indexOf(network: Network): NetworkIndex {
     index = {
       nodes: new Map(network.nodes.map((node) => [node.id, node])),
       orderers: network.nodes.filter(({ kind }) => kind === 'orderer').map(({ id }) => id),
-      starts: new Map(network.nodes.map(({ id, starts }) => [id, starts.map(parseMicros)])),
+      starts: new Map(
+        network.nodes.map(({ id, starts }) => [
+          id,
+          network.folds.list(`starts ${id}`, starts, (next) => next.map(parseMicros)),
+        ]),
+      ),
+      gossipTerms: new Map(),
       pulls: new Map(),
       channelPeers: new Map(),
       presences: new Map(),
@@ -70,64 +81,59 @@ export function startBefore(network: Network, id: string, at: number): number | 
  */
 export function pullsOf(network: Network, channel: string): ReadonlyMap<string, readonly PullInterval[]> {
   const { pulls, starts } = indexOf(network);
-  const known = pulls.get(channel);
-  if (known) {
-    return known;
-  }
-  const byPeer = new Map<string, PullInterval[]>();
-  const terms = termsByNode(network, channel);
-  for (const { peer, orderer, from: since, nextBlock } of network.subscriptions(channel)) {
-    const from = parseMicros(since);
+  const endOf = (peer: string, from: number): number => {
     const ownStarts = starts.get(peer) ?? [];
-    const ownTerms = terms.get(peer) ?? [];
-    let to = ownStarts[countUntil(ownStarts, (start) => start <= from)] ?? Infinity;
-    const term = ownTerms[countUntil(ownTerms, (one) => one.from <= from) - 1];
+    const ownTerms = termsByNode(network, channel).get(peer) ?? [];
+    const restart = ownStarts[countUntil(ownStarts, (start) => start <= from)] ?? Infinity;
     // Peers that pull blocks without being leader (block gossip is disabled) have no term.
-    if (term !== undefined && term.to > from) {
-      to = Math.min(to, term.to);
+    const end = ownTerms[countUntil(ownTerms, (one) => parseMicros(one.from) <= from) - 1]?.to;
+    return end != null && parseMicros(end) > from ? Math.min(restart, parseMicros(end)) : restart;
+  };
+  const advance = (next: readonly Subscription[], before?: Groups<string, PullInterval>) => {
+    const begun = next.map(({ peer, orderer, from, nextBlock }) => ({
+      peer,
+      orderer,
+      from: parseMicros(from),
+      to: Infinity,
+      nextBlock,
+    }));
+    const byPeer = new Map<string, PullInterval[]>();
+    for (const [peer, own] of joinGroups(
+      before,
+      Map.groupBy(begun, (one) => one.peer),
+    )) {
+      const list = own.slice();
+      for (let n = (before?.get(peer)?.length ?? 1) - 1; n < list.length; n++) {
+        list[n] = { ...list[n]!, to: Math.min(endOf(peer, list[n]!.from), list[n + 1]?.from ?? Infinity) };
+      }
+      byPeer.set(peer, list);
     }
-    const list = byPeer.get(peer) ?? [];
-    const before = list.at(-1);
-    if (before && before.to > from) {
-      list[list.length - 1] = { ...before, to: from };
-    }
-    list.push({ peer, orderer, from, to, nextBlock });
-    byPeer.set(peer, list);
-  }
-  pulls.set(channel, byPeer);
-  return byPeer;
+    return byPeer;
+  };
+  return getOrMake(pulls, channel, () => {
+    const { folds } = network;
+    // A resignation may prolong a term that seemed to have ended long before.
+    const resignations = folds.list('resignations', network.factsAt('leader.gossip'), (next) =>
+      next.filter(({ record }) => record.ftl.stage === 'resigned'),
+    );
+    return folds.reduce(`pulls ${channel}`, network.subscriptions(channel), advance, `${resignations.length}`);
+  });
 }
 
 /** Each peer's terms as gossip leader, ascending. */
-function termsByNode(network: Network, channel: string): ReadonlyMap<string, readonly { from: number; to: number }[]> {
-  const terms = new Map<string, { from: number; to: number }[]>();
-  for (const { kind, node, from, to } of network.leaders(channel)) {
-    if (kind !== 'gossip') {
-      continue;
-    }
-    const term = { from: parseMicros(from), to: to === null ? Infinity : parseMicros(to) };
-    const list = terms.get(node);
-    if (list) {
-      list.push(term);
-    } else {
-      terms.set(node, [term]);
-    }
-  }
-  return terms;
-}
+const termsByNode = (network: Network, channel: string): Groups<string, LeaderTerm> =>
+  getOrMake(indexOf(network).gossipTerms, channel, () =>
+    Map.groupBy(
+      network.leaders(channel).filter(({ kind }) => kind === 'gossip'),
+      ({ node }) => node,
+    ),
+  );
 
 /** Peers that were leader or pulled blocks in the channel. */
-export function channelPeers(network: Network, channel: string): readonly string[] {
-  const { channelPeers: known } = indexOf(network);
-  let peers = known.get(channel);
-  if (!peers) {
-    const leaders = network.leaders(channel).filter(({ kind }) => kind === 'gossip');
-    const all = [...leaders.map(({ node }) => node), ...network.subscriptions(channel).map(({ peer }) => peer)];
-    peers = [...new Set(all)];
-    known.set(channel, peers);
-  }
-  return peers;
-}
+export const channelPeers = (network: Network, channel: string): readonly string[] =>
+  getOrMake(indexOf(network).channelPeers, channel, () => [
+    ...new Set([...termsByNode(network, channel).keys(), ...pullsOf(network, channel).keys()]),
+  ]);
 
 /** The orderer from which the peer pulled blocks at a time of its own clock; null if unknown. */
 export function pullAt(network: Network, channel: string, peer: string, at: number): PullInterval | null {
@@ -150,20 +156,27 @@ interface Presence {
  * restarted sees all others come online.
  */
 export function onlineSince(network: Network, channel: string, peer: string, at: number): number | null {
-  const { presences } = indexOf(network);
-  let byPeer = presences.get(channel);
-  if (!byPeer) {
-    byPeer = presencesOf(network, channel);
-    presences.set(channel, byPeer);
-  }
-  const own = byPeer.get(peer) ?? [];
+  const own = presencesOf(network, channel).get(peer) ?? [];
   return own[countUntil(own, ({ from }) => from <= at) - 1]?.since ?? null;
 }
 
-export function presencesOf(network: Network, channel: string): ReadonlyMap<string, readonly Presence[]> {
+export const presencesOf = (network: Network, channel: string): Groups<string, Presence> =>
+  getOrMake(
+    indexOf(network).presences,
+    channel,
+    () => network.folds.reduce(`presences ${channel}`, network.memberChanges(channel), followPresences).byPeer,
+  );
+
+interface Presences {
+  readonly byPeer: Groups<string, Presence>;
+  /** Since when each observer has seen a peer. */
+  readonly latest: ReadonlyMap<string, ReadonlyMap<string, number>>;
+}
+
+function followPresences(changes: readonly MemberChange[], before?: Presences): Presences {
   const byPeer = new Map<string, Presence[]>();
-  const latest = new Map<string, Map<string, number>>();
-  for (const { peer, observer, at, isOnline } of network.memberChanges(channel)) {
+  const latest = new Map(before?.latest.entries().map(([peer, seen]) => [peer, new Map(seen)]));
+  for (const { peer, observer, at, isOnline } of changes) {
     if (!isOnline) {
       latest.get(peer)?.delete(observer);
       // What a peer saw before it went offline says nothing about the time after it.
@@ -179,8 +192,16 @@ export function presencesOf(network: Network, channel: string): ReadonlyMap<stri
     own.push({ from, since: Math.min(...seen.values()) });
     byPeer.set(peer, own);
   }
-  return byPeer;
+  return { byPeer: joinGroups(before?.byPeer, byPeer), latest };
 }
+
+/** Repetitions say nothing about when a peer joined. */
+const firstChangesOf = (network: Network, channel: string): readonly MemberChange[] =>
+  network.folds.firsts(
+    `first changes ${channel}`,
+    network.memberChanges(channel),
+    ({ peer, observer, isOnline }) => `${peer}\0${observer}\0${isOnline}`,
+  );
 
 /**
  * Since when a peer has been in the channel, across restarts and reconnections: its first subscription, leadership or gossip there, otherwise
@@ -193,12 +214,8 @@ export function memberSince(network: Network, channel: string, peer: string): nu
 export function joinsOf(network: Network, channel: string): ReadonlyMap<string, number> {
   const joins = new Map<string, number>();
   const note = (peer: string, at: number) => joins.set(peer, Math.min(at, joins.get(peer) ?? Infinity));
-  for (const { kind, node, from } of network.leaders(channel)) {
-    if (kind === 'gossip') {
-      note(node, parseMicros(from));
-    }
-  }
-  for (const { peer, observer, at, isOnline } of network.memberChanges(channel)) {
+  termsByNode(network, channel).forEach(([first], node) => note(node, parseMicros(first!.from)));
+  for (const { peer, observer, at, isOnline } of firstChangesOf(network, channel)) {
     const time = parseMicros(at);
     note(observer, time);
     // Only a member can go offline.
@@ -229,12 +246,13 @@ export function firstSignOf(network: Network, channel: string, peer: string): nu
 
 function firstSignsOf(network: Network, channel: string): ReadonlyMap<string, number> {
   const signs = new Map<string, number>();
-  const note = (id: string, at: string) => signs.set(id, Math.min(parseMicros(at), signs.get(id) ?? Infinity));
-  network.leaders(channel).forEach(({ node, from }) => note(node, from));
-  network.subscriptions(channel).forEach(({ peer, from }) => note(peer, from));
-  for (const { peer, observer, at } of network.memberChanges(channel)) {
-    note(peer, at);
-    note(observer, at);
+  const note = (id: string, at: number) => signs.set(id, Math.min(at, signs.get(id) ?? Infinity));
+  termsByNode(network, channel).forEach(([first], node) => note(node, parseMicros(first!.from)));
+  leadersBetween(network, channel, -Infinity, Infinity).forEach(({ node, from }) => note(node, from));
+  pullsOf(network, channel).forEach(([first], peer) => note(peer, first!.from));
+  for (const { peer, observer, at } of firstChangesOf(network, channel)) {
+    note(peer, parseMicros(at));
+    note(observer, parseMicros(at));
   }
   return orFirstStarts(network, signs);
 }
@@ -268,17 +286,21 @@ interface Term {
   readonly to: number;
 }
 
+const termOf = memoised(
+  ({ node, from, to }: LeaderTerm): Term => ({
+    node,
+    from: parseMicros(from),
+    to: to === null ? Infinity : parseMicros(to),
+  }),
+);
+
 /** The consensus leaders at any time from `from` to `to`. */
 export function leadersBetween(network: Network, channel: string, from: number, to: number): readonly Term[] {
   const terms = getOrMake(indexOf(network).consensusTerms, channel, () =>
     network
       .leaders(channel)
       .filter(({ kind }) => kind === 'consensus')
-      .map((term) => ({
-        node: term.node,
-        from: parseMicros(term.from),
-        to: term.to === null ? Infinity : parseMicros(term.to),
-      })),
+      .map(termOf),
   );
   return terms.slice(
     countUntil(terms, (term) => term.to <= from),
@@ -294,15 +316,28 @@ export interface LeaderView {
 
 /** The last leader that an orderer's process named before a time of its own clock; null if unknown. */
 export function leaderSeenBy(network: Network, channel: string, orderer: string, at: number): LeaderView | null {
-  const views =
-    getOrMake(indexOf(network).leaderViews, channel, () => leaderViewsOf(network, channel)).get(orderer) ?? [];
+  const views = leaderViewsOf(network, channel).get(orderer) ?? [];
   const view = views[countUntil(views, ({ since }) => since < at) - 1];
   return view === undefined || (startBefore(network, orderer, at) ?? -Infinity) > view.since ? null : view;
 }
 
-export function leaderViewsOf(network: Network, channel: string): ReadonlyMap<string, readonly LeaderView[]> {
-  const byOrderer = new Map<string, LeaderView[]>();
-  for (const { observer, leader, at, view } of network.leaderReports(channel)) {
+export const leaderViewsOf = (network: Network, channel: string): Groups<string, LeaderView> =>
+  getOrMake(indexOf(network).leaderViews, channel, () => {
+    const consenters = Array.from(network.consenters(channel), ([node, { id }]) => [node, id]);
+    return network.folds.reduce(
+      `leader views ${channel}`,
+      network.leaderReports(channel),
+      followViews,
+      JSON.stringify(consenters),
+    );
+  });
+
+function followViews(
+  reports: readonly LeaderReport[],
+  before?: Groups<string, LeaderView>,
+): Groups<string, LeaderView> {
+  const byOrderer = new Map(before?.entries().map(([orderer, views]) => [orderer, views.slice()]));
+  for (const { observer, leader, at, view } of reports) {
     if (leader !== null) {
       const own = getOrMake(byOrderer, observer, () => []);
       // The rotation of a BFT leader is logged without the view.

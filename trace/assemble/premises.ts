@@ -1,3 +1,4 @@
+import { sharedLength } from '#base/sharedLength.ts';
 import { USUAL_COMMIT_TIME_US } from '../commitTime.ts';
 import { REPORT_VALIDITY_US, STANDSTILLS } from '../record/nodeEvents.ts';
 import type { Network } from '../topology/network.ts';
@@ -11,6 +12,7 @@ import {
   configSteps,
   isKnownNode,
   joinsOf,
+  knownNode,
   leadersBetween,
   leaderViewsOf,
   ordererIds,
@@ -67,19 +69,27 @@ const successive = <T>(items: readonly T[], from: (item: T) => number, value: (i
     value: value(item),
   }));
 
-/** @param channels those of both networks that are compared */
+/** From the last item on that both lists share, because the next one may end its step. */
+const unshared = <T>(own: readonly T[], others: readonly T[] = []): readonly T[] =>
+  own.slice(Math.max(0, sharedLength(own, others) - 1));
+
+/**
+ * @param other the network that it is compared with. Steps that both have may be left out
+ * @param channels those of both networks
+ */
 export function* premisesOf(
   network: Network,
+  other: Network,
   heights: Heights,
   channels: readonly string[],
   now: number,
 ): Generator<Premise> {
-  yield* ofNodes(network);
-  yield* ofReports(network, channels);
+  yield* ofNodes(network, other);
+  yield* ofReports(network, other, channels);
   for (const channel of channels) {
     for (const premise of [
-      ...ofPeers(network, channel, heights.get(channel) ?? new Map()),
-      ...ofOrderers(network, channel),
+      ...ofPeers(network, other, channel, heights.get(channel) ?? new Map()),
+      ...ofOrderers(network, other, channel),
       ...ofConfigs(network, channel, now),
     ]) {
       yield { channel, ...premise };
@@ -87,10 +97,10 @@ export function* premisesOf(
   }
 }
 
-function* ofNodes(network: Network): Generator<Premise> {
+function* ofNodes(network: Network, other: Network): Generator<Premise> {
   yield { name: 'orderers', of: ['disputed'], steps: always(ordererIds(network).join()) };
   for (const { id, kind, starts } of network.nodes) {
-    const steps = successive(starts.map(parseMicros), Number, Number);
+    const steps = successive(unshared(starts, knownNode(other, id)?.starts).map(parseMicros), Number, Number);
     yield { name: `start of ${id}`, of: LOGGED, steps };
     if (kind !== 'peer') {
       yield { name: `request pool of ${id}`, of: ['unordered'], steps, reach: BFT_POOL_US + CORRECTION_US };
@@ -98,8 +108,8 @@ function* ofNodes(network: Network): Generator<Premise> {
   }
 }
 
-function* ofReports(network: Network, channels: readonly string[]): Generator<Premise> {
-  for (const { node, kind, from, to, records } of network.events) {
+function* ofReports(network: Network, other: Network, channels: readonly string[]): Generator<Premise> {
+  for (const { node, kind, from, to, records } of network.events.filter((event, n) => event !== other.events[n])) {
     if (STANDSTILLS.has(kind) || HINDRANCES.has(kind)) {
       const reach = STANDSTILLS.has(kind) ? REPORT_VALIDITY_US : USUAL_COMMIT_TIME_US;
       // As a part of the step, the reach is not summarised again at each further report.
@@ -121,7 +131,12 @@ function* ofReports(network: Network, channels: readonly string[]): Generator<Pr
   }
 }
 
-function* ofPeers(network: Network, channel: string, heights: ReadonlyMap<string, number>): Generator<Premise> {
+function* ofPeers(
+  network: Network,
+  other: Network,
+  channel: string,
+  heights: ReadonlyMap<string, number>,
+): Generator<Premise> {
   const expected = (name: string, id: string, value: string): Premise => {
     const from = expectedSince(network, channel, id);
     return from === null
@@ -138,12 +153,16 @@ function* ofPeers(network: Network, channel: string, heights: ReadonlyMap<string
     yield { name: `lacking on ${name}`, of: 'blocks', steps: [{ from: height + 1, to: Infinity, value }] };
   }
   for (const [peer, pulls] of pullsOf(network, channel)) {
-    const steps = pulls.map(({ from, to, orderer }) => ({ from, to, value: `${orderer} ${from}` }));
+    const steps = unshared(pulls, pullsOf(other, channel).get(peer)).map(({ from, to, orderer }) => ({
+      from,
+      to,
+      value: `${orderer} ${from}`,
+    }));
     yield { name: `source of ${peer}`, of: LOGGED, steps };
   }
   for (const [peer, presences] of presencesOf(network, channel)) {
     const steps = successive(
-      presences,
+      unshared(presences, presencesOf(other, channel).get(peer)),
       ({ from }) => from,
       ({ since }) => since,
     );
@@ -155,15 +174,16 @@ function* ofPeers(network: Network, channel: string, heights: ReadonlyMap<string
   }
 }
 
-function* ofOrderers(network: Network, channel: string): Generator<Premise> {
-  for (const [node, terms] of Map.groupBy(leadersBetween(network, channel, -Infinity, Infinity), (one) => one.node)) {
+function* ofOrderers(network: Network, other: Network, channel: string): Generator<Premise> {
+  const termsOf = (one: Network) => leadersBetween(one, channel, -Infinity, Infinity);
+  for (const [node, terms] of Map.groupBy(unshared(termsOf(network), termsOf(other)), (one) => one.node)) {
     // A term without a duration counts too.
     const steps = terms.map(({ from, to }) => ({ from, to: Math.max(to, from + 1), value: from }));
     yield { name: `terms of ${node}`, of: LOGGED, steps };
   }
   for (const [orderer, views] of leaderViewsOf(network, channel)) {
     const steps = successive(
-      views.map(({ since }) => since),
+      unshared(views, leaderViewsOf(other, channel).get(orderer)).map(({ since }) => since),
       Number,
       Number,
     );

@@ -1,5 +1,6 @@
+import { countUntil } from '#base/countUntil.ts';
 import { compareText } from '#base/compareText.ts';
-import type { Identity, PartialIdentity } from '../record/identity.ts';
+import type { Identity } from '../record/identity.ts';
 import type { StoredRecord } from '../record/record.ts';
 import type { ChaincodeDefinition, ChannelConfig } from '../record/recordedNetwork.ts';
 import type { LeaderTerm } from './summaries.ts';
@@ -12,41 +13,61 @@ import { nodeEventsOf } from './nodeEventsOf.ts';
 import { type Revocation, revocationsOf } from './revocations.ts';
 import { streamBreaksOf } from './streamBreaks.ts';
 import { factsOf, groupFacts } from './nodeGroups.ts';
+import { Folds } from './folds.ts';
+import { UsedIdentities } from './usedIdentities.ts';
+import { memberChangesIn, refusedSignersIn, type Resolve, subscriptionsIn } from './channelLists.ts';
 
 /**
  * Builds the network from its records: identities behind names, addresses and PKI-IDs, leaders, block subscriptions and policies. Pure; the
  * order of the records and duplicates do not matter.
  */
 export function buildNetwork(facts: readonly StoredRecord[]): Network {
-  const sorted = sortDistinct(facts);
-  const nodes = new NodeDirectory(groupFacts(factsOf(sorted)), sorted);
-  const byChannel = new Map<string, StoredRecord[]>();
-  for (const fact of sorted) {
-    const { channel } = fact.record.ftl;
-    if (channel === undefined) {
-      continue;
-    }
-    const list = byChannel.get(channel);
-    if (list) {
-      list.push(fact);
-    } else {
-      byChannel.set(channel, [fact]);
-    }
+  return networkOf(sortDistinct(facts), new Folds(), () => true);
+}
+
+function extend(network: Network, used: UsedIdentities, fresh: readonly StoredRecord[]): Network {
+  if (fresh.length === 0) {
+    return network;
   }
+  const { facts, folds } = network;
+  const since = fresh.map(({ record }) => record['@timestamp']).reduce((a, b) => (a < b ? a : b));
+  const kept = countUntil(facts, ({ record }) => record['@timestamp'] < since);
+  const sorted = facts.slice(0, kept).concat(sortDistinct(facts.slice(kept).concat(fresh)));
+  return networkOf(sorted, folds.continued(since), (next) => next.adopt(used, since));
+}
+
+function networkOf(
+  sorted: readonly StoredRecord[],
+  folds: Folds,
+  mayResume: (used: UsedIdentities) => boolean,
+): Network {
+  const addressed = folds.firsts('addresses', sorted, ({ record }) => record.ftl.sender?.address);
+  const nodes = new NodeDirectory(groupFacts(factsOf(sorted, folds)), addressed);
+  const used = new UsedIdentities(nodes);
+  if (!mayResume(used)) {
+    folds.forget();
+  }
+  const byPoint = folds.groups('points', sorted, ({ record }) => record.ftl.point);
+  const byChannel = folds.groups('channels', sorted, ({ record }) => record.ftl.channel);
   const channels = new Map<string, ChannelFacts>();
   for (const [channel, records] of byChannel) {
-    channels.set(channel, channelFacts(channel, records, nodes));
+    if (channel !== undefined) {
+      channels.set(channel, channelFacts(channel, records, nodes, used, folds));
+    }
   }
   const configsOf = (channel: string) =>
     (channels.get(channel)?.configs ?? []).map(({ block, at, config }) => ({ block, at, value: config }));
   let revocations: readonly Revocation[] | undefined;
-  return {
+  const network: Network = {
     resolve: (partial) => nodes.resolve(partial),
     nodes: nodes.nodes,
     handles: () => nodes.handles(),
     channels: [...channels.keys()],
     consenters: (channel) => channels.get(channel)?.consenters ?? new Map(),
     facts: sorted,
+    factsAt: (point) => byPoint.get(point) ?? [],
+    extended: (fresh) => extend(network, used, fresh),
+    folds,
     leaders: (channel) => channels.get(channel)?.leaders ?? [],
     leaderReports: (channel) => channels.get(channel)?.leaderReports ?? [],
     consenter: (channel, node) => channels.get(channel)?.consenters.get(node) ?? unnamedConsenter(node),
@@ -71,12 +92,16 @@ export function buildNetwork(facts: readonly StoredRecord[]): Network {
         .flat()
         .map(({ block, at, definition }) => ({ block, at, value: definition }))
         .toSorted((a, b) => a.block - b.block || compareText(a.value.name, b.value.name)),
-    approvals: (channel) => approvalsOf(byChannel.get(channel) ?? []),
+    approvals: (channel) =>
+      folds
+        .list(`approvals ${channel}`, byChannel.get(channel) ?? [], approvalsOf)
+        .toSorted((a, b) => a.block - b.block),
     beginnings: (channel) => channels.get(channel)?.beginnings ?? [],
     nextBlock: (channel, at) => nextBlock(channels.get(channel)?.changes ?? [], Date.parse(at)),
-    events: nodeEventsOf(sorted, (partial) => nodes.resolve(partial)),
-    streamBreaks: streamBreaksOf(sorted, (partial) => nodes.resolve(partial)),
+    events: nodeEventsOf(sorted, used.resolve, folds),
+    streamBreaks: streamBreaksOf(byPoint.get('stream.check') ?? [], (partial) => nodes.resolve(partial)),
   };
+  return network;
 }
 
 interface ChannelFacts {
@@ -99,11 +124,9 @@ interface PolicyChange {
 }
 
 function approvalsOf(records: readonly StoredRecord[]): ReturnType<Network['approvals']> {
-  return records
-    .flatMap(({ record: { '@timestamp': at, ftl } }) =>
-      ftl.approval && ftl.block ? [{ block: ftl.block.number, at, value: ftl.approval }] : [],
-    )
-    .toSorted((a, b) => a.block - b.block);
+  return records.flatMap(({ record: { '@timestamp': at, ftl } }) =>
+    ftl.approval && ftl.block ? [{ block: ftl.block.number, at, value: ftl.approval }] : [],
+  );
 }
 
 function beginningsOf(changes: readonly PolicyChange[]): readonly string[] {
@@ -132,36 +155,27 @@ function sortDistinct(records: readonly StoredRecord[]): StoredRecord[] {
   );
 }
 
-function channelFacts(channel: string, records: readonly StoredRecord[], nodes: NodeDirectory): ChannelFacts {
-  const subscriptions: Subscription[] = [];
-  const memberChanges: MemberChange[] = [];
-  const refusedSigners: RefusedSigner[] = [];
+function channelFacts(
+  channel: string,
+  records: readonly StoredRecord[],
+  nodes: NodeDirectory,
+  { resolve, startsOf }: UsedIdentities,
+  folds: Folds,
+): ChannelFacts {
+  const listOf = <T>(
+    name: string,
+    convert: (next: readonly StoredRecord[], resolve: Resolve) => readonly T[],
+    basis?: string,
+  ) => folds.list(`${name} ${channel}`, records, (next) => convert(next, resolve), basis);
+  const rules = listOf('rules', (next) =>
+    next.filter(({ record: { ftl } }) => (ftl.definition ?? ftl.config) !== undefined),
+  );
   const definitions = new Map<string, { block: number; at: string; definition: ChaincodeDefinition }[]>();
   const configByBlock = new Map<string, { block: number; at: string; config: ChannelConfig }>();
   const changes: PolicyChange[] = [];
-  for (const { record } of records) {
-    const { point, sender, receiver, block, definition, config, stage, refused_certificate: certificate } = record.ftl;
-    if (point === 'deliver.subscribe' && sender && receiver) {
-      subscriptions.push({
-        peer: nodes.resolve({ kind: 'peer', ...receiver }).id,
-        orderer: nodes.resolve({ kind: 'orderer', ...sender }).id,
-        from: record['@timestamp'],
-        nextBlock: block?.number ?? null,
-      });
-    } else if (point === 'member.change' && sender && receiver) {
-      memberChanges.push({
-        peer: nodes.resolve({ kind: 'peer', ...receiver }).id,
-        observer: nodes.resolve({ kind: 'peer', ...sender }).id,
-        at: record['@timestamp'],
-        isOnline: stage === 'online',
-      });
-    } else if (point === 'node.event' && sender && certificate) {
-      refusedSigners.push({
-        orderer: nodes.resolve({ kind: 'orderer', ...sender }).id,
-        at: record['@timestamp'],
-        certificate,
-      });
-    } else if (point === 'chaincode.definition' && definition && block) {
+  for (const { record } of rules) {
+    const { point, block, definition, config } = record.ftl;
+    if (point === 'chaincode.definition' && definition && block) {
       const list = definitions.get(definition.name) ?? [];
       const entry = { block: block.number, at: record['@timestamp'], definition };
       // Earlier releases did not read collections or their policies, so a block that is imported again may give a second record.
@@ -193,39 +207,31 @@ function channelFacts(channel: string, records: readonly StoredRecord[], nodes: 
   const configs = [...configByBlock.values()].toSorted(
     (a, b) => a.block - b.block || a.config.sequence - b.config.sequence,
   );
-  const startsOf = (id: string) => nodes.known(id)?.starts ?? [];
-  const resolve = (partial: PartialIdentity) => nodes.resolve(partial);
-  const consenters = consentersOf(
+  const named = consentersOf(
+    channel,
     records,
     configs.map(({ config }) => config),
-    resolve,
+    folds,
   );
+  const consenters = new Map(Array.from(named, ([node, partial]) => [node, resolve(partial)]));
   const configAt = (time: string) => (configs.findLast(({ at }) => at <= time) ?? configs[0])?.config;
-  const leaderReports = leaderReportsOf(records, consenters, configAt, resolve);
-  const leaders = [
-    ...gossipTerms(channel, records, resolve, startsOf),
-    ...consensusTerms(channel, leaderReports, startsOf, configAt),
-  ].toSorted((a, b) => compareText(a.from, b.from) || compareText(a.node, b.node));
+  const basis = JSON.stringify([rules.length, ...consenters]);
+  const leaderReports = listOf('leader reports', (next) => leaderReportsOf(next, consenters, configAt, resolve), basis);
+  const leaders = gossipTerms(channel, records, resolve, startsOf, folds)
+    .concat(consensusTerms(channel, leaderReports, { startsOf, configAt, folds, basis }))
+    .toSorted((a, b) => compareText(a.from, b.from) || compareText(a.node, b.node));
   return {
     leaders,
     leaderReports,
-    consenters,
-    subscriptions: distinctSubscriptions(subscriptions),
-    memberChanges,
-    refusedSigners,
+    consenters: new Map(Array.from(named, ([node, partial]) => [node, nodes.resolve(partial)])),
+    subscriptions: listOf('subscriptions', subscriptionsIn),
+    memberChanges: listOf('member changes', memberChangesIn),
+    refusedSigners: listOf('refused signers', refusedSignersIn),
     definitions,
     configs,
     changes,
     beginnings: beginningsOf(changes),
   };
-}
-
-function distinctSubscriptions(subscriptions: readonly Subscription[]): Subscription[] {
-  const seen = new Map<string, Subscription>();
-  for (const item of subscriptions) {
-    seen.set(`${item.from} ${item.peer} ${item.orderer} ${item.nextBlock}`, item);
-  }
-  return [...seen.values()].toSorted((a, b) => compareText(a.from, b.from) || compareText(a.peer, b.peer));
 }
 
 /** The last entry whose block is at most `block`; entries ascend by block. */

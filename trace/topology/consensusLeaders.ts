@@ -3,6 +3,7 @@ import type { Identity } from '../record/identity.ts';
 import type { ChannelConfig } from '../record/recordedNetwork.ts';
 import type { LeaderTerm } from './summaries.ts';
 import { type LeaderReport, silenceBegan } from './leaderReports.ts';
+import type { Folds } from './folds.ts';
 
 /** Followers give up a silent leader within one election timeout of each other. This is Fabric's default and a second. */
 const TOGETHER_MS = 6000;
@@ -22,6 +23,28 @@ interface Term {
   readonly followers: Map<string, string>;
 }
 
+interface Context {
+  readonly startsOf: (id: string) => readonly string[];
+  readonly configAt: (time: string) => ChannelConfig | undefined;
+  readonly folds: Folds;
+  /** Differs if the configurations or consenters do. */
+  readonly basis: string;
+}
+
+interface Progress {
+  readonly ended: readonly LeaderTerm[];
+  /** The current term, as it is if no more reports follow. */
+  readonly current: readonly LeaderTerm[];
+  readonly term: Term | null;
+  /** The leader in each orderer's last report. */
+  readonly seen: ReadonlyMap<string, string | null>;
+  /** The leader of the last term that has ended. */
+  readonly former: string | null;
+  readonly newestView: number;
+}
+
+const BEGINNING: Progress = { ended: [], current: [], term: null, seen: new Map(), former: null, newestView: 0 };
+
 /**
  * Derives the terms of a channel's consensus leaders from the reports of all orderers. Reports are delayed, and an orderer that was down may
  * report a former leader. Therefore the first report of a new leader counts, and a report of the previous leader counts only from an orderer
@@ -32,20 +55,28 @@ interface Term {
  *
  * @param reports sorted by time
  */
-export function consensusTerms(
+export function consensusTerms(channel: string, reports: readonly LeaderReport[], context: Context): LeaderTerm[] {
+  const isBft = reports.some(({ view }) => view !== undefined);
+  const { ended, current } = context.folds.reduce(
+    `consensus terms ${channel}`,
+    reports,
+    (next, before: Progress = BEGINNING) => follow(channel, next, before, isBft, context),
+    `${isBft} ${context.basis}`,
+  );
+  return ended.concat(current);
+}
+
+function follow(
   channel: string,
   reports: readonly LeaderReport[],
-  startsOf: (id: string) => readonly string[],
-  configAt: (time: string) => ChannelConfig | undefined,
-): LeaderTerm[] {
+  before: Progress,
+  isBft: boolean,
+  { startsOf, configAt }: Context,
+): Progress {
   const terms: LeaderTerm[] = [];
-  /** The leader in each orderer's last report. */
-  const seen = new Map<string, string | null>();
-  const isBft = reports.some(({ view }) => view !== undefined);
-  let term: Term | null = null;
-  /** The leader of the last term that has ended. */
-  let former: string | null = null;
-  let newestView = 0;
+  const seen = new Map(before.seen);
+  let { term, former, newestView } = before;
+  term &&= { ...term, losses: new Map(term.losses), followers: new Map(term.followers) };
 
   const restartOf = ({ leader, from }: Term) => firstAbove(startsOf(leader.id), from);
   const sizeAt = (at: string) => configAt(at)?.consenters?.length ?? Math.max(seen.size, isBft ? 4 : 3);
@@ -131,13 +162,14 @@ export function consensusTerms(
     }
     term = { leader, from: at, isResumed, losses: new Map(), followers: new Map([[observer, at]]) };
   }
+  const progress = { ended: before.ended.concat(terms.splice(0)), term, seen, former, newestView };
   if (term !== null) {
     // The other followers' logs may be missing.
     const followers = seen.size - Number(seen.has(term.leader.id));
     const isLost = !isBft && term.losses.size * 2 > followers;
     close(term, isLost ? earliest(...[...term.losses.values()].map(({ at }) => at)) : null);
   }
-  return terms;
+  return { ...progress, current: terms };
 }
 
 /** Earlier losses were those of followers that were cut off while the leader still led the others. */

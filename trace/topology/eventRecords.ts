@@ -4,7 +4,7 @@ import { releasesOf } from './releases.ts';
 /** Joins Go's words about a crash and the function in which it happened. */
 export const CRASHED_IN = ', in ';
 
-const writerOf = (record: TraceRecord) => record['service.node.name'] ?? null;
+export const writerOf = (record: TraceRecord): string | null => record['service.node.name'] ?? null;
 const crashOf = (record: TraceRecord, words = record.ftl.error) =>
   `${writerOf(record)} ${record['@timestamp']} ${words}`;
 
@@ -16,8 +16,8 @@ const crashOf = (record: TraceRecord, words = record.ftl.error) =>
  */
 export function eventRecords(
   facts: readonly StoredRecord[],
+  releaseAt = releasesOf(facts, writerOf),
 ): (StoredRecord & { readonly release: string | undefined })[] {
-  const releaseAt = releasesOf(facts, writerOf);
   const events = facts.filter(({ record }) => record.ftl.point === 'node.event');
   const located = new Set(
     events.flatMap(({ record }) => {

@@ -2,15 +2,24 @@ import { firstAbove } from '#base/countUntil.ts';
 import type { Identity, PartialIdentity } from '../record/identity.ts';
 import type { StoredRecord } from '../record/record.ts';
 import type { LeaderTerm } from './summaries.ts';
+import type { Folds } from './folds.ts';
 
 interface Term {
+  /** Among all terms. */
+  readonly position: number;
   readonly node: string;
   readonly msp: string | null;
   readonly from: string;
   readonly elected: boolean;
   to: string | null;
-  /** The term whose start made this one end. */
-  displacedBy: Term | null;
+  /** The position of the term whose start made this one end. */
+  displacedBy: number | null;
+}
+
+interface Progress {
+  readonly terms: readonly LeaderTerm[];
+  /** Terms that have not ended, or only because of another peer's election. */
+  readonly open: readonly Term[];
 }
 
 /**
@@ -23,10 +32,23 @@ export function gossipTerms(
   records: readonly StoredRecord[],
   resolve: (partial: PartialIdentity) => Identity,
   startsOf: (id: string) => readonly string[],
-): LeaderTerm[] {
-  const terms: Term[] = [];
-  /** Terms that have not ended, or only because of another peer's election. */
-  const open = new Set<Term>();
+  folds: Folds,
+): readonly LeaderTerm[] {
+  const advance = (next: readonly StoredRecord[], before?: Progress) =>
+    follow(channel, next, resolve, startsOf, before);
+  return folds.reduce(`gossip terms ${channel}`, records, advance).terms;
+}
+
+function follow(
+  channel: string,
+  records: readonly StoredRecord[],
+  resolve: (partial: PartialIdentity) => Identity,
+  startsOf: (id: string) => readonly string[],
+  before: Progress = { terms: [], open: [] },
+): Progress {
+  const changing = Array.from(before.open, (term) => ({ ...term }));
+  const open = new Set(changing);
+  let count = before.terms.length;
   const restartOf = (term: Term) => firstAbove(startsOf(term.node), term.from);
   for (const { record } of records) {
     const { point, sender, stage } = record.ftl;
@@ -58,20 +80,30 @@ export function gossipTerms(
       own.to ??= at;
       open.delete(own);
     }
-    const next: Term = { node: node.id, msp: node.msp, from: at, elected, to: null, displacedBy: null };
+    const next: Term = {
+      position: count++,
+      node: node.id,
+      msp: node.msp,
+      from: at,
+      elected,
+      to: null,
+      displacedBy: null,
+    };
     for (const rival of open) {
       if (elected && rival.elected && rival.to === null && rival.msp !== null && rival.msp === node.msp) {
         rival.to = at;
-        rival.displacedBy = next;
+        rival.displacedBy = next.position;
       }
     }
-    terms.push(next);
+    changing.push(next);
     open.add(next);
   }
-  return terms.map((term) => {
-    const { node, msp, from, to } = term;
-    return { channel, kind: 'gossip', msp, node, from, to: to ?? restartOf(term) };
-  });
+  const terms = before.terms.slice();
+  for (const term of changing) {
+    const { position, node, msp, from, to } = term;
+    terms[position] = { channel, kind: 'gossip', msp, node, from, to: to ?? restartOf(term) };
+  }
+  return { terms, open: [...open] };
 }
 
 /** Ends a term. A peer steps down because another one leads, so the leader before it was not gone. */
@@ -81,7 +113,7 @@ function resign(term: Term, at: string, open: Set<Term>): void {
   term.displacedBy = null;
   open.delete(term);
   for (const former of open) {
-    if (former.displacedBy === term) {
+    if (former.displacedBy === term.position) {
       former.displacedBy = displacedBy;
       former.to = displacedBy === null ? null : former.to;
     }

@@ -2,6 +2,7 @@ import type { Identity, PartialIdentity } from '../record/identity.ts';
 import type { StoredRecord } from '../record/record.ts';
 import { COMPLAINT_REASONS, type ComplaintReason } from '../record/recordedConsensus.ts';
 import type { ChannelConfig } from '../record/recordedNetwork.ts';
+import type { Folds } from './folds.ts';
 
 /** Whom an orderer took for the consensus leader of a channel from some time on. */
 export interface LeaderReport {
@@ -25,19 +26,27 @@ export interface LeaderReport {
 
 /** The orderers of a channel by their consenter numbers. What an orderer says about itself takes precedence over the configuration. */
 export function consentersOf(
+  channel: string,
   records: readonly StoredRecord[],
   configs: readonly ChannelConfig[],
-  resolve: (partial: PartialIdentity) => Identity,
-): ReadonlyMap<number, Identity> {
-  const orderers = new Map<number, Identity>();
+  folds: Folds,
+): Consenters {
+  const orderers = new Map<number, PartialIdentity>();
   for (const { node, name, msp, address } of configs.flatMap(({ consenters = [] }) => consenters)) {
     const known = { ...(name !== undefined && { name }), ...(msp !== undefined && { msp }) };
-    orderers.set(node, resolve({ kind: 'orderer', address, ...known }));
+    orderers.set(node, { kind: 'orderer', address, ...known });
   }
+  return new Map([...orderers, ...folds.reduce(`consenters ${channel}`, records, ownNumbers)]);
+}
+
+type Consenters = ReadonlyMap<number, PartialIdentity>;
+
+function ownNumbers(records: readonly StoredRecord[], before?: Consenters): Consenters {
+  const orderers = new Map(before);
   for (const { record } of records) {
     const { sender, consensus } = record.ftl;
     if (consensus?.node !== undefined && sender) {
-      orderers.set(consensus.node, resolve({ kind: 'orderer', ...sender }));
+      orderers.set(consensus.node, { kind: 'orderer', ...sender });
     }
   }
   return orderers;

@@ -1,5 +1,6 @@
 import type { Identity, PartialIdentity } from '../record/identity.ts';
 import type { NodeEvent } from '../record/nodeEvents.ts';
+import type { Point } from '../record/points.ts';
 import type { StoredRecord } from '../record/record.ts';
 import type {
   ChaincodeApproval,
@@ -11,6 +12,7 @@ import type { AddressTime, FromBlock, LeaderTerm } from './summaries.ts';
 import type { LeaderReport } from './leaderReports.ts';
 import type { Revocation } from './revocations.ts';
 import type { StreamBreak } from './streamBreaks.ts';
+import type { Folds } from './folds.ts';
 
 /** A node as described by all records about the network. */
 export interface NetworkNode extends Identity {
@@ -59,6 +61,12 @@ export interface Network {
   consenters(channel: string): ReadonlyMap<number, Identity>;
   /** The records that it was built from, sorted by time. */
   readonly facts: readonly StoredRecord[];
+  /** Those of one point. */
+  factsAt(point: Point): readonly StoredRecord[];
+  /** The same as `buildNetwork` of all facts, but it reads only the last minutes again if the new ones are recent. */
+  extended(facts: readonly StoredRecord[]): Network;
+  /** For indexes of its lists. They must not call `resolve`, whose answers may change. */
+  readonly folds: Folds;
   /** Sorted by start. */
   leaders(channel: string): readonly LeaderTerm[];
   /** What the orderers said about the consensus leader, sorted by time. */

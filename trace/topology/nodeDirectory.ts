@@ -1,3 +1,5 @@
+import { countUntil } from '#base/countUntil.ts';
+import { sharedLength } from '#base/sharedLength.ts';
 import { compareText } from '#base/compareText.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
 import type { Identity, PartialIdentity, ParticipantKind } from '../record/identity.ts';
@@ -244,8 +246,18 @@ function nodeOf(group: Group): NetworkNode {
     addresses: all((fact) => fact.address),
     addressTimes: timesOfAddresses(facts),
     pkiId: pkiId ?? null,
-    starts: [...new Set(facts.flatMap(({ starts }) => starts))].toSorted(compareText),
+    starts: facts.map(({ starts }) => starts).reduce(union),
   };
+}
+
+/** Of ascending lists without repetitions. A start usually is in several lists, so most of them are alike. */
+function union(a: readonly string[], b: readonly string[]): readonly string[] {
+  const rest = b.slice(sharedLength(a, b));
+  if (rest.length === 0) {
+    return a;
+  }
+  const kept = countUntil(a, (at) => at < rest[0]!);
+  return a.slice(0, kept).concat(kept === a.length ? rest : [...new Set(a.slice(kept).concat(rest))].toSorted());
 }
 
 /** Facts are sorted by time. */

@@ -1,7 +1,9 @@
 import type { Identity, PartialIdentity } from '../record/identity.ts';
 import { eventKey, EXITS, type NodeEvent } from '../record/nodeEvents.ts';
 import type { StoredRecord } from '../record/record.ts';
-import { eventRecords } from './eventRecords.ts';
+import { eventRecords, writerOf } from './eventRecords.ts';
+import { Folds } from './folds.ts';
+import { type ReleaseAt, releasesOf } from './releases.ts';
 
 /** Continuing problems are reported every minute. After a longer pause, a new report begins a new event. */
 export const SILENCE_MS = 5 * 60_000;
@@ -15,8 +17,13 @@ const MAX_RECORDS = 20;
  *
  * @param records sorted by time
  */
-export function nodeEventsOf(records: readonly StoredRecord[], resolve: Resolve): NodeEvent[] {
-  return follow(records, resolve).events;
+export function nodeEventsOf(records: readonly StoredRecord[], resolve: Resolve, folds = new Folds()): NodeEvent[] {
+  const releaseAt = releasesOf(records, writerOf, folds);
+  return folds.reduce(
+    'events',
+    records,
+    (next, before?: Progress): Progress => follow(next, resolve, releaseAt, before),
+  ).events;
 }
 
 /**
@@ -35,21 +42,39 @@ type Resolve = (partial: PartialIdentity) => Identity;
 
 interface Followed {
   readonly event: NodeEvent;
+  readonly position: number;
   /** Number of leading records that are always kept: the first, and the one that named another node. */
   firm: number;
   /** The last report, if it only repeated the problem. */
   lasting: string | null;
 }
 
+interface Progress {
+  readonly events: NodeEvent[];
+  readonly open: ReadonlyMap<string, Followed>;
+}
+
 function follow(
   records: readonly StoredRecord[],
   resolve: Resolve,
-): { readonly events: NodeEvent[]; readonly passed: readonly string[] } {
-  const events: NodeEvent[] = [];
-  const open = new Map<string, Followed>();
+  releaseAt?: ReleaseAt,
+  before?: Progress,
+): Progress & { readonly passed: readonly string[] } {
+  const events = before?.events.slice() ?? [];
+  const open = new Map(before?.open);
+  /** Earlier networks keep their events as they are. */
+  const changeable = (key: string): Followed | undefined => {
+    const found = open.get(key);
+    if (found !== undefined && found === before?.open.get(key)) {
+      const event = { ...found.event, records: [...found.event.records] };
+      events[found.position] = event;
+      open.set(key, { ...found, event });
+    }
+    return open.get(key);
+  };
   /** Repeated reports that are followed by another one. */
   const passed: string[] = [];
-  for (const { id, record, release } of eventRecords(records)) {
+  for (const { id, record, release } of eventRecords(records, releaseAt)) {
     const { event: kind, sender, receiver, channel, stage, error, duplicates = 0 } = record.ftl;
     const name = record['service.node.name'];
     if (kind === undefined) {
@@ -64,7 +89,7 @@ function follow(
     const at = record['@timestamp'];
     const key = `${node}\0${eventKey(kind, channel, other, error)}`;
     // Older stores have records that end an exit at the next start, which does not prove that the node works.
-    const followed = EXITS.has(kind) ? undefined : open.get(key);
+    const followed = EXITS.has(kind) ? undefined : changeable(key);
     const known = followed?.event;
     const again = stage === 'began' && known !== undefined && Date.parse(at) - Date.parse(known.to) > SILENCE_MS;
     if (followed === undefined || known === undefined || again) {
@@ -86,7 +111,7 @@ function follow(
         records: [id],
       };
       events.push(event);
-      open.set(key, { event, firm: 1, lasting: null });
+      open.set(key, { event, position: events.length - 1, firm: 1, lasting: null });
       continue;
     }
     known.to = at;
@@ -118,5 +143,5 @@ function follow(
       followed.firm = 2;
     }
   }
-  return { events, passed };
+  return { events, open, passed };
 }

@@ -3,6 +3,7 @@ import { memoised } from '#base/memoised.ts';
 import type { PartialIdentity, ParticipantKind } from '../record/identity.ts';
 import type { StoredRecord } from '../record/record.ts';
 import { normaliseAddress, overrideOf } from './address.ts';
+import type { Folds } from './folds.ts';
 
 /** Identifiers of a participant from one record. */
 export interface Fact {
@@ -41,21 +42,22 @@ export interface Group {
 const LISTEN_ADDRESS_POINTS = new Set(['node.identity', 'node.start']);
 
 /** Extracts all facts, sorted. @param records sorted by time, then by ID */
-export function factsOf(records: readonly StoredRecord[]): Fact[] {
+export function factsOf(records: readonly StoredRecord[], folds: Folds): readonly Fact[] {
   // The first lines of a log may not show yet that an orderer wrote them.
-  const orderers = new Set(
-    records.flatMap(({ record }) => (record['service.type'] === 'fabric-orderer' ? [record['service.node.name']] : [])),
-  );
-  return distinct(
-    records.flatMap((stored) => {
-      const { 'service.type': type, 'service.node.name': name } = stored.record;
-      const isOrderer = type === 'fabric-orderer' || (type === undefined && name !== undefined && orderers.has(name));
-      return isOrderer ? writtenByOrderer(stored) : writtenByPeer(stored);
-    }),
-  );
+  const orderers = new Set(folds.firsts('orderers', records, ordererOf).map(ordererOf));
+  const read = (stored: StoredRecord) => {
+    const { 'service.type': type, 'service.node.name': name } = stored.record;
+    const isOrderer = type === 'fabric-orderer' || (type === undefined && name !== undefined && orderers.has(name));
+    return isOrderer ? writtenByOrderer(stored) : writtenByPeer(stored);
+  };
+  const advance = (next: readonly StoredRecord[], before?: Distinct) => distinct(next.flatMap(read), before);
+  return [...folds.reduce('identifiers', records, advance, [...orderers].join()).values()].flat().toSorted(inOrder);
 }
 
-/** A store builds the network again from the same records after each new one. */
+const ordererOf = ({ record }: StoredRecord) =>
+  record['service.type'] === 'fabric-orderer' ? record['service.node.name'] : undefined;
+
+/** After a late fact, a store builds the network again from the same records. */
 const writtenByOrderer = memoised((stored: StoredRecord) => factsIn(stored, 'orderer'));
 const writtenByPeer = memoised((stored: StoredRecord) => factsIn(stored, 'peer'));
 
@@ -123,14 +125,17 @@ function ownSeat({ point, channel, consensus }: StoredRecord['record']['ftl']): 
 const mspOf = (id: string | undefined) => (id?.includes('/') ? id.slice(0, id.indexOf('/')) : undefined);
 const nameOf = (id: string | undefined) => (id?.includes('/') ? id.slice(id.indexOf('/') + 1) : undefined);
 
-/** Sorts by time. Of facts with the same content, keeps only the first and the last. */
-function distinct(facts: readonly Fact[]): Fact[] {
-  return [...Map.groupBy(facts, keyOf).values()]
-    .flatMap((same) => {
-      const first: Fact = { ...same[0]!, starts: same.flatMap(({ starts }) => starts) };
-      return same.length === 1 ? [first] : [first, same.at(-1)!];
-    })
-    .toSorted(inOrder);
+/** The first and the last of the facts with the same content. */
+type Distinct = ReadonlyMap<string, readonly Fact[]>;
+
+function distinct(facts: readonly Fact[], before?: Distinct): Distinct {
+  const all = new Map(before);
+  for (const [key, same] of Map.groupBy(facts, keyOf)) {
+    const known = all.get(key)?.[0] ?? same.shift()!;
+    const more = [...new Set(same.flatMap(({ starts }) => starts))].filter((at) => at !== known.starts.at(-1));
+    all.set(key, [more.length === 0 ? known : { ...known, starts: known.starts.concat(more) }, ...same.slice(-1)]);
+  }
+  return all;
 }
 
 const inOrder = (a: Fact, b: Fact): number =>

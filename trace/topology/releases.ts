@@ -1,5 +1,6 @@
 import { countUntil } from '#base/countUntil.ts';
 import type { StoredRecord, TraceRecord } from '../record/record.ts';
+import { Folds } from './folds.ts';
 
 /** A start this soon after a report is taken for an automatic restart, and not for an upgrade. */
 export const RESTART_MS = 60_000;
@@ -8,20 +9,20 @@ export const RESTART_MS = 60_000;
 export type ReleaseAt = (node: string | null, at: number) => string | undefined;
 
 /** @param facts sorted by time */
-export function releasesOf(facts: readonly StoredRecord[], nodeOf: (record: TraceRecord) => string | null): ReleaseAt {
-  const starts = Map.groupBy(
-    facts
+export function releasesOf(
+  facts: readonly StoredRecord[],
+  nodeOf: (record: TraceRecord) => string | null,
+  folds = new Folds(),
+): ReleaseAt {
+  const logged = folds.list('logged starts', facts, (next) =>
+    next
       .filter(({ record: { ftl } }) => ftl.point === 'node.start' && ftl.source === 'log')
-      .map(({ record }) => ({
-        node: nodeOf(record),
-        at: Date.parse(record['@timestamp']),
-        release: record.ftl.node_version,
-      })),
-    ({ node }) => node,
+      .map(({ id, record }) => ({ id, record, ms: Date.parse(record['@timestamp']) })),
   );
+  const starts = folds.groups('releases', logged, ({ record }) => nodeOf(record));
   return (node, at) => {
     const own = starts.get(node) ?? [];
-    const start = own[Math.max(0, countUntil(own, (one) => one.at <= at) - 1)];
-    return start !== undefined && start.at - at < RESTART_MS ? start.release : undefined;
+    const start = own[Math.max(0, countUntil(own, ({ ms }) => ms <= at) - 1)];
+    return start !== undefined && start.ms - at < RESTART_MS ? start.record.ftl.node_version : undefined;
   };
 }

@@ -6,7 +6,7 @@ import { consentersOf } from '../ordering/consenters.ts';
 import { cutsOf, wereCut } from '../ordering/cuts.ts';
 import type { ReadTransaction } from '../../signals/readTransaction.ts';
 import { type Lag, workOutsideLog } from './lags.ts';
-import { type Recovery, recoveryOf } from './recovery.ts';
+import { decidingSymptoms, type Recovery, recoveryOf } from './recovery.ts';
 import { byOrigin, type Complaint, isOfLag, type Symptom, symptomsOf } from './symptoms.ts';
 import { APART_MS, BACKOFF_MS, NOTICE_MS, REPORT_HOLDS_MS, STARTUP_MS, STOPPING_MS } from '../durations.ts';
 
@@ -46,21 +46,30 @@ const asIsolated = (outage: Outage): Outage => ({ ...outage, isIsolated: true })
 /** Long outages repeat their symptoms, and later ones tell nothing new. */
 const MAX_COMPLAINTS = 200;
 
+/** It proves an outage by itself. */
+const isCrash = (one: Symptom): boolean =>
+  one.type === 'own' && (one.report.kind === 'panic' || one.report.kind === 'start_failed');
+
 function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly Symptom[]): Outage[] {
   const outages: Outage[] = [];
   let current: Symptom[] = [];
+  let deciding: Symptom[] = [];
   const close = (): void => {
     const outage = current.length === 0 ? null : judge(timeline, current, recoveryOf(timeline, node, current));
     if (outage !== null) {
       outages.push(outage);
     }
     current = [];
+    deciding = [];
   };
   for (const symptom of symptoms) {
     const last = current.at(-1);
     if (last !== undefined) {
-      const recovery = recoveryOf(timeline, node, current, symptom.at);
-      const isForgotten = symptom.at - last.at > REPORT_HOLDS_MS && judge(timeline, current, recovery) === null;
+      const recovery = recoveryOf(timeline, node, deciding, symptom.at);
+      const isForgotten =
+        symptom.at - last.at > REPORT_HOLDS_MS &&
+        !deciding.some(isCrash) &&
+        judge(timeline, current, recovery) === null;
       if (isForgotten || (recovery !== null && recovery.holdsAt < symptom.at)) {
         close();
       }
@@ -70,8 +79,13 @@ function outagesOfNode(timeline: Timeline, node: NodeHistory, symptoms: readonly
     }
     if (current.length >= MAX_COMPLAINTS && symptom.type === 'complaint' && last?.type === 'complaint') {
       current.pop();
+      deciding.pop();
     }
     current.push(symptom);
+    deciding.push(symptom);
+    if (symptom.type === 'own' && deciding.length > 2) {
+      deciding = decidingSymptoms(deciding);
+    }
   }
   close();
   return outages;

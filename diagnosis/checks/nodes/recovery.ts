@@ -79,6 +79,15 @@ export function recoveryOf(
   return found;
 }
 
+/** Those symptoms that give the same recovery as all, if the node reported any itself. A crash loop has thousands. */
+export function decidingSymptoms(symptoms: readonly Symptom[]): Symptom[] {
+  const last = new Map(symptoms.map((one) => [sortOf(one), one]));
+  return symptoms.filter((one, n) => n === 0 || one.type === 'lag' || last.get(sortOf(one)) === one);
+}
+
+const sortOf = (one: Symptom): string =>
+  one.type === 'own' ? `${one.report.kind} ${channelStopsOf([one.report]).length}` : one.type;
+
 function contactAfter(
   timeline: Timeline,
   node: NodeHistory,
@@ -88,9 +97,9 @@ function contactAfter(
 ): Recovery | null {
   // A node that responds may still be unable to use its disk or its database.
   const isOwnFault = own.some(({ kind }) => !EXITS.has(kind));
-  const contact = node.contacts
-    .slice(indexAfter(node.contacts, after))
-    .find(({ source }) => !isOwnFault || source !== 'log');
+  const contact = isOwnFault
+    ? node.contacts.slice(indexAfter(node.contacts, after)).find(({ source }) => source !== 'log')
+    : firstAfter(node.contacts, after);
   if (contact === undefined) {
     return null;
   }

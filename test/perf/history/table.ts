@@ -10,7 +10,7 @@ export interface Figure {
   readonly value: number;
   /** The part of the value that the store's server used. */
   readonly serverMs?: number;
-  readonly unit: 'ms' | 'MB' | 'B' | '×';
+  readonly unit: 'ms' | 'µs' | 'MB' | 'B' | '×';
   readonly goal?: keyof typeof GOALS;
   /** The longest wait for `/healthz` meanwhile, in milliseconds. */
   readonly waitMs?: number;
