@@ -58,6 +58,8 @@ export interface Statistics {
     readonly count: number;
     readonly errors: number;
     readonly medianUs: number | null;
+    /** Of the median, as in `Percentiles`. */
+    readonly rankError?: number;
   }[];
   /** Contains the parts that the query names, and is absent if it names none. Most transactions first. */
   readonly breakdown?: {

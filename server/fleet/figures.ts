@@ -29,6 +29,8 @@ export interface NetworkFigures {
     readonly translations: { readonly 'zh-CN': string };
     readonly openIncidents: number;
   };
+  /** As in `/status`. Present while the network's answers lack a part of the past. */
+  readonly completeness?: NonNullable<StatusJson['completeness']>;
   /** Transactions that started in the time range. */
   readonly transactions: number;
   /** Without queries. */
@@ -59,13 +61,14 @@ export async function readFigures(
   const now = Date.now();
   const ms = RANGES[range];
   const from = ms === null ? null : new Date(now - ms).toISOString();
-  const [states, newestAt, ledgers, alerts, findings, status] = await Promise.all([
+  // First, so that the counts are at least as complete as it says.
+  const status = await readStatus({ store, journal, monitoring });
+  const [states, newestAt, ledgers, alerts, findings] = await Promise.all([
     store.countStates(from === null ? {} : { from }),
     newestTime(store),
     compareLedgers(store),
     alertsOf({ monitoring, store }),
     networkFindings(store, journal),
-    readStatus({ store, journal, monitoring }),
   ]);
   const behind = ledgers.flatMap(({ peers }) => peers.filter(({ progress }) => progress === 'behind'));
   return {
@@ -77,6 +80,7 @@ export async function readFigures(
       translations: { 'zh-CN': status.translations['zh-CN'].headline },
       openIncidents: status.open.length,
     },
+    ...(status.completeness && { completeness: status.completeness }),
     transactions: Object.values(states).reduce((sum, count) => sum + count, 0),
     submitted: countSubmitted(states),
     failed: countFailed(states),

@@ -1,6 +1,7 @@
 import type { Logger } from 'pino';
 import { z } from 'zod';
 import { orTimeout } from '#base/race.ts';
+import { Completeness } from '#trace/history/completeness.ts';
 import { Translations } from '#trace/trace.ts';
 import { LEDGER_STATES } from '#diagnosis/ledgers/ledgerComparison.ts';
 import { VERDICT_STATES } from '#diagnosis/verdict/verdict.ts';
@@ -26,6 +27,9 @@ const Figures = z.object({
   verdict: z
     .object({ state: z.enum(VERDICT_STATES), headline: z.string(), translations: Translations, openIncidents: z.int() })
     .describe('As in `/status`, whatever the time range'),
+  completeness: Completeness.extend({ message: z.string(), translations: Translations })
+    .optional()
+    .describe('As in `/status`'),
   transactions: z.int(),
   submitted: z.int().describe('Without queries. The share of failures refers to these'),
   failed: z.int(),

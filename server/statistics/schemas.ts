@@ -113,6 +113,10 @@ export const Statistics = z.object({
       count: z.int(),
       errors: z.int(),
       medianUs: z.number().nullable(),
+      rankError: z
+        .number()
+        .describe('Absent if exact. At 0.01, the median lies between the true p49 and p51, with 95 % confidence')
+        .optional(),
     }),
   ),
   /** Only with `by`. Most transactions first. */

@@ -149,12 +149,11 @@ export class VisibleNetwork {
       const sum = (value: (edge: (typeof own)[number]) => number) => own.reduce((all, edge) => all + value(edge), 0);
       return [
         {
-          ...first,
+          // The median of several clients does not follow from their medians.
+          ...(own.length === 1 ? first : { point: first.point, to: first.to, medianUs: null }),
           from: callerOf(first.from),
           count: sum(({ count }) => count),
           errors: sum(({ errors }) => errors),
-          // The median of several clients does not follow from their medians.
-          medianUs: own.length === 1 ? first.medianUs : null,
         },
       ];
     });

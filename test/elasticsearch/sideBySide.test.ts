@@ -195,7 +195,8 @@ test('chooses the same sample as SQLite, also after more transactions lower the 
   db.close();
 });
 
-const countsOf = ({ edges }: Statistics) => edges.map(({ medianUs: _medianUs, ...edge }) => edge);
+const countsOf = ({ edges }: Statistics) =>
+  edges.map(({ medianUs: _medianUs, rankError: _rankError, ...edge }) => edge);
 
 test('gives the same statistics and pages as SQLite for thousands of traces', async () => {
   for (const batch of generateRecords(14_000, 5000)) {

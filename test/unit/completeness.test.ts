@@ -121,3 +121,10 @@ test('the terminal gets one line for each step of the backfill', async () => {
   stop();
   expect(lines).toEqual([expect.stringContaining('25 %'), expect.stringContaining('--since'), 'History is complete.']);
 });
+
+test('the list of networks says from when the figures of each are complete', async () => {
+  const server = await serve();
+  await expect
+    .poll(async () => server.json('/api/v1/networks?range=all'))
+    .toMatchObject({ items: [{ figures: { completeness: { from: FROM } } }] });
+});

@@ -16,5 +16,5 @@ export const outcomesOfCalls = (edges: readonly Edge[]): EdgeOutcome[] =>
   edges.filter((edge) => edge.point !== 'forward' && !isOfBlock(edge)).map(outcomeOf);
 
 /** Whether the edge is about the block, not about a single transaction. */
-export const isOfBlock = ({ point }: Pick<Edge, 'point'>): boolean =>
+export const isOfBlock = ({ point }: { readonly point: string }): boolean =>
   point === 'deliver' || point === 'gossip' || point === 'commit';

@@ -108,6 +108,10 @@ export function latencyOf({ stages, size, weight }: Durations, origins?: readonl
 const rankErrorOf = (size: number): number =>
   Math.min(1, Math.ceil(1000 * Math.sqrt(Math.log(2 / 0.05) / (2 * size))) / 1000);
 
+/** Of a percentile of so many values, which are those of one in `every` traces. */
+export const errorOf = (size: number, every: number): Pick<Percentiles, 'rankError'> =>
+  every > 1 && size > 0 ? { rankError: rankErrorOf(size) } : {};
+
 /** Of the values of all lists together, which are those of one in `every` traces. */
 export function percentilesOf(lists: readonly ArrayLike<number>[], every = 1, weight = 1): Percentiles {
   const values = new Float64Array(lists.reduce((sum, { length }) => sum + length, 0));
@@ -122,7 +126,7 @@ export function percentilesOf(lists: readonly ArrayLike<number>[], every = 1, we
     p50,
     p95,
     p99,
-    ...(every > 1 && end > 0 && { rankError: rankErrorOf(end) }),
+    ...errorOf(end, every),
   };
 }
 

@@ -1,10 +1,11 @@
+import { isOfBlock } from '#trace/assemble/edgeOutcome.ts';
 import { formatTime } from '#base/timestamps.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import { isOwn } from '#trace/search/view.ts';
 import { countFailed, countSubmitted, type TxState } from '#trace/states.ts';
 import { type FindingFigures, MAX_GROUPS, type Statistics, type StatisticsQuery } from '#trace/statistics.ts';
 import type { Finding } from '#trace/trace.ts';
-import { type Durations, latencyOf, nearestRanks, percentilesOf } from './durationSample.ts';
+import { type Durations, errorOf, latencyOf, nearestRanks, percentilesOf } from './durationSample.ts';
 import { type Bucket, callKey, CountTable, type Origin, recordOf, sumOf, type TraceCounts } from './traceCounts.ts';
 
 type Call = Statistics['edges'][number];
@@ -55,8 +56,10 @@ function callsOf({ counts, durations }: Loaded): Call[] {
   const totals = counts.calls.totals();
   return [...totals.keys()].toSorted().map((key) => {
     const [point = '', from = '', to = ''] = key.split('\0');
-    const medianUs = nearestRanks(durations.calls.get(key) ?? NO_VALUES, [0.5])[0] ?? null;
-    return { point, from, to, count: totals.get(key)!, errors: failed.get(key) ?? 0, medianUs };
+    const values = durations.calls.get(key) ?? NO_VALUES;
+    const medianUs = nearestRanks(values, [0.5])[0] ?? null;
+    const error = errorOf(values.length, durations.size[isOfBlock({ point }) ? 'everyWithBlock' : 'every']);
+    return Object.assign({ point, from, to, count: totals.get(key)!, errors: failed.get(key) ?? 0, medianUs }, error);
   });
 }
 

@@ -320,3 +320,14 @@ test('writes sums under load only after many traces, once those of an earlier ru
   expect(writer.isDueAfter(5000, 0, true)).toBe(true);
   db.close();
 });
+
+test('states the error of each median of calls only if it comes from a sample', async () => {
+  using store = setUp(LATER);
+  store.append(RECORDS);
+  const edgesOf = async (exactUpTo: number) =>
+    (await new TraceStatistics(store.source, exactUpTo).statistics({})).edges;
+  expect((await edgesOf(1000)).filter((edge) => 'rankError' in edge)).toEqual([]);
+  const sampled = await edgesOf(40);
+  expect(sampled.some(({ rankError = 1 }) => rankError < 1)).toBe(true);
+  expect(sampled.filter((edge) => 'rankError' in edge)).toEqual(sampled.filter(({ medianUs }) => medianUs !== null));
+});

@@ -41,6 +41,7 @@ import { networkTexts } from './texts.ts';
 import { TimeSlider } from './timeSlider.tsx';
 import { usePicture } from './usePicture.ts';
 import { usePlay } from './usePlay.ts';
+import { SampleNote } from '../shared/parts/sampleNote.tsx';
 import './network.css';
 
 /**
@@ -339,6 +340,7 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
           )}
         </section>
       )}
+      <SampleNote of={edges ?? []} />
     </div>
   );
 }

@@ -15,6 +15,8 @@ import { readComparedRange } from './model/ranges.ts';
 import { toneOf, worstFirst } from './model/worstFirst.ts';
 import { NetworkTable } from './networkTable.tsx';
 import { networkTexts } from './texts.ts';
+import { serverText } from '../shared/model/serverText.ts';
+import { networkTitle } from '../shared/fleet/networkTitle.ts';
 import './networks.css';
 
 const EVERY_MS = 10_000;
@@ -80,6 +82,16 @@ export function NetworksPage() {
           {text('empty')} <Link to="?range=all">{text('showAll')}</Link>
         </p>
       )}
+      {items.map((network) => {
+        const lacking = network.figures?.completeness;
+        return (
+          lacking && (
+            <p key={network.path} className="history-notice" role="note">
+              <strong>{networkTitle(network)}</strong> {serverText(lacking.message, lacking.translations).text}
+            </p>
+          )
+        );
+      })}
       <NetworkTable networks={worstFirst(items)} range={range} now={now} />
     </div>
   );
