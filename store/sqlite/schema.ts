@@ -14,6 +14,7 @@ import { hasKeyTables, KEY_SCOPES, KEY_TABLES } from './keys/keyTables.ts';
 import { SUMMARISE_ANEW } from './stale.ts';
 import { SUM_TABLES } from './sums/sumTables.ts';
 import { UNSEEN_EDGES } from './unusedEdges.ts';
+import { CHANGED_TIMES } from './sums/changedTimes.ts';
 
 /** `PRAGMA application_id` of a store, "FTLs", which distinguishes it from other SQLite databases. */
 const APPLICATION_ID = 0x46544c73;
@@ -153,6 +154,7 @@ const VERSION_8: readonly Addition[] = [
   ...HISTORY_INDEXES,
   CONTENTS_INDEX,
   SUM_TABLES,
+  CHANGED_TIMES,
   BEHAVIOUR_TABLE,
   ARRIVALS,
   DEPENDENCES,

@@ -1,22 +1,30 @@
+import { countUntil } from '#base/countUntil.ts';
 import { DurationSample, sampleBound, type SampleSize } from '../../core/statistics/durationSample.ts';
+import type { TimeRange } from '../../core/statistics/slices.ts';
 import type { Parts } from '../parts.ts';
 import type { Sql } from '../shapeSql.ts';
 import type { Calls } from '../sums/meanings.ts';
 
-/** Numbers for each trace: shape, edges, duration, whether the calls of its block are chosen, and the length of its data. */
-const NUMBERS = 5;
+/** Numbers for each trace: shape, edges, duration, whether the calls of its block are chosen, the length of its data, and its start. */
+const NUMBERS = 6;
 const UNKNOWN_CALLER = -1;
 const NO_GROUPS = new Int32Array(0);
+
+interface Slice extends TimeRange {
+  readonly sample: DurationSample;
+  /** The group of each call in the sample. */
+  readonly groups: Map<Calls, Int32Array>;
+}
 
 /** Reads the durations of chosen traces. */
 export class SampleLoading {
   readonly #parts: Parts;
   readonly #size: SampleSize;
-  readonly #sample = new DurationSample();
-  /** The group of each call in the sample. */
-  readonly #groups = new Map<Calls, Int32Array>();
+  readonly #slices: readonly Slice[];
 
-  constructor(parts: Parts, size: SampleSize) {
+  /** @param slices ascending */
+  constructor(parts: Parts, size: SampleSize, slices: readonly TimeRange[]) {
+    this.#slices = slices.map(({ from, to }) => ({ from, to, sample: new DurationSample(), groups: new Map() }));
     this.#parts = parts;
     this.#size = size;
   }
@@ -25,7 +33,7 @@ export class SampleLoading {
   add({ sql, values }: Sql): number {
     // One row, because an array and a buffer for each trace cost more than decoding it.
     const [text, bytes] = this.#parts.db.get(
-      `SELECT group_concat(concat_ws(',', shape, edges, duration, tie < ?, length(data))), CAST(group_concat(data, '') AS BLOB)
+      `SELECT group_concat(concat_ws(',', shape, edges, duration, tie < ?, length(data), started)), CAST(group_concat(data, '') AS BLOB)
        FROM ${sql} AND tie < ?`,
       sampleBound(this.#size.everyWithBlock),
       ...values,
@@ -38,29 +46,33 @@ export class SampleLoading {
     const data = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
     for (let n = 0, at = 0; n < numbers.length; n += NUMBERS) {
       const own = data.subarray(at, (at += numbers[n + 4]!));
-      this.#addTrace(numbers[n]!, numbers[n + 1]!, numbers[n + 2]!, numbers[n + 3] === 1, own);
+      const started = numbers[n + 5]!;
+      const slice = this.#slices[countUntil(this.#slices, ({ to }) => to <= started)];
+      if (slice !== undefined && started >= slice.from) {
+        this.#addTrace(slice, numbers[n]!, numbers[n + 1]!, numbers[n + 2]!, numbers[n + 3] === 1, own);
+      }
     }
     return numbers.length / NUMBERS;
   }
 
-  result(): DurationSample {
-    return this.#sample;
+  result(): DurationSample[] {
+    return this.#slices.map(({ sample }) => sample);
   }
 
-  #addTrace(shape: number, edges: number, duration: number, withBlock: boolean, data: Uint8Array): void {
+  #addTrace(slice: Slice, shape: number, edges: number, duration: number, withBlock: boolean, data: Uint8Array): void {
     const calls = this.#parts.meanings.callsOf(edges);
-    const own = this.#groupsOf(calls);
-    const ofBlock = withBlock && calls.shared !== null ? this.#groupsOf(calls.shared) : NO_GROUPS;
+    const own = this.#groupsOf(slice, calls);
+    const ofBlock = withBlock && calls.shared !== null ? this.#groupsOf(slice, calls.shared) : NO_GROUPS;
     const durations = this.#parts.summaries.durations(data, own.length + ofBlock.length);
     const { origin, state } = this.#parts.meanings.kindOf(shape);
     durations.stages.push(duration);
-    this.#sample.addTrace(origin, state, durations.stages);
-    this.#addCalls(own, durations.edges, 0);
-    this.#addCalls(ofBlock, durations.edges, own.length);
+    slice.sample.addTrace(origin, state, durations.stages);
+    this.#addCalls(slice, own, durations.edges, 0);
+    this.#addCalls(slice, ofBlock, durations.edges, own.length);
   }
 
-  #addCalls(groups: Int32Array, durations: readonly (number | null)[], first: number): void {
-    const { calls } = this.#sample;
+  #addCalls(slice: Slice, groups: Int32Array, durations: readonly (number | null)[], first: number): void {
+    const { calls } = slice.sample;
     for (let n = 0; n < groups.length; n++) {
       const us = durations[first + n] ?? null;
       if (us !== null && groups[n] !== UNKNOWN_CALLER) {
@@ -69,13 +81,13 @@ export class SampleLoading {
     }
   }
 
-  #groupsOf(calls: Calls): Int32Array {
-    let groups = this.#groups.get(calls);
+  #groupsOf(slice: Slice, calls: Calls): Int32Array {
+    let groups = slice.groups.get(calls);
     if (groups === undefined) {
       groups = new Int32Array(
-        calls.keys.map((key) => (key === null ? UNKNOWN_CALLER : this.#sample.calls.groupOf(key))),
+        calls.keys.map((key) => (key === null ? UNKNOWN_CALLER : slice.sample.calls.groupOf(key))),
       );
-      this.#groups.set(calls, groups);
+      slice.groups.set(calls, groups);
     }
     return groups;
   }

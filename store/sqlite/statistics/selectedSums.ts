@@ -15,19 +15,25 @@ import { BY_START, IN_RANGE, type Steps } from '../sums/steps.ts';
 import { type Measure, type StoredSum, Sum } from '../../core/sums/sum.ts';
 import { NOT_UNSETTLED } from '../unsettled.ts';
 import type { UnsettledTimes } from './unsettledTimes.ts';
+import type { KeptFigures } from './keptFigures.ts';
+
+/** Besides its text. */
+const BYTES_PER_TERM = 120;
 
 /** The exact counts of the traces that one question selects. */
 export class SelectedSums {
   readonly #parts: Parts;
   readonly #selection: Selection;
   readonly #unsettled: UnsettledTimes;
+  readonly #kept: KeptFigures;
   readonly #step: number;
   readonly #selectsChannel: (channel: string) => boolean;
   /** By the key of an audience. */
   readonly #selected = new Map<string, boolean>();
   readonly #kinds = new Map<string, SummedKind>();
 
-  constructor(parts: Parts, selection: Selection, unsettled: UnsettledTimes, step: number) {
+  constructor(parts: Parts, selection: Selection, unsettled: UnsettledTimes, kept: KeptFigures, step: number) {
+    this.#kept = kept;
     this.#parts = parts;
     this.#selection = selection;
     this.#unsettled = unsettled;
@@ -62,6 +68,11 @@ export class SelectedSums {
 
   *#read(measure: Measure, range: TimeRange, withDuration = false): Steps<ReadonlyMap<string, Tally>> {
     const { db, counts, meanings } = this.#parts;
+    const slot = this.#kept.slot<ReadonlyMap<string, Tally>>([measure, withDuration, this.#selection], range);
+    if (slot.known !== undefined) {
+      yield slot.known.size;
+      return slot.known;
+    }
     const sum = new Sum();
     yield* coverRange(db, counts.levels, range, this.#step, {
       period: (width, start) =>
@@ -74,7 +85,11 @@ export class SelectedSums {
           }
         }),
     });
-    return sum.tallies();
+    const tallies = sum.tallies();
+    return slot.keep(
+      tallies,
+      tallies.keys().reduce((bytes, term) => bytes + BYTES_PER_TERM + term.length, 0),
+    );
   }
 
   /** Null if the period's sums cannot answer. */
@@ -122,7 +137,7 @@ export class SelectedSums {
 export const selectsAll = ({ channel, view }: Selection): boolean => channel === undefined && view === undefined;
 
 /** That of the traces without a start time, then those of the buckets. */
-function* rangesOf({ range, ends, bucketUs }: Buckets): Generator<TimeRange> {
+export function* rangesOf({ range, ends, bucketUs }: Buckets): Generator<TimeRange> {
   yield { from: range.from, to: Math.min(0, range.to) };
   if (ends !== null) {
     for (let from = ends.first - (ends.first % bucketUs); from <= ends.last; from += bucketUs) {

@@ -8,11 +8,12 @@ import { increase, recordOf } from '../../core/statistics/traceCounts.ts';
 import type { Ends, SelectedTraces, Selection, TraceSource } from '../../core/statistics/traceSource.ts';
 import type { Parts } from '../parts.ts';
 import { advance, BY_START, STEP, type Steps } from '../sums/steps.ts';
-import { readSample } from './readSample.ts';
 import { isOfSample, sampleMatches } from './sampleMatches.ts';
+import { readSamples } from './readSample.ts';
 import { SelectedSums, selectsAll } from './selectedSums.ts';
 import { summedSearch } from './summedSearch.ts';
 import { UnsettledTimes, writeVersion } from './unsettledTimes.ts';
+import { KeptFigures } from './keptFigures.ts';
 
 /** Runs reads on one snapshot. */
 type Read = <T>(work: () => T) => T;
@@ -23,6 +24,7 @@ export class SqliteTraceSource implements TraceSource {
   readonly #read: Read;
   readonly #step: number;
   readonly #unsettled: UnsettledTimes;
+  readonly #kept: KeptFigures;
 
   /** @param step maximum number of traces in a step */
   constructor(parts: Parts, read: Read, step = STEP) {
@@ -30,6 +32,7 @@ export class SqliteTraceSource implements TraceSource {
     this.#read = read;
     this.#step = step;
     this.#unsettled = new UnsettledTimes(parts.db);
+    this.#kept = new KeptFigures(parts, this.#unsettled);
   }
 
   async version(): Promise<string> {
@@ -45,9 +48,8 @@ export class SqliteTraceSource implements TraceSource {
         selectsAll(selection) ? this.#read(() => this.#endsOfAll(range)) : this.#endsOf(sums, range),
       within: async (buckets) => ({
         counts: async () => this.#run(sums.counts(buckets)),
-        samples: async (size) => [
-          await this.#run(readSample(this.#parts, { selection, range: buckets.range, size, step: this.#step })),
-        ],
+        samples: async (size) =>
+          this.#run(readSamples(this.#parts, this.#kept, buckets, { selection, size, step: this.#step })),
         activity: async () => this.#run(sums.activity(buckets.range)),
       }),
     };
@@ -79,7 +81,7 @@ export class SqliteTraceSource implements TraceSource {
   }
 
   #sumsOf(selection: Selection): SelectedSums {
-    return new SelectedSums(this.#parts, selection, this.#unsettled, this.#step);
+    return new SelectedSums(this.#parts, selection, this.#unsettled, this.#kept, this.#step);
   }
 
   #endsOfAll({ from, to }: TimeRange): Ends | null {

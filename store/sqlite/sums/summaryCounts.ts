@@ -1,6 +1,7 @@
 import { sampleBound } from '../../core/statistics/durationSample.ts';
 import { widenBlockPeriods } from '../blockPeriods.ts';
 import { type Database, IN_LIST } from '../database.ts';
+import { noteChangedTimes } from './changedTimes.ts';
 import { BY_START } from './steps.ts';
 import { DEPTHS, type Level, MIN_DEPTH, periodStart } from './sumTables.ts';
 import { sumOf, TotalsScan } from './totalsScan.ts';
@@ -105,6 +106,7 @@ export class SummaryCounts {
 
   #invalidate(times: readonly number[]): void {
     const db = this.#db;
+    noteChangedTimes(db, times);
     const all = startsOf(times, this.levels.at(-1)!.width);
     let busy = all;
     for (const level of this.levels) {

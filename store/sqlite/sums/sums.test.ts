@@ -149,8 +149,10 @@ async function expectCounted(store: Store, query: StatisticsQuery): Promise<void
   expect((await figures.activity()).result()).toEqual(activity);
   expect(await store.source.countStates(query)).toEqual(recordOf(counts.states.totals()));
   for (const every of [1, 8, 32]) {
-    const [sample] = await figures.samples({ every, everyWithBlock: every });
-    expect(sample?.traces).toBe(traces.filter(({ tie }) => tie < sampleBound(every)).length);
+    const samples = await figures.samples({ every, everyWithBlock: every });
+    expect(samples.reduce((sum, sample) => sum + sample.traces, 0)).toBe(
+      traces.filter(({ tie }) => tie < sampleBound(every)).length,
+    );
   }
   const totals = store.db.all(
     'SELECT channel, count(*) FROM summary JOIN shape ON shape.key = summary.shape GROUP BY 1',
@@ -330,4 +332,22 @@ test('states the error of each median of calls only if it comes from a sample', 
   const sampled = await edgesOf(40);
   expect(sampled.some(({ rankError = 1 }) => rankError < 1)).toBe(true);
   expect(sampled.filter((edge) => 'rankError' in edge)).toEqual(sampled.filter(({ medianUs }) => medianUs !== null));
+});
+
+test('reads the sample of a range that has moved only at its ends, and where a summary has changed', async () => {
+  using store = setUp(LATER);
+  store.append(RECORDS);
+  const decoded = vi.spyOn(store.parts.summaries, 'durations');
+  const costFrom = async (ms: number) => {
+    const query = { from: at(ms), to: at(ms + 30_000), bucketUs: 500_000 };
+    const fresh = new SqliteTraceSource(store.parts, (work) => store.db.read(work));
+    const expected = await new TraceStatistics(fresh).statistics(query);
+    decoded.mockClear();
+    expect(await new TraceStatistics(store.source).statistics(query)).toEqual(expected);
+    return decoded.mock.calls.length;
+  };
+  const first = await costFrom(0);
+  expect(await costFrom(500)).toBeLessThan(first / 3);
+  store.append(proposal(77, 15_000));
+  expect(await costFrom(500)).toBeLessThan(first / 3);
 });
