@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import { Registry } from 'prom-client';
-import { durationMs, type Options } from '#app/config/options.ts';
+import type { Options } from '#app/config/options.ts';
 import { hasSources } from '#app/config/options/collectorOptions.ts';
 import { createBacklogMetrics } from '#server/health/backlogMetrics.ts';
 import type { NetworkServerOptions } from '#server/options.ts';
@@ -25,6 +25,7 @@ import {
 } from './store/configuredStore.ts';
 import { IncidentKeeper } from './store/incidentKeeper.ts';
 import { keepsLines, linesPath } from './store/rawLogs.ts';
+import { retentionOptions } from './store/retentionOptions.ts';
 import { StoreUpkeep } from './store/storeUpkeep.ts';
 import { watchStore } from './store/storeWatch.ts';
 import type { MovableWork } from './threads/threads.ts';
@@ -74,8 +75,7 @@ export async function startNetwork(
   if (roles.collect && isReadOnly && hasSources(options)) {
     throw new StoreError('read_only', `${sqliteFileOf(options)} is read-only, so FTL cannot collect into it.`);
   }
-  const keepMs = options.retention === '' ? null : durationMs(options.retention);
-  const keepContentsMs = options.contentsRetention === '' ? null : durationMs(options.contentsRetention);
+  const retention = retentionOptions(options);
   let collector: MovableCollector | null = null;
   const store = await openConfiguredStore(options, { readOnly: isReadOnly, onReopened: () => collector?.restart() });
   const registry = new Registry();
@@ -95,7 +95,7 @@ export async function startNetwork(
     const plan = collects ? collectorPlan(options, store) : null;
     if (!isReadOnly) {
       const when = isSharedStore(options) ? { pollMs: SHARED_POLL_MS } : { once: !collects };
-      upkeep = new StoreUpkeep({ keepMs, keepContentsMs, ...when }, { store, logger, registry, incidents, onWritten });
+      upkeep = new StoreUpkeep({ ...retention, ...when }, { store, logger, registry, incidents, onWritten });
       const { summaries } = upkeep;
       collector = plan && (await MovableCollector.start(plan, { store, logger, summaries, onWritten }, registry));
     }
@@ -117,7 +117,7 @@ export async function startNetwork(
   // Separating restarts the collector, and standard input cannot be resumed.
   const canSeparate = collects && hasSources(options) && isFile && !options.logs.includes('-') && !staysMixed;
   const recreation = new RecreationWatch(store, logger, canSeparate);
-  const rules = { keepMs, keepContentsMs, masks: options.contentsMask };
+  const rules = { ...retention, masks: options.contentsMask };
   const endEarlierUpkeep =
     isFile && !isReadOnly ? startEarlierStoresUpkeep(sqliteFileOf(options)!, rules, logger) : null;
   const warnings = () => [...(otlpExport?.warnings() ?? []), ...masks.warnings(), ...recreation.warnings()];

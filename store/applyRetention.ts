@@ -6,8 +6,9 @@ import type { TraceStore } from './traceStore.ts';
 export async function applyRetention(
   store: Pick<TraceStore, 'append' | 'checkpoints' | 'dropBefore'>,
   time: string,
+  sumsTime?: string,
 ): ReturnType<TraceStore['dropBefore']> {
-  const dropped = await store.dropBefore(time);
+  const dropped = await store.dropBefore(time, sumsTime);
   const checkpoints = await withoutSamplesBefore(store, Date.parse(time));
   if (dropped.records > 0) {
     checkpoints.set(RETENTION_MARK, time);

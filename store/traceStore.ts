@@ -87,8 +87,9 @@ export interface StoreMaintenance {
   exportRecords(after: string | null, options?: { readonly limit?: number }): Promise<ExportPage>;
   /**
    * Retention: deletes traces, blocks, records and ended incidents older than `time` (ISO 8601). Keeps facts about the network, and the journal.
+   * @param sumsTime from this day on, `statistics` still counts the deleted traces. Only SQLite can do that
    */
-  dropBefore(time: string): Promise<{ readonly records: number; readonly traces: number }>;
+  dropBefore(time: string, sumsTime?: string): Promise<{ readonly records: number; readonly traces: number }>;
   /** Deletes the contents of transactions older than `time`, and nothing else. Returns their number. `dropBefore` deletes them too. */
   dropContentsBefore(time: string): Promise<number>;
   info(): Promise<StoreInfo>;

@@ -61,6 +61,8 @@ export interface Statistics {
     /** Of the median, as in `Percentiles`. */
     readonly rankError?: number;
   }[];
+  /** Transactions that retention has deleted. Each counts at the start of its hour, and has no durations or calls. Absent if there are none. */
+  readonly expired?: { readonly transactions: number; readonly from: string; readonly to: string };
   /** Contains the parts that the query names, and is absent if it names none. Most transactions first. */
   readonly breakdown?: {
     readonly function?: readonly FunctionFigures[];

@@ -58,6 +58,7 @@ const INHERITED: ReadonlySet<OptionKey> = new Set([
   ...(Object.keys(OTLP_EXPORT_OPTIONS) as OptionKey[]),
   'retention',
   'contentsRetention',
+  'sumsRetention',
 ]);
 /** These apply only to the top-level Elasticsearch cluster, so that no other cluster receives its credentials. */
 const CREDENTIALS: ReadonlySet<OptionKey> = new Set([

@@ -86,6 +86,10 @@ async function applyTo(archive: string, rules: DataRules, logger: Logger, signal
     if (keepMs !== null && untilOf(archive) < Date.now() - keepMs) {
       await endIncidents(store, untilOf(archive));
     }
+    if (rules.keepSumsMs != null) {
+      // Retention then waits for summaries, and nothing else computes them here.
+      await store.refresh();
+    }
     await dropExpired(rules, { store, logger });
   } finally {
     signal.removeEventListener('abort', close);

@@ -1,9 +1,11 @@
+import type { Options } from '#app/config/options.ts';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import { exampleContents, storedContents } from '#store/conformance/contentsSuite.ts';
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { openStore } from '#store/openStore.ts';
 import { startRetention } from './retention.ts';
+import { retentionOptions } from './retentionOptions.ts';
 
 it('deletes records that are older than the retention time, also those that arrive later', async () => {
   const store = await openStore('sqlite::memory:');
@@ -23,4 +25,29 @@ it('deletes contents by their own retention time, and keeps the records of their
   await expect.poll(() => store.hasContents()).toBe(false);
   expect((await store.info()).records).toBe(added);
   await store.close();
+});
+
+const optionsWith = (given: Partial<Options>) =>
+  retentionOptions({
+    store: 'sqlite::memory:',
+    retention: '1h',
+    contentsRetention: '',
+    sumsRetention: '36500d',
+    ...given,
+  } as Options);
+
+it('counts deleted transactions with a retention time for sums', async () => {
+  const store = await openStore('sqlite::memory:');
+  await store.append(exampleRecords());
+  await store.refresh();
+  const { states } = await store.statistics({});
+  onTestFinished(startRetention(optionsWith({}), { store, logger: pino({ level: 'silent' }) }));
+  await expect.poll(async () => (await store.traces({})).items.length).toBe(0);
+  expect((await store.statistics({})).states).toEqual(states);
+  await store.close();
+});
+
+it('refuses a retention time for sums with Elasticsearch, and one below that of records', () => {
+  expect(() => optionsWith({ store: 'elasticsearch:http://127.0.0.1:1/ftl' })).toThrow('needs a store in SQLite');
+  expect(() => optionsWith({ retention: '2d', sumsRetention: '1d' })).toThrow('shorter than --retention 2d');
 });

@@ -8,6 +8,8 @@ export interface RetentionOptions {
   readonly keepMs: number | null;
   /** The same for contents, which are never kept longer than their traces. */
   readonly keepContentsMs?: number | null;
+  /** The same for the counts of deleted transactions; null keeps none. */
+  readonly keepSumsMs?: number | null;
   /** Interval between two deletions in milliseconds (default: ten minutes). */
   readonly everyMs?: number;
 }
@@ -26,7 +28,7 @@ const ago = (ms: number): string => new Date(Date.now() - ms).toISOString();
  * @returns a function that stops it; a pending deletion ends when the store is closed
  */
 export function startRetention(
-  { keepMs, keepContentsMs = null, everyMs = RETENTION_EVERY_MS }: RetentionOptions,
+  { keepMs, keepContentsMs = null, keepSumsMs = null, everyMs = RETENTION_EVERY_MS }: RetentionOptions,
   { store, logger }: Modules,
 ): () => void {
   if (keepMs === null && keepContentsMs === null) {
@@ -36,21 +38,22 @@ export function startRetention(
   void repeatEvery(
     everyMs,
     ending.signal,
-    () => dropExpired({ keepMs, keepContentsMs }, { store, logger }),
+    () => dropExpired({ keepMs, keepContentsMs, keepSumsMs }, { store, logger }),
     (err) => logger.error({ err }, 'failed to delete old records, retrying later'),
   );
   return () => ending.abort();
 }
 
 export async function dropExpired(
-  { keepMs, keepContentsMs = null }: RetentionOptions,
+  { keepMs, keepContentsMs = null, keepSumsMs = null }: RetentionOptions,
   { store, logger }: Modules,
 ): Promise<void> {
   const contents = keepContentsMs === null ? 0 : await store.dropContentsBefore(ago(keepContentsMs));
   if (contents > 0) {
     logger.info({ records: contents }, 'deleted contents older than their retention time');
   }
-  const dropped = keepMs === null ? null : await applyRetention(store, ago(keepMs));
+  const sumsTime = keepSumsMs === null ? undefined : ago(Math.min(keepSumsMs, Date.now()));
+  const dropped = keepMs === null ? null : await applyRetention(store, ago(keepMs), sumsTime);
   if (dropped !== null && dropped.records > 0) {
     logger.info(dropped, 'deleted records older than the retention time');
   }

@@ -6,14 +6,9 @@ import type { StoreMaintenance, TraceStore } from '#store/traceStore.ts';
 import type { SummaryThread } from '../threads/threads.ts';
 import type { StoreAccess } from './configuredStore.ts';
 import type { IncidentKeeper } from './incidentKeeper.ts';
-import { startRetention } from './retention.ts';
+import { type RetentionOptions, startRetention } from './retention.ts';
 
-export interface UpkeepOptions extends SummaryLoopOptions {
-  /** Retention time in milliseconds; null for no limit. */
-  readonly keepMs: number | null;
-  /** The same for contents. */
-  readonly keepContentsMs?: number | null;
-}
+export type UpkeepOptions = SummaryLoopOptions & Omit<RetentionOptions, 'everyMs'>;
 
 interface Modules {
   readonly store: TraceStore;
@@ -44,16 +39,16 @@ export class StoreUpkeep {
   #moved: Pick<StoreMaintenance, 'refresh' | 'dropBefore' | 'dropContentsBefore' | 'close'> | null = null;
 
   constructor(
-    { keepMs, keepContentsMs = null, ...options }: UpkeepOptions,
+    { keepMs, keepContentsMs = null, keepSumsMs = null, ...options }: UpkeepOptions,
     { store, logger, registry, incidents, onWritten }: Modules,
   ) {
     const errors = createRefreshErrors(registry);
     const placed: Pick<TraceStore, 'append' | 'checkpoints' | 'dropBefore' | 'dropContentsBefore' | 'refresh'> = {
       append: (...values) => store.append(...values),
       checkpoints: (prefix) => store.checkpoints(prefix),
-      dropBefore: async (time) => {
+      dropBefore: async (time, sumsTime) => {
         await incidents.keep(time);
-        return (this.#moved ?? store).dropBefore(time);
+        return (this.#moved ?? store).dropBefore(time, sumsTime);
       },
       dropContentsBefore: (time) => (this.#moved ?? store).dropContentsBefore(time),
       refresh: async (how) => {
@@ -71,7 +66,7 @@ export class StoreUpkeep {
       },
     };
     this.summaries = new SummaryLoop(options, { store: placed, logger, onFailure: () => errors.inc() });
-    this.#endRetention = startRetention({ keepMs, keepContentsMs }, { store: placed, logger });
+    this.#endRetention = startRetention({ keepMs, keepContentsMs, keepSumsMs }, { store: placed, logger });
   }
 
   get isMoved(): boolean {
@@ -83,7 +78,7 @@ export class StoreUpkeep {
     await thread.call('open', network, store);
     this.#moved = {
       refresh: (how) => thread.call('refresh', network, how),
-      dropBefore: (time) => thread.call('dropBefore', network, time),
+      dropBefore: (time, sumsTime) => thread.call('dropBefore', network, time, sumsTime),
       dropContentsBefore: (time) => thread.call('dropContentsBefore', network, time),
       close: () => thread.call('close', network),
     };

@@ -13,7 +13,8 @@ const api = {
   },
   refresh: async (network: number, ...values: Parameters<TraceStore['refresh']>) =>
     stores.get(network)!.refresh(...values),
-  dropBefore: async (network: number, time: string) => stores.get(network)!.dropBefore(time),
+  dropBefore: async (network: number, time: string, sumsTime?: string) =>
+    stores.get(network)!.dropBefore(time, sumsTime),
   dropContentsBefore: async (network: number, time: string) => stores.get(network)!.dropContentsBefore(time),
   async close(network: number): Promise<void> {
     await stores.get(network)?.close();

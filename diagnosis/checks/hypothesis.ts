@@ -71,16 +71,22 @@ export function bestFit(fits: readonly (Fit | null)[]): Fit | null {
   return FITS.findLast((fit) => fits.includes(fit)) ?? null;
 }
 
+/** A crash loop absorbs thousands of outages, which would overflow the stack as nested calls. */
+const JOINED_FITS = new WeakMap<Hypothesis['fit'], readonly Hypothesis['fit'][]>();
+
 /** The incident with what another one would have had, which is only its consequence. */
 export function absorb(
   hypothesis: Hypothesis,
   consequence: Pick<Hypothesis, 'evidence' | 'fit' | 'nodes' | 'affectedNodes'>,
 ): Hypothesis {
+  const fits = (JOINED_FITS.get(hypothesis.fit) ?? [hypothesis.fit]).concat(consequence.fit);
+  const fit: Hypothesis['fit'] = (transaction) => bestFit(fits.map((one) => one(transaction)));
+  JOINED_FITS.set(fit, fits);
   return {
     ...hypothesis,
-    evidence: [...hypothesis.evidence, ...consequence.evidence],
-    affectedNodes: [...(hypothesis.affectedNodes ?? []), ...consequence.nodes, ...(consequence.affectedNodes ?? [])],
-    fit: (transaction) => bestFit([hypothesis.fit(transaction), consequence.fit(transaction)]),
+    evidence: hypothesis.evidence.concat(consequence.evidence),
+    affectedNodes: (hypothesis.affectedNodes ?? []).concat(consequence.nodes, consequence.affectedNodes ?? []),
+    fit,
   };
 }
 

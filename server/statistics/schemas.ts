@@ -119,6 +119,12 @@ export const Statistics = z.object({
         .optional(),
     }),
   ),
+  expired: z
+    .object({ transactions: z.int(), from: z.string(), to: z.string() })
+    .describe(
+      'Deleted transactions that `sumsRetention` still counts, each at the start of its hour. Durations, `edges`, nodes and stages lack them',
+    )
+    .optional(),
   /** Only with `by`. Most transactions first. */
   breakdown: z
     .object({

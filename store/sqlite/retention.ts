@@ -6,6 +6,8 @@ import { readCounter, writeCounter } from './counters.ts';
 import { IN_LIST } from './database.ts';
 import { dropDependences } from './dependences.ts';
 import { markSelected, NORMAL } from './dirty.ts';
+import { countExpired, type KeptSums } from './expired/countExpired.ts';
+import { dropExpiredDay } from './expired/expiredTables.ts';
 import { Expiry } from './expiry.ts';
 import { listedKeys } from './listedKeys.ts';
 import type { Parts } from './parts.ts';
@@ -21,6 +23,9 @@ const LONGEST_MS = 30;
 /** Pages released to the file system per step. */
 const PAGES = 2000;
 
+const WAITING_IN_BLOCK = 'SELECT 1 FROM member CROSS JOIN dirty ON dirty.tx = member.tx WHERE block = ?';
+const WAITING_FOR_FIRST = 'SELECT 1 FROM dirty WHERE tx = ?1 AND NOT EXISTS (SELECT 1 FROM summary WHERE tx = ?1)';
+
 type Candidate = readonly [base: number, key: number];
 const FIRST: Candidate = [-Infinity, 0];
 
@@ -35,6 +40,7 @@ export class Retention {
   #hasDroppedContents = false;
   /** Prefixes whose rows were examined and partly kept. */
   readonly #examined = new Set<string>();
+  #sums: KeptSums | null = null;
   records = 0;
   traces = 0;
 
@@ -49,6 +55,12 @@ export class Retention {
     const retention = new Retention(parts, before);
     retention.#afterContents = 'space';
     return retention;
+  }
+
+  /** Counts the traces that it deletes. Those that wait for their summaries stay until the next retention. */
+  keeping(sums: KeptSums | null): this {
+    this.#sums = sums;
+    return this;
   }
 
   /** Performs a step. Returns whether more steps are needed. After an error, a new retention continues. */
@@ -116,7 +128,7 @@ export class Retention {
     const expiry = new Expiry(this.#parts, this.#before);
     const candidates = this.#candidates('block');
     this.#visit(candidates, (block) => {
-      if (expiry.keepsBlock(block)) {
+      if (expiry.keepsBlock(block) || this.#awaitsSummary(WAITING_IN_BLOCK, block)) {
         return;
       }
       // A duplicate may be kept for its other block.
@@ -151,6 +163,9 @@ export class Retention {
         return;
       }
       const rows = ids.related(txId);
+      if (rows.some((row) => this.#awaitsSummary(WAITING_FOR_FIRST, row.key))) {
+        return;
+      }
       const { rows: expired, occurrences, traces } = expiry.of(rows);
       for (const one of occurrences) {
         this.#dropOccurrence(ids.row('shortened', one.channel, one.txId)!, one);
@@ -185,6 +200,10 @@ export class Retention {
   #candidates(table: 'block' | 'tx'): Candidate[] {
     const sql = `SELECT base, key FROM ${table} WHERE (base, key) > (?, ?) AND base < ? ORDER BY base, key LIMIT ?`;
     return this.#parts.db.all(sql, ...this.#after, this.#before, this.#chunk) as unknown as Candidate[];
+  }
+
+  #awaitsSummary(sql: string, key: number): boolean {
+    return this.#sums !== null && this.#parts.db.get(sql, key) !== undefined;
   }
 
   /** Visits as many rows as the step has time for. */
@@ -223,6 +242,9 @@ export class Retention {
   #drop(keys: string): void {
     const { db } = this.#parts;
     this.records += db.run(`DELETE FROM record WHERE tx ${IN_LIST}`, keys);
+    if (this.#sums !== null) {
+      countExpired(this.#parts, keys, this.#sums);
+    }
     this.#parts.counts.beforeDelete(keys);
     for (const table of ['summary', 'unsettled', 'read_basis', 'dirty']) {
       db.run(`DELETE FROM ${table} WHERE tx ${IN_LIST}`, keys);
@@ -232,6 +254,9 @@ export class Retention {
 
   #rest(): void {
     const { db } = this.#parts;
+    if (dropExpiredDay(db, this.#sums?.since ?? Infinity)) {
+      return;
+    }
     const ranges = db.all('DELETE FROM range_record WHERE time < ? RETURNING channel, first, last', this.#before);
     this.records += ranges.length;
     for (const [channel, first, last] of ranges as [number, number, number][]) {

@@ -15,6 +15,7 @@ import { SUMMARISE_ANEW } from './stale.ts';
 import { SUM_TABLES } from './sums/sumTables.ts';
 import { UNSEEN_EDGES } from './unusedEdges.ts';
 import { CHANGED_TIMES } from './sums/changedTimes.ts';
+import { EXPIRED_TABLES } from './expired/expiredTables.ts';
 
 /** `PRAGMA application_id` of a store, "FTLs", which distinguishes it from other SQLite databases. */
 const APPLICATION_ID = 0x46544c73;
@@ -155,6 +156,7 @@ const VERSION_8: readonly Addition[] = [
   CONTENTS_INDEX,
   SUM_TABLES,
   CHANGED_TIMES,
+  EXPIRED_TABLES,
   BEHAVIOUR_TABLE,
   ARRIVALS,
   DEPENDENCES,

@@ -4,6 +4,8 @@ import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { type Backend, storeOver } from '../core/answers.ts';
+import { NETWORK_RULES } from '../core/listings/networkRules.ts';
+import { retentionTime } from '../core/retention.ts';
 import type { Rows } from '../core/rows.ts';
 import type { Task } from '../core/task.ts';
 import { TraceStatistics } from '../core/statistics/traceStatistics.ts';
@@ -317,10 +319,12 @@ class SqliteBackend implements Backend {
     });
   }
 
-  async dropBefore(time: string): Promise<{ readonly records: number; readonly traces: number }> {
+  async dropBefore(time: string, sumsTime?: string): Promise<{ readonly records: number; readonly traces: number }> {
     // Without them, each step would read all transactions.
     await this.#repeat(Infinity, () => continueIndexes(this.#parts.db, HISTORY_INDEXES));
-    const dropped = await this.#drop(this.#do(() => new Retention(this.#parts, time)));
+    const sums =
+      sumsTime === undefined ? null : { since: retentionTime(sumsTime), nodes: await this.ask(NETWORK_RULES.nodes) };
+    const dropped = await this.#drop(this.#do(() => new Retention(this.#parts, time).keeping(sums)));
     this.#do(() => dropIncidents(this.#parts.db, time));
     return dropped;
   }

@@ -1,6 +1,5 @@
 import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
 import type { Contents } from '#trace/record/contents.ts';
-import { identityId } from '#trace/record/identity.ts';
 import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
 import type {
   KeyCounts,
@@ -42,7 +41,7 @@ import { VisibleIncidents } from './visibleIncidents.ts';
 import { VisibleNetwork } from './visibleNetwork.ts';
 import { VisibleReports } from './visibleReports.ts';
 import { HIDDEN_SPANS, spansSeenBy } from './visibleSpans.ts';
-import { isOwn, seenBy, type View } from '#trace/search/view.ts';
+import { isOwn, orderersOf, seenBy, type View } from '#trace/search/view.ts';
 
 type Journal = Pick<JournalStore, 'journal'>;
 
@@ -92,13 +91,7 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
   }
 
   async #readView(): Promise<View> {
-    const nodes = await this.#store.nodes();
-    const { organizations } = this.visibility;
-    const orderers = nodes
-      .filter(({ kind }) => kind === 'orderer')
-      // Without facts about a node, lists have only its name, but transactions have its whole identity.
-      .flatMap(({ id, msp }) => (msp === null ? (organizations ?? []).map((own) => identityId(own, id)) : [id]));
-    return { ...this.visibility, orderers };
+    return { ...this.visibility, orderers: orderersOf(await this.#store.nodes(), this.visibility.organizations) };
   }
 
   async traces(query: TraceQuery): Promise<Page<TraceSummary>> {

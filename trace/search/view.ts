@@ -1,3 +1,4 @@
+import { type Identity, identityId } from '../record/identity.ts';
 import type { TraceSummary } from '../trace.ts';
 import type { Visibility } from '../visibility.ts';
 import { mspIdOf, starterOf } from '../organizationOf.ts';
@@ -12,6 +13,13 @@ export interface View extends Visibility {
   /** IDs of all known orderers. */
   readonly orderers: readonly string[];
 }
+
+/** `View.orderers` for an account of these organisations. */
+export const orderersOf = (nodes: readonly Identity[], organizations: Visibility['organizations']): string[] =>
+  nodes
+    .filter(({ kind }) => kind === 'orderer')
+    // Without facts about a node, lists have only its name, but transactions have its whole identity.
+    .flatMap(({ id, msp }) => (msp === null ? (organizations ?? []).map((own) => identityId(own, id)) : [id]));
 
 /** The fields of a summary that decide what a view shows of it. */
 type Seen = Pick<

@@ -65,4 +65,11 @@ export const STORE_OPTIONS = {
     placeholder: '<duration>',
     meaning: 'Delete the contents of transactions older than this, and keep their traces. Empty: like `retention`.',
   }),
+  sumsRetention: option({
+    type: z.union([z.literal(''), Duration]),
+    fallback: '',
+    placeholder: '<duration>',
+    meaning:
+      'Keep hourly counts of the transactions that `retention` deletes for this long (SQLite). Empty: keep none.',
+  }),
 } as const;

@@ -36,11 +36,13 @@ export function figuresOf({ by = [], view }: StatisticsQuery, loaded: Loaded): O
   };
   return {
     bucketUs,
-    throughput: inTime(counts.states.rows).map(([bucket, states]) => ({
-      at: formatTime(bucket * bucketUs),
-      outcomes: recordOf(counts.outcomes.row(bucket)),
-      states: recordOf(states),
-    })),
+    throughput: inTime(counts.states.rows)
+      .filter(([, states]) => sumOf(states) > 0)
+      .map(([bucket, states]) => ({
+        at: formatTime(bucket * bucketUs),
+        outcomes: recordOf(counts.outcomes.row(bucket)),
+        states: recordOf(states),
+      })),
     outcomes: recordOf(counts.outcomes.totals()),
     states: recordOf(counts.states.totals()),
     latency: latencyOf(durations),
@@ -104,7 +106,7 @@ function nodesOf(calls: readonly Call[], durations: Durations) {
 function findingsOf({ counts, bucketUs }: Loaded): FindingFigures[] {
   return largest(sizesOf(counts.findingTimes), Infinity).map(([kind, total]) => {
     const [code, severity] = kind.split(' ') as [FindingCode, Finding['severity']];
-    const times = inTime(counts.findingTimes.row(kind));
+    const times = inTime(counts.findingTimes.row(kind)).filter(([, count]) => count > 0);
     return {
       code,
       severity,

@@ -2,7 +2,7 @@ import type { StatisticsQuery } from '#trace/statistics.ts';
 import type { ActivityTotals } from './activityTotals.ts';
 import type { DurationSample, SampleSize } from './durationSample.ts';
 import type { TimeRange } from './slices.ts';
-import type { TraceCounts } from './traceCounts.ts';
+import type { TraceCounts, TraceKind } from './traceCounts.ts';
 
 /** The traces that a question is about, apart from their time. */
 export type Selection = Pick<StatisticsQuery, 'channel' | 'view'>;
@@ -32,6 +32,22 @@ export interface SelectedTraces {
   /** Null if no trace of the range has a start time. */
   ends(range: TimeRange): Promise<Ends | null>;
   within(buckets: Buckets): Promise<TraceFigures>;
+  /** Only in a back end that counts the traces that retention deletes. */
+  expired?(range: TimeRange): Promise<ExpiredCounts>;
+  /** The traces among those that have a summary again. */
+  eachReread?(range: TimeRange, use: (trace: TimedCount) => void): Promise<void>;
+}
+
+export interface TimedCount {
+  readonly at: number;
+  readonly kind: TraceKind;
+  readonly count: number;
+}
+
+export interface ExpiredCounts {
+  readonly periodUs: number;
+  /** At the starts of their periods, ascending. */
+  readonly counts: readonly TimedCount[];
 }
 
 export interface TraceFigures {

@@ -4,11 +4,12 @@ import type { View } from '#trace/search/view.ts';
 import type { Activity, Statistics, StatisticsQuery } from '#trace/statistics.ts';
 import { durationsOf, SAMPLE, sampleSizeFor } from './durationSample.ts';
 import { figuresOf } from './figures.ts';
-import { bucketWidth, rangeOf } from './slices.ts';
-import type { TraceSource } from './traceSource.ts';
+import { bucketAt, bucketWidth, rangeOf } from './slices.ts';
+import type { Ends, ExpiredCounts, TraceSource } from './traceSource.ts';
 
 /** Number of questions whose answers are kept. */
 const MAX_ANSWERS = 32;
+const NONE_EXPIRED: ExpiredCounts = { periodUs: 0, counts: [] };
 
 interface Kept<Value> {
   readonly version: string;
@@ -30,23 +31,38 @@ export class TraceStatistics {
   /** @throws StoreError `invalid_query` */
   async statistics(query: StatisticsQuery): Promise<Statistics> {
     return this.#answer(['statistics', query], async () => {
-      const { traces, ends, bucketUs } = await this.#select(query);
+      const { selected, range, ends: stored } = await this.#select(query);
+      // Before the summaries, so that a trace that is deleted meanwhile does not count twice.
+      const expired = (await selected.expired?.(range)) ?? NONE_EXPIRED;
+      const ends = endsWith(stored, expired);
+      const bucketUs = bucketWidth(query, ends?.first ?? null, ends?.last ?? null);
+      const traces = await selected.within({ range, ends: stored, bucketUs });
       const counts = await traces.counts();
       const size = sampleSizeFor(counts, this.#exactUpTo);
       const samples = await traces.samples(size);
       const sampled = samples.reduce((sum, sample) => sum + sample.traces, 0);
       const weight = size.every === 1 ? 1 : counts.traces / Math.max(1, sampled);
+      expired.counts.forEach(({ at, kind, count }) => counts.addTraces(bucketAt(at, bucketUs), kind, count));
+      await selected.eachReread?.(range, ({ at, kind, count }) =>
+        counts.addTraces(bucketAt(at, bucketUs), kind, -count),
+      );
       return {
         from: query.from ?? (ends && formatTime(ends.first)),
         to: query.to ?? (ends && formatTime(ends.last)),
         ...figuresOf(query, { bucketUs, counts, durations: durationsOf(samples, size, weight) }),
+        ...noteOf(expired),
       };
     });
   }
 
   async activity(view?: View): Promise<Activity> {
     return this.#answer(['activity', view], async () => {
-      const { traces } = await this.#select(view === undefined ? {} : { view });
+      const { selected, range, ends } = await this.#select(view === undefined ? {} : { view });
+      const traces = await selected.within({
+        range,
+        ends,
+        bucketUs: bucketWidth({}, ends?.first ?? null, ends?.last ?? null),
+      });
       return (await traces.activity()).result();
     });
   }
@@ -71,7 +87,18 @@ export class TraceStatistics {
     const { channel, view } = query;
     const selected = await this.#source.select({ ...(channel !== undefined && { channel }), ...(view && { view }) });
     const ends = await selected.ends({ ...range, from: Math.max(0, range.from) });
-    const bucketUs = bucketWidth(query, ends?.first ?? null, ends?.last ?? null);
-    return { traces: await selected.within({ range, ends, bucketUs }), ends, bucketUs };
+    return { selected, range, ends };
   }
+}
+
+function endsWith(stored: Ends | null, { counts }: ExpiredCounts): Ends | null {
+  const times = [stored?.first, stored?.last, counts[0]?.at, counts.at(-1)?.at].filter((time) => time !== undefined);
+  return times.length === 0 ? null : { first: Math.min(...times), last: Math.max(...times) };
+}
+
+function noteOf({ counts, periodUs }: ExpiredCounts): Pick<Statistics, 'expired'> {
+  const transactions = counts.reduce((sum, { count }) => sum + count, 0);
+  return transactions === 0
+    ? {}
+    : { expired: { transactions, from: formatTime(counts[0]!.at), to: formatTime(counts.at(-1)!.at + periodUs) } };
 }

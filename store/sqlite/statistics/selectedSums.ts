@@ -1,7 +1,7 @@
 import { predicateOf } from '#trace/search/predicate.ts';
 import { seenBy } from '#trace/search/view.ts';
 import { conditionOf } from '../../core/searchQuery.ts';
-import type { ActivityTotals, Tally } from '../../core/statistics/activityTotals.ts';
+import { type ActivityTotals, addTally, type Tally } from '../../core/statistics/activityTotals.ts';
 import { bucketAt, type TimeRange } from '../../core/statistics/slices.ts';
 import { TraceCounts } from '../../core/statistics/traceCounts.ts';
 import type { Buckets, Selection } from '../../core/statistics/traceSource.ts';
@@ -27,7 +27,7 @@ export class SelectedSums {
   readonly #unsettled: UnsettledTimes;
   readonly #kept: KeptFigures;
   readonly #step: number;
-  readonly #selectsChannel: (channel: string) => boolean;
+  readonly selectsChannel: (channel: string) => boolean;
   /** By the key of an audience. */
   readonly #selected = new Map<string, boolean>();
   readonly #kinds = new Map<string, SummedKind>();
@@ -40,7 +40,7 @@ export class SelectedSums {
     this.#step = step;
     const { channel: asked, view } = selection;
     const isAsked = predicateOf(conditionOf(asked === undefined ? {} : { channel: asked }));
-    this.#selectsChannel = (channel) => isAsked({ channel }) && (view?.channels?.includes(channel) ?? true);
+    this.selectsChannel = (channel) => isAsked({ channel }) && (view?.channels?.includes(channel) ?? true);
   }
 
   /** @param withDuration whether the caller needs `hasDuration` */
@@ -59,7 +59,11 @@ export class SelectedSums {
         counts.addTraces(bucketAt(range.from, buckets.bucketUs), kind, count);
       }
     }
-    return addCalls(counts, yield* this.#read('calls', buckets.range));
+    const calls = new Map<string, Tally>();
+    for (const range of stablePartsOf(buckets)) {
+      (yield* this.#read('calls', range)).forEach((tally, term) => addTally(calls, term, tally));
+    }
+    return addCalls(counts, calls);
   }
 
   *activity(range: TimeRange): Steps<ActivityTotals> {
@@ -80,7 +84,7 @@ export class SelectedSums {
         null,
       summaries: (piece) =>
         eachSummary(db, this.#currentSummaries(piece), withDuration, (row) => {
-          if (this.#selectsShape(row.shape)) {
+          if (this.selectsShape(row.shape)) {
             meanings.count(sum, measure, row);
           }
         }),
@@ -101,7 +105,7 @@ export class SelectedSums {
     const sql = `SELECT audience, channel, ${measure} FROM period_sum WHERE width = ? AND start = ? AND audience ${isWhole ? '=' : '>'} ${WHOLE}`;
     const rows = this.#parts.db.all(sql, width, start) as [number, string, StoredSum][];
     const selected = rows.filter(([shape, channel]) =>
-      isWhole ? this.#selectsChannel(channel) : this.#selectsShape(shape),
+      isWhole ? this.selectsChannel(channel) : this.selectsShape(shape),
     );
     return rows.length === 0 ? null : selected.map(([, , stored]) => stored);
   }
@@ -118,7 +122,7 @@ export class SelectedSums {
     };
   }
 
-  #selectsShape(shape: number): boolean {
+  selectsShape(shape: number): boolean {
     if (selectsAll(this.#selection)) {
       return true;
     }
@@ -127,7 +131,7 @@ export class SelectedSums {
     if (isSelected === undefined) {
       const { view } = this.#selection;
       isSelected =
-        this.#selectsChannel(channel) && (view === undefined || seenBy(view, this.#parts.shapes.shape(shape)) !== null);
+        this.selectsChannel(channel) && (view === undefined || seenBy(view, this.#parts.shapes.shape(shape)) !== null);
       this.#selected.set(key, isSelected);
     }
     return isSelected;
@@ -144,4 +148,21 @@ export function* rangesOf({ range, ends, bucketUs }: Buckets): Generator<TimeRan
       yield { from: Math.max(range.from, from), to: Math.min(range.to, from + bucketUs) };
     }
   }
+}
+
+/** Minutes. Each divides the next, and they include the widths of sums, so that parts need no more sums than the whole. */
+const PART_WIDTHS = [5, 20, 60, 360, 1440, 7200, 43_200].map((minutes) => minutes * 60_000_000);
+
+/** Narrow at both ends of a range and wide in its middle, so that most stay the same while it moves. */
+function stablePartsOf({ range, ends }: Buckets): TimeRange[] {
+  const cuts: number[] = [];
+  if (ends !== null) {
+    const { first, last } = ends;
+    for (let at = Math.ceil(first / PART_WIDTHS[0]!) * PART_WIDTHS[0]!; at <= last; ) {
+      cuts.push(at);
+      const width = PART_WIDTHS.findLast((one) => at % one === 0 && at + one <= last) ?? Infinity;
+      at = width === PART_WIDTHS.at(-1) ? last - (last % width) : at + width;
+    }
+  }
+  return [range.from, ...cuts].map((from, n) => ({ from, to: cuts[n] ?? range.to }));
 }

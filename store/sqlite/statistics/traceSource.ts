@@ -6,6 +6,7 @@ import { conditionOf } from '../../core/searchQuery.ts';
 import { rangeOf, type TimeRange } from '../../core/statistics/slices.ts';
 import { increase, recordOf } from '../../core/statistics/traceCounts.ts';
 import type { Ends, SelectedTraces, Selection, TraceSource } from '../../core/statistics/traceSource.ts';
+import { eachReread, readExpired } from '../expired/readExpired.ts';
 import type { Parts } from '../parts.ts';
 import { advance, BY_START, STEP, type Steps } from '../sums/steps.ts';
 import { isOfSample, sampleMatches } from './sampleMatches.ts';
@@ -46,6 +47,8 @@ export class SqliteTraceSource implements TraceSource {
     return {
       ends: async (range) =>
         selectsAll(selection) ? this.#read(() => this.#endsOfAll(range)) : this.#endsOf(sums, range),
+      expired: async (range) => this.#run(readExpired(this.#parts, selection, sums, range)),
+      eachReread: async (range, use) => this.#run(eachReread(this.#parts, sums, range, use)),
       within: async (buckets) => ({
         counts: async () => this.#run(sums.counts(buckets)),
         samples: async (size) =>

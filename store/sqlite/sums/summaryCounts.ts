@@ -1,6 +1,7 @@
 import { sampleBound } from '../../core/statistics/durationSample.ts';
 import { widenBlockPeriods } from '../blockPeriods.ts';
 import { type Database, IN_LIST } from '../database.ts';
+import { noteReread } from '../expired/expiredTables.ts';
 import { noteChangedTimes } from './changedTimes.ts';
 import { BY_START } from './steps.ts';
 import { DEPTHS, type Level, MIN_DEPTH, periodStart } from './sumTables.ts';
@@ -89,6 +90,7 @@ export class SummaryCounts {
 
   #change(keys: string, sign: 1 | -1, changeSample: string): void {
     const db = this.#db;
+    noteReread(db, keys, sign);
     const channels = db.all(
       `SELECT channel, count(*), json_group_array(started), json_group_array(tx) FILTER (WHERE tie < ${sampleBound(2 ** MIN_DEPTH)})
        FROM summary CROSS JOIN shape ON shape.key = summary.shape WHERE ${CHANGED} GROUP BY channel`,

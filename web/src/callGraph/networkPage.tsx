@@ -42,6 +42,7 @@ import { TimeSlider } from './timeSlider.tsx';
 import { usePicture } from './usePicture.ts';
 import { usePlay } from './usePlay.ts';
 import { SampleNote } from '../shared/parts/sampleNote.tsx';
+import { ExpiredNote } from '../shared/parts/expiredNote.tsx';
 import './network.css';
 
 /**
@@ -340,6 +341,7 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
           )}
         </section>
       )}
+      <ExpiredNote expired={shown.data?.statistics.expired} />
       <SampleNote of={edges ?? []} />
     </div>
   );

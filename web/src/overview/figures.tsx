@@ -5,6 +5,7 @@ import type { Status } from '../shared/api/types.ts';
 import { periodReportPath } from '../shared/model/paths.ts';
 import { formatMinute, isoOf } from '../shared/model/time.ts';
 import { networkAddress } from '../shared/fleet/networkAddress.ts';
+import { ExpiredNote } from '../shared/parts/expiredNote.tsx';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { useKept } from '../shared/parts/useKept.ts';
 import { AgainstChoice } from '../shared/range/againstChoice.tsx';
@@ -62,8 +63,9 @@ export function Figures({ status, now, isWall }: Props) {
     );
   }
   const { oldest, newest } = recorded.data;
+  const counted = [figures, before.data].flatMap((one) => one?.statistics.expired ?? []);
   const observed = {
-    from: oldest,
+    from: Math.min(oldest, ...counted.map(({ from }) => Date.parse(from))),
     to: status.about === 'now' ? now : Math.max(newest, Date.parse(status.at ?? '') || 0),
   };
   const shown = { current: figures, before: before.data, against, observed };
@@ -85,6 +87,7 @@ export function Figures({ status, now, isWall }: Props) {
       {(isEmpty || (range.kind === 'recording' && status.about === 'now')) && (
         <RangeNote range={range} recorded={recorded.data} />
       )}
+      <ExpiredNote expired={figures.statistics.expired} />
       <div className="tiles">
         <FigureTiles {...shown} hasIncident={status.state === 'incident'} />
       </div>

@@ -35,6 +35,7 @@ import { NetworkPart } from './networkPart.tsx';
 import { useFigures, useLastBlocks, useReportedIncidents } from './reportQueries.ts';
 import { reportsTexts } from './texts.ts';
 import { FailuresPart, TransactionsPart } from './transactionsPart.tsx';
+import { ExpiredNote } from '../shared/parts/expiredNote.tsx';
 import './reports.css';
 
 /** `/reports/period?from=2026-09-01&to=2026-09-30`, and `/reports/organizations/:msp` for what one organisation did. */
@@ -154,10 +155,11 @@ function Report({ msp, period, recorded }: ReportProps) {
           {period.from < completeFrom &&
             `${text('incomplete', { time: seconds(Math.ceil(completeFrom / 1000) * 1000) })} `}
           {unknown > 0 && `${text('someUnknown', { count: unknown })} `}
-          {period.to <= recorded.oldest && `${text('nothingCollected')} `}
+          {period.to <= recorded.oldest && figures.data.expired === undefined && `${text('nothingCollected')} `}
           {unattributed > 0 && `${text('unattributed', { count: unattributed })} `}
           {text(`all_${worstOf(own)}`)} {gapsIn(nodes.data.items, period).length > 0 && text('someGaps')}
         </p>
+        <ExpiredNote expired={figures.data.expired} isOfOrganization={msp !== null} />
       </ReportHead>
       <ReportPart title={changesTexts.text('title')}>
         <ChangesSummary list={changes.data} hasRange />

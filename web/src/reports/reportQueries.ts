@@ -26,6 +26,7 @@ export interface Figures {
   readonly latency: Pick<Statistics['latency']['total'], 'p50' | 'p95' | 'rankError'>;
   /** Transactions that the organisation endorsed; null in a report of all. */
   readonly endorsed: Count | null;
+  readonly expired: Statistics['expired'];
 }
 
 export const conditionsOf = ({ from, to }: TimeWindow, msp: string | null) => ({
@@ -62,6 +63,7 @@ export function useFigures(period: TimeWindow, msp: string | null) {
           states: all.states,
           latency: all.latency.total,
           endorsed: null,
+          expired: all.expired,
         };
       }
       const own = organizations.find((one) => one.msp === msp);
@@ -79,6 +81,7 @@ export function useFigures(period: TimeWindow, msp: string | null) {
         states: own?.states ?? {},
         latency: own?.latency.total ?? { p50: null, p95: null },
         endorsed: await count({ endorsedBy: startedBy }),
+        expired: all.expired,
       };
     },
   });

@@ -1,12 +1,23 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ApiError } from '../api/client.ts';
+import { type ApiError, getJson, paths } from '../api/client.ts';
 import { startOf } from '../api/recorded.ts';
+import type { Statistics } from '../api/types.ts';
 import { type Recorded, readRecorded } from './pageRange.ts';
 
 /** When the oldest and the newest transaction started; null if there are none. */
 export function useRecorded() {
   return useQuery<Recorded | null, ApiError>({
     queryKey: ['newest', 'recorded'],
-    queryFn: ({ signal }) => readRecorded((order, conditions) => startOf(order, conditions, signal), Date.now()),
+    queryFn: async ({ signal }) =>
+      (await readRecorded((order, conditions) => startOf(order, conditions, signal), Date.now())) ??
+      readExpired(signal),
   });
+}
+
+/** Retention may have left only sums. */
+async function readExpired(signal: AbortSignal): Promise<Recorded | null> {
+  const { expired } = await getJson<Statistics>(paths.statistics({}), signal);
+  return expired === undefined
+    ? null
+    : { oldest: Date.parse(expired.from), newest: Date.parse(expired.to) - 1, firstRecent: null };
 }

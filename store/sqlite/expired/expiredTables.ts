@@ -1,0 +1,44 @@
+import type { Addition } from '../addition.ts';
+import { type Database, IN_LIST } from '../database.ts';
+
+const tables = (schema: 'main' | 'temp') => `
+-- How many traces of each kind retention has deleted, by the hour of their start (ExpiredKind).
+CREATE TABLE ${schema}.expired_sum (start INTEGER NOT NULL, channel TEXT NOT NULL, kinds NOT NULL, PRIMARY KEY (start, channel));
+-- Which traces these are, so that none is counted twice. tie: as in summary, 48 bits of a hash of the ID.
+CREATE TABLE ${schema}.expired_trace (day INTEGER NOT NULL, tie INTEGER NOT NULL, PRIMARY KEY (day, tie)) WITHOUT ROWID;
+-- The summaries of those among them that were read again.
+CREATE TABLE ${schema}.reread (started INTEGER NOT NULL, tx INTEGER NOT NULL, PRIMARY KEY (started, tx)) WITHOUT ROWID;
+`;
+
+export const EXPIRED_TABLES: Addition = { name: 'expired_sum', create: tables('main'), substitute: tables('temp') };
+
+export const HOUR_US = 3_600_000_000;
+export const DAY_US = 24 * HOUR_US;
+
+/** Logs and blocks may give a transaction different starts. They are as close as the records of a shortened ID. */
+const NEAR_DAYS = [-3, -2, -1, 0, 1, 2, 3].map((days) => `summary.started / ${DAY_US} + ${days}`).join();
+/** A condition on `summary`. */
+export const IS_COUNTED = `EXISTS (SELECT 1 FROM expired_trace WHERE day IN (${NEAR_DAYS}) AND expired_trace.tie = summary.tie)`;
+
+/** Keeps `reread` true after summaries were inserted (1), or before they are deleted (-1). @param keys of `tx`, as JSON */
+export function noteReread(db: Database, keys: string, sign: 1 | -1): void {
+  const changed = `SELECT started, tx FROM summary WHERE tx ${IN_LIST}`;
+  if (sign === 1 && db.get('SELECT 1 FROM expired_trace') !== undefined) {
+    db.run(`INSERT OR IGNORE INTO reread ${changed} AND ${IS_COUNTED}`, keys);
+  } else if (sign === -1 && db.get('SELECT 1 FROM reread') !== undefined) {
+    db.run(`DELETE FROM reread WHERE (started, tx) IN (${changed})`, keys);
+  }
+}
+
+/** Deletes the oldest day before a time, with all that it knows. Returns whether there was one. Requires a write transaction. */
+export function dropExpiredDay(db: Database, before: number): boolean {
+  const day = db.get('SELECT min(day) FROM expired_trace')?.[0] as number | null;
+  if (day === null || (day + 1) * DAY_US > before) {
+    return false;
+  }
+  db.run('DELETE FROM expired_sum WHERE start < ?', (day + 1) * DAY_US);
+  db.run('DELETE FROM expired_trace WHERE day = ?', day);
+  const sql = `DELETE FROM reread WHERE started < ? AND NOT EXISTS (SELECT 1 FROM summary WHERE tx = reread.tx AND ${IS_COUNTED})`;
+  db.run(sql, (day + 4) * DAY_US);
+  return true;
+}

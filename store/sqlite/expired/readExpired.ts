@@ -1,0 +1,59 @@
+import { getOrMake } from '#base/getOrMake.ts';
+import type { TimeRange } from '../../core/statistics/slices.ts';
+import type { ExpiredCounts, Selection, TimedCount } from '../../core/statistics/traceSource.ts';
+import { type StoredSum, Sum } from '../../core/sums/sum.ts';
+import type { Parts } from '../parts.ts';
+import type { SelectedSums } from '../statistics/selectedSums.ts';
+import { TERM_WORK } from '../sums/coverRange.ts';
+import { IN_RANGE, piecesOf, type Steps } from '../sums/steps.ts';
+import type { ExpiredKind } from './countExpired.ts';
+import { HOUR_US } from './expiredTables.ts';
+
+const HOURS = `(SELECT start AS started, channel, kinds FROM expired_sum) WHERE ${IN_RANGE}`;
+const HOURS_AT_ONCE = 100;
+const ROW_WORK = 50;
+const TRACES_AT_ONCE = 2000;
+
+/** The counts of the hours that begin in a range. */
+export function* readExpired(
+  { db }: Parts,
+  { view }: Selection,
+  sums: SelectedSums,
+  range: TimeRange,
+): Steps<ExpiredCounts> {
+  const kinds = new Map<string, ExpiredKind>();
+  const counts: TimedCount[] = [];
+  for (const { from, to } of piecesOf(db, HOURS, range, HOURS_AT_ONCE)) {
+    const rows = db.all(`SELECT * FROM ${HOURS} ORDER BY started`, from, to) as [number, string, StoredSum][];
+    for (const [at, , stored] of rows.filter(([, channel]) => sums.selectsChannel(channel))) {
+      const sum = new Sum();
+      yield ROW_WORK + TERM_WORK * sum.addStored(stored);
+      for (const [term, { count }] of sum.tallies()) {
+        const kind = getOrMake(kinds, term, () => JSON.parse(term) as ExpiredKind);
+        if (view?.organizations?.some((msp) => kind.shownTo.includes(msp)) ?? true) {
+          counts.push({ at, kind, count });
+        }
+      }
+    }
+  }
+  return { periodUs: HOUR_US, counts };
+}
+
+/** Calls `use` for each selected summary that `expired_sum` counts already. */
+export function* eachReread(
+  parts: Parts,
+  sums: SelectedSums,
+  range: TimeRange,
+  use: (trace: TimedCount) => void,
+): Steps {
+  const reread = `reread WHERE ${IN_RANGE}`;
+  const sql = `SELECT summary.started, coalesce(unsettled.shape, summary.shape) FROM summary
+    LEFT JOIN unsettled ON unsettled.tx = summary.tx AND until > ? WHERE summary.tx IN (SELECT tx FROM ${reread})`;
+  for (const { from, to } of piecesOf(parts.db, reread, range, TRACES_AT_ONCE)) {
+    const rows = parts.db.all(sql, parts.now(), from, to) as [number, number][];
+    for (const [at, shape] of rows.filter(([, key]) => sums.selectsShape(key))) {
+      use({ at, kind: parts.meanings.kindOf(shape), count: 1 });
+    }
+    yield TERM_WORK * rows.length;
+  }
+}
