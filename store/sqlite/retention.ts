@@ -23,8 +23,8 @@ const LONGEST_MS = 30;
 /** Pages released to the file system per step. */
 const PAGES = 2000;
 
-const WAITING_IN_BLOCK = 'SELECT 1 FROM member CROSS JOIN dirty ON dirty.tx = member.tx WHERE block = ?';
-const WAITING_FOR_FIRST = 'SELECT 1 FROM dirty WHERE tx = ?1 AND NOT EXISTS (SELECT 1 FROM summary WHERE tx = ?1)';
+const WAITING_IN_BLOCK = 'SELECT dirty.tx FROM member CROSS JOIN dirty ON dirty.tx = member.tx WHERE block = ?';
+const WAITING_FOR_FIRST = 'SELECT tx FROM dirty WHERE tx = ?1 AND NOT EXISTS (SELECT 1 FROM summary WHERE tx = ?1)';
 
 type Candidate = readonly [base: number, key: number];
 const FIRST: Candidate = [-Infinity, 0];
@@ -40,6 +40,8 @@ export class Retention {
   #hasDroppedContents = false;
   /** Prefixes whose rows were examined and partly kept. */
   readonly #examined = new Set<string>();
+  /** Keys of duplicates that are dirty only because one of their blocks was deleted. */
+  readonly #marked = new Set<unknown>();
   #sums: KeptSums | null = null;
   records = 0;
   traces = 0;
@@ -135,6 +137,9 @@ export class Retention {
       const duplicates = `SELECT own.tx FROM member AS own CROSS JOIN member AS other ON other.tx = own.tx
         WHERE own.block = ?1 AND other.block <> ?1`;
       markSelected(db, this.#parts.now(), NORMAL, duplicates, block);
+      if (this.#sums !== null) {
+        db.all(duplicates, block).forEach(([tx]) => this.#marked.add(tx));
+      }
       this.records += db.run('DELETE FROM block_record WHERE block = ?', block);
       db.run('DELETE FROM member WHERE block = ?', block);
       db.run('DELETE FROM tx_list WHERE block = ?', block);
@@ -203,7 +208,7 @@ export class Retention {
   }
 
   #awaitsSummary(sql: string, key: number): boolean {
-    return this.#sums !== null && this.#parts.db.get(sql, key) !== undefined;
+    return this.#sums !== null && this.#parts.db.all(sql, key).some(([tx]) => !this.#marked.has(tx));
   }
 
   /** Visits as many rows as the step has time for. */
