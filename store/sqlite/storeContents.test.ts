@@ -40,8 +40,9 @@ function refresh(): void {
 }
 
 function contents(): string {
+  // The rows of changed_time depend on how many steps retention takes.
   const tables = db.all(
-    "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name",
+    "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name <> 'changed_time' ORDER BY name",
   );
   return tables
     .map(([name]) => {
