@@ -74,11 +74,12 @@ test('an extended network has the answers and effects of one built from all fact
   fc.assert(property, { numRuns: Number(process.env['TEST_RUNS'] ?? 8), endOnFailure: true });
 });
 
+const round = (n: number) =>
+  factsAt(n * 600_000, 1, 12 + 4 * n)
+    .slice(5, -1)
+    .map(record);
+
 test('a restart, an election and a renewed certificate read no old facts again', () => {
-  const round = (n: number) =>
-    factsAt(n * 600_000, 1, 12 + 4 * n)
-      .slice(5, -1)
-      .map(record);
   let reads = 0;
   const old = round(0).map(({ id, record: fact }) => ({
     id,
