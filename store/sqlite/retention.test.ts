@@ -38,7 +38,10 @@ afterEach(() => {
 
 /** The rows of each table, but for what says when they were last looked at. */
 function rowsOf({ db }: Parts): Record<string, unknown> {
-  const tables = db.all("SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'").flat();
+  // changed_time has a row for each step.
+  const tables = db
+    .all("SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name <> 'changed_time'")
+    .flat();
   return Object.fromEntries(tables.map((name) => [name, db.all(`SELECT * FROM ${name as string}`)]));
 }
 
