@@ -92,6 +92,7 @@ class SqliteBackend implements Backend {
   readonly #file: FollowedFile;
   readonly #clock: (() => number) | undefined;
   #made: OfDatabase | null = null;
+  #counting: Promise<unknown> | null = null;
 
   constructor(path: string, options: SqliteStoreOptions = {}) {
     const { clock, onReopened = () => {} } = options;
@@ -128,9 +129,16 @@ class SqliteBackend implements Backend {
     };
   }
 
-  /** Lets other work run while the traces of an earlier format are counted. */
+  /** Lets other work run while the traces of an earlier format are counted. Waits only for the first count, because the verdict asks too. */
   async prepareTotals(): Promise<void> {
-    await this.#repeat(Infinity, () => this.#parts.counts.prepareTotals());
+    const { counts } = this.#do(() => this.#parts);
+    // The question itself reports a store that fails.
+    this.#counting ??= this.#repeat(Infinity, () => !counts.isComplete() && counts.scan.step())
+      .catch(() => {})
+      .finally(() => (this.#counting = null));
+    if (!counts.scan.isReused) {
+      await this.#counting;
+    }
   }
 
   async append(records: readonly StoredRecord[], checkpoints?: ReadonlyMap<string, string>): Promise<AppendResult> {

@@ -16,12 +16,12 @@ const startsOf = (some: readonly number[], width: number) => [...new Set(some.ma
 /** Keeps the tables of sumTables.ts true to the table `summary`. Whatever inserts or deletes summaries tells it in the same transaction. */
 export class SummaryCounts {
   readonly levels: readonly Level[];
+  readonly scan: TotalsScan;
   readonly #db: Database;
-  readonly #scan: TotalsScan;
 
   constructor(db: Database, levels: readonly Level[]) {
     this.#db = db;
-    this.#scan = new TotalsScan(db);
+    this.scan = new TotalsScan(db);
     this.levels = levels;
   }
 
@@ -66,16 +66,11 @@ export class SummaryCounts {
     this.afterInsert(keys);
   }
 
-  /** Returns whether more calls are needed before `byChannel` and `total` answer at once. */
-  prepareTotals(): boolean {
-    return !this.isComplete() && this.#scan.step();
-  }
-
   /** Number of traces by the key of their channel. */
   byChannel(): Map<number, number> {
     return this.isComplete()
       ? new Map(this.#db.all('SELECT channel, traces FROM channel_total') as [number, number][])
-      : this.#scan.byChannel();
+      : this.scan.byChannel();
   }
 
   total(): number {

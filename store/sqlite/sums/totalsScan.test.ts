@@ -21,6 +21,9 @@ test('counts the traces of each channel in steps, and reuses only a long count',
   expect(totals()).toEqual(['30 60', '30 60']);
   db.exec('DELETE FROM summary WHERE tx = 1');
   expect(totals()).toEqual(['30 60', '29 60']);
+  expect(long.step()).toBe(false);
   now.mockReturnValue(1);
+  expect([long.step(), totals()]).toEqual([true, ['30 60', '29 60']]);
+  while (long.step()) {}
   expect(totals()).toEqual(['29 60', '29 60']);
 });

@@ -13,7 +13,7 @@ const NEXT = `SELECT shape, started FROM summary INDEXED BY summary_shape WHERE 
 const COUNT = `SELECT channel, sum(n) FROM (SELECT shape, count(*) AS n FROM summary INDEXED BY summary_shape
   WHERE (shape, started) > (?, ?) AND (shape, started) <= (?, ?) GROUP BY shape) CROSS JOIN shape ON shape.key = shape GROUP BY 1`;
 
-/** Counts the traces of each channel while `channel_total` lacks those of an earlier format. Concurrent questions share its steps. */
+/** Counts the traces of each channel while `channel_total` lacks those of an earlier format. */
 export class TotalsScan {
   readonly #db: Database;
   readonly #step: number;
@@ -25,7 +25,12 @@ export class TotalsScan {
     this.#step = step;
   }
 
-  /** Returns whether more steps are needed before `byChannel` answers at once. */
+  /** Whether the last count was long, and so answers until `step` has finished the next one. */
+  get isReused(): boolean {
+    return this.#last.validUntil > -Infinity;
+  }
+
+  /** Returns whether more steps are needed. */
   step(): boolean {
     if (performance.now() < this.#last.validUntil) {
       return false;
@@ -45,7 +50,7 @@ export class TotalsScan {
 
   /** By the key of the channel. */
   byChannel(): Totals {
-    while (this.step()) {}
+    while (!this.isReused && this.step()) {}
     return this.#last.totals;
   }
 }
