@@ -23,7 +23,11 @@ async function pushing(options: Partial<AlertPushOptions>, tls?: Parameters<type
     });
   }, tls);
   onTestFinished(() => destination[Symbol.asyncDispose]());
-  const succession = { isReplaced: false, isUndecided: false, lookForSigns: vi.fn(async () => {}) };
+  const succession = {
+    isReplaced: false,
+    isUndecided: false,
+    lookForSigns: vi.fn<() => Promise<void>>(async () => {}),
+  };
   const push = new AlertPush(
     { urls: [`${destination.url.href}secret`], format: 'webhook', network: null, pageUrl: '', ...options },
     {
