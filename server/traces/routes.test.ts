@@ -47,7 +47,7 @@ describe('GET /api/v1/traces', () => {
       ids.flatMap((id) => endorsed(id, CHANNEL, '10')),
       replacing({
         partialTraces: async () => ({ items: [], next: 'rest', searchedTo: 1_000_000 }),
-        partialCount: async () => ({ count: 0, isStopped: true }),
+        partialCount: async () => ({ count: 2, isStopped: true }),
       }),
     );
     onTestFinished(() => long.stop());
@@ -59,6 +59,7 @@ describe('GET /api/v1/traces', () => {
       searchedTo: { startedAt: '1970-01-01T00:00:01.000000Z' },
       total: { count: 0, isExact: false },
     });
+    expect((await ask('&partial=true&cursor=rest')).total).toEqual({ count: 2, isExact: false });
   });
 
   it('takes eight digits for the beginning of an ID if one begins so, and otherwise finds them anywhere', async () => {

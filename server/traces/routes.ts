@@ -64,8 +64,10 @@ For a user with the right to see contents, the words of \`text\` are also search
     if (!isCounted) {
       return { body: page };
     }
-    const isWhole = page.next === null && asked.cursor === undefined;
-    const total = isWhole ? { count: page.items.length, isExact: true } : await totalOf(store, asked, isPartial);
+    const hasAllFound = (page.next === null || page.searchedTo !== undefined) && asked.cursor === undefined;
+    const total = hasAllFound
+      ? { count: page.items.length, isExact: page.next === null }
+      : await totalOf(store, asked, isPartial);
     return { body: { ...page, total } };
   },
 });

@@ -20,6 +20,8 @@ export const SUMMARY_COLUMNS = `${OF_SUMMARY}, id`;
 const SORT_VALUE = { startedAt: 0, durationUs: 2, block: 3 } as const;
 /** Traces per step. A step takes some 20 ms if every trace has to be examined. */
 const WINDOW = 4000;
+/** Reading the keys in a trace's records costs as much as examining this many summaries. */
+const RECORDS_COST = 8;
 
 export interface SearchRunOptions {
   /** Traces per step. */
@@ -130,7 +132,9 @@ export class SearchRun {
       }
     }
     const listed = listedBy('all', wheres);
-    const steps = searchSteps(parts, { column, order, cursor, isCount, shapes, others, listed, window: this.#window });
+    const readsRecords = wheres.some(({ sql }) => sql.includes('uses_key('));
+    const window = Math.ceil(this.#window / (readsRecords ? RECORDS_COST : 1));
+    const steps = searchSteps(parts, { column, order, cursor, isCount, shapes, others, listed, window });
     let current: Walk | undefined;
     let examined = 0;
     this.#next = () => {

@@ -11,7 +11,7 @@ import {
 import { contentsSql, type ListedTest } from './contents.ts';
 import { textHash } from './dictionary.ts';
 import { digitsCondition, type FoundIds } from './idScan.ts';
-import { MAX_USERS, recordsWithKeys, usersOfKeys } from './keys/keySearch.ts';
+import { countUsers, recordsWithKeys, usersOfKeys } from './keys/keySearch.ts';
 import { listedKeys } from './listedKeys.ts';
 import type { Parts } from './parts.ts';
 import { isOfShapes, joinSql, notSql, type Sql } from './shapeSql.ts';
@@ -120,9 +120,8 @@ function testSql(parts: Parts, test: Test, ids: FoundIds | null): Where {
     return amongSql({ sql: 'SELECT value FROM json_each(?)', values: [listedKeys(parts, test.keys)] });
   }
   if (test.attribute === 'keys') {
-    const { sql, values } = usersOfKeys(test);
-    const users = parts.db.number(`SELECT count(*) FROM (${sql} LIMIT ?)`, ...values, MAX_USERS + 1);
-    return users > MAX_USERS ? recordsWithKeys(test) : { ...amongSql({ sql, values }, false), listed: users };
+    const listed = countUsers(parts.db, test);
+    return listed === Infinity ? recordsWithKeys(test) : { ...amongSql(usersOfKeys(test), false), listed };
   }
   if (test.kind === 'startsWith') {
     const keys = test.values.map((start) => parts.transactions.keysBeginningWith(start));

@@ -1,10 +1,9 @@
 import type { CollectedBlocks } from '../../core/keys/keyIndexRows.ts';
-import type { Addition } from '../addition.ts';
+import { type Addition, hasAddition } from '../addition.ts';
 import type { Database } from '../database.ts';
 
 /** Blocks in a group. A power of two. */
 const GROUP = 1024;
-const COUNTS = `SELECT channel, number & -${GROUP} AS first, count(*) AS blocks FROM collected GROUP BY 1, 2`;
 const OF_OLD = `channel = old.channel AND first = old.number & -${GROUP}`;
 
 export const COLLECTED_COUNTS: Addition = {
@@ -14,7 +13,7 @@ export const COLLECTED_COUNTS: Addition = {
 CREATE TABLE collected_count (
   channel INTEGER NOT NULL, first INTEGER NOT NULL, blocks INTEGER NOT NULL, PRIMARY KEY (channel, first)
 ) WITHOUT ROWID;
-INSERT INTO collected_count ${COUNTS};
+INSERT INTO collected_count SELECT channel, number & -${GROUP}, count(*) FROM collected GROUP BY 1, 2;
 CREATE TRIGGER collected_new AFTER INSERT ON collected BEGIN
   INSERT INTO collected_count VALUES (new.channel, new.number & -${GROUP}, 1) ON CONFLICT DO UPDATE SET blocks = blocks + 1;
 END;
@@ -22,7 +21,6 @@ CREATE TRIGGER collected_old AFTER DELETE ON collected BEGIN
   UPDATE collected_count SET blocks = blocks - 1 WHERE ${OF_OLD};
   DELETE FROM collected_count WHERE ${OF_OLD} AND blocks = 0;
 END;`,
-  substitute: `CREATE TEMP VIEW collected_count AS ${COUNTS};`,
 };
 
 /** Counts single blocks only in the groups at both ends. */
@@ -34,7 +32,7 @@ export function collectedBlocks(db: Database, channel: number, from: number, to:
   const [start, end] = [Math.ceil(from / GROUP) * GROUP, Math.floor(to / GROUP) * GROUP];
   const groups = 'SELECT sum(blocks) FROM collected_count WHERE channel = ? AND first >= ? AND first < ?';
   const count =
-    start < end
+    start < end && hasAddition(db, COLLECTED_COUNTS)
       ? of('count(*)', from, start - 1)! + db.number(groups, channel, start, end) + of('count(*)', end, to)!
       : of('count(*)', from, to)!;
   return { count, first: of('min(number)', from, to), last: of('max(number)', from, to) };

@@ -3,7 +3,7 @@ import { predicateOf } from '#trace/search/predicate.ts';
 import { nameIn, scopeOf } from '../../core/keys/indexedUses.ts';
 import type { KeyNameQuery } from '../../core/keys/keyIndexRows.ts';
 import { hasAddition } from '../addition.ts';
-import { type Database, IN_LIST } from '../database.ts';
+import { type Database, IN_LIST, type Row } from '../database.ts';
 import { KEYS_BY_SCOPE } from '../historyIndexes.ts';
 import { AFTER_PREFIX } from './keyTables.ts';
 
@@ -26,16 +26,20 @@ export function nextNames(db: Database, query: KeyNameQuery): { rows: NameRow[];
   const range = `name >= ? AND (+name, +scope) > (?, ?) AND ${isWhole ? 'name <= ?' : `name < ${AFTER_PREFIX}`}
     ORDER BY name, scope LIMIT ?`;
   const bounds = [name, name, scope, prefix];
-  const isAsked = scopeTest(query);
+  const asked = (scopes: Row[]) => JSON.stringify((scopes.flat() as string[]).filter(scopeTest(query)));
   if (hasAddition(db, KEYS_BY_SCOPE)) {
-    const scopes = (db.all(SCOPES).flat() as string[]).filter(isAsked);
     const sql = `SELECT name, scope FROM key_name INDEXED BY ${KEYS_BY_SCOPE.name} WHERE scope ${IN_LIST} AND ${range}`;
-    const rows = db.all(sql, JSON.stringify(scopes), ...bounds, limit) as NameRow[];
+    const rows = db.all(sql, asked(db.all(SCOPES)), ...bounds, limit) as NameRow[];
     return { rows, last: rows[limit - 1] };
   }
-  const window = db.all(`SELECT name, scope FROM key_name WHERE ${range}`, ...bounds, WINDOW) as NameRow[];
-  const rows = window.filter((row) => isAsked(row[1])).slice(0, limit);
-  return { rows, last: rows[limit - 1] ?? window[WINDOW - 1] };
+  const window = `SELECT name, scope FROM key_name WHERE ${range}`;
+  const scopes = asked(db.all(`SELECT DISTINCT scope FROM (${window})`, ...bounds, WINDOW));
+  const sql = `SELECT name, scope FROM (${window}) WHERE scope ${IN_LIST} LIMIT ?`;
+  const rows = scopes === '[]' ? [] : (db.all(sql, ...bounds, WINDOW, scopes, limit) as NameRow[]);
+  return {
+    rows,
+    last: rows[limit - 1] ?? (db.get(`${window} OFFSET ?`, ...bounds, 1, WINDOW - 1) as NameRow | undefined),
+  };
 }
 
 function scopeTest({ channel, namespace, shown }: KeyNameQuery): (scope: string) => boolean {

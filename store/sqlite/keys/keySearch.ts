@@ -8,7 +8,7 @@ import type { Sql } from '../shapeSql.ts';
 import { AFTER_PREFIX } from './keyTables.ts';
 
 /** Each step of a search reads the users of its keys anew. Beyond this many, reading the records of the step's traces is faster. */
-export const MAX_USERS = 50_000;
+const MAX_USERS = 50_000;
 
 /** Keys do not depend on it. */
 const ANY_ROW = { channel: '', txId: '', block: null, base: 0, traceId: '' } as const;
@@ -32,11 +32,28 @@ export function usersOfKeys({ kind, values }: TextTest): Sql {
     const sql = `SELECT tx FROM key_use WHERE hash IN (${values.map(() => '?').join(', ')})`;
     return { sql, values: values.map(textHash) };
   }
-  const names = values.map(() => `name >= ? AND name < ${AFTER_PREFIX}`).join(' OR ');
+  const names = namesWith(values);
   return {
-    sql: `SELECT tx FROM key_name CROSS JOIN key_use ON key_use.hash = key_name.hash WHERE ${names}`,
-    values: values.flatMap((prefix) => [prefix, prefix]),
+    ...names,
+    sql: `SELECT tx FROM key_name CROSS JOIN key_use ON key_use.hash = key_name.hash WHERE ${names.sql}`,
   };
+}
+
+const namesWith = (prefixes: readonly string[]): Sql => ({
+  sql: prefixes.map(() => `name >= ? AND name < ${AFTER_PREFIX}`).join(' OR '),
+  values: prefixes.flatMap((prefix) => [prefix, prefix]),
+});
+
+/** Infinity if they are more than `MAX_USERS`. */
+export function countUsers(db: Database, test: TextTest): number {
+  const count = ({ sql, values }: Sql) => {
+    const rows = db.number(`SELECT count(*) FROM (${sql} LIMIT ?)`, ...values, MAX_USERS + 1);
+    return rows > MAX_USERS ? Infinity : rows;
+  };
+  // Each name has a user. Names lie together, whereas their users are spread over the whole table.
+  const { sql, values } = namesWith(test.values);
+  const isBroad = test.kind !== 'is' && count({ sql: `SELECT 1 FROM key_name WHERE ${sql}`, values }) === Infinity;
+  return isBroad ? Infinity : count(usersOfKeys(test));
 }
 
 /** The same test as a condition on one row of `summary`. */

@@ -229,7 +229,7 @@ export function SearchPage() {
           onContinue={() => void list.fetchNextPage()}
         />
       )}
-      {empty && list.isFetchNextPageError && (
+      {rows.length === 0 && list.isFetchNextPageError && (
         <ErrorNotice error={list.error} onRetry={() => void list.fetchNextPage()} />
       )}
       {hasNoMatch && text !== '' && (
