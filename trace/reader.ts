@@ -81,6 +81,10 @@ export interface ContentsLookup {
   hasContents(visibility?: Visibility): Promise<boolean>;
 }
 
+export interface Outcome extends Pick<TraceSummary, 'code' | 'findings'> {
+  readonly startedUs: number | null;
+}
+
 /** Many transactions, from their summaries. */
 export interface TraceSearch {
   traces(query: TraceQuery): Promise<Page<TraceSummary>>;
@@ -94,6 +98,8 @@ export interface TraceSearch {
   partialCount?(query: TraceQuery, limit: number, maxExamined: number): Promise<PartialCount>;
   /** At most `most` matches. Null if the store has no sample for these conditions, or counts them from sums. */
   thinSample?(query: TraceQuery, most: number): Promise<ThinSample<TraceSummary> | null>;
+  /** Of the transactions with a problem, the newest first, much faster than `traces`. One that has not settled may appear twice. */
+  problemOutcomes?(limit: number): Promise<readonly Outcome[]>;
   /** The states of all traces of a time range, as in `statistics`, but much faster. */
   countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts>;
   /** Who took part in transactions, and what they called, as far as the view shows it. */

@@ -21,7 +21,7 @@ import type {
   StoreInfo,
   TraceStore,
 } from '../traceStore.ts';
-import type { Changes } from '#trace/reader.ts';
+import type { Changes, Outcome } from '#trace/reader.ts';
 import type { Page, PartialCount, PartialPage, ThinSample, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { View } from '#trace/search/view.ts';
 import { Appender } from './append.ts';
@@ -262,6 +262,10 @@ class SqliteBackend implements Backend {
 
   async thinSample(query: TraceQuery, most: number): Promise<ThinSample<TraceSummary> | null> {
     return this.#do(() => this.#current).source.thinSample(query, most);
+  }
+
+  async problemOutcomes(limit: number): Promise<readonly Outcome[]> {
+    return this.#do(() => this.#current).source.problemOutcomes(limit);
   }
 
   async countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {

@@ -7,30 +7,31 @@ const PAUSE_MS = MINUTE;
 /** Fewer conflicts are neither harm nor a storm. */
 const MIN_RUN = 4;
 
-type Keep = (summary: TraceSummary, at: number) => void;
+type Judged = Pick<TraceSummary, 'code' | 'findings'>;
+type Keep<T> = (summary: T, at: number) => void;
 
-const isPlainConflict = ({ code, findings }: TraceSummary): boolean =>
+const isPlainConflict = ({ code, findings }: Judged): boolean =>
   code === 'MVCC_READ_CONFLICT' && findings.every((one) => one.code === 'mvcc_conflict' || one.severity === 'info');
 
 /**
  * Passes on troubled transactions, except read conflicts without other trouble around them. A healthy network has those all the time, so
  * years of them would fill the memory and slow down each derivation.
  */
-export class LoneConflictFilter {
+export class LoneConflictFilter<T extends Judged = TraceSummary> {
   readonly #incidents: readonly Period[];
-  readonly #keep: Keep;
-  #held: Parameters<Keep>[] = [];
+  readonly #keep: Keep<T>;
+  #held: Parameters<Keep<T>>[] = [];
   #isRunKept = false;
   #previous = NaN;
 
   /** @param incidents stored ones, which would be derived again if their periods lost a transaction */
-  constructor(incidents: readonly Period[], keep: Keep) {
+  constructor(incidents: readonly Period[], keep: Keep<T>) {
     this.#incidents = incidents;
     this.#keep = keep;
   }
 
   /** Takes the newest first. @param at NaN if unknown */
-  add(summary: TraceSummary, at: number): void {
+  add(summary: T, at: number): void {
     if (this.#previous - at > PAUSE_MS) {
       this.#held = [];
       this.#isRunKept = false;

@@ -1,12 +1,12 @@
 import { inBatches } from '#base/inBatches.ts';
 import type { WholeReader } from '#trace/reader.ts';
-import type { TraceQuery } from '#trace/search/traceQuery.ts';
 import { SHORTENED_ID_WINDOW_MS } from '#trace/record/shortenedId.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { FELT_MS, outcomeOf } from '../../harm/normal.ts';
 import { Traffic } from '../../harm/traffic.ts';
 import { loadTraffic, readPages } from './loadTraffic.ts';
 import { LoneConflictFilter } from './loneConflicts.ts';
+import { readProblems } from './readProblems.ts';
 import { blockWorkOf } from '../../signals/blockWork.ts';
 import { type Period, SECOND } from '../../signals/time.ts';
 import { shortIdOf } from '../stored/likeness.ts';
@@ -72,10 +72,10 @@ export class TroubledTransactions {
     this.#list = null;
     // Lone conflicts among the latest calls come with the traffic.
     const filter = new LoneConflictFilter(incidents, (summary, at) => this.#keep(summary, at));
-    const read = (query: TraceQuery, take: (summary: TraceSummary, at: number) => void) =>
-      readPages(this.#store, query, (summary) => take(summary, timeOf(summary)), MAX_TRANSACTIONS);
-    this.#loadedSince = (await read({ hasProblem: true }, (summary, at) => filter.add(summary, at))) ?? -Infinity;
-    await read({ minDurationUs: MAYBE_SLOW_US }, (summary, at) => this.#keep(summary, at));
+    const add = (summary: TraceSummary) => filter.add(summary, timeOf(summary));
+    this.#loadedSince = (await readProblems(this.#store, incidents, add, MAX_TRANSACTIONS)) ?? -Infinity;
+    const keep = (summary: TraceSummary) => this.#keep(summary, timeOf(summary));
+    await readPages(this.#store, { minDurationUs: MAYBE_SLOW_US }, keep, MAX_TRANSACTIONS);
     await loadTraffic(
       this.#store,
       (summary, coverage) => this.#add(summary, timeOf(summary), coverage),

@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import type { Outcome } from '#trace/reader.ts';
 import type { ThinSample, TraceConditions } from '#trace/search/traceQuery.ts';
 import type { StateCounts, StatisticsQuery } from '#trace/statistics.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -7,6 +8,7 @@ import { rangeOf, type TimeRange } from '../../core/statistics/slices.ts';
 import { increase, recordOf } from '../../core/statistics/traceCounts.ts';
 import type { Ends, SelectedTraces, Selection, TraceSource } from '../../core/statistics/traceSource.ts';
 import { eachReread, readExpired } from '../expired/readExpired.ts';
+import { readOutcomes } from '../outcomes.ts';
 import type { Parts } from '../parts.ts';
 import { advance, BY_START, STEP, type Steps } from '../sums/steps.ts';
 import { isOfSample, sampleMatches } from './sampleMatches.ts';
@@ -74,6 +76,10 @@ export class SqliteTraceSource implements TraceSource {
     }
     const kinds = await this.#run(this.#sumsOf(summed.selection).kinds(rangeOf(query), summed.needsDuration));
     return kinds.filter(([kind]) => summed.matches(kind)).reduce((sum, [, { count }]) => sum + count, 0);
+  }
+
+  async problemOutcomes(limit: number): Promise<Outcome[]> {
+    return this.#run(readOutcomes(this.#parts, conditionOf({ hasProblem: true }), limit));
   }
 
   async thinSample(query: TraceConditions, most: number): Promise<ThinSample<TraceSummary> | null> {

@@ -1,0 +1,41 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { LoneConflictFilter } from '#diagnosis/incidents/reading/loneConflicts.ts';
+import { readProblems } from '#diagnosis/incidents/reading/readProblems.ts';
+import { at, blockRecords, record, txIdOf } from '#store/conformance/exampleRecords.ts';
+import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
+
+const read = async (from: Parameters<typeof readProblems>[0], max = 1000) => {
+  const kept: unknown[] = [];
+  let count = 0;
+  const filter = new LoneConflictFilter([], ({ block }) => kept.push(block?.number));
+  const oldest = await readProblems(
+    from,
+    [],
+    (one) => {
+      count++;
+      filter.add(one, Date.parse(one.startedAt ?? ''));
+    },
+    max,
+  );
+  return { kept, count, oldest };
+};
+
+test('skips long periods of lone conflicts, and keeps the same problems as without skipping', async () => {
+  const store = await openSqliteStore(':memory:');
+  onTestFinished(() => store.close());
+  const CONFLICT = 'MVCC_READ_CONFLICT';
+  // A block's number is its time in seconds.
+  const failed = (number: number, code = CONFLICT) => blockRecords({ number, txs: { [txIdOf(`${number}a`)]: code } });
+  const txs = [{ id: txIdOf('undated'), type: 'ENDORSER_TRANSACTION', code: CONFLICT }];
+  await store.append([
+    ...Array.from({ length: 130 }, (_, n) => failed(100 * (n + 1))).flat(),
+    ...[1, 2, 3].flatMap((n) => failed(6000 + n)),
+    ...failed(12_001, 'BAD_RWSET'),
+    record({ channel: 'z', point: 'block.header', source: 'block', block: { number: 5 }, txs }),
+  ]);
+  await store.refresh();
+  const kept = [12_001, 12_000, 6003, 6002, 6001, 6000, 100, 5];
+  expect(await read({ traces: store.traces.bind(store) })).toEqual({ kept, count: 135, oldest: null });
+  expect(await read(store)).toEqual({ kept, count: 18, oldest: null });
+  expect(await read(store, 80)).toMatchObject({ kept: kept.slice(0, 6), oldest: Date.parse(at(5_500_000)) });
+});
