@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { Batcher, type CheckpointSource } from './batcher.ts';
 
@@ -46,6 +46,21 @@ describe('Batcher', () => {
       [3, { a: '4', b: '2' }],
       [3, { a: '7' }],
     ]);
+  });
+
+  it('waits longer after a large batch, and no longer after a small one', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const batcher = new Batcher({ maxRecords: 5000, maxDelayMs: 200, maxQueued: 2 });
+    const waits: number[] = [];
+    for (const count of [100, 99, 1]) {
+      const began = Date.now();
+      feed(batcher, new Stream('a'), count);
+      vi.advanceTimersToNextTimer();
+      waits.push(Date.now() - began);
+      expect((await batcher.take())?.records).toHaveLength(count);
+    }
+    expect(waits).toEqual([200, 1000, 200]);
   });
 
   it('pushes back when full and lets go when a batch is taken', async () => {

@@ -15,15 +15,20 @@ export interface CheckpointSource {
 export interface BatcherOptions {
   /** Number of records per batch (5,000). The records of a line are never split, so a batch may be slightly larger. */
   readonly maxRecords: number;
-  /** Maximum time that a record waits for a full batch, in milliseconds (200). */
+  /** Maximum time that a record waits for a full batch on a quiet network, in milliseconds (200). */
   readonly maxDelayMs: number;
   /** Maximum number of queued batches (2). Above it, the streams wait. */
   readonly maxQueued: number;
 }
 
 export const BATCHER_DEFAULTS: BatcherOptions = { maxRecords: 5000, maxDelayMs: 200, maxQueued: 2 };
-/** Checkpoints without records are saved less often. If they are lost, only irrelevant lines are read again. */
-const PROGRESS_DELAY_FACTOR = 5;
+/**
+ * Checkpoints without records are saved less often. If they are lost, only irrelevant lines are read again. Records under load wait as
+ * long, because each write has a fixed cost, and summaries then follow only once a second.
+ */
+const LONG_DELAY_FACTOR = 5;
+/** A batch of so many records means load, for the time of one long delay. */
+const LOAD_RECORDS = 100;
 /** Maximum number of streams per batch, because all their checkpoints are created synchronously. */
 const MAX_STREAMS = 250;
 
@@ -40,6 +45,8 @@ export class Batcher {
   readonly #queue: Batch[] = [];
   #timer: NodeJS.Timeout | undefined;
   #timerDelay = 0;
+  /** By `performance.now`. */
+  #loadedAt = -Infinity;
   /** Whether the open batch is due, but the queue was full. */
   #overdue = false;
   #closed = false;
@@ -109,6 +116,9 @@ export class Batcher {
         waiter.batch = Math.min(waiter.batch, this.#sealed);
       }
       this.#answerWaiters();
+    }
+    if (this.#records.length >= LOAD_RECORDS) {
+      this.#loadedAt = performance.now();
     }
     this.#records = [];
     this.#wakeTaker();
@@ -220,7 +230,8 @@ export class Batcher {
   }
 
   #schedule(): void {
-    const delay = this.#options.maxDelayMs * (this.#records.length > 0 ? 1 : PROGRESS_DELAY_FACTOR);
+    const long = this.#options.maxDelayMs * LONG_DELAY_FACTOR;
+    const delay = this.#records.length > 0 ? this.#options.maxDelayMs : long;
     if (this.#timer !== undefined) {
       if (delay >= this.#timerDelay) {
         return;
@@ -228,6 +239,7 @@ export class Batcher {
       clearTimeout(this.#timer);
     }
     this.#timerDelay = delay;
+    const wait = Math.max(delay, this.#loadedAt + long - performance.now());
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       if (this.#full()) {
@@ -235,7 +247,7 @@ export class Batcher {
       } else {
         this.seal();
       }
-    }, delay);
+    }, wait);
   }
 
   #answerWaiters(): void {

@@ -21,7 +21,7 @@ describe('the budget for measuring stages', () => {
   });
 
   it('samples fewer traces under sustained load the more edges they have, but never none', () => {
-    expect([10, 390, 3990].map((edges) => lastHundred(reads(edges)))).toEqual([300, 15, 1]);
+    expect([10, 350, 3950].map((edges) => lastHundred(reads(edges)))).toEqual([100, 15, 1]);
   });
 
   it('keeps the budget when the clock is set back', () => {

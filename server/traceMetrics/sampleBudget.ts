@@ -1,12 +1,12 @@
 /** Edges that may be read per second, and at once after a quiet time. */
 const EDGES_PER_SECOND = 60;
-const MAX_SAVED = 10_000;
+const MAX_SAVED = 30_000;
 /** Reading any trace costs as much as this many edges. */
-const EDGES_PER_READ = 10;
+const EDGES_PER_READ = 50;
 
 /**
- * Limits the reads of whole traces by their size, because a trace of 100 peers costs 20 times as much as one of 2. That allows about 3
- * traces per second in a small network, and one in 7 seconds with 100 peers, each of which measures every peer.
+ * Limits the reads of whole traces by their size, because a trace of 100 peers costs many times as much as one of 2. That allows about one
+ * trace per second in a small network, and one in 7 seconds with 100 peers, each of which measures every peer.
  */
 export class SampleBudget {
   #edges = MAX_SAVED;
