@@ -95,10 +95,6 @@ export function blockOptions({ blockChannel, contents }: CommonOptions): BlockOp
   return { ...(blockChannel !== undefined && { channel: blockChannel }), ...(contents && { contents }) };
 }
 
-/** Milliseconds. Blocks that are read again give no older contents. */
-export const oldestContents = ({ contents, history }: CommonOptions, now: number): number =>
-  Math.max(now - (contents?.keepMs ?? Infinity), history?.since ?? -Infinity);
-
 /** Excludes the collector's own files of dead letters and lines. */
 function ownFiles(...paths: readonly (string | undefined)[]): (path: string) => boolean {
   const own = paths.filter((one) => one !== undefined).map((one) => resolve(one));

@@ -135,6 +135,7 @@ export class StoreCollector implements RunningCollector {
           checkpoints: (prefix) => store.checkpoints(prefix),
           refresh: (how) => store.refresh(how),
           backlog: (how) => store.backlog(how),
+          contents: (keys) => store.contents(keys),
           append: async (records, checkpoints = new Map()) => {
             if (generation !== this.#generation) {
               throw new StoreError('gone', 'The store has been replaced.');

@@ -25,7 +25,7 @@ export interface ContainerOptions extends Pick<CommonOptions, 'contents' | 'hist
 
 export interface ContainerModules extends CollectorContext {
   readonly logger: Logger;
-  readonly store: Pick<RecordStore, 'checkpoints'>;
+  readonly store: Pick<RecordStore, 'checkpoints' | 'contents'>;
   readonly checkpoints: ReadonlyMap<string, string>;
 }
 

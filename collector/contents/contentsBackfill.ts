@@ -4,12 +4,13 @@ import { sleep } from '#base/clock.ts';
 import { textOfError } from '#base/errorText.ts';
 import { CONTENTS_MARK_PREFIX, type ContentsMark, parseContentsMark } from '#trace/checkpoints/contentsMarks.ts';
 import { BlockSource } from '../blocks/blockSource.ts';
-import { blockOptions, oldestContents } from '../context.ts';
+import { blockOptions } from '../context.ts';
 import { DELIVER_DEFAULTS } from '../deliver/deliverSource.ts';
 import type { CollectorOptions } from '../openSources.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import { ContentsSettings, type MaskObserver } from './contentsSettings.ts';
 import { type EarlierBlocks, earlierOfChannel, earlierOfFiles } from './earlierBlocks.ts';
+import { keptContents } from './keptContents.ts';
 import { channelsRead, DELIVER_KEY_PREFIX } from '../deliver/deliverSource.ts';
 import { BLOCK_KEY_PREFIX } from '../sources/blockFiles.ts';
 import type { RecordStore } from '../pipeline/storeWriter.ts';
@@ -17,7 +18,7 @@ import type { RecordStore } from '../pipeline/storeWriter.ts';
 interface Modules {
   readonly pipeline: RecordPipeline;
   readonly masks: MaskObserver;
-  readonly store: Pick<RecordStore, 'checkpoints'>;
+  readonly store: Pick<RecordStore, 'checkpoints' | 'contents'>;
   readonly logger: Logger;
   readonly clock: () => number;
 }
@@ -97,9 +98,8 @@ export class ContentsBackfill {
       this.#reading.add(source);
       try {
         for await (const { records, progress } of source.read(mark, blocks, signal)) {
+          const kept = await keptContents(records, this.#options, this.#modules);
           [mark, failures] = [{ settings: mark.settings, began, ...progress }, 0];
-          const oldest = oldestContents(this.#options, clock());
-          const kept = records.filter(({ record }) => Date.parse(record['@timestamp']) >= oldest);
           pipeline.addRecords(kept, [key, JSON.stringify(mark)]);
           await pipeline.room();
           signal.throwIfAborted();

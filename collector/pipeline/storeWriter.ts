@@ -16,7 +16,8 @@ import type { DeadLetters } from './deadLetters.ts';
 import { storeFailure } from './storeFailure.ts';
 
 /** The store functions that the pipeline uses. */
-export type RecordStore = Pick<TraceStore, 'append' | 'refresh' | 'checkpoints'> & Partial<Pick<TraceStore, 'backlog'>>;
+export type RecordStore = Pick<TraceStore, 'append' | 'refresh' | 'checkpoints'> &
+  Partial<Pick<TraceStore, 'backlog' | 'contents'>>;
 
 export interface WriterOptions {
   /** Delay before the first retry in milliseconds (100). It doubles up to `maxBackoffMs` (10,000). */

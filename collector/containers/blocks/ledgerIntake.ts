@@ -7,7 +7,8 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import { BlockSource } from '../../blocks/blockSource.ts';
 import type { LedgerBlock } from '../../blocks/ledgerFile.ts';
 import { ContentsSettings } from '../../contents/contentsSettings.ts';
-import { blockOptions, oldestContents } from '../../context.ts';
+import { keptContents } from '../../contents/keptContents.ts';
+import { blockOptions } from '../../context.ts';
 import type { FileLedger } from '../../history/fileLedger.ts';
 import type { OpenedLedger } from '../../history/history.ts';
 import { LedgerReader } from '../../history/ledger.ts';
@@ -83,7 +84,7 @@ export class LedgerIntake {
     const root = last?.number === number - 1 ? last.root : blockHash;
     const stored = last?.root === root ? (last.backfill ?? (this.#lacksContents(last) ? last.number : -1)) : -1;
     const backfill = number < stored ? stored : undefined;
-    const records = this.#recordsOf(key, place, number <= stored);
+    const records = await this.#recordsOf(key, place, number <= stored);
     const noticed = this.#pasts.get(key)?.notice(block, records) ?? records;
     this.#save(key, noticed, { file, offset, hash: blockHash, number, root, backfill });
     await this.#context.pipeline.room();
@@ -96,8 +97,8 @@ export class LedgerIntake {
   }
 
   /** A stored block gives only its contents, so that records which retention has deleted do not return. */
-  #recordsOf(key: string, place: LedgerBlock, isStored: boolean): readonly StoredRecord[] {
-    const { blocks, metrics, deadLetters, options, clock } = this.#context;
+  async #recordsOf(key: string, place: LedgerBlock, isStored: boolean): Promise<readonly StoredRecord[]> {
+    const { blocks, metrics, deadLetters, options } = this.#context;
     const { block, offset } = place;
     // The first entry of the metadata has the signature of whichever orderer served the peer.
     const content = hash('sha256', Buffer.concat([block.hash, block.computedDataHash, ...block.metadata.slice(1)]));
@@ -112,10 +113,13 @@ export class LedgerIntake {
     }
     this.decoded++;
     metrics.blockFiles.inc();
-    const oldest = oldestContents(options, clock());
-    return isStored
-      ? result.records.filter(({ record }) => Date.parse(record['@timestamp']) >= oldest)
-      : result.records;
+    try {
+      return isStored ? await keptContents(result.records, options, this.#context) : result.records;
+    } catch (error) {
+      // The next attempt must not take the block for a copy.
+      this.#seen.delete(content);
+      throw error;
+    }
   }
 
   #lacksContents({ settings }: LedgerPosition): boolean {

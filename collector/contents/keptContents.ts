@@ -1,0 +1,30 @@
+import { contentsOf } from '#trace/contents/contentsRecord.ts';
+import type { StoredRecord } from '#trace/record/record.ts';
+import type { CommonOptions } from '../options.ts';
+import type { RecordStore } from '../pipeline/storeWriter.ts';
+
+/** The limit of `ContentsLookup`. */
+const KEYS_AT_ONCE = 1000;
+
+const timeOf = ({ record }: StoredRecord): number => Date.parse(record['@timestamp']);
+
+/** The contents to store of a block that is read again. Those before `since` only replace stored ones, which a new mask must reach. */
+export async function keptContents(
+  records: readonly StoredRecord[],
+  { contents, history }: Pick<CommonOptions, 'contents' | 'history'>,
+  { store, clock }: { readonly store: Pick<RecordStore, 'contents'>; readonly clock: () => number },
+): Promise<StoredRecord[]> {
+  const oldest = clock() - (contents?.keepMs ?? Infinity);
+  const unexpired = records.filter((one) => timeOf(one) >= oldest);
+  const early = unexpired
+    .filter((one) => timeOf(one) < (history?.since ?? -Infinity))
+    .flatMap(({ record }) => contentsOf(record) ?? []);
+  const leftOut = new Set<string | undefined>(early.map(({ txId }) => txId));
+  for (let start = 0; start < early.length; start += KEYS_AT_ONCE) {
+    const keys = early.slice(start, start + KEYS_AT_ONCE).map(({ channel, txId }) => ({ channel, txId }));
+    for (const { txId } of (await store.contents?.(keys)) ?? keys) {
+      leftOut.delete(txId);
+    }
+  }
+  return unexpired.filter(({ record }) => !leftOut.has(record.ftl.tx_id));
+}
