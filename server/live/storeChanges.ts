@@ -37,7 +37,7 @@ export class StoreChanges {
   constructor(store: TraceStore, batch: number) {
     this.#store = store;
     this.#batch = batch;
-    this.#backfill = new BackfillFilter(store);
+    this.#backfill = new BackfillFilter(store, Date.now, { withCopies: true });
   }
 
   /** Up to where the store has been read. */

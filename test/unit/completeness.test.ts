@@ -68,8 +68,13 @@ test('the server stays healthy however much of the past waits for its summaries'
   expect(await server.json('/healthz')).toMatchObject({ status: 'OK' });
 });
 
-test('the live feed reports new transactions and leaves out those of the backfill', async () => {
+test.each([
+  ['the backfill', 0],
+  ['a further copy', 100],
+])('the live feed reports new transactions and leaves out those of %s', async (_, last) => {
   const server = await serve({ live: { pollMs: 5 } });
+  const other: HistoryMark = { first: 0, last, unread: [], filled: 0, at: 0 };
+  await server.store.append([], new Map([[historyKey('mychannel', 'other'), JSON.stringify(other)]]));
   const stream = await EventReader.open(`${server.url}/api/v1/live?events=trace`);
   onTestFinished(() => stream.close());
   await server.add(block(75, PENDING.before - DAY));

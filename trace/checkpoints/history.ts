@@ -37,6 +37,10 @@ export const HistoryMark = z.object({
 });
 export type HistoryMark = z.infer<typeof HistoryMark>;
 
+const OptionalMark = HistoryMark.nullable();
+export const parseHistoryMark = (text: string): HistoryMark | undefined =>
+  OptionalMark.safeParse(tryParseJson(text)).data ?? undefined;
+
 /** What the store lacks of a channel's blocks. */
 export interface ChannelHistory {
   readonly channel: string;
@@ -54,16 +58,17 @@ export interface ChannelHistory {
   } | null;
 }
 
-/** A speed of this age says nothing about the time left. */
+/** The source of a mark of this age is not reading. */
 const STALLED_MS = 120_000;
+const isStalled = ({ at }: HistoryMark, now: number): boolean => now - at >= STALLED_MS;
 
 /** The channels with unread blocks, sorted by name. */
 export function joinHistory(checkpoints: ReadonlyMap<string, string>, now: number): ChannelHistory[] {
   const entries = [...checkpoints].filter(([key]) => key.startsWith(HISTORY_PREFIX));
   return [...Map.groupBy(entries, ([key]) => channelOfHistoryKey(key))]
     .flatMap(([channel, texts]) => {
-      const marks = texts.flatMap(([, text]) => HistoryMark.safeParse(tryParseJson(text)).data ?? []);
-      const unread = unreadByAll(marks);
+      const marks = texts.flatMap(([, text]) => parseHistoryMark(text) ?? []);
+      const unread = unreadByAll(marks, now);
       const newest = unread.at(-1);
       if (newest === undefined) {
         return [];
@@ -82,7 +87,28 @@ export const readHistory = async (
 export const rangeWith = <T extends UnreadRange>(ranges: readonly T[], block: number): T | undefined =>
   ranges.find(({ from, to }) => from <= block && block <= to);
 
-function unreadByAll(marks: readonly HistoryMark[]): UnreadRange[] {
+/** For each copy of a channel that is being read, its highest pending block. The store may have that from another copy. */
+export const pendingOfCopies = (
+  checkpoints: ReadonlyMap<string, string>,
+  now: number,
+): [channel: string, block: number][] =>
+  [...checkpoints].flatMap(([key, text]) => {
+    const mark = parseHistoryMark(text);
+    const range = mark && !isStalled(mark, now) && mark.unread.findLast(({ leftOut }) => leftOut === undefined);
+    return range ? [[channelOfHistoryKey(key), range.to]] : [];
+  });
+
+/** Why no source will read a block that all of them lack. A source that is gone yields to the options of a later one. */
+function reasonOf(marks: readonly HistoryMark[], block: number, now: number): UnreadRange['leftOut'] {
+  const reasonIn = ({ unread }: HistoryMark) => rangeWith(unread, block)?.leftOut;
+  const pending = marks.filter((mark) => reasonIn(mark) === undefined);
+  const deciding = marks.find((mark) =>
+    pending.every((other) => isStalled(other, now) && other.at < mark.at && reasonIn(mark) !== 'unavailable'),
+  );
+  return deciding && reasonIn(deciding);
+}
+
+function unreadByAll(marks: readonly HistoryMark[], now: number): UnreadRange[] {
   const edges = marks.flatMap(({ first, last, unread }) => [
     first,
     last + 1,
@@ -96,7 +122,7 @@ function unreadByAll(marks: readonly HistoryMark[]): UnreadRange[] {
     if (ranges.length === 0 || ranges.length < covering.length) {
       continue;
     }
-    const leftOut = ranges.every((range) => range.leftOut !== undefined) ? ranges[0]!.leftOut : undefined;
+    const leftOut = reasonOf(covering, from, now);
     const previous = joined.at(-1);
     const continued = previous?.to === from - 1 && previous.leftOut === leftOut ? joined.pop() : undefined;
     joined.push({
@@ -124,7 +150,7 @@ function progressOf(
   }
   const reading = marks.filter((mark) => pendingIn(mark.unread) > 0);
   const filled = Math.max(...reading.map((mark) => mark.filled));
-  const speed = Math.max(...reading.map((mark) => (now - mark.at < STALLED_MS ? (mark.blocksPerSecond ?? 0) : 0)));
+  const speed = Math.max(...reading.map((mark) => (isStalled(mark, now) ? 0 : (mark.blocksPerSecond ?? 0))));
   return {
     pendingBlocks,
     percent: Math.floor((100 * filled) / (filled + pendingBlocks)),

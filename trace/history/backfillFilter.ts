@@ -1,4 +1,4 @@
-import { readHistory } from '../checkpoints/history.ts';
+import { HISTORY_PREFIX, joinHistory, pendingOfCopies } from '../checkpoints/history.ts';
 import type { ChangeFeed, Changes } from '../reader.ts';
 import type { TraceSummary } from '../trace.ts';
 import type { HistoryReader } from './readCompleteness.ts';
@@ -12,10 +12,17 @@ const RECENT_MS = 86_400_000;
 export class BackfillFilter {
   readonly #store: HistoryReader & Pick<ChangeFeed, 'revision'>;
   readonly #now: () => number;
+  readonly #withCopies: boolean;
   /** By channel, the highest block that was pending since the backfill began. */
   readonly #highest = new Map<string, number>();
 
-  constructor(store: HistoryReader & Pick<ChangeFeed, 'revision'>, now: () => number = Date.now) {
+  /** @param withCopies whether a backfill lasts until all copies of its channel are read. They change summaries, but add none. */
+  constructor(
+    store: HistoryReader & Pick<ChangeFeed, 'revision'>,
+    now: () => number = Date.now,
+    { withCopies = false } = {},
+  ) {
+    this.#withCopies = withCopies;
     this.#store = store;
     this.#now = now;
   }
@@ -72,9 +79,13 @@ export class BackfillFilter {
 
   /** Returns whether any block is pending. */
   async #readPending(): Promise<boolean> {
-    const pending = (await readHistory(this.#store, this.#now())).filter(({ progress }) => progress !== null);
-    for (const { channel, completeFrom } of pending) {
-      this.#highest.set(channel, Math.max(completeFrom.block - 1, this.#highest.get(channel) ?? -1));
+    const marks = await this.#store.checkpoints(HISTORY_PREFIX);
+    const pending = joinHistory(marks, this.#now())
+      .filter(({ progress }) => progress !== null)
+      .map(({ channel, completeFrom }) => [channel, completeFrom.block - 1] as const)
+      .concat(this.#withCopies ? pendingOfCopies(marks, this.#now()) : []);
+    for (const [channel, block] of pending) {
+      this.#highest.set(channel, Math.max(block, this.#highest.get(channel) ?? -1));
     }
     return pending.length > 0;
   }

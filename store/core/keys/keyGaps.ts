@@ -117,7 +117,8 @@ function probesOf(rows: KeyIndexRows, key: ShownKey & { readonly isLimited: bool
 function* missingBlocks(rows: KeyIndexRows, channel: string, { after, before }: Between): Task<Found[]> {
   const [first, last] = [Math.floor(after / POSITIONS) + 1, Math.floor((before - 2) / POSITIONS)];
   const gaps = yield* uncollected(rows, channel, first, last);
-  const [history] = gaps.length === 0 ? [] : joinHistory(yield* load(rows.checkpoints(historyKey(channel, ''))), 0);
+  const [history] =
+    gaps.length === 0 ? [] : joinHistory(yield* load(rows.checkpoints(historyKey(channel, ''))), Infinity);
   if (history === undefined) {
     return gaps;
   }
