@@ -8,13 +8,15 @@ import type { CollectorMetrics } from '../metrics.ts';
 import { failureOf } from '../sources/blocksOfFile.ts';
 import { definitionBlocks, inSegment, isFact, isRule } from './earlierFacts.ts';
 import { cutoffOf, type HistoryOptions } from './historyOptions.ts';
-import { type Ledger, LedgerReader, timeOf } from './ledger.ts';
+import { type Ledger, LedgerReader, seamTime, timeOf } from './ledger.ts';
 import { type LedgerPast, MAX_WANTED, type PastModules } from './ledgerPast.ts';
-import { type Range, splitOff } from './pastState.ts';
+import { markDamaged, type Range, splitOff } from './pastState.ts';
 
 export interface BackfillModules extends PastModules {
   readonly newDecoder: () => BlockSource;
   readonly metrics: CollectorMetrics;
+  /** The retention mark at the start. */
+  readonly deletedBefore: number;
   /** Resolves when the next slice may be stored. */
   readonly pace: () => Promise<void>;
 }
@@ -97,7 +99,10 @@ export class Backfill {
       if (block.number > range.from) {
         this.#giveUp(splitOff(state, range, block.number, [block]));
       }
-      this.#take(segment, block);
+      if (!this.#take(segment, block)) {
+        const following = blocks.filter(({ number }) => number === block.number + 1);
+        markDamaged(state, range, seamTime(following, range.before));
+      }
       range.from = block.number + 1;
       state.unread = state.unread.filter(({ from, to }) => from <= to);
       state.filled++;
@@ -130,9 +135,13 @@ export class Backfill {
 
   /** Decides anew what is left out, because the options or the ledger may have changed. */
   async #applyCutoff(range: Range): Promise<void> {
+    // Retention has deleted what follows them, so reading them would leave a hole that nothing explains.
+    if (range.leftOut !== undefined && range.before <= this.#modules.deletedBefore) {
+      return;
+    }
     const cutoff = cutoffOf(this.#options, this.#modules.clock());
     const start = cutoff === null ? range.from : await this.#reader.firstSince(cutoff.time, range.from, range.to);
-    const near = start > range.from && start <= range.to ? await this.#reader.read(start - 1, start) : [];
+    const near = start > range.from && start <= range.to ? await this.#reader.upTo(start) : [];
     range.leftOut = undefined;
     if (cutoff !== null && start > range.from) {
       const older = splitOff(this.past.state, range, start, near);
@@ -152,20 +161,23 @@ export class Backfill {
     }
     const length = range.segment === undefined ? Math.max(state.sliceBlocks, state.last - range.to) : Infinity;
     const start = Math.max(range.from, range.to + 1 - length);
-    const near = await this.#reader.read(start - 1, start);
-    const previous = near.find(({ number }) => number < start);
+    const near = await this.#reader.upTo(start);
+    const previous = near.find(({ number }) => number === start - 1);
     const context = previous === undefined ? [] : await this.#reader.contextOf(previous);
     if (start > range.from) {
       splitOff(state, range, start, near);
     }
     range.segment ??= start;
+    // Readers learn that this copy is being read before they get its blocks.
+    this.#save();
     const decoder = this.#modules.newDecoder();
     const records = decoder.resumeAfter(context, channel);
     this.#modules.pipeline.addRecords(inSegment(records.filter(isFact), channel, range.segment));
     return { range, start: range.segment, decoder, previous };
   }
 
-  #take(segment: Segment, block: BlockView): void {
+  /** Returns whether the block is intact. */
+  #take(segment: Segment, block: BlockView): boolean {
     this.past.checkLink(segment.previous, block);
     segment.previous = block;
     try {
@@ -173,9 +185,11 @@ export class Backfill {
       this.past.want(definitionBlocks(records));
       this.#modules.pipeline.addRecords(inSegment(records, this.ledger.channel, segment.start));
       this.#modules.metrics[this.ledger.counter].inc();
+      return true;
     } catch (error) {
       const { code, reason } = failureOf(error);
       this.past.report(code, reason);
+      return false;
     }
   }
 

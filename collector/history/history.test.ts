@@ -1,14 +1,38 @@
-import { truncateSync } from 'node:fs';
+import { mkdirSync, renameSync, rmSync, truncateSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { range } from '#test/kit/collector/collectorRig.ts';
 import { comparable, HistoryRig, oldestFirst, recordedLedger } from '#test/kit/collector/historyRig.ts';
+import { Chain, fetchedBlock } from '#test/kit/longLedger/chain.ts';
+import { assetCall, genesis } from '#test/kit/longLedger/envelopes.ts';
+import { parseHistoryMark } from '#trace/checkpoints/history.ts';
+import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
+import { contentsOf } from '#trace/contents/contentsRecord.ts';
+import type { TraceKey } from '#trace/search/traceQuery.ts';
 import { HISTORY_DEFAULTS } from './historyOptions.ts';
 import { timeOf } from './ledger.ts';
 
 const ALL = recordedLedger('fabric-incidents');
 const BLOCKS = ALL.slice(0, 60);
 const at = (number: number) => timeOf(ALL[number]!);
+
+const START = Date.UTC(2025, 0, 1);
+
+/** A ledger with one transaction in each block. */
+function ledgerOf(length: number, clock = (number: number) => START + number * 1000): BlockView[] {
+  const chain = new Chain();
+  const call = (number: number) => assetCall({ organization: 0, ms: clock(number), key: `${number}`, owner: 'Zoe' });
+  return range(0, length).map((number) =>
+    BlockView.fromBytes(fetchedBlock(chain.next([number === 0 ? genesis(START) : call(number)]))),
+  );
+}
+
+function altered(
+  { number, previousHash, dataHash, data, metadata }: BlockView,
+  parts: Partial<Pick<BlockView, 'dataHash' | 'metadata'>>,
+) {
+  return BlockView.fromParts({ number, previousHash, dataHash, data, metadata, ...parts });
+}
 
 describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place) => {
   it('gives new blocks with their configuration and definitions while the past waits for summaries', async () => {
@@ -44,6 +68,21 @@ describe.each(['folder', 'container'] as const)('a long ledger in a %s', (place)
       expect(rig.history).toMatchObject({ unread: [{ from: 0, to: first - 1, leftOut: 'since' }], progress: null });
     }
     expect(rig.blocksWith('chaincode.definition')).toEqual(expect.arrayContaining([3, 13]));
+  });
+
+  it('masks stored contents from before a later `since`, and adds none that were left out', async () => {
+    await using rig = new HistoryRig(place);
+    const stored = () => [...rig.store.records.values()].flatMap(({ record }) => contentsOf(record) ?? []);
+    Object.assign(rig.store, {
+      contents: async (keys: TraceKey[]) => stored().filter(({ txId }) => keys.some((key) => key.txId === txId)),
+    });
+    rig.write(ledgerOf(30));
+    rig.options = { ...rig.options, contents: { chaincodes: ['basic'] } };
+    await rig.run({ since: START + 10_000 });
+    rig.options = { ...rig.options, contents: { chaincodes: ['basic'], masks: ['Owner'] } };
+    await rig.run({ since: START + 20_000 });
+    const masked = stored().filter((one) => !JSON.stringify(one).includes('Zoe'));
+    expect(masked.map(({ block }) => block)).toEqual(range(10, 30));
   });
 
   it('is complete from its first block if it has no genesis block', async () => {
@@ -113,4 +152,75 @@ it('imports a ledger from `since` with its definitions, and is complete after an
   await rig.import();
   expect(rig.history).toBeUndefined();
   expect(comparable(rig.store.records.values())).toEqual(oldestFirst(BLOCKS));
+});
+
+it('calls blocks with damaged data unavailable, and reads them once they are repaired', async () => {
+  await using rig = new HistoryRig('folder');
+  const blocks = ledgerOf(30);
+  const damaged = [3, 4, 19, 20];
+  rig.write(blocks.map((one) => (damaged.includes(one.number) ? altered(one, { dataHash: new Uint8Array(32) }) : one)));
+  await rig.run();
+  expect(rig.unread).toEqual(damaged);
+  expect(rig.history).toMatchObject({ completeFrom: { at: START + 21_000 }, progress: null });
+  rig.write(blocks);
+  await rig.run();
+  expect(rig.blocksWith()).toEqual(range(0, 30));
+  expect(rig.history).toBeUndefined();
+});
+
+it.each([2001, 2999])('does not date the unread past by a client whose clock is in %i', async (year) => {
+  await using rig = new HistoryRig('folder');
+  rig.backlog = Infinity;
+  rig.write(ledgerOf(30, (number) => (number % 5 === 0 ? Date.UTC(year) : START) + number * 1000));
+  await rig.start();
+  const unread = () => [...rig.store.saved.values()].flatMap((text) => parseHistoryMark(text)?.unread ?? []);
+  await rig.until(() => unread().length === 2);
+  expect(unread().map(({ before }) => before - START)).toEqual(unread().map(({ to }) => to * 1000));
+});
+
+it('reads the past of a peer before that of an orderer, which has no validation codes', async () => {
+  await using rig = new HistoryRig('folder');
+  const blocks = ledgerOf(30);
+  rig.write(blocks.slice(0, -1).map((one) => altered(one, { metadata: one.metadata.with(2, new Uint8Array()) })));
+  renameSync(rig.path('trade'), rig.path('z-orderer'));
+  mkdirSync(rig.path('trade'));
+  rig.write(blocks);
+  rig.options = { ...rig.options, blocks: [rig.path('trade'), rig.path('z-orderer')] };
+  await rig.run();
+  const copies = [...rig.store.records.values()].filter(
+    ({ record: { ftl } }) => ftl.point === 'block.tx' && ftl.block?.number === 1,
+  );
+  expect(copies.map(({ record }) => record.ftl.code)).toEqual(['VALID', undefined]);
+});
+
+it('leaves blocks out once retention has deleted those after them', async () => {
+  await using rig = new HistoryRig('folder');
+  rig.write(BLOCKS);
+  await rig.run({ since: at(40) });
+  await rig.store.append([], new Map([[RETENTION_MARK, new Date(at(50)).toISOString()]]));
+  await rig.run();
+  expect(rig.blocksWith()).toEqual(range(40, 60));
+});
+
+it('stays complete, with one mark, if imports with `since` follow an import of all', async () => {
+  await using rig = new HistoryRig('folder');
+  const blocks = ledgerOf(215);
+  rig.write(blocks.slice(0, 205));
+  await rig.import();
+  for (const height of [210, 215]) {
+    rig.write(blocks.slice(0, height));
+    await rig.import({ since: timeOf(blocks[height - 7]!) });
+    expect(rig.history).toBeUndefined();
+  }
+  const marks = [...rig.store.saved.values()].flatMap((text) => parseHistoryMark(text) ?? []);
+  expect(marks).toMatchObject([{ first: 0, last: 214 }]);
+});
+
+it('counts the blocks after a missing file as read by an import', async () => {
+  await using rig = new HistoryRig('folder');
+  rig.write(BLOCKS, 10);
+  await rig.import({ since: at(55) });
+  rmSync(rig.path('trade', 'blockfile_000002'));
+  await rig.import();
+  expect(rig.unread).toEqual(range(20, 30));
 });

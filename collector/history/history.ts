@@ -4,13 +4,15 @@ import { textOfError } from '#base/errorText.ts';
 import { orAborted } from '#base/race.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { HISTORY_PREFIX, joinHistory } from '#trace/checkpoints/history.ts';
+import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
 import type { RecordStore } from '../pipeline/storeWriter.ts';
 import { Backfill, type BackfillModules } from './backfill.ts';
 import type { HistoryOptions } from './historyOptions.ts';
+import { type ImportedRun, marksAfterImport } from './importMarks.ts';
 import type { Ledger } from './ledger.ts';
 import { keyOf, LedgerPast, type Position } from './ledgerPast.ts';
 
-interface Modules extends Omit<BackfillModules, 'pace'> {
+interface Modules extends Omit<BackfillModules, 'pace' | 'deletedBefore'> {
   readonly store: RecordStore;
 }
 
@@ -36,6 +38,8 @@ const MAX_YIELD_MS = 10_000;
 const RETRY = { firstMs: 250, maxMs: 60_000 };
 const WARN_AT_FAILURE = 5;
 
+const lacksCodes = ({ backfill }: Job): number => Number(backfill.past.state.lacksCodes === true);
+
 /** Lets the sources begin with the newest blocks of long ledgers, and reads the earlier ones behind them (docs/operate/history.md). */
 export class History {
   readonly #options: HistoryOptions;
@@ -44,6 +48,7 @@ export class History {
   readonly #stop = new AbortController();
   #wake = new AbortController();
   #marks = new Map<string, string>();
+  #deletedBefore = -Infinity;
   #running = Promise.resolve();
   #areSourcesBehind = () => false;
 
@@ -55,6 +60,7 @@ export class History {
   /** Must end before a ledger is opened. */
   async resume(): Promise<void> {
     this.#marks = new Map(await this.#modules.store.checkpoints(HISTORY_PREFIX));
+    this.#deletedBefore = await readRetentionMark(this.#modules.store);
   }
 
   start(areSourcesBehind: () => boolean): void {
@@ -80,19 +86,22 @@ export class History {
     this.#jobs.delete(key);
     const past = new LedgerPast(ledger, this.#marks, this.#options, this.#modules);
     const passed = await past.open(position, signal);
-    const modules = { ...this.#modules, pace: () => this.#pace(signal) };
+    const modules = { ...this.#modules, deletedBefore: this.#deletedBefore, pace: () => this.#pace(signal) };
     const backfill = new Backfill(ledger, past, signal, this.#options, modules);
     this.#jobs.set(key, { backfill, replaced, signal, failures: 0, retryAt: 0 });
     this.#wake.abort();
     return { past, passed };
   }
 
-  /** For an import, which has no past to fill in: fetches the definitions that its blocks have named. */
-  async finish(): Promise<void> {
+  /** For an import, which has no past to fill in: fetches the definitions that its blocks have named, and notes what it has read. */
+  async finish(runs: readonly ImportedRun[]): Promise<void> {
     for (const { backfill } of this.#jobs.values()) {
       do {
         await backfill.prepare();
       } while (backfill.needsPreparation);
+    }
+    for (const mark of marksAfterImport(this.#marks, this.#jobs.keys(), runs)) {
+      this.#modules.pipeline.addRecords([], mark);
     }
   }
 
@@ -117,10 +126,13 @@ export class History {
       this.#wake = new AbortController();
       await sleep(this.#due.length > 0 ? 0 : IDLE_MS, this.#wake.signal);
       await this.#prepare();
-      // Channels take turns. Further copies of a channel add little, so they wait for the one that is nearest to its end.
+      // Channels take turns. Further copies of a channel add little, so they wait for the peer's that is nearest to its end.
       const pending = this.#due
         .filter((job) => job.backfill.pendingBlocks > 0)
-        .toSorted((one, other) => other.backfill.pendingBlocks - one.backfill.pendingBlocks);
+        .toSorted(
+          (one, other) =>
+            lacksCodes(other) - lacksCodes(one) || other.backfill.pendingBlocks - one.backfill.pendingBlocks,
+        );
       for (const job of new Map(pending.map((one) => [one.backfill.ledger.channel, one])).values()) {
         await this.#attempt(job, () => job.backfill.step());
       }

@@ -23,6 +23,14 @@ const WITNESSES = 4;
 export const timeOf = (block: BlockView): number =>
   block.data.reduce((at, _, index) => Math.max(at, Date.parse(decodeTransaction(block, index).time ?? '') || 0), 0);
 
+/**
+ * When a seam between read and unread blocks lies. One wrong clock does not move it back, nor beyond the limit.
+ * @param near the blocks up to the first one after the seam
+ */
+export function seamTime(near: readonly BlockView[], limit: number): number {
+  return Math.max(0, ...near.map(timeOf).filter((time) => time <= limit)) || limit;
+}
+
 /** The first number for which a condition holds that stays true from there on; `to + 1` if there is none. */
 export async function bisect(from: number, to: number, holds: (number: number) => Promise<boolean>): Promise<number> {
   let [low, high] = [from, to + 1];
@@ -58,6 +66,11 @@ export class LedgerReader {
     return blocks;
   }
 
+  /** A block, and those before it that bear out its time. */
+  upTo(number: number): Promise<BlockView[]> {
+    return this.read(number - WITNESSES, number);
+  }
+
   async block(number: number): Promise<BlockView | undefined> {
     return (await this.read(number, number))[0];
   }
@@ -74,7 +87,7 @@ export class LedgerReader {
   /** The first block of a range that is not older than a time; `to + 1` if all are. */
   async firstSince(time: number, from: number, to: number): Promise<number> {
     const isRecent = async (number: number) => {
-      const near = await this.read(number - WITNESSES, number);
+      const near = await this.upTo(number);
       const blocks = near.length > 0 ? near : await this.read(number, to, 0);
       const latest = Math.max(0, ...blocks.map(timeOf));
       return latest === 0 || latest >= time;

@@ -12,7 +12,7 @@ import type { DeadLetters } from '../pipeline/deadLetters.ts';
 import type { RecordPipeline } from '../pipeline/recordPipeline.ts';
 import { definitionBlocks, inSegment, isFact } from './earlierFacts.ts';
 import { cutoffOf, type HistoryOptions } from './historyOptions.ts';
-import { type Ledger, LedgerReader, timeOf } from './ledger.ts';
+import { type Ledger, LedgerReader, seamTime, timeOf } from './ledger.ts';
 import { emptyState, PastState, type Range } from './pastState.ts';
 
 export interface PastModules {
@@ -149,7 +149,8 @@ export class LedgerPast {
     const recent = slice === null ? next : Math.max(next, newest + 1 - slice);
     const cutoff = slice !== null || this.#options.since !== undefined ? cutoffOf(this.#options, clock()) : null;
     const start = cutoff === null ? recent : await reader.firstSince(cutoff.time, recent, newest);
-    const [passed, following] = start > next ? await reader.read(start - 1, Math.min(start, newest)) : [];
+    const near = start > next ? await reader.upTo(Math.min(start, newest)) : [];
+    const [passed, following] = near.filter(({ number }) => number >= start - 1);
     if (passed?.number !== start - 1) {
       return undefined;
     }
@@ -158,7 +159,8 @@ export class LedgerPast {
       from: next,
       to: passed.number,
       after: oldest ? timeOf(oldest) : 0,
-      before: timeOf(following ?? passed),
+      // If all of them are in the future, it is FTL's clock that is wrong.
+      before: seamTime(near, near.some((block) => timeOf(block) <= clock()) ? clock() : Infinity),
       hash: hex(passed.hash),
       ...(cutoff !== null && start > recent && { leftOut: cutoff.reason, before: cutoff.time }),
     };
@@ -169,6 +171,7 @@ export class LedgerPast {
     state.unread.push(range);
     state.last = passed.number;
     state.segment = start;
+    state.lacksCodes = near.every((block) => block.validationCode(0) === null);
     state.sliceBlocks = slice ?? state.sliceBlocks;
     logger.debug({ source: name, channel, from: range.from, to: range.to }, 'passed over earlier blocks');
     return passed;

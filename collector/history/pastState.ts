@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { hex } from '#base/bytes.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { HistoryMark, UnreadRange } from '#trace/checkpoints/history.ts';
-import { timeOf } from './ledger.ts';
+import { seamTime, timeOf } from './ledger.ts';
 
 const Range = UnreadRange.extend({
   /** Of block `to`, when the block after it was checked against it. */
@@ -18,6 +18,8 @@ export const PastState = HistoryMark.extend({
   genesis: z.string().optional(),
   /** The block with which the source continued when it last passed over some. */
   segment: z.int().optional(),
+  /** The ledger seems to be an orderer's. */
+  lacksCodes: z.boolean().optional(),
   /** The length of the first segment. */
   sliceBlocks: z.int().min(1),
   /** Unread blocks with a definition or configuration that are to be fetched ahead, and those that were. */
@@ -46,10 +48,20 @@ export function splitOff(state: PastState, range: Range, number: number, near: r
     return range;
   }
   const [below, above] = [number - 1, number].map((wanted) => near.find((block) => block.number === wanted));
-  const before = above ? timeOf(above) : range.before;
+  const before = above ? seamTime(near, range.before) : range.before;
   const older = { from: range.from, to: number - 1, after: range.after, before, hash: below && hex(below.hash) };
   state.unread = state.unread.flatMap((one) => (one === range ? [older, range] : [one]));
   range.from = number;
   range.after = below ? timeOf(below) : range.after;
   return older;
+}
+
+/** Makes the first block of a range unavailable. The caller moves the range past it. */
+export function markDamaged(state: PastState, range: Range, before: number): void {
+  const previous = state.unread.find(({ to, leftOut }) => to === range.from - 1 && leftOut === 'unavailable');
+  const { from, after } = previous ?? range;
+  const damaged: Range = { from, to: range.from, after, before, leftOut: 'unavailable' };
+  state.unread = state.unread
+    .filter((one) => one !== previous)
+    .flatMap((one) => (one === range ? [damaged, one] : one));
 }

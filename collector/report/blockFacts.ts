@@ -1,5 +1,6 @@
 import { SM3_NOT_CHECKED } from '#fabric/protos/blockDialect.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
+import type { ImportedRun } from '../history/importMarks.ts';
 import { NumberRanges } from './numberRanges.ts';
 
 interface ChannelFacts {
@@ -45,6 +46,12 @@ export class BlockFacts {
       this.#channels.set(channel, facts);
     }
     return chainBreak;
+  }
+
+  validatedRuns(): ImportedRun[] {
+    return [...this.#channels].flatMap(([channel, { withCodes }]) =>
+      withCodes.ranges.map(([first, last]) => ({ channel, first, last })),
+    );
   }
 
   sentences(): string[] {

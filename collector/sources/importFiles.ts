@@ -126,7 +126,7 @@ class ImportRun {
     for (const block of blocks) {
       await this.#block(block, ledgers.get(block.path));
     }
-    await history.finish();
+    await history.finish(this.#blockFacts.validatedRuns());
     const streams = groupByStream(logs);
     const writers = await StreamWriters.of(streams, this.#options.selfOf);
     for (const index of writers.order) {
