@@ -39,10 +39,11 @@ it('gives the time left only while a collector saves its progress', () => {
   expect(joinHistory(saved, 600_000)[0]?.progress?.secondsLeft).toBeNull();
 });
 
+const pendingAt = (now: number, leftOut: UnreadRange['leftOut']) =>
+  joinHistory(marks({ unread: [unread(0, 29)] }, { unread: [unread(0, 49, leftOut)], at: 5 }), now)[0]?.progress
+    ?.pendingBlocks;
+
 it('stops waiting for a source that is gone if a later one leaves its blocks out', () => {
-  const pendingAt = (now: number, leftOut: UnreadRange['leftOut']) =>
-    joinHistory(marks({ unread: [unread(0, 29)] }, { unread: [unread(0, 49, leftOut)], at: 5 }), now)[0]?.progress
-      ?.pendingBlocks;
   expect([pendingAt(10, 'since'), pendingAt(600_000, 'since'), pendingAt(600_000, 'unavailable')]).toEqual([
     30,
     undefined,
