@@ -65,21 +65,17 @@ export class ValidPeriods {
 
   async #without(periods: readonly Period[], changed: Clause): Promise<Period[]> {
     const { traces: index } = this.#cluster.names;
-    const body = { size: 0, track_total_hits: false };
     return this.where(periods, async (level) => {
       const holds: boolean[] = [];
       for await (const some of inBatches(level, AT_ONCE)) {
-        const aggs = { periods: { filters: { filters: some.map(startedIn) } } };
-        const answers = await this.#cluster.searches([
-          { index, body: { ...body, aggs } },
-          { index, body: { ...body, aggs, query: changed } },
+        const aggs = { periods: { range: { field: 'started', ranges: some.map(({ from, to }) => ({ from, to })) } } };
+        const [first, ...counts] = await this.#cluster.searches([
+          { index, body: { size: 0, track_total_hits: false, query: changed, aggs } },
+          // An aggregation would test each summary, and leave the cluster's cache whenever a period is added.
+          ...some.map((period) => ({ index, body: { size: 0, track_total_hits: true, query: startedIn(period) } })),
         ]);
-        const [all, changes] = answers.map(
-          ({ aggregations }) => (aggregations['periods'] as Buckets<Counted<never>> | undefined)?.buckets,
-        );
-        holds.push(
-          ...some.map(({ summaries }, n) => all?.[n]?.doc_count === summaries && changes?.[n]?.doc_count === 0),
-        );
+        const changes = (first?.aggregations['periods'] as Buckets<Counted<string>> | undefined)?.buckets;
+        holds.push(...some.map(({ summaries }, n) => counts[n]?.total === summaries && changes?.[n]?.doc_count === 0));
       }
       return holds;
     });
