@@ -236,13 +236,13 @@ export function templatesOf(names: IndexNames = indexNames()): {
 } {
   const { prefix } = names;
   const meta = { version: SCHEMA_VERSION, _meta: { description: 'Made by FTL from the schema of a record.' } };
-  // The leader of a batch refreshes summaries and blocks itself.
+  // The leader of a batch refreshes the state, summaries and blocks itself.
   const kinds = [
     { name: names.records, pattern: `${names.records}-*`, mappings: recordMapping(), refresh: '5s' },
     { name: names.traces, pattern: `${names.traces}-*`, mappings: SUMMARY_MAPPING, refresh: '30s' },
     { name: names.network, pattern: names.network, mappings: recordMapping(), refresh: '1s' },
     { name: names.blocks, pattern: names.blocks, mappings: BLOCK_MAPPING, refresh: '30s' },
-    { name: names.state, pattern: names.state, mappings: STATE_MAPPING, refresh: '1s' },
+    { name: names.state, pattern: names.state, mappings: STATE_MAPPING, refresh: '5s' },
     { name: names.journal, pattern: names.journal, mappings: JOURNAL_MAPPING, refresh: '1s' },
     { name: names.contents, pattern: names.contents, mappings: CONTENTS_MAPPING, refresh: '1s' },
   ];

@@ -106,4 +106,6 @@ export async function repair(cluster: Cluster, ids: readonly string[]): Promise<
     cluster,
     ids.map((txId) => ({ what: 'trace', txId })),
   );
+  // Another process leads now.
+  await cluster.show(cluster.names.state);
 }
