@@ -33,7 +33,7 @@ export interface Backlog {
 }
 
 export interface BacklogOptions {
-  /** Only `transactions` is needed, which costs a cluster less. */
+  /** Only a recent value of `transactions` is needed, which costs a cluster less. */
   readonly isOnlyCount?: boolean;
 }
 

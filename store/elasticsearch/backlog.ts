@@ -11,6 +11,8 @@ import { readPresent, type UnreadByAge, unreadByAge } from './past.ts';
 import { type Positions, Unread } from './unread.ts';
 
 const MAX_SAMPLES = 1000;
+/** A backfill asks for the count many times a second, and it falls only at the end of a batch. */
+const COUNT_VALID_MS = 400;
 
 export interface Waiting {
   /** Number of unread records, or else of marks, or else of expired and outdated summaries. It is 0 only if nothing waits. */
@@ -52,6 +54,7 @@ export async function waitingOf(parts: Parts, follower: FollowerDocument): Promi
  */
 export class BacklogReader {
   readonly #parts: Parts;
+  #counted = { transactions: 0, at: -Infinity };
   #samples: { readonly at: number; readonly heads: Positions }[] = [];
 
   constructor(parts: Parts) {
@@ -59,6 +62,9 @@ export class BacklogReader {
   }
 
   async read({ isOnlyCount = false }: BacklogOptions = {}): Promise<Backlog> {
+    if (isOnlyCount && performance.now() - this.#counted.at < COUNT_VALID_MS) {
+      return { transactions: this.#counted.transactions, oldestAt: null };
+    }
     const follower = await readFollower(this.#parts.cluster);
     if (follower === null) {
       return { transactions: 0, oldestAt: null };
@@ -69,6 +75,7 @@ export class BacklogReader {
     const estimate = unread.count > 0 ? Math.ceil(unread.count * idsPerRecord) : count;
     const transactions = count === 0 ? 0 : Math.max(1, estimate, pending);
     if (isOnlyCount) {
+      this.#counted = { transactions, at: performance.now() };
       return { transactions, oldestAt: null };
     }
     const ages = await this.#agesOf(unread, heads);

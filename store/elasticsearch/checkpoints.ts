@@ -1,7 +1,19 @@
+import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
+import { HISTORY_PREFIX } from '#trace/checkpoints/history.ts';
+import { LOG_END_PREFIX } from '#trace/checkpoints/logEnds.ts';
+import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
+import { INVENTORY_PREFIX } from '#trace/checkpoints/savedInventories.ts';
 import { isWriteRefused } from '../errors.ts';
+import type { BulkItem, Cluster, Hit } from './cluster.ts';
 import type { CheckpointDocument } from './documents.ts';
 import { stateId } from './indices.ts';
 import type { Parts } from './parts.ts';
+
+/**
+ * Timers and pages read these all the time, and each refresh would make a segment. They rarely get new names. So the writer of a new one
+ * refreshes the index, and readers get the values by ID, which needs no refresh.
+ */
+const POLLED = [HEARTBEAT_PREFIX, HISTORY_PREFIX, INVENTORY_PREFIX, LOG_END_PREFIX, RETENTION_MARK];
 
 export async function writeCheckpoints({ cluster }: Parts, checkpoints: ReadonlyMap<string, string>): Promise<void> {
   const { state } = cluster.names;
@@ -13,30 +25,56 @@ export async function writeCheckpoints({ cluster }: Parts, checkpoints: Readonly
       JSON.stringify(document),
     );
   }
-  if (lines.length > 0) {
-    await cluster.write(`${lines.join('\n')}\n`, [state]);
+  const items = await cluster.write(lines.map((line) => `${line}\n`).join(''), [state]);
+  const created = [...checkpoints.keys()].filter((_, n) => items[n]?.status === 201 || items[n]?.repeated === true);
+  if (created.some((name) => POLLED.some((prefix) => name.startsWith(prefix)))) {
+    await cluster.show(state);
   }
 }
 
 /** The query only narrows them down, because a name that is longer than a term is not indexed. */
-export async function readCheckpoints({ cluster }: Parts, prefix: string): Promise<Map<string, string>> {
+export async function readCheckpoints(
+  { cluster, polledCheckpoints }: Parts,
+  prefix: string,
+): Promise<Map<string, string>> {
   const { state } = cluster.names;
-  // Another process may have written them just before it crashed.
-  await cluster.refresh(state).catch((error: unknown) => {
-    // Credentials for reading may not refresh. An earlier checkpoint only has some records read again.
-    if (!isWriteRefused(error)) {
-      throw error;
-    }
-  });
+  const isPoll = polledCheckpoints.has(prefix);
+  if (!isPoll) {
+    // Another process may have written them just before it crashed.
+    await cluster.refresh(state).catch((error: unknown) => {
+      // Credentials for reading may not refresh. An earlier checkpoint only has some records read again.
+      if (!isWriteRefused(error)) {
+        throw error;
+      }
+    });
+  }
+  if (POLLED.includes(prefix)) {
+    polledCheckpoints.add(prefix);
+  }
   const start = /^[ -~]{1,200}/.exec(prefix)?.[0];
   const should = [{ prefix: { name: start } }, { bool: { must_not: { exists: { field: 'name' } } } }];
   const filter = [{ term: { kind: 'checkpoint' } }, ...(start === undefined ? [] : [{ bool: { should } }])];
   const hits = await cluster.all<CheckpointDocument>(state, { query: { bool: { filter } } });
   return new Map(
-    hits
-      .map(({ source }) => source)
+    (isPoll && hits.length > 0 ? await newestOf(cluster, hits) : hits.map(({ source }) => source))
       .filter(({ name }) => name.startsWith(prefix))
       .map(({ name, value }): [string, string] => [name, value])
       .toSorted(([a], [b]) => (a < b ? -1 : 1)),
   );
+}
+
+async function newestOf(cluster: Cluster, hits: readonly Hit[]): Promise<CheckpointDocument[]> {
+  const { body } = await cluster.send<{
+    readonly docs: readonly ({ readonly _source?: CheckpointDocument } & Pick<BulkItem, 'error'>)[];
+  }>({
+    method: 'POST',
+    path: `/${cluster.names.state}/_mget`,
+    body: { ids: hits.map(({ id }) => id) },
+  });
+  return body.docs.flatMap(({ _source: source, error }) => {
+    if (error !== undefined) {
+      throw cluster.errorOf({ status: 503, error });
+    }
+    return source ?? [];
+  });
 }

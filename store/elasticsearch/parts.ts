@@ -12,6 +12,8 @@ import { SumIndex } from './sums/sumIndex.ts';
 export class Parts {
   readonly cluster: Cluster;
   readonly appended = new Appended();
+  /** The prefixes that were read before (checkpoints.ts). */
+  readonly polledCheckpoints = new Set<string>();
   readonly facts: Facts;
   readonly sumIndex: SumIndex;
   readonly source: ElasticsearchTraceSource;

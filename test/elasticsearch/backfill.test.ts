@@ -5,6 +5,7 @@ import { PAGE } from '#store/elasticsearch/cluster.ts';
 import { Connection } from '#store/elasticsearch/connection.ts';
 import { Parts } from '#store/elasticsearch/parts.ts';
 import { planRetention } from '#store/elasticsearch/wholeIndices.ts';
+import { HISTORY_PREFIX } from '#trace/checkpoints/history.ts';
 import { readLag } from '#trace/lag.ts';
 import { askCluster } from './askCluster.ts';
 import { newPlace } from './freshStore.ts';
@@ -32,6 +33,17 @@ it('summarises the present before a past that was stored later, and counts only 
   expect(await store.backlog()).toEqual({ transactions: PAGE + 2, oldestAt: new Date(now).toISOString(), past });
   await store.refresh({ limit: 100 });
   expect(await store.countTraces({ from: at(0) }, 9)).toBe(2);
+});
+
+it("shows another process's new and changed progress at once to one that polls it", async () => {
+  const place = newPlace();
+  const [writer, store] = [await place.open(), await place.open()];
+  expect(await store.checkpoints(HISTORY_PREFIX)).toEqual(new Map());
+  for (const value of ['1', '2']) {
+    const checkpoints = new Map([[`${HISTORY_PREFIX}a`, value]]);
+    await writer.append([], checkpoints);
+    expect(await store.checkpoints(HISTORY_PREFIX)).toEqual(checkpoints);
+  }
 });
 
 it('makes no summary from memory of a record that was deleted after its append', async () => {
