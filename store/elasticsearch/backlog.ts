@@ -79,7 +79,10 @@ export class BacklogReader {
       return { transactions, oldestAt: null };
     }
     const ages = await this.#agesOf(unread, heads);
-    const firsts = [...unread.gaps].map(([shard, gaps]) => ({ shard, first: gaps[0]![0] + 1, ...ages.get(shard) }));
+    const firsts = [...unread.gaps].map(([shard, gaps]) => ({
+      shard,
+      first: ages.has(shard) ? ages.get(shard)!.first : gaps[0]![0] + 1,
+    }));
     const isWaiting = (then: Positions) =>
       firsts.some(({ shard, first }) => (then[shard] ?? -1) >= (first ?? Infinity));
     const samples = [...this.#samples.slice(0, MAX_SAMPLES), { at: this.#parts.now() / 1000, heads }];

@@ -3,11 +3,16 @@ import { kindOf } from '../core/recordKind.ts';
 import { all, anyOf, not } from './clause.ts';
 import type { Hit } from './cluster.ts';
 import { indexOf, inRange } from './feed.ts';
-import type { ListedTx } from './txLists.ts';
 import type { Range } from './unread.ts';
 
 /** A wrapped document has the same searched fields as a record. */
 export type RecordHit = Pick<Hit<StoredRecord['record']>, 'id' | 'source'>;
+
+export interface ListedTx {
+  readonly txId: string;
+  readonly channel: string;
+  readonly number: number;
+}
 
 /** Characters of JSON. */
 const MAX_LENGTH = 24 << 20;

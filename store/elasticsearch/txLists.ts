@@ -1,16 +1,10 @@
-import type { BatchRecords } from './batchRecords.ts';
+import type { BatchRecords, ListedTx } from './batchRecords.ts';
 import type { Cluster } from './cluster.ts';
 import { idTerms } from './searchPages.ts';
 import { BLOCK_POINTS, TX_POINTS } from '../core/recordKind.ts';
 
 /** Below the cluster's default limit for the buckets of a response. */
 const MAX_BUCKETS = 60_000;
-
-export interface ListedTx {
-  readonly txId: string;
-  readonly channel: string;
-  readonly number: number;
-}
 
 /**
  * Returns the blocks whose lists contain the IDs. Every peer writes such a list for every block, so the lists themselves would be many times
