@@ -54,21 +54,16 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
   const isOlder = version !== undefined && version < SCHEMA_VERSION && !options.readOnly;
   const lack = await lackOf(cluster, follower?.positions ?? {});
   const isWhole = version !== undefined && lack.aliases.length === 0 && lack.indices.length === 0;
-  if (version !== undefined && version >= SAME_SUMMARIES_SINCE && !options.readOnly) {
-    await mapLaterFields(cluster);
-  }
   if (isWhole && !options.readOnly && follower!.prefixLengths.length > 0) {
     await markFormerResolutions(cluster);
   }
   if (isWhole && isOlder && version >= SAME_SUMMARIES_SINCE && options.mustUpgrade !== true) {
-    // A store that can only be read must still open.
-    return create(cluster, found, lack).catch((error: unknown) => {
-      if (!isWriteRefused(error)) {
-        throw error;
-      }
-    });
+    return create(cluster, found, lack).catch(ignoreRefusal);
   }
   if (isWhole && !isOlder) {
+    if (!options.readOnly) {
+      await mapLaterFields(cluster).catch(ignoreRefusal);
+    }
     if (lack.optional.length > 0 && !options.readOnly) {
       await putTemplates(cluster);
       await Promise.all(lack.optional.map((index) => createIndex(cluster, index, {})));
@@ -82,9 +77,19 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
   await create(cluster, found, lack);
 }
 
+/** A store that can only be read must still open: with credentials for reading, or with blocked indices. */
+function ignoreRefusal(error: unknown): void {
+  if (!isWriteRefused(error)) {
+    throw error;
+  }
+}
+
 async function create(cluster: Cluster, found: Found, lack: Lack): Promise<void> {
   const { _source: follower } = found;
   const version = follower?.schemaVersion;
+  if (version !== undefined && version >= SAME_SUMMARIES_SINCE) {
+    await mapLaterFields(cluster);
+  }
   await putTemplates(cluster);
   if (version !== undefined && version < SCHEMA_VERSION) {
     await extendMappings(cluster);
@@ -140,17 +145,10 @@ async function mapLaterFields(cluster: Cluster): Promise<void> {
   if (status !== 200 || Object.values(body).every(({ mappings }) => LATER_FIELDS.every((field) => field in mappings))) {
     return;
   }
-  try {
-    await putTemplates(cluster);
-    // The mapping comes last, so that the next start repeats an interrupted attempt.
-    await writeMarks(cluster, [{ what: 'all' }], { isGradual: true });
-    await extendMappings(cluster);
-  } catch (error) {
-    // A store that can only be read must still open: with credentials for reading, or with blocked indices.
-    if (!isWriteRefused(error)) {
-      throw error;
-    }
-  }
+  await putTemplates(cluster);
+  // The mapping comes last, so that the next start repeats an interrupted attempt.
+  await writeMarks(cluster, [{ what: 'all' }], { isGradual: true });
+  await extendMappings(cluster);
 }
 
 const ARE_GONE = 'cannot be found. A process that writes to the store creates it again.';
