@@ -14,10 +14,8 @@ const SEMI_SPACE_MB = new Map([
 const HEAP_GROWTH_PERCENT = new Map([
   ['peer', 70],
   ['orderer', 130],
-  // Their batches outlive the young generation, so with less they mark the whole heap for each of them.
+  // Its batches outlive the young generation, so with less it marks the whole heap for each of them.
   ['import', 130],
-  ['start', 110],
-  ['collect', 110],
 ]);
 
 /**

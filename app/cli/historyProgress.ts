@@ -8,9 +8,14 @@ const STEP_PERCENT = 10;
 /**
  * Prints from when the history is complete, at each tenth of a backfill and at its end.
  * @param storeOf the network's store, which may be replaced
+ * @param onLook learns whether earlier blocks are being read
  * @returns a function that stops
  */
-export function printHistory(storeOf: () => HistoryReader | undefined, print: (line: string) => void): () => void {
+export function printHistory(
+  storeOf: () => HistoryReader | undefined,
+  print: (line: string) => void,
+  onLook?: (isFilling: boolean) => void,
+): () => void {
   let printed: string | null = null;
   const look = async (): Promise<void> => {
     const store = storeOf();
@@ -19,6 +24,7 @@ export function printHistory(storeOf: () => HistoryReader | undefined, print: (l
     }
     const completeness = await readCompleteness(store);
     const { reading, summarising } = completeness ?? {};
+    onLook?.(Boolean(reading));
     const progress = reading && [Math.floor(reading.percent / STEP_PERCENT), reading.secondsLeft === null];
     const step = completeness && JSON.stringify(progress ?? summarising === null);
     if (step !== printed) {

@@ -266,6 +266,7 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
   const { startService } = await import('#app/service.ts');
   const { printBackfill } = await import('../backfillProgress.ts');
   const { printHistory } = await import('../historyProgress.ts');
+  const { adaptHeapGrowth } = await import('../heapGrowth.ts');
   const { printInventories } = await import('../sources/printInventories.ts');
   const endProgress: (() => Promise<void> | void)[] = [];
   let service: Service | undefined;
@@ -290,7 +291,13 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
       const { name, network } = entry;
       const say = (line: string) => print(name === null ? line : `${name}: ${line}`);
       const own = networks.named.find((one) => one.name === name)?.options ?? options;
-      endProgress.push(printHistory(() => entry.network?.store, say));
+      endProgress.push(
+        printHistory(
+          () => entry.network?.store,
+          say,
+          (isFilling) => adaptHeapGrowth(entry, isFilling),
+        ),
+      );
       if (network && own.contents.length > 0) {
         endProgress.push(printBackfill(network.store, say));
       }

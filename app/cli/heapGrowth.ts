@@ -1,0 +1,19 @@
+import { setFlagsFromString } from 'node:v8';
+import { heapFlags } from '#bin/startFlags.js';
+
+const filling = new Set<object>();
+
+/** Lets the heap grow like that of an import while any network reads its past. Following alone gains too little from the memory. */
+export function adaptHeapGrowth(network: object, isFilling: boolean): void {
+  if (filling.has(network) === isFilling) {
+    return;
+  }
+  if (isFilling) {
+    filling.add(network);
+  } else {
+    filling.delete(network);
+  }
+  for (const flag of heapFlags(filling.size > 0 ? 'import' : 'start')) {
+    setFlagsFromString(flag);
+  }
+}
