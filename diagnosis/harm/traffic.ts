@@ -1,6 +1,6 @@
 import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
 import type { TraceSummary } from '#trace/trace.ts';
-import { between, indexAfter, lastUntil, MINUTE, SECOND } from '../signals/time.ts';
+import { between, indexAfter, MINUTE, SECOND } from '../signals/time.ts';
 import { combine, fastestOf, isUnusual, measure, type Normal } from './normal.ts';
 import { sum } from './statistics.ts';
 
@@ -240,10 +240,9 @@ export class Traffic {
   /** The calls a second in each slot of this time, from the first call on. */
   rates(scope: Scope, from: number, to: number): number[] {
     const rates: number[] = [];
-    for (let at = from - (from % SLOT_MS); at <= to && rates.length < HABIT_SLOTS; at += SLOT_MS) {
-      if (this.#series(scope).some(({ slots }) => lastUntil(slots, at) !== undefined)) {
-        rates.push((this.count(scope, at, at + SLOT_MS) * SECOND) / SLOT_MS);
-      }
+    const first = Math.min(...this.#series(scope).map(({ slots }) => slots[0]?.at ?? Infinity));
+    for (let at = Math.max(first, from - (from % SLOT_MS)); at <= to && rates.length < HABIT_SLOTS; at += SLOT_MS) {
+      rates.push((this.count(scope, at, at + SLOT_MS) * SECOND) / SLOT_MS);
     }
     return rates;
   }

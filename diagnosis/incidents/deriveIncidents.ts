@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { compareText } from '#base/compareText.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { missingTraffic } from '../harm/describeHarm.ts';
 import { findHarms } from '../harm/findHarms.ts';
@@ -8,7 +9,7 @@ import { certaintyOf, type Hypothesis, type Seen } from '../checks/hypothesis.ts
 import type { IncidentEvidence } from '../signals/evidence.ts';
 import { byTime, isoOf, laterEnd } from '../signals/time.ts';
 import { Timeline } from '../signals/timeline.ts';
-import type { Incident, IncidentReport, Observation } from './incident.ts';
+import type { AffectedTransaction, Incident, IncidentReport, Observation } from './incident.ts';
 import { CHECKS } from '../checks/checks.ts';
 import { lanesOf } from './lanes.ts';
 import { outagesOf } from '../checks/nodes/outages.ts';
@@ -100,10 +101,7 @@ function incidentOf(
   const isPlanned = hypothesis.mayBePlanned === true && affected.length === 0;
   const isOpenError = to === null && !isPlanned && severity === 'error';
   const notes = [certainty === 'suspected' ? SUSPICION.cause() : null, hypothesis.wouldTell ?? null, missing];
-  const transactions = { lost: 0, rejected: 0, invalid: 0, delayed: 0 };
-  for (const { effect } of affected) {
-    transactions[effect]++;
-  }
+  const transactions = countEffects(affected);
   // The diagnosis of a node may change with later evidence, and its incident stays the same.
   const subject = hypothesis.subject ?? ('outage' in hypothesis ? nodes[0] : `${kind} ${channel} ${nodes[0]}`);
   return {
@@ -128,23 +126,33 @@ function incidentOf(
   };
 }
 
+export function countEffects(affected: readonly AffectedTransaction[]): Incident['transactions'] {
+  const counts = { lost: 0, rejected: 0, invalid: 0, delayed: 0 };
+  for (const { effect } of affected) {
+    counts[effect]++;
+  }
+  return counts;
+}
+
 const MAX_EVIDENCE = 20;
 /** Of one node with the same words. */
 const MAX_REPEATS = 2;
 
-/** The beginning and the end, without repetitions. */
-function selected(evidence: readonly Seen[]): Observation[] {
+/** Of long evidence, only the beginning and the end. @param evidence sorted by time */
+export function withoutRepetitions<T extends Pick<Seen, 'node' | 'text'>>(evidence: readonly T[]): T[] {
   const counts = new Map<string, number>();
-  // A record can be evidence of an incident and of its consequence.
-  const once = new Map(evidence.map((one) => [JSON.stringify([one.at, one.node, one.records, one.text]), one]));
-  const distinct = [...once.values()].toSorted(byTime).filter(({ node, text }) => {
+  const distinct = evidence.filter(({ node, text }) => {
     const key = `${node} ${JSON.stringify(text).replace(/\d+/g, '').slice(0, 300)}`;
     counts.set(key, (counts.get(key) ?? 0) + 1);
     return counts.get(key)! <= MAX_REPEATS;
   });
-  const shown =
-    distinct.length <= MAX_EVIDENCE ? distinct : [...distinct.slice(0, MAX_EVIDENCE - 6), ...distinct.slice(-6)];
-  return shown.map(({ at, node, text, records, about }) =>
+  return distinct.length <= MAX_EVIDENCE ? distinct : [...distinct.slice(0, MAX_EVIDENCE - 6), ...distinct.slice(-6)];
+}
+
+function selected(evidence: readonly Seen[]): Observation[] {
+  // A record can be evidence of an incident and of its consequence.
+  const once = new Map(evidence.map((one) => [JSON.stringify([one.at, one.node, one.records, one.text]), one]));
+  return withoutRepetitions([...once.values()].toSorted(byTime)).map(({ at, node, text, records, about }) =>
     Object.assign({ at: isoOf(at), node, text, records }, about && { about }),
   );
 }
@@ -156,7 +164,7 @@ export function byUrgency(a: Incident, b: Incident): number {
   return (
     Number(b.to === null) - Number(a.to === null) ||
     bySeverity ||
-    b.from.localeCompare(a.from) ||
+    compareText(b.from, a.from) ||
     a.id.localeCompare(b.id)
   );
 }

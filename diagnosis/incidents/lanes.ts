@@ -1,8 +1,9 @@
 import { countUntil } from '#base/countUntil.ts';
+import { memoised } from '#base/memoised.ts';
 import { BEFORE_START_MS } from '#trace/topology/consensusLeaders.ts';
 import type { Hypothesis } from '../checks/hypothesis.ts';
-import { between, endOf, isoOf, isWithin, lastUntil, type Period, SECOND } from '../signals/time.ts';
-import type { Timeline } from '../signals/timeline.ts';
+import { between, byTime, endOf, isoOf, isWithin, lastUntil, type Period, SECOND } from '../signals/time.ts';
+import type { Moment, NodeHistory, Timeline } from '../signals/timeline.ts';
 import type { Incident, Lane } from './incident.ts';
 import { nodeIncident } from '../checks/nodes/nodeIncidents.ts';
 import type { Outage } from '../checks/nodes/outages.ts';
@@ -13,6 +14,8 @@ type State = Lane['periods'][number]['state'];
 const MARGIN_MS = 15 * SECOND;
 const MAX_LANES = 12;
 const MAX_BLOCKS = 200;
+/** The latest of a lane. */
+const MAX_PERIODS = 500;
 
 /** What the nodes did from shortly before an incident until shortly after it. */
 export function lanesOf(
@@ -36,21 +39,31 @@ export function lanesOf(
   };
 }
 
-function periodsOf(
-  timeline: Timeline,
-  id: string,
-  channel: string | null,
-  window: Period & { readonly to: number },
-  outages: readonly Outage[],
-): Lane['periods'] {
-  const { life, starts } = timeline.node(id);
-  const ofChannel = timeline.views.filter((view) => view.channel === channel);
-  const views = ofChannel.filter(({ orderer }) => orderer === id);
-  const bftViews = ofChannel.filter(({ bftView }) => bftView !== null);
-  // A BFT orderer names a leader only when a view begins. It reports the view change before that as a problem.
-  const viewChanges = (bftViews.length === 0 ? [] : timeline.reports).filter(
-    (one) => one.kind === 'no_leader' && one.source === 'node' && one.node === id && one.channel === channel,
-  );
+/** Those of one derivation of an incident until a time, and those of another from then on. */
+export function joinLanes(earlier: Incident, later: Incident, time: string): Pick<Incident, 'lanes' | 'blockTimes'> {
+  const lanes = later.lanes.map(({ node, periods }) => {
+    const before = earlier.lanes.find((one) => one.node === node)?.periods.filter(({ from }) => from < time) ?? [];
+    const after = periods.filter(({ to }) => to >= time);
+    if (after[0] !== undefined && after[0].from < time && (before.at(-1)?.to ?? '') >= time) {
+      after[0] = { ...after[0], from: before.pop()!.from };
+    }
+    return { node, periods: before.concat(after).slice(-MAX_PERIODS) };
+  });
+  const times = [...earlier.blockTimes.filter((at) => at < time), ...later.blockTimes.filter((at) => at >= time)];
+  if (times.length <= MAX_BLOCKS) {
+    return { lanes, blockTimes: times };
+  }
+  // By time, because the earlier ones are a sample already. Slots that only double keep the same blocks.
+  const slotMs = 2 ** Math.ceil(Math.log2((Date.parse(times.at(-1)!) - Date.parse(times[0]!)) / (MAX_BLOCKS - 1)));
+  return { lanes, blockTimes: [...new Map(times.map((at) => [Math.floor(Date.parse(at) / slotMs), at])).values()] };
+}
+
+/** Each incident of a node asks for them. */
+const absencesOf = memoised((timeline: Timeline) =>
+  memoised((outages: readonly Outage[]) => memoised(({ id }: NodeHistory) => findAbsences(timeline, id, outages))),
+);
+
+function findAbsences(timeline: Timeline, id: string, outages: readonly Outage[]) {
   const absences = outages
     .filter(({ node, isIsolated }) => node === id && isIsolated !== true)
     .map((outage) => nodeIncident(timeline, outage))
@@ -66,8 +79,29 @@ function periodsOf(
         kind === 'state_database_unavailable' && crash === undefined ? null : isDown ? 'down' : 'silent';
       return { state, from: since, to: back ?? outage.to };
     });
+  return {
+    absenceAt: periodFinder(absences.filter(({ state }) => state !== null)),
+    edges: absences.flatMap((one) => [{ at: one.from }, { at: endOf(one) }]).toSorted(byTime),
+  };
+}
+
+function periodsOf(
+  timeline: Timeline,
+  id: string,
+  channel: string | null,
+  window: Period & { readonly to: number },
+  outages: readonly Outage[],
+): Lane['periods'] {
+  const { life, starts } = timeline.node(id);
+  const ofChannel = timeline.views.filter((view) => view.channel === channel);
+  const views = ofChannel.filter(({ orderer }) => orderer === id);
+  const bftViews = ofChannel.filter(({ bftView }) => bftView !== null);
+  // A BFT orderer names a leader only when a view begins. It reports the view change before that as a problem.
+  const viewChanges = (bftViews.length === 0 ? [] : timeline.reports).filter(
+    (one) => one.kind === 'no_leader' && one.source === 'node' && one.node === id && one.channel === channel,
+  );
   const lastLife = timeline.isFollowedAt(window.to) && life.length > 0 ? Infinity : (life.at(-1)?.at ?? -Infinity);
-  const absenceAt = periodFinder(absences.filter(({ state }) => state !== null));
+  const { absenceAt, edges } = absencesOf(timeline)(outages)(timeline.node(id));
   const stateAt = (at: number): State | null => {
     const absence = absenceAt(at);
     if (absence !== undefined) {
@@ -91,12 +125,9 @@ function periodsOf(
     }
     return view.leader === null ? 'no_leader' : view.leader === id ? 'leader' : 'follower';
   };
-  const changes = [...views, ...viewChanges, ...starts, ...life.slice(0, 1)]
-    .map(({ at }) => at)
-    .concat(
-      lastLife,
-      absences.flatMap((one) => [one.from, endOf(one)]),
-    );
+  const changes = [views, viewChanges, starts, life.slice(0, 1), edges]
+    .flatMap((moments) => between<Moment>(moments, window.from, window.to).map(({ at }) => at))
+    .concat(lastLife);
   const times = [
     ...new Set([window.from, ...changes.filter((at) => at > window.from && at < window.to), window.to]),
   ].toSorted((a, b) => a - b);
@@ -110,7 +141,7 @@ function periodsOf(
       periods.push({ state, from, to });
     }
   }
-  return periods;
+  return periods.slice(-MAX_PERIODS);
 }
 
 /** Finds the first period that contains a time, without passing all those of a crash loop. */

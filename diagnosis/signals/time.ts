@@ -1,4 +1,6 @@
+import { countUntil } from '#base/countUntil.ts';
 import { formatTime } from '#base/timestamps.ts';
+import type { StoredRecord } from '#trace/record/record.ts';
 import type { DurationValue, TimeValue } from '#trace/texts/text.ts';
 
 export const SECOND = 1000;
@@ -43,6 +45,10 @@ export function indexAfter(items: readonly { readonly at: number }[], at: number
   }
   return low;
 }
+
+/** @param facts sorted by time */
+export const countFactsUntil = (facts: readonly StoredRecord[], at: number): number =>
+  countUntil(facts, ({ record }) => Date.parse(record['@timestamp']) <= at);
 
 export const firstAfter = <T extends { readonly at: number }>(items: readonly T[], at: number): T | undefined =>
   items[indexAfter(items, at)];

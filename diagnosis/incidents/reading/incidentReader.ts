@@ -15,9 +15,10 @@ import { blocksForProofs } from '../../checks/misbehaviour/proofs.ts';
 import { IncidentHistory } from '../stored/incidentHistory.ts';
 import type { WholeIncidentSource } from '../stored/incidentStore.ts';
 import { periodOf } from '../stored/storedIncident.ts';
+import { Horizon } from './horizon.ts';
 import { NearbyBlocks } from './nearbyBlocks.ts';
 import { Successes } from './successes.ts';
-import { TroubledTransactions } from './troubledTransactions.ts';
+import { timeOf, TroubledTransactions } from './troubledTransactions.ts';
 import { withoutDeleted } from './withoutDeleted.ts';
 
 const NO_REPORT: IncidentReport = { at: null, isLive: false, incidents: [], affected: new Map() };
@@ -43,6 +44,8 @@ export class IncidentReader {
   readonly #successes: Successes;
   readonly #history: IncidentHistory;
   readonly #backfill: BackfillFilter;
+  readonly #horizon = new Horizon();
+  #needsCertificates = false;
   #revision: number | null = null;
   #oldest = -Infinity;
   #last: { readonly report: IncidentReport; readonly inputs: readonly unknown[]; readonly until: number } | null = null;
@@ -102,30 +105,30 @@ export class IncidentReader {
     if (this.#last?.inputs.every((input, index) => input === inputs[index]) === true) {
       return this.#last.report;
     }
-    const blocks = await this.#blocks.read(nodes, problemTimes(network, transactions), blocksForProofs(network));
-    const requested = [...blocks.values()].map((works) => works.at(-1)?.requestedAt ?? -Infinity);
-    // A node's clock may be fast, and now is not.
-    const at = heartbeat?.until ?? Math.max(seen, ...requested, transactions.at(-1)?.at ?? -Infinity);
-    const hasRevocations = network.facts.some(({ record }) =>
-      record.ftl.config?.organizations.some(({ revoked }) => revoked !== undefined),
-    );
-    const certificates = hasRevocations || reportsExpiry(network, transactions) ? await store.certificates() : [];
-    const evidence: IncidentEvidence = {
-      network,
-      nodes,
-      certificates,
-      logEnds,
-      blocks,
-      transactions,
-      traffic: this.#transactions.traffic,
-      firstSuccess: this.#successes.first,
-      at,
-      followedSince: heartbeat?.since ?? null,
-      isBehind: lag !== null,
-    };
-    const derived = at === -Infinity ? NO_REPORT : withoutDeleted(await this.#withAnswers(evidence), keptSince);
+    const look = await this.#horizon.look({ network, nodes, transactions }, async (part) => {
+      const problems = problemTimes(part.network, part.transactions);
+      const blocks = await this.#blocks.read(nodes, problems, blocksForProofs(part.network));
+      const requested = [...blocks.values()].map((works) => works.at(-1)?.requestedAt ?? -Infinity);
+      // A node's clock may be fast, and now is not.
+      const at = heartbeat?.until ?? Math.max(seen, ...requested, transactions.at(-1)?.at ?? -Infinity);
+      this.#needsCertificates ||= hasRevocations(part.network) || reportsExpiry(part.network, part.transactions);
+      const evidence: IncidentEvidence = {
+        ...part,
+        certificates: this.#needsCertificates ? await store.certificates() : [],
+        logEnds,
+        blocks,
+        traffic: this.#transactions.traffic,
+        firstSuccess: this.#successes.first,
+        at,
+        followedSince: heartbeat?.since ?? null,
+        isBehind: lag !== null,
+      };
+      return { evidence, report: at === -Infinity ? NO_REPORT : await this.#withAnswers(evidence) };
+    });
+    const derived = withoutDeleted(look.report, keptSince);
+    const evidence = { ...look.evidence, network, transactions };
     const readSince = Math.max(keptSince, this.#oldest, this.#transactions.readSince);
-    const report = await this.#history.advance(derived, { evidence, lag, keptSince, readSince });
+    const report = await this.#history.advance(derived, { evidence, lag, keptSince, readSince, cut: look.cut });
     const now = this.#now();
     const maxPause = Math.max(MAX_PAUSE_MS, PAUSE_MS_PER_TRANSACTION * transactions.length);
     this.#last = { report, inputs, until: now + Math.min(maxPause, PAUSE_FACTOR * (now - started)) };
@@ -150,10 +153,12 @@ export class IncidentReader {
       // Retention has deleted records.
       this.#transactions.dropBefore(oldest);
       this.#blocks.dropBefore(oldest);
+      this.#horizon.noteChange();
     }
     this.#oldest = oldest;
     if (isFilled || this.#revision === null || newest < this.#revision || newest - this.#revision > MAX_CHANGES) {
       this.#successes.clear();
+      this.#horizon.noteChange();
       await this.#transactions.load(Array.from(this.#history.table.all.values(), ({ incident }) => periodOf(incident)));
       await this.#blocks.load();
       this.#revision = newest;
@@ -162,6 +167,7 @@ export class IncidentReader {
       const { revision, traces, blocks }: Changes = await store.changes(this.#revision, { limit: CHANGES_AT_ONCE });
       const recent = await this.#backfill.recent(traces);
       this.#transactions.update(recent);
+      recent.forEach((summary) => this.#horizon.noteChange(timeOf(summary)));
       this.#blocks.update(blocks);
       this.#successes.update(recent);
       if (revision <= this.#revision) {
@@ -174,6 +180,9 @@ export class IncidentReader {
     }
   }
 }
+
+const hasRevocations = ({ facts }: Network): boolean =>
+  facts.some(({ record }) => record.ftl.config?.organizations.some(({ revoked }) => revoked !== undefined));
 
 const NEAR_PROBLEMS = new Set<Point>([
   'node.event',

@@ -18,7 +18,7 @@ import {
 } from '../../signals/troubledTransaction.ts';
 
 /** The latest ones are kept. */
-const MAX_TRANSACTIONS = 100_000;
+export const MAX_TRANSACTIONS = 100_000;
 /** A faster call is never slow. The margin keeps out those that only waited for the default batch timeout. */
 const MAYBE_SLOW_US = 1.25 * FELT_MS * 1000;
 /** The records of so many transactions are read in a row. After that, of a few each second. */
@@ -43,7 +43,7 @@ interface Entry {
 
 const byId = (a: Entry, b: Entry): number => (a.summary.txId < b.summary.txId ? -1 : 1);
 const keyOf = ({ txId, txIdPrefix }: TraceSummary): string => txIdPrefix ?? txId;
-const timeOf = ({ startedAt, endedAt }: TraceSummary): number => Date.parse(startedAt ?? endedAt ?? '');
+export const timeOf = ({ startedAt, endedAt }: TraceSummary): number => Date.parse(startedAt ?? endedAt ?? '');
 
 /** The troubled transactions of a store, kept up to date from its changes. */
 export class TroubledTransactions {

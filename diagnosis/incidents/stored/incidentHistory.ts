@@ -4,6 +4,7 @@ import { isoOf } from '../../signals/time.ts';
 import { withoutNewSilences } from '../blindness.ts';
 import { byUrgency } from '../deriveIncidents.ts';
 import type { Incident, IncidentReport, RetiredIncident } from '../incident.ts';
+import type { Look } from '../reading/horizon.ts';
 import type { IncidentStore, WholeIncidentSource } from './incidentStore.ts';
 import { IncidentTable } from './incidentTable.ts';
 import { type BasisChange, basisReader, changeOf } from './periodBasis.ts';
@@ -20,6 +21,7 @@ interface Derivation {
   readonly keptSince: number;
   /** Milliseconds. The evidence has no earlier transactions. */
   readonly readSince: number;
+  readonly cut?: Look['cut'];
 }
 
 /** Joins each derivation with the stored incidents. */
@@ -35,18 +37,26 @@ export class IncidentHistory {
     this.table = new IncidentTable(store, now);
   }
 
-  async advance(report: IncidentReport, { evidence, lag, keptSince, readSince }: Derivation): Promise<IncidentReport> {
-    const { all } = this.table;
+  async advance(
+    report: IncidentReport,
+    { evidence, lag, keptSince, readSince, cut }: Derivation,
+  ): Promise<IncidentReport> {
+    const [isOld, isLeftOut, isDeleted] = [
+      hasEndedBefore(cut?.since),
+      hasEndedBefore(cut?.border),
+      hasEndedBefore(keptSince),
+    ];
+    const all = new Map([...this.table.all.values()].filter((one) => !isOld(one)).map((one) => [one.incident.id, one]));
     const current = [...all.values()].filter(({ retired }) => retired === undefined);
     const basisOf = basisReader(evidence, readSince);
     const settled = new Map<StoredIncident, BasisChange>();
     for (const one of current) {
-      const change = one.basis && changeOf(one.basis, basisOf(one.incident));
+      const change = isLeftOut(one) ? 'reduced' : one.basis && changeOf(one.basis, basisOf(one.incident));
       if (change === 'same' || change === 'reduced') {
         settled.set(one, change);
       }
     }
-    const isKept = (one: StoredIncident) => !(Date.parse(endedAtOf(one) ?? '') < keptSince);
+    const isKept = (one: StoredIncident) => !isDeleted(one);
     const known = current.map(({ incident }) => incident);
     const derived = derivedIn(withoutNewSilences(report, lag, known), this.#now()).filter(isKept);
     // Their rows are saved first, so any other row proves that none of them is missing.
@@ -62,8 +72,13 @@ export class IncidentHistory {
     };
     const next = reconcile({ stored, derived, settled, basisOf, endOfWithdrawn });
     this.table.update(report.failedChecks ? provisional(next, stored) : next, report.isLive);
-    return { ...report, ...reportOf([...all.values()].filter(isKept)) };
+    return { ...report, ...reportOf([...this.table.all.values()].filter(isKept)) };
   }
+}
+
+function hasEndedBefore(at = -Infinity): (one: StoredIncident) => boolean {
+  const time = at > 0 ? isoOf(at) : '';
+  return (one) => (endedAtOf(one) ?? time) < time;
 }
 
 /** While a check fails, its incidents are not retired, and those that end are derived again when it works. */

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { IncidentEvidence } from '../../signals/evidence.ts';
-import { between, byTime, indexAfter, MINUTE, SECOND } from '../../signals/time.ts';
+import { between, byTime, countFactsUntil, indexAfter, MINUTE, SECOND } from '../../signals/time.ts';
 import { isTroubled, type TroubledTransaction } from '../../signals/troubledTransaction.ts';
 import type { Incident } from '../incident.ts';
 
@@ -42,15 +42,20 @@ export function changeOf(before: PeriodBasis, now: PeriodBasis): BasisChange {
 export function basisReader(evidence: IncidentEvidence, readSince: number): (incident: Incident) => PeriodBasis {
   let index: ReturnType<typeof indexOf> | undefined;
   return (incident) => {
-    const { facts, settings, logs, blocks, nodes } = (index ??= indexOf(evidence));
+    const { network } = evidence;
+    const { logs, blocks, nodes } = (index ??= indexOf(evidence));
     const from = Date.parse(incident.from) - MARGIN_MS;
     const to = Date.parse(incident.to!) + MARGIN_MS;
     const transactions = between(evidence.transactions, from, to);
     return {
       amounts: {
         until: Math.min(evidence.at, to),
-        facts: indexAfter(facts, to) - indexAfter(facts, from),
-        settings: indexAfter(settings, to),
+        facts: countFactsUntil(network.facts, to) - countFactsUntil(network.facts, from),
+        // An earlier start, leader or configuration still holds in the period.
+        settings:
+          countFactsUntil(network.facts, to) -
+          countFactsUntil(network.factsAt('node.event'), to) -
+          countFactsUntil(network.factsAt('container.event'), to),
         logs: indexAfter(logs, to),
         blocks: between(blocks, from, to).reduce((sum, { records }) => sum + records, 0),
         renamed: incident.nodes.filter((id) => !nodes.has(id)).length,
@@ -62,14 +67,8 @@ export function basisReader(evidence: IncidentEvidence, readSince: number): (inc
   };
 }
 
-function indexOf({ network, nodes, blocks }: IncidentEvidence) {
-  const facts = network.facts
-    .map(({ record }) => ({ at: Date.parse(record['@timestamp']), point: record.ftl.point }))
-    .toSorted(byTime);
+function indexOf({ nodes, blocks }: IncidentEvidence) {
   return {
-    facts,
-    // An earlier start, leader or configuration still holds in the period.
-    settings: facts.filter(({ point }) => point !== 'node.event' && point !== 'container.event'),
     logs: nodes.flatMap(({ firstSeenAt }) => (firstSeenAt ? { at: Date.parse(firstSeenAt) } : [])).toSorted(byTime),
     blocks: [...blocks.values()]
       .flat()

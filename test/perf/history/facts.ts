@@ -23,6 +23,8 @@ import type { Figure } from './table.ts';
 
 const TRANSACTIONS_PER_RESTART = 100;
 const PAUSE_MS = 60_000;
+/** The time between the earlier restarts. Each of the rare ones is an incident of its own. */
+const HISTORIES = { 'in a crash loop': PAUSE_MS, 'after years of crashes': 720 * PAUSE_MS };
 const ROUNDS = 15;
 const channel = 'mychannel';
 const O2 = 'orderer2.example.com';
@@ -77,7 +79,7 @@ async function cpuMsOf(work: () => Promise<unknown>): Promise<number> {
   return (user + system) / 1000;
 }
 
-async function measure(restarts: number): Promise<Figure[]> {
+async function measure(restarts: number, history: keyof typeof HISTORIES): Promise<Figure[]> {
   let ms = 0;
   Date.now = () => START + ms + PAUSE_MS / 2;
   const store = await openSqliteStore(':memory:');
@@ -93,7 +95,7 @@ async function measure(restarts: number): Promise<Figure[]> {
   };
   await collect(
     Array.from({ length: restarts }, (_, n) =>
-      restart((ms += PAUSE_MS)).concat(n % 10 === 0 ? election(ms, n / 10) : []),
+      restart((ms += HISTORIES[history])).concat(n % 10 === 0 ? election(ms, n / 10) : []),
     ).flat(),
   );
   const figures: Figure[] = [];
@@ -103,7 +105,7 @@ async function measure(restarts: number): Promise<Figure[]> {
       ms += PAUSE_MS;
       costs.push(await cost(round));
     }
-    figures.push({ name: `in a crash loop: ${name}`, value: 1000 * median(costs), unit: 'µs', goal: 'twice' });
+    figures.push({ name: `${history}: ${name}`, value: 1000 * median(costs), unit: 'µs', goal: 'twice' });
   };
   for (const [name, event] of Object.entries({ restart, 'renewed certificate': renewal, election })) {
     await repeat(name, ROUNDS, async (round) => cpuMsOf(async () => collect(event(ms, round))));
@@ -125,5 +127,11 @@ export async function measureFacts({ transactions }: { readonly transactions: nu
 }
 
 if (import.meta.main) {
-  console.log(JSON.stringify(await measure(Number(process.argv[2]))));
+  const restarts = Number(process.argv[2]);
+  console.log(
+    JSON.stringify([
+      ...(await measure(restarts, 'in a crash loop')),
+      ...(await measure(restarts, 'after years of crashes')),
+    ]),
+  );
 }

@@ -1,0 +1,97 @@
+import { isDeepStrictEqual } from 'node:util';
+import { countEffects, withoutRepetitions } from '../deriveIncidents.ts';
+import type { Incident } from '../incident.ts';
+import { joinLanes } from '../lanes.ts';
+import type { StoredIncident } from '../stored/storedIncident.ts';
+import { MAX_TRANSACTIONS } from './troubledTransactions.ts';
+
+export type TiedIncident = Pick<StoredIncident, 'incident' | 'affected' | 'related'>;
+
+/** Adds its earlier part to an incident that was derived from recent evidence. Null if it has become another diagnosis. */
+export type EarlierPart = (recent: TiedIncident, recentTxIds: ReadonlySet<string>) => TiedIncident | null;
+
+type Figure = number | string;
+
+/** Replaces the counts, and the times before `border`, in texts. A count is named by its text, and a time by itself. */
+function mapFigures<T>(texts: T, border: string, replace: (name: string, figure: Figure) => Figure): T {
+  const seen = new Map<string, number>();
+  function visit(value: unknown, key: string, text: string): unknown {
+    if (typeof value === 'number' && (key === 'count' || key === 'minutes')) {
+      const name = `${text} ${key}`;
+      seen.set(name, (seen.get(name) ?? 0) + 1);
+      return replace(`${name} ${seen.get(name)}`, value);
+    }
+    if (typeof value !== 'object' || value === null) {
+      return key === 'time' && typeof value === 'string' && value < border ? replace(value, value) : value;
+    }
+    const id = 'id' in value ? String(value.id) : text;
+    return Array.isArray(value)
+      ? value.map((one) => visit(one, '', id))
+      : Object.fromEntries(Object.entries(value).map(([name, one]) => [name, visit(one, name, id)]));
+  }
+  return visit(texts, '', '') as T;
+}
+
+const textsOf = ({ title, cause, remedy }: Incident) => ({ title, cause, remedy });
+
+function figuresOf(incident: Incident, border: string): (readonly [string, Figure])[] {
+  const figures: [string, Figure][] = [];
+  mapFigures(textsOf(incident), border, (name, figure) => figures.push([name, figure]));
+  return figures;
+}
+
+/** Without the samples that illustrate it, and without the pace of a repetition, which is that of the recent rounds. */
+const statementOf = ({ evidence: _evidence, lanes: _lanes, blockTimes: _times, ...stated }: Incident): unknown =>
+  JSON.parse(JSON.stringify(stated, (key, value: unknown) => (key === 'every' ? null : value)));
+
+/**
+ * What an incident has beyond its derivation from recent evidence at the same moment. Null unless both together state the same as the whole.
+ *
+ * @param border the time from which the recent derivation counts
+ * @param txIds the troubled transactions since then
+ */
+export function earlierPart(
+  whole: TiedIncident,
+  part: TiedIncident,
+  border: string,
+  txIds: ReadonlySet<string>,
+): EarlierPart | null {
+  const [full, partial] = [figuresOf(whole.incident, border), figuresOf(part.incident, border)];
+  if (full.length !== partial.length || whole.incident.to !== part.incident.to) {
+    return null;
+  }
+  const figures = new Map(partial.map(([name, figure], n) => [name, { partial: figure, full: full[n]![1] }]));
+  const [affectedBefore, relatedBefore] = [
+    whole.affected.filter(({ txId }) => !txIds.has(txId)),
+    whole.related.filter(({ txId }) => !txIds.has(txId)),
+  ];
+  const add: EarlierPart = ({ incident, ...ties }, recentTxIds) => {
+    if (incident.kind !== part.incident.kind || figuresOf(incident, border).some(([name]) => !figures.has(name))) {
+      return null;
+    }
+    const join = <T extends { readonly txId: string }>(before: readonly T[], recent: readonly T[]) =>
+      before.concat(recent.filter(({ txId }) => recentTxIds.has(txId))).slice(-MAX_TRANSACTIONS);
+    const affected = join(affectedBefore, ties.affected);
+    return {
+      affected,
+      related: join(relatedBefore, ties.related),
+      incident: {
+        ...incident,
+        ...mapFigures(textsOf(incident), border, (name, figure) => {
+          const then = figures.get(name)!;
+          return typeof figure === 'number' ? figure + Number(then.full) - Number(then.partial) : then.full;
+        }),
+        ...joinLanes(whole.incident, incident, border),
+        id: whole.incident.id,
+        from: whole.incident.from,
+        relapses: incident.relapses + whole.incident.relapses - part.incident.relapses,
+        transactions: countEffects(affected),
+        evidence: withoutRepetitions([
+          ...whole.incident.evidence.filter(({ at }) => at < border),
+          ...incident.evidence.filter(({ at }) => at >= border),
+        ]),
+      },
+    };
+  };
+  return isDeepStrictEqual(statementOf(add(part, txIds)!.incident), statementOf(whole.incident)) ? add : null;
+}

@@ -1,0 +1,143 @@
+import type { StoredRecord } from '#trace/record/record.ts';
+import type { IncidentEvidence } from '../../signals/evidence.ts';
+import { between, countFactsUntil, indexAfter, isoOf, MINUTE } from '../../signals/time.ts';
+import type { IncidentReport } from '../incident.ts';
+import { type EarlierPart, earlierPart, type TiedIncident } from './earlierPart.ts';
+import { type GrowingEvidence, recentEvidence, standingFacts } from './recentEvidence.ts';
+
+/** Both the lead-in before the border and the time after it have at least this many facts, and last as long as the slowest repetition needs. */
+const MIN_FACTS = 250;
+const MIN_MS = 60 * MINUTE;
+/** Fewer facts are not worth a second derivation. */
+const MIN_LEFT_OUT = 500;
+
+export interface Look {
+  readonly evidence: IncidentEvidence;
+  readonly report: IncidentReport;
+  /** The report lacks the incidents that ended before `border`, and the evidence begins at `since`. */
+  readonly cut?: Pick<Cut, 'since' | 'border'>;
+}
+
+interface Cut {
+  readonly since: number;
+  readonly border: number;
+  readonly standing: readonly StoredRecord[];
+  /** Of the incidents that span the border, by the ID that the recent evidence gives them. */
+  readonly parts: ReadonlyMap<string, EarlierPart>;
+  readonly basis: string;
+  /** The number of troubled transactions before the border. */
+  readonly troubled: number;
+}
+
+type Derive = (evidence: GrowingEvidence) => Promise<Look>;
+
+/** Leaves old evidence out of derivations, once a derivation without it has given the same incidents. */
+export class Horizon {
+  #cut: Cut | null = null;
+  /** The number of facts that the last attempt to move would have left out. */
+  #tried = 0;
+
+  /** The next look takes all evidence if something has changed before the border. */
+  noteChange(at = -Infinity): void {
+    if (at < (this.#cut?.border ?? -Infinity)) {
+      [this.#cut, this.#tried] = [null, 0];
+    }
+  }
+
+  async look(all: GrowingEvidence, derive: Derive): Promise<Look> {
+    let look = this.#cut && (await lookAfter(this.#cut, all, derive));
+    if (look === null) {
+      this.noteChange();
+      look = await derive(all);
+    }
+    // What ends before the border must have been stored.
+    if (look.evidence.isBehind !== true && look.report.failedChecks === undefined) {
+      await this.#move(all, look, derive);
+    }
+    return look;
+  }
+
+  async #move(all: GrowingEvidence, { evidence, report }: Look, derive: Derive): Promise<void> {
+    const border = stepBack(all.network.facts, evidence.at);
+    const since = stepBack(all.network.facts, border);
+    const leftOut = countFactsUntil(all.network.facts, since);
+    if (leftOut < MIN_LEFT_OUT || Math.abs(leftOut - this.#tried) < MIN_LEFT_OUT) {
+      return;
+    }
+    this.#tried = leftOut;
+    const { facts } = evidence.network;
+    const standing = standingFacts(facts.slice(0, countFactsUntil(facts, since)));
+    const trial = await derive(recentEvidence(all, since, standing));
+    const [time, txIds] = [isoOf(border), txIdsAfter(all, border)];
+    const unmatched = new Set(lasting(report, time));
+    const parts = new Map<string, EarlierPart>();
+    for (const part of lasting(trial.report, time)) {
+      const match = unmatched
+        .values()
+        .filter(({ incident: { id, from } }) => (part.incident.from < time ? from < time : id === part.incident.id))
+        .map((whole) => ({ whole, add: earlierPart(whole, part, time, txIds) }))
+        .find(({ add }) => add !== null);
+      if (match === undefined) {
+        return;
+      }
+      unmatched.delete(match.whole);
+      if (part.incident.from < time) {
+        parts.set(part.incident.id, match.add!);
+      }
+    }
+    if (unmatched.size === 0) {
+      const troubled = indexAfter(all.transactions, border);
+      this.#cut = { since, border, standing, parts, troubled, basis: basisOf(all, evidence, border) };
+    }
+  }
+}
+
+/** Null if the recent evidence does not suffice any more. */
+async function lookAfter(cut: Cut, all: GrowingEvidence, derive: Derive): Promise<Look | null> {
+  const { since, border, standing, parts } = cut;
+  const { evidence, report } = await derive(recentEvidence(all, since, standing));
+  const [time, txIds] = [isoOf(border), txIdsAfter(all, border)];
+  const { spanning = [], later = [] } = Object.groupBy(lasting(report, time), ({ incident }) =>
+    incident.from < time ? 'spanning' : 'later',
+  );
+  const completed = spanning.flatMap((one) => parts.get(one.incident.id)?.(one, txIds) ?? []);
+  if (
+    completed.length < Math.max(spanning.length, parts.size) ||
+    basisOf(all, evidence, border) !== cut.basis ||
+    indexAfter(all.transactions, border) > cut.troubled
+  ) {
+    return null;
+  }
+  const found = [...completed, ...later];
+  return {
+    cut,
+    evidence,
+    report: {
+      ...report,
+      incidents: found.map(({ incident }) => incident),
+      affected: new Map(found.map(({ incident, affected }) => [incident.id, affected])),
+      related: new Map(found.map(({ incident, related }) => [incident.id, related])),
+    },
+  };
+}
+
+function stepBack(facts: readonly StoredRecord[], from: number): number {
+  const fact = facts[countFactsUntil(facts, from) - MIN_FACTS];
+  return fact === undefined ? -Infinity : Math.min(from - MIN_MS, Date.parse(fact.record['@timestamp']));
+}
+
+/** Differs after a late or deleted fact, and when the old ones may mean something else. */
+const basisOf = ({ network, nodes }: GrowingEvidence, { followedSince }: IncidentEvidence, border: number): string =>
+  JSON.stringify([countFactsUntil(network.facts, border), followedSince, nodes.map(({ id }) => id)]);
+
+const txIdsAfter = ({ transactions }: GrowingEvidence, at: number): Set<string> =>
+  new Set(between(transactions, at, Infinity).map(({ summary }) => summary.txId));
+
+const lasting = ({ incidents, affected, related }: IncidentReport, time: string): TiedIncident[] =>
+  incidents
+    .filter(({ to }) => to === null || to >= time)
+    .map((incident) => ({
+      incident,
+      affected: affected.get(incident.id) ?? [],
+      related: related?.get(incident.id) ?? [],
+    }));
