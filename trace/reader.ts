@@ -116,7 +116,8 @@ export interface NetworkReader {
   }): Promise<Page<BlockOverview>>;
   block(channel: string, number: number): Promise<BlockDetails | null>;
   nodes(): Promise<readonly NodeSummary[]>;
-  leaders(channel?: string): Promise<readonly LeaderTerm[]>;
+  /** @param isOrderingNow only the consensus terms that last, which costs less after many restarts */
+  leaders(channel?: string, isOrderingNow?: boolean): Promise<readonly LeaderTerm[]>;
   channels(): Promise<readonly ChannelSummary[]>;
   /** Null if no configuration, chaincode definition or approval of the channel was collected. */
   channelHistory(channel: string): Promise<ChannelHistory | null>;

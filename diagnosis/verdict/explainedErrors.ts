@@ -1,3 +1,4 @@
+import { countUntil } from '#base/countUntil.ts';
 import type { Cause } from '../causes/cause.ts';
 import { findCause, isHearsay, isVague } from '../causes/findCause.ts';
 import type { NodeEvent, NodeEventKind } from '#trace/record/nodeEvents.ts';
@@ -42,14 +43,20 @@ export function explainedErrors(
   at: string | null,
   isWorking: boolean,
 ): ExplainedError[] {
-  const changes = nodes
-    .flatMap(({ starts, events }) => [
-      ...starts,
-      ...events.filter(({ kind }) => kind === 'stopped').map(({ to }) => to),
-    ])
-    .map((time) => Date.parse(time));
+  const changes = nodes.flatMap(({ starts, events }) => [
+    starts,
+    events
+      .filter(({ kind }) => kind === 'stopped')
+      .map(({ to }) => to)
+      .toSorted(),
+  ]);
   // A node may notice that another stops before that one has logged it.
-  const isSettling = (ms: number) => changes.some((change) => change - 1000 <= ms && ms <= change + SETTLING_MS);
+  const isSettling = (ms: number) =>
+    changes.some(
+      (times) =>
+        countUntil(times, (time) => Date.parse(time) - 1000 <= ms) >
+        countUntil(times, (time) => Date.parse(time) + SETTLING_MS < ms),
+    );
   const isRecent = (ms: number) => at === null || Date.parse(at) - ms < CURRENT_MS;
 
   const ofEvents = nodes.flatMap(({ events, lastSeenAt }) =>
@@ -58,9 +65,9 @@ export function explainedErrors(
       const isLast = lastSeenAt === null || to >= Date.parse(lastSeenAt);
       // Somebody who imports a few lines asks about their last error.
       const isAskedAbout = isLast && !isWorking && !report.isLive;
-      const isAftermath =
+      const isAftermath = () =>
         isInIncident(to, report.incidents) || (isInIncident(from, report.incidents) && to - from < CURRENT_MS);
-      if (ended || NOT_SHOWN.has(kind) || isAftermath || (!isAskedAbout && (!isRecent(to) || isSettling(to)))) {
+      if (ended || NOT_SHOWN.has(kind) || (!isAskedAbout && (!isRecent(to) || isSettling(to))) || isAftermath()) {
         return [];
       }
       const cause = findCause(message, release);

@@ -34,7 +34,7 @@ export async function readVerdict(store: IncidentSource, { isProbing = false } =
     shownIncidents(store),
     isLimited(store) ? store.heartbeats() : store.checkpoints(HEARTBEAT_PREFIX),
     store.nodes(),
-    store.leaders(),
+    store.leaders(undefined, true),
     compareLedgers(store),
     store.certificates(),
     store.countTraces({}, 1),

@@ -24,7 +24,9 @@ export function unrecognizedErrors(
   incidents: readonly Incident[],
 ): UnrecognizedError[] {
   const ended = incidents.filter(({ to }) => to !== null);
-  const cited = new Set(incidents.flatMap(({ evidence }) => evidence.flatMap(({ records }) => records)));
+  let cited: ReadonlySet<string> | undefined;
+  const isCited = (record: string) =>
+    (cited ??= new Set(incidents.flatMap(({ evidence }) => evidence.flatMap(({ records }) => records)))).has(record);
   return nodes
     .flatMap(({ id, events, lastSeenAt }) =>
       events
@@ -34,10 +36,7 @@ export function unrecognizedErrors(
             kind === 'unrecognised' && !readMessage(message).says.has('warning') && !hasForeignText(message),
         )
         // An incident tells it, unless the node has repeated it since.
-        .filter(
-          ({ records, to }) =>
-            !(records.some((record) => cited.has(record)) && isInIncident(Date.parse(to), incidents)),
-        )
+        .filter(({ records, to }) => !(records.some(isCited) && isInIncident(Date.parse(to), incidents)))
         .map(({ from, to, message, release, count = 1 }) => {
           const isLast = lastSeenAt === null || Date.parse(to) >= Date.parse(lastSeenAt);
           const isCurrent =

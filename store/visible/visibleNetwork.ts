@@ -80,8 +80,9 @@ export class VisibleNetwork {
     );
   }
 
-  async leaders(channel?: string): Promise<readonly LeaderTerm[]> {
-    const terms = channel === undefined || this.#isSeen(channel) ? await this.#store.leaders(channel) : [];
+  async leaders(channel?: string, isOrderingNow?: boolean): Promise<readonly LeaderTerm[]> {
+    const terms =
+      channel === undefined || this.#isSeen(channel) ? await this.#store.leaders(channel, isOrderingNow) : [];
     return terms.filter((term) => this.#isSeen(term.channel));
   }
 

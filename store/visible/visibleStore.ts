@@ -240,8 +240,8 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     return this.#network.nodes();
   }
 
-  leaders(channel?: string): Promise<readonly LeaderTerm[]> {
-    return this.#network.leaders(channel);
+  leaders(channel?: string, isOrderingNow?: boolean): Promise<readonly LeaderTerm[]> {
+    return this.#network.leaders(channel, isOrderingNow);
   }
 
   channels(): Promise<readonly ChannelSummary[]> {

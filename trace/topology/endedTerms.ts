@@ -21,14 +21,20 @@ interface Absence {
  * before another leader replaces it, the term continues.
  * @param streams tell when each node's records end
  */
-export function endedTerms(network: Network, channel: string, streams: readonly StreamSeen[]): readonly LeaderTerm[] {
-  const terms = network.leaders(channel);
+export function endedTerms(
+  network: Network,
+  channel: string,
+  streams: readonly StreamSeen[],
+  terms = network.leaders(channel),
+): readonly LeaderTerm[] {
   if (terms.length === 0) {
     return terms;
   }
+  const leaders = new Set(terms.map(({ node }) => node));
+  const changes = network.memberChanges(channel);
   const absences = [
-    ...exitsOf(network),
-    ...offlinePeriods(network.memberChanges(channel)),
+    ...exitsOf(network, leaders),
+    ...(changes.some(({ peer }) => leaders.has(peer)) ? offlinePeriods(changes) : []),
     ...silenceOfLastLeader(network, channel, streams),
   ];
   const byNode = Map.groupBy(
@@ -43,6 +49,11 @@ export function endedTerms(network: Network, channel: string, streams: readonly 
     );
     return { channel: name, kind, msp, node, from, to: during.find((one) => isAbsentAt(to, one))?.from ?? to };
   });
+}
+
+export function lastingConsensusTerms(network: Network, channel: string, streams: readonly StreamSeen[]): LeaderTerm[] {
+  const open = network.leaders(channel).filter(({ kind, to }) => kind === 'consensus' && to === null);
+  return endedTerms(network, channel, streams, open).filter(({ to }) => to === null);
 }
 
 /** Whether the absence began before the end of the term and lasted until then. */
@@ -74,9 +85,9 @@ function silenceOfLastLeader(network: Network, channel: string, streams: readonl
     .map((report) => ({ node: term.node, from: silenceBegan(report), until: null }));
 }
 
-function exitsOf({ events, nodes }: Network): Absence[] {
+function exitsOf({ events, nodes }: Network, leaders: ReadonlySet<string>): Absence[] {
   return events
-    .filter(({ kind }) => EXITS.has(kind))
+    .filter(({ kind, node }) => leaders.has(node) && EXITS.has(kind))
     .map(({ node, from }) => {
       const starts = nodes.find(({ id }) => id === node)?.starts ?? [];
       return { node, from, until: firstAbove(starts, from) };

@@ -1,6 +1,6 @@
 import type { WholeReader } from '#trace/reader.ts';
 import { certificatesOf } from '#trace/topology/certificates.ts';
-import { endedTerms } from '#trace/topology/endedTerms.ts';
+import { endedTerms, lastingConsensusTerms } from '#trace/topology/endedTerms.ts';
 import { compareTerms } from '../order.ts';
 import type { Rows, Rules } from '../rows.ts';
 import { load } from '../task.ts';
@@ -18,9 +18,10 @@ export const NETWORK_RULES: Rules<Pick<WholeReader, Questions>> = {
     return nodeSummaries(network, streams, heightsByPeer(network, heights));
   },
 
-  *leaders(rows, channel) {
+  *leaders(rows, channel, isOrderingNow) {
+    const termsOf = isOrderingNow === true ? lastingConsensusTerms : endedTerms;
     const { network, streams, channels } = yield* topologyOf(rows);
-    return (channel === undefined ? channels : [channel]).flatMap((name) => endedTerms(network, name, streams));
+    return (channel === undefined ? channels : [channel]).flatMap((name) => termsOf(network, name, streams));
   },
 
   *channels(rows) {

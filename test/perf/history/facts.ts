@@ -99,19 +99,19 @@ async function measure(restarts: number, history: keyof typeof HISTORIES): Promi
     ).flat(),
   );
   const figures: Figure[] = [];
-  const repeat = async (name: string, rounds: number, cost: (round: number) => Promise<number>) => {
+  const repeat = async (name: string, cost: (round: number) => Promise<number>) => {
     const costs: number[] = [];
-    for (let round = 0; round < rounds; round++) {
+    for (let round = 0; round < ROUNDS; round++) {
       ms += PAUSE_MS;
       costs.push(await cost(round));
     }
     figures.push({ name: `${history}: ${name}`, value: 1000 * median(costs), unit: 'µs', goal: 'twice' });
   };
   for (const [name, event] of Object.entries({ restart, 'renewed certificate': renewal, election })) {
-    await repeat(name, ROUNDS, async (round) => cpuMsOf(async () => collect(event(ms, round))));
+    await repeat(name, async (round) => cpuMsOf(async () => collect(event(ms, round))));
   }
   for (const [name, event] of Object.entries({ 'verdict after a restart': restart, verdict: () => [] })) {
-    await repeat(name, 3, async () => {
+    await repeat(name, async () => {
       await collect(event(ms));
       return cpuMsOf(async () => readVerdict(store));
     });
