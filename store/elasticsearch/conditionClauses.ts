@@ -11,6 +11,7 @@ import { inStates } from './validity.ts';
 
 /** Below the default of `index.max_terms_count`. */
 const MAX_TERMS = 50_000;
+export const WHOLE_ID = /^[0-9a-f]{64}$/;
 const CLIENT = unnamedClient('');
 
 /** The field of a summary's document that has an attribute, or how to test it. Fields below `summary.` have no index, and are slow. */
@@ -114,7 +115,7 @@ function match({ kind, values }: TextTest, field: string, prefixes: readonly str
 const idsWith = (word: string): Clause =>
   anyOf(
     ['txId', 'txIdLower'].map((field) =>
-      /^[0-9a-f]{64}$/.test(word) ? { term: { [field]: word } } : { wildcard: { [field]: `*${literal(word)}*` } },
+      WHOLE_ID.test(word) ? { term: { [field]: word } } : { wildcard: { [field]: `*${literal(word)}*` } },
     ),
   );
 

@@ -19,7 +19,7 @@ import type {
   TraceStore,
 } from '../traceStore.ts';
 import type { BacklogOptions, Changes } from '#trace/reader.ts';
-import type { Page, TraceQuery } from '#trace/search/traceQuery.ts';
+import type { Page, PartialCount, PartialPage, ThinSample, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { View } from '#trace/search/view.ts';
 import { Appender } from './append.ts';
 import { BacklogReader } from './backlog.ts';
@@ -38,7 +38,7 @@ import { Refresher } from './refresh.ts';
 import { dropBefore } from './retention.ts';
 import { rowsOf } from './rows.ts';
 import { type Rollover, ROLLOVER_DEFAULTS } from './rollover.ts';
-import { countTraces, searchTraces } from './searchTraces.ts';
+import { countTraces, searchTraces, thinSample } from './searchTraces.ts';
 import { behaviourPeriods, behaviourSums } from './sums/readBehaviour.ts';
 import { SumWriter } from './sums/sumWriter.ts';
 
@@ -128,7 +128,19 @@ class ElasticsearchBackend implements Backend {
   }
 
   async countTraces(query: TraceQuery, limit: number): Promise<number> {
-    return countTraces(this.#open(), query, limit);
+    return (await countTraces(this.#open(), query, limit)).count;
+  }
+
+  async partialTraces(query: TraceQuery, maxExamined: number): Promise<PartialPage<TraceSummary>> {
+    return searchTraces(this.#open(), query, maxExamined);
+  }
+
+  async partialCount(query: TraceQuery, limit: number, maxExamined: number): Promise<PartialCount> {
+    return countTraces(this.#open(), query, limit, maxExamined);
+  }
+
+  async thinSample(query: TraceQuery, most: number): Promise<ThinSample<TraceSummary> | null> {
+    return thinSample(this.#open(), query, most);
   }
 
   async countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {

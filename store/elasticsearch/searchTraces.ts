@@ -7,107 +7,183 @@ import {
   testsOf,
   type TextTest,
 } from '#trace/search/condition.ts';
-import type { Page, TraceQuery } from '#trace/search/traceQuery.ts';
+import type { PartialCount, PartialPage, ThinSample, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { foreignCursor, writeCursor } from '../core/cursor.ts';
-import { conditionOf, readSearchCursor, type SearchOrder, searchPage, SORTED_BY } from '../core/searchQuery.ts';
-import type { Clause } from './clause.ts';
-import { type Hit, PAGE } from './cluster.ts';
+import { conditionOf, readSearchCursor, type SearchOrder, searchPage } from '../core/searchQuery.ts';
+import { all, type Clause } from './clause.ts';
+import { type Cluster, type Hit, PAGE } from './cluster.ts';
 import { clauseOf, patternOf, RUNTIME_FIELDS } from './conditionClauses.ts';
 import { listPassing, passingAmong } from './contentsSearch.ts';
 import type { SummaryDocument } from './documents.ts';
+import { scansIds, withIdsAmong, withoutFutileScans } from './idSearch.ts';
 import type { Parts } from './parts.ts';
+import { type Place, sortedSummaries, type Walk } from './sortedSummaries.ts';
+import { inSample } from './statistics/sliceFigures.ts';
 import { holdsAt, SHOWN, toSummary } from './validity.ts';
 
 /** Maximum number of participants that one test can select. */
 const MAX_NAMES = 10_000;
+/** Fetching the IDs of fewer candidates is cheap at any size of the store. */
+const FEW = 1000;
+/** Testing a summary in this process costs as much as examining this many in the cluster. */
+const PAGING_COST = 100;
+/** From one transaction in 65,536 to one in 8, like the samples that SQLite stores. */
+const SAMPLES = Array.from({ length: 14 }, (_, n) => 2 ** (16 - n));
+
+type Shown = Pick<SummaryDocument, (typeof SHOWN)[number]>;
 
 /**
  * Finds matching summaries, sorted by one column, then by trace ID. The cursor is the position of the last summary in that order, which the
  * next search uses as `search_after`. It never expires, and later pages include changes made in the meantime. (The cluster would drop a
  * point in time before the user opens the next page.)
  */
-export async function searchTraces(parts: Parts, query: TraceQuery): Promise<Page<TraceSummary>> {
+export async function searchTraces(
+  parts: Parts,
+  query: TraceQuery,
+  maxExamined = Infinity,
+): Promise<PartialPage<TraceSummary>> {
   const { limit, sort, order } = searchPage(query);
-  const { cluster } = parts;
   const now = parts.now();
-  const after = query.cursor === undefined ? null : placeOf(query.cursor, { sort, order });
-  const ordering = [{ [SORTED_BY[sort]]: order }, { traceId: order }];
-  const hits: Hit<Pick<SummaryDocument, (typeof SHOWN)[number]>>[] = [];
-  for await (const selection of selections(parts, query, { now, sort: ordering, after })) {
-    const found = await cluster.search<(typeof hits)[number]['source']>(cluster.names.traces, {
-      size: limit + 1 - hits.length,
-      track_total_hits: false,
-      _source: SHOWN,
-      ...selection,
-      sort: ordering,
-      ...(after !== null && { search_after: after }),
-    });
-    if (hits.push(...found.hits) > limit) {
-      break;
+  const walk = { sort, order, after: query.cursor === undefined ? null : placeOf(query.cursor, { sort, order }) };
+  const hits: Hit<Shown>[] = [];
+  const pageTo = (last: Hit['sort']) => ({
+    items: hits.slice(0, limit).map(({ source }) => toSummary(source, now)),
+    next: last === undefined ? null : writeCursor([sort, order, ...last]),
+  });
+  for await (const { clause, stop } of selections(parts, query, { ...walk, now, maxExamined })) {
+    const body = { size: limit + 1 - hits.length, _source: SHOWN };
+    if (hits.push(...(await sortedSummaries<Shown>(parts.cluster, clause, walk, body))) > limit) {
+      return pageTo(hits[limit - 1]?.sort);
+    }
+    if (stop !== undefined) {
+      return { ...pageTo(stop), searchedTo: stop[0] < 0 ? null : stop[0] };
     }
   }
-  const page = hits.slice(0, limit);
-  const last = page.at(-1)?.sort;
-  const next = hits.length > limit && last !== undefined ? writeCursor([sort, order, ...last]) : null;
-  return { items: page.map(({ source }) => toSummary(source, now)), next };
+  return pageTo(undefined);
 }
 
 /** Counts matching traces up to a limit. */
-export async function countTraces(parts: Parts, query: TraceQuery, limit: number): Promise<number> {
-  const { cluster } = parts;
-  const sort = [{ started: 'desc' }, { traceId: 'desc' }];
+export async function countTraces(
+  parts: Parts,
+  query: TraceQuery,
+  limit: number,
+  maxExamined = Infinity,
+): Promise<PartialCount> {
+  const search = { sort: 'startedAt', order: 'desc', after: null, now: parts.now(), maxExamined } as const;
   let count = 0;
-  for await (const selection of selections(parts, query, { now: parts.now(), sort, after: null })) {
-    count += (await cluster.search(cluster.names.traces, { size: 0, track_total_hits: limit, ...selection })).total;
-    if (count >= limit) {
-      break;
+  for await (const { clause, stop } of selections(parts, query, search)) {
+    count += await countUpTo(parts.cluster, clause, limit);
+    if (count >= limit || stop !== undefined) {
+      return { count: Math.min(count, limit), isStopped: count < limit };
     }
   }
-  return Math.min(count, limit);
+  return { count, isStopped: false };
 }
 
-interface Walk {
-  readonly now: number;
-  readonly sort: readonly object[];
-  readonly after: Hit['sort'] | null;
+/** The matches in the densest sample that has at most `most`. The work depends on their share, and not on their number. */
+export async function thinSample(
+  parts: Parts,
+  query: TraceQuery,
+  most: number,
+): Promise<ThinSample<TraceSummary> | null> {
+  const { cluster } = parts;
+  const condition = await preparedCondition(parts, query);
+  if (testsOf(condition).some((test) => test.kind === 'contents' || scansIds(test))) {
+    return null;
+  }
+  const now = parts.now();
+  const matches = (oneIn: number) => all(holdsAt(now), clauseOf(condition), inSample(oneIn));
+  let oneIn: number | undefined;
+  for (const denser of SAMPLES) {
+    if ((await countUpTo(cluster, matches(denser), most + 1)) > most) {
+      break;
+    }
+    oneIn = denser;
+  }
+  if (oneIn === undefined) {
+    return null;
+  }
+  const { hits } = await cluster.search<Shown>(cluster.names.traces, {
+    size: most,
+    track_total_hits: false,
+    sort: ['_doc'],
+    _source: SHOWN,
+    query: matches(oneIn),
+    ...RUNTIME_FIELDS,
+  });
+  return { items: hits.map(({ source }) => toSummary(source, now)), oneIn };
 }
 
-/**
- * The parts of requests that select the traces of a query, in the order of the walk. There is only one, unless the contents of too many
- * transactions pass a test to list them. The summaries that may match are then taken page by page, and their contents are tested.
- */
-async function* selections(parts: Parts, query: TraceQuery, { now, sort, after }: Walk): AsyncGenerator<object> {
+const countUpTo = async (cluster: Cluster, query: Clause, limit: number): Promise<number> =>
+  (await cluster.search(cluster.names.traces, { size: 0, track_total_hits: limit, query, ...RUNTIME_FIELDS })).total;
+
+async function preparedCondition(parts: Parts, query: TraceQuery): Promise<Condition> {
   const { cluster } = parts;
   const asked = conditionOf(query);
   await cluster.show(cluster.names.traces);
-  const condition = await withParticipantsNamed(parts, asked);
-  const selection = (...clauses: Clause[]) => ({
-    query: { bool: { filter: [holdsAt(now), ...clauses] } },
-    ...RUNTIME_FIELDS,
-  });
+  return withoutFutileScans(cluster, await withParticipantsNamed(parts, asked));
+}
+
+interface Search extends Walk {
+  readonly now: number;
+  readonly maxExamined: number;
+}
+
+interface Selection {
+  readonly clause: Clause;
+  /** Where a partial search ends, after these traces. */
+  readonly stop?: Place;
+}
+
+/**
+ * Selects the traces of a query, in the order of the walk. There is only one selection, unless a test is open: the contents of too many
+ * transactions pass it to list them, or it is not worth reading all IDs. The summaries that may match are then tested page by page.
+ */
+async function* selections(
+  parts: Parts,
+  query: TraceQuery,
+  { now, maxExamined, ...walk }: Search,
+): AsyncGenerator<Selection> {
+  const { cluster } = parts;
+  const condition = await preparedCondition(parts, query);
   const tests = testsOf(condition).filter((test) => test.kind === 'contents');
   const listed = await listPassing(cluster, tests);
-  const passingIn = (found: ReadonlyMap<Test, readonly string[]>) => (test: Test) =>
-    listed.get(test) ?? found.get(test) ?? [];
   const open = tests.filter((test) => !listed.has(test));
-  if (open.length === 0) {
-    yield selection(clauseOf(condition, passingIn(listed)));
+  const isListed = (test: Test) => test.kind !== 'contents' || listed.has(test);
+  const compiled = (one: Condition) =>
+    all(
+      holdsAt(now),
+      clauseOf(one, (test) => listed.get(test) ?? []),
+    );
+  const hasScans = testsOf(condition).some(scansIds);
+  if (open.length === 0 && !hasScans) {
+    yield { clause: compiled(condition) };
     return;
   }
-  const candidates = relaxed(condition, (test) => test.kind !== 'contents' || listed.has(test));
-  for (let place = after; place !== undefined; ) {
-    const { hits } = await cluster.search(cluster.names.traces, {
-      size: PAGE,
-      track_total_hits: false,
-      _source: false,
-      ...selection(clauseOf(candidates, passingIn(listed))),
-      sort,
-      ...(place !== null && { search_after: place }),
-    });
+  const unscanned = compiled(relaxed(condition, (test) => isListed(test) && !scansIds(test)));
+  const count = await countUpTo(cluster, unscanned, maxExamined === Infinity ? FEW : maxExamined + 1);
+  const isPartial = count > maxExamined;
+  const readsIds = hasScans && (isPartial || count < FEW);
+  if (open.length === 0 && !readsIds) {
+    yield { clause: compiled(condition) };
+    return;
+  }
+  const candidates = readsIds ? unscanned : compiled(relaxed(condition, isListed));
+  let left = isPartial ? Math.ceil(maxExamined / PAGING_COST) : Infinity;
+  for (let after: Place | null | undefined = walk.after; after !== undefined && left > 0; ) {
+    const size = Math.min(PAGE, left);
+    const body = { size, stored_fields: '_none_', ...(readsIds && { docvalue_fields: ['txId'] }) };
+    const hits: readonly Hit[] = await sortedSummaries(cluster, candidates, { ...walk, after }, body);
     const traceId = hits.map((hit) => String(hit.sort?.[1]));
-    yield selection({ terms: { traceId } }, clauseOf(condition, passingIn(await passingAmong(cluster, open, traceId))));
-    place = hits.length < PAGE ? undefined : hits.at(-1)?.sort;
+    const found = await passingAmong(cluster, open, traceId);
+    const decided = clauseOf(
+      readsIds ? withIdsAmong(condition, hits) : condition,
+      (test) => listed.get(test) ?? found.get(test) ?? [],
+    );
+    after = hits[size - 1]?.sort as Place | undefined;
+    left -= size;
+    yield { clause: all(holdsAt(now), { terms: { traceId } }, decided), ...(left === 0 && after && { stop: after }) };
   }
 }
 
@@ -145,7 +221,7 @@ async function withParticipantsNamed({ cluster }: Parts, condition: Condition): 
   });
 }
 
-function placeOf(cursor: string, by: SearchOrder): readonly [number, string] {
+function placeOf(cursor: string, by: SearchOrder): Place {
   const [value, traceId] = readSearchCursor(cursor, by);
   if (typeof traceId === 'string' && /^[0-9a-f]{32}$/.test(traceId)) {
     return [value, traceId];

@@ -100,6 +100,8 @@ export async function sampleOf(
 }
 
 export const oneIn = (traces: TraceSet, every: number): TraceSet =>
-  every === 1
-    ? traces
-    : traces.where({ range: { traceId: { lt: sampleBound(every).toString(16).padStart(12, '0') } } });
+  every === 1 ? traces : traces.where(inSample(every));
+
+export const inSample = (every: number) => ({
+  range: { traceId: { lt: sampleBound(every).toString(16).padStart(12, '0') } },
+});

@@ -1,0 +1,92 @@
+import { afterAll, beforeAll, expect, inject, test } from 'vitest';
+import { allTraces } from '#store/allTraces.ts';
+import { at, exampleRecords, record, txIdOf } from '#store/conformance/exampleRecords.ts';
+import { openStore } from '#store/openStore.ts';
+import type { TraceStore } from '#store/traceStore.ts';
+import type { StoredRecord } from '#trace/record/record.ts';
+import type { TraceQuery } from '#trace/search/traceQuery.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import { storePlace } from './freshStore.ts';
+
+const place = storePlace(inject('elasticsearchUrl'));
+let store: TraceStore;
+let sqlite: TraceStore;
+
+async function add(records: readonly StoredRecord[]): Promise<void> {
+  for (const one of [store, sqlite]) {
+    await one.append(records);
+    while ((await one.refresh()).remaining > 0) {}
+  }
+}
+
+const fromBlock = (id: string, n: number) =>
+  record({
+    ms: 500_000 + n,
+    channel: 'mychannel',
+    tx_id: id,
+    point: 'block.tx',
+    source: 'block',
+    block: { number: 500 },
+    tx_index: n,
+    client_time: at(500_000 + n),
+    code: 'VALID',
+  });
+const idsOf = (items: readonly TraceSummary[]) => items.map(({ txId }) => txId);
+
+beforeAll(async () => {
+  [store, sqlite] = [await place.open(), await openStore('sqlite::memory:')];
+  const untimed = Array.from({ length: 1100 }, (_, n) => fromBlock(txIdOf(`${n}e`), n));
+  await add([...exampleRecords(), ...untimed]);
+});
+afterAll(async () => {
+  await sqlite.close();
+  await place.destroy();
+});
+
+async function pagesOf(query: TraceQuery, maxExamined: number, most: number) {
+  const pages = [await store.partialTraces!(query, maxExamined)];
+  for (let cursor = pages[0]!.next; cursor !== null && pages.length < most; cursor = pages.at(-1)!.next) {
+    pages.push(await store.partialTraces!({ ...query, cursor }, maxExamined));
+  }
+  return pages;
+}
+
+test.each(['asc', 'desc'] as const)(
+  'sorts by duration like SQLite if most transactions have none: %s',
+  async (order) => {
+    const query = { sort: 'durationUs', order } as const;
+    const all = (await Array.fromAsync(allTraces(sqlite, query, 2000))).flat();
+    expect(new Set(all.map(({ durationUs }) => durationUs === null)).size).toBe(2);
+    for (const limit of [1, 5, 367]) {
+      const pages = await pagesOf({ ...query, limit }, Infinity, 4);
+      expect(pages.flatMap(({ items }) => idsOf(items))).toEqual(idsOf(all.slice(0, 4 * limit)));
+    }
+  },
+);
+
+test.each<TraceQuery>([{ text: '9e' }, { text: '7e', sort: 'durationUs' }, { text: 'e1', order: 'asc' }])(
+  'finds each match once if a search in IDs stops early and continues: %j',
+  async (query) => {
+    const expected = idsOf((await sqlite.traces({ ...query, limit: 1000 })).items);
+    const pages = await pagesOf(query, 1090, 2);
+    pages.push(await store.traces({ ...query, limit: 1000, cursor: pages.at(-1)!.next! }));
+    expect(pages.flatMap(({ items }) => idsOf(items))).toEqual(expected);
+    expect(pages[0]).toHaveProperty('searchedTo');
+    expect(await store.partialCount!(query, 2000, 1090)).toMatchObject({ isStopped: true });
+    expect(await store.partialCount!(query, 2000, 2000)).toEqual({ count: expected.length, isStopped: false });
+  },
+);
+
+test('estimates from the same sample as SQLite', async () => {
+  const query = { from: at(0), not: { participant: 'absent' } };
+  const [own, expected] = [await store.thinSample!(query, 50), await sqlite.thinSample!(query, 50)];
+  expect(own!.oneIn).toBe(expected!.oneIn);
+  expect(own!.items.length).toBeGreaterThan(10);
+  expect(idsOf(own!.items).toSorted()).toEqual(idsOf(expected!.items).toSorted());
+});
+
+test('finds a word in the first ID that is not of hex digits', async () => {
+  expect((await store.traces({ text: 'quirk' })).items).toEqual([]);
+  await add([fromBlock('a-Quirky-id', 1100)]);
+  expect(idsOf((await store.traces({ text: 'quirk' })).items)).toEqual(['a-Quirky-id']);
+});
