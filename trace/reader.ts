@@ -125,10 +125,24 @@ export interface NetworkReader {
   certificates(): Promise<readonly Certificate[]>;
 }
 
+/** The transactions in the blocks of a channel up to `lastBlock` that started before a time. */
+export interface ChannelPast {
+  readonly channel: string;
+  readonly lastBlock: number;
+  readonly beforeUs: number;
+}
+
+export interface ChangeOptions {
+  /** The most traces (500). */
+  readonly limit?: number;
+  /** These traces are left out, but not their blocks. */
+  readonly without?: readonly ChannelPast[];
+}
+
 /** Which summaries and blocks have changed. */
 export interface ChangeFeed {
-  /** Returns the changes after `revision` (0 for all), oldest first, with at most `limit` (500) traces. */
-  changes(revision: number, options?: { readonly limit?: number }): Promise<Changes>;
+  /** Returns the changes after `revision` (0 for all), oldest first. */
+  changes(revision: number, options?: ChangeOptions): Promise<Changes>;
   /** The newest revision. */
   revision(): Promise<number>;
 }

@@ -101,7 +101,7 @@ export class StoreChanges {
     if (this.#isFailing || Date.now() - this.#comparedAt >= COMPARE_MS) {
       await this.#compare();
     }
-    const changes = await this.#store.changes(this.#revision, { limit: this.#batch });
+    const changes = await this.#store.changes(this.#revision, { limit: this.#batch, without: this.#backfill.past });
     if (changes.revision <= this.#revision) {
       return false;
     }

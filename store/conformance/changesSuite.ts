@@ -39,6 +39,28 @@ export function changesSuite(newStore: NewStore): void {
       expect(revision).toBe(await store.revision());
     });
 
+    it('leaves the past of a channel out of the changes, but not its blocks', async () => {
+      const { store, again } = await newStore();
+      const reader = await again();
+      await store.append(exampleRecords());
+      await refreshAll(store);
+      const all = await reader.changes(0);
+      const past = { channel: 'mychannel', lastBlock: 1, beforeUs: Number.MAX_SAFE_INTEGER };
+      const traces = all.traces.filter(
+        ({ channel, block, startedAt }) => channel !== 'mychannel' || block?.number !== 1 || startedAt === null,
+      );
+      expect(traces.length).toBeLessThan(all.traces.length);
+      expect(await reader.changes(0, { without: [past] })).toEqual({ ...all, traces });
+      expect(
+        await reader.changes(0, {
+          without: [
+            { ...past, beforeUs: 1 },
+            { ...past, channel: 'absent' },
+          ],
+        }),
+      ).toEqual(all);
+    });
+
     it('gives a new revision only to the trace that changed', async () => {
       const { store, again } = await newStore();
       const reader = await again();

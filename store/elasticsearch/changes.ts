@@ -1,4 +1,4 @@
-import type { Changes } from '#trace/reader.ts';
+import type { ChangeOptions, Changes, ChannelPast } from '#trace/reader.ts';
 import { checkChangesQuery, MAX_CHANGED_BLOCKS, pageOfChanges } from '../core/changes.ts';
 import type { Cluster, Hit } from './cluster.ts';
 import type { BlockDocument, FollowerDocument, SummaryDocument } from './documents.ts';
@@ -12,7 +12,7 @@ import { holdsAt, SHOWN, toSummary } from './validity.ts';
 export async function changesAfter(
   parts: { readonly cluster: Cluster; now(): number },
   revision: number,
-  limit: number,
+  { limit = 500, without = [] }: ChangeOptions,
 ): Promise<Changes> {
   checkChangesQuery(revision, limit);
   const { cluster } = parts;
@@ -24,7 +24,7 @@ export async function changesAfter(
   await cluster.show(names.traces, names.blocks);
   const query = { range: { revision: { gt: revision, lte: newest } } };
   const now = parts.now();
-  const valid = { bool: { filter: [query, holdsAt(now)] } };
+  const valid = { bool: { filter: [query, holdsAt(now)], must_not: without.map(inPast) } };
   const sort = [{ revision: 'asc' }];
   const most = Math.min(limit, MAX_CHANGED_BLOCKS);
   const [traces, blocks] = (await cluster.searches([
@@ -38,6 +38,16 @@ export async function changesAfter(
     blocks.hits.map((hit) => [revisionOf(hit), { channel: hit.source.channel, number: hit.source.number }]),
   );
 }
+
+const inPast = ({ channel, lastBlock, beforeUs }: ChannelPast) => ({
+  bool: {
+    filter: [
+      { term: { channel } },
+      { range: { block: { gte: 0, lte: lastBlock } } },
+      { range: { started: { gte: 0, lt: beforeUs } } },
+    ],
+  },
+});
 
 export async function newestRevision({ cluster }: { readonly cluster: Cluster }): Promise<number> {
   return (await readFollower(cluster))?.revision ?? 0;

@@ -18,7 +18,7 @@ import type {
   StoreInfo,
   TraceStore,
 } from '../traceStore.ts';
-import type { BacklogOptions, Changes } from '#trace/reader.ts';
+import type { BacklogOptions, ChangeOptions, Changes } from '#trace/reader.ts';
 import type { Page, PartialCount, PartialPage, ThinSample, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { View } from '#trace/search/view.ts';
 import { Appender } from './append.ts';
@@ -163,8 +163,8 @@ class ElasticsearchBackend implements Backend {
     return behaviourSums(this.#open(), period, withValues, view);
   }
 
-  async changes(revision: number, options: { readonly limit?: number } = {}): Promise<Changes> {
-    return changesAfter(this.#open(), revision, options.limit ?? 500);
+  async changes(revision: number, options: ChangeOptions = {}): Promise<Changes> {
+    return changesAfter(this.#open(), revision, options);
   }
 
   async revision(): Promise<number> {

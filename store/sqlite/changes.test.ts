@@ -23,7 +23,7 @@ test.each([
   [0, 0],
   [0, 1.5],
 ])('rejects a request for changes after revision %d with limit %d', (revision, limit) => {
-  expect(() => changesAfter(parts, revision, limit)).toThrow(expect.objectContaining({ code: 'invalid_query' }));
+  expect(() => changesAfter(parts, revision, { limit })).toThrow(expect.objectContaining({ code: 'invalid_query' }));
 });
 
 test('holds back later traces when the changed blocks fill a page', () => {
@@ -38,7 +38,7 @@ test('holds back later traces when the changed blocks fill a page', () => {
     UPDATE summary SET revision = 10000 + 3 * (tx - 1)`);
   writeCounter(db, 'revision', 10_003);
   const shown = (revision: number, limit = 5) => {
-    const { traces, blocks, revision: until } = changesAfter(parts, revision, limit);
+    const { traces, blocks, revision: until } = changesAfter(parts, revision, { limit });
     return [until, traces.map(({ txId }) => txId).join(''), blocks.length];
   };
   expect(shown(0)).toEqual([10_000, 'a', 10_000]);

@@ -1,4 +1,4 @@
-import type { Changes } from '#trace/reader.ts';
+import type { ChangeOptions, Changes } from '#trace/reader.ts';
 import { checkChangesQuery, MAX_CHANGED_BLOCKS, pageOfChanges } from '../core/changes.ts';
 import { readCounter } from './counters.ts';
 import type { Parts } from './parts.ts';
@@ -8,20 +8,23 @@ import { SUMMARY_FIELDS } from './unsettled.ts';
 
 /** The columns of the summary that is valid now (unsettled.ts). */
 const SHOWN = SUMMARY_FIELDS.map((column) => `coalesce(unsettled.${column}, summary.${column})`).join();
+const NOT_PAST = ' AND NOT (tx.channel IS ? AND summary.block BETWEEN 0 AND ? AND summary.started BETWEEN 0 AND ?)';
 
 /**
  * Summaries and blocks in the order of their last change. Revisions are stored in the file, so that a process sees the changes of other
  * processes. Must be called within one snapshot.
  */
-export function changesAfter(parts: Parts, revision: number, limit: number): Changes {
+export function changesAfter(parts: Parts, revision: number, { limit = 500, without = [] }: ChangeOptions): Changes {
   checkChangesQuery(revision, limit);
   const { db, channels } = parts;
   const now = parts.now();
   const traces = db.all(
     `SELECT ${SHOWN}, ${ID_TEXT}, until, revision FROM summary INDEXED BY summary_revision CROSS JOIN tx ON tx.key = summary.tx
-     LEFT JOIN unsettled ON unsettled.tx = summary.tx AND until > ? WHERE revision > ? ORDER BY revision LIMIT ?`,
+     LEFT JOIN unsettled ON unsettled.tx = summary.tx AND until > ? WHERE revision > ? ${NOT_PAST.repeat(without.length)}
+     ORDER BY revision LIMIT ?`,
     now,
     revision,
+    ...without.flatMap(({ channel, lastBlock, beforeUs }) => [channels.keyOf(channel), lastBlock, beforeUs - 1]),
     limit,
   );
   const blocks = db.all(

@@ -138,9 +138,9 @@ describe('a database', () => {
     db.exec(`WITH RECURSIVE n (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM n WHERE n < 10002)
       INSERT INTO block (channel, number, base, last, revision) SELECT 1, n, 0, 0, n FROM n;
       INSERT OR REPLACE INTO meta (name, value) VALUES ('revision', 10002)`);
-    const first = changesAfter(parts, 0, 10);
+    const first = changesAfter(parts, 0, { limit: 10 });
     expect([first.revision, first.blocks.length]).toEqual([10_000, 10_000]);
-    expect(changesAfter(parts, first.revision, 10)).toEqual({
+    expect(changesAfter(parts, first.revision, { limit: 10 })).toEqual({
       revision: 10_002,
       traces: [],
       blocks: [10_001, 10_002].map((number) => ({ channel: 'c', number })),

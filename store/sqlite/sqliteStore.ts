@@ -21,7 +21,7 @@ import type {
   StoreInfo,
   TraceStore,
 } from '../traceStore.ts';
-import type { Changes, Outcome } from '#trace/reader.ts';
+import type { ChangeOptions, Changes, Outcome } from '#trace/reader.ts';
 import type { Page, PartialCount, PartialPage, ThinSample, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { View } from '#trace/search/view.ts';
 import { Appender } from './append.ts';
@@ -288,8 +288,8 @@ class SqliteBackend implements Backend {
     return this.#read(() => behaviourSums(this.#parts, period, withValues, view));
   }
 
-  async changes(revision: number, options: { readonly limit?: number } = {}): Promise<Changes> {
-    return this.#read(() => changesAfter(this.#parts, revision, options.limit ?? 500));
+  async changes(revision: number, options: ChangeOptions = {}): Promise<Changes> {
+    return this.#read(() => changesAfter(this.#parts, revision, options));
   }
 
   async revision(): Promise<number> {

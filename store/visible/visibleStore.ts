@@ -29,7 +29,7 @@ import { hasMasks } from '#trace/checkpoints/maskMarks.ts';
 import type { Activity, FunctionFigures, StateCounts, Statistics, StatisticsQuery } from '#trace/statistics.ts';
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
 import type { LimitedIncidentSource } from '#diagnosis/incidents/shownIncidents.ts';
-import type { Changes, FindOptions } from '#trace/reader.ts';
+import type { ChangeOptions, Changes, FindOptions } from '#trace/reader.ts';
 import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
 import type { Page, ThinSample, TraceKey, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { JournalStore, TraceStore, UserStore } from '../traceStore.ts';
@@ -219,7 +219,7 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     return this.#store.provenance(key, direction, await this.view());
   }
 
-  async changes(revision: number, options?: { readonly limit?: number }): Promise<Changes> {
+  async changes(revision: number, options?: ChangeOptions): Promise<Changes> {
     const view = await this.view();
     return changesSeenBy(view, await this.#store.changes(revision, options));
   }

@@ -1,5 +1,5 @@
 import { HISTORY_PREFIX, joinHistory, pendingOfCopies } from '../checkpoints/history.ts';
-import type { ChangeFeed, Changes } from '../reader.ts';
+import type { ChangeFeed, Changes, ChannelPast } from '../reader.ts';
 import type { TraceSummary } from '../trace.ts';
 import type { HistoryReader } from './readCompleteness.ts';
 
@@ -7,6 +7,8 @@ import type { HistoryReader } from './readCompleteness.ts';
 const NEWS_MS = 3_600_000;
 /** Younger ones may be evidence of what is wrong now. */
 const RECENT_MS = 86_400_000;
+/** Each is a clause of a query. The past of further ones is loaded, and then left out. */
+const MAX_CHANNELS = 100;
 
 /** Tells one reader of a store's changes which of them come from a backfill. */
 export class BackfillFilter {
@@ -27,7 +29,16 @@ export class BackfillFilter {
     this.#now = now;
   }
 
-  /** Without what is no news to those who watch or count. */
+  /** What the store need not load for this reader, which would cost a good part of writing it. */
+  get past(): ChannelPast[] {
+    const beforeUs = (this.#now() - RECENT_MS) * 1000;
+    return Array.from(this.#highest, ([channel, lastBlock]) => ({ channel, lastBlock, beforeUs })).slice(
+      0,
+      MAX_CHANNELS,
+    );
+  }
+
+  /** Without what is not news to those who watch or count. */
   async news(changes: Changes): Promise<Changes> {
     await this.#notice(changes.traces, NEWS_MS);
     const news = {

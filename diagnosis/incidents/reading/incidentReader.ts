@@ -164,7 +164,10 @@ export class IncidentReader {
       this.#revision = newest;
     }
     while (this.#revision < newest) {
-      const { revision, traces, blocks }: Changes = await store.changes(this.#revision, { limit: CHANGES_AT_ONCE });
+      const { revision, traces, blocks }: Changes = await store.changes(this.#revision, {
+        limit: CHANGES_AT_ONCE,
+        without: this.#backfill.past,
+      });
       const recent = await this.#backfill.recent(traces);
       this.#transactions.update(recent);
       recent.forEach((summary) => this.#horizon.noteChange(timeOf(summary)));
