@@ -2,7 +2,7 @@
 import { formatCount } from '../shared/model/countWords.ts';
 import { type Severity, SEVERITIES, SEVERITY_SYMBOLS, severityWord } from '../shared/model/outcome.ts';
 import { formatDateTime, formatMinute, isoOf } from '../shared/model/time.ts';
-import type { PageRange } from '../shared/range/pageRange.ts';
+import { firstBucketOf, type PageRange } from '../shared/range/pageRange.ts';
 import type { RangeFindings } from './findingsQueries.ts';
 import { barsOf } from './model/findingKinds.ts';
 import { findingsTexts } from './texts.ts';
@@ -58,7 +58,7 @@ export function Bars({ layers, range, label }: BarsProps) {
         if (height === 0) {
           return null;
         }
-        const at = range.from + n * range.bucketMs;
+        const at = Math.max(range.from, firstBucketOf(range) + n * range.bucketMs);
         let below = 0;
         return (
           <g key={at}>

@@ -5,7 +5,7 @@ import type { TimeWindow } from '../shared/model/range.ts';
 import { AxisMarks } from './axisMarks.tsx';
 import { formatRate } from './figureTiles.tsx';
 import { searchFor } from '../shared/range/searchFor.ts';
-import type { Against, PageRange } from '../shared/range/pageRange.ts';
+import { AGAINST, type Against, type PageRange } from '../shared/range/pageRange.ts';
 import { columnsOf, totalOf, totalsOf } from './model/throughput.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
 import { ThroughputChart } from './throughputChart.tsx';
@@ -27,8 +27,9 @@ export function ThroughputPanel({ current: { statistics, range }, before, agains
   const text = overviewTexts.useText();
   const columns = columnsOf(statistics.throughput, range, observed, now);
   const { count, failed } = totalsOf(statistics, range, observed);
+  // A bar that is wider than the shift has no earlier one to compare with.
   const earlier =
-    before === undefined || before.statistics.throughput.length === 0
+    before === undefined || AGAINST[against] < range.bucketMs || before.statistics.throughput.length === 0
       ? []
       : columnsOf(before.statistics.throughput, before.range, observed, now);
   const label = text('throughputPlain', {

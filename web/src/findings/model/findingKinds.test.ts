@@ -70,3 +70,7 @@ test('bars cover the whole range, and nothing outside', () => {
   expect(barsOf(figures, { ...range, from: 1000 })).toEqual([1, 2]);
   expect(barsOf([], range)).toEqual([0, 0, 0]);
 });
+
+test('the bars of a range that begins within a bucket include that bucket', () => {
+  expect(barsOf(figures, { ...range, from: 500 })).toEqual([3, 1, 2]);
+});

@@ -1,6 +1,6 @@
 import type { OpenFinding, Statistics } from '../../shared/api/types.ts';
 import { SEVERITIES, type Severity } from '../../shared/model/outcome.ts';
-import type { PageRange } from '../../shared/range/pageRange.ts';
+import { firstBucketOf, type PageRange } from '../../shared/range/pageRange.ts';
 
 type Figures = NonNullable<NonNullable<Statistics['breakdown']>['finding']>;
 type Code = Figures[number]['code'];
@@ -75,7 +75,9 @@ function added<One extends { readonly count: number }>(all: readonly One[], keyO
 }
 
 /** Transactions per bucket of the range, also for buckets without any. */
-export function barsOf(figures: Figures, { from, to, bucketMs }: PageRange): number[] {
+export function barsOf(figures: Figures, range: PageRange): number[] {
+  const { to, bucketMs } = range;
+  const from = firstBucketOf(range);
   const bars = Array.from({ length: Math.max(1, Math.ceil((to - from) / bucketMs)) }, () => 0);
   for (const { at, count } of figures.flatMap(({ times }) => times)) {
     const index = Math.floor((Date.parse(at) - from) / bucketMs);

@@ -1,7 +1,7 @@
 import { countFailed, countSubmitted } from '#trace/states.ts';
 import type { Statistics, TxState } from '../../shared/api/types.ts';
 import type { TimeWindow } from '../../shared/model/range.ts';
-import type { PageRange } from '../../shared/range/pageRange.ts';
+import { firstBucketOf, type PageRange } from '../../shared/range/pageRange.ts';
 
 /** Transactions a second in one bar of the chart. */
 export interface Column {
@@ -30,7 +30,7 @@ export function columnsOf(
 ): Column[] {
   const states = new Map(throughput.map((bucket) => [Date.parse(bucket.at), bucket.states]));
   const columns: Column[] = [];
-  for (let at = Math.floor(from / bucketMs) * bucketMs; at < to; at += bucketMs) {
+  for (let at = firstBucketOf({ from, bucketMs }); at < to; at += bucketMs) {
     if (nowMillis - at < bucketMs * MIN_BUCKET_SHARE) {
       break;
     }

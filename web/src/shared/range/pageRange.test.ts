@@ -90,3 +90,11 @@ test('rates of the current bar refer to the time since its start', () => {
   const observed = { from: range.from + 60_000, to: range.from + 120_000 };
   expect(totalsOf({ states: { valid: 120 } }, range, observed).rate).toBe(2);
 });
+
+test.each([
+  ['2026-09-01', 1],
+  ['2025-10-01', 7],
+  ['2023-10-01', 30],
+])('a range from %s to October 2026 has bars of %d days', (from, days) => {
+  expect(rangeOf(read(`from=${from}T00:00:00Z&to=2026-10-01T00:00:00Z`), null, NOW).bucketMs).toBe(days * 86_400_000);
+});

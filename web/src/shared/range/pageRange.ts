@@ -20,8 +20,28 @@ export const AGAINST = { day: DAY, week: 7 * DAY } as const;
 export type Against = keyof typeof AGAINST;
 
 const BUCKETS = 60;
-/** Each divides a day, so that the buckets of two days match. */
-const WIDTHS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 43_200, 86_400];
+/** In seconds. Up to a day, each divides a day, so that the buckets of two days match. */
+const WIDTHS = [
+  1,
+  2,
+  5,
+  10,
+  15,
+  30,
+  60,
+  120,
+  300,
+  600,
+  900,
+  1800,
+  3600,
+  7200,
+  14_400,
+  43_200,
+  86_400,
+  7 * 86_400,
+  30 * 86_400,
+];
 /** A longer recording is shown only from a day before its end. */
 const LONGEST_RECORDING = 7 * DAY;
 
@@ -101,10 +121,14 @@ function bucketOf({ from, to }: TimeWindow): number {
   return (WIDTHS.find((width) => (to - from) / (width * 1000) <= BUCKETS) ?? WIDTHS.at(-1)!) * 1000;
 }
 
+/** The API's buckets begin at multiples of their width, so the first may begin before the range. */
+export const firstBucketOf = ({ from, bucketMs }: Pick<PageRange, 'from' | 'bucketMs'>): number =>
+  Math.floor(from / bucketMs) * bucketMs;
+
 function wholeBuckets(window: TimeWindow): TimeWindow & { readonly bucketMs: number } {
   const bucketMs = bucketOf(window);
   const { from, to } = window;
-  return { from: Math.floor(from / bucketMs) * bucketMs, to: Math.ceil(to / bucketMs) * bucketMs, bucketMs };
+  return { from: firstBucketOf({ from, bucketMs }), to: Math.ceil(to / bucketMs) * bucketMs, bucketMs };
 }
 
 export const earlier = (range: PageRange, against: Against): PageRange => ({
