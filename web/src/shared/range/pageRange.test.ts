@@ -92,7 +92,7 @@ test('rates of the current bar refer to the time since its start', () => {
 });
 
 test.each([
-  ['2026-09-01', 1],
+  ['2026-08-15', 1],
   ['2025-10-01', 7],
   ['2023-10-01', 30],
 ])('a range from %s to October 2026 has bars of %d days', (from, days) => {
