@@ -152,5 +152,5 @@ function clock(tick: number, { from, to }: Pick<PageRange, 'from' | 'to'>, endSh
   if (length <= DAY_MS) {
     return time.slice(0, length < 600_000 ? 8 : 5);
   }
-  return formatDateTime(isoOf(tick)).slice(5, length > 3 * DAY_MS ? 10 : 16);
+  return formatDateTime(isoOf(tick)).slice(length > 365 * DAY_MS ? 0 : 5, length > 3 * DAY_MS ? 10 : 16);
 }
