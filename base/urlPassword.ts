@@ -6,6 +6,9 @@ export const URL_PASSWORD = new RegExp(String.raw`(://[^\s:/@"[]{0,200}:)(?!${PO
 
 export const withoutUrlPassword = (text: string): string => text.replace(URL_PASSWORD, '$1***');
 
+/** Unlikely as the name of a user. */
+const HOST_NAME = /\.|^localhost$/;
+
 /** Whether the parser took a password such as `12/x` for a port and a path, which messages would show. */
 export const hasMisreadPassword = (url: URL | null): boolean =>
-  url?.password === '' && url.href.search(URL_PASSWORD) === url.protocol.length - 1;
+  url?.password === '' && !HOST_NAME.test(url.hostname) && url.href.search(URL_PASSWORD) === url.protocol.length - 1;

@@ -141,7 +141,13 @@ test.each<[string, unknown]>([
 test('accepts paths of profiles that do not exist yet, and URLs with an @ that is not part of a password', () => {
   const flags = {
     profile: [String.raw`C:\my profiles\org1.json`, 'config.json#test'],
-    alertPush: ['http://hooks:8080/a@b', 'http://[::1]:81/a@b', 'http://hooks:8080?to=a@b'],
+    alertPush: [
+      'http://hooks:8080/a@b',
+      'http://[::1]:81/a@b',
+      'http://hooks.example.com:81/a@b',
+      'http://localhost:81/a@b',
+      'http://hooks:8080?to=a@b',
+    ],
     prometheusUrl: 'http://ann:12%2Fx@prometheus:9090',
   };
   expect(loadOptions({ flags, environment: {} }).options).toMatchObject(flags);
