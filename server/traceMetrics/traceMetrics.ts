@@ -173,7 +173,6 @@ export class TraceMetrics {
   async #learnHistory(): Promise<void> {
     // Must be first, so that all later changes are counted.
     const newest = this.#changes.follow(this.#follower, await this.#store.revision());
-    await this.#readNodes();
     const from = new Date(this.#now() - DAY_MS).toISOString();
     let revision = Math.max(0, newest - this.#options.history);
     if (revision > 0) {
@@ -188,6 +187,8 @@ export class TraceMetrics {
         break;
       }
       revision = changes.revision;
+      // Not before the first page: it lets other work run, and traces that are stored meanwhile would pass for existing ones.
+      await this.#readNodes();
       this.#heights.see(changes.blocks);
       for (const summary of changes.traces) {
         this.#counted.set(summary.traceId, factsOf(summary), summary.startedAt);
