@@ -255,6 +255,7 @@ test('counts the matches of a search as the search does, with and without sums',
   store.append(RECORDS);
   const queries: TraceConditions[] = [
     { minDurationUs: 0 },
+    { function: 'F1' },
     { minDurationUs: 0, state: ['valid', 'invalid'], from: at(2989), to: at(26_989) },
     { code: 'MVCC_READ_CONFLICT', channel: ['other'] },
     { finding: 'endorsement_failed', view: VIEWS[0]! },
@@ -269,7 +270,7 @@ test('counts the matches of a search as the search does, with and without sums',
   expect(await summed()).toEqual(searched);
   store.sumAll();
   expect(await summed()).toEqual(searched);
-  for (const query of [{ function: 'F1' }, { minDurationUs: 1 }, { channel: ['other', 'mychannel'] }]) {
+  for (const query of [{ minDurationUs: 1 }, { channel: ['other', 'mychannel'] }]) {
     expect(await store.source.countTraces(query)).toBeNull();
   }
 });
