@@ -66,3 +66,10 @@ export function storeTroubleText(error: unknown): Text | null {
 /** Whether a store that could be read has refused a write: because of the credentials, a setting or a full disk. */
 export const isWriteRefused = (error: unknown): error is StoreError =>
   error instanceof StoreError && ['cannot_open', 'read_only', 'disk_full'].includes(error.code);
+
+/** For a write that a reader can do without: the store must work with credentials for reading, or with blocked indices. */
+export function ignoreRefusal(error: unknown): void {
+  if (!isWriteRefused(error)) {
+    throw error;
+  }
+}

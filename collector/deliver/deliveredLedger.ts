@@ -1,4 +1,5 @@
-import { bisect, type Ledger } from '../history/ledger.ts';
+import { bisect } from '#base/bisect.ts';
+import type { Ledger } from '../history/ledger.ts';
 import type { BlockConnection } from './blockConnection.ts';
 
 const BLOCK_TIMEOUT_MS = 30_000;

@@ -1,11 +1,12 @@
 import { dirname } from 'node:path';
+import { bisect } from '#base/bisect.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { type LedgerBlock, ledgerBlocks } from '../blocks/ledgerFile.ts';
 import { codeOf } from '../errors.ts';
 import { byBlockNumber } from '../sources/blockOrder.ts';
 import { hasLedgerFileName } from '../sources/ledgerFolders.ts';
-import { bisect, type Ledger } from './ledger.ts';
+import type { Ledger } from './ledger.ts';
 
 type ReadFile = (path: string, from: number) => AsyncIterable<LedgerBlock>;
 

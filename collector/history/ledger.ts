@@ -1,3 +1,4 @@
+import { bisect } from '#base/bisect.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { configurationNumber } from '#fabric/protos/configurationNumber.ts';
 import { decodeTransaction } from '../blocks/transactionRecord.ts';
@@ -29,16 +30,6 @@ export const timeOf = (block: BlockView): number =>
  */
 export function seamTime(near: readonly BlockView[], limit: number): number {
   return Math.max(0, ...near.map(timeOf).filter((time) => time <= limit)) || limit;
-}
-
-/** The first number for which a condition holds that stays true from there on; `to + 1` if there is none. */
-export async function bisect(from: number, to: number, holds: (number: number) => Promise<boolean>): Promise<number> {
-  let [low, high] = [from, to + 1];
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    [low, high] = (await holds(middle)) ? [low, middle] : [middle + 1, high];
-  }
-  return low;
 }
 
 /** Questions to a ledger. None leaves a request open, because that would lock a container or time out while the store is busy. */

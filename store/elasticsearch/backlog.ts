@@ -1,7 +1,7 @@
 import { approximateTime } from '#base/timestamps.ts';
 import type { Backlog, BacklogOptions } from '#trace/reader.ts';
 import { PRESENT_US } from '../core/present.ts';
-import { isWriteRefused } from '../errors.ts';
+import { ignoreRefusal } from '../errors.ts';
 import { readFollower } from './changes.ts';
 import { markTotal, outdatedMark } from './concerned.ts';
 import type { FollowerDocument } from './documents.ts';
@@ -117,12 +117,8 @@ export class BacklogReader {
     if (present === null) {
       return new Map();
     }
-    await cluster.refresh(records).catch((error: unknown) => {
-      // Credentials for monitoring may not refresh, and see the records a few seconds later.
-      if (!isWriteRefused(error)) {
-        throw error;
-      }
-    });
+    // Credentials for monitoring may not refresh, and see the records a few seconds later.
+    await cluster.refresh(records).catch(ignoreRefusal);
     return new Map(
       await Promise.all(
         shards.map(async ([shard, gaps]) => [shard, await unreadByAge(cluster, shard, gaps, present)] as const),

@@ -1,3 +1,4 @@
+import { getOrMake } from '#base/getOrMake.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { kindOf } from '../core/recordKind.ts';
 import { all, anyOf, not } from './clause.ts';
@@ -98,7 +99,7 @@ export class BatchRecords {
 export const NO_RECORDS = new BatchRecords();
 
 function push<T>(lists: Map<string, T[]>, key: string | undefined, value: T): void {
-  if (key !== undefined && lists.get(key)?.push(value) === undefined) {
-    lists.set(key, [value]);
+  if (key !== undefined) {
+    getOrMake(lists, key, () => []).push(value);
   }
 }

@@ -1,5 +1,6 @@
 import type { ChangeOptions, Changes, ChannelPast } from '#trace/reader.ts';
 import { checkChangesQuery, MAX_CHANGED_BLOCKS, pageOfChanges } from '../core/changes.ts';
+import { all } from './clause.ts';
 import type { Cluster, Hit } from './cluster.ts';
 import type { BlockDocument, FollowerDocument, SummaryDocument } from './documents.ts';
 import { FOLLOWER_ID } from './indices.ts';
@@ -39,15 +40,12 @@ export async function changesAfter(
   );
 }
 
-const inPast = ({ channel, lastBlock, beforeUs }: ChannelPast) => ({
-  bool: {
-    filter: [
-      { term: { channel } },
-      { range: { block: { gte: 0, lte: lastBlock } } },
-      { range: { started: { gte: 0, lt: beforeUs } } },
-    ],
-  },
-});
+const inPast = ({ channel, lastBlock, beforeUs }: ChannelPast) =>
+  all(
+    { term: { channel } },
+    { range: { block: { gte: 0, lte: lastBlock } } },
+    { range: { started: { gte: 0, lt: beforeUs } } },
+  );
 
 export async function newestRevision({ cluster }: { readonly cluster: Cluster }): Promise<number> {
   return (await readFollower(cluster))?.revision ?? 0;

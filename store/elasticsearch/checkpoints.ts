@@ -3,8 +3,8 @@ import { HISTORY_PREFIX } from '#trace/checkpoints/history.ts';
 import { LOG_END_PREFIX } from '#trace/checkpoints/logEnds.ts';
 import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
 import { INVENTORY_PREFIX } from '#trace/checkpoints/savedInventories.ts';
-import { isWriteRefused } from '../errors.ts';
-import type { BulkItem, Cluster, Hit } from './cluster.ts';
+import { ignoreRefusal } from '../errors.ts';
+import type { Cluster, Hit } from './cluster.ts';
 import type { CheckpointDocument } from './documents.ts';
 import { stateId } from './indices.ts';
 import type { Parts } from './parts.ts';
@@ -41,12 +41,8 @@ export async function readCheckpoints(
   const isPoll = polledCheckpoints.has(prefix);
   if (!isPoll) {
     // Another process may have written them just before it crashed.
-    await cluster.refresh(state).catch((error: unknown) => {
-      // Credentials for reading may not refresh. An earlier checkpoint only has some records read again.
-      if (!isWriteRefused(error)) {
-        throw error;
-      }
-    });
+    // Credentials for reading may not refresh. An earlier checkpoint only has some records read again.
+    await cluster.refresh(state).catch(ignoreRefusal);
   }
   if (POLLED.includes(prefix)) {
     polledCheckpoints.add(prefix);
@@ -56,7 +52,7 @@ export async function readCheckpoints(
   const filter = [{ term: { kind: 'checkpoint' } }, ...(start === undefined ? [] : [{ bool: { should } }])];
   const hits = await cluster.all<CheckpointDocument>(state, { query: { bool: { filter } } });
   return new Map(
-    (isPoll && hits.length > 0 ? await newestOf(cluster, hits) : hits.map(({ source }) => source))
+    (isPoll ? await newestOf(cluster, hits) : hits.map(({ source }) => source))
       .filter(({ name }) => name.startsWith(prefix))
       .map(({ name, value }): [string, string] => [name, value])
       .toSorted(([a], [b]) => (a < b ? -1 : 1)),
@@ -64,17 +60,6 @@ export async function readCheckpoints(
 }
 
 async function newestOf(cluster: Cluster, hits: readonly Hit[]): Promise<CheckpointDocument[]> {
-  const { body } = await cluster.send<{
-    readonly docs: readonly ({ readonly _source?: CheckpointDocument } & Pick<BulkItem, 'error'>)[];
-  }>({
-    method: 'POST',
-    path: `/${cluster.names.state}/_mget`,
-    body: { ids: hits.map(({ id }) => id) },
-  });
-  return body.docs.flatMap(({ _source: source, error }) => {
-    if (error !== undefined) {
-      throw cluster.errorOf({ status: 503, error });
-    }
-    return source ?? [];
-  });
+  const ids = hits.map(({ id }) => id);
+  return (await cluster.documents<CheckpointDocument>(cluster.names.state, ids)).filter((one) => one !== undefined);
 }

@@ -162,6 +162,21 @@ export class Cluster {
     return toAnswer(answer.body);
   }
 
+  /** Reads documents by ID, which needs no refresh. Returns one entry per ID, in order. A missing index counts as empty. */
+  async documents<T>(index: string, ids: readonly string[]): Promise<(T | undefined)[]> {
+    if (ids.length === 0) {
+      return [];
+    }
+    type Found = { readonly _source?: T } & Pick<BulkItem, 'error'>;
+    const { body } = await this.send<{ docs: Found[] }>({ method: 'POST', path: `/${index}/_mget`, body: { ids } });
+    return body.docs.map(({ _source: source, error }) => {
+      if (error !== undefined && error.type !== 'index_not_found_exception') {
+        throw this.errorOf({ status: 503, error });
+      }
+      return source;
+    });
+  }
+
   /** Runs several searches in one request. Fails if any of them fails. */
   async searches(
     searches: readonly { readonly index: string; readonly body: object }[],

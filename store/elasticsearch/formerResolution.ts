@@ -1,5 +1,5 @@
 import { WINDOW_US } from '../core/occurrences.ts';
-import { isWriteRefused } from '../errors.ts';
+import { ignoreRefusal } from '../errors.ts';
 import type { Cluster } from './cluster.ts';
 import type { Mark } from './documents.ts';
 import { writeMarks } from './marks.ts';
@@ -33,8 +33,6 @@ export async function markFormerResolutions(cluster: Cluster): Promise<void> {
     await cluster.send({ method: 'PUT', path, body: { kind: DONE } });
   } catch (error) {
     // A store that can only be read must still open.
-    if (!isWriteRefused(error)) {
-      throw error;
-    }
+    ignoreRefusal(error);
   }
 }

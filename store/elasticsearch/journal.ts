@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { StoreError } from '../errors.ts';
 import { type JournalEntry, journalLimit, type NewJournalEntry } from '../journal.ts';
 import type { Cluster } from './cluster.ts';
 import type { JournalDocument } from './documents.ts';
@@ -7,12 +6,6 @@ import type { JournalDocument } from './documents.ts';
 /** Most reads find nothing new, so the first request asks for a few entries only. */
 const FIRST_PAGE = 50;
 const PAGE = 1000;
-
-interface Found {
-  readonly found?: boolean;
-  readonly _source?: JournalDocument;
-  readonly error?: { readonly type?: string; readonly reason?: string };
-}
 
 /** Takes the first free number. Other processes may do the same at this moment. */
 export async function addToJournal(cluster: Cluster, entry: NewJournalEntry): Promise<JournalEntry> {
@@ -53,18 +46,10 @@ async function highestNumber(cluster: Cluster): Promise<number> {
 
 /** Returns at most `count` documents from number `first` up to the first gap. */
 async function documentsFrom(cluster: Cluster, first: number, count: number): Promise<readonly JournalDocument[]> {
-  const { names, connection } = cluster;
-  const { body } = await cluster.send<{ readonly docs: readonly Found[] }>({
-    method: 'POST',
-    path: `/${names.journal}/_mget`,
-    body: { ids: Array.from({ length: count }, (_, n) => String(first + n)) },
-  });
+  const ids = Array.from({ length: count }, (_, n) => String(first + n));
   const documents: JournalDocument[] = [];
-  for (const { _source: document, error } of body.docs) {
-    // A store of an earlier release that was opened for reading has no journal.
-    if (error !== undefined && error.type !== 'index_not_found_exception') {
-      throw new StoreError('busy', `${connection.location}: the journal cannot be read (${error.reason}).`);
-    }
+  // A store of an earlier release that was opened for reading has no journal.
+  for (const document of await cluster.documents<JournalDocument>(cluster.names.journal, ids)) {
     if (document === undefined) {
       break;
     }

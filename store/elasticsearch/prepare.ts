@@ -1,4 +1,4 @@
-import { isWriteRefused, StoreError } from '../errors.ts';
+import { ignoreRefusal, StoreError } from '../errors.ts';
 import { highestRevision } from './changes.ts';
 import type { Cluster } from './cluster.ts';
 import type { FollowerDocument } from './documents.ts';
@@ -75,13 +75,6 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
     throw new StoreError('cannot_open', `${location} is not a complete store: ${gone} ${ARE_GONE}`);
   }
   await create(cluster, found, lack);
-}
-
-/** A store that can only be read must still open: with credentials for reading, or with blocked indices. */
-function ignoreRefusal(error: unknown): void {
-  if (!isWriteRefused(error)) {
-    throw error;
-  }
 }
 
 async function create(cluster: Cluster, found: Found, lack: Lack): Promise<void> {

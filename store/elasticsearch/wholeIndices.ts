@@ -1,3 +1,4 @@
+import { bisect } from '#base/bisect.ts';
 import type { Cluster } from './cluster.ts';
 import { aboutBlocks, type Expiring, olderThan, splitByLife, summaryPages } from './expiry.ts';
 import { within } from './indices.ts';
@@ -61,12 +62,9 @@ async function planOverdue(cluster: Cluster, overdue: number, limit: number): Pr
   if (overdue <= 0 || (await countBefore(overdue)) === 0) {
     return null;
   }
-  let [low, high] = [0, overdue];
-  while (high - low > SECOND_US) {
-    const middle = Math.floor((low + high) / 2);
-    [low, high] = (await countBefore(middle)) < limit ? [middle, high] : [low, middle];
-  }
-  return { before: high, whole: [] };
+  const hasEnough = async (second: number) => (await countBefore(second * SECOND_US)) >= limit;
+  const second = await bisect(1, Math.floor(overdue / SECOND_US), hasEnough);
+  return { before: Math.min(overdue, second * SECOND_US), whole: [] };
 }
 
 /** Copies the records that active traces need to the newest index, then deletes the indices. Returns the number of deleted records. */

@@ -1,7 +1,7 @@
+import { bisect } from '#base/bisect.ts';
 import { hex } from '#base/bytes.ts';
 import { codeOf } from '../../errors.ts';
 import { FileLedger } from '../../history/fileLedger.ts';
-import { bisect } from '../../history/ledger.ts';
 import type { LedgerAccess } from './ledgerAccess.ts';
 import type { LedgerIntake, LedgerPosition } from './ledgerIntake.ts';
 

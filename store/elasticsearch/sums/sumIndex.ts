@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import { inBatches } from '#base/inBatches.ts';
-import type { BulkItem, Cluster } from '../cluster.ts';
+import type { Cluster } from '../cluster.ts';
 import type { Positions } from '../unread.ts';
 import { byTime, documentId, type Period } from './period.ts';
 
@@ -22,8 +22,7 @@ export interface Directory {
 export type Precondition = Readonly<Record<string, string | number>>;
 export const IS_ABSENT: Precondition = { op_type: 'create' };
 
-interface Found extends Pick<BulkItem, 'error'> {
-  readonly _id: string;
+interface Found {
   readonly _source?: { readonly data: string };
   readonly _seq_no: number;
   readonly _primary_term: number;
@@ -71,14 +70,10 @@ export class SumIndex {
     const found = new Map(ids.map((id) => [id, this.#kept.get(id)]));
     const missing = ids.filter((id) => found.get(id) === undefined);
     for await (const some of inBatches(missing, AT_ONCE)) {
-      const path = `/${this.#cluster.names.sums}/_mget`;
-      const { body } = await this.#cluster.send<{ docs: Found[] }>({ method: 'POST', path, body: { ids: some } });
-      for (const { _id: id, _source: source, error } of body.docs) {
-        if (error !== undefined && error.type !== 'index_not_found_exception') {
-          throw this.#cluster.errorOf({ status: 503, error });
-        }
-        found.set(id, source?.data);
-        this.#kept.set(id, source?.data);
+      const documents = await this.#cluster.documents<Found['_source']>(this.#cluster.names.sums, some);
+      for (const [n, id] of some.entries()) {
+        found.set(id, documents[n]?.data);
+        this.#kept.set(id, documents[n]?.data);
       }
     }
     return ids.map((id) => found.get(id));

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import pLimit from 'p-limit';
-import { isWriteRefused } from '../../errors.ts';
+import { ignoreRefusal } from '../../errors.ts';
 import type { RefreshOptions } from '../../traceStore.ts';
 import { newestRevision } from '../changes.ts';
 import { headsOf } from '../feed.ts';
@@ -51,9 +51,7 @@ export class SumWriter {
       return hasMore;
     } catch (error) {
       // Answers are right without sums.
-      if (!isWriteRefused(error)) {
-        throw error;
-      }
+      ignoreRefusal(error);
       this.#dueAt += 10 * EVERY_MS;
       return false;
     }

@@ -1,0 +1,9 @@
+/** The first number for which a condition holds that stays true from there on; `to + 1` if there is none. */
+export async function bisect(from: number, to: number, holds: (number: number) => Promise<boolean>): Promise<number> {
+  let [low, high] = [from, to + 1];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    [low, high] = (await holds(middle)) ? [low, middle] : [middle + 1, high];
+  }
+  return low;
+}
