@@ -161,7 +161,7 @@ test.for(['reader', 'observer'])(
     const older = await open();
     const writer = new Connection(parseElasticsearchUrl(url), access);
     onTestFinished(() => writer.close());
-    const { traces } = indexNames(writer.prefix);
+    const { traces, state } = indexNames(writer.prefix);
     const { readBasis: _, ...properties } = SUMMARY_MAPPING['properties'] as Record<string, object>;
     const body = { aliases: { [traces]: { is_write_index: true } }, mappings: { dynamic: false, properties } };
     await writer.run((client) => client.indices.delete({ index: `${traces}-000001` }));
@@ -177,6 +177,8 @@ test.for(['reader', 'observer'])(
     const store = await open();
     await refreshAll(store);
     await store.append([], mark(60, true));
+    // Stands for the index's refresh interval, after which a role that may not refresh sees the read position.
+    await writer.run((client) => client.indices.refresh({ index: state }));
     expect(await list()).toMatchObject({ ...found, stderr: expect.stringContaining('may be out of date') as string });
   },
 );
