@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { printHistory } from '#app/cli/historyProgress.ts';
+import { historyPrinter } from '#app/cli/historyProgress.ts';
+import { watchCompleteness } from '#app/cli/watchCompleteness.ts';
 import { IncidentReader } from '#diagnosis/incidents/reading/incidentReader.ts';
 import { unreadPast } from '#evidence/export/unreadPast.ts';
 import type { ServerOptions } from '#server/httpServer.ts';
@@ -115,9 +116,9 @@ test('the terminal gets one line for each step of the backfill', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   onTestFinished(() => void vi.useRealTimers());
   const lines: string[] = [];
-  const stop = printHistory(
+  const stop = watchCompleteness(
     () => server.store,
-    (line) => lines.push(line),
+    historyPrinter((line) => lines.push(line)),
   );
   for (const unread of [[PENDING], [{ ...PENDING, leftOut: 'since' } as const], []]) {
     await server.setUnread(...unread);

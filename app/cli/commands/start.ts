@@ -265,7 +265,8 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
   // Loaded on demand to keep `--help` and `trace` fast.
   const { startService } = await import('#app/service.ts');
   const { printBackfill } = await import('../backfillProgress.ts');
-  const { printHistory } = await import('../historyProgress.ts');
+  const { watchCompleteness } = await import('../watchCompleteness.ts');
+  const { historyPrinter } = await import('../historyProgress.ts');
   const { adaptHeapGrowth } = await import('../heapGrowth.ts');
   const { printInventories } = await import('../sources/printInventories.ts');
   const endProgress: (() => Promise<void> | void)[] = [];
@@ -292,10 +293,10 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
       const say = (line: string) => print(name === null ? line : `${name}: ${line}`);
       const own = networks.named.find((one) => one.name === name)?.options ?? options;
       endProgress.push(
-        printHistory(
+        watchCompleteness(
           () => entry.network?.store,
-          say,
-          (isFilling) => adaptHeapGrowth(entry, isFilling),
+          historyPrinter(say),
+          (completeness) => adaptHeapGrowth(entry, Boolean(completeness?.reading)),
         ),
       );
       if (network && own.contents.length > 0) {

@@ -1,0 +1,28 @@
+import type { Completeness } from '#trace/history/completeness.ts';
+import { type HistoryReader, readCompleteness } from '#trace/history/readCompleteness.ts';
+
+const EVERY_MS = 5000;
+
+/** Gets null if the history is complete. */
+export type CompletenessListener = (completeness: Completeness | null) => void;
+
+/**
+ * Tells the listeners every few seconds from when the history is complete.
+ * @param storeOf the network's store, which may be replaced
+ * @returns a function that stops
+ */
+export function watchCompleteness(
+  storeOf: () => HistoryReader | undefined,
+  ...listeners: readonly CompletenessListener[]
+): () => void {
+  const look = async (): Promise<void> => {
+    const store = storeOf();
+    if (store !== undefined) {
+      const completeness = await readCompleteness(store);
+      listeners.forEach((listener) => listener(completeness));
+    }
+  };
+  // The collector reports a store that fails.
+  const timer = setInterval(() => void look().catch(() => {}), EVERY_MS).unref();
+  return () => clearInterval(timer);
+}
