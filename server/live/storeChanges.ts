@@ -101,14 +101,13 @@ export class StoreChanges {
     if (this.#isFailing || Date.now() - this.#comparedAt >= COMPARE_MS) {
       await this.#compare();
     }
-    const changes = await this.#store.changes(this.#revision, { limit: this.#batch, without: this.#backfill.past });
-    if (changes.revision <= this.#revision) {
+    const { isFull, ...news } = await this.#backfill.news(this.#revision, this.#batch);
+    if (news.revision <= this.#revision) {
       return false;
     }
-    const news = await this.#backfill.news(changes);
-    this.#revision = changes.revision;
+    this.#revision = news.revision;
     await Promise.all(Array.from(this.#followers, async (follower) => follower.receive(news)));
-    return changes.traces.length >= this.#batch;
+    return isFull;
   }
 
   /** A store whose revisions are behind is not the one that the followers know. */

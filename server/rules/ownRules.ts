@@ -194,8 +194,8 @@ export class OwnRules {
       isFilled || this.#revision === null || newest < this.#revision || newest - this.#revision > 100 * CHANGES_AT_ONCE;
     let earliest = isFar && this.#watches.size > 0 ? 0 : Infinity;
     for (let revision = isFar ? newest : (this.#revision as number); revision < newest; ) {
-      const changes = await store.changes(revision, { limit: CHANGES_AT_ONCE, without: this.#backfill.past });
-      for (const { startedAt } of await this.#backfill.recent(changes.traces)) {
+      const changes = await this.#backfill.recent(revision, CHANGES_AT_ONCE);
+      for (const { startedAt } of changes.traces) {
         earliest = Math.min(earliest, startedAt === null ? Infinity : approximateTime(startedAt));
       }
       revision = changes.revision > revision ? changes.revision : newest;

@@ -1,5 +1,5 @@
 import { HISTORY_PREFIX, joinHistory, pendingOfCopies } from '../checkpoints/history.ts';
-import type { ChangeFeed, Changes, ChannelPast } from '../reader.ts';
+import type { ChangeFeed, Changes } from '../reader.ts';
 import type { TraceSummary } from '../trace.ts';
 import type { HistoryReader } from './readCompleteness.ts';
 
@@ -10,9 +10,9 @@ const RECENT_MS = 86_400_000;
 /** Each is a clause of a query. The past of further ones is loaded, and then left out. */
 const MAX_CHANNELS = 100;
 
-/** Tells one reader of a store's changes which of them come from a backfill. */
+/** Reads a store's changes for one reader, without those that come from a backfill. */
 export class BackfillFilter {
-  readonly #store: HistoryReader & Pick<ChangeFeed, 'revision'>;
+  readonly #store: HistoryReader & Pick<ChangeFeed, 'revision' | 'changes'>;
   readonly #now: () => number;
   readonly #withCopies: boolean;
   /** By channel, the highest block that was pending since the backfill began. */
@@ -20,7 +20,7 @@ export class BackfillFilter {
 
   /** @param withCopies whether a backfill lasts until all copies of its channel are read. They change summaries, but add none. */
   constructor(
-    store: HistoryReader & Pick<ChangeFeed, 'revision'>,
+    store: HistoryReader & Pick<ChangeFeed, 'revision' | 'changes'>,
     now: () => number = Date.now,
     { withCopies = false } = {},
   ) {
@@ -29,20 +29,16 @@ export class BackfillFilter {
     this.#now = now;
   }
 
-  /** What the store need not load for this reader, which would cost a good part of writing it. */
-  get past(): ChannelPast[] {
-    const beforeUs = (this.#now() - RECENT_MS) * 1000;
-    return Array.from(this.#highest, ([channel, lastBlock]) => ({ channel, lastBlock, beforeUs })).slice(
-      0,
-      MAX_CHANNELS,
-    );
-  }
-
-  /** Without what is not news to those who watch or count. */
-  async news(changes: Changes): Promise<Changes> {
+  /** The changes after a revision that are news to those who watch or count. `isFull`: more may follow at once. */
+  async news(after: number, limit: number): Promise<Changes & { readonly isFull: boolean }> {
+    const changes = await this.#read(after, limit);
+    if (changes.revision <= after) {
+      return { ...changes, isFull: false };
+    }
     await this.#notice(changes.traces, NEWS_MS);
     const news = {
       revision: changes.revision,
+      isFull: changes.traces.length >= limit,
       traces: changes.traces.filter((one) => !(this.#highest.has(one.channel) && this.#isOlder(one, NEWS_MS))),
       blocks: changes.blocks.filter(({ channel, number }) => !this.#wasPending(channel, number)),
     };
@@ -53,11 +49,15 @@ export class BackfillFilter {
     return news;
   }
 
-  /** Without what can wait until `takeEnd` is true. The caller must then read the store again. */
-  async recent(traces: readonly TraceSummary[]): Promise<readonly TraceSummary[]> {
-    await this.#notice(traces, RECENT_MS);
+  /** The changes after a revision, without the traces that can wait until `takeEnd` is true. The caller must then read the store again. */
+  async recent(after: number, limit: number): Promise<Changes> {
+    const changes = await this.#read(after, limit);
+    await this.#notice(changes.traces, RECENT_MS);
     // The last day of a channel that has been idle since still tells its state.
-    return traces.filter((one) => !(this.#isOlder(one, RECENT_MS) && this.#wasPending(one.channel, one.block!.number)));
+    const traces = changes.traces.filter(
+      (one) => !(this.#isOlder(one, RECENT_MS) && this.#wasPending(one.channel, one.block!.number)),
+    );
+    return { ...changes, traces };
   }
 
   /** True once after each backfill. */
@@ -67,6 +67,13 @@ export class BackfillFilter {
       this.#highest.clear();
     }
     return isDone;
+  }
+
+  /** The store leaves out the past that is known so far, because loading it would cost a good part of writing it. */
+  async #read(after: number, limit: number): Promise<Changes> {
+    const beforeUs = (this.#now() - RECENT_MS) * 1000;
+    const past = Array.from(this.#highest, ([channel, lastBlock]) => ({ channel, lastBlock, beforeUs }));
+    return this.#store.changes(after, { limit, without: past.slice(0, MAX_CHANNELS) });
   }
 
   #wasPending(channel: string, block: number): boolean {

@@ -164,15 +164,11 @@ export class IncidentReader {
       this.#revision = newest;
     }
     while (this.#revision < newest) {
-      const { revision, traces, blocks }: Changes = await store.changes(this.#revision, {
-        limit: CHANGES_AT_ONCE,
-        without: this.#backfill.past,
-      });
-      const recent = await this.#backfill.recent(traces);
-      this.#transactions.update(recent);
-      recent.forEach((summary) => this.#horizon.noteChange(timeOf(summary)));
+      const { revision, traces, blocks }: Changes = await this.#backfill.recent(this.#revision, CHANGES_AT_ONCE);
+      this.#transactions.update(traces);
+      traces.forEach((summary) => this.#horizon.noteChange(timeOf(summary)));
       this.#blocks.update(blocks);
-      this.#successes.update(recent);
+      this.#successes.update(traces);
       if (revision <= this.#revision) {
         break;
       }
