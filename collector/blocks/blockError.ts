@@ -1,5 +1,6 @@
 import { CodedError } from '#base/codedError.ts';
 import { textOfError } from '#base/errorText.ts';
+import type { StoredRecord } from '#trace/record/record.ts';
 import { codeOf } from '../errors.ts';
 
 /**
@@ -22,6 +23,18 @@ export type BlockErrorCode =
 
 export class BlockError extends CodedError<BlockErrorCode> {
   override readonly name = 'BlockError';
+}
+
+/** For a block that is read out of turn. An invalid one becomes a dead letter only in its turn. */
+export function recordsOrNone(decode: () => StoredRecord[]): StoredRecord[] {
+  try {
+    return decode();
+  } catch (error) {
+    if (error instanceof BlockError) {
+      return [];
+    }
+    throw error;
+  }
 }
 
 /** Converts an error of the file system or of decompression. */

@@ -2,7 +2,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { type ContentsOptions, ContentsSettings, type MaskObserver } from '../contents/contentsSettings.ts';
 import { blockFormOf, uncheckedBlockOf } from './blockContent.ts';
-import { BlockError } from './blockError.ts';
+import { BlockError, recordsOrNone } from './blockError.ts';
 import { blockRecords } from './blockRecords.ts';
 import { ChainMemories } from './chainMemories.ts';
 import { ChannelDialects } from './channelDialects.ts';
@@ -64,14 +64,7 @@ export class BlockSource {
   resumeAfter(blocks: readonly BlockView[], asked: string): StoredRecord[] {
     return blocks.flatMap((block) => {
       this.#memories.link(blocks[0]!, block);
-      try {
-        return this.#recordsOf(block, asked);
-      } catch (error) {
-        if (error instanceof BlockError) {
-          return [];
-        }
-        throw error;
-      }
+      return recordsOrNone(() => this.#recordsOf(block, asked));
     });
   }
 

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { hex } from '#base/bytes.ts';
 import type { ContentsMark } from '#trace/checkpoints/contentsMarks.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
-import { BlockError } from '../blocks/blockError.ts';
+import { recordsOrNone } from '../blocks/blockError.ts';
 import { blockFileKind } from '../blocks/blockFile.ts';
 import type { BlockSource } from '../blocks/blockSource.ts';
 import { BlockConnection } from '../deliver/blockConnection.ts';
@@ -101,16 +101,4 @@ export function earlierOfFiles(pattern: string, checkpoints: ReadonlyMap<string,
       yield { records: [], progress: { read: total, total } };
     },
   };
-}
-
-/** An invalid block became a dead letter when it was read first. */
-function recordsOrNone(decode: () => StoredRecord[]): StoredRecord[] {
-  try {
-    return decode();
-  } catch (error) {
-    if (error instanceof BlockError) {
-      return [];
-    }
-    throw error;
-  }
 }

@@ -1,3 +1,4 @@
+import { inBatches } from '#base/inBatches.ts';
 import { contentsOf } from '#trace/contents/contentsRecord.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import type { CommonOptions } from '../options.ts';
@@ -20,8 +21,8 @@ export async function keptContents(
     .filter((one) => timeOf(one) < (history?.since ?? -Infinity))
     .flatMap(({ record }) => contentsOf(record) ?? []);
   const leftOut = new Set<string | undefined>(early.map(({ txId }) => txId));
-  for (let start = 0; start < early.length; start += KEYS_AT_ONCE) {
-    const keys = early.slice(start, start + KEYS_AT_ONCE).map(({ channel, txId }) => ({ channel, txId }));
+  for await (const batch of inBatches(early, KEYS_AT_ONCE)) {
+    const keys = batch.map(({ channel, txId }) => ({ channel, txId }));
     for (const { txId } of (await store.contents?.(keys)) ?? keys) {
       leftOut.delete(txId);
     }

@@ -2,6 +2,7 @@ import { sortInPlace } from '#base/sortInPlace.ts';
 import type { EdgeOutcome } from '#trace/assemble/edgeOutcome.ts';
 import type { Outline } from '#trace/assemble/outline.ts';
 import { traceIdOf } from '#trace/record/record.ts';
+import { shapeOf } from '#trace/search/attributes.ts';
 import { STAGE_NAMES, type TraceSummary } from '#trace/trace.ts';
 import { ByteReader, ByteWriter, isHex } from './bytes.ts';
 import type { EdgeShape, Shapes } from './shapes.ts';
@@ -253,24 +254,7 @@ export class SummaryCodec {
 /** Number of fields in a summary, not counting `txIdPrefix`. Summaries with other fields are stored as JSON. */
 const FIELD_COUNT = 21;
 
-function shapeOf(summary: TraceSummary): SummaryShape {
-  const { channel, type, chaincode, creator, code, state, endorsers, participants, findings } = summary;
-  return {
-    channel,
-    type,
-    chaincode,
-    function: summary.function,
-    creator,
-    code,
-    state,
-    endorsers,
-    participants,
-    findings,
-  };
-}
-
 type Micros = number | null;
-type SummaryShape = ReturnType<Shapes['shape']>;
 
 /** Returns microseconds, null for null, or undefined for a time that would not survive the round trip. */
 function timeOf(time: string | null): number | null | undefined {

@@ -19,6 +19,12 @@ export type Shape = Pick<
   | 'findings'
 >;
 
+/** The stores find a shape by its JSON, so the order of the fields must stay. */
+export function shapeOf(summary: TraceSummary): Shape {
+  const { channel, type, chaincode, function: name, creator, code, state, endorsers, participants, findings } = summary;
+  return { channel, type, chaincode, function: name, creator, code, state, endorsers, participants, findings };
+}
+
 /** A summary has no keys and no contents, so a predicate finds them only if they are added. */
 export type Searched = TraceSummary & { readonly contents?: readonly Contents[]; readonly keys?: readonly string[] };
 

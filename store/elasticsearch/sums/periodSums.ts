@@ -3,7 +3,7 @@ import { getOrMake } from '#base/getOrMake.ts';
 import { DAY_MS } from '#base/timeUnits.ts';
 import { type Act, type Hour, hoursOf } from '#trace/behaviour/hours.ts';
 import { entriesOf } from '#trace/behaviour/sums.ts';
-import type { Shape } from '#trace/search/attributes.ts';
+import { type Shape, shapeOf } from '#trace/search/attributes.ts';
 import { audienceOf } from '#trace/search/view.ts';
 import { callKey, kindOf } from '../../core/statistics/traceCounts.ts';
 import { addPresence, joinedByChannel, MAX_ENTRIES, presenceName } from '../../core/sums/behaviour.ts';
@@ -64,7 +64,7 @@ const COLUMNS = new Map<Column, () => ColumnSums>([
 
 export function sumsOfTraces(traces: readonly SummedTrace[]): Map<Column, string> {
   const settled = traces.filter(({ isSettled }) => isSettled);
-  const groups = Array.from(Map.groupBy(settled, shapeOf), ([json, own]) => ({
+  const groups = Array.from(Map.groupBy(settled, shapeJson), ([json, own]) => ({
     shape: JSON.parse(json) as Shape,
     traces: own,
   }));
@@ -90,22 +90,7 @@ function dataOf(columns: readonly Column[], fill: (sums: ColumnSums, column: Col
   );
 }
 
-function shapeOf({ summary }: SummedTrace): string {
-  const { channel, type, chaincode, function: name, creator, code, state, endorsers, participants, findings } = summary;
-  const shape: Shape = {
-    channel,
-    type,
-    chaincode,
-    function: name,
-    creator,
-    code,
-    state,
-    endorsers,
-    participants,
-    findings,
-  };
-  return JSON.stringify(shape);
-}
+const shapeJson = ({ summary }: SummedTrace): string => JSON.stringify(shapeOf(summary));
 
 class MeasureSums implements ColumnSums {
   readonly #measure: Measure;

@@ -1,3 +1,4 @@
+import { WINDOW_US } from '../../core/occurrences.ts';
 import type { Addition } from '../addition.ts';
 import { type Database, IN_LIST } from '../database.ts';
 
@@ -16,7 +17,11 @@ export const HOUR_US = 3_600_000_000;
 export const DAY_US = 24 * HOUR_US;
 
 /** Logs and blocks may give a transaction different starts. They are as close as the records of a shortened ID. */
-const NEAR_DAYS = [-3, -2, -1, 0, 1, 2, 3].map((days) => `summary.started / ${DAY_US} + ${days}`).join();
+const WINDOW_DAYS = Math.ceil(WINDOW_US / DAY_US);
+const NEAR_DAYS = Array.from(
+  { length: 2 * WINDOW_DAYS + 1 },
+  (_, n) => `summary.started / ${DAY_US} + ${n - WINDOW_DAYS}`,
+).join();
 /** A condition on `summary`. */
 export const IS_COUNTED = `EXISTS (SELECT 1 FROM expired_trace WHERE day IN (${NEAR_DAYS}) AND expired_trace.tie = summary.tie)`;
 
