@@ -143,6 +143,8 @@ test('accepts paths of profiles that do not exist yet, and URLs with an @ that i
     profile: [String.raw`C:\my profiles\org1.json`, 'config.json#test'],
     alertPush: [
       'http://hooks:8080/a@b',
+      'http://host:81/a@b',
+      'http://hooks:8080/a@b:1',
       'http://[::1]:81/a@b',
       'http://hooks.example.com:81/a@b',
       'http://localhost:81/a@b',
@@ -153,12 +155,12 @@ test('accepts paths of profiles that do not exist yet, and URLs with an @ that i
   expect(loadOptions({ flags, environment: {} }).options).toMatchObject(flags);
 });
 
-test.each(['12/x', '1234/x', '12#x', 'ab/x'])(
-  'refuses the unencoded password %s in a URL, without quoting it',
+test.each(['12/x', '1234/x', '12#x', 'ab/x', 'a "b@c'])(
+  'does not quote the unencoded password %s of a URL that it refuses',
   (password) => {
-    const url = `http://ann:${password}@host:9090`;
+    const url = `htp://ann.b:${password}@host`;
     for (const key of ['prometheusUrl', 'alertPush', 'otlpExport']) {
-      expect(() => loadOptions({ flags: { [key]: url }, environment: {} })).toThrow('is "http://ann:***@host:9090"');
+      expect(() => loadOptions({ flags: { [key]: url }, environment: {} })).toThrow('is "htp://ann.b:***@host"');
     }
     expect(() => isSameStore(`elasticsearch:${url}`, '')).toThrow(/^The store URL holds credentials/);
   },

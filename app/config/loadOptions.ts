@@ -76,11 +76,13 @@ export function parseOption(key: OptionKey, { value, where }: FoundValue): unkno
   const parsed = spec.type.safeParse(entriesOf(spec, { value, where }));
   if (!parsed.success) {
     const issue = parsed.error.issues[0];
-    const shown = spec.secret ? 'invalid' : withoutUrlPassword(JSON.stringify(value) ?? 'undefined');
+    const shown = spec.secret ? 'invalid' : JSON.stringify(value, maskPasswords);
     throw new ConfigError(`${where} is ${shown}: ${issue?.message ?? 'invalid'}. ${spec.meaning}`);
   }
   return parsed.data;
 }
+
+const maskPasswords = (_key: string, value: unknown) => (typeof value === 'string' ? withoutUrlPassword(value) : value);
 
 /** JSON, YAML, PEM or Base64. */
 const CONTENT = /["']\s*:|\w\w:(?:\s|$)|^\{\w+:|-----BEGIN|[A-Za-z\d+]{70}/;

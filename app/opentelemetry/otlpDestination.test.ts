@@ -51,6 +51,16 @@ const someSpans = (count: number) =>
     }
   });
 
+test('an error masks a port and a path that might be a password, also where the response repeats them', async () => {
+  const { origin } = new URL(await openDestinationOn(server, 'http/protobuf'));
+  await destination.close();
+  await open(`${origin}/x@host`, 'http/protobuf');
+  [response, httpStatus] = ['Cannot POST /x@host', 404];
+  await expect(destination.send(await someSpans(1))).rejects.toThrow(
+    'Cannot send spans to http://127.0.0.1:***/***@host: 404 Not Found (Cannot POST /***@host)',
+  );
+});
+
 test('spans are not sent if a web page responds instead of a collector', async () => {
   const url = await openDestinationOn(server, 'http/protobuf');
   const spans = await recordSpans((tracer) => tracer.startSpan('one').end());

@@ -3,6 +3,7 @@ import { DiagLogLevel, diag } from '@opentelemetry/api';
 import type { ReadableSpan, SpanExporter } from '@opentelemetry/sdk-trace';
 import { CodedError } from '#base/codedError.ts';
 import { excerptOf } from '#base/excerpt.ts';
+import { withoutPasswordOf } from '#base/urlPassword.ts';
 
 export interface OtlpOptions {
   /** For HTTP, it includes the path. */
@@ -22,7 +23,7 @@ export class SpanExportError extends CodedError<'failed' | 'rejected' | 'too_lar
   override readonly name = 'SpanExportError';
 
   constructor(code: SpanExportError['code'], url: string, cause: Error) {
-    super(code, `Cannot send spans to ${url}: ${describe(cause)}`);
+    super(code, withoutPasswordOf(new URL(url), `Cannot send spans to ${url}: ${describe(cause)}`));
   }
 }
 

@@ -1,4 +1,4 @@
-import { hasMisreadPassword, withoutUrlPassword } from '#base/urlPassword.ts';
+import { URL_PASSWORD } from '#base/urlPassword.ts';
 import type { AnyValue, Int64 } from './definitions.ts';
 
 /** A value as in JSON. */
@@ -62,6 +62,10 @@ function integerOf(value: Int64): number | string {
 }
 
 function withoutSecrets(url: string): string {
-  const masked = url.includes('@') && hasMisreadPassword(URL.parse(url)) ? withoutUrlPassword(url) : url;
-  return masked.replace(/[?#].*$/s, '').replace(/^([a-z][a-z0-9+.-]*:)?\/\/[^/]*@/i, '$1//');
+  const parsed = url.includes('@') ? URL.parse(url) : null;
+  if (parsed?.password === '' && parsed.href.search(URL_PASSWORD) === parsed.protocol.length - 1) {
+    // Port and path may be a password. What follows the @ may be the host, or part of a query.
+    return `${parsed.protocol}//${parsed.hostname}:***`;
+  }
+  return url.replace(/[?#].*$/s, '').replace(/^([a-z][a-z0-9+.-]*:)?\/\/[^/]*@/i, '$1//');
 }

@@ -41,6 +41,15 @@ describe('the transaction of a span', () => {
   });
 });
 
+it.each([
+  ['http://ann.b:12/x@host', 'http://ann.b:***'],
+  ['http://shop:81/a?to=a@b&token=1', 'http://shop:***'],
+  ['http://shop:8080/users/a@b', 'http://shop:8080/users/a@b'],
+])('stores the URL %s of a span as %s', async (url, stored) => {
+  const [ftl] = await withAttributes({ 'url.full': url });
+  expect(ftl?.span?.attributes).toEqual({ 'url.full': stored });
+});
+
 it('attributes with secrets and personal data are not stored', async () => {
   const [ftl] = await recorded(
     (tracer) =>

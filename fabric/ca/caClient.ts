@@ -7,7 +7,7 @@ import { RevocationList } from '#fabric/crypto/revocationList.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { textOfError } from '#base/errorText.ts';
 import { CaError } from './caError.ts';
-import { type Authorization, type CaAddress, caRequest } from './caRequest.ts';
+import { type Authorization, type CaAddress, caRequest, shownHost } from './caRequest.ts';
 
 /** The identity that signs a request's authorisation token. */
 export type Caller = Pick<Signer, 'certificate' | 'signSync'>;
@@ -156,7 +156,7 @@ export class CaClient {
     try {
       return read();
     } catch (cause) {
-      const message = `cannot use the response of the CA at ${this.address.url.host}: ${textOfError(cause)}. Check the CA's \`ca.certfile\` and \`ca.chainfile\``;
+      const message = `cannot use the response of the CA at ${shownHost(this.address)}: ${textOfError(cause)}. Check the CA's \`ca.certfile\` and \`ca.chainfile\``;
       throw new CaError('bad_answer', message, { cause });
     }
   }

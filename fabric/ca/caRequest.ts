@@ -6,6 +6,7 @@ import { tryParseJson } from '#base/json.ts';
 import { formatMillis } from '#base/duration.ts';
 import { connectionErrorText } from '#base/errorText.ts';
 import { readUpTo } from '#base/readUpTo.ts';
+import { withoutPasswordOf } from '#base/urlPassword.ts';
 import { type CaEndpoint, connectionAdvice, refusalAdvice } from './caAdvice.ts';
 import { CaError } from './caError.ts';
 
@@ -21,6 +22,8 @@ export interface CaAddress {
   /** PEM. Without `ca`, the system's root certificates apply. */
   readonly tls: { readonly ca?: Buffer; readonly cert?: Buffer; readonly key?: Buffer };
 }
+
+export const shownHost = ({ url }: CaAddress): string => withoutPasswordOf(url, url.host);
 
 /** Returns the header `Authorization` of a request. */
 export type Authorization = (path: string, body: Buffer) => string;
@@ -52,12 +55,17 @@ export async function caRequest<T>(
   if (error !== undefined) {
     const advice = refusalAdvice(endpoint, error.code, error.message);
     const reason = `${error.message.slice(0, 1000)} (code ${error.code})${advice === null ? '' : `. ${advice}`}`;
-    throw new CaError('refused', `the CA at ${url.host} refused the request: ${reason}`, { caCode: error.code });
+    throw new CaError('refused', `the CA at ${shownHost(address)} refused the request: ${reason}`, {
+      caCode: error.code,
+    });
   }
   const result = schema.safeParse(data?.result);
   if (data?.success !== true || !result.success) {
     const advice = text.includes('HTTP request to an HTTPS server') ? 'Use https:// in --url' : 'Check --url';
-    throw new CaError('bad_answer', `${url.host} does not answer like a Fabric CA (HTTP status ${status}). ${advice}`);
+    throw new CaError(
+      'bad_answer',
+      `${shownHost(address)} does not answer like a Fabric CA (HTTP status ${status}). ${advice}`,
+    );
   }
   return result.data;
 }
@@ -89,9 +97,8 @@ async function post(
   } catch (cause) {
     const { code = '' } = cause as NodeJS.ErrnoException;
     const reason = signal.aborted ? `no response within ${formatMillis(TIMEOUT_MS)}` : reasonOf(cause);
-    throw new CaError('unreachable', `cannot reach the CA at ${url.origin}: ${reason}. ${connectionAdvice(code)}`, {
-      cause,
-    });
+    const message = `cannot reach the CA at ${url.origin}: ${reason}. ${connectionAdvice(code)}`;
+    throw new CaError('unreachable', withoutPasswordOf(url, message), { cause });
   }
 }
 

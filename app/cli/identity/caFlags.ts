@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
-import { hasMisreadPassword } from '#base/urlPassword.ts';
 import { CaClient } from '#fabric/ca/caClient.ts';
 import { CaError } from '#fabric/ca/caError.ts';
 import { decodePem } from '#fabric/crypto/pem.ts';
@@ -23,7 +22,7 @@ export function clientOf(flags: CaFlags, onNote: (text: string) => void): CaClie
   if (url === null || !['http:', 'https:'].includes(url.protocol)) {
     throw new CaError('bad_input', '--url must have the form https://HOST:PORT');
   }
-  if (url.username !== '' || url.password !== '' || hasMisreadPassword(url)) {
+  if (url.username !== '' || url.password !== '') {
     throw new CaError(
       'bad_input',
       '--url must not contain a name or secret, because other users can see the command line. Give the name as the argument, and the secret with --secret-file or on standard input',

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { hasMisreadPassword } from '#base/urlPassword.ts';
 
 export interface OptionSpec<T> {
   readonly type: z.ZodType<T>;
@@ -22,12 +21,7 @@ export interface OptionSpec<T> {
 export const option = <T>(spec: OptionSpec<T>): OptionSpec<T> => spec;
 export const Strings = z.array(z.string().min(1));
 export const Duration = z.string().regex(/^\d+(ms|s|m|h|d)$/, 'a number with ms, s, m, h or d, such as 30d');
-export const HttpUrl = z
-  .url({ protocol: /^https?$/, error: 'must be a URL that starts with http:// or https://' })
-  .refine(
-    (url) => !hasMisreadPassword(URL.parse(url)),
-    'write / in a password as %2F, ? as %3F and # as %23, or @ in a path as %40',
-  );
+export const HttpUrl = z.url({ protocol: /^https?$/, error: 'must be a URL that starts with http:// or https://' });
 
 /** The values of a table of options. */
 export type ValuesOf<Table> = { -readonly [K in keyof Table]: Table[K] extends OptionSpec<infer T> ? T : never };

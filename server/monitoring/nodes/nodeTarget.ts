@@ -51,16 +51,15 @@ export function uniqueTargets(targets: readonly NodeTarget[]): NodeTarget[] {
 
 function nodeTarget(address: string, labels: Readonly<Record<string, string>>): NodeTarget {
   const { node, msp = '', kind = 'peer', __scheme__: scheme = 'http', __metrics_path__: path = METRICS } = labels;
+  const shown = withoutUrlPassword(`://${address}`).slice('://'.length);
   if (node === undefined || node === '') {
-    throw new RangeError(`${address} lacks the label \`node\`, the name of the node, such as peer0.org1.example.com`);
+    throw new RangeError(`${shown} lacks the label \`node\`, the name of the node, such as peer0.org1.example.com`);
   }
   if (kind !== 'peer' && kind !== 'orderer') {
     throw new RangeError(`the label \`kind\` of ${node} must be \`peer\` or \`orderer\`, not ${JSON.stringify(kind)}`);
   }
   if ((scheme !== 'http' && scheme !== 'https') || !/^(?:\[[\da-f:.]+\]|[\w.-]+):\d{1,5}$/i.test(address)) {
-    throw new RangeError(
-      `${withoutUrlPassword(`${scheme}://${address}`)} is not a valid address of an operations service; use HOST:PORT`,
-    );
+    throw new RangeError(`${scheme}://${shown} is not a valid address of an operations service; use HOST:PORT`);
   }
   if (!PATH.test(path)) {
     throw new RangeError(

@@ -63,6 +63,19 @@ test('notifies a webhook when an incident opens, every hour, and when it ends', 
   expect(await after(7200)).toEqual([]);
 });
 
+test('sends to a URL with an @ in its path, and masks the port that might begin a password', async () => {
+  const paths: unknown[] = [];
+  await using hook = await standIn((request, response) => {
+    paths.push(request.url);
+    response.writeHead(503).end();
+  });
+  const { push } = await pushing({ urls: [`${hook.url.href}a@b`] });
+  expect(await push.test('Ann')).toMatchObject([
+    { address: 'http://127.0.0.1:***', problem: '127.0.0.1:*** returned status 503' },
+  ]);
+  expect(paths).toEqual(['/a@b']);
+});
+
 const LOSSES = { lost: 2, rejected: 0, invalid: 0, delayed: 0 };
 const ENDED_UNSEEN = sampleIncident({ to: '2026-11-21T00:00:41.000000Z', transactions: LOSSES });
 

@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import { backoffDelay } from '#base/backoff.ts';
+import { withoutPasswordOf } from '#base/urlPassword.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { MonitoringError, NO_TROUBLE, type Trouble, troubleOf } from '../monitoringError.ts';
 import { ask, type ClientTls } from '../nodes/ask.ts';
@@ -63,7 +64,7 @@ export class PushDestination {
 
   get state(): DestinationState {
     return {
-      address: this.#url.origin,
+      address: withoutPasswordOf(this.#url, this.#url.origin),
       format: this.#options.format,
       lastSentAt: this.#sentAt === null ? null : new Date(this.#sentAt).toISOString(),
       ...(this.#failure === null ? NO_TROUBLE : troubleOf(this.#failure)),
@@ -138,7 +139,7 @@ export class PushDestination {
   /** @throws MonitoringError */
   async #post(alert: PushedAlert): Promise<void> {
     const { authorization, tls = {}, pageUrl } = this.#options;
-    const who = this.#url.host;
+    const who = withoutPasswordOf(this.#url, this.#url.host);
     const { status } = await ask(this.#url, who, {
       method: 'POST',
       headers: {
