@@ -4,6 +4,7 @@ import type { ContainerSignal } from '../../signals/containers.ts';
 import { timeValue } from '../../signals/time.ts';
 import type { Seen } from '../hypothesis.ts';
 import { seenAt } from '../nodes/faultOf.ts';
+import { declareFigures } from '../runningFigures.ts';
 
 export const TEXTS = defineTexts('incident.container', {
   couchdb: ['The CouchDB of {node}', '{node} 的 CouchDB'],
@@ -48,6 +49,7 @@ export const TEXTS = defineTexts('incident.container', {
   wasTornDown: ['The containers of the network were stopped', '网络的容器曾被停止'],
   together: ['{nodes} were stopped together from {time} on.', '{nodes} 自 {time} 起被一同停止。'],
 });
+declareFigures({ count: 'total', minutes: 'total' }, TEXTS.repeated);
 
 export const REMEDIES = defineTexts('incident.containerRemedy', {
   memory: [

@@ -1,4 +1,5 @@
 import { defineTexts } from '#trace/texts/templates.ts';
+import { declareFigures } from '../runningFigures.ts';
 
 export const TITLES = defineTexts('incident.misbehaviour.title', {
   proved: [
@@ -83,6 +84,7 @@ export const CAUSES = defineTexts('incident.misbehaviour.cause', {
     '未收集到通道配置，因此无法判断报告的排序节点数是否超过可能出现故障的节点数。',
   ],
 });
+declareFigures({ count: 'total' }, CAUSES.again);
 
 export const REMEDIES = defineTexts('incident.misbehaviour.remedy', {
   proved: [

@@ -1,4 +1,5 @@
 import { defineTexts } from '#trace/texts/templates.ts';
+import { declareFigures } from '../runningFigures.ts';
 
 export const TITLES = defineTexts('incident.node.title', {
   down: ['{node} is down', '{node} 已宕机'],
@@ -118,6 +119,7 @@ export const CAUSES = defineTexts('incident.node.cause', {
   noReason: ['FTL found no reason in its log.', 'FTL 未在其日志中找到原因。'],
   thenCrashed: ['The peer then crashed at {time}.', '随后该节点于 {time} 崩溃。'],
 });
+declareFigures({ count: 'total' }, TITLES.crashing, CAUSES.crashing);
 
 export const REMEDIES = defineTexts('incident.node.remedy', {
   start: [

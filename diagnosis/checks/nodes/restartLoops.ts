@@ -14,6 +14,7 @@ import type { Check, Signals } from '../check.ts';
 import { BRIEF_MS, STALL_MS } from '../durations.ts';
 import type { Hypothesis } from '../hypothesis.ts';
 import { type Repetition, repetitionsOf } from '../repetitions.ts';
+import { declareFigures } from '../runningFigures.ts';
 import { nodeIncident, seenStart } from './nodeIncidents.ts';
 import { faultOf, theOnly } from './faultOf.ts';
 
@@ -30,6 +31,7 @@ const TEXTS = defineTexts('incident.loop', {
     '查明是什么结束了 {node} 的进程，例如存活探针失败、内存限制或进程管理器。其 Pod、容器或服务的事件可以说明原因。',
   ],
 });
+declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXTS.cause);
 
 /** Nodes that are restarted again and again, although they may work in between. */
 export const restartLoops: Check = (signals) =>

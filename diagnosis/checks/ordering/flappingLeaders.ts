@@ -9,6 +9,7 @@ import { lostOrderers, noLeader } from './noLeader.ts';
 import { fitOfStandstill } from './orderingFit.ts';
 import { termsOf } from './terms.ts';
 import { seenAt } from '../nodes/faultOf.ts';
+import { declareFigures } from '../runningFigures.ts';
 
 const TEXTS = defineTexts('incident.flapping', {
   title: [
@@ -27,6 +28,7 @@ const TEXTS = defineTexts('incident.flapping', {
   orderers: ['the orderers', '排序节点'],
   elected: ['{node} became the leader', '{node} 成为领导者'],
 });
+declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXTS.cause);
 
 /** Raft channels that replace one running leader after the other. BFT's view changes state their own reasons. */
 export const flappingLeaders: Check = (signals) =>

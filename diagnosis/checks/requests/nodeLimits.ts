@@ -5,6 +5,7 @@ import { firstAfter, runsOf } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
 import { uniqueIds } from '../hypothesis.ts';
+import { declareFigures } from '../runningFigures.ts';
 import { type End, IN_A_ROW_MS } from './episodes.ts';
 import { episodesOfCause, type Errors, namedCause, successEnd } from './namedCause.ts';
 import { isOfOpenFiles, type ReportedCause, reportedCauses } from './reportedCauses.ts';
@@ -19,6 +20,7 @@ const TEXTS = defineTexts('incident.limit', {
     '至少有 {count} 次调用被拒绝。日志未记录其交易。',
   ],
 });
+declareFigures({ count: 'total' }, TEXTS.refused, TEXTS.manyRefused);
 
 /** A node that fails calls because of a configured limit or its state database. */
 export const nodeLimit: Check = (signals) => {

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { runningFigures } from '../../checks/runningFigures.ts';
 import { countEffects, withoutRepetitions } from '../deriveIncidents.ts';
 import type { Incident } from '../incident.ts';
 import { joinLanes } from '../lanes.ts';
@@ -12,11 +13,11 @@ export type EarlierPart = (recent: TiedIncident, recentTxIds: ReadonlySet<string
 
 type Figure = number | string;
 
-/** Replaces the counts, and the times before `border`, in texts. A count is named by its text, and a time by itself. */
+/** Replaces the totals, and the times before `border`, in texts. A total is named by its text, and a time by itself. */
 function mapFigures<T>(texts: T, border: string, replace: (name: string, figure: Figure) => Figure): T {
   const seen = new Map<string, number>();
   function visit(value: unknown, key: string, text: string): unknown {
-    if (typeof value === 'number' && (key === 'count' || key === 'minutes')) {
+    if (typeof value === 'number' && runningFigures(text)[key] === 'total') {
       const name = `${text} ${key}`;
       seen.set(name, (seen.get(name) ?? 0) + 1);
       return replace(`${name} ${seen.get(name)}`, value);
@@ -40,9 +41,17 @@ function figuresOf(incident: Incident, border: string): (readonly [string, Figur
   return figures;
 }
 
+function withoutPace(this: { readonly id?: unknown }, key: string, value: unknown): unknown {
+  return key === 'values' && typeof this.id === 'string'
+    ? Object.fromEntries(
+        Object.entries(value as object).filter(([name]) => runningFigures(String(this.id))[name] !== 'pace'),
+      )
+    : value;
+}
+
 /** Without the samples that illustrate it, and without the pace of a repetition, which is that of the recent rounds. */
 const statementOf = ({ evidence: _evidence, lanes: _lanes, blockTimes: _times, ...stated }: Incident): unknown =>
-  JSON.parse(JSON.stringify(stated, (key, value: unknown) => (key === 'every' ? null : value)));
+  JSON.parse(JSON.stringify(stated, withoutPace));
 
 /**
  * What an incident has beyond its derivation from recent evidence at the same moment. Null unless both together state the same as the whole.

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { sampleIncident } from '#test/kit/server/sampleIncident.ts';
+import type { Text } from '#trace/texts/text.ts';
+import { CAUSES } from '../../checks/misbehaviour/texts.ts';
+import { countEffects } from '../deriveIncidents.ts';
+import { earlierPart } from './earlierPart.ts';
+
+const BORDER = '2026-11-21T01:00:00.000000Z';
+const tied = (cause: Text) => ({
+  incident: sampleIncident({ cause, transactions: countEffects([]) }),
+  affected: [],
+  related: [],
+});
+const proofs = (count: number) => tied(CAUSES.again({ count }));
+const reporters = (count: number) => tied(CAUSES.enough({ count, consenters: 4, faulty: 1 }));
+
+test('adds the earlier part of a total to the recent one', () => {
+  const add = earlierPart(proofs(10), proofs(3), BORDER, new Set());
+  expect(add?.(proofs(5), new Set())?.incident.cause).toEqual(CAUSES.again({ count: 12 }));
+});
+
+test('does not split a count of nodes, which may be the same ones in both parts', () => {
+  expect(earlierPart(reporters(3), reporters(3), BORDER, new Set())).not.toBeNull();
+  expect(earlierPart(reporters(3), reporters(2), BORDER, new Set())).toBeNull();
+});
