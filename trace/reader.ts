@@ -135,6 +135,8 @@ export interface ChannelPast {
 export interface ChangeOptions {
   /** The most traces (500). */
   readonly limit?: number;
+  /** The last revision to read. A trace that has changed again since is left out. */
+  readonly upTo?: number;
   /** These traces are left out, but not their blocks. */
   readonly without?: readonly ChannelPast[];
 }

@@ -1,8 +1,11 @@
 import pino from 'pino';
 import { Registry } from 'prom-client';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
+import { blockRecords, txIdOf } from '#store/conformance/exampleRecords.ts';
+import { refreshAll } from '#store/conformance/readEverything.ts';
+import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { SUMMARY_EXAMPLE } from '../traces/examples.ts';
@@ -110,4 +113,27 @@ it('logs a store outage once across repeated polls', async () => {
   await expect.poll(() => looks).toBeGreaterThan(3);
   await metrics.close();
   expect(log).toEqual([expect.stringContaining('disk is away')]);
+});
+
+it('counts a transaction that is stored while the existing ones are being read', async () => {
+  const store = await openStore('sqlite::memory:');
+  const add = async (code: string, ...numbers: number[]) => {
+    await store.append(numbers.flatMap((number) => blockRecords({ number, txs: { [txIdOf(`${number}a`)]: code } })));
+    await refreshAll(store);
+  };
+  await add('VALID', 1, 2, 3);
+  vi.spyOn(store, 'nodes').mockImplementationOnce(async () => {
+    await add('MVCC_READ_CONFLICT', 4);
+    return store.nodes();
+  });
+  const [registry, changes, logger] = [new Registry(), new StoreChanges(store, 10), pino({ level: 'silent' })];
+  const metrics = new TraceMetrics({ batch: 2, pollMs: 1, settleMs: 0 }, { store, changes, registry, logger });
+  onTestFinished(async () => {
+    await Promise.all([metrics.close(), changes.close()]);
+    await store.close();
+  });
+  metrics.start();
+  await expect
+    .poll(async () => (await registry.getSingleMetric('ftl_transactions_total')!.get()).values)
+    .toMatchObject([{ labels: { code: 'MVCC_READ_CONFLICT' }, value: 1 }]);
 });

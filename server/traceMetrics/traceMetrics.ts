@@ -182,12 +182,12 @@ export class TraceMetrics {
       this.#counted.forgetUntil(from);
     }
     while (revision < newest && !this.#stop.signal.aborted) {
-      const changes = await this.#store.changes(revision, { limit: this.#options.batch });
+      const changes = await this.#store.changes(revision, { limit: this.#options.batch, upTo: newest });
       if (changes.revision <= revision) {
         break;
       }
       revision = changes.revision;
-      // Not before the first page: it lets other work run, and traces that are stored meanwhile would pass for existing ones.
+      // Not before the first page: it lets other work run, and a trace that changes before its page is read passes for a new one.
       await this.#readNodes();
       this.#heights.see(changes.blocks);
       for (const summary of changes.traces) {

@@ -1,10 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import type { NewStore } from './storeUnderTest.ts';
-import { blockRecords, exampleRecords, IDS, P3, peer, record } from './exampleRecords.ts';
+import { blockRecords, exampleRecords, IDS, P3, peer, record, txIdOf } from './exampleRecords.ts';
 import { refreshAll } from './readEverything.ts';
 
 export function changesSuite(newStore: NewStore): void {
   describe('changes', () => {
+    it('reports no changes after the last revision that is asked for', async () => {
+      const { store } = await newStore();
+      const add = async (number: number) => {
+        await store.append(blockRecords({ number, txs: { [txIdOf(`${number}a`)]: 'VALID' } }));
+        await refreshAll(store);
+      };
+      await add(1);
+      const before = await store.changes(0);
+      await add(2);
+      expect(before.traces).toHaveLength(1);
+      expect(await store.changes(0, { upTo: before.revision })).toEqual(before);
+    });
+
     it('reports each changed trace and block once to another handle, in revision order', async () => {
       const { store, again } = await newStore();
       const reader = await again();

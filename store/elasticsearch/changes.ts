@@ -13,12 +13,12 @@ import { holdsAt, SHOWN, toSummary } from './validity.ts';
 export async function changesAfter(
   parts: { readonly cluster: Cluster; now(): number },
   revision: number,
-  { limit = 500, without = [] }: ChangeOptions,
+  { limit = 500, upTo = Infinity, without = [] }: ChangeOptions,
 ): Promise<Changes> {
   checkChangesQuery(revision, limit);
   const { cluster } = parts;
   const { names } = cluster;
-  const newest = Math.max(revision, await newestRevision(parts));
+  const newest = Math.max(revision, Math.min(upTo, await newestRevision(parts)));
   if (newest === revision) {
     return { revision, traces: [], blocks: [] };
   }

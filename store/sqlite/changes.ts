@@ -14,7 +14,11 @@ const NOT_PAST = ' AND NOT (tx.channel IS ? AND summary.block BETWEEN 0 AND ? AN
  * Summaries and blocks in the order of their last change. Revisions are stored in the file, so that a process sees the changes of other
  * processes. Must be called within one snapshot.
  */
-export function changesAfter(parts: Parts, revision: number, { limit = 500, without = [] }: ChangeOptions): Changes {
+export function changesAfter(
+  parts: Parts,
+  revision: number,
+  { limit = 500, upTo = Infinity, without = [] }: ChangeOptions,
+): Changes {
   checkChangesQuery(revision, limit);
   const { db, channels } = parts;
   const now = parts.now();
@@ -33,7 +37,7 @@ export function changesAfter(parts: Parts, revision: number, { limit = 500, with
     MAX_CHANGED_BLOCKS,
   );
   return pageOfChanges(
-    Math.max(revision, readCounter(db, 'revision')),
+    Math.max(revision, Math.min(upTo, readCounter(db, 'revision'))),
     limit,
     traces.map((row) => [row.at(-1) as number, toSummary(parts, row)]),
     (blocks as [number, number, number][]).map(([key, number, at]) => [at, { channel: channels.nameOf(key), number }]),
