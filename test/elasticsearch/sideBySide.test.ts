@@ -1,6 +1,7 @@
 import type { Client } from '@elastic/elasticsearch';
 import { afterEach, beforeEach, expect, inject, test } from 'vitest';
 import { at, blockRecords, P2, record, txIdOf } from '#store/conformance/exampleRecords.ts';
+import { partlyLogged } from '#store/conformance/partlyLogged.ts';
 import { readEverything } from '#store/conformance/readEverything.ts';
 import { parseElasticsearchUrl } from '#store/elasticsearch/address.ts';
 import { Connection } from '#store/elasticsearch/connection.ts';
@@ -193,6 +194,19 @@ test('chooses the same sample as SQLite, also after more transactions lower the 
   }
   await connection.close();
   db.close();
+});
+
+test('does not thin out the durations of a few days with logs for months of blocks without', async () => {
+  await both(partlyLogged(20, 97, 98, 99));
+  const connection = new Connection(parseElasticsearchUrl(place.url));
+  const sampled = sampling(new Parts(connection).source, 20);
+  const view = { organizations: ['Org1MSP'], channels: null, orderers: [] };
+  for (const query of [{ by: BREAKDOWNS }, { channel: 'mychannel' }, { view }]) {
+    const exact = await sqlite.statistics(query);
+    expect(exact.latency.total.count).toBe(20);
+    expect(await sampled.statistics(query)).toEqual(exact);
+  }
+  await connection.close();
 });
 
 const countsOf = ({ edges }: Statistics) =>

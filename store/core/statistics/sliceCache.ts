@@ -4,7 +4,7 @@ import { ActivityTotals } from './activityTotals.ts';
 import type { DurationSample, SampleSize } from './durationSample.ts';
 import { type Interval, type Slice, slicesOf, type TimeRange } from './slices.ts';
 import { TraceCounts } from './traceCounts.ts';
-import type { Buckets, SelectedTraces, Selection, TraceFigures, TraceSource } from './traceSource.ts';
+import type { Buckets, Ends, SelectedTraces, Selection, TraceFigures, TraceSource } from './traceSource.ts';
 
 /** A back end that loads slices of time where it has no stored sums. */
 export interface SliceSource extends Pick<TraceSource, 'version'> {
@@ -20,6 +20,8 @@ export interface SelectedSlices {
   /** These two together are the counts. */
   kinds(buckets: Buckets): Promise<Sliced<TraceCounts>>;
   calls(buckets: Buckets): Promise<Sliced<TraceCounts>>;
+  countTimed(buckets: Buckets, every: number): Promise<number>;
+  timedEnds(buckets: Buckets): Promise<Ends[]>;
   sample(buckets: Buckets, size: SampleSize): Promise<Sliced<DurationSample>>;
   activity(buckets: Buckets): Promise<Sliced<ActivityTotals>>;
 }
@@ -77,6 +79,8 @@ export class SliceCache implements TraceSource {
         const calls = await load('calls', await traces.calls(buckets));
         return [...kinds, ...calls].reduce((all, one) => all.addAll(one), new TraceCounts());
       },
+      countTimed: async (every) => traces.countTimed(buckets, every),
+      timedEnds: async () => traces.timedEnds(buckets),
       samples: async (size) => load(size, await traces.sample(buckets, size)),
       async activity() {
         const loaded = await load('activity', await traces.activity(buckets));

@@ -53,6 +53,10 @@ export interface ExpiredCounts {
 export interface TraceFigures {
   /** With all names. Those that a view hides are removed afterwards. */
   counts(): Promise<TraceCounts>;
+  /** The number of traces with a duration. It may be estimated from one in `every`. */
+  countTimed(every: number): Promise<number>;
+  /** Of the traces with a duration, for each bucket that has any, ascending. */
+  timedEnds(): Promise<Ends[]>;
   /** Together they have each chosen trace once. */
   samples(size: SampleSize): Promise<readonly DurationSample[]>;
   /** As the view shows it. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { ActivityTotals } from './activityTotals.ts';
 import { DurationSample, percentilesOf } from './durationSample.ts';
+import { periodsOf } from './loadDurations.ts';
 import { type Interval, type Slice, slicesOf } from './slices.ts';
 import { TraceCounts } from './traceCounts.ts';
 import { SliceCache, type SliceSource } from './sliceCache.ts';
@@ -37,6 +38,8 @@ function setUp(maxBytes = 2 ** 20) {
       outermost: async () => 0,
       kinds: async () => ({ intervals: state.intervals, read: counts }),
       calls: async () => ({ intervals: [], read: counts }),
+      countTimed: async () => 0,
+      timedEnds: async () => [],
       sample: async () => ({ intervals: state.intervals, read: async () => new DurationSample() }),
       activity: async () => ({ intervals: state.intervals, read: async () => new ActivityTotals() }),
     }),
@@ -100,4 +103,16 @@ test.each([1, 2, 3, 99, 100, 101, 20_000])('takes the nearest rank for the perce
   const sorted = values.toSorted((a, b) => a - b);
   const [p50, p95, p99] = [0.5, 0.95, 0.99].map((fraction) => sorted[Math.ceil(count * fraction) - 1]);
   expect(percentilesOf([values.slice(0, 2), [], values.slice(2)])).toEqual({ count, p50, p95, p99 });
+});
+
+const periodsAt = (...starts: number[]) =>
+  periodsOf(
+    starts.map((first) => ({ first, last: first + 9 })),
+    BUCKET_US,
+  ).map(({ first, last }) => `${first}-${last}`);
+
+test('divides the times with durations at their three longest gaps, and not between neighbouring buckets', () => {
+  expect(periodsAt()).toEqual([]);
+  expect(periodsAt(0, 10, 20)).toEqual(['0-29']);
+  expect(periodsAt(0, 100, 120, 500, 530, 700)).toEqual(['0-9', '100-129', '500-539', '700-709']);
 });

@@ -2,8 +2,9 @@ import { LRUCache } from 'lru-cache';
 import { formatTime } from '#base/timestamps.ts';
 import type { View } from '#trace/search/view.ts';
 import type { Activity, Statistics, StatisticsQuery } from '#trace/statistics.ts';
-import { durationsOf, SAMPLE, sampleSizeFor } from './durationSample.ts';
+import { SAMPLE } from './durationSample.ts';
 import { figuresOf } from './figures.ts';
+import { loadDurations } from './loadDurations.ts';
 import { bucketAt, bucketWidth, rangeOf } from './slices.ts';
 import type { Ends, ExpiredCounts, TraceSource } from './traceSource.ts';
 
@@ -38,10 +39,7 @@ export class TraceStatistics {
       const bucketUs = bucketWidth(query, ends?.first ?? null, ends?.last ?? null);
       const traces = await selected.within({ range, ends: stored, bucketUs });
       const counts = await traces.counts();
-      const size = sampleSizeFor(counts, this.#exactUpTo);
-      const samples = await traces.samples(size);
-      const sampled = samples.reduce((sum, sample) => sum + sample.traces, 0);
-      const weight = size.every === 1 ? 1 : counts.traces / Math.max(1, sampled);
+      const durations = await loadDurations({ selected, bucketUs, traces, counts }, this.#exactUpTo);
       expired.counts.forEach(({ at, kind, count }) => counts.addTraces(bucketAt(at, bucketUs), kind, count));
       await selected.eachReread?.(range, ({ at, kind, count }) =>
         counts.addTraces(bucketAt(at, bucketUs), kind, -count),
@@ -49,7 +47,7 @@ export class TraceStatistics {
       return {
         from: query.from ?? (ends && formatTime(ends.first)),
         to: query.to ?? (ends && formatTime(ends.last)),
-        ...figuresOf(query, { bucketUs, counts, durations: durationsOf(samples, size, weight) }),
+        ...figuresOf(query, { bucketUs, counts, durations }),
         ...noteOf(expired),
       };
     });

@@ -27,6 +27,9 @@ const REVISIONS = { sum: { field: 'revision' } };
 const NEXT_EXPIRY = { min: { field: 'until' } };
 type Versioned = Counted<number> & Readonly<Record<'revisions' | 'expiry', { readonly value: number | null }>>;
 
+const TIMED = { range: { duration: { gte: 0 } } };
+type WithEnds = Counted<number> & Readonly<Record<'first' | 'last', { readonly value: number }>>;
+
 /** Loads the figures of statistics from stored sums, and the rest with aggregations. */
 export class ElasticsearchTraceSource implements SliceSource {
   /** Keeps a small cluster busy while this process reads the answers, and leaves room for other requests. */
@@ -85,6 +88,18 @@ export class ElasticsearchTraceSource implements SliceSource {
           summed: addCalls(new TraceCounts(), talliesIn(cover)),
           ...(await sliced(traces, buckets, cover.gaps, read)),
         };
+      },
+      async countTimed({ range }, every) {
+        const chosen = oneIn(traces, every).where(TIMED).where(startedIn(range));
+        return every * (await chosen.aggregate<Counted<never>>({ filter: { match_all: {} } })).doc_count;
+      },
+      async timedEnds({ range, bucketUs }) {
+        const timed = traces.where(TIMED).where(startedIn({ ...range, from: Math.max(0, range.from) }));
+        const { buckets } = await timed.aggregate<Buckets<WithEnds>>({
+          histogram: { field: 'started', interval: bucketUs, min_doc_count: 1 },
+          aggs: { first: { min: { field: 'started' } }, last: { max: { field: 'started' } } },
+        });
+        return buckets.map(({ first, last }) => ({ first: first.value, last: last.value }));
       },
       sample: async (buckets, size) =>
         sliced(oneIn(traces, size.every), buckets, [buckets.range], async (some) => sampleOf(some, blockEdges, size)),

@@ -4,7 +4,7 @@ import { conditionOf } from '../../core/searchQuery.ts';
 import { type ActivityTotals, addTally, type Tally } from '../../core/statistics/activityTotals.ts';
 import { bucketAt, type TimeRange } from '../../core/statistics/slices.ts';
 import { TraceCounts } from '../../core/statistics/traceCounts.ts';
-import type { Buckets, Selection } from '../../core/statistics/traceSource.ts';
+import type { Buckets, Ends, Selection } from '../../core/statistics/traceSource.ts';
 import { addCalls, shownActivity } from '../../core/sums/terms.ts';
 import type { Parts } from '../parts.ts';
 import type { Sql } from '../shapeSql.ts';
@@ -64,6 +64,27 @@ export class SelectedSums {
       (yield* this.#read('calls', range)).forEach((tally, term) => addTally(calls, term, tally));
     }
     return addCalls(counts, calls);
+  }
+
+  *ends(range: TimeRange): Steps<Ends | null> {
+    return endsOf(yield* this.kinds(range));
+  }
+
+  *countTimed(range: TimeRange): Steps<number> {
+    return (yield* this.#timed(range)).reduce((sum, [, { count }]) => sum + count, 0);
+  }
+
+  *timedEnds(buckets: Buckets): Steps<Ends[]> {
+    const range = { ...buckets.range, from: Math.max(0, buckets.range.from) };
+    const found = [];
+    for (const bucket of rangesOf({ ...buckets, range, ends: endsOf(yield* this.#timed(range)) })) {
+      found.push(endsOf(yield* this.#timed(bucket)));
+    }
+    return found.filter((ends) => ends !== null);
+  }
+
+  *#timed(range: TimeRange): Steps<[SummedKind, Tally][]> {
+    return (yield* this.kinds(range, true)).filter(([{ hasDuration }]) => hasDuration);
   }
 
   *activity(range: TimeRange): Steps<ActivityTotals> {
@@ -136,6 +157,13 @@ export class SelectedSums {
     }
     return isSelected;
   }
+}
+
+function endsOf(kinds: readonly [SummedKind, Tally][]): Ends | null {
+  const all = kinds.map(([, { first, last }]) => ({ first, last }));
+  return all.length === 0
+    ? null
+    : all.reduce((a, b) => ({ first: Math.min(a.first, b.first), last: Math.max(a.last, b.last) }));
 }
 
 export const selectsAll = ({ channel, view }: Selection): boolean => channel === undefined && view === undefined;

@@ -48,11 +48,13 @@ export class SqliteTraceSource implements TraceSource {
     const sums = this.#sumsOf(selection);
     return {
       ends: async (range) =>
-        selectsAll(selection) ? this.#read(() => this.#endsOfAll(range)) : this.#endsOf(sums, range),
+        selectsAll(selection) ? this.#read(() => this.#endsOfAll(range)) : this.#run(sums.ends(range)),
       expired: async (range) => this.#run(readExpired(this.#parts, selection, sums, range)),
       eachReread: async (range, use) => this.#run(eachReread(this.#parts, sums, range, use)),
       within: async (buckets) => ({
         counts: async () => this.#run(sums.counts(buckets)),
+        countTimed: async () => this.#run(sums.countTimed(buckets.range)),
+        timedEnds: async () => this.#run(sums.timedEnds(buckets)),
         samples: async (size) =>
           this.#run(readSamples(this.#parts, this.#kept, buckets, { selection, size, step: this.#step })),
         activity: async () => this.#run(sums.activity(buckets.range)),
@@ -98,13 +100,6 @@ export class SqliteTraceSource implements TraceSource {
       (order) => this.#parts.db.get(`SELECT started FROM ${BY_START} ORDER BY started ${order} LIMIT 1`, from, to)?.[0],
     );
     return first === undefined ? null : ({ first, last } as Ends);
-  }
-
-  async #endsOf(sums: SelectedSums, range: TimeRange): Promise<Ends | null> {
-    const all = (await this.#run(sums.kinds(range))).map(([, { first, last }]) => ({ first, last }));
-    return all.length === 0
-      ? null
-      : all.reduce((a, b) => ({ first: Math.min(a.first, b.first), last: Math.max(a.last, b.last) }));
   }
 
   async #run<Result>(steps: Steps<Result>): Promise<Result> {

@@ -17,6 +17,7 @@ import {
   START,
   txIdOf,
 } from '../../conformance/exampleRecords.ts';
+import { partlyLogged } from '../../conformance/partlyLogged.ts';
 import { ActivityTotals } from '../../core/statistics/activityTotals.ts';
 import { percentilesOf, sampleBound } from '../../core/statistics/durationSample.ts';
 import { bucketAt, rangeOf } from '../../core/statistics/slices.ts';
@@ -351,4 +352,16 @@ test('reads the sample of a range that has moved only at its ends, and where a s
   expect(await costFrom(500)).toBeLessThan(first / 3);
   store.append(proposal(77, 15_000));
   expect(await costFrom(500)).toBeLessThan(first / 3);
+});
+
+test('does not thin out the durations of a few days with logs for months of blocks without', async () => {
+  using store = setUp(LATER);
+  store.append(partlyLogged(20, 97, 98, 99));
+  store.sumAll();
+  const ask = async (exactUpTo: number, query = {}) => new TraceStatistics(store.source, exactUpTo).statistics(query);
+  expect(await ask(20)).toMatchObject({ states: { valid: 500 }, latency: { total: { count: 20 } } });
+  for (const query of [{}, { channel: 'mychannel' }, { view: VIEWS[0] }]) {
+    expect(await ask(20, query)).toEqual(await ask(500, query));
+  }
+  expect((await ask(10)).latency.total).toMatchObject({ count: 20, rankError: expect.any(Number) });
 });
