@@ -6,6 +6,7 @@ import type { FromBlock } from '../topology/summaries.ts';
 import { groupPolicyChange, policyChange } from './policyChange.ts';
 import { CHANNEL_ENDORSEMENT, resolvePolicy } from './resolvePolicy.ts';
 import type { RuleChange } from './ruleChange.ts';
+import { settingChanges } from './settingChanges.ts';
 import { CHANGE_TEXTS as TEXTS } from './texts.ts';
 
 export interface ConfigEvidence {
@@ -35,7 +36,7 @@ export function configChanges(evidence: ConfigEvidence): RuleChange[] {
   }
   const old = configs.find(({ value }) => value.sequence === now.sequence - 1)?.value ?? null;
   const compared = old === null ? [] : [...memberChanges(old, now), ...consenterChanges(old, now)];
-  const listed = changes ?? (old === null ? [] : endorsementChanges(old, now));
+  const listed = changes ?? (old === null ? [] : [...endorsementChanges(old, now), ...settingChanges(old, now)]);
   const gaps = [
     old === null && TEXTS.noEarlierConfig(),
     old !== null && changes === null && TEXTS.noUpdate(),

@@ -81,6 +81,16 @@ describe('a configuration update', () => {
     ]);
   });
 
+  it('lists changed settings without its transaction, except those that only one record tells', () => {
+    const organizations = [{ ...member('A'), anchor_peers: ['p:7051'] }, member('B'), member('C')];
+    const now = config(1, { organizations, batch_timeout_us: 1e6, max_message_count: 10 });
+    expect(updated(now, null, config(0, { batch_timeout_us: 2e6 }))).toEqual([
+      expect.stringMatching(/^setting: .*Orderer\/BatchTimeout.*changed/),
+      expect.stringMatching(/^setting: .*A\/AnchorPeers.*added/),
+      expect.stringContaining('import its block without --since'),
+    ]);
+  });
+
   it('is not blamed for what an update that was not collected may have changed', () => {
     expect(updated(config(2, { organizations: [member('A')] }), [])).toEqual([
       expect.stringMatching(/^unknown: The previous configuration was not collected/),

@@ -151,8 +151,8 @@ export const CHANGE_TEXTS = defineTexts('ruleChanges', {
     '未收集到上一个配置，因此此列表可能不完整。请收集更早的配置区块。',
   ],
   noUpdate: [
-    'The transaction of this update is not in the store, so only members, consenters, revocations and endorsement policies are compared. Import its block again.',
-    '存储中没有此次更新的交易，因此只比较了成员、共识节点、吊销和背书策略。请重新导入该区块。',
+    'The transaction of this update is not in the store, so only members, consenters, revocations, endorsement policies and some settings are compared. To see the rest, import its block without --since.',
+    '存储中没有此次更新的交易，因此只比较了成员、共识节点、吊销、背书策略和部分设置。如需查看其余内容，请导入该区块，且不要使用 --since。',
   ],
   truncated: [
     'The update has more than 100 changes. The others are not listed.',
