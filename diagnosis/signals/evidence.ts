@@ -18,6 +18,8 @@ export interface SuccessQuestion {
   readonly endorsedBy?: string;
   /** True for valid transactions only, false for the other calls only. */
   readonly isCommitted?: boolean;
+  /** Only calls whose outcome no collected block tells. */
+  readonly isUnknown?: true;
 }
 
 /** What incidents are derived from. All times in this folder are milliseconds since 1970. */

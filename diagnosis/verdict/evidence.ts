@@ -21,6 +21,8 @@ export interface VerdictEvidence {
   readonly certificates: readonly Certificate[];
   readonly checks: readonly NetworkFinding[];
   readonly hasTransactions: boolean;
+  /** Whether there are no transactions, and `--since` has left out blocks. */
+  readonly isAllLeftOut?: boolean;
   /** The latest calls of the applications' chaincodes. */
   readonly calls: readonly { readonly chaincode: string; readonly at: string | null; readonly hasFailed: boolean }[];
   /** The latest failed endorsement, if the peer itself could not serve the chaincode. */

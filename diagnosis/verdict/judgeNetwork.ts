@@ -52,7 +52,10 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
     read,
   };
   const stale = staleness(evidence, facts);
-  const conclusion = conclude(facts, stale, explainedErrors(evidence, at, isWorking(facts)), current.find(isBlindSpot));
+  const conclusion =
+    about === 'nothing_read' && lag === null
+      ? withoutRecords(evidence)
+      : conclude(facts, stale, explainedErrors(evidence, at, isWorking(facts)), current.find(isBlindSpot));
   const defect = report.failedChecks && TEXTS.failedChecks({ checks: [...report.failedChecks.keys()].join(', ') });
   const doubt = stale?.detail ?? (defect && TEXTS.incomplete());
   return {
@@ -112,6 +115,11 @@ function staleness({ readUntil, isProbing, lag }: VerdictEvidence, facts: Facts)
 
 const unknown = (headline: Text, detail: Text | null): Conclusion => ({ state: 'unknown', headline, detail });
 
+const withoutRecords = ({ isAllLeftOut = false }: VerdictEvidence): Conclusion =>
+  isAllLeftOut
+    ? unknown(TEXTS.allLeftOut(), TEXTS.allLeftOutDetail())
+    : unknown(TEXTS.nothingRead(), TEXTS.nothingReadDetail());
+
 const isWorking = ({ areas }: Facts): boolean =>
   areas.some(
     ({ area, state, isFromBlocks }) =>
@@ -157,9 +165,6 @@ function conclude(
   blindSpot: Incident | undefined,
 ): Conclusion {
   const { about, open, areas, unrecognized, checks, lag, read } = facts;
-  if (about === 'nothing_read' && lag === null) {
-    return unknown(TEXTS.nothingRead(), TEXTS.nothingReadDetail());
-  }
   const failed = open[0]?.title ?? areas.find(({ state }) => state === 'incident')?.summary;
   if (failed !== undefined) {
     return {

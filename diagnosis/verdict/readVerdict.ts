@@ -3,6 +3,7 @@ import { readLag } from '#trace/lag.ts';
 import { compareLedgers } from '../ledgers/compareLedgers.ts';
 import { checkConfiguration } from '../configuration/checkConfiguration.ts';
 import { HEARTBEAT_PREFIX, readHeartbeats } from '#trace/checkpoints/heartbeats.ts';
+import { completenessOf } from '#trace/history/readCompleteness.ts';
 import { isLimited } from '#trace/reader.ts';
 import { type IncidentSource, shownIncidents } from '../incidents/shownIncidents.ts';
 import type { TraceSummary } from '#trace/trace.ts';
@@ -53,10 +54,14 @@ export async function readVerdict(store: IncidentSource, { isProbing = false } =
     certificates,
     checks: await checkConfiguration(store, report.at === null ? Date.now() : Date.parse(report.at)),
     hasTransactions: traces > 0,
+    isAllLeftOut: traces === 0 && (await hasLeftOutBlocks(store)),
     calls: calls.items.flatMap(callOf),
     lastFailure,
   });
 }
+
+const hasLeftOutBlocks = async (store: IncidentSource): Promise<boolean> =>
+  (await completenessOf(store))?.unread.some(({ leftOut }) => leftOut === 'since') === true;
 
 /** Other failures are the application's own, or nodes also report them as events. */
 async function readLastFailure(store: IncidentSource): Promise<VerdictEvidence['lastFailure']> {

@@ -13,6 +13,11 @@ export const HEADLINES = defineTexts('verdict', {
     'Import files with ftl import, or start FTL with --logs, --blocks or --deliver.',
     '请用 ftl import 导入文件，或在启动 FTL 时指定 --logs、--blocks 或 --deliver。',
   ],
+  allLeftOut: ['All blocks are older than --since', '所有区块都早于 --since 指定的时间'],
+  allLeftOutDetail: [
+    'To read them, use an earlier --since or omit it.',
+    '如需读取，请为 --since 指定更早的时间，或去掉该选项。',
+  ],
   stopped: [
     'FTL is not reading the latest logs, so the current state is unknown',
     'FTL 未在读取最新日志，因此当前状态未知',

@@ -51,7 +51,7 @@ const SLOW = [
   'node/orderer/consensus/bft/bft{Cluster,Compliance}.test.ts',
   'server/visibility/{contents,marker}Sweep.test.ts',
   'test/unit/chaincode/{faults,launches}.test.ts',
-  'test/unit/{gossip/roles,traceMetrics}.test.ts',
+  'test/unit/{gossip/roles,leftOutBlocks,traceMetrics}.test.ts',
 ];
 
 /** Unit tests of the Fabric library, the peer, the orderer and local networks. `npm test` spends its time on the tracer. */

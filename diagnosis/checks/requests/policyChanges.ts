@@ -135,7 +135,11 @@ const shown = ({ expression, organizations }: Policy) =>
 function incidentOf(timeline: Timeline, change: Change, failures: readonly ReadTransaction[]): Hypothesis {
   const { channel, chaincode, block, at } = change;
   const last = failures.at(-1)!;
-  const to = timeline.evidence.firstSuccess({ after: last.at, channel, chaincode, isCommitted: true });
+  const next = { after: last.at, channel, chaincode };
+  const valid = timeline.evidence.firstSuccess({ ...next, isCommitted: true });
+  // A valid transaction proves the end. But logs name only the invalid ones, so the first may be in a block that was not read.
+  const to =
+    valid === null ? null : Math.min(valid, timeline.evidence.firstSuccess({ ...next, isUnknown: true }) ?? valid);
   const text = TEXTS.changed({ block, chaincode, before: shown(change.before), after: shown(change.after) });
   const own = new Set(failures);
   return {

@@ -56,14 +56,14 @@ export class Successes {
     from: number,
     order: 'asc' | 'desc' = 'asc',
   ): Promise<TraceSummary | undefined> {
-    const { after: _after, hasResponded: _hasResponded, isCommitted, ...conditions } = question;
+    const { after: _after, hasResponded: _hasResponded, isCommitted, isUnknown, ...conditions } = question;
     // Without blocks, a call that succeeded is `unknown`, and has no warning.
     const state = (['valid', 'query', 'unknown'] as const).filter(
       (one) => isCommitted === undefined || isCommitted === (one === 'valid'),
     );
     const { items } = await this.#store.traces({
       ...conditions,
-      state,
+      state: isUnknown ? 'unknown' : state,
       from: isoOf(from),
       hasProblem: false,
       order,

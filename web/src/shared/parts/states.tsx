@@ -163,6 +163,13 @@ export function NothingYet() {
       </Notice>
     );
   }
+  if (status?.completeness?.unread.some(({ leftOut }) => leftOut === 'since') === true) {
+    return (
+      <Notice symbol="∅" title={text('nothingYet')}>
+        <p>{text('allLeftOut')}</p>
+      </Notice>
+    );
+  }
   return (
     <Notice symbol="⇣" title={text('nothingYet')}>
       <p>{text('collect')}</p>

@@ -32,6 +32,7 @@ export const partsTexts = defineTexts('parts', {
 
     // No data
     nothingYet: 'No transactions yet',
+    allLeftOut: 'All blocks are older than --since. To read them, use an earlier --since or omit it.',
     collect: 'FTL has not read any logs or blocks of your network yet. To collect them:',
     seeSources: 'See what FTL reads and what it lacks',
     importOnce: 'or import files once: <code>ftl import LOGS… BLOCKS…</code>',
@@ -67,6 +68,7 @@ export const partsTexts = defineTexts('parts', {
     searchAll: '搜索所有交易',
 
     nothingYet: '尚无交易',
+    allLeftOut: '所有区块都早于 --since 指定的时间。如需读取，请指定更早的时间，或去掉该选项。',
     collect: 'FTL 尚未读取您网络的任何日志或区块。收集方法：',
     seeSources: '查看 FTL 读取了什么、缺少什么',
     importOnce: '或一次性导入文件：<code>ftl import LOGS… BLOCKS…</code>',
