@@ -53,6 +53,8 @@ import { SumWriter } from './sums/sumWriter.ts';
 const TRACES_PER_STEP = { indexes: 100, shortenedIds: 250, contents: 500, sums: 100 };
 /** A search stops at the limit of a count. Beyond this one, sums are faster. */
 const MAX_SEARCHED_COUNT = 50_000;
+/** So many steps of a search cost about as much as reading the sums of years. */
+const STEPS_BEFORE_SUMS = 4;
 
 export interface SqliteStoreOptions extends StoreFileOptions {
   /** Milliseconds since 1970 (`Date.now`). */
@@ -253,9 +255,14 @@ class SqliteBackend implements Backend {
     while (this.#read(() => scan?.step() === true)) {
       await setImmediate();
     }
-    const run = this.#read(() => new SearchRun(this.#parts, query, { ...options, ids: scan?.result ?? null }));
-    while (this.#read(() => run.step())) {
+    const begin = (asked: TraceQuery) =>
+      this.#read(() => new SearchRun(this.#parts, asked, { ...options, ids: scan?.result ?? null }));
+    let run = begin(query);
+    for (let steps = 1; this.#read(() => run.step()); steps++) {
       await setImmediate();
+      const narrower =
+        steps === STEPS_BEFORE_SUMS ? await this.#do(() => this.#current).source.withinTimed(query) : null;
+      run = narrower === null ? run : begin(narrower);
     }
     return run;
   }

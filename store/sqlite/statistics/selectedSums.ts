@@ -77,10 +77,14 @@ export class SelectedSums {
   *timedEnds(buckets: Buckets): Steps<Ends[]> {
     const range = { ...buckets.range, from: Math.max(0, buckets.range.from) };
     const found = [];
-    for (const bucket of rangesOf({ ...buckets, range, ends: endsOf(yield* this.#timed(range)) })) {
-      found.push(endsOf(yield* this.#timed(bucket)));
+    for (const bucket of rangesOf({ ...buckets, range, ends: yield* this.timedSpan(range) })) {
+      found.push(yield* this.timedSpan(bucket));
     }
     return found.filter((ends) => ends !== null);
+  }
+
+  *timedSpan(range: TimeRange): Steps<Ends | null> {
+    return endsOf(yield* this.#timed(range));
   }
 
   *#timed(range: TimeRange): Steps<[SummedKind, Tally][]> {

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
+import { formatTime, LATEST_TIME } from '#base/timestamps.ts';
 import type { Outcome } from '#trace/reader.ts';
-import type { ThinSample, TraceConditions } from '#trace/search/traceQuery.ts';
+import type { ThinSample, TraceConditions, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { StateCounts, StatisticsQuery } from '#trace/statistics.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import { conditionOf } from '../../core/searchQuery.ts';
@@ -78,6 +79,25 @@ export class SqliteTraceSource implements TraceSource {
     }
     const kinds = await this.#run(this.#sumsOf(summed.selection).kinds(rangeOf(query), summed.needsDuration));
     return kinds.filter(([kind]) => summed.matches(kind)).reduce((sum, [, { count }]) => sum + count, 0);
+  }
+
+  /**
+   * The same search by duration, without the time before and after all traces that have one, such as years of blocks without logs. Null
+   * for other searches, and if sums do not tell.
+   */
+  async withinTimed(query: TraceQuery): Promise<TraceQuery | null> {
+    if (
+      (query.minDurationUs ?? query.maxDurationUs) === undefined ||
+      !this.#read(() => this.#parts.counts.isComplete())
+    ) {
+      return null;
+    }
+    const ends = await this.#run(this.#sumsOf({}).timedSpan(rangeOf(query)));
+    if (ends === null) {
+      return { ...query, among: [] };
+    }
+    // No time range includes the latest time.
+    return ends.last >= LATEST_TIME ? null : { ...query, from: formatTime(ends.first), to: formatTime(ends.last + 1) };
   }
 
   async problemOutcomes(limit: number): Promise<Outcome[]> {

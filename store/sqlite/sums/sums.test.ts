@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { runs } from '#test/kit/setup/testRuns.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
-import type { TraceConditions } from '#trace/search/traceQuery.ts';
+import type { TraceConditions, TraceQuery } from '#trace/search/traceQuery.ts';
 import { seenBy, type View } from '#trace/search/view.ts';
 import type { StatisticsQuery } from '#trace/statistics.ts';
 import {
@@ -274,6 +274,35 @@ test('counts the matches of a search as the search does, with and without sums',
   for (const query of [{ minDurationUs: 1 }, { channel: ['other', 'mychannel'] }]) {
     expect(await store.source.countTraces(query)).toBeNull();
   }
+});
+
+test.each<TraceQuery>([
+  { minDurationUs: 0, order: 'asc', limit: 1 },
+  { minDurationUs: 0, limit: 1000 },
+  { maxDurationUs: 1_238_000, order: 'asc', limit: 2 },
+  { minDurationUs: 0, to: at(100_000) },
+])('a search by duration skips the blocks from before the logs, and finds the same: %j', async (query) => {
+  using store = setUp(LATER);
+  const ofBlock = { point: 'block.tx', source: 'block', channel: 'mychannel', tx_index: 0, code: 'VALID' } as const;
+  store.append([
+    ...numbers(20).map((n) =>
+      record({ ...ofBlock, ms: 1000 * n, client_time: at(1000 * n), tx_id: txIdOf(`c${n}c`), block: { number: n } }),
+    ),
+    ...numbers(40).flatMap((n) => proposal(n, 200_000 + 900 * n)),
+  ]);
+  store.sumAll();
+  const search = (asked: TraceQuery) => {
+    const run = new SearchRun(store.parts, asked, { window: 2 });
+    let steps = 1;
+    while (run.step()) {
+      steps++;
+    }
+    return { steps, page: run.result() };
+  };
+  const [whole, narrowed] = [search(query), search((await store.source.withinTimed(query))!)];
+  expect(narrowed.page).toEqual(whole.page);
+  expect(narrowed.steps).toBeLessThan(whole.steps);
+  expect(await store.source.withinTimed({ order: 'asc' })).toBeNull();
 });
 
 test('discards the sums of a period that changed while they were added up', async () => {
