@@ -5,6 +5,7 @@ import { MINUTE } from '#diagnosis/signals/time.ts';
 import {
   blockRecords,
   type Given,
+  O1,
   P1,
   P2,
   P3,
@@ -101,4 +102,32 @@ test.for([
   ]);
   const late = await look(crash(P1, 5 * pause + 30_000).map(record), now() + 11 * MINUTE);
   expect(late.incidents).toHaveLength(calm.incidents.length + 1);
+});
+
+const election = (n: number): Given[] =>
+  [O1, 'orderer2.example.com'].map((name, index) => ({
+    node: name,
+    ms: n * MINUTE + index,
+    channel: 'mychannel',
+    point: 'leader.consensus',
+    sender: { kind: 'orderer', name },
+    consensus: { node: index + 1, leader: 1 + (n % 2) },
+  }));
+const silentRestart = (n: number): Given[] => crash(P2, n * MINUTE).slice(1);
+
+test.for([
+  ['elections', election, 550],
+  ['restarts without a logged reason', silentRestart, 1100],
+] as const)('counts hours of %s from recent facts as from all', async ([, event, length]) => {
+  const [look, lookAtOnce] = [await follower(), await follower()];
+  const rounds = Array.from({ length }, (_, n) => event(n).map(record));
+  const now = (length - 0.5) * MINUTE;
+  await look(rounds.slice(0, -1).flat(), now - MINUTE);
+  const later = await look(rounds.at(-1)!, now);
+  expect(later.factsRead).toBeLessThan(800);
+  const whole = await lookAtOnce(rounds.flat(), now);
+  expect(whole.incidents).toHaveLength(1);
+  expect(later.incidents).toMatchObject(
+    whole.incidents.map(({ id, title, cause, remedy }) => ({ id, title, cause, remedy })),
+  );
 });

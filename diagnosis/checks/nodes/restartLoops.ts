@@ -31,7 +31,7 @@ const TEXTS = defineTexts('incident.loop', {
     '查明是什么结束了 {node} 的进程，例如存活探针失败、内存限制或进程管理器。其 Pod、容器或服务的事件可以说明原因。',
   ],
 });
-declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXTS.cause);
+declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXTS.cause, TEXTS.remedy);
 
 /** Nodes that are restarted again and again, although they may work in between. */
 export const restartLoops: Check = (signals) =>

@@ -28,7 +28,7 @@ const TEXTS = defineTexts('incident.flapping', {
   orderers: ['the orderers', '排序节点'],
   elected: ['{node} became the leader', '{node} 成为领导者'],
 });
-declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXTS.cause);
+declareFigures({ count: 'total', every: 'pace' }, TEXTS.title, TEXTS.ended, TEXTS.cause, TEXTS.remedy);
 
 /** Raft channels that replace one running leader after the other. BFT's view changes state their own reasons. */
 export const flappingLeaders: Check = (signals) =>
