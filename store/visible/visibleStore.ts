@@ -26,7 +26,7 @@ import { readLag, withoutAmounts } from '#trace/lag.ts';
 import type { Lag } from '#trace/lagSchema.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import { hasMasks } from '#trace/checkpoints/maskMarks.ts';
-import type { Activity, FunctionFigures, StateCounts, Statistics, StatisticsQuery } from '#trace/statistics.ts';
+import type { Activity, StateCounts, Statistics, StatisticsQuery } from '#trace/statistics.ts';
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
 import type { LimitedIncidentSource } from '#diagnosis/incidents/shownIncidents.ts';
 import type { ChangeOptions, Changes, FindOptions } from '#trace/reader.ts';
@@ -270,29 +270,7 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
 
   async statistics(query: StatisticsQuery): Promise<Statistics> {
     const statistics = await this.#store.statistics({ ...query, view: await this.view() });
-    const { breakdown } = statistics;
-    return {
-      ...statistics,
-      edges: await this.#network.withoutClients(statistics.edges),
-      ...(breakdown?.function && {
-        breakdown: {
-          ...breakdown,
-          function: await Promise.all(breakdown.function.map((group) => this.#withHidden(group, query))),
-        },
-      }),
-    };
-  }
-
-  /** Tells hidden functions from unknown ones. */
-  async #withHidden(group: FunctionFigures, { from, to, channel }: StatisticsQuery): Promise<FunctionFigures> {
-    const { organizations } = this.visibility;
-    const { chaincode, function: name } = group;
-    if (organizations === null || chaincode === null || name !== null) {
-      return group;
-    }
-    const range = { ...(from && { from }), ...(to && { to }), ...(channel !== undefined && { channel }) };
-    const others = await this.countTraces({ ...range, chaincode, not: { startedBy: organizations } }, 1);
-    return others === 0 ? group : { ...group, hidden: ['function'] };
+    return { ...statistics, edges: await this.#network.withoutClients(statistics.edges) };
   }
 
   async journal(after: number, options?: { readonly limit?: number }): Promise<readonly JournalEntry[]> {

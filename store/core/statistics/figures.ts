@@ -3,7 +3,13 @@ import { formatTime } from '#base/timestamps.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import { isOwn } from '#trace/search/view.ts';
 import { countFailed, countSubmitted, type TxState } from '#trace/states.ts';
-import { type FindingFigures, MAX_GROUPS, type Statistics, type StatisticsQuery } from '#trace/statistics.ts';
+import {
+  type FindingFigures,
+  type FunctionFigures,
+  MAX_GROUPS,
+  type Statistics,
+  type StatisticsQuery,
+} from '#trace/statistics.ts';
 import type { Finding } from '#trace/trace.ts';
 import { type Durations, errorOf, latencyOf, nearestRanks, percentilesOf } from './durationSample.ts';
 import { type Bucket, callKey, CountTable, type Origin, recordOf, sumOf, type TraceCounts } from './traceCounts.ts';
@@ -24,12 +30,8 @@ export function figuresOf({ by = [], view }: StatisticsQuery, loaded: Loaded): O
   const { bucketUs, counts, durations } = loaded;
   const calls = callsOf(loaded);
   const findings = findingsOf(loaded);
-  const functionOf = ([chaincode, name, starter]: Origin) => ({
-    chaincode,
-    function: view === undefined || isOwn(view, starter) ? name : null,
-  });
   const breakdown = {
-    ...(by.includes('function') && { function: groupsOf(loaded, functionOf) }),
+    ...(by.includes('function') && { function: functionsOf(loaded, view) }),
     ...(by.includes('organization') && { organization: groupsOf(loaded, ([, , msp]) => ({ msp })) }),
     ...(by.includes('node') && { node: nodesOf(calls, durations) }),
     ...(by.includes('finding') && { finding: findings }),
@@ -63,6 +65,25 @@ function callsOf({ counts, durations }: Loaded): Call[] {
     const error = errorOf(values.length, durations.size[isOfBlock({ point }) ? 'everyWithBlock' : 'every']);
     return Object.assign({ point, from, to, count: totals.get(key)!, errors: failed.get(key) ?? 0, medianUs }, error);
   });
+}
+
+/** Hidden and unknown functions of a chaincode share a group. */
+function functionsOf(loaded: Loaded, view: StatisticsQuery['view']): FunctionFigures[] {
+  const isShown = (starter: string | null) => view === undefined || isOwn(view, starter);
+  const ofOthers = new Set(
+    sizesOf(loaded.counts.origins).flatMap(([origin, count]) => {
+      const [chaincode, , starter] = JSON.parse(origin) as Origin;
+      return count === 0 || isShown(starter) ? [] : [chaincode];
+    }),
+  );
+  return groupsOf(loaded, ([chaincode, name, starter]) => ({
+    chaincode,
+    function: isShown(starter) ? name : null,
+  })).map((group) =>
+    group.function === null && group.chaincode !== null && ofOthers.has(group.chaincode)
+      ? Object.assign(group, { hidden: ['function'] as const })
+      : group,
+  );
 }
 
 /** @param groupOf the names that the traces of a group share */
