@@ -85,12 +85,15 @@ export class Facts {
     return true;
   }
 
-  /** Deletes node events older than a time. Returns the number of deleted records. Requires a write transaction. */
-  dropEvents(before: number): number {
+  /**
+   * Deletes node events older than a time. Returns the number of deleted records. Requires a write transaction.
+   * @param keepsSummaries leaves the summaries that used them as they are
+   */
+  dropEvents(before: number, keepsSummaries: boolean): number {
     const old = `FROM fact WHERE ${POINT} IN ('node.event', 'container.event', 'consensus.misbehaviour') AND time < ?`;
     const count = this.#db.number(`SELECT count(*) ${old}`, before);
     if (count > 0) {
-      this.#deleting(() => this.#db.run(`DELETE ${old}`, before));
+      this.#deleting(() => this.#db.run(`DELETE ${old}`, before), keepsSummaries);
     }
     return count;
   }
@@ -195,12 +198,12 @@ export class Facts {
   }
 
   /** A deletion is applied at once, because the earlier network cannot be built again. It is a version without an arrival. */
-  #deleting(work: (network: Network) => void): void {
+  #deleting(work: (network: Network) => void, keepsSummaries = false): void {
     this.apply();
     const before = this.state();
     work(before.network);
     writeCounter(this.#db, 'facts', before.version + 1);
-    this.apply();
+    this.apply({ ...this.pendingChange(), ...(keepsSummaries && { effects: [] }) });
   }
 
   /** Compares with the point of certificates, because the index serves no `<>`. */

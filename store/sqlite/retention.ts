@@ -268,7 +268,8 @@ export class Retention {
       markStale(db, STALE_BLOCKS, channel, first, last);
     }
     this.records += db.run('DELETE FROM loose WHERE time < ?', this.#before);
-    this.records += this.#parts.facts.dropEvents(this.#before);
+    // The traces next to these events expire next. Summarised without the deleted evidence, a lost one would count as unknown for good.
+    this.records += this.#parts.facts.dropEvents(this.#before, this.#sums !== null);
     db.run(`DELETE FROM shape WHERE NOT EXISTS (SELECT 1 FROM summary WHERE shape = shape.key)
       AND key NOT IN (SELECT shape FROM unsettled)`);
     dropBlockPeriods(db, this.#before);

@@ -1,5 +1,6 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
+import { traceIdOf } from '#trace/record/record.ts';
 import { type Shape, SHAPE_ATTRIBUTES } from '#trace/search/attributes.ts';
 import { orderersOf, seenBy } from '#trace/search/view.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
@@ -7,8 +8,13 @@ import { kindOf, type TraceKind } from '../../core/statistics/traceCounts.ts';
 import { NO_TIME, type StoredSum, Sum, type Terms } from '../../core/sums/sum.ts';
 import { IN_LIST } from '../database.ts';
 import type { Parts } from '../parts.ts';
+import { tieOf } from '../summaryCodec.ts';
 import { periodStart } from '../sums/sumTables.ts';
+import { ID_TEXT } from '../txId.ts';
 import { DAY_US, HOUR_US, IS_COUNTED } from './expiredTables.ts';
+
+/** Characters of an ID that Go Fabric logs. */
+const LOGGED_LENGTH = 8;
 
 /** A term of `expired_sum` as JSON. It names organisations and nodes, but no client. */
 export interface ExpiredKind extends TraceKind {
@@ -24,11 +30,12 @@ export interface KeptSums {
 
 /** Adds summaries to `expired_sum`, in the transaction that deletes them. @param keys of `tx`, as JSON */
 export function countExpired({ db, shapes }: Parts, keys: string, { since, nodes }: KeptSums): void {
-  const uncounted = `FROM summary WHERE tx ${IN_LIST} AND +started >= ? AND NOT ${IS_COUNTED}`;
+  const uncounted = `SELECT started, shape, tie, (SELECT ${ID_TEXT} FROM tx WHERE key = summary.tx)
+    FROM summary WHERE tx ${IN_LIST} AND +started >= ? AND NOT ${IS_COUNTED}`;
   const values = [keys, Math.max(0, periodStart(since, DAY_US))];
   const terms = new Map<number, Terms>();
   const hours = new Map<string, { readonly start: number; readonly channel: string; readonly sum: Sum }>();
-  for (const [started, key] of db.all(`SELECT started, shape ${uncounted}`, ...values) as [number, number][]) {
+  for (const [started, key, tie, txId] of db.all(uncounted, ...values) as [number, number, number, string][]) {
     const shape = shapes.shape(key);
     const [start, { channel }] = [periodStart(started, HOUR_US), shape];
     const { sum } = getOrMake(hours, `${start} ${channel}`, () => ({ start, channel, sum: new Sum() }));
@@ -36,8 +43,15 @@ export function countExpired({ db, shapes }: Parts, keys: string, { since, nodes
       getOrMake(terms, key, () => ({ own: [JSON.stringify(expiredKindOf(shape, nodes))], shared: null })),
       NO_TIME,
     );
+    // A log that is read without the block gives the transaction a trace under its shortened ID.
+    const provisional = tieOf(traceIdOf(channel, txId.slice(0, LOGGED_LENGTH)));
+    db.run(
+      'INSERT OR IGNORE INTO expired_trace VALUES (?1, ?2), (?1, ?3)',
+      Math.floor(started / DAY_US),
+      tie,
+      provisional,
+    );
   }
-  db.run(`INSERT OR IGNORE INTO expired_trace SELECT started / ${DAY_US}, tie ${uncounted}`, ...values);
   for (const { start, channel, sum } of hours.values()) {
     const [stored = '[]'] =
       db.get('SELECT kinds FROM expired_sum WHERE start = ? AND channel = ?', start, channel) ?? [];

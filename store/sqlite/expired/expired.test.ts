@@ -1,6 +1,16 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { StatisticsQuery } from '#trace/statistics.ts';
-import { at, blockRecords, exampleRecords, orderer, START, txIdOf } from '../../conformance/exampleRecords.ts';
+import {
+  at,
+  blockRecords,
+  exampleRecords,
+  orderer,
+  P1,
+  peer,
+  record,
+  START,
+  txIdOf,
+} from '../../conformance/exampleRecords.ts';
 import { Sum, type StoredSum } from '../../core/sums/sum.ts';
 import type { TraceStore } from '../../traceStore.ts';
 import { Appender } from '../append.ts';
@@ -80,6 +90,27 @@ test('counts a transaction once if it returns with another start, and adds one t
     latency: { total: { count: 0 } },
     edges: [],
   });
+});
+
+test('counts a deleted transaction once if a log brings back only its shortened ID', async () => {
+  const store = await storeOf(block(20, DAY));
+  await store.dropBefore(at(9 * DAY), at(0));
+  const line = { point: 'tx.seen', ms: DAY, node: P1, receiver: peer(P1), channel: 'mychannel' } as const;
+  await store.append(['20e', '99e'].map((id) => record({ ...line, tx_id_prefix: txIdOf(id).slice(0, 8) })));
+  await store.refresh();
+  const expected = { valid: 1, invalid: 1, unknown: 1 };
+  expect((await store.statistics({})).states).toEqual(expected);
+  await store.dropBefore(at(9 * DAY), at(0));
+  expect((await store.statistics({})).states).toEqual(expected);
+});
+
+test('calls the function of another organisation’s deleted transaction hidden, and not unknown', async () => {
+  const store = await storeOf(block(20, DAY));
+  await store.dropBefore(at(9 * DAY), at(0));
+  const functionsFor = async (msp: string) =>
+    (await store.statistics({ ...viewOf([msp]), by: ['function'] })).breakdown?.function;
+  expect(await functionsFor('OrdererMSP')).toMatchObject([{ function: null, hidden: ['function'], count: 2 }]);
+  expect((await functionsFor('Org1MSP'))?.map(({ hidden }) => hidden)).toEqual([undefined, undefined]);
 });
 
 test('deletes the sums after their own time, and all of them without one', async () => {
