@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { type Request, type RequestHandler, type Response, Router } from 'express';
 import type { z } from 'zod';
+import { withLowPriority, withNormalPriority } from '#base/priority.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { COMPLETE_FROM, completenessFor, withCompleteness } from './completeFrom.ts';
 import { type Principal, principalOf } from './principal.ts';
@@ -58,6 +59,8 @@ function refuseMethods(possible: string): RequestHandler {
 export const readOnly: RequestHandler = refuseMethods('GET, HEAD');
 
 function handlerOf<C extends RequestContext>(operation: Operation<C>, contextOf: ContextOf<C>): RequestHandler {
+  // Questions about transactions may cover the whole history.
+  const withPriority = operation.tag === 'traces' ? withLowPriority : withNormalPriority;
   return async (request, response) => {
     response.locals['route'] = ((response.locals['routePrefix'] as string | undefined) ?? '') + operation.path;
     const principal = principalOf(response.locals);
@@ -80,9 +83,9 @@ function handlerOf<C extends RequestContext>(operation: Operation<C>, contextOf:
     }
     try {
       if (operation.kind === 'raw') {
-        await operation.handle(input, context, response);
+        await withPriority(async () => operation.handle(input, context, response));
       } else {
-        sendJson(request, response, await operation.handle(input, context));
+        sendJson(request, response, await withPriority(async () => operation.handle(input, context)));
       }
     } catch (error) {
       throw withCompleteness(errorSeenBy(principal, error), completeness);

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { z } from 'zod';
+import { withLowPriority } from '#base/priority.ts';
 import type { UserStore } from '#store/traceStore.ts';
 import { EVERYTHING, type Rule, type RuleDefinition } from '#trace/rules/rule.ts';
 import { messageOf } from '#trace/texts/render.ts';
@@ -118,7 +119,7 @@ export const previewRule = jsonOperation({
   async handle({ query: { search = '', moreThan, within = '1h', per = 'client' } }, context: Context) {
     const definition = { search, ...(moreThan !== undefined && { threshold: { moreThan, within, per } }) };
     const rule = { ...definition, id: 'preview', from: null, usesContents: await admit(definition, context) };
-    const result = await new RuleWatch(rule, context.store).update();
+    const result = await withLowPriority(async () => new RuleWatch(rule, context.store).update());
     return { body: { ...outcomeOf(result, result.findings), ...(await noticesOf(context, rule, result)) } };
   },
 });

@@ -1,13 +1,15 @@
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { withLowPriority } from '#base/priority.ts';
 import { parseElasticsearchUrl } from './address.ts';
 import { type BulkItem, Cluster } from './cluster.ts';
 import { Connection } from './connection.ts';
 import { indexNames } from './indices.ts';
 
+const HEADERS = { 'content-type': 'application/json', 'x-elastic-product': 'Elasticsearch' };
 const DONE = { status: 200 };
 const REJECTED = { status: 429, error: { type: 'es_rejected_execution_exception', reason: 'the queue is full' } };
 const DISK_FULL = { status: 429, error: { type: 'cluster_block_exception', reason: 'flood-stage watermark' } };
@@ -18,16 +20,21 @@ const deletions = (ids: string) => Array.from(ids, (id) => `{"delete":{"_id":"${
 async function slowCluster(answer: (position: number, request: number) => BulkItem) {
   vi.useFakeTimers({ toFake: ['performance'] });
   const requests: string[] = [];
-  const server = createServer((request, response) => {
+  const cluster = await clusterOf((request, response) => {
     void text(request).then((body) => {
       const ids = body.match(/(?<="_id":")\w/g) ?? [];
       const items = ids.map((_, position) => ({ delete: answer(position, requests.length) }));
       requests.push(ids.join(''));
       vi.advanceTimersByTime(10_000);
-      response.writeHead(200, { 'content-type': 'application/json', 'x-elastic-product': 'Elasticsearch' });
+      response.writeHead(200, HEADERS);
       return response.end(JSON.stringify({ items }));
     });
   });
+  return { cluster, requests };
+}
+
+async function clusterOf(listener: RequestListener): Promise<Cluster> {
+  const server = createServer(listener);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
   const connection = new Connection(parseElasticsearchUrl(`elasticsearch:http://127.0.0.1:${port}`));
@@ -36,7 +43,7 @@ async function slowCluster(answer: (position: number, request: number) => BulkIt
     await connection.close();
     server.close();
   });
-  return { cluster: new Cluster(connection, indexNames()), requests };
+  return new Cluster(connection, indexNames());
 }
 
 test('sends only the rejected actions again, for as long as a busy cluster accepts some', async () => {
@@ -64,3 +71,38 @@ test('does not retry actions that a full disk rejects with the same status', asy
   await expect(cluster.write(deletions('ab'), ['ftl-state'])).rejects.toMatchObject({ code: 'disk_full' });
   expect(requests).toEqual(['ab']);
 });
+
+test.each([
+  { status: 200, pools: { nodes: { a: { thread_pool: { search: { size: 8 } } } } }, allowed: 6 },
+  { status: 403, pools: { error: { type: 'security_exception' } }, allowed: 3 },
+])(
+  'sends $allowed searches of low priority at a time, and others at once, if the thread pools answer $status',
+  async ({ status, pools, allowed }) => {
+    const released = Promise.withResolvers<void>();
+    const held: string[] = [];
+    const cluster = await clusterOf(({ url = '' }, response) => {
+      const found = { hits: { hits: [] } };
+      const answer = () => response.writeHead(200, HEADERS).end(JSON.stringify({ ...found, responses: [found] }));
+      if (url.startsWith('/_nodes')) {
+        response.writeHead(status, HEADERS).end(JSON.stringify(pools));
+      } else if (url.startsWith('/verdict')) {
+        answer();
+      } else {
+        held.push(url);
+        void released.promise.then(answer);
+      }
+    });
+    const long = withLowPriority(() =>
+      Array.from({ length: 10 }, async (_, n) =>
+        n % 2 === 0 ? cluster.search('long', {}) : cluster.searches([{ index: 'long', body: {} }]),
+      ),
+    );
+    await expect.poll(() => held.length).toBe(allowed);
+    await cluster.search('verdict', {});
+    expect(held).toHaveLength(allowed);
+    released.resolve();
+    await Promise.all(long);
+    expect(held.filter((url) => url.includes('max_concurrent_shard_requests=1'))).toHaveLength(10);
+    expect(held.filter((url) => url.includes('max_concurrent_searches=1'))).toHaveLength(5);
+  },
+);

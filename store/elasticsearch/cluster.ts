@@ -3,6 +3,7 @@ import { StoreError } from '../errors.ts';
 import { itemError, partIsAway } from './clientErrors.ts';
 import type { Connection } from './connection.ts';
 import type { IndexNames } from './indices.ts';
+import { SearchThreads } from './searchThreads.ts';
 
 export interface Hit<T = unknown> {
   readonly index: string;
@@ -91,6 +92,7 @@ interface Answer<T> {
 
 /** Without this parameter, or depending on the cluster's settings, a search returns partial results and reports this only in `_shards`. */
 const WHOLE = { allow_partial_search_results: false } as const;
+const ONE_SHARD = { max_concurrent_shard_requests: 1 } as const;
 /** Maximum number of hits per search. */
 export const PAGE = 5000;
 const OUTCOMES = 'items.*.status,items.*.error.type,items.*.error.reason,items.*.error.caused_by';
@@ -107,10 +109,12 @@ export class Cluster {
   readonly #unseen = new Set<string>();
   /** The last refresh that was begun for such writes. It never rejects. */
   readonly #showing = new Map<string, Promise<unknown>>();
+  readonly #threads: SearchThreads;
 
   constructor(connection: Connection, names: IndexNames) {
     this.connection = connection;
     this.names = names;
+    this.#threads = new SearchThreads(connection);
   }
 
   /** @throws StoreError */
@@ -152,14 +156,14 @@ export class Cluster {
 
   /** A missing index or alias counts as empty. */
   async search<T>(index: string, body: object, query: Request['query'] = {}): Promise<SearchAnswer<T>> {
-    const answer = await this.send<WireAnswer>({
-      method: 'POST',
-      path: `/${index}/_search`,
-      query: { ignore_unavailable: true, ...WHOLE, ...query },
-      body,
-      isWhole: true,
+    return toAnswer(await this.#search(`/${index}/_search`, body, { ignore_unavailable: true, ...query }));
+  }
+
+  async #search(path: string, body: object, more: Request['query'] = {}): Promise<WireAnswer> {
+    return this.#threads.run(async (isLimited) => {
+      const query = { ...WHOLE, ...(isLimited && ONE_SHARD), ...more };
+      return (await this.send<WireAnswer>({ method: 'POST', path, query, body, isWhole: true })).body;
     });
-    return toAnswer(answer.body);
   }
 
   /** Reads documents by ID, which needs no refresh. Returns one entry per ID, in order. A missing index counts as empty. */
@@ -190,10 +194,15 @@ export class Cluster {
           `${JSON.stringify({ index, ignore_unavailable: true, ...WHOLE })}\n${JSON.stringify(body)}\n`,
       )
       .join('');
+    return this.#threads.run(async (isLimited) => this.#multiSearch(lines, isLimited));
+  }
+
+  async #multiSearch(lines: string, isLimited: boolean): Promise<SearchAnswer[]> {
     return this.connection.run(async (client) => {
       const { responses } = await client.transport.request<{ responses: readonly WirePart[] }>({
         method: 'POST',
         path: '/_msearch',
+        ...(isLimited && { querystring: { max_concurrent_searches: 1, ...ONE_SHARD } }),
         bulkBody: lines,
       });
       return responses.map((response) => {
@@ -222,22 +231,16 @@ export class Cluster {
       const hits: Hit<T>[] = [];
       for (;;) {
         const after = hits.at(-1)?.sort;
-        const answer = await this.send<WireAnswer>({
-          method: 'POST',
-          path: '/_search',
-          query: WHOLE,
-          isWhole: true,
-          body: {
-            size: PAGE,
-            track_total_hits: false,
-            ...body,
-            sort: ['_shard_doc'],
-            pit: { id: pit, keep_alive: KEEP_ALIVE },
-            ...(after !== undefined && { search_after: after }),
-          },
+        const answer = await this.#search('/_search', {
+          size: PAGE,
+          track_total_hits: false,
+          ...body,
+          sort: ['_shard_doc'],
+          pit: { id: pit, keep_alive: KEEP_ALIVE },
+          ...(after !== undefined && { search_after: after }),
         });
-        pit = answer.body.pit_id ?? pit;
-        const page = toAnswer<T>(answer.body).hits;
+        pit = answer.pit_id ?? pit;
+        const page = toAnswer<T>(answer).hits;
         hits.push(...page);
         if (page.length < PAGE) {
           return hits;

@@ -1,3 +1,4 @@
+import { withNormalPriority } from '#base/priority.ts';
 import type { IncidentRow } from '#diagnosis/incidents/stored/incidentStore.ts';
 import type { BehaviourSums, SummedPeriod } from '#trace/behaviour/sums.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
@@ -18,7 +19,7 @@ import type {
   StoreInfo,
   TraceStore,
 } from '../traceStore.ts';
-import type { BacklogOptions, ChangeOptions, Changes } from '#trace/reader.ts';
+import type { BacklogOptions, ChangeOptions, Changes, Outcome } from '#trace/reader.ts';
 import type { Page, PartialCount, PartialPage, ThinSample, TraceQuery } from '#trace/search/traceQuery.ts';
 import type { View } from '#trace/search/view.ts';
 import { Appender } from './append.ts';
@@ -34,6 +35,7 @@ import { dropIncidents, incidentRows, incidentStamp, incidentVersions, saveIncid
 import { addToJournal, readJournal } from './journal.ts';
 import { Parts } from './parts.ts';
 import { prepare } from './prepare.ts';
+import { problemOutcomes } from './problemOutcomes.ts';
 import { Refresher } from './refresh.ts';
 import { dropBefore } from './retention.ts';
 import { rowsOf } from './rows.ts';
@@ -143,12 +145,17 @@ class ElasticsearchBackend implements Backend {
     return thinSample(this.#open(), query, most);
   }
 
+  async problemOutcomes(limit: number): Promise<readonly Outcome[]> {
+    return problemOutcomes(this.#open(), limit);
+  }
+
   async countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {
     return this.#open().source.countStates(query);
   }
 
   async activity(view?: View): Promise<Activity> {
-    return this.#open().statistics.activity(view);
+    // The verdict shares the answer.
+    return withNormalPriority(async () => this.#open().statistics.activity(view));
   }
 
   async statistics(query: StatisticsQuery): Promise<Statistics> {

@@ -1,3 +1,5 @@
+import { memoised } from '#base/memoised.ts';
+import { withNormalPriority } from '#base/priority.ts';
 import { evidenceOf } from '../core/evidence.ts';
 import type { BlockKey, BlockRows, Rows, World } from '../core/rows.ts';
 import { blockRecords } from './blockRecords.ts';
@@ -6,6 +8,7 @@ import { contentsRows } from './contents.ts';
 import type { BlockDocument, HeightDocument } from './documents.ts';
 import { heightSearch, heightsOf, loadEvidence, readMarkOf, readMarkSearch } from './evidence.ts';
 import { channelTotals, readWatermarks } from './networkRows.ts';
+import { joinedCalls } from './joinedCalls.ts';
 import { keyIndexRows } from './keyIndexRows.ts';
 import type { Parts } from './parts.ts';
 import { unwrap } from './recordDocument.ts';
@@ -13,6 +16,8 @@ import { idsBeginningWith, loadRows } from './rowLoader.ts';
 import { gathering, type SearchTogether } from './searchTogether.ts';
 import { keyRows } from './writtenKeys.ts';
 
+/** Keeps the terms of a search far below the cluster's limits. */
+const MAX_JOINED = 32;
 const IS_SPAN = { term: { 'ftl.point': 'span' } };
 
 /** The rows for a question. They include everything that this process has written. */
@@ -32,8 +37,9 @@ export function rowsOf(parts: Parts): Rows {
     return (await cluster.search(names.records, { size, track_total_hits: false, query, sort: [sort] })).hits;
   };
   const blocks = blockRows(cluster);
+  const joined = joinedLoads(parts);
   return {
-    ...keyRows(cluster),
+    ...keyRows(cluster, joined.searches),
     ...keyIndexRows(parts),
     ...contentsRows(cluster),
     now: () => parts.now(),
@@ -42,7 +48,7 @@ export function rowsOf(parts: Parts): Rows {
     watermarks: async () => readWatermarks(cluster),
     channelTotals: async (channels) => channelTotals(parts, channels),
     async lastUsed() {
-      const { participants } = await parts.statistics.activity();
+      const { participants } = await withNormalPriority(async () => parts.statistics.activity());
       return new Map(participants.flatMap(({ id, lastAt }) => (lastAt === null ? [] : [[id, lastAt]])));
     },
     async world(channels) {
@@ -52,19 +58,7 @@ export function rowsOf(parts: Parts): Rows {
 
     idsBeginningWith: after(names.records, async (prefix, limit) => idsBeginningWith(cluster, prefix, limit)),
     resolution: after(names.records, async (txIds) => (await loadRows(cluster, txIds)).resolution),
-    /** Takes two requests: one for the transaction's own records and the world, and one for the records of its blocks. */
-    async evidence(channel, txId, choose) {
-      await cluster.show(names.records, names.network, names.state, names.traces, names.blocks);
-      const together = gathering(cluster);
-      const [rows, world] = await Promise.all([
-        loadRows(cluster, [txId], undefined, together),
-        loadWorld(parts, [channel], together),
-      ]);
-      const row = choose(rows.resolution);
-      return row === undefined
-        ? null
-        : { evidence: evidenceOf(await loadEvidence(cluster, rows, world, [row]), row), read: world.read };
-    },
+    evidence: async (...call) => joined.evidence(call),
     hasSpans: after(names.records, async () => (await searchSpans(1)).length > 0),
     async spans(of, limit) {
       const terms = 'txId' in of ? { 'ftl.tx_id': [of.txId] } : { 'ftl.span.trace_id': of.traceIds };
@@ -75,8 +69,55 @@ export function rowsOf(parts: Parts): Rows {
     blockKeys: after(names.blocks, blocks.blockKeys.bind(blocks)),
     blockNumbers: after(names.blocks, blocks.blockNumbers.bind(blocks)),
     firstBlockSince: after(names.blocks, blocks.firstBlockSince.bind(blocks)),
-    blockRecords: after(names.records, blocks.blockRecords.bind(blocks)),
+    blockRecords: async (...call) => joined.blockRecords(call),
   };
+}
+
+/** The diagnosis and the conflicts open many traces at a time, which then share their searches. */
+const joinedLoads = memoised((parts: Parts) => ({
+  searches: gathering(parts.cluster),
+  evidence: joinedCalls(async (calls: Calls<'evidence'>) => evidenceOfAll(parts, calls), MAX_JOINED),
+  blockRecords: joinedCalls(
+    async (calls: Calls<'blockRecords'>) => blockRecordsOfAll(parts.cluster, calls),
+    MAX_JOINED,
+  ),
+}));
+
+type Calls<Name extends 'evidence' | 'blockRecords'> = readonly Parameters<Rows[Name]>[];
+
+/** Reads the transactions' own records and the world in one request, and then the records of their blocks. */
+async function evidenceOfAll(parts: Parts, calls: Calls<'evidence'>) {
+  const { cluster } = parts;
+  const { names } = cluster;
+  await cluster.show(names.records, names.network, names.state, names.traces, names.blocks);
+  const together = gathering(cluster);
+  const [rows, world] = await Promise.all([
+    loadRows(cluster, [...new Set(calls.map(([, txId]) => txId))], undefined, together),
+    loadWorld(parts, [...new Set(calls.map(([channel]) => channel))], together),
+  ]);
+  const chosen = calls.map(([, , choose]) => choose(rows.resolution));
+  const loaded = await loadEvidence(
+    cluster,
+    rows,
+    world,
+    chosen.filter((row) => row !== undefined),
+  );
+  return chosen.map((row) => (row === undefined ? null : { evidence: evidenceOf(loaded, row), read: world.read }));
+}
+
+async function blockRecordsOfAll(cluster: Cluster, calls: Calls<'blockRecords'>) {
+  await cluster.show(cluster.names.records);
+  const loads = Array.from(
+    Map.groupBy(calls, ([channel]) => channel),
+    async ([channel, own]) => {
+      const all = new Set(own.flatMap(([, numbers]) => numbers));
+      return [channel, await blockRecords(cluster, channel, [...all])] as const;
+    },
+  );
+  const found = new Map(await Promise.all(loads));
+  return calls.map(
+    ([channel, numbers]) => new Map(numbers.map((number) => [number, found.get(channel)!.get(number)!])),
+  );
 }
 
 /** Reads what searches already see, so that a refresh does not make Elasticsearch refresh its indices for each trace. */

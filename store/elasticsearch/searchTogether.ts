@@ -1,4 +1,5 @@
 import type { Cluster, SearchAnswer } from './cluster.ts';
+import { joinedCalls } from './joinedCalls.ts';
 import type { Search } from './searchPages.ts';
 
 /** Sends searches in one request, possibly together with those of other callers. */
@@ -6,19 +7,8 @@ export type SearchTogether = (searches: readonly Search[]) => Promise<readonly S
 
 /** Combines searches that are started in the same turn of the event loop into one request. */
 export function gathering(cluster: Cluster): SearchTogether {
-  let waiting: { readonly all: Search[]; readonly answers: Promise<readonly SearchAnswer[]> } | null = null;
-  return async (searches) => {
-    if (waiting === null) {
-      const all: Search[] = [];
-      const answers = Promise.resolve().then(async () => {
-        waiting = null;
-        return cluster.searches(all);
-      });
-      waiting = { all, answers };
-    }
-    const { all, answers } = waiting;
-    const from = all.length;
-    all.push(...searches);
-    return (await answers).slice(from, from + searches.length);
-  };
+  return joinedCalls(async (calls: readonly (readonly Search[])[]) => {
+    const answers = [...(await cluster.searches(calls.flat()))];
+    return calls.map(({ length }) => answers.splice(0, length));
+  });
 }

@@ -3,13 +3,14 @@ import { placeOf } from '../core/keyUses.ts';
 import type { KeyRows, KeyWrite } from '../core/rows.ts';
 import type { Cluster } from './cluster.ts';
 import type { SummaryDocument } from './documents.ts';
+import type { SearchTogether } from './searchTogether.ts';
 
 type Writer = Pick<SummaryDocument, 'txId' | 'written' | 'removed' | 'summary'>;
 
 /** Reads writes from summaries. */
-export function keyRows(cluster: Cluster): KeyRows {
+export function keyRows(cluster: Cluster, together: SearchTogether): KeyRows {
   async function writes(channel: string, namespace: string, filter: object[], before: Position, size: number) {
-    const { hits } = await cluster.search<Writer>(cluster.names.traces, {
+    const body = {
       size,
       track_total_hits: false,
       _source: ['txId', 'written', 'removed', 'summary.block'],
@@ -25,8 +26,9 @@ export function keyRows(cluster: Cluster): KeyRows {
         },
       },
       sort: [{ place: 'desc' }],
-    });
-    return hits.flatMap(({ source }) => writesOf(source, namespace));
+    };
+    const [answer] = await together([{ index: cluster.names.traces, body }]);
+    return answer!.hits.flatMap(({ source }) => writesOf(source as Writer, namespace));
   }
   return {
     async lastWrite(channel, namespace, key, before) {

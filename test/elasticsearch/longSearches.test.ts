@@ -1,6 +1,9 @@
 import { afterAll, beforeAll, expect, inject, test } from 'vitest';
+import { withLowPriority } from '#base/priority.ts';
+import { parseTime } from '#base/timestamps.ts';
 import { allTraces } from '#store/allTraces.ts';
 import { at, exampleRecords, record, txIdOf } from '#store/conformance/exampleRecords.ts';
+import { findingKind } from '#store/core/statistics/traceCounts.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
@@ -89,4 +92,27 @@ test('finds a word in the first ID that is not of hex digits', async () => {
   expect((await store.traces({ text: 'quirk' })).items).toEqual([]);
   await add([fromBlock('a-Quirky-id', 1100)]);
   expect(idsOf((await store.traces({ text: 'quirk' })).items)).toEqual(['a-Quirky-id']);
+});
+
+test('lists the outcomes of the transactions with a problem like their summaries', async () => {
+  const { items } = await store.traces({ hasProblem: true, limit: 1000 });
+  const outcomes = await store.problemOutcomes!(1000);
+  expect(items.length).toBeGreaterThan(1);
+  expect(
+    outcomes.map(({ startedUs, code, findings }) => [startedUs, code, new Set(findings.map(findingKind))]),
+  ).toEqual(
+    items.map(({ startedAt, code, findings }) => [
+      startedAt && parseTime(startedAt),
+      code,
+      new Set(findings.map(findingKind)),
+    ]),
+  );
+  expect(await store.problemOutcomes!(1)).toEqual(outcomes.slice(0, 1));
+});
+
+test('opens traces like SQLite if many are asked for at once with a low priority', async () => {
+  const { items } = await sqlite.traces({ order: 'asc', limit: 50 });
+  const keys = [{ channel: 'absent', txId: txIdOf('0f') }, items[0]!, ...items];
+  const opened = async (one: TraceStore) => Promise.all(keys.map(async (key) => one.trace(key)));
+  expect(await withLowPriority(async () => opened(store))).toEqual(await opened(sqlite));
 });

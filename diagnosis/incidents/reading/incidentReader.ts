@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { withNormalPriority } from '#base/priority.ts';
 import { readLag } from '#trace/lag.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { HEARTBEAT_PREFIX, joinHeartbeats } from '#trace/checkpoints/heartbeats.ts';
@@ -65,7 +66,7 @@ export class IncidentReader {
     if (this.#last?.report.isLive === true && this.#now() < this.#last.until) {
       return Promise.resolve(this.#last.report);
     }
-    this.#reading ??= this.#derive()
+    this.#reading ??= withNormalPriority(async () => this.#derive())
       .then(async (report) => {
         // An ID is stored before anybody sees it.
         await this.#history.table.save();
