@@ -8,13 +8,14 @@
  * they need many minutes to finish.
  */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
 import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
+import { javaCpuMs } from './processUse.ts';
 import { spawnServing } from '../kit/processes/servingFtl.ts';
 import { generatedNetwork } from './cost/sources.ts';
 import { BLOCK_SIZE, generatedBlock } from './generateRecords.ts';
@@ -40,17 +41,7 @@ async function ask<T>(path: string, method = 'GET'): Promise<T> {
 /** Milliseconds. */
 async function readCpu(): Promise<{ readonly work: number; readonly compilers: number }> {
   const { nodes } = await ask<{ nodes: Record<string, { process: { id: number } }> }>('_nodes/process');
-  const folder = `/proc/${Object.values(nodes)[0]!.process.id}`;
-  const compilers = readdirSync(`${folder}/task`)
-    .map((task) => statOf(`${folder}/task/${task}`))
-    .reduce((sum, { name, ms }) => sum + (/C[12] Compiler/.test(name) ? ms : 0), 0);
-  return { work: statOf(folder).ms - compilers, compilers };
-}
-
-function statOf(folder: string): { readonly name: string; readonly ms: number } {
-  const [name = '', rest = ''] = readFileSync(`${folder}/stat`, 'utf8').split(') ');
-  const fields = rest.split(' ');
-  return { name, ms: 10 * (Number(fields[11]) + Number(fields[12])) };
+  return javaCpuMs(Object.values(nodes)[0]!.process.id);
 }
 
 interface Run {

@@ -67,3 +67,18 @@ export function endedChildrenMs(): number {
   const [user, system] = readFileSync('/proc/self/stat', 'utf8').split(') ').at(-1)!.split(' ').slice(13);
   return (Number(user) + Number(system)) * 10;
 }
+
+/** Milliseconds of CPU of a Java process. Its compilers count apart, because they need many minutes to finish. */
+export function javaCpuMs(pid: number): { readonly work: number; readonly compilers: number } {
+  const folder = `/proc/${pid}`;
+  const compilers = readdirSync(`${folder}/task`)
+    .map((task) => statOf(`${folder}/task/${task}`))
+    .reduce((sum, { name, ms }) => sum + (/C[12] Compiler/.test(name) ? ms : 0), 0);
+  return { work: statOf(folder).ms - compilers, compilers };
+}
+
+function statOf(folder: string): { readonly name: string; readonly ms: number } {
+  const [name = '', rest = ''] = readFileSync(`${folder}/stat`, 'utf8').split(') ');
+  const fields = rest.split(' ');
+  return { name, ms: 10 * (Number(fields[11]) + Number(fields[12])) };
+}

@@ -1,6 +1,6 @@
 import { constants, copyFileSync, globSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { treeCpuMs } from '../processUse.ts';
+import { javaCpuMs } from '../processUse.ts';
 
 export interface Ledger {
   readonly transactions: number;
@@ -74,7 +74,7 @@ export function elasticsearchStores(address: string): Stores {
     async serverCpuMs() {
       // The cluster's own figures are up to a second old.
       processes ??= await send<Processes>('GET', '_nodes/process');
-      return Object.values(processes.nodes).reduce((sum, { process }) => sum + treeCpuMs(process.id), 0);
+      return Object.values(processes.nodes).reduce((sum, { process }) => sum + javaCpuMs(process.id).work, 0);
     },
   };
 }
