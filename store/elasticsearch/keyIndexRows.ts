@@ -10,7 +10,7 @@ import {
 } from '../core/keys/keyIndexRows.ts';
 import { END } from '../core/keys/keyUsers.ts';
 import { readCheckpoints } from './checkpoints.ts';
-import { anyOf, not } from './clause.ts';
+import { all, anyOf, not } from './clause.ts';
 import type { Cluster, SearchAnswer } from './cluster.ts';
 import { clauseOf, RUNTIME_FIELDS } from './conditionClauses.ts';
 import type { SummaryDocument } from './documents.ts';
@@ -18,11 +18,15 @@ import { INDEXED, keyTerm, nameOfTerm, namespaceTerm, WRITE } from './keyTerms.t
 import type { Parts } from './parts.ts';
 import { unwrap } from './recordDocument.ts';
 import { gathering } from './searchTogether.ts';
+import { inSample } from './statistics/sliceFigures.ts';
 import { SETTLED, SHOWN, toSummary } from './validity.ts';
 
 type Shown = Pick<SummaryDocument, (typeof SHOWN)[number]>;
 
 const IN_BLOCK = { range: { place: { gt: 0, lt: END } } };
+
+/** One transaction in so many. */
+const KEY_SAMPLE = 64;
 
 const KEY_FIELDS = ['channel', 'tx_id', 'block.number', 'tx_index', 'code', 'rw_sets', 'conflict', 'tx_bytes'];
 
@@ -155,34 +159,31 @@ async function keyNames(
   const filter = [
     IN_BLOCK,
     clauseOf(shown),
-    ...(start === WRITE ? [] : [{ prefix: { keyUses: start } }]),
     ...(channel === undefined ? [] : [{ term: { channel } }]),
     ...(namespace === undefined ? [] : [{ term: { keyUses: namespaceTerm(namespace) } }]),
   ];
   const last = { top_hits: { size: 1, sort: [{ place: 'desc' }], _source: ['summary.block', 'summary.startedAt'] } };
-  const { aggregations } = await searchSummaries(filter, {
-    aggs: {
-      keys: {
-        composite: {
-          size: limit,
-          sources: [{ term: { terms: { field: 'keyUses' } } }],
-          after: { term: Buffer.compare(Buffer.from(from), Buffer.from(start)) < 0 ? start : from },
-        },
-        aggs: { valid: { filter: { term: { code: 'VALID' } }, aggs: { last } } },
-      },
-    },
-  });
-  const { buckets = [] } = (aggregations['keys'] ?? {}) as { readonly buckets?: readonly KeyBucket[] };
-  const found = buckets
-    .filter(({ key }) => key.term.startsWith(start))
-    .map(({ key, valid }): ListedKey => {
+  const gt = Buffer.compare(Buffer.from(from), Buffer.from(start)) < 0 ? start : from;
+  const composite = { size: limit, sources: [{ term: { terms: { field: 'keyUses' } } }], after: { term: gt } };
+  const firstKeys = async (clause: object, aggs?: object) => {
+    const { aggregations } = await searchSummaries([...filter, clause], { aggs: { keys: { composite, aggs } } });
+    const { buckets = [] } = (aggregations['keys'] ?? {}) as { readonly buckets?: readonly KeyBucket[] };
+    return buckets.filter(({ key }) => key.term.startsWith(start));
+  };
+  // The aggregation visits every match. A page ends no later than that of a sample, which leaves few of them.
+  const lte = (await firstKeys(inSample(KEY_SAMPLE)))[limit - 1]?.key.term;
+  const withPrefix = start === WRITE ? all() : { prefix: { keyUses: start } };
+  const candidates = lte === undefined ? withPrefix : { range: { keyUses: { gt, lte } } };
+  const found = (await firstKeys(candidates, { valid: { filter: { term: { code: 'VALID' } }, aggs: { last } } })).map(
+    ({ key, valid }): ListedKey => {
       const [{ _source: document } = { _source: null }] = valid.last.hits.hits;
       return Object.assign(nameOfTerm(key.term), {
         versions: Math.min(valid.doc_count, MAX_LISTED_VERSIONS),
         lastBlock: document?.summary.block?.number ?? null,
         lastAt: document?.summary.startedAt ?? null,
       });
-    });
+    },
+  );
   return {
     items: found.filter((one) => namespace === undefined || one.namespace === namespace),
     last: found.length < limit ? null : (found.at(-1) ?? null),

@@ -1,8 +1,10 @@
 import type { Position } from '../core/conflictQuestion.ts';
 import { placeOf } from '../core/keyUses.ts';
 import type { KeyRows, KeyWrite } from '../core/rows.ts';
+import { anyOf, not } from './clause.ts';
 import type { Cluster } from './cluster.ts';
 import type { SummaryDocument } from './documents.ts';
+import { INDEXED, namespaceTerm } from './keyTerms.ts';
 import type { SearchTogether } from './searchTogether.ts';
 
 type Writer = Pick<SummaryDocument, 'txId' | 'written' | 'removed' | 'summary'>;
@@ -36,7 +38,9 @@ export function keyRows(cluster: Cluster, together: SearchTogether): KeyRows {
       return found.find((write) => write.key === key) ?? null;
     },
     async writesSince(channel, namespace, { firstBlock, before, limit }) {
-      const filter = [{ prefix: { written: `${namespace}\0` } }, { range: { block: { gte: firstBlock } } }];
+      // A prefix of `written` would read all keys of the namespace.
+      const mayWrite = anyOf([{ term: { keyUses: namespaceTerm(namespace) } }, not({ term: { keyUses: INDEXED } })]);
+      const filter = [mayWrite, { range: { block: { gte: firstBlock } } }];
       return writes(channel, namespace, filter, before, limit);
     },
   };

@@ -33,6 +33,9 @@ const fromBlock = (id: string, n: number) =>
     tx_index: n,
     client_time: at(500_000 + n),
     code: 'VALID',
+    rw_sets: [
+      { namespace: 'many', reads: [], writes: ['a', 'b', 'c', 'd'].map((end) => ({ key: `key${n % 700}${end}` })) },
+    ],
   });
 const idsOf = (items: readonly TraceSummary[]) => items.map(({ txId }) => txId);
 
@@ -115,4 +118,12 @@ test('opens traces like SQLite if many are asked for at once with a low priority
   const keys = [{ channel: 'absent', txId: txIdOf('0f') }, items[0]!, ...items];
   const opened = async (one: TraceStore) => Promise.all(keys.map(async (key) => one.trace(key)));
   expect(await withLowPriority(async () => opened(store))).toEqual(await opened(sqlite));
+});
+
+test.each(['', 'key', 'key69'])('lists the first pages of many keys like SQLite: prefix "%s"', async (prefix) => {
+  const first = await sqlite.keys({ prefix, limit: 20 });
+  expect(await store.keys({ prefix, limit: 20 })).toEqual(first);
+  const next = { prefix, limit: 20, cursor: first.next! };
+  expect((await store.keys(next)).items).toHaveLength(20);
+  expect(await store.keys(next)).toEqual(await sqlite.keys(next));
 });
