@@ -37,8 +37,12 @@ const CALLS: Readonly<
 > = {
   submit: (contract) => contract.submitTransaction('put', 'a', '1'),
   evaluate: (contract) => contract.evaluateTransaction('get', 'a'),
-  'evaluate elsewhere': (contract, _, _own, other) =>
-    contract.evaluate('get', { arguments: ['a'], endorsingOrganizations: [other] }),
+  'evaluate elsewhere': async (contract, _, _own, other) => {
+    const evaluate = () => contract.evaluate('get', { arguments: ['a'], endorsingOrganizations: [other] });
+    // `submit` has waited only for the commit on the gateway's own peer.
+    await expect.poll(async () => outcomeOf(evaluate())).not.toBe('');
+    return evaluate();
+  },
   'failing query': (contract) => contract.evaluateTransaction('fail', 'no such asset'),
   'failing transaction': (contract) => contract.submitTransaction('fail', 'no such asset'),
   'unknown function': (contract) => contract.evaluateTransaction('nothing'),
