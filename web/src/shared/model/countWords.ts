@@ -13,8 +13,4 @@ export function countWords(words: readonly string[]): string {
 
 export const formatCount = (count: number): string => count.toLocaleString('en');
 
-/** One decimal place below 10 %, because small shares matter most. */
-export function formatShare(part: number, all: number): string {
-  const percent = all === 0 ? 0 : (100 * part) / all;
-  return `${percent === 0 ? '0' : percent < 0.05 ? '<0.1' : percent.toFixed(percent < 9.95 ? 1 : 0)} %`;
-}
+export { formatShare } from '#trace/figures.ts';

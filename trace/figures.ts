@@ -1,0 +1,64 @@
+import { withToken } from './search/tokens.ts';
+import { FAILED_STATES, TX_STATES, type TxState } from './states.ts';
+import type { StateCounts } from './statistics.ts';
+
+/** The counts that join several states. Each state is a count too, such as `lost`. docs/reference/figures.md comes from here. */
+export const COUNTS = {
+  total: { states: TX_STATES, filter: '', meaning: 'All transactions, including queries.' },
+  submitted: {
+    states: TX_STATES.filter((state) => state !== 'query'),
+    filter: '-state:query',
+    meaning: 'All except queries.',
+  },
+  failed: { states: FAILED_STATES, filter: 'state:failed', meaning: 'Invalid, rejected or lost.' },
+  open: {
+    states: ['in_progress', 'unknown'],
+    filter: 'state:in_progress,unknown',
+    meaning: 'Without a known outcome. They may have failed too.',
+  },
+} as const satisfies Record<string, { states: readonly TxState[]; filter: string; meaning: string }>;
+
+export type CountName = keyof typeof COUNTS | TxState;
+
+const isJoined = (name: CountName): name is keyof typeof COUNTS => name in COUNTS;
+const definitionOf = (name: CountName): { readonly states: readonly TxState[]; readonly filter: string } =>
+  isJoined(name) ? COUNTS[name] : { states: [name], filter: `state:${name}` };
+
+export const countOf = (name: CountName, states: StateCounts): number =>
+  definitionOf(name).states.reduce((sum, state) => sum + (states[state] ?? 0), 0);
+
+/** Filters of the search language, such as `{ org, channel, since, until }`. Those without a value are left out. */
+export type Scope = Readonly<Record<string, string | readonly string[] | null | undefined>>;
+
+/** The search that lists exactly what a count counts. */
+export const searchOf = (name: CountName, scope: Scope = {}): string =>
+  Object.entries(scope).reduce((text, [key, value]) => withToken(text, key, value), definitionOf(name).filter);
+
+/** A count with its search. `scope` must select the transactions that `states` counts. */
+export const figureOf = (name: CountName, states: StateCounts, scope: Scope) => ({
+  count: countOf(name, states),
+  search: searchOf(name, scope),
+});
+
+/** A whole percentage that is 0 only for none, and 100 only for all. */
+export function wholePercent(part: number, all = 1): number {
+  return part <= 0 || all === 0 ? 0 : part >= all ? 100 : Math.min(99, Math.max(1, Math.round((100 * part) / all)));
+}
+
+/** One decimal place below 10 %, because small shares matter most. */
+export function formatShare(part: number, all = 1): string {
+  const percent = all === 0 ? 0 : (100 * part) / all;
+  if (percent === 0 || percent >= 9.95) {
+    return `${percent >= 99.5 && part < all ? '>' : ''}${wholePercent(part, all)} %`;
+  }
+  return `${percent < 0.05 ? '<0.1' : percent.toFixed(1)} %`;
+}
+
+/** Failed of submitted. A dash without any known outcome, because 0 % would claim that nothing has failed. */
+export function failedShare(states: StateCounts): string {
+  const submitted = countOf('submitted', states);
+  return countOf('open', states) === submitted ? '–' : formatShare(countOf('failed', states), submitted);
+}
+
+/** @param channelHeight the greatest height that is known now, also if an older one has decided that the node is behind */
+export const blocksBehind = (height: number, channelHeight: number): number => Math.max(0, channelHeight - height);
