@@ -70,6 +70,8 @@ export interface Question {
 export interface Answer {
   readonly status: number;
   readonly text: string;
+  /** The header `Retry-After`. */
+  readonly retryAfter?: string;
 }
 
 /**
@@ -94,7 +96,9 @@ export async function ask(url: URL, who: string, question: Question): Promise<An
       sent.on('error', reject);
       sent.end(body);
     });
-    return { status: response.statusCode ?? 0, text: await textOf(response, who, maxBytes) };
+    const text = await textOf(response, who, maxBytes);
+    const retryAfter = response.headers['retry-after'];
+    return { status: response.statusCode ?? 0, text, ...(retryAfter !== undefined && { retryAfter }) };
   } catch (error) {
     if (error instanceof MonitoringError) {
       throw error;

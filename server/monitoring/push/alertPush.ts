@@ -5,13 +5,13 @@ import { describeAsAlert } from '../alerts/incidentAlerts.ts';
 import type { GatedReport } from '../alerts/notificationGate.ts';
 import { RULE_ALERT_NAME, type RuleAlert } from '../alerts/ruleAlerts.ts';
 import { type FiringIncident, FiringIncidents } from './firingIncidents.ts';
-import { type DestinationOptions, type DestinationState, PushDestination } from './pushDestination.ts';
-import type { PushedAlert } from './pushFormats.ts';
+import { type DestinationState, PushDestination } from './pushDestination.ts';
+import { openReceivers, type ReceiversOptions } from './receivers/openReceivers.ts';
+import type { PushedAlert } from './receivers/receiver.ts';
 
 const LOOK_MS = 2000;
 
-export interface AlertPushOptions extends DestinationOptions {
-  readonly urls: readonly string[];
+export interface AlertPushOptions extends ReceiversOptions {
   /** Value of the label `network`; null for the unnamed network. */
   readonly network: string | null;
 }
@@ -58,7 +58,7 @@ export class AlertPush {
     this.#succession = succession;
     this.#now = now;
     const modules = { logger, now, signal: this.#stop.signal };
-    this.#destinations = options.urls.map((url) => new PushDestination(url, options, modules));
+    this.#destinations = openReceivers(options, now).map((receiver) => new PushDestination(receiver, modules));
     createPushGauge(registry, () => this.states());
   }
 
@@ -107,7 +107,7 @@ export class AlertPush {
     };
     const tests = this.#destinations.map(async (destination) => {
       // In Alertmanager it expires by itself, after the wait of its group.
-      if ((await destination.send(alert)) === null && this.#options.format === 'webhook') {
+      if ((await destination.send(alert)) === null && destination.state.format !== 'alertmanager') {
         await destination.send({ ...alert, endsAt: this.#now() });
       }
       return destination.state;

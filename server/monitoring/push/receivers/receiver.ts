@@ -1,0 +1,69 @@
+import { hash } from 'node:crypto';
+import type { ReceiverFormat } from '#base/settings/receivers.ts';
+import type { MonitoringError } from '../../monitoringError.ts';
+
+type Labels = Readonly<Record<string, string>>;
+
+/** An alert as FTL sends it. Times in milliseconds since 1970. */
+export interface PushedAlert {
+  readonly labels: Labels;
+  /** Messages for people show `summary`, `cost` and `description`, or their Chinese forms with `_zh`. */
+  readonly annotations: Labels;
+  readonly startsAt: number;
+  /** Null while it fires. */
+  readonly endsAt: number | null;
+  /** Address of its page; empty if unknown. */
+  readonly link: string;
+}
+
+/** The key by which receivers recognise a repeated or resolved alert. */
+export const fingerprintOf = (labels: Labels): string =>
+  hash('sha256', JSON.stringify(Object.entries(labels).toSorted(([a], [b]) => (a < b ? -1 : 1)))).slice(0, 16);
+
+/** A node's clock may be ahead, and Alertmanager keeps an alert firing until its end. */
+export function timesOf({ startsAt, endsAt }: PushedAlert, now: number): { startsAt: string; endsAt: string | null } {
+  const end = Math.min(endsAt ?? now, now);
+  return {
+    startsAt: new Date(Math.min(startsAt, end)).toISOString(),
+    endsAt: endsAt === null ? null : new Date(end).toISOString(),
+  };
+}
+
+export interface Undelivered {
+  readonly isDelivered: false;
+  /** Contains no secret. */
+  readonly problem: MonitoringError;
+  /** False if the receiver refuses these alerts and may accept others. Wrong credentials or addresses can be corrected, so they are retryable. */
+  readonly isRetryable: boolean;
+  /** How long the receiver wants no request; null if it does not say. */
+  readonly retryAfterMs: number | null;
+}
+
+export type Delivery = { readonly isDelivered: true } | Undelivered;
+
+export const DELIVERED: Delivery = { isDelivered: true };
+
+/** How often and how much a kind of receiver takes. */
+export interface Pace {
+  /** Whether it resolves a firing alert that is not repeated, as Alertmanager does. */
+  readonly mustRepeat: boolean;
+  /** Interval at which a firing alert is sent again; null for never. */
+  readonly repeatMs: number | null;
+  /** The most alerts in one `send`. */
+  readonly batchSize: number;
+  /** The least time between two calls of `send`. */
+  readonly minPauseMs: number;
+}
+
+/** A place to which alerts go. It has no queue and does not retry. */
+export interface Receiver extends Pace {
+  /** 16 hexadecimal digits that stay the same across restarts. */
+  readonly key: string;
+  /** Without path and query, which may contain a secret. */
+  readonly address: string;
+  readonly format: ReceiverFormat;
+  /** Whether an alert has its severity and channel. `send` does not check this, so a test alert reaches every receiver. */
+  accepts(labels: Labels): boolean;
+  /** Sends 1 to `batchSize` alerts in one message, in their order. Never rejects. */
+  send(alerts: readonly PushedAlert[], signal: AbortSignal): Promise<Delivery>;
+}
