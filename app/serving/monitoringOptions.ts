@@ -20,6 +20,7 @@ export function monitoringOptions(
   const tls = readOperationsTls(options);
   const push = readAlertPush(options);
   const isInMemory = sqliteFileOf(options) === ':memory:';
+  const reserve = isInMemory ? {} : { reserveFolder: join(storeFolder(options), 'alert-reserve') };
   return {
     ...(isInMemory ? {} : { logSpecFolder: join(storeFolder(options), 'log-specs') }),
     targets: operationsTargets(options.operations, nodeTargets, ({ message }) =>
@@ -29,7 +30,7 @@ export function monitoringOptions(
     ...(prometheusUrl === '' ? {} : { prometheus: prometheusUrl }),
     ...(alertmanagerUrl === '' ? {} : { alertmanager: alertmanagerUrl }),
     ...(authorization === '' ? {} : { authorization }),
-    ...(push === null ? {} : { push: { ...push, network, pageUrl: pageUrlOf(options, network) } }),
+    ...(push === null ? {} : { push: { ...push, ...reserve, network, pageUrl: pageUrlOf(options, network) } }),
   };
 }
 

@@ -70,6 +70,7 @@ export class NetworkApi implements SeenNetwork {
       logger,
       registry,
       store,
+      storeFailure: options.storeFailure,
       ruleAlerts: () => rules.alertsToSend(),
       isRunning: () => (server.options.demonstration?.phase() ?? 'running') === 'running',
     });

@@ -10,7 +10,7 @@ import type { AlertSource } from './alerts/alerts.ts';
 import { alertmanagerAlerts, prometheusAlerts } from './alerts/alertSources.ts';
 import { createIncidentGauge } from './alerts/incidentMetric.ts';
 import { NotificationGate } from './alerts/notificationGate.ts';
-import type { RuleAlert } from './alerts/ruleAlerts.ts';
+import type { RuleAlerts } from './alerts/ruleAlerts.ts';
 import type { ClientTls } from './nodes/ask.ts';
 import { DiscoveredTargets } from './nodes/discoveredTargets.ts';
 import { withContainerPanels } from './containerPanels.ts';
@@ -63,7 +63,9 @@ export interface MonitoringModules {
   /** Receives the records of probes, and has the incidents. */
   readonly store?: TraceStore;
   /** The alerts of own rules, which are sent with those of incidents. */
-  readonly ruleAlerts?: () => readonly RuleAlert[];
+  readonly ruleAlerts?: () => RuleAlerts;
+  /** Why the collector cannot write to the store; null while it can. */
+  readonly storeFailure?: (() => unknown) | undefined;
   /** False while FTL itself starts or stops the network. */
   readonly isRunning?: (() => boolean) | undefined;
 }
@@ -90,7 +92,10 @@ export class Monitoring {
   readonly #probes: NodeProbes | null;
   readonly #discovered: DiscoveredTargets | null;
 
-  constructor(options: MonitoringOptions, { logger, registry, store, isRunning, ruleAlerts }: MonitoringModules) {
+  constructor(
+    options: MonitoringOptions,
+    { logger, registry, store, storeFailure, isRunning, ruleAlerts }: MonitoringModules,
+  ) {
     const { tls, nodeMs = NODE_MS, prometheus, alertmanager, authorization, logSpecFolder } = options;
     const client = new NodeClient({ ...(tls === undefined ? {} : { tls }), timeoutMs: nodeMs });
     this.#discovered = store === undefined ? null : new DiscoveredTargets({ store, client });
@@ -122,7 +127,15 @@ export class Monitoring {
       this.push =
         options.push === undefined
           ? null
-          : new AlertPush(options.push, { incidents, ruleAlerts, succession: options.succession, logger, registry });
+          : new AlertPush(options.push, {
+              incidents,
+              ruleAlerts,
+              store,
+              storeFailure,
+              succession: options.succession,
+              logger,
+              registry,
+            });
     }
     if (asked === null) {
       const own = alertmanager === undefined ? this.#ownAlerts(options) : null;

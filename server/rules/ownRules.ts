@@ -10,7 +10,7 @@ import { BackfillFilter } from '#trace/history/backfillFilter.ts';
 import { ACKNOWLEDGEMENTS } from '../journal/acknowledgements.ts';
 import type { Journal } from '../journal/journal.ts';
 import { type Subject, textOfSubject } from '../journal/subjects.ts';
-import type { RuleAlert } from '../monitoring/alerts/ruleAlerts.ts';
+import type { RuleAlert, RuleAlerts } from '../monitoring/alerts/ruleAlerts.ts';
 import { alertOfRule } from './ruleAlert.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
 import { type FileRule, ruleOfFile, SAVED_RULES } from './savedRules.ts';
@@ -60,6 +60,7 @@ export class OwnRules {
   /** Of the previous update. In Elasticsearch, contents can become visible a moment after their summary. */
   #changedBefore = Infinity;
   #updatedAt = -Infinity;
+  #isEvaluated = false;
   #running: Promise<unknown> = Promise.resolve();
   #next: Promise<void> | null = null;
 
@@ -100,9 +101,13 @@ export class OwnRules {
   }
 
   /** What is known now, so that a slow rule delays no other alert. Users who see only a part cannot page the network's operators. */
-  alertsToSend(): RuleAlert[] {
+  alertsToSend(): RuleAlerts {
     void this.#freshen();
-    return this.#alertsOf(({ scope }) => !isBound(scope));
+    const states = this.#isEvaluated ? this.#states : null;
+    return {
+      alerts: this.#alertsOf(({ scope }) => !isBound(scope)),
+      isKnown: (id) => states?.every(({ rule, result }) => rule.id !== id || result !== null) ?? false,
+    };
   }
 
   /** The next answer reads rules and decisions again. */
@@ -158,6 +163,7 @@ export class OwnRules {
     }
     this.#revision = rules.length === 0 ? null : this.#revision;
     this.#updatedAt = this.#now();
+    this.#isEvaluated = true;
   }
 
   async #search(rule: Rule, changedFrom: number): Promise<Omit<RuleState, 'open'>> {

@@ -29,6 +29,7 @@ export function alertOfRule(rule: Rule, open: readonly RuleFinding[], now: numbe
     },
     // The exact time would identify the transaction.
     startsAt: usesContents ? Math.floor(raised / FIRING_MS) * FIRING_MS : raised,
+    findings: { count: recent.length, latest: recent[0]!.raised },
     path: `/rules?rule=${id}`,
   };
 }

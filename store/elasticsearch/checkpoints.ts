@@ -1,3 +1,4 @@
+import { ALERT_SENDER_PREFIX } from '#trace/checkpoints/alertMarks.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import { HISTORY_PREFIX } from '#trace/checkpoints/history.ts';
 import { LOG_END_PREFIX } from '#trace/checkpoints/logEnds.ts';
@@ -13,7 +14,14 @@ import type { Parts } from './parts.ts';
  * Timers and pages read these all the time, and each refresh would make a segment. They rarely get new names. So the writer of a new one
  * refreshes the index, and readers get the values by ID, which needs no refresh.
  */
-const POLLED = [HEARTBEAT_PREFIX, HISTORY_PREFIX, INVENTORY_PREFIX, LOG_END_PREFIX, RETENTION_MARK];
+const POLLED = [
+  ALERT_SENDER_PREFIX,
+  HEARTBEAT_PREFIX,
+  HISTORY_PREFIX,
+  INVENTORY_PREFIX,
+  LOG_END_PREFIX,
+  RETENTION_MARK,
+];
 
 export async function writeCheckpoints({ cluster }: Parts, checkpoints: ReadonlyMap<string, string>): Promise<void> {
   const { state } = cluster.names;

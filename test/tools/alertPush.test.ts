@@ -11,14 +11,17 @@ test('Alertmanager notifies of a pushed incident, of its end and of a test alert
   await using direct = await AlertWebhook.start();
   await using alertmanager = await RunningAlertmanager.start(notified.url);
   // Go leaves out trailing zeros of a time, so the milliseconds must have none.
-  const open = sampleIncident({ from: new Date(new Date(Date.now() - 10_000).setMilliseconds(123)).toISOString() });
+  const open = sampleIncident({ from: new Date(new Date(Date.now() - 100_000).setMilliseconds(123)).toISOString() });
   let incidents = [open];
+  // An end is sent a minute after it was seen.
+  let lateMs = 61_000;
   const pushTo = (url: string, format: 'alertmanager' | 'webhook'): AlertPush =>
     new AlertPush(
       { urls: [url], format, network: null, pageUrl: 'https://ftl.example.com' },
       {
         incidents: () => Promise.resolve(reportOf(incidents)),
         logger: pino({ level: 'silent' }),
+        now: () => Date.now() - lateMs,
         registry: new Registry(),
       },
     );
@@ -29,7 +32,9 @@ test('Alertmanager notifies of a pushed incident, of its end and of a test alert
   expect(firing.labels).toMatchObject({ alertname: 'FtlIncident', incident: open.id, severity: 'critical' });
   expect(direct.told).toEqual([{ ...firing, fingerprint: expect.stringMatching(/^[\da-f]{16}$/) }]);
 
-  incidents = [{ ...open, to: new Date(Date.now() - 2000).toISOString() }];
+  incidents = [{ ...open, to: new Date(Date.now() - 70_000).toISOString() }];
+  await push.look();
+  lateMs = 0;
   await push.look();
   expect((await notified.alert(({ status }) => status === 'resolved')).labels).toEqual(firing.labels);
 

@@ -8,6 +8,8 @@ import { OWN_ALERTS } from './ownAlerts.ts';
 export interface GatedReport extends IncidentReport {
   /** IDs of the open incidents that notify nobody yet. */
   readonly pending?: ReadonlySet<string>;
+  /** FTL has not read or summarised everything, so incidents may be missing. */
+  readonly isBehind?: boolean;
 }
 
 /** A restart or a busy machine causes these for a moment. */
@@ -38,6 +40,12 @@ function waitOf(incident: Incident): number {
   return isHarmful || !mayPass ? 0 : OWN_ALERTS.downMs;
 }
 
+/** Whether an incident that ended while FTL was not watching is worth a late notification. A brief warning is not. */
+export function wouldHavePassed(ended: Incident): boolean {
+  const leastMs = Math.max(waitOf(ended), ended.severity === 'warning' ? OWN_ALERTS.downMs : 0);
+  return !isBlindSpot(ended) && Date.parse(ended.to!) - Date.parse(ended.from) >= leastMs;
+}
+
 /** Holds back incidents without harm or lasting risk. One that has passed stays so, because a resolved alert reads as a recovery. */
 export class NotificationGate {
   #passed: ReadonlySet<string> = new Set();
@@ -51,6 +59,6 @@ export class NotificationGate {
         Math.max(0, at - Date.parse(incident.from)) >= waitOf(incident));
     const open = report.incidents.filter(({ to }) => to === null);
     this.#passed = new Set(open.filter(isDue).map(({ id }) => id));
-    return { ...report, pending: new Set(open.map(({ id }) => id)).difference(this.#passed) };
+    return { ...report, isBehind: lag !== null, pending: new Set(open.map(({ id }) => id)).difference(this.#passed) };
   }
 }

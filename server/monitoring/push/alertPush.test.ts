@@ -57,7 +57,8 @@ test('notifies a webhook when an incident opens, every hour, and when it ends', 
   expect(await after(3599)).toEqual([]);
   expect(await after(1)).toMatchObject([{ body: { status: 'firing' } }]);
   state.report = reportOf([ENDED]);
-  expect(await after(2)).toMatchObject([
+  expect(await after(2)).toEqual([]);
+  expect(await after(60)).toMatchObject([
     { body: { status: 'resolved', alerts: [{ ...alert, endsAt: '2026-11-21T00:00:30.000Z' }] } },
   ]);
   expect(await after(7200)).toEqual([]);
@@ -87,7 +88,7 @@ test('fires once, for a minute, for an incident whose lost transactions were fou
   expect(await after(2)).toEqual([]);
   state.report = reportOf([ENDED_UNSEEN]);
   expect(await after(2)).toMatchObject([{ body: { status: 'firing' } }]);
-  expect(await after(59)).toEqual([]);
+  expect([await after(0), await after(59)]).toEqual([[], []]);
   expect(await after(1)).toMatchObject([{ body: { status: 'resolved' } }]);
   expect(await after(2)).toEqual([]);
 });
@@ -96,7 +97,8 @@ test('does not fire for an ended incident that has fired before, or that ended b
   const { state, after } = await pushing({});
   await after(0);
   state.report = reportOf([ENDED_UNSEEN, { ...ENDED, id: 'earlier', transactions: LOSSES }]);
-  expect(await after(2)).toMatchObject([{ body: { status: 'resolved' } }]);
+  expect(await after(2)).toEqual([]);
+  expect(await after(60)).toMatchObject([{ body: { status: 'resolved' } }]);
   expect(await after(2)).toEqual([]);
 });
 
@@ -104,7 +106,8 @@ test('resolves an alert with the words of the ended incident', async () => {
   const { state, after } = await pushing({});
   await after(0);
   state.report = reportOf([{ ...ENDED, title: ENDED.remedy }]);
-  expect(await after(2)).toMatchObject([{ body: { commonAnnotations: { summary: english(ENDED.remedy) } } }]);
+  await after(2);
+  expect(await after(60)).toMatchObject([{ body: { commonAnnotations: { summary: english(ENDED.remedy) } } }]);
 });
 
 test('repeats an alert to Alertmanager before it expires, also while the store cannot be read', async () => {
@@ -124,7 +127,8 @@ test('retries with growing delays, and delivers an incident that has ended meanw
   expect(push.states()).toMatchObject([{ problem: expect.stringContaining('status 503'), lastSentAt: null }]);
   expect(JSON.stringify(push.states())).not.toContain('secret');
   Object.assign(state, { status: 200, report: reportOf([ENDED]) });
-  expect(await after(8)).toMatchObject([{ body: { status: 'resolved' } }]);
+  expect(await after(8)).toMatchObject([{ body: { status: 'firing' } }]);
+  expect(await after(60)).toMatchObject([{ body: { status: 'resolved' } }]);
   expect(push.states()).toMatchObject([{ problem: null }]);
 });
 
@@ -132,9 +136,9 @@ test('resolves a superseded incident with a note about new evidence, and fires i
   const { state, after } = await pushing({});
   await after(0);
   state.report = reportOf([sampleIncident({ id: 'other' })]);
-  expect(await after(2)).toMatchObject([
+  expect(await after(2)).toMatchObject([{ body: { status: 'firing', commonLabels: { incident: 'other' } } }]);
+  expect(await after(60)).toMatchObject([
     { body: { status: 'resolved', commonAnnotations: { description: expect.stringContaining('New evidence') } } },
-    { body: { status: 'firing', commonLabels: { incident: 'other' } } },
   ]);
 });
 
@@ -146,7 +150,7 @@ test('sends no alerts for old logs, and resolves none when the collector stops',
   state.report = reportOf([OPEN]);
   expect(await after(2)).toHaveLength(1);
   state.report = old;
-  expect(await after(2)).toEqual([]);
+  expect([await after(2), await after(60)]).toEqual([[], []]);
 });
 
 test('sends a test alert with TLS, or names the option that is missing', async () => {
@@ -189,7 +193,8 @@ test('continues the alert of a merged incident until its successor ends', async 
   state.report = { ...reportOf([{ ...OPEN, id: 'loop', kind: 'node_crashing' }]), retired };
   expect([await after(2), await after(2)]).toEqual([[], []]);
   state.report = { ...reportOf([{ ...ENDED, id: 'loop' }]), retired };
-  expect(await after(2)).toMatchObject([
+  await after(2);
+  expect(await after(60)).toMatchObject([
     { body: { status: 'resolved', alerts: [{ labels: { incident: OPEN.id }, endsAt: '2026-11-21T00:00:30.000Z' }] } },
   ]);
 });

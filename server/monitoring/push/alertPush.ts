@@ -1,19 +1,35 @@
 import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
 import type { Logger } from 'pino';
 import { Gauge, type Registry } from 'prom-client';
-import { describeAsAlert } from '../alerts/incidentAlerts.ts';
+import { BACKGROUND_CLOCK } from '#base/clock.ts';
+import { orTimeout } from '#base/race.ts';
+import { StoreError } from '#store/errors.ts';
+import type { RecordWriter } from '#store/traceStore.ts';
 import type { GatedReport } from '../alerts/notificationGate.ts';
-import { RULE_ALERT_NAME, type RuleAlert } from '../alerts/ruleAlerts.ts';
-import { type FiringIncident, FiringIncidents } from './firingIncidents.ts';
+import type { PageAlert, RuleAlerts } from '../alerts/ruleAlerts.ts';
+import type { Evaluation } from './firingAlerts.ts';
+import type { Firing, IsSilenced } from './outbox.ts';
 import { type DestinationState, PushDestination } from './pushDestination.ts';
 import { openReceivers, type ReceiversOptions } from './receivers/openReceivers.ts';
-import type { PushedAlert } from './receivers/receiver.ts';
+import type { PushedAlert, Receiver } from './receivers/receiver.ts';
+import { reserveFile } from './reserveFile.ts';
+import type { StoreFailure } from './storeAlert.ts';
 
 const LOOK_MS = 2000;
+/** What is in the outboxes waits no longer for the incidents. */
+const PATIENCE_MS = 5000;
+const NO_RULES: RuleAlerts = { alerts: [], isKnown: () => true };
+const RECREATED = {
+  description: 'The network was created again. This alert was about the earlier one.',
+  description_zh: '网络已重新创建。本告警针对的是之前的网络。',
+};
 
 export interface AlertPushOptions extends ReceiversOptions {
   /** Value of the label `network`; null for the unnamed network. */
   readonly network: string | null;
+  /** For the files that hold the outboxes while the store refuses them. */
+  readonly reserveFolder?: string;
 }
 
 /** Whether a network that was created again takes the place of this one. */
@@ -28,51 +44,60 @@ export interface Succession {
 interface AlertPushModules {
   readonly succession?: Succession | undefined;
   readonly incidents: () => Promise<GatedReport>;
-  readonly ruleAlerts?: (() => readonly RuleAlert[]) | undefined;
+  readonly ruleAlerts?: (() => RuleAlerts) | undefined;
+  /** Keeps the outboxes. Without it, they are in memory. */
+  readonly store?: RecordWriter;
+  /** Why the collector cannot write to the store; null while it can. */
+  readonly storeFailure?: (() => unknown) | undefined;
+  /** Is also asked about the past: the end of an alert that has not been sent. */
+  readonly isSilenced?: IsSilenced | undefined;
+  /** Instead of those that the options name. */
+  readonly receivers?: readonly Receiver[];
   readonly logger: Logger;
   readonly registry: Registry;
   readonly now?: () => number;
 }
 
-/** Sends each open incident as an alert, repeats it while it is open, and resolves it when it ends. Alerts of own rules go the same way. */
+/** Evaluates incidents, own rules and the store, and hands the result to the outbox of each receiver. */
 export class AlertPush {
   readonly #options: AlertPushOptions;
-  readonly #incidents: AlertPushModules['incidents'];
-  readonly #ruleAlerts: () => readonly RuleAlert[];
-  readonly #succession: Succession | undefined;
+  readonly #modules: AlertPushModules;
   readonly #now: () => number;
   readonly #destinations: readonly PushDestination[];
-  readonly #stop = new AbortController();
-  readonly #firing = new FiringIncidents();
   #checkedIds: ReadonlySet<string> = new Set();
-  #reading: Promise<void> | null = null;
+  #reading: Promise<GatedReport | null> | null = null;
+  #readFailure: StoreError | null = null;
+  #storeFailure: StoreFailure | null = null;
+  #isClosing = false;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(
-    options: AlertPushOptions,
-    { incidents, ruleAlerts = () => [], succession, logger, registry, now = Date.now }: AlertPushModules,
-  ) {
+  constructor(options: AlertPushOptions, modules: AlertPushModules) {
+    const { store, logger, registry, isSilenced = () => false, now = Date.now } = modules;
+    const { reserveFolder } = options;
     this.#options = options;
-    this.#incidents = incidents;
-    this.#ruleAlerts = ruleAlerts;
-    this.#succession = succession;
+    this.#modules = modules;
     this.#now = now;
-    const modules = { logger, now, signal: this.#stop.signal };
-    this.#destinations = openReceivers(options, now).map((receiver) => new PushDestination(receiver, modules));
+    const complete = (alert: PageAlert) => this.#complete(alert);
+    this.#destinations = (modules.receivers ?? openReceivers(options, now)).map((receiver) => {
+      const reserve = reserveFolder === undefined ? undefined : reserveFile(join(reserveFolder, receiver.key));
+      return new PushDestination(receiver, { store, reserve, isSilenced, complete, logger, now });
+    });
     createPushGauge(registry, () => this.states());
   }
 
   start(): void {
-    this.#timer ??= setInterval(() => void this.look(), LOOK_MS).unref();
+    const onError = (error: unknown) => this.#modules.logger.error({ err: error }, 'failed to evaluate alerts');
+    this.#timer ??= setInterval(() => void this.look().catch(onError), LOOK_MS).unref();
   }
 
   async close(): Promise<void> {
     clearInterval(this.#timer);
-    if (this.#succession?.isReplaced === true) {
-      await this.#reading;
-      await Promise.all(this.#destinations.map((destination) => this.#resolveAll(destination)));
+    this.#isClosing = true;
+    if (this.#modules.succession?.isReplaced === true) {
+      const end = { annotations: RECREATED, endsAt: this.#now() };
+      await Promise.all(this.#destinations.map((destination) => destination.resolveAll(end)));
     }
-    this.#stop.abort();
+    await Promise.all(this.#destinations.map((destination) => destination.close()));
     await this.#reading;
   }
 
@@ -80,14 +105,12 @@ export class AlertPush {
     return this.#destinations.map(({ state }) => state);
   }
 
-  /** Never rejects. While the store cannot be read, the known alerts keep firing. */
+  /** While the store cannot be read, the known alerts keep firing. */
   async look(): Promise<void> {
-    this.#reading ??= this.#incidents()
-      .then(async (report) => ((await this.#isHeld(report)) ? undefined : this.#update(report)))
-      .catch(() => {})
-      .finally(() => (this.#reading = null));
-    await this.#reading;
-    await Promise.all(this.#destinations.map((destination) => destination.flush()));
+    const evaluation = await this.#evaluate();
+    if (!this.#isClosing) {
+      await Promise.all(this.#destinations.map((destination) => destination.look(evaluation)));
+    }
   }
 
   /** Sends a test alert to each destination, without retries. @param by name of the user */
@@ -107,72 +130,55 @@ export class AlertPush {
     };
     const tests = this.#destinations.map(async (destination) => {
       // In Alertmanager it expires by itself, after the wait of its group.
-      if ((await destination.send(alert)) === null && destination.state.format !== 'alertmanager') {
-        await destination.send({ ...alert, endsAt: this.#now() });
+      if ((await destination.send([alert])).isDelivered && destination.state.format !== 'alertmanager') {
+        await destination.send([{ ...alert, endsAt: this.#now() }]);
       }
       return destination.state;
     });
     return Promise.all(tests);
   }
 
-  /** The new network's store knows nothing of these alerts, so they would fire for ever. */
-  async #resolveAll(destination: PushDestination): Promise<void> {
-    const reason = {
-      description: 'The network was created again. This alert was about the earlier one.',
-      description_zh: '网络已重新创建。本告警针对的是之前的网络。',
+  async #evaluate(): Promise<Evaluation> {
+    const { storeFailure, ruleAlerts } = this.#modules;
+    this.#reading ??= this.#read().finally(() => (this.#reading = null));
+    const report = await orTimeout(this.#reading, PATIENCE_MS, () => null, BACKGROUND_CLOCK);
+    const errors = [storeFailure?.(), ...this.#destinations.map((one) => one.storeFailure), this.#readFailure];
+    const error = errors.find((one) => one != null);
+    this.#storeFailure = error === undefined ? null : { error, since: this.#storeFailure?.since ?? this.#now() };
+    return {
+      // A collector that cannot write still counts as running for a while.
+      report: report && (error === undefined ? report : { ...report, isBehind: true }),
+      rules: ruleAlerts?.() ?? NO_RULES,
+      storeFailure: this.#storeFailure,
     };
-    // A flush that is under way would not send them.
-    await destination.flush();
-    destination.update([], (alert) => ({
-      ...alert,
-      annotations: { ...alert.annotations, ...reason },
-      endsAt: this.#now(),
-    }));
-    await destination.flush();
+  }
+
+  async #read(): Promise<GatedReport | null> {
+    try {
+      const report = await this.#modules.incidents();
+      this.#readFailure = null;
+      return (await this.#isHeld(report)) ? null : report;
+    } catch (error) {
+      this.#readFailure = error instanceof StoreError ? error : null;
+      return null;
+    }
   }
 
   /** A new incident may come from records that arrived after the last look for signs. */
   async #isHeld({ incidents }: GatedReport): Promise<boolean> {
     if (incidents.some(({ id }) => !this.#checkedIds.has(id))) {
-      await this.#succession?.lookForSigns();
+      await this.#modules.succession?.lookForSigns();
       this.#checkedIds = new Set(incidents.map(({ id }) => id));
     }
-    return this.#succession?.isUndecided === true;
+    return this.#modules.succession?.isUndecided === true;
   }
 
-  #update(report: GatedReport): void {
-    const now = this.#now();
-    const incidents = this.#firing.update(report, now);
-    const resolve = (alert: PushedAlert): PushedAlert => {
-      if (alert.labels['alertname'] === RULE_ALERT_NAME) {
-        return { ...alert, endsAt: now };
-      }
-      const sentId = alert.labels['incident']!;
-      const lastId = report.retired?.get(sentId)?.successor ?? sentId;
-      const last = report.incidents.find(({ id }) => id === lastId);
-      if (last?.to != null) {
-        const annotations = { ...alert.annotations, ...describeAsAlert(last).annotations };
-        return { ...alert, annotations, endsAt: Date.parse(last.to) };
-      }
-      // Its receivers must not take this for a recovery.
-      const annotations = {
-        ...alert.annotations,
-        description: 'New evidence has changed this incident. If the fault persists, another alert replaces this one.',
-        description_zh: '新的证据改变了该故障。如果故障仍然存在，将由另一条告警取代本告警。',
-      };
-      return { ...alert, annotations, endsAt: now };
-    };
-    const firing = [...incidents.map(alertOfIncident), ...this.#ruleAlerts()].map((alert) => this.#pushed(alert));
-    this.#destinations.forEach((destination) => destination.update(firing, resolve));
-  }
-
-  #pushed({ labels, annotations, startsAt, path }: RuleAlert): PushedAlert {
+  #complete({ labels, annotations, startsAt, path }: PageAlert): Firing {
     const runbook = this.#link(`/runbooks/${labels['alertname']}`);
     return {
       labels: this.#withNetwork(labels),
       annotations: { ...annotations, ...(runbook !== '' && { runbook_url: runbook }) },
       startsAt,
-      endsAt: null,
       link: this.#link(path),
     };
   }
@@ -187,13 +193,6 @@ export class AlertPush {
     return pageUrl === '' ? '' : pageUrl + path;
   }
 }
-
-const alertOfIncident = ({ incident, labelled }: FiringIncident) => ({
-  ...describeAsAlert(incident),
-  labels: describeAsAlert(labelled).labels,
-  startsAt: Date.parse(incident.from),
-  path: `/incidents/${encodeURIComponent(incident.id)}`,
-});
 
 export function createPushGauge(registry: Registry, states: () => readonly DestinationState[]): Gauge {
   return new Gauge({

@@ -1,67 +1,122 @@
-import { LRUCache } from 'lru-cache';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
-import { type GatedReport, PASSING } from '../alerts/notificationGate.ts';
+import { z } from 'zod';
+import { CERTAINTIES, type Incident } from '#diagnosis/incidents/incident.ts';
+import { currentId } from '#diagnosis/incidents/incidentById.ts';
+import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import { type GatedReport, PASSING, wouldHavePassed } from '../alerts/notificationGate.ts';
 
 /** Without a collector, records this recent are from probes. Older ones are history, which must not wake anybody. */
 const RECENT_MS = 120_000;
-/** Alertmanager tells nobody of an alert that is resolved within the wait of its group, 30 s by default. */
-const ENDED_FIRES_MS = 60_000;
+/** What ended longer ago is history, even if FTL has not watched since. */
+const CATCH_UP_MS = 86_400_000;
+/** An incident may open and end unseen between two reports that are further apart. */
+const GAP_MS = 10_000;
+/** `since` advances in steps, because each change is saved. */
+const STEP_MS = 60_000;
+
+const Labelled = z.object({
+  id: z.string(),
+  kind: z.custom<IncidentKind>((kind) => typeof kind === 'string'),
+  severity: z.enum(['warning', 'error', 'critical']),
+  certainty: z.enum(CERTAINTIES),
+  channel: z.string().nullable(),
+  nodes: z.array(z.string()).readonly(),
+});
+type Labelled = z.infer<typeof Labelled>;
+
+export const FiredIncidents = z.object({
+  /** Incidents that ended before this time are history. Null until a collector has run. */
+  since: z.number().nullable(),
+  /** `goneAt` is null while the incident is open. */
+  fired: z.array(z.object({ id: z.string(), labelled: Labelled, goneAt: z.number().nullable() })),
+});
+type FiredIncidents = z.infer<typeof FiredIncidents>;
 
 export interface FiringIncident {
+  /** Of the incident for which the alert began. It may have been merged since. */
+  readonly id: string;
   readonly incident: Incident;
   /** The incident as it was when its alert got its labels. */
-  readonly labelled: Incident;
+  readonly labelled: Labelled;
 }
+
+export const isCurrent = ({ isLive, at }: GatedReport, now: number): boolean =>
+  isLive || now - Date.parse(at ?? '') < RECENT_MS;
 
 /** Decides for which incidents an alert fires. */
 export class FiringIncidents {
-  #firing: readonly FiringIncident[] = [];
-  /** By the ID of each incident that has fired: until when it does so although it has ended. */
-  readonly #heldUntil = new LRUCache<string, number>({ max: 10_000 });
-  #startedAt: number | undefined;
+  readonly #state: FiredIncidents;
+  #watchedAt = -Infinity;
+  /** The end of the last period in which FTL was stopped, behind or blind. */
+  #resumedAt = -Infinity;
 
-  /** Returns those that fire after this report. */
-  update({ incidents, isLive, at, pending, retired }: GatedReport, now: number): readonly FiringIncident[] {
-    const isCurrent = isLive || now - Date.parse(at ?? '') < RECENT_MS;
-    // What ended earlier may have been sent by the previous process.
-    const since = Math.max((this.#startedAt ??= now), now - RECENT_MS);
-    // The alert of a merged incident continues for its successor, unless that has its own.
-    const sent = new Map([
-      ...this.#firing.map(({ incident, labelled }) => [retired?.get(incident.id)?.successor, labelled] as const),
-      ...this.#firing.map(({ incident, labelled }) => [incident.id, labelled] as const),
-    ]);
-    for (const [id, { successor }] of retired ?? []) {
-      if (successor !== null && this.#heldUntil.has(id) && !this.#heldUntil.has(successor)) {
-        this.#heldUntil.set(successor, now);
+  /** @param state is changed in place */
+  constructor(state: FiredIncidents = { since: null, fired: [] }) {
+    this.#state = state;
+  }
+
+  /** Returns those that fire after this report. One that has ended unseen is returned once. */
+  update(report: GatedReport, now: number): readonly FiringIncident[] {
+    const state = this.#state;
+    const since = this.#advance(report, now);
+    const recent = report.incidents.filter(({ to }) => to === null || Date.parse(to) > since);
+    // The alert of a merged incident continues for its successor.
+    const known = Map.groupBy(state.fired, ({ id }) => currentId(report, id));
+    const firing = recent.flatMap((incident): FiringIncident[] => {
+      const alerts = known.get(incident.id);
+      if (alerts === undefined) {
+        const isDue =
+          incident.to === null
+            ? isCurrent(report, now) && report.pending?.has(incident.id) !== true
+            : isWatching(report) && this.#wasMissed(incident);
+        return isDue ? [{ id: incident.id, incident, labelled: Labelled.parse(incident) }] : [];
+      }
+      if (incident.to !== null) {
+        return [];
+      }
+      const main = alerts.find(({ id }) => id === incident.id) ?? alerts[0];
+      return alerts
+        .filter((alert) => alert === main || alert.goneAt === null)
+        .map(({ id, labelled }) => {
+          // The labels keep the alert's own ID, because a merged incident may return.
+          const isNews = id === main?.id && deservesNotice(incident, labelled);
+          return { id, incident, labelled: isNews ? Labelled.parse({ ...incident, id }) : labelled };
+        });
+    });
+    const gone = state.fired
+      .filter(({ id }) => !firing.some((one) => one.id === id))
+      .map(({ id, labelled, goneAt }) => ({ id, labelled, goneAt: goneAt ?? now }))
+      .filter(({ id, goneAt }) => goneAt >= since || recent.some((one) => one.id === currentId(report, id)));
+    state.fired = [...gone, ...firing.map(({ id, labelled }) => ({ id, labelled, goneAt: null }))];
+    return firing;
+  }
+
+  /** Returns the time before which ended incidents are history. It stands still while FTL does not watch, and shortly after. */
+  #advance(report: GatedReport, now: number): number {
+    const state = this.#state;
+    if (isWatching(report)) {
+      this.#resumedAt = now - this.#watchedAt > GAP_MS ? now : this.#resumedAt;
+      this.#watchedAt = now;
+      state.since ??= now;
+      if (now - RECENT_MS > Math.max(this.#resumedAt, state.since + STEP_MS)) {
+        state.since = now - RECENT_MS;
       }
     }
-    const due = incidents.filter((incident) => {
-      const { id, to } = incident;
-      const heldUntil = this.#heldUntil.get(id);
-      if (to === null) {
-        return sent.has(id) || (isCurrent && pending?.has(id) !== true);
-      }
-      return heldUntil === undefined ? isLive && hasFailedCalls(incident) && Date.parse(to) > since : now < heldUntil;
-    });
-    for (const { id, to } of due.filter((one) => !this.#heldUntil.has(one.id))) {
-      this.#heldUntil.set(id, to === null ? now : now + ENDED_FIRES_MS);
-    }
-    this.#firing = due.map((incident) => {
-      const labelled = labelledAs(incident, sent.get(incident.id));
-      // A merged incident that returns needs its labels back.
-      const isTaken = due.some((other) => other !== incident && other.id === labelled.id);
-      return { incident, labelled: isTaken ? incident : labelled };
-    });
-    return this.#firing;
+    return Math.max(state.since ?? now - RECENT_MS, now - CATCH_UP_MS);
+  }
+
+  #wasMissed(ended: Incident): boolean {
+    return hasFailedCalls(ended) || (Date.parse(ended.to!) <= this.#resumedAt && wouldHavePassed(ended));
   }
 }
+
+const isWatching = ({ isLive, isBehind }: GatedReport): boolean => isLive && isBehind !== true;
 
 /** A short fault is often over before its cost is known, and somebody still has to submit its transactions again. */
 const hasFailedCalls = ({ severity, transactions: { lost, rejected, invalid } }: Incident): boolean =>
   severity !== 'warning' && lost + rejected + invalid > 0;
 
 /** Other labels make another alert, which notifies again. Only a higher urgency and the correction of a stated cause deserve that. */
-function labelledAs(incident: Incident, sent = incident): Incident {
+function deservesNotice(incident: Incident, sent: Labelled): boolean {
   const isMoreUrgent = sent.severity === 'warning' && incident.severity !== 'warning';
   const hasSpread =
     sent.severity !== 'critical' &&
@@ -70,5 +125,5 @@ function labelledAs(incident: Incident, sent = incident): Incident {
     incident.nodes.length > sent.nodes.length;
   // That something is away stays true when the reason is found.
   const isCorrected = sent.certainty === 'established' && !PASSING.has(sent.kind) && sent.kind !== incident.kind;
-  return isMoreUrgent || hasSpread || isCorrected ? incident : sent;
+  return isMoreUrgent || hasSpread || isCorrected;
 }

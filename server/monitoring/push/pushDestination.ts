@@ -1,11 +1,21 @@
 import type { Logger } from 'pino';
 import { backoffDelay } from '#base/backoff.ts';
+import { BACKGROUND_CLOCK } from '#base/clock.ts';
+import { orTimeout } from '#base/race.ts';
+import type { RecordWriter } from '#store/traceStore.ts';
+import type { PageAlert } from '../alerts/ruleAlerts.ts';
 import { type MonitoringError, NO_TROUBLE, type Trouble, troubleOf } from '../monitoringError.ts';
-import { fingerprintOf, type PushedAlert, type Receiver } from './receivers/receiver.ts';
+import { endOf, type Evaluation, FiringAlerts } from './firingAlerts.ts';
+import { type End, type Firing, type IsSilenced, Outbox } from './outbox.ts';
+import { OutboxStore } from './outboxStore.ts';
+import type { Delivery, PushedAlert, Receiver } from './receivers/receiver.ts';
+import type { Reserve } from './reserveFile.ts';
+import { emptyState, type OutboxState, SavedOutbox } from './savedOutbox.ts';
+import { SenderLease } from './senderLease.ts';
 
 const RETRY = { firstMs: 2000, maxMs: 60_000 };
-/** A resolved notice that could not be sent for this long is dropped. */
-const MAX_RESOLVED_MS = 86_400_000;
+/** A request that is cut off is repeated after the restart, so a stop waits for it. */
+const CLOSING_MS = 3000;
 
 /** With the reason if the last request failed. */
 export interface DestinationState extends Trouble {
@@ -17,26 +27,40 @@ export interface DestinationState extends Trouble {
 }
 
 interface DestinationModules {
+  /** Without it, the outbox is in memory. */
+  readonly store: RecordWriter | undefined;
+  readonly reserve: Reserve | undefined;
+  readonly isSilenced: IsSilenced;
+  /** Adds the network and the links. */
+  readonly complete: (alert: PageAlert) => Firing;
   readonly logger: Logger;
   readonly now: () => number;
-  readonly signal: AbortSignal;
 }
 
-/** An Alertmanager or a webhook, and what it still has to receive. */
+/** Delivers the outbox of one receiver. It saves each notification before sending it, and again when it is accepted. */
 export class PushDestination {
   readonly #receiver: Receiver;
   readonly #modules: DestinationModules;
-  /** By fingerprint. A resolved alert stays until it is sent. */
-  readonly #alerts = new Map<string, { alert: PushedAlert; dueAt: number }>();
+  readonly #shared: { store: OutboxStore; lease: SenderLease; saved: SavedOutbox } | null = null;
+  readonly #stop = new AbortController();
+  /** Null unless this server is the one that sends. */
+  #own: { state: OutboxState; alerts: FiringAlerts; outbox: Outbox } | null = null;
   #failure: MonitoringError | null = null;
   #retries = 0;
   #retryAt = -Infinity;
   #sentAt: number | null = null;
+  #isClosing = false;
+  #updating: Promise<void> | null = null;
   #sending: Promise<void> | null = null;
 
   constructor(receiver: Receiver, modules: DestinationModules) {
     this.#receiver = receiver;
     this.#modules = modules;
+    if (modules.store !== undefined) {
+      const store = new OutboxStore(modules.store);
+      const { key } = receiver;
+      this.#shared = { store, lease: new SenderLease(store, key), saved: new SavedOutbox(store, key, modules.reserve) };
+    }
   }
 
   get state(): DestinationState {
@@ -48,70 +72,130 @@ export class PushDestination {
     };
   }
 
-  /** @param resolve returns the resolved form of an alert that no longer fires */
-  update(firing: readonly PushedAlert[], resolve: (alert: PushedAlert) => PushedAlert): void {
-    const now = this.#modules.now();
-    const current = new Map(
-      firing
-        .filter(({ labels }) => this.#receiver.accepts(labels))
-        .map((alert) => [fingerprintOf(alert.labels), alert]),
-    );
-    for (const [key, { alert, dueAt }] of this.#alerts) {
-      if (alert.endsAt === null && !current.has(key)) {
-        this.#alerts.set(key, { alert: resolve(alert), dueAt: now });
-      } else if (alert.endsAt !== null && now - dueAt > MAX_RESOLVED_MS) {
-        this.#alerts.delete(key);
-      }
+  /** Why the outbox cannot be saved; null if it can. */
+  get storeFailure(): unknown {
+    return this.#shared?.store.failure ?? null;
+  }
+
+  /** Whether this or another server sends, and no notification waits because of a failure. */
+  get isDelivering(): boolean {
+    if (this.#own === null) {
+      return this.#shared?.lease.isServedElsewhere === true;
     }
-    for (const [key, alert] of current) {
-      const known = this.#alerts.get(key);
-      if (known?.alert.endsAt === null) {
-        known.alert = alert;
-      } else {
-        this.#alerts.set(key, { alert, dueAt: now });
-      }
+    const waiting = this.#own.outbox.waiting(this.#modules.now());
+    return waiting.every(({ entry }) => this.#failure === null && entry.refusedAt === null);
+  }
+
+  /** Updates the outbox, also during a slow request, and sends what is due. */
+  async look(evaluation: Evaluation): Promise<void> {
+    if (!this.#isClosing) {
+      await (this.#updating ??= this.#update(evaluation).finally(() => (this.#updating = null)));
+      await this.#flush();
     }
   }
 
-  /** Sends what is due. Never rejects. */
-  flush(): Promise<void> {
-    this.#sending ??= this.#sendDue().finally(() => (this.#sending = null));
-    return this.#sending;
+  /** What cannot be sent now stays in the outbox. */
+  async resolveAll(end: End): Promise<void> {
+    await this.#updating;
+    await this.#sending;
+    this.#own?.outbox.update([], () => end, this.#modules.now(), 0);
+    await this.#flush();
   }
 
-  /** Sends one alert at once. @returns null if it was accepted */
-  async send(alert: PushedAlert): Promise<MonitoringError | null> {
-    const { logger, now, signal } = this.#modules;
-    const delivery = await this.#receiver.send([alert], signal);
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    await this.#updating;
+    await orTimeout(this.#flush(), CLOSING_MS, () => {}, BACKGROUND_CLOCK);
+    this.#stop.abort();
+    await this.#sending;
+    await this.#save();
+    await this.#shared?.lease.release(this.#modules.now());
+  }
+
+  /** Sends at once, past the outbox. */
+  async send(alerts: readonly PushedAlert[]): Promise<Delivery> {
+    const { logger, now } = this.#modules;
+    const { signal } = this.#stop;
+    const delivery = await this.#receiver.send(alerts, signal);
     const failure = delivery.isDelivered ? null : delivery.problem;
     if (failure !== null && failure.message !== this.#failure?.message && !signal.aborted) {
       logger.warn({ reason: failure.message }, 'failed to send an alert');
     }
     this.#failure = failure;
     this.#sentAt = failure === null ? now() : this.#sentAt;
-    return failure;
+    return delivery;
+  }
+
+  async #update(evaluation: Evaluation): Promise<void> {
+    const { complete, logger } = this.#modules;
+    await this.#followLease();
+    if (this.#own === null) {
+      return;
+    }
+    const { alerts, outbox } = this.#own;
+    const now = this.#modules.now();
+    const firing = alerts.update(evaluation, now).map(complete);
+    outbox.update(firing, (alert) => endOf(alert, evaluation, now), now);
+    const dropped = outbox.trim(now);
+    if (dropped > 0) {
+      logger.error(
+        { receiver: this.#receiver.address, dropped },
+        'gave up ended alerts that the receiver did not accept',
+      );
+    }
+    await this.#save();
+  }
+
+  async #followLease(): Promise<void> {
+    const { now, isSilenced } = this.#modules;
+    const shared = this.#shared;
+    if (shared !== null && !(await shared.lease.look(now(), !this.isDelivering))) {
+      // The failures of a former sender would never clear.
+      this.#failure = this.#own === null ? this.#failure : null;
+      shared.store.forgetFailures();
+      this.#own = null;
+    } else if (this.#own === null) {
+      const state = shared === null ? emptyState() : await shared.saved.load();
+      this.#own = state && {
+        state,
+        alerts: new FiringAlerts(state),
+        outbox: new Outbox(state, this.#receiver, isSilenced),
+      };
+    }
+  }
+
+  async #save(): Promise<void> {
+    if (this.#own !== null) {
+      await this.#shared?.saved.save(this.#own.state, this.#modules.now());
+    }
+  }
+
+  #flush(): Promise<void> {
+    this.#sending ??= this.#sendDue().finally(() => (this.#sending = null));
+    return this.#sending;
   }
 
   async #sendDue(): Promise<void> {
     const { now } = this.#modules;
-    if (now() < this.#retryAt) {
-      return;
-    }
-    let failure: MonitoringError | null = null;
-    for (const [key, entry] of Array.from(this.#alerts).filter(([, { dueAt }]) => dueAt <= now())) {
-      const failed = await this.send(entry.alert);
-      failure = failed ?? failure;
-      if (failed === null && entry.alert.endsAt === null) {
-        entry.dueAt = now() + (this.#receiver.repeatMs ?? Infinity);
-      } else if (failed === null && this.#alerts.get(key) === entry) {
-        this.#alerts.delete(key);
-      } else if (failed !== null && failed.code !== 'bad_answer') {
-        // Only a refusal of one alert does not concern the others.
-        break;
+    while (this.#own !== null && !this.#isClosing && now() >= Math.max(this.#retryAt, this.#own.state.pausedUntil)) {
+      const { state, outbox } = this.#own;
+      const batch = outbox.nextBatch(now(), this.#retries);
+      if (batch.length === 0) {
+        return;
       }
+      await this.#save();
+      const delivery = await this.send(batch.map(({ alert }) => alert));
+      if (delivery.isDelivered) {
+        outbox.noteDelivered(batch, now());
+        this.#retries = 0;
+      } else if (delivery.isRetryable) {
+        this.#retryAt = now() + backoffDelay(this.#retries++, RETRY);
+      } else {
+        outbox.noteRefused(batch, now());
+      }
+      const pauseMs = Math.max(this.#receiver.minPauseMs, delivery.isDelivered ? 0 : (delivery.retryAfterMs ?? 0));
+      state.pausedUntil = pauseMs === 0 ? 0 : now() + pauseMs;
+      await this.#save();
     }
-    this.#failure = failure ?? this.#failure;
-    this.#retryAt = failure === null ? -Infinity : now() + backoffDelay(this.#retries, RETRY);
-    this.#retries = failure === null ? 0 : this.#retries + 1;
   }
 }

@@ -1,0 +1,78 @@
+import type { z } from 'zod';
+import { BACKGROUND_CLOCK } from '#base/clock.ts';
+import { orTimeout } from '#base/race.ts';
+import { isWriteRefused, StoreError } from '#store/errors.ts';
+import type { RecordWriter } from '#store/traceStore.ts';
+
+const TIMEOUT_MS = 5000;
+
+/** The checkpoints of one receiver. A store that fails or hangs must not hold up alerts, so no method rejects or waits for long. */
+export class OutboxStore {
+  readonly #store: RecordWriter;
+  /** Of the last write, by key. */
+  readonly #failures = new Map<string, unknown>();
+  readonly #running = new Set<string>();
+  #hasWritten = false;
+
+  constructor(store: RecordWriter) {
+    this.#store = store;
+  }
+
+  /** Null while writes work, and for a store that this server was never allowed to write to. */
+  get failure(): unknown {
+    const [error = null] = this.#failures.values();
+    return !this.#hasWritten && isWriteRefused(error) && error.code !== 'disk_full' ? null : error;
+  }
+
+  /** For a server that has stopped writing. */
+  forgetFailures(): void {
+    this.#failures.clear();
+  }
+
+  /** Empty if there is none, null if the store cannot be read. */
+  read(prefix: string, name: string): Promise<string | null> {
+    return this.#ask(prefix, () => this.#store.checkpoints(prefix)).then(
+      (texts) => texts.get(prefix + name) ?? '',
+      () => null,
+    );
+  }
+
+  async write(key: string, text: string): Promise<boolean> {
+    try {
+      await this.#ask(key, () => this.#store.append([], new Map([[key, text]])));
+      this.#failures.delete(key);
+      this.#hasWritten = true;
+      return true;
+    } catch (error) {
+      this.#failures.set(key, error);
+      return false;
+    }
+  }
+
+  /** One request at a time for each key, so that a late write cannot overtake a newer one. */
+  async #ask<T>(key: string, request: () => Promise<T>): Promise<T> {
+    if (this.#running.has(key)) {
+      noResponse();
+    }
+    this.#running.add(key);
+    return orTimeout(
+      request().finally(() => this.#running.delete(key)),
+      TIMEOUT_MS,
+      noResponse,
+      BACKGROUND_CLOCK,
+    );
+  }
+}
+
+function noResponse(): never {
+  throw new StoreError('busy', 'The store does not respond.');
+}
+
+/** Null for an empty or damaged text. */
+export function parseSaved<T>(schema: z.ZodType<T>, text: string): T | null {
+  try {
+    return schema.parse(JSON.parse(text));
+  } catch {
+    return null;
+  }
+}

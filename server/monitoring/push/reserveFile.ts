@@ -1,0 +1,36 @@
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { deflateSync, inflateSync } from 'node:zlib';
+
+const BYTES = 256 * 1024;
+
+/** Holds an outbox while the store refuses it. No method throws. */
+export interface Reserve {
+  /** Empty if it holds nothing. */
+  read(): string;
+  write(text: string): void;
+}
+
+/** Takes its space in advance and is overwritten in place, which works on a full disk. zlib's checksum exposes an interrupted write. */
+export function reserveFile(path: string): Reserve {
+  return {
+    read() {
+      try {
+        return inflateSync(readFileSync(path)).toString();
+      } catch {
+        return '';
+      }
+    },
+    write(text) {
+      try {
+        const packed = deflateSync(text);
+        const exists = statSync(path, { throwIfNoEntry: false }) !== undefined;
+        mkdirSync(dirname(path), { recursive: true });
+        const padded = Buffer.concat([packed], Math.max(BYTES, packed.length));
+        writeFileSync(path, padded, { flag: exists ? 'r+' : 'w', mode: 0o600 });
+      } catch {
+        // The outbox is then only in memory, and the store's failure has its own alert.
+      }
+    },
+  };
+}
