@@ -9,6 +9,7 @@ import type { RecordWriter } from '#store/traceStore.ts';
 import type { GatedReport } from '../alerts/notificationGate.ts';
 import type { PageAlert, RuleAlerts } from '../alerts/ruleAlerts.ts';
 import type { Evaluation } from './firingAlerts.ts';
+import { Heartbeat, type Ping } from './heartbeat.ts';
 import type { Firing, IsSilenced } from './outbox.ts';
 import { type DestinationState, PushDestination } from './pushDestination.ts';
 import { openReceivers, type ReceiversOptions } from './receivers/openReceivers.ts';
@@ -53,6 +54,7 @@ interface AlertPushModules {
   readonly isSilenced?: IsSilenced | undefined;
   /** Instead of those that the options name. */
   readonly receivers?: readonly Receiver[];
+  readonly ping?: Ping;
   readonly logger: Logger;
   readonly registry: Registry;
   readonly now?: () => number;
@@ -64,6 +66,7 @@ export class AlertPush {
   readonly #modules: AlertPushModules;
   readonly #now: () => number;
   readonly #destinations: readonly PushDestination[];
+  readonly #heartbeat: Heartbeat | undefined;
   #checkedIds: ReadonlySet<string> = new Set();
   #reading: Promise<GatedReport | null> | null = null;
   #readFailure: StoreError | null = null;
@@ -82,6 +85,8 @@ export class AlertPush {
       const reserve = reserveFolder === undefined ? undefined : reserveFile(join(reserveFolder, receiver.key));
       return new PushDestination(receiver, { store, reserve, isSilenced, complete, logger, now });
     });
+    const { ping } = modules;
+    this.#heartbeat = ping && new Heartbeat(ping, logger);
     createPushGauge(registry, () => this.states());
   }
 
@@ -93,6 +98,7 @@ export class AlertPush {
   async close(): Promise<void> {
     clearInterval(this.#timer);
     this.#isClosing = true;
+    this.#heartbeat?.close();
     if (this.#modules.succession?.isReplaced === true) {
       const end = { annotations: RECREATED, endsAt: this.#now() };
       await Promise.all(this.#destinations.map((destination) => destination.resolveAll(end)));
@@ -110,6 +116,8 @@ export class AlertPush {
     const evaluation = await this.#evaluate();
     if (!this.#isClosing) {
       await Promise.all(this.#destinations.map((destination) => destination.look(evaluation)));
+      const isDelivering = this.#destinations.every((destination) => destination.isDelivering);
+      await this.#heartbeat?.look(evaluation, isDelivering, this.#now());
     }
   }
 

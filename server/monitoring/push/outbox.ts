@@ -107,17 +107,14 @@ export class Outbox {
 
   /**
    * What was refused goes alone and last, so that it holds up nothing else. A receiver may also fail on one alert without saying so.
-   * Retries therefore begin with each subject in turn.
+   * Retries therefore try each subject in turn.
    */
   nextBatch(now: number, retries: number): Notification[] {
     const waiting = this.waiting(now);
     const fresh = waiting.filter(({ entry }) => entry.refusedAt === null);
     const subjects = [...Map.groupBy(fresh, ({ alert }) => subjectOf(alert)).values()];
     return fresh.length > 0
-      ? subjects
-          .slice(retries % subjects.length)
-          .flat()
-          .slice(0, this.#receiver.batchSize)
+      ? (retries === 0 ? fresh : subjects[(retries - 1) % subjects.length]!).slice(0, this.#receiver.batchSize)
       : waiting
           .filter(({ entry }) => now - entry.refusedAt! >= REFUSED_RETRY_MS)
           .toSorted((a, b) => a.entry.refusedAt! - b.entry.refusedAt!)

@@ -1,0 +1,71 @@
+import type { Logger } from 'pino';
+import type { Evaluation } from './firingAlerts.ts';
+import type { Delivery } from './receivers/receiver.ts';
+
+const INTERVAL_MS = 60_000;
+const RETRY_MS = 10_000;
+
+export type Ping = (signal: AbortSignal) => Promise<Delivery>;
+
+/** Why a fault of the network might not reach anybody now; null if it would. */
+function obstacleOf({ report, storeFailure }: Evaluation, isDelivering: boolean): string | null {
+  if (storeFailure !== null) {
+    return 'the store fails';
+  }
+  if (report === null || (report.failedChecks?.size ?? 0) > 0) {
+    return 'incidents cannot be derived';
+  }
+  if (report.isBehind === true) {
+    return 'FTL is behind';
+  }
+  if (!report.isLive) {
+    return 'no collector is running, or it has read nothing yet';
+  }
+  return isDelivering ? null : 'alerts cannot be delivered to a receiver';
+}
+
+/** Pings a dead man's switch while FTL can both find incidents and deliver their alerts. */
+export class Heartbeat {
+  readonly #ping: Ping;
+  readonly #logger: Logger;
+  readonly #stop = new AbortController();
+  #dueAt: number | undefined;
+  #loggedReason: string | null = null;
+
+  constructor(ping: Ping, logger: Logger) {
+    this.#ping = ping;
+    this.#logger = logger;
+  }
+
+  async look(evaluation: Evaluation, isDelivering: boolean, now: number): Promise<void> {
+    const lateMs = now - (this.#dueAt ??= now);
+    const obstacle = obstacleOf(evaluation, isDelivering);
+    if (obstacle === null && lateMs >= 0) {
+      this.#dueAt = now + INTERVAL_MS;
+      const delivery = await this.#ping(this.#stop.signal);
+      if (!delivery.isDelivered) {
+        this.#dueAt = now + Math.max(RETRY_MS, delivery.retryAfterMs ?? 0);
+      }
+      this.#log(delivery.isDelivered ? null : delivery.problem.message);
+    } else if (lateMs >= INTERVAL_MS) {
+      // Each start has an obstacle for a moment.
+      this.#log(obstacle);
+    }
+  }
+
+  close(): void {
+    this.#stop.abort();
+  }
+
+  #log(reason: string | null): void {
+    if (reason === this.#loggedReason || this.#stop.signal.aborted) {
+      return;
+    }
+    this.#loggedReason = reason;
+    if (reason === null) {
+      this.#logger.info('alert heartbeat resumed');
+    } else {
+      this.#logger.warn({ reason }, 'alert heartbeat stopped');
+    }
+  }
+}

@@ -1,0 +1,206 @@
+import { expect, test } from 'vitest';
+import { StoreError } from '#store/errors.ts';
+import { OUTAGE, PushWorld } from '#test/kit/monitoring/pushWorld.ts';
+import type { RuleAlerts } from '../alerts/ruleAlerts.ts';
+import { DELIVERED, type Receiver } from './receivers/receiver.ts';
+
+const FULL = new StoreError('disk_full', 'full');
+const ALERTMANAGER = { format: 'alertmanager', mustRepeat: true, repeatMs: 60_000 } as const;
+const LOSSES = { lost: 2, rejected: 0, invalid: 0, delayed: 0 };
+
+async function running(receiver: Partial<Receiver> = {}) {
+  const world = new PushWorld(receiver);
+  const server = world.start();
+  await world.run(4);
+  return { world, server };
+}
+
+const ruleWith = (count: number, latest: number): RuleAlerts => ({
+  alerts: [
+    { labels: { alertname: 'Rule', rule: 'r' }, annotations: {}, startsAt: 0, path: '', findings: { count, latest } },
+  ],
+  isKnown: () => true,
+});
+
+test('continues the alert of an incident that reopens, or is missing for a moment', async () => {
+  const { world } = await running();
+  world.set('a');
+  await world.run(2);
+  world.end('a');
+  await world.run(50);
+  world.set('a', { to: null });
+  await world.run(20);
+  world.report = { incidents: [] };
+  await world.run(50);
+  world.report = {};
+  await world.run(70);
+  expect(world.received).toMatchObject([{ endsAt: null }]);
+});
+
+test.each([
+  ['webhook', ['resolved a', 'resolved a']],
+  ['slack', ['resolved a']],
+] as const)('resolves nothing at a %s when an incident becomes urgent, but when it ends', async (format, ends) => {
+  const { world } = await running({ format });
+  world.set('a', { severity: 'warning' });
+  await world.run(2);
+  world.set('a', { severity: 'error' });
+  expect(await world.run(100)).toEqual(['firing a']);
+  world.end('a');
+  expect(await world.run(70)).toEqual(ends);
+});
+
+test('resolves neither of two merged incidents until their successor ends', async () => {
+  const { world } = await running();
+  world.set('a');
+  world.set('b');
+  await world.run(2);
+  world.report = { retired: new Map([['a', { incident: world.incidents.get('a')!, affected: [], successor: 'b' }]]) };
+  world.incidents.delete('a');
+  expect(await world.run(100)).toEqual([]);
+  world.end('b');
+  expect(await world.run(70)).toEqual(['resolved a', 'resolved b']);
+});
+
+test('gives Alertmanager a minute to notify of an incident that ended during its outage', async () => {
+  const { world } = await running(ALERTMANAGER);
+  world.respond = () => ({ ...OUTAGE, retryAfterMs: 100_000 });
+  world.set('a');
+  await world.run(2);
+  world.end('a');
+  world.respond = () => DELIVERED;
+  expect([await world.run(98), await world.run(60), await world.run(2)]).toEqual([[], ['firing a'], ['resolved a']]);
+});
+
+test.each([true, false])('delivers other alerts past one that always fails (retryable: %s)', async (isRetryable) => {
+  const { world } = await running({ batchSize: 5 });
+  world.respond = (alerts) =>
+    alerts.some(({ labels }) => labels['incident'] === 'b') ? { ...OUTAGE, isRetryable } : DELIVERED;
+  ['a', 'b', 'c'].forEach((id) => world.set(id));
+  expect((await world.run(30)).toSorted()).toEqual(['firing a', 'firing c']);
+  world.respond = () => DELIVERED;
+  expect(await world.run(60)).toEqual(['firing b']);
+});
+
+test('sends in batches, with the pause that the receiver needs', async () => {
+  const { world } = await running({ batchSize: 2, minPauseMs: 3000 });
+  ['a', 'b', 'c'].forEach((id) => world.set(id));
+  expect([await world.run(4), await world.run(2)]).toEqual([['firing a', 'firing b'], ['firing c']]);
+});
+
+test('notifies of further findings of a rule after a pause, but not of fewer ones or after a restart', async () => {
+  const { world, server } = await running();
+  world.rules = ruleWith(1, 10);
+  expect(await world.run(2)).toEqual(['firing Rule']);
+  world.rules = ruleWith(2, 20);
+  expect([await world.run(8), await world.run(2)]).toEqual([[], ['firing Rule']]);
+  world.kill(server);
+  world.start();
+  world.rules = { alerts: [], isKnown: () => false };
+  expect(await world.run(100)).toEqual([]);
+  world.rules = ruleWith(1, 20);
+  expect(await world.run(10)).toEqual([]);
+  world.rules = ruleWith(2, 20);
+  await world.run(2);
+  expect(world.received.map(({ labels }) => labels['notification'])).toEqual([undefined, '2', '3']);
+});
+
+test('says that its disk is full, sends what waits, and repeats neither after a kill', async () => {
+  const { world, server } = await running();
+  world.respond = () => OUTAGE;
+  world.set('a');
+  await world.run(2);
+  world.writeError = FULL;
+  world.respond = () => DELIVERED;
+  expect(await world.run(10)).toEqual(['firing a', 'firing FtlStoreFails']);
+  expect(world.received[1]?.annotations['summary']).toContain('the disk of the store is full');
+  world.kill(server);
+  world.writeError = null;
+  world.start();
+  expect(await world.run(100)).toEqual(['resolved FtlStoreFails']);
+});
+
+test('reports a store that is unreadable for 30 s, and resolves no incident meanwhile', async () => {
+  const { world } = await running();
+  world.set('a');
+  await world.run(2);
+  world.isReadable = false;
+  expect([await world.run(30), await world.run(100)]).toEqual([[], ['firing FtlStoreFails']]);
+});
+
+test('sends from a store that is read-only from the start, without an alert about that', async () => {
+  const world = new PushWorld();
+  world.set('a');
+  await world.run(2);
+  world.writeError = new StoreError('read_only', 'read-only');
+  world.start();
+  expect(await world.run(60)).toEqual(['firing a']);
+});
+
+test('tells what happened while it was stopped, but no history and no harmless restart of a node', async () => {
+  const { world, server } = await running();
+  await world.run(600);
+  world.set('imported', { from: world.time(400_000), to: world.time(300_000), transactions: LOSSES });
+  expect(await world.run(2)).toEqual([]);
+  await world.stop(server);
+  world.now += 3 * 86_400_000;
+  world.set('old', { from: world.time(2.1 * 86_400_000), to: world.time(2 * 86_400_000), transactions: LOSSES });
+  world.set('restart', { kind: 'node_down', from: world.time(900_000), to: world.time(880_000) });
+  world.set('missed', { kind: 'node_down', from: world.time(900_000), to: world.time(600_000) });
+  world.start();
+  expect(await world.run(400)).toEqual(['firing missed', 'resolved missed']);
+});
+
+test('lets one of two servers send, and the other take over after a kill', async () => {
+  const { world, server } = await running();
+  world.start();
+  world.set('a');
+  expect(await world.run(60)).toEqual(['firing a']);
+  world.kill(server);
+  world.end('a');
+  expect(await world.run(90)).toEqual(['resolved a']);
+});
+
+test('sends during a silence only the end of what was told, and after it what still fires', async () => {
+  const { world } = await running();
+  world.set('told');
+  await world.run(2);
+  const until = world.now + 100_000;
+  world.isSilenced = (_labels, at) => at < until;
+  world.end('told');
+  world.set('brief');
+  world.set('lasting');
+  expect(await world.run(90)).toEqual(['resolved told']);
+  world.end('brief');
+  expect(await world.run(100)).toEqual(['firing lasting']);
+});
+
+test('keeps a silenced alert from expiring in Alertmanager', async () => {
+  const { world } = await running(ALERTMANAGER);
+  world.set('a');
+  await world.run(2);
+  world.isSilenced = () => true;
+  expect(await world.run(60)).toEqual(['firing a']);
+});
+
+test.for<[string, Partial<PushWorld>]>([
+  ['the disk is full', { writeError: FULL }],
+  ['the store cannot be read', { isReadable: false }],
+  ['no collector runs', { report: { isLive: false } }],
+  ['FTL is behind', { report: { isBehind: true } }],
+  ['a check throws', { report: { failedChecks: new Map([['check', 'error']]) } }],
+  ['the receiver is down', { respond: () => OUTAGE }],
+  ['the receiver refuses an alert', { respond: () => ({ ...OUTAGE, isRetryable: false }) }],
+])('stops the heartbeat of both servers while %s', async ([, fault]) => {
+  const { world } = await running();
+  world.start();
+  await world.run(70);
+  expect(world.heartbeats).toBe(4);
+  Object.assign(world, fault);
+  world.set('a');
+  await world.run(130);
+  expect(world.heartbeats).toBe(4);
+  Object.assign(world, { writeError: null, isReadable: true, report: {}, respond: () => DELIVERED });
+  await world.run(70);
+  expect(world.heartbeats).toBeGreaterThan(5);
+});

@@ -1,0 +1,179 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pino } from 'pino';
+import { Registry } from 'prom-client';
+import { onTestFinished, vi } from 'vitest';
+import { BACKGROUND_CLOCK } from '#base/clock.ts';
+import type { Incident } from '#diagnosis/incidents/incident.ts';
+import { type GatedReport, NotificationGate } from '#server/monitoring/alerts/notificationGate.ts';
+import type { RuleAlerts } from '#server/monitoring/alerts/ruleAlerts.ts';
+import { MonitoringError } from '#server/monitoring/monitoringError.ts';
+import { AlertPush } from '#server/monitoring/push/alertPush.ts';
+import type { IsSilenced } from '#server/monitoring/push/outbox.ts';
+import {
+  DELIVERED,
+  type Delivery,
+  type PushedAlert,
+  type Receiver,
+  type Undelivered,
+} from '#server/monitoring/push/receivers/receiver.ts';
+import { StoreError } from '#store/errors.ts';
+import { reportOf, sampleIncident } from '../server/sampleIncident.ts';
+
+const LOOK_MS = 2000;
+const LOGGER = pino({ level: 'silent' });
+
+export const OUTAGE: Undelivered = {
+  isDelivered: false,
+  problem: new MonitoringError('unreachable', 'down'),
+  isRetryable: true,
+  retryAfterMs: null,
+};
+
+export const statusOf = ({ endsAt }: PushedAlert): string => (endsAt === null ? 'firing' : 'resolved');
+
+interface Server {
+  readonly push: AlertPush;
+  readonly killed: PromiseWithResolvers<void>;
+}
+
+/** Servers that share a store and a receiver, on a virtual clock. */
+export class PushWorld {
+  now = Date.parse('2026-11-21T00:00:00Z');
+  readonly incidents = new Map<string, Incident>();
+  readonly servers = new Set<Server>();
+  readonly received: PushedAlert[] = [];
+  heartbeats = 0;
+  /** Overrides fields of the report. */
+  report: Partial<GatedReport> = {};
+  rules: RuleAlerts = { alerts: [], isKnown: () => true };
+  /** While writes fail, the incidents stay as they were. */
+  writeError: StoreError | null = null;
+  isReadable = true;
+  isSilenced: IsSilenced = () => false;
+  respond: (alerts: readonly PushedAlert[]) => Delivery = () => DELIVERED;
+  /** Whether the server dies after a write, or after the receiver has accepted these alerts. */
+  dies: (unnoted: readonly PushedAlert[]) => boolean = () => false;
+  readonly #checkpoints = new Map<string, string>();
+  readonly #receiver: Partial<Receiver>;
+  readonly #folder = mkdtempSync(join(tmpdir(), 'ftl-outbox-'));
+  #collected = reportOf([]);
+
+  constructor(receiver: Partial<Receiver> = {}) {
+    this.#receiver = receiver;
+    // A timeout would revive a dead server.
+    const timers = vi.spyOn(BACKGROUND_CLOCK, 'after').mockReturnValue({ cancel() {} });
+    onTestFinished(() => {
+      timers.mockRestore();
+      rmSync(this.#folder, { recursive: true });
+    });
+  }
+
+  time(agoMs = 0): string {
+    return new Date(this.now - agoMs).toISOString();
+  }
+
+  /** Opens or changes an incident. By default, it notifies at once. */
+  set(id: string, changes: Partial<Incident> = {}): void {
+    const before = this.incidents.get(id) ?? sampleIncident({ id, kind: 'disk_full', from: this.time() });
+    this.incidents.set(id, { ...before, ...changes });
+  }
+
+  end(id: string): void {
+    this.set(id, { to: this.time() });
+  }
+
+  start(): Server {
+    const gate = new NotificationGate();
+    /** A dead server gets no further. */
+    const step = async (unnoted?: readonly PushedAlert[]): Promise<void> => {
+      if (!this.servers.has(server) || (unnoted !== undefined && this.dies(unnoted))) {
+        this.kill(server);
+        await new Promise(() => {});
+      }
+    };
+    const read = async <T>(value: () => T): Promise<T> => {
+      if (!this.isReadable) {
+        throw new StoreError('io', 'unreadable');
+      }
+      return value();
+    };
+    const receiver: Receiver = {
+      key: 'receiver',
+      address: 'http://127.0.0.1',
+      format: 'webhook',
+      mustRepeat: false,
+      repeatMs: null,
+      batchSize: 1,
+      minPauseMs: 0,
+      accepts: () => true,
+      send: async (alerts) => {
+        await step();
+        const delivery = this.respond(alerts);
+        if (delivery.isDelivered) {
+          this.received.push(...alerts);
+          await step(alerts);
+        }
+        return delivery;
+      },
+      ...this.#receiver,
+    };
+    const push = new AlertPush(
+      { urls: [], format: 'webhook', network: null, pageUrl: '', reserveFolder: this.#folder },
+      {
+        incidents: () => read(() => ({ ...gate.apply(this.#collected, null, this.now), ...this.report })),
+        ruleAlerts: () => this.rules,
+        store: {
+          checkpoints: () => read(() => new Map(this.#checkpoints)),
+          append: async (_records, checkpoints) => {
+            await step();
+            if (this.writeError !== null) {
+              throw this.writeError;
+            }
+            checkpoints?.forEach((value, key) => this.#checkpoints.set(key, value));
+            await step([]);
+            return { added: 0, known: 0 };
+          },
+        },
+        isSilenced: (labels, at) => this.isSilenced(labels, at),
+        receivers: [receiver],
+        ping: async () => {
+          this.heartbeats++;
+          return DELIVERED;
+        },
+        logger: LOGGER,
+        registry: new Registry(),
+        now: () => this.now,
+      },
+    );
+    const server: Server = { push, killed: Promise.withResolvers() };
+    this.servers.add(server);
+    return server;
+  }
+
+  kill(server: Server): void {
+    this.servers.delete(server);
+    server.killed.resolve();
+  }
+
+  async stop(server: Server): Promise<void> {
+    await Promise.race([server.push.close(), server.killed.promise]);
+    this.kill(server);
+  }
+
+  /** Returns what the receiver accepts meanwhile, such as `firing ID`. */
+  async run(seconds: number): Promise<string[]> {
+    const before = this.received.length;
+    for (const until = this.now + seconds * 1000; this.now < until; ) {
+      this.now += LOOK_MS;
+      if (this.writeError === null) {
+        this.#collected = { ...reportOf([...this.incidents.values()]), at: this.time() };
+      }
+      await Promise.all([...this.servers].map(({ push, killed }) => Promise.race([push.look(), killed.promise])));
+    }
+    return this.received
+      .slice(before)
+      .map((alert) => `${statusOf(alert)} ${alert.labels['incident'] ?? alert.labels['alertname']}`);
+  }
+}
