@@ -156,7 +156,7 @@ export async function startNetwork(
       networkWarnings: warnings,
       monitoring: { ...monitoringOptions(options, logger, name), succession: recreation },
       rules: options.rules === '' ? [] : readRuleFile(options.rules),
-      evidence: evidenceExport(options, logger),
+      evidence: evidenceExport(options, logger, store),
       rawLogs: keepsLines(options) ? { path: linesPath(options), ignoresMasks: options.rawLogs === 'on' } : undefined,
       metricsRegistry: registry,
     }),

@@ -14,7 +14,7 @@ const CACHED = 8;
 
 /** Files with one block each, as `peer channel fetch` writes them, and ledger files, in folders or by name. */
 export class BlockFolder implements BlockProvider {
-  readonly #patterns: readonly string[];
+  readonly #list: () => Promise<readonly string[]>;
   /** Files that were not read yet. */
   #unread: Set<string> | null = null;
   /** The places of the blocks in the files that were read. Blocks in ledger files have an offset. */
@@ -23,9 +23,10 @@ export class BlockFolder implements BlockProvider {
   /** Searches run one after the other. Otherwise one misses the block that another is just reading. */
   #lastSearch: Promise<unknown> = Promise.resolve();
 
-  /** @param patterns files, folders and globs */
-  constructor(patterns: readonly string[]) {
-    this.#patterns = patterns;
+  /** @param files files, folders and globs, or a function that lists the files when the first block is needed */
+  constructor(files: readonly string[] | (() => Promise<readonly string[]>)) {
+    this.#list =
+      typeof files === 'function' ? files : async () => withoutNodeData(await listFiles(files, { recursive: true }));
   }
 
   async block(channel: string, number: number): Promise<BlockView | null> {
@@ -36,7 +37,7 @@ export class BlockFolder implements BlockProvider {
 
   async #find(channel: string, number: number): Promise<BlockView | null> {
     const key = keyOf(channel, number);
-    this.#unread ??= new Set(withoutNodeData(await listFiles(this.#patterns, { recursive: true })));
+    this.#unread ??= new Set(await this.#list());
     if (!this.#places.has(key)) {
       // Most tools write the number into the name. Otherwise, all files must be read.
       const name = new RegExp(`(?<!\\d)0*${number}(?!\\d)`);

@@ -7,12 +7,15 @@ import { BlockStoreError } from '#fabric/blockFiles/blockStoreError.ts';
 import { openGoLedger } from '#fabric/blockFiles/goLedger.ts';
 import { BlockFolder } from './blockFolder.ts';
 import { DeliveredBlocks } from './deliveredBlocks.ts';
+import { ImportedBlocks, type ImportingStore } from './importedBlocks.ts';
 import { LedgerBlocks } from './ledgerBlocks.ts';
 
 export interface BlockPlaces {
   /** Files and folders with one block per file, and ledger folders of peers and orderers. */
   readonly paths: readonly string[];
   readonly deliver: readonly DeliverTarget[];
+  /** The files that were imported into it are searched last. */
+  readonly store?: ImportingStore | undefined;
   /** A node that cannot deliver blocks, or a ledger whose blocks are in object storage. */
   readonly onFailure: (error: unknown) => void;
 }
@@ -24,6 +27,7 @@ export interface BlockPlaces {
 export async function openBlockSources({
   paths,
   deliver,
+  store,
   onFailure,
 }: BlockPlaces): Promise<BlockProvider & AsyncDisposable> {
   const ledgers: LedgerBlocks[] = [];
@@ -45,12 +49,13 @@ export async function openBlockSources({
     (one, other) => Number(one.service === 'orderer') - Number(other.service === 'orderer'),
   );
   const delivered = new DeliveredBlocks(peersFirst, onFailure);
+  const imported = store === undefined ? [] : [new ImportedBlocks(store, onFailure)];
   return {
-    ...firstOf([...ledgers, new BlockFolder(others), delivered]),
+    ...firstOf([...ledgers, new BlockFolder(others), delivered, ...imported]),
     async [Symbol.asyncDispose]() {
       delivered[Symbol.dispose]();
-      for (const ledger of ledgers) {
-        await ledger[Symbol.asyncDispose]();
+      for (const source of [...ledgers, ...imported]) {
+        await source[Symbol.asyncDispose]();
       }
     },
   };

@@ -10,21 +10,24 @@ import type { UserStore } from '#store/traceStore.ts';
 import { isLimited } from '#trace/reader.ts';
 import { blockTargets } from '../collecting/collectorOptions.ts';
 import { FTL_VERSION } from '../version.ts';
+import type { ImportingStore } from './importedBlocks.ts';
 
 /** All records must be read to find those that prove others. In a larger store, this takes too long for a request. */
 const MAX_RECORDS = 3_000_000;
 const MAX_HEADERS = 10_000;
 
-/** Exports evidence for the server, with the blocks that the collector also reads. @throws ConfigError */
+/** Exports evidence for the server, with the blocks that the collector also reads, and those that were imported. @throws ConfigError */
 export function evidenceExport(
   options: Pick<CollectorSettings, 'blocks' | 'deliver'> & ProfileOptions & EvidenceSettings & StorePlace,
   logger: Logger,
+  wholeStore?: ImportingStore,
 ): EvidenceExport {
   const hsm = readEvidenceHsm(options);
   // Modules are loaded on demand, because most servers never export anything.
   const openBlocks = async (): Promise<BlockProvider & AsyncDisposable> =>
     (await import('./blockSources.ts')).openBlockSources({
       paths: options.blocks.filter((path) => existsSync(path) || isPattern(path)),
+      store: wholeStore,
       deliver: await blockTargets(options),
       onFailure: (error) => logger.warn({ err: error }, 'failed to get blocks for an evidence file'),
     });

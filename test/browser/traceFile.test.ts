@@ -1,7 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Download, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { verifyEvidence } from '#evidence/verify/verifyEvidence.ts';
 import { spawnServing } from '#test/kit/processes/servingFtl.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
@@ -20,7 +21,10 @@ let page: Page;
 let txId: string;
 
 beforeAll(async () => {
-  [ftl, browser] = await Promise.all([startFtl({ imports: [RECORDING] }), launchChromium()]);
+  // Deleted after the import, so that evidence files lack their blocks.
+  using copy = temporaryFolder();
+  cpSync(RECORDING, copy.path, { recursive: true });
+  [ftl, browser] = await Promise.all([startFtl({ imports: [copy.path] }), launchChromium()]);
   const answer = await fetch(at('/api/v1/traces?code=VALID&chaincode=basic&limit=1'));
   txId = ((await answer.json()) as { items: { txId: string }[] }).items[0]?.txId ?? '';
 });

@@ -1,4 +1,6 @@
+import { resolve } from 'node:path';
 import { Command } from 'commander';
+import { importedPathMarks } from '#trace/checkpoints/importedPaths.ts';
 import { codeOf } from '#collector/errors.ts';
 import { addOptions, CONTENTS_OPTIONS, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { linesOfReports } from '../fileReports.ts';
@@ -74,6 +76,9 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
           logLevel: options.logLevel,
           quiet: command.opts().quiet === true,
         });
+        if (result.blocks > 0) {
+          await store.append([], importedPathMarks(files.map((file) => resolve(file))));
+        }
         for (const mask of result.unmatchedMasks) {
           process.stderr.write(
             `Warning: the mask "${terminalText(mask)}" matched no field. If it is misspelt, the field is stored in clear text: correct the mask and repeat the import.\n`,

@@ -58,6 +58,7 @@ export async function exportToFile(txId: string | undefined, flags: ExportFlags,
     const bar = await progressBar<{ phase: string }>(flags.quiet === true, '{phase} {value} of {total}');
     await using blocks = await openBlockSources({
       paths: options.blocks,
+      store,
       deliver: await blockTargets(options),
       onFailure: (error) => void process.stderr.write(`${terminalText((error as Error).message)}\n`),
     });
