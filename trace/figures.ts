@@ -27,7 +27,7 @@ const definitionOf = (name: CountName): { readonly states: readonly TxState[]; r
 export const countOf = (name: CountName, states: StateCounts): number =>
   definitionOf(name).states.reduce((sum, state) => sum + (states[state] ?? 0), 0);
 
-/** Filters of the search language, such as `{ org, channel, since, until }`. Those without a value are left out. */
+/** Filters of the search language, such as `{ org, channel, since, until }`; `-org` excludes. Those without a value are left out. */
 export type Scope = Readonly<Record<string, string | readonly string[] | null | undefined>>;
 
 /** The search that lists exactly what a count counts. */
@@ -59,6 +59,18 @@ export function failedShare(states: StateCounts): string {
   const submitted = countOf('submitted', states);
   return countOf('open', states) === submitted ? '–' : formatShare(countOf('failed', states), submitted);
 }
+
+export const STAGES = ['endorse', 'order', 'deliver', 'commit'] as const;
+export type StageName = (typeof STAGES)[number];
+
+/** The microseconds of a duration that no known stage covers: pauses of the client, and stages whose records are missing. */
+export const unassignedUs = (totalUs: number | null, usOf: (stage: StageName) => number | null): number | null =>
+  totalUs === null
+    ? null
+    : Math.max(
+        0,
+        STAGES.reduce((rest, stage) => rest - (usOf(stage) ?? 0), totalUs),
+      );
 
 /** @param channelHeight the greatest height that is known now, also if an older one has decided that the node is behind */
 export const blocksBehind = (height: number, channelHeight: number): number => Math.max(0, channelHeight - height);

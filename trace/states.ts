@@ -17,14 +17,6 @@ export const FAILED_STATES = ['invalid', 'rejected', 'lost'] as const satisfies 
 
 export const isFailed = (state: TxState): boolean => (FAILED_STATES as readonly TxState[]).includes(state);
 
-/** The number of failed transactions among counts by state. */
-export const countFailed = (states: Readonly<Partial<Record<TxState, number>>>): number =>
-  FAILED_STATES.reduce((sum, state) => sum + (states[state] ?? 0), 0);
-
-/** The number of transactions without queries, to which the share of failures refers. */
-export const countSubmitted = (states: Readonly<Partial<Record<TxState, number>>>): number =>
-  TX_STATES.reduce((sum, state) => sum + (state === 'query' ? 0 : (states[state] ?? 0)), 0);
-
 /** Derives the state from the validation code, for summaries that older versions wrote without a state. */
 export function stateByCode(code: string | null): TxState {
   if (code === null) {

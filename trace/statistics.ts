@@ -77,7 +77,7 @@ export interface GroupFigures {
   readonly count: number;
   /** Without queries. */
   readonly submitted: number;
-  /** Invalid or rejected transactions. */
+  /** Invalid, rejected or lost. */
   readonly failed: number;
   readonly states: StateCounts;
   readonly latency: Statistics['latency'];

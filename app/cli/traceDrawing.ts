@@ -1,4 +1,5 @@
 import { styleText } from 'node:util';
+import { unassignedUs } from '#trace/figures.ts';
 import type { IncidentOfTraceJson } from '#server/incidents/describeIncident.ts';
 import { formatDuration } from '#base/duration.ts';
 import { excerptOf } from '#base/excerpt.ts';
@@ -6,7 +7,7 @@ import type { Identity } from '#trace/record/identity.ts';
 import { NODE_EVENTS } from '#trace/record/nodeEvents.ts';
 import type { ForwardReason } from '#trace/record/record.ts';
 import type { TxState } from '#trace/states.ts';
-import type { Edge, Stages, Trace } from '#trace/trace.ts';
+import type { Edge, Trace } from '#trace/trace.ts';
 import { STAGE_NAMES } from '#trace/trace.ts';
 import { bftLines } from './bftDrawing.ts';
 import { queryLines } from './queryDrawing.ts';
@@ -65,7 +66,7 @@ export function drawTrace(
     '',
     ...edgeLines(trace, names, options, paint),
     '',
-    ...stageLines(trace.stages, paint),
+    ...stageLines(trace, paint),
     ...bftLines(trace.bft, names),
     '',
     ...leaderLines(trace, names),
@@ -225,12 +226,16 @@ function bar(edge: Edge, start: number | null, end: number | null, width: number
   return '·'.repeat(first) + '▮'.repeat(last - first + 1) + '·'.repeat(width - last - 1);
 }
 
-function stageLines(stages: Stages, paint: Paint): string[] {
+function stageLines({ stages, durationUs: totalUs }: Trace, paint: Paint): string[] {
   const shown = STAGE_NAMES.map((name) => {
     const { durationUs } = stages[name];
     return `${name} ${durationUs === null ? paint('dim', 'unknown') : paint('bold', formatDuration(durationUs))}`;
   });
-  return [`stages     ${shown.join('  ▸  ')}`];
+  const rest = unassignedUs(totalUs, (name) => stages[name].durationUs);
+  return [
+    `stages     ${shown.join('  ▸  ')}`,
+    ...(rest ? [`           ${formatDuration(rest)} outside known stages`] : []),
+  ];
 }
 
 function leaderLines({ leaderChanges = [] }: Trace, names: ReadonlyMap<string, string>): string[] {

@@ -1,3 +1,4 @@
+import { wholePercent } from '#trace/figures.ts';
 import { mspIdOf, starterOf } from '#trace/organizationOf.ts';
 import { wordsWithoutNumbers } from '#trace/record/nodeEvents.ts';
 import { paragraph } from '#trace/texts/templates.ts';
@@ -27,7 +28,7 @@ function extentOf(harm: Harm): (Text | null)[] {
   const place = placeText(harm);
   if (effect !== 'slow' && effect !== 'waiting') {
     const usual = Math.round((100 * (normal.outcomes.get(outcome) ?? 0)) / normal.calls);
-    const values = { share: Math.round(100 * share), place };
+    const values = { share: wholePercent(share), place };
     return [
       // If the very first calls failed, the time before is no measure.
       usual < values.share ? HARM.failed({ ...values, usual }) : HARM.failedWithoutNormal(values),

@@ -1,3 +1,4 @@
+import { blocksBehind } from '#trace/figures.ts';
 import { USUAL_COMMIT_TIME_US } from '#trace/commitTime.ts';
 import type { BlockSummary } from '#trace/block.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
@@ -82,7 +83,10 @@ class ChannelLedgers {
       const { id, lastBlock } = one;
       const match = matches.get(id);
       const standing = await this.#progress(one, known[0]!.lastBlock);
-      const progress = { ...standing, blocksBehind: standing.progress === 'behind' ? this.#height - 1 - lastBlock : 0 };
+      const progress = {
+        ...standing,
+        blocksBehind: standing.progress === 'behind' ? blocksBehind(lastBlock + 1, this.#height) : 0,
+      };
       if (match === undefined && conflicting.has(id)) {
         peers.push({ id, lastBlock, ledger: 'different', reason: null, ...progress });
       } else if (match === undefined) {

@@ -34,7 +34,7 @@ export const ACTIVITY_EXAMPLE: z.output<typeof Activity> = {
   ...one,
   withoutKeys: 0,
   bucketMs: 1000,
-  buckets: [{ at: '2026-11-21T00:20:43.000Z', transactions: 1, failed: 0 }],
+  buckets: [{ at: '2026-11-21T00:20:43.000Z', transactions: 1, valid: 1, failed: 0 }],
   functions: { items: [{ chaincode: 'basic', function: 'DeleteAsset', isHidden: false, ...one }], total: 1 },
   keys: {
     items: [{ channel: 'mychannel', namespace: 'basic', key: 'asset1', reads: 1, writes: 0, deletions: 1 }],

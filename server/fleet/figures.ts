@@ -1,4 +1,4 @@
-import { countFailed, countSubmitted } from '#trace/states.ts';
+import { countOf } from '#trace/figures.ts';
 import { compareLedgers } from '#diagnosis/ledgers/compareLedgers.ts';
 import type { LedgerComparison } from '#diagnosis/ledgers/ledgerComparison.ts';
 import type { UserStore } from '#store/traceStore.ts';
@@ -82,8 +82,8 @@ export async function readFigures(
     },
     ...(status.completeness && { completeness: status.completeness }),
     transactions: Object.values(states).reduce((sum, count) => sum + count, 0),
-    submitted: countSubmitted(states),
-    failed: countFailed(states),
+    submitted: countOf('submitted', states),
+    failed: countOf('failed', states),
     unknown: states.unknown ?? 0,
     newestAt,
     ledgers: gravest(ledgers),

@@ -73,6 +73,8 @@ export const RuleList = z.object({
 });
 
 export const RuleListQuery = z.strictObject({
+  txId: z.string().min(1).max(256).describe('Only findings with the transaction that has this whole ID').optional(),
+  channel: z.string().min(1).max(249).describe('With `txId`, its channel').optional(),
   from: Iso.describe('Only findings that were raised at this time or later').optional(),
   to: Iso.describe('Only findings that were raised before this time').optional(),
   organization: z
@@ -97,11 +99,19 @@ export const NewRule = RuleDefinition.extend({
 export const RuleRemoval = z.strictObject({ id: z.string().max(64), by: By });
 
 /** Returns whether a query selects a finding. */
-export function selectedBy({ from, to, organization }: z.infer<typeof RuleListQuery>): (finding: Finding) => boolean {
+export function selectedBy({
+  from,
+  to,
+  organization,
+  txId,
+  channel,
+}: z.infer<typeof RuleListQuery>): (finding: Finding) => boolean {
   const [start, end] = [from ? Date.parse(from) : -Infinity, to ? Date.parse(to) : Infinity];
   return ({ raised, matches }) =>
     raised / 1000 >= start &&
     raised / 1000 < end &&
+    (txId === undefined ||
+      matches.some((match) => match.txId === txId && match.channel === (channel ?? match.channel))) &&
     (organization === undefined || matches.some((match) => match.organization === organization));
 }
 

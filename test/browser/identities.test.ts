@@ -112,12 +112,12 @@ test('marks the slow peer and shows its commit delay', async () => {
   await page.locator('.speeds .own .slow', { hasText: '430 ms' }).waitFor();
 });
 
-test('links from an organisation to its transactions that went wrong', async () => {
+test('links from an organisation to its transactions that failed', async () => {
   await page.goto(new URL('/organizations', ftl.url).href);
   const started = page.locator('[data-organization="Org1MSP"] td:nth-child(4) a');
   const count = Number(await started.textContent());
   expect(count).toBeGreaterThan(0);
   await started.click();
-  await page.waitForURL((url) => url.searchParams.get('q') === 'org:Org1MSP is:wrong');
+  await page.waitForURL((url) => url.searchParams.get('q') === 'state:failed org:Org1MSP');
   expect(opened.complaints).toEqual([]);
 });

@@ -31,7 +31,9 @@ export const ActivitySums = Counts.extend({
   lastAt: z.string().nullable(),
   withoutKeys: z.int().describe('Valid transactions whose keys are unknown, hidden or incomplete'),
   bucketMs: z.int(),
-  buckets: z.array(Counts.extend({ at: z.string() })).describe('Only those with a transaction, the oldest first'),
+  buckets: z
+    .array(Counts.extend({ at: z.string(), valid: z.int() }))
+    .describe('Only those with a transaction, the oldest first'),
   functions: ranking(
     Counted.extend({ chaincode: z.string().nullable(), function: z.string().nullable(), isHidden: z.boolean() }),
   ),
@@ -69,7 +71,7 @@ export function ranked<T>(all: readonly T[], weight: (item: T) => number, length
 
 /** Adds up transactions that have a start time. */
 export class ActivityCounter {
-  readonly #starts: { readonly at: number; readonly failed: number }[] = [];
+  readonly #starts: { readonly at: number; readonly failed: number; readonly isValid: boolean }[] = [];
   readonly #all = new Groups<object>();
   readonly #functions = new Groups<{ chaincode: string | null; function: string | null; isHidden: boolean }>();
   readonly #clients = new Groups<{ identity: string }>();
@@ -81,7 +83,7 @@ export class ActivityCounter {
   add(summary: TraceSummary, keys: KeySet | null): void {
     const { chaincode, state, code, hidden } = summary;
     const [at, failed, identity] = [summary.startedAt!, isFailed(state) ? 1 : 0, clientOf(summary)];
-    this.#starts.push({ at: Date.parse(at), failed });
+    this.#starts.push({ at: Date.parse(at), failed, isValid: state === 'valid' });
     this.#all.add({}, at, failed);
     const isHidden = hidden?.includes('function') === true;
     this.#functions.add({ chaincode, function: summary.function, isHidden }, at, failed);
@@ -123,6 +125,7 @@ export class ActivityCounter {
       .map(([at, starts]) => ({
         at: new Date(at).toISOString(),
         transactions: starts.length,
+        valid: starts.filter(({ isValid }) => isValid).length,
         failed: starts.reduce((sum, start) => sum + start.failed, 0),
       }));
     return {

@@ -146,7 +146,7 @@ describe('built-in alerts', () => {
     expect(await lookAt(2.9)).toEqual([]);
     const firing = await lookAt(3);
     expect(firing.map(({ node, channel, summary, severity }) => [node, channel, summary, severity])).toEqual([
-      ['behind', 'a', 'behind is 22 blocks behind on a', 'warning'],
+      ['behind', 'a', 'behind is 42 blocks behind on a', 'warning'],
       ['behind', 'b', 'behind is 1 block behind on b', 'warning'],
     ]);
     // From when on it was so, though nobody had asked.

@@ -1,3 +1,4 @@
+import { blocksBehind } from '#trace/figures.ts';
 import { english, render } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -153,16 +154,23 @@ export class OwnAlerts implements AlertSource {
 
   *#behind(scraped: readonly Scraped[], now: number): Generator<Condition> {
     const minuteAgo = heightsMinuteAgo(scraped, now);
+    const latest = Map.groupBy(
+      scraped.flatMap((one) => lastHeights(one, now)),
+      ({ channel }) => channel,
+    );
     for (const one of scraped) {
       const { node, msp, kind } = one.target;
       if (kind !== 'peer') {
         continue;
       }
       for (const { channel, height } of lastHeights(one, now)) {
-        const blocks = (minuteAgo.get(channel) ?? 0) - height;
-        if (blocks <= 0) {
+        if (height >= (minuteAgo.get(channel) ?? 0)) {
           continue;
         }
+        const blocks = blocksBehind(
+          height,
+          Math.max(minuteAgo.get(channel)!, ...latest.get(channel)!.map((known) => known.height)),
+        );
         yield {
           labels: { alertname: 'FtlPeerBehind', severity: 'warning', node, msp, channel },
           summary: blocks === 1 ? TEXTS.behindByOne({ node, channel }) : TEXTS.behind({ node, blocks, channel }),

@@ -73,6 +73,12 @@ describe('a gauge', () => {
 describe('a rate', () => {
   const rate = panel('rate');
 
+  it('ends three scrape intervals after the last response of a node', () => {
+    const kept = history(rate);
+    [0, 1].forEach((index) => kept.add(at(index), [sample(10 * index)]));
+    expect(values(rate, kept, 1, 5)).toEqual([['', [2, 2, 2, null, null]]]);
+  });
+
   it('computes the increase of a counter per second over a minute', () => {
     const kept = history(rate);
     for (let index = 0; index <= 24; index++) {
@@ -99,8 +105,8 @@ describe('a rate', () => {
     kept.add(at(6), [sample(60)]);
     expect(values(rate, kept, 0, 20)[0]?.[1]).toEqual([
       ...Array.from({ length: 6 }, () => null),
-      ...Array.from({ length: 7 }, () => 2),
-      ...Array.from({ length: 8 }, () => null),
+      ...Array.from({ length: 3 }, () => 2),
+      ...Array.from({ length: 12 }, () => null),
     ]);
   });
 

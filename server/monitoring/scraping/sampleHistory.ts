@@ -212,7 +212,8 @@ export class SampleHistory {
     at: number,
     stepMs: number,
   ): { readonly by: number; readonly perSecond: number } | null {
-    if (ring === undefined) {
+    // The window of a node that has stopped responding still holds its last scrapes.
+    if (ring === undefined || this.#gauge(ring, at, stepMs) === null) {
       return null;
     }
     const begin = at - Math.max(WINDOW_S * 1000, stepMs);

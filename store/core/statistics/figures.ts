@@ -1,8 +1,9 @@
+import { countOf } from '#trace/figures.ts';
 import { isOfBlock } from '#trace/assemble/edgeOutcome.ts';
 import { formatTime } from '#base/timestamps.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import { isOwn } from '#trace/search/view.ts';
-import { countFailed, countSubmitted, type TxState } from '#trace/states.ts';
+import { type TxState } from '#trace/states.ts';
 import {
   type FindingFigures,
   type FunctionFigures,
@@ -93,7 +94,7 @@ function groupsOf<Names extends object>({ counts, durations }: Loaded, groupOf: 
   const origins = Map.groupBy(counts.origins.rows.keys(), keyOf);
   return largest(sizesOf(groups)).map(([key, count]) => {
     const states = recordOf(groups.row(key));
-    const figures = { count, submitted: countSubmitted(states), failed: countFailed(states), states };
+    const figures = { count, submitted: countOf('submitted', states), failed: countOf('failed', states), states };
     return Object.assign(JSON.parse(key) as Names, figures, { latency: latencyOf(durations, origins.get(key)) });
   });
 }

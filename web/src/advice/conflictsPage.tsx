@@ -1,5 +1,6 @@
 import { Table, type TableColumnsType } from 'antd';
 import { Link, useSearchParams } from 'react-router';
+import { Figure } from '../shared/parts/figure.tsx';
 import { keyLabel } from '../../../trace/keys/keyParts.ts';
 import type { Conflicts } from '../shared/api/types.ts';
 import { formatCount, formatShare } from '../shared/model/countWords.ts';
@@ -7,7 +8,7 @@ import { keysPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
 import { NothingYet } from '../shared/parts/states.tsx';
 import type { PageRange } from '../shared/range/pageRange.ts';
-import { searchFor } from '../shared/range/searchFor.ts';
+import { searchIn } from '../shared/range/searchFor.ts';
 import { AnalysisPage } from './analysisPage.tsx';
 import { conflictTexts } from './conflictTexts.ts';
 import { calledWords, Example, HotKey } from './names.tsx';
@@ -108,7 +109,9 @@ function Answer({ conflicts, range }: Props) {
               )}
       </h2>
       <p>
-        <Link to={searchFor(range, codes)}>{text('total', { count: total, shown: formatCount(total) })}</Link>{' '}
+        <Figure count={total} search={searchIn(range, codes)}>
+          {text('total', { count: total, shown: formatCount(total) })}
+        </Figure>{' '}
         {text('meaning')} {total > analysed && <b>{text('newest', { all })}</b>}
       </p>
       {sameBlock + earlierBlock > 0 && (

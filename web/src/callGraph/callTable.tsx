@@ -1,8 +1,9 @@
 import { Button } from 'antd';
 import { useState } from 'react';
+import { formatShare } from '#trace/figures.ts';
 import { formatDuration } from '../shared/model/time.ts';
-import { type Call, errorShare, errorTone, type Participant } from './model/calls.ts';
-import { formatShare, kindWord, pointWords } from './model/callWords.ts';
+import { type Call, errorTone, type Participant } from './model/calls.ts';
+import { kindWord, pointWords } from './model/callWords.ts';
 import { networkTexts } from './texts.ts';
 import { Who } from './who.tsx';
 
@@ -86,7 +87,7 @@ function Errors({ call }: { readonly call: Call }) {
   }
   return (
     <span className={errorTone(call) === 'many' ? 'bad-text' : 'warn-text'}>
-      {networkTexts.text('errorsShare', { errors: call.errors, share: formatShare(errorShare(call)) })}
+      {networkTexts.text('errorsShare', { errors: call.errors, share: formatShare(call.errors, call.count) })}
     </span>
   );
 }

@@ -1,9 +1,10 @@
+import { formatShare } from '#trace/figures.ts';
 import type { HealthNow } from '../shared/api/monitoring.ts';
 import { organisation } from '../shared/model/names.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { NodeHealthWords } from '../shared/parts/nodeHealthWords.tsx';
-import { type Call, errorShare, type Participant } from './model/calls.ts';
-import { formatShare, kindWord, pointWords } from './model/callWords.ts';
+import { type Call, errorTone, type Participant } from './model/calls.ts';
+import { kindWord, pointWords } from './model/callWords.ts';
 import { type Leading, leadingLines } from './model/leading.ts';
 import type { Way } from './model/networkPicture.ts';
 import { networkTexts } from './texts.ts';
@@ -43,10 +44,10 @@ export function CallFacts({ call, line, names }: CallFactsProps) {
       {call !== null && (
         <>
           <dt>{text('errors')}</dt>
-          <dd className={call.errors === 0 ? '' : 'bad-text'}>
+          <dd className={{ none: '', few: 'warn-text', many: 'bad-text' }[errorTone(call)]}>
             {call.errors === 0
               ? text('none')
-              : text('errorsWithShare', { errors: call.errors, share: formatShare(errorShare(call)) })}
+              : text('errorsWithShare', { errors: call.errors, share: formatShare(call.errors, call.count) })}
           </dd>
           <dt>{text('median')}</dt>
           <dd>{call.medianUs === null ? text('unknown') : formatDuration(call.medianUs)}</dd>

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { formatShare } from '#trace/figures.ts';
 import type { HealthNow } from '../shared/api/monitoring.ts';
 import { GraphCanvas, type Hovered } from '../shared/graph/graphCanvas.tsx';
 import { healthState } from '../shared/graph/graphElements.ts';
@@ -7,8 +8,8 @@ import { healthLook } from '../shared/model/health.ts';
 import { modelTexts } from '../shared/model/texts.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { PALETTES, useDark } from '../shared/theme.ts';
-import { type Call, errorShare, type Participant } from './model/calls.ts';
-import { formatShare, kindWord } from './model/callWords.ts';
+import { type Call, type Participant } from './model/calls.ts';
+import { kindWord } from './model/callWords.ts';
 import { foldName } from './model/folding.ts';
 import type { Leading } from './model/leading.ts';
 import { countsText, type NetworkPicture, networkLooks } from './model/networkPicture.ts';
@@ -157,7 +158,7 @@ function callWords(
     to: names.get(to) ?? to,
     number: count,
     kind: kindWord(kind),
-    errors: errors === 0 ? '' : text('spokenErrors', { share: formatShare(errorShare({ count, errors })) }),
+    errors: errors === 0 ? '' : text('spokenErrors', { share: formatShare(errors, count) }),
     median: medianUs === null ? '' : text('spokenMedian', { duration: formatDuration(medianUs) }),
   });
 }

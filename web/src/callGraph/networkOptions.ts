@@ -101,7 +101,7 @@ function edgeData({ way, route }: PictureLine, look: LineLook, palette: Palette)
   const style = {
     ...routeStyle(route, palette),
     stroke: colour,
-    strokeOpacity: look.quiet || (way.isPair === true && look.tone === 'none') ? 0.55 : 0.9,
+    strokeOpacity: look.quiet ? 0.55 : 1,
     lineWidth: look.width,
     lineDash: look.quiet ? [2, 5] : way.gossip ? [9, 5] : 0,
     lineCap: 'butt',

@@ -1,18 +1,19 @@
 import { Link } from 'react-router';
+import { type Scope, searchOf } from '#trace/figures.ts';
+import { Figure } from '../shared/parts/figure.tsx';
 import type { HealthNow } from '../shared/api/monitoring.ts';
 import type { Statistics } from '../shared/api/types.ts';
 import { countWords } from '../shared/model/countWords.ts';
 import { healthLook } from '../shared/model/health.ts';
 import { organisation } from '../shared/model/names.ts';
 import { searchPath } from '../shared/model/paths.ts';
-import { withToken } from '../shared/model/query.ts';
 import type { TimeWindow } from '../shared/model/range.ts';
-import { formatDuration, isoOf } from '../shared/model/time.ts';
+import { isoOf } from '../shared/model/time.ts';
 import { NodeAlerts } from '../shared/parts/nodeAlerts.tsx';
 import type { Call, Participant } from './model/calls.ts';
 import { type Leading, leadingLines } from './model/leading.ts';
 import type { PictureLine } from './model/networkPicture.ts';
-import { outcomeCounts } from './model/outcomeCounts.ts';
+import { outcomeCounts } from '../shared/model/outcomeCounts.ts';
 import { CallFacts, type Line, NodeFacts } from './networkFacts.tsx';
 import type { Choice } from './networkGraph.tsx';
 import { networkTexts } from './texts.ts';
@@ -137,9 +138,7 @@ function WholeTime({ statistics, names, participants, leading, health, ...time }
           <ul className="call-outcomes">
             {counts.map(({ look, count, token }) => (
               <li key={look.label}>
-                <SearchLink {...time} token={token}>
-                  {count}
-                </SearchLink>{' '}
+                <Figure count={count} search={searchOfTime(time, { [token[0]]: token[1] })} />{' '}
                 <span className="state-text" data-outcome={look.state} title={look.plain}>
                   {look.symbol} {look.label}
                 </span>
@@ -147,23 +146,6 @@ function WholeTime({ statistics, names, participants, leading, health, ...time }
             ))}
             {counts.length === 0 && <li className="muted">{text('none')}</li>}
           </ul>
-          <h3>{text('headStages')}</h3>
-          <dl className="facts">
-            {(['endorse', 'order', 'deliver', 'commit', 'total'] as const).map((stage) => (
-              <div key={stage} className="fact">
-                <dt>{text(`stage_${stage}`)}</dt>
-                <dd>
-                  {statistics.latency[stage].p50 === null ? '–' : formatDuration(statistics.latency[stage].p50)}
-                  {statistics.latency[stage].p99 !== null && (
-                    <span className="muted">
-                      {' '}
-                      {text('p99', { duration: formatDuration(statistics.latency[stage].p99) })}
-                    </span>
-                  )}
-                </dd>
-              </div>
-            ))}
-          </dl>
         </>
       )}
       {leaders.length > 0 && (
@@ -190,19 +172,12 @@ function WholeTime({ statistics, names, participants, leading, health, ...time }
   );
 }
 
-interface SearchLinkProps {
-  readonly window: TimeWindow;
-  readonly channel: string | null;
-  readonly participant?: string;
-  /** An additional filter. */
-  readonly token?: readonly [key: string, value: string];
-  readonly children: React.ReactNode;
-}
+type Time = Pick<Props, 'window' | 'channel'>;
 
-/** Links to the search for these transactions in the selected time range. */
-function SearchLink({ window, channel, participant, token, children }: SearchLinkProps) {
-  const own = token === undefined ? {} : { [token[0]]: token[1] };
-  const tokens = { channel, peer: participant, ...own, since: isoOf(window.from), until: isoOf(window.to) };
-  const text = Object.entries(tokens).reduce((query, [key, value]) => withToken(query, key, value), '');
-  return <Link to={searchPath(text)}>{children}</Link>;
+const searchOfTime = ({ window, channel }: Time, scope: Scope) =>
+  searchOf('total', { channel, ...scope, since: isoOf(window.from), until: isoOf(window.to) });
+
+/** Links to the transactions of a participant in the selected time range. */
+function SearchLink({ participant, children, ...time }: React.PropsWithChildren<Time & { participant: string }>) {
+  return <Link to={searchPath(searchOfTime(time, { peer: participant }))}>{children}</Link>;
 }

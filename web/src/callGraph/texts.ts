@@ -34,7 +34,6 @@ export const networkTexts = defineTexts('network', {
     point_deliver: 'deliver',
     point_gossip: 'from a peer',
     point_commit: 'commit',
-    belowShare: 'below {{share}}',
 
     // Leaders
     theOrderingService: 'the ordering service',
@@ -114,15 +113,8 @@ export const networkTexts = defineTexts('network', {
     thisRange: 'This time range',
     loading: 'loading…',
     headTransactions: 'Transactions',
-    headStages: 'Median of each stage',
     headLeaders: 'Leaders',
     headHealth: 'Health',
-    stage_endorse: 'endorse',
-    stage_order: 'order',
-    stage_deliver: 'deliver',
-    stage_commit: 'commit',
-    stage_total: 'total',
-    p99: '99 %: {{duration}}',
     healthUnknown: 'Unknown: no operations services are listed in --operations.',
 
     // The graph for screen readers
@@ -162,7 +154,6 @@ export const networkTexts = defineTexts('network', {
     point_deliver: '分发',
     point_gossip: '来自节点',
     point_commit: '提交',
-    belowShare: '低于 {{share}}',
 
     theOrderingService: '排序服务',
     peersOf: ' {{organisation}} 的节点',
@@ -236,15 +227,8 @@ export const networkTexts = defineTexts('network', {
     thisRange: '此时间范围',
     loading: '正在加载…',
     headTransactions: '交易',
-    headStages: '各阶段用时中位数',
     headLeaders: '领导者',
     headHealth: '健康状况',
-    stage_endorse: '背书',
-    stage_order: '排序',
-    stage_deliver: '分发',
-    stage_commit: '提交',
-    stage_total: '总计',
-    p99: '99 %：{{duration}}',
     healthUnknown: '未知：--operations 中没有列出任何运维服务。',
 
     spoken: '网络包含 {{peers}} 个节点、{{orderers}} 个排序节点和 {{clients}} 个客户端，{{lines}} 条线。',

@@ -1,10 +1,11 @@
 import { Skeleton } from 'antd';
 import { useEffect } from 'react';
 import { Link } from 'react-router';
+import { Figure } from '../shared/parts/figure.tsx';
 import { useLedgers } from '../shared/api/ledgers.ts';
 import { useChannels } from '../shared/api/channels.ts';
 import type { ChannelList, LedgerComparison } from '../shared/api/types.ts';
-import { channelPath, searchPath } from '../shared/model/paths.ts';
+import { channelPath } from '../shared/model/paths.ts';
 import { withToken } from '../shared/model/query.ts';
 import { userText } from '../shared/model/userText.ts';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
@@ -68,7 +69,9 @@ function ChannelRow({ channel: { channel, height, traces, peers }, ledgers }: Ro
           <Link to={channelPath(channel)}>{userText(channel)}</Link>
         </h2>
         <BlockCount channel={channel} height={height} />
-        <Link to={searchPath(withToken('', 'channel', channel))}>{text('transactionCount', { count: traces })}</Link>
+        <Figure count={traces} search={withToken('', 'channel', channel)}>
+          {text('transactionCount', { count: traces })}
+        </Figure>
         <span>{text('peerCount', { count: peers.length })}</span>
       </div>
       {ledgers !== undefined && (

@@ -2,6 +2,8 @@ import { queryOptions, useQueries, useQuery } from '@tanstack/react-query';
 import { Button, Input, Skeleton } from 'antd';
 import { type FormEvent, useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
+import { modelTexts } from '../shared/model/texts.ts';
+import { unassignedUs } from '#trace/figures.ts';
 import { DAY_MS } from '../../../base/timeUnits.ts';
 import { type ApiError, getJson, paths, tracePath } from '../shared/api/client.ts';
 import type { Statistics, Trace, TraceList } from '../shared/api/types.ts';
@@ -206,6 +208,11 @@ function wordOf(trace: Trace, row: RowName, titles?: ReadonlyMap<string, string>
   return value === '' ? text(row === 'block' ? 'none' : 'unknown') : userText(value);
 }
 
+function restOf(trace: Trace): string {
+  const us = unassignedUs(trace.durationUs, (stage) => durationOf(trace, stage));
+  return us ? ` · ${modelTexts.text('unassigned')} ${formatDuration(us)}` : '';
+}
+
 interface TableProps {
   readonly traces: readonly Trace[];
   readonly onRemove: (trace: Trace) => void;
@@ -248,6 +255,7 @@ function Table({ traces, onRemove }: TableProps) {
               {traces.map((trace) => (
                 <td key={`${trace.channel} ${trace.txId}`}>
                   {row === 'outcome' ? <OutcomeTag of={trace} /> : wordOf(trace, row, titles)}
+                  {row === 'total' && <span className="muted">{restOf(trace)}</span>}
                   {isStage(row) && (
                     <span
                       className={`compare-bar ${row}`}

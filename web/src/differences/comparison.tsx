@@ -1,6 +1,8 @@
 import { Collapse } from 'antd';
 import { Fragment, type ReactNode } from 'react';
 import { Link } from 'react-router';
+import { modelTexts } from '../shared/model/texts.ts';
+import { unassignedUs } from '#trace/figures.ts';
 import type { Differences } from '../shared/api/types.ts';
 import { formatCount, formatShare } from '../shared/model/countWords.ts';
 import { blockPath } from '../shared/model/paths.ts';
@@ -123,6 +125,10 @@ function Stages({ stages }: Pick<Differences, 'stages'>) {
   const text = differenceTexts.useText();
   const longest = Math.max(1, ...stages.flatMap(({ meanUs }) => [meanUs.selected ?? 0, meanUs.rest ?? 0]));
   const bar = (us: number | null) => ({ share: (us ?? 0) / longest, label: formatDuration(us) });
+  const unassigned = (side: 'selected' | 'rest') => {
+    const usOf = (name: string) => stages.find(({ stage }) => stage === name)?.meanUs[side] ?? null;
+    return bar(unassignedUs(usOf('total'), usOf));
+  };
   return (
     <Card title={text('stages')}>
       {stages.map(({ stage, meanUs, isSignificant }) => (
@@ -130,6 +136,9 @@ function Stages({ stages }: Pick<Differences, 'stages'>) {
           {text(stage)}
         </Row>
       ))}
+      <Row isMarked={false} selected={unassigned('selected')} rest={unassigned('rest')}>
+        {modelTexts.text('unassigned')}
+      </Row>
     </Card>
   );
 }

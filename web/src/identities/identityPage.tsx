@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
+import { IncidentsOf } from '../shared/incidents/incidentsOf.tsx';
 import { ActivityPanels } from '../shared/behaviour/activityPanels.tsx';
 import { activityTexts } from '../shared/behaviour/texts.ts';
 import { UnusualPanel } from '../shared/behaviour/unusualPanel.tsx';
@@ -41,6 +42,7 @@ export function IdentityPage() {
         </p>
         <PartialNote />
       </section>
+      <IncidentsOf node={identity} />
       <UnusualPanel {...shown} />
       <ActivityPanels {...shown} />
     </div>

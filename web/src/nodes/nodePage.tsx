@@ -4,7 +4,7 @@ import { Link, useParams, useSearchParams } from 'react-router';
 import { useLedgers } from '../shared/api/ledgers.ts';
 import { nodeIdOf } from '../shared/api/client.ts';
 import { useMonitoring, useNodes } from '../shared/api/monitoring.ts';
-import type { MonitoringState, NetworkNode, NodeHealth } from '../shared/api/types.ts';
+import type { NetworkNode, NodeHealth } from '../shared/api/types.ts';
 import { FollowUpButton } from '../shared/decisions/followUpButton.tsx';
 import { IncidentsOf } from '../shared/incidents/incidentsOf.tsx';
 import { RawLogs } from '../shared/logs/rawLogs.tsx';
@@ -113,7 +113,7 @@ function NodeView({ id }: { readonly id: string }) {
           {nodes.isPending ? (
             <Skeleton active title={false} paragraph={{ rows: 2 }} />
           ) : (
-            <Heights node={node} health={health.data} channels={monitoring.data?.channels} />
+            <Heights node={node} health={health.data} />
           )}
         </section>
         {(node?.events.length ?? 0) > 0 && (
@@ -206,14 +206,14 @@ function Reasons({ health: { failedChecks, problem, health } }: { readonly healt
 interface HeightsProps {
   readonly node: NetworkNode | undefined;
   readonly health: NodeHealth | null | undefined;
-  readonly channels: MonitoringState['channels'] | undefined;
 }
 
-function Heights({ node, health, channels }: HeightsProps) {
+function Heights({ node, health }: HeightsProps) {
   const text = nodesTexts.useText();
   const now = useNow(15_000);
   const ledgers = useLedgers().data?.items;
-  const heights = heightMeasure({ ledgers, channels })(node, health);
+  const { channels, items } = useMonitoring().data ?? {};
+  const heights = heightMeasure({ ledgers, channels, health: items })(node, health);
   const problem = problemText(health?.heightsProblem, health?.heightsProblemTranslations);
   return (
     <>

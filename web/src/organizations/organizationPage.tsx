@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
+import { searchOf } from '#trace/figures.ts';
 import { ActivityPanels } from '../shared/behaviour/activityPanels.tsx';
 import { UnusualPanel } from '../shared/behaviour/unusualPanel.tsx';
 import type { Certificate } from '../shared/api/types.ts';
@@ -12,15 +13,14 @@ import { NetworkFindings } from '../shared/networkFindings/networkFindings.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { Notice } from '../shared/parts/states.tsx';
 import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
-import { readChoice } from '../shared/range/rangeAddress.ts';
+import { readChoice, searchWith } from '../shared/range/rangeAddress.ts';
 import { PartialNote } from '../shared/session/partialNote.tsx';
 import type { Organization } from './model/organizations.ts';
-import { organizationSearch } from './model/organizationSearch.ts';
 import { ConfigurationChanges } from './configurationChanges.tsx';
 import { OlderData, WithOrganizations } from './organizationParts.tsx';
 import { CertificateState } from './organizationsPage.tsx';
 import './organizations.css';
-import { SearchCount } from './searchCount.tsx';
+import { SearchCount } from '../shared/behaviour/searchCount.tsx';
 import { organizationsTexts } from './texts.ts';
 
 /** Longer lists continue on the page of the certificates. */
@@ -60,10 +60,10 @@ function Details({ organization, now }: { readonly organization: Organization; r
   const { msp, nodes, certificates } = organization;
   const period = readChoice(params);
   const figures = [
-    ['started', 'startedPlain', organizationSearch(msp, 'started', period)],
-    ['failed', 'failedPlain', organizationSearch(msp, 'started', period, true)],
-    ['endorsed', 'endorsedPlain', organizationSearch(msp, 'endorsed', period)],
-    ['endorsedFailed', 'endorsedFailedPlain', organizationSearch(msp, 'endorsed', period, true)],
+    ['started', 'startedPlain', searchWith(searchOf('total', { org: msp }), period)],
+    ['failed', 'failedPlain', searchWith(searchOf('failed', { org: msp }), period)],
+    ['endorsed', 'endorsedPlain', searchWith(searchOf('total', { endorsedby: msp }), period)],
+    ['endorsedFailed', 'endorsedFailedPlain', searchWith(searchOf('failed', { endorsedby: msp }), period)],
   ] as const;
   return (
     <>

@@ -1,16 +1,16 @@
 import { useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
+import { searchOf } from '#trace/figures.ts';
 import { certificatesPath, organizationPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
 import '../shared/parts/plainTable.css';
 import { Notice } from '../shared/parts/states.tsx';
 import type { Organization } from './model/organizations.ts';
 import type { RangeChoice } from '../shared/range/pageRange.ts';
-import { readChoice } from '../shared/range/rangeAddress.ts';
-import { organizationSearch } from './model/organizationSearch.ts';
+import { readChoice, searchWith } from '../shared/range/rangeAddress.ts';
 import { OlderData, WithOrganizations } from './organizationParts.tsx';
 import './organizations.css';
-import { SearchCount } from './searchCount.tsx';
+import { SearchCount, UnattributedFailures } from '../shared/behaviour/searchCount.tsx';
 import { organizationsTexts } from './texts.ts';
 
 /** `/organizations?range=24h`: what each organisation started and endorsed, and what failed. */
@@ -35,6 +35,7 @@ export function OrganizationsPage() {
                 <h1>{text('title')}</h1>
                 <p className="muted">{text('plain')}</p>
                 <OlderData period={period} />
+                <UnattributedFailures actor={{}} period={period} />
               </section>
               <section className="panel" aria-label={text('title')}>
                 <div className="table-scroll">
@@ -75,13 +76,16 @@ function Row({ organization, period }: { readonly organization: Organization; re
       </th>
       <td>{nodes.length}</td>
       <td>
-        <SearchCount search={organizationSearch(msp, 'started', period)} label={text('startedPlain')} />
+        <SearchCount search={searchWith(searchOf('total', { org: msp }), period)} label={text('startedPlain')} />
       </td>
       <td>
-        <SearchCount search={organizationSearch(msp, 'started', period, true)} label={text('failedPlain')} />
+        <SearchCount search={searchWith(searchOf('failed', { org: msp }), period)} label={text('failedPlain')} />
       </td>
       <td>
-        <SearchCount search={organizationSearch(msp, 'endorsed', period)} label={text('endorsedPlain')} />
+        <SearchCount
+          search={searchWith(searchOf('total', { endorsedby: msp }), period)}
+          label={text('endorsedPlain')}
+        />
       </td>
       <td>
         <CertificateState organization={organization} />

@@ -1,4 +1,5 @@
 import { Link } from 'react-router';
+import { Figure } from '../shared/parts/figure.tsx';
 import { useAlerts } from '../shared/api/monitoring.ts';
 import type { LedgerComparison, Status } from '../shared/api/types.ts';
 import { findingsPath } from '../shared/decisions/subjects.ts';
@@ -19,7 +20,7 @@ import { networkFindingWords } from '../shared/networkFindings/networkFindingWor
 import { useNetworkFindings } from '../shared/networkFindings/useNetworkFindings.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
-import { searchFor } from '../shared/range/searchFor.ts';
+import { searchIn } from '../shared/range/searchFor.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
 import { ExpiringCertificates } from './expiringCertificates.tsx';
 import { attentionOrder } from './model/attentionOrder.ts';
@@ -142,7 +143,9 @@ function Findings({ findings, range }: FindingsProps) {
         {attentionOrder(findings, acknowledged).map(({ code, severity, count }) => (
           <li key={`${code} ${severity}`} className={severity}>
             <span aria-hidden="true">{SEVERITY_SYMBOLS[severity]}</span>
-            <Link to={searchFor(range, { finding: code })}>{findingTitle(code, titles.get(code) ?? code)}</Link>
+            <Figure count={count} search={searchIn(range, { finding: code })}>
+              {findingTitle(code, titles.get(code) ?? code)}
+            </Figure>
             {acknowledged.has(code) && <span className="muted">{text('acknowledged')}</span>}
             <b>{formatCount(count)}</b>
           </li>

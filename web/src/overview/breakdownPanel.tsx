@@ -1,6 +1,9 @@
 import { Segmented } from 'antd';
 import { type ReactNode, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
+import { type CountName, figureOf, type Scope } from '#trace/figures.ts';
+import { Figure } from '../shared/parts/figure.tsx';
+import { searchTimes } from '../shared/range/rangeAddress.ts';
 import type { Statistics } from '../shared/api/types.ts';
 import { hiddenTexts } from '../shared/model/hidden.ts';
 import { formatCount, formatShare } from '../shared/model/countWords.ts';
@@ -12,7 +15,7 @@ import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { SampleNote } from '../shared/parts/sampleNote.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { longerThan } from './figureTiles.tsx';
-import { FAILED, searchFor } from '../shared/range/searchFor.ts';
+import { searchFor } from '../shared/range/searchFor.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
 import { failsMore, isSlower } from './model/standsOut.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
@@ -23,6 +26,7 @@ type Kind = (typeof KINDS)[number];
 type Breakdown = NonNullable<Statistics['breakdown']>;
 type Group = NonNullable<Breakdown['organization']>[number] | NonNullable<Breakdown['function']>[number];
 const SHOWN = 8;
+const MAX_EXCLUDED = 50;
 const STANDS_OUT = '▲ ';
 
 /** Functions, organisations or nodes, those with the most failures first. */
@@ -90,18 +94,22 @@ function GroupTable({ kind, groups, most, range }: GroupsProps) {
         <tr>
           <th scope="col">{text(kind)}</th>
           <th scope="col">{text('failed')}</th>
-          <th scope="col">{text('transactions')}</th>
+          <th scope="col">{text('submitted')}</th>
+          <th scope="col">{text('queries')}</th>
           <th scope="col">{text('median')}</th>
           <th scope="col">{text('percentile')}</th>
         </tr>
       </thead>
       <tbody>
         {sorted.slice(0, most).map((group) => {
-          const tokens = tokensOf(group);
-          const find = (more = {}) => (canBeSearched(group) ? searchFor(range, { ...tokens, ...more }) : null);
+          const scope = scopeOf(group, groups);
+          const figure = (name: CountName) => {
+            const counted = figureOf(name, group.states, { ...scope, ...searchTimes(range) });
+            return scope === null || counted.count === 0 ? formatCount(counted.count) : <Figure {...counted} />;
+          };
           const { total } = group.latency;
           return (
-            <tr key={JSON.stringify(tokens)}>
+            <tr key={JSON.stringify(tokensOf(group))}>
               <th scope="row">
                 <GroupName group={group} range={range} />
               </th>
@@ -109,24 +117,18 @@ function GroupTable({ kind, groups, most, range }: GroupsProps) {
                 isMarked={failsMore({ count: group.submitted, failed: group.failed }, { count, failed })}
                 why={text('failsMore')}
               >
-                {group.failed === 0 ? (
-                  formatCount(0)
-                ) : (
-                  <MaybeLink to={find({ state: FAILED })}>{formatCount(group.failed)}</MaybeLink>
-                )}{' '}
-                <Share part={group.failed} all={group.submitted} />
+                {figure('failed')} <Share part={group.failed} all={group.submitted} />
               </Marked>
-              <td>
-                <MaybeLink to={find()}>{formatCount(group.count)}</MaybeLink>
-              </td>
+              <td>{figure('submitted')}</td>
+              <td>{figure('query')}</td>
               <Marked isMarked={isSlower(total, medians)} why={text('slow')}>
-                {total.p50 === null ? '–' : formatDuration(total.p50)}
+                {time(total.p50)}
               </Marked>
               <td>
-                {total.p95 === null ? (
-                  '–'
+                {total.p95 === null || scope === null ? (
+                  time(total.p95)
                 ) : (
-                  <MaybeLink to={find({ duration: longerThan(total.p95) })}>{formatDuration(total.p95)}</MaybeLink>
+                  <Link to={searchFor(range, { ...scope, duration: longerThan(total.p95) })}>{time(total.p95)}</Link>
                 )}
               </td>
             </tr>
@@ -141,11 +143,17 @@ function tokensOf(group: Group): Readonly<Record<string, string | null>> {
   return 'msp' in group ? { org: group.msp } : { chaincode: group.chaincode, function: group.function };
 }
 
-/** A search cannot ask for transactions whose function, chaincode or organisation is unknown. */
-const canBeSearched = (group: Group) => ('msp' in group ? group.msp : group.function) !== null;
-
-function MaybeLink({ to, children }: { readonly to: string | null; readonly children: string }) {
-  return to === null ? children : <Link to={to}>{children}</Link>;
+/** A search finds an unknown name by excluding the known ones. Null if it cannot name them all. */
+function scopeOf(group: Group, groups: readonly Group[]): Scope | null {
+  const own = tokensOf(group);
+  const key = Object.keys(own).find((name) => own[name] === null);
+  if (key === undefined) {
+    return own;
+  }
+  const siblings = groups.map(tokensOf).filter(({ chaincode }) => key !== 'function' || chaincode === own['chaincode']);
+  return groups.length > MAX_EXCLUDED
+    ? null
+    : { ...own, [`-${key}`]: [...new Set(siblings.flatMap((one) => one[key] ?? []))] };
 }
 
 function GroupName({ group, range }: { readonly group: Group; readonly range: PageRange }) {

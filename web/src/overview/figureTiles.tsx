@@ -1,11 +1,14 @@
 import { Link } from 'react-router';
+import { type CountName, countOf, failedShare, figureOf } from '#trace/figures.ts';
+import { Figure } from '../shared/parts/figure.tsx';
+import { searchTimes } from '../shared/range/rangeAddress.ts';
 import { formatValue } from '../shared/metrics/panel.ts';
 import type { TimeWindow } from '../shared/model/range.ts';
 import { formatDuration } from '../shared/model/time.ts';
-import { FAILED, searchFor } from '../shared/range/searchFor.ts';
+import { searchFor } from '../shared/range/searchFor.ts';
 import type { Against } from '../shared/range/pageRange.ts';
-import { formatCount, formatShare } from '../shared/model/countWords.ts';
-import { type Totals, totalsOf } from './model/throughput.ts';
+import { formatCount } from '../shared/model/countWords.ts';
+import { rateOf } from './model/throughput.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
 import { overviewTexts } from './texts.ts';
 
@@ -23,50 +26,42 @@ export const formatRate = (rate: number): string => formatValue(rate, 'perSecond
 /** Finds transactions that took at least as long, rounded down to milliseconds. */
 export const longerThan = (us: number): string => `>${Math.floor(us / 1000)}ms`;
 
-/** Without any known outcome, 0 % would claim that nothing has failed. */
-const failedShare = (totals: Totals | null): string =>
-  totals === null || totals.open === totals.submitted ? '–' : formatShare(totals.failed, totals.submitted);
-
 /** The most important figures of the time range. Each is a link to its transactions. */
 export function FigureTiles({ current: { statistics, range }, before, against, observed, hasIncident }: Props) {
   const text = overviewTexts.useText();
-  const totals = totalsOf(statistics, range, observed);
-  const earlier = before === undefined ? null : totalsOf(before.statistics, before.range, observed);
+  const figure = (name: CountName) => figureOf(name, statistics.states, searchTimes(range));
+  const [failed, submitted, unknown] = [figure('failed'), figure('submitted'), figure('unknown')];
+  const earlier = before?.statistics.states;
+  const earlierCount = countOf('total', earlier ?? {});
   const { total } = statistics.latency;
-  const { unknown = 0 } = statistics.states;
-  const isUndecided = hasIncident && totals.failed === 0 && range.kind !== 'own';
-  const than = (value: string) => {
-    if (earlier === null) {
-      // Keeps the line free while the earlier figures are loading.
-      return '\u00a0';
-    }
-    return earlier.count === 0 ? '\u00a0' : text('beforeWas', { when: text(against), value });
-  };
+  const isUndecided = hasIncident && failed.count === 0 && range.kind !== 'own';
+  // The space keeps the line free while the earlier figures are loading.
+  const than = (value: string) => (earlierCount === 0 ? '\u00a0' : text('beforeWas', { when: text(against), value }));
   return (
     <>
       <section className="panel tile" aria-label={text('transactions')}>
         <h2>{text('transactions')}</h2>
-        <Link className="figure" to={searchFor(range)}>
-          {formatCount(totals.count)}
-        </Link>
-        <p>{text('perSecond', { rate: formatRate(totals.rate) })}</p>
+        <Figure className="figure" {...figure('total')} />
+        <p>{text('perSecond', { rate: formatRate(rateOf(statistics, range, observed)) })}</p>
         <p className="muted before">
-          {earlier?.count === 0 ? text('beforeNone', { when: text(against) }) : than(formatCount(earlier?.count ?? 0))}
+          {earlier && earlierCount === 0
+            ? text('beforeNone', { when: text(against) })
+            : than(formatCount(earlierCount))}
         </p>
       </section>
-      <section className={`panel tile${totals.failed > 0 ? ' has-failed' : ''}`} aria-label={text('failed')}>
+      <section className={`panel tile${failed.count > 0 ? ' has-failed' : ''}`} aria-label={text('failed')}>
         <h2 title={text('withoutQueries')}>{text('failed')}</h2>
-        <Link className="figure" to={searchFor(range, { state: FAILED })}>
-          {isUndecided ? '–' : failedShare(totals)}
-        </Link>
+        <Figure className="figure" {...failed}>
+          {isUndecided ? '–' : failedShare(statistics.states)}
+        </Figure>
         <p>
-          {text(unknown > 0 ? 'ofAllUnknown' : isUndecided ? 'ofAllSoFar' : 'ofAll', {
-            count: formatCount(totals.failed),
-            all: formatCount(totals.submitted),
-            unknown: formatCount(unknown),
+          {overviewTexts.rich(unknown.count > 0 ? 'ofAllUnknown' : isUndecided ? 'ofAllSoFar' : 'ofAll', {
+            failed: <Figure {...failed} />,
+            all: <Figure {...submitted} />,
+            unknown: <Figure {...unknown} />,
           })}
         </p>
-        <p className="muted before">{than(failedShare(earlier))}</p>
+        <p className="muted before">{than(failedShare(earlier ?? {}))}</p>
       </section>
       <section className="panel tile" aria-label={text('duration')}>
         <h2 title={text('ofCommitted')}>{text('duration')}</h2>
@@ -75,7 +70,7 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
         </Link>
         <p>
           {total.p95 !== null && text('p95', { time: formatDuration(total.p95) })}
-          {total.p95 === null && totals.submitted > 0 && text('noneCommitted')}
+          {total.p95 === null && submitted.count > 0 && text('noneCommitted')}
         </p>
         <p className="muted before">{than(formatDuration(before?.statistics.latency.total.p50))}</p>
       </section>

@@ -1,10 +1,12 @@
 import { Link } from 'react-router';
+import { modelTexts } from '../shared/model/texts.ts';
+import { STAGES, unassignedUs } from '#trace/figures.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { SampleNote } from '../shared/parts/sampleNote.tsx';
 import { longerThan } from './figureTiles.tsx';
 import { searchFor } from '../shared/range/searchFor.ts';
 import type { Against } from '../shared/range/pageRange.ts';
-import { changeOf, STAGES } from './model/standsOut.ts';
+import { changeOf } from './model/standsOut.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
 import { overviewTexts } from './texts.ts';
 
@@ -22,6 +24,9 @@ export function StagePanel({ current: { statistics, range }, before, against }: 
   const hasEarlier = (earlier?.total.count ?? 0) > 0;
   const longest = Math.max(1, ...STAGES.map((stage) => latency[stage].p95 ?? 0));
   const width = (us: number | null) => `${(100 * (us ?? 0)) / longest}%`;
+  const rowOf = (stage: keyof typeof latency) => ({ stage, ...latency[stage], was: earlier?.[stage].p50 });
+  const rest = { stage: 'unassigned', p50: restOf(latency), p95: null, was: earlier && restOf(earlier) } as const;
+  const rows = [...STAGES.map(rowOf), rest, rowOf('total')];
   return (
     <section className="panel overview-panel stages" aria-label={text('stages')}>
       <header>
@@ -44,28 +49,28 @@ export function StagePanel({ current: { statistics, range }, before, against }: 
               </tr>
             </thead>
             <tbody>
-              {[...STAGES, 'total' as const].map((stage) => (
+              {rows.map(({ stage, p50, p95, was }) => (
                 <tr key={stage} className={stage}>
-                  <th scope="row">{text(stage)}</th>
+                  <th scope="row">
+                    {stage === 'unassigned' ? <abbr title={text(stage)}>{modelTexts.text(stage)}</abbr> : text(stage)}
+                  </th>
                   <td className="stage-bar" aria-hidden="true">
-                    {stage !== 'total' && latency[stage].p50 !== null && (
+                    {stage !== 'total' && p95 !== null && (
                       <>
-                        <i className="most" style={{ width: width(latency[stage].p95) }} />
-                        <i style={{ width: width(latency[stage].p50) }} />
+                        <i className="most" style={{ width: width(p95) }} />
+                        <i style={{ width: width(p50) }} />
                       </>
                     )}
                   </td>
-                  <td>{known(latency[stage].p50)}</td>
+                  <td>{known(p50)}</td>
                   <td>
-                    {stage === 'total' && latency.total.p95 !== null ? (
-                      <Link to={searchFor(range, { duration: longerThan(latency.total.p95) })}>
-                        {known(latency.total.p95)}
-                      </Link>
+                    {stage === 'total' && p95 !== null ? (
+                      <Link to={searchFor(range, { duration: longerThan(p95) })}>{known(p95)}</Link>
                     ) : (
-                      known(latency[stage].p95)
+                      known(p95)
                     )}
                   </td>
-                  {hasEarlier && <td className="muted">{known(earlier?.[stage].p50 ?? null)}</td>}
+                  {hasEarlier && <td className="muted">{known(was ?? null)}</td>}
                 </tr>
               ))}
             </tbody>
@@ -77,6 +82,7 @@ export function StagePanel({ current: { statistics, range }, before, against }: 
   );
 }
 
+const restOf = (latency: ChangeProps['now']) => unassignedUs(latency.total.p50, (stage) => latency[stage].p50);
 const known = (us: number | null) => (us === null ? '–' : formatDuration(us));
 
 interface ChangeProps {

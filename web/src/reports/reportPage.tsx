@@ -1,5 +1,5 @@
 import { Navigate, useLocation, useParams, useSearchParams } from 'react-router';
-import { countFailed } from '#trace/states.ts';
+import { countOf } from '#trace/figures.ts';
 import { ChangesSummary, RuleUpdates } from '../shared/changes/ruleUpdates.tsx';
 import { changesTexts } from '../shared/changes/texts.ts';
 import { useStatus } from '../shared/api/incidents.ts';
@@ -150,7 +150,7 @@ function Report({ msp, period, recorded }: ReportProps) {
           })}
         </p>
         <p className="report-conclusion">
-          {text('summary', { count: figures.data.total.count, failed: countFailed(figures.data.states) })}{' '}
+          {text('summary', { count: figures.data.total.count, failed: countOf('failed', figures.data.states) })}{' '}
           {incidents.data.items.length > 0 && `${text('someIncidents', { count: incidents.data.items.length })} `}
           {period.from < completeFrom &&
             `${text('incomplete', { time: seconds(Math.ceil(completeFrom / 1000) * 1000) })} `}

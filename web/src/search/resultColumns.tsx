@@ -52,7 +52,7 @@ export function wideColumns({ now, scaleUs, names }: RowContext): TableColumnTyp
       title: text('stages', { scale: formatDuration(scaleUs) }),
       key: 'stages',
       width: 138,
-      render: (_, row) => <StageBarView bar={stageBarOf(row.stages, scaleUs)} />,
+      render: (_, row) => <StageBarView bar={stageBarOf(row, scaleUs)} />,
     },
     { title: text('took'), key: 'durationUs', width: 80, align: 'right', render: (_, row) => <Took row={row} /> },
     { title: text('peers'), key: 'peers', width: 62, align: 'right', render: (_, row) => <Peers row={row} /> },

@@ -1,6 +1,6 @@
 /* oxlint-disable jsx-a11y/prefer-tag-over-role -- SVG and canvas have no such tags. */
 
-import { STAGES, type StageBar } from './model/stageBar.ts';
+import { partName, PARTS, type StageBar } from './model/stageBar.ts';
 import { searchTexts } from './texts.ts';
 
 /** The four stages end to end, on the scale that all rows share. */
@@ -25,13 +25,13 @@ export function StageBarView({ bar }: { readonly bar: StageBar }) {
 
 /** The colours of the stages. */
 export function StageLegend() {
-  const text = searchTexts.useText();
+  searchTexts.useText();
   return (
     <span className="stage-legend">
-      {STAGES.map((stage) => (
+      {PARTS.map((stage) => (
         <span key={stage}>
           <i className={`swatch stage-${stage}`} aria-hidden="true" />
-          {text(stage)}
+          {partName(stage)}
         </span>
       ))}
     </span>

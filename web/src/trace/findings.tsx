@@ -1,5 +1,9 @@
 import { Alert } from 'antd';
 import { Link } from 'react-router';
+import { InlineError } from '../shared/parts/inlineError.tsx';
+import { userText } from '../shared/model/userText.ts';
+import { rulePath } from '../shared/model/paths.ts';
+import { useRulesOfPeriod } from '../shared/api/rules.ts';
 import { tracePath } from '../shared/api/client.ts';
 import type { Finding, Trace } from '../shared/api/types.ts';
 import { FindingDecisions } from '../shared/decisions/findingDecisions.tsx';
@@ -14,12 +18,11 @@ import { keysNamed } from './model/keysNamed.ts';
 import { transactionsIn } from './model/transactionsIn.ts';
 import { traceTexts } from './texts.ts';
 
+const ALERT_TYPES = { info: 'info', warning: 'warning', error: 'error', critical: 'error' } as const;
+
 /** What FTL found wrong with the transaction, always visible. */
 export function Findings({ trace }: { readonly trace: Trace }) {
-  const text = traceTexts.useText();
-  if (trace.findings.length === 0) {
-    return <p className="muted">{text('noFindings')}</p>;
-  }
+  traceTexts.useText();
   return (
     <ul className="findings">
       {gravestFirst(trace.findings).map((finding) => {
@@ -32,7 +35,7 @@ export function Findings({ trace }: { readonly trace: Trace }) {
           <li key={`${code} ${finding.message}`}>
             <Alert
               showIcon
-              type={({ info: 'info', warning: 'warning', error: 'error', critical: 'error' } as const)[severity]}
+              type={ALERT_TYPES[severity]}
               title={<WithLinks text={name + title} channel={trace.channel} />}
               description={<FindingDetails finding={finding} message={message} trace={trace} />}
             />
@@ -40,8 +43,30 @@ export function Findings({ trace }: { readonly trace: Trace }) {
           </li>
         );
       })}
+      <RuleFindings trace={trace} />
     </ul>
   );
+}
+
+/** The last items of a list of findings: those of own rules. Only with them is it known that there are none at all. */
+export function RuleFindings({ trace: { channel, txId, findings } }: { readonly trace: Trace }) {
+  const text = traceTexts.useText();
+  const { data, error } = useRulesOfPeriod({ txId, channel: channel || undefined });
+  const rules = data?.items.filter(({ outcome }) => (outcome?.total ?? 0) > 0) ?? [];
+  if (rules.length === 0) {
+    const note = error ? <InlineError error={error} /> : data && findings.length === 0 && text('noFindings');
+    return note && <li className="muted">{note}</li>;
+  }
+  return gravestFirst(rules).map(({ id, name, severity }) => (
+    <li key={id}>
+      <Alert
+        showIcon
+        type={ALERT_TYPES[severity]}
+        title={<Link to={rulePath(id)}>{userText(name)}</Link>}
+        description={`${severityWord(severity)} · ${text('ofRule')}`}
+      />
+    </li>
+  ));
 }
 
 interface DetailsProps {

@@ -140,6 +140,7 @@ export const traceTexts = defineTexts('trace', {
     clockCorrected: 'clock {{offset}} corrected',
     waitingForBlock: 'waiting for the block, {{duration}}',
     waitingForLeader: 'waiting for a leader, {{duration}}',
+    edgeLost: '⚠ accepted, then lost',
     edgeHeld: '{{label}} after {{duration}}',
     raftLeader: 'Raft leader',
     bftProposer: 'BFT proposer',
@@ -195,6 +196,7 @@ export const traceTexts = defineTexts('trace', {
     noRecordsInFile: 'The file contains the trace without its records.',
     showRecord: 'Show the whole record',
     wholeRecord: 'whole record',
+    ofRule: 'Finding of your own rule',
     noFindings: 'No findings in the collected records.',
 
     // Configuration update
@@ -345,6 +347,7 @@ export const traceTexts = defineTexts('trace', {
     clockCorrected: '时钟已校正 {{offset}}',
     waitingForBlock: '等待区块，{{duration}}',
     waitingForLeader: '等待领导者，{{duration}}',
+    edgeLost: '⚠ 已接受，随后丢失',
     edgeHeld: '{{duration}} 后{{label}}',
     raftLeader: 'Raft 领导者',
     bftProposer: 'BFT 提议者',
@@ -398,6 +401,7 @@ export const traceTexts = defineTexts('trace', {
     noRecordsInFile: '该文件只包含追踪，不包含其记录。',
     showRecord: '显示完整记录',
     wholeRecord: '完整记录',
+    ofRule: '自定义规则产生的问题',
     noFindings: '在已收集的记录中没有发现问题。',
 
     requested: '由 {{author}} 请求，由 {{signers}} 签名。',

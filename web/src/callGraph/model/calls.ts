@@ -187,15 +187,8 @@ function middle(edges: readonly CountedEdge[]): number | null {
   return null;
 }
 
-/** 0 to 1. */
-export const errorShare = ({ count, errors }: Pick<Call, 'count' | 'errors'>): number =>
-  count === 0 ? 0 : errors / count;
-
 /** Share of errors from which a line is marked as failing: one in twenty. */
 const MANY_ERRORS = 0.05;
 export type ErrorTone = 'none' | 'few' | 'many';
-/** For a pair, that of its worst part, so that many blocks do not hide failing proposals. */
-export function errorTone(call: Pick<Call, 'count' | 'errors' | 'parts'>): ErrorTone {
-  const share = Math.max(...(call.parts ?? [call]).map(errorShare));
-  return share === 0 ? 'none' : share < MANY_ERRORS ? 'few' : 'many';
-}
+export const errorTone = ({ count, errors }: Pick<Call, 'count' | 'errors'>): ErrorTone =>
+  errors === 0 ? 'none' : errors / count < MANY_ERRORS ? 'few' : 'many';

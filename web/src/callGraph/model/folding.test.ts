@@ -41,7 +41,7 @@ test('folds each closed organisation into one box, and all orderers into another
   expect(foldNetwork(large, 'all').participants).toBe(large);
 });
 
-test('makes one line of a pair’s calls, whose colour is that of its worst kind, and names errors within a box', () => {
+test('makes one line of a pair’s calls, whose colour fits the numbers of its label, and names errors within a box', () => {
   const { participants } = foldNetwork(large, new Set());
   const pairs = pairsOf(
     callsOf(
@@ -54,7 +54,7 @@ test('makes one line of a pair’s calls, whose colour is that of its worst kind
     ),
   );
   const { lines, nodes } = networkLooks(networkPictureOf(participants, waysOf(pairs)), pairs, new Map());
-  expect([...lines.values()]).toMatchObject([{ label: '1000× ✘ 5', tone: 'many' }]);
+  expect([...lines.values()]).toMatchObject([{ label: '1000× ✘ 5', tone: 'few' }]);
   expect(nodes.get('organization Org1MSP')?.caption).toBe('✘ 2 errors inside');
 });
 

@@ -113,7 +113,7 @@ describe('graph styling', () => {
     const busiest = line(EDGES, `proposals ${USER} → ${P0}`);
     expect(busiest).toMatchObject({ tone: 'none', label: '2.1 ms', quiet: false });
     const some = line(EDGES, `proposals ${P0} → ${Q0}`);
-    expect(some).toMatchObject({ tone: 'few', label: '2.1 ms ✘ 4 %' });
+    expect(some).toMatchObject({ tone: 'few', label: '2.1 ms ✘ 4.0 %' });
     expect(some?.width).toBeLessThan(busiest?.width ?? 0);
     expect(line(EDGES, `ordering ${P0} → ${ORDERER}`)).toMatchObject({ tone: 'many', label: '2.1 ms ✘ 50 %' });
     // No duration is known: how many.

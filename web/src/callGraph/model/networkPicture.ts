@@ -1,19 +1,11 @@
+import { formatShare } from '#trace/figures.ts';
 import { type Route, routeEdges } from '../../shared/graph/edgeRoutes.ts';
 import { graphSize } from '../../shared/graph/graphSize.ts';
 import { displayNames } from '../../shared/model/names.ts';
 import { modelTexts } from '../../shared/model/texts.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { networkTexts } from '../texts.ts';
-import {
-  type Call,
-  type CallKind,
-  type Counts,
-  type ErrorTone,
-  errorShare,
-  errorTone,
-  type Participant,
-} from './calls.ts';
-import { formatShare } from './callWords.ts';
+import { type Call, type CallKind, type Counts, type ErrorTone, errorTone, type Participant } from './calls.ts';
 import type { Placed } from './foldedLayout.ts';
 import { foldName } from './folding.ts';
 import type { Leading } from './leading.ts';
@@ -209,7 +201,7 @@ export function labelOf(call: Call): string {
     return call.errors === 0 ? `${call.count}×` : `${call.count}× ✘ ${call.errors}`;
   }
   const size = call.medianUs === null ? `${call.count}×` : formatDuration(call.medianUs);
-  return call.errors === 0 ? size : `${size} ✘ ${formatShare(errorShare(call))}`;
+  return call.errors === 0 ? size : `${size} ✘ ${formatShare(call.errors, call.count)}`;
 }
 
 /** `5 peers, 30 clients`. */

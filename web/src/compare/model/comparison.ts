@@ -1,6 +1,7 @@
+import { STAGES as PARTS } from '#trace/figures.ts';
 import type { Statistics, Trace } from '../../shared/api/types.ts';
 
-export const STAGES = ['endorse', 'order', 'deliver', 'commit', 'total'] as const;
+export const STAGES = [...PARTS, 'total'] as const;
 export type StageName = (typeof STAGES)[number];
 export const ROWS = ['channel', 'called', 'creator', 'endorsers', ...STAGES, 'outcome', 'findings', 'block'] as const;
 export type RowName = (typeof ROWS)[number];

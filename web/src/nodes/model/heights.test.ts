@@ -47,16 +47,17 @@ test('what is not known is not there, and is no height of 0', () => {
   expect(nothing(undefined, read({ a: 0 }, AFTER))).toEqual([{ channel: 'a', height: 0, behind: 0, readAt: AFTER }]);
 });
 
-test('behind is who lacks what the channel had a minute ago, wherever its height is from', () => {
+test('a node below the channel’s height of a minute ago is behind by all blocks up to the present height', () => {
   const measure = heightMeasure({
     ledgers: [],
     channels: [{ channel: 'a', heightMinuteAgo: 8 }],
+    health: [read({ a: 12 }, AFTER)],
   });
   const behind = (node: NetworkNode | undefined, health: NodeHealth | null) =>
     measure(node, health).map((height) => height.behind);
   expect(behind(undefined, read({ a: 8 }, AFTER))).toEqual([0]);
-  expect(behind(undefined, read({ a: 0 }, AFTER))).toEqual([8]);
-  expect(behind(recorded('A/p', { a: 7 }), null)).toEqual([1]);
+  expect(behind(undefined, read({ a: 0 }, AFTER))).toEqual([12]);
+  expect(behind(recorded('A/p', { a: 7 }), null)).toEqual([5]);
   expect(behind(recorded('A/p', { a: 9 }), null)).toEqual([0]);
 });
 
@@ -66,7 +67,7 @@ test('takes from the comparison of ledgers by how much a peer is behind, unless 
     { id: 'A/silent', lastBlock: 6, progress: 'unknown', blocksBehind: 0 },
   ];
   const measure = heightMeasure({
-    ledgers: [{ channel: 'a', peers } as unknown as LedgerComparison],
+    ledgers: [{ channel: 'a', height: 9, peers } as unknown as LedgerComparison],
     channels: undefined,
   });
   expect(measure(recorded('A/p', { a: 7 }), null)).toMatchObject([{ behind: 2 }]);

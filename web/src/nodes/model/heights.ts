@@ -1,3 +1,4 @@
+import { blocksBehind } from '#trace/figures.ts';
 import type { LedgerComparison, MonitoringState, NetworkNode, NodeHealth } from '../../shared/api/types.ts';
 import { formatClock } from '../../shared/model/time.ts';
 import { nodesTexts } from '../texts.ts';
@@ -23,6 +24,7 @@ export interface KnownHeights {
   readonly ledgers: readonly LedgerComparison[] | undefined;
   /** Heights from metrics; undefined while loading. */
   readonly channels: MonitoringState['channels'] | undefined;
+  readonly health?: readonly NodeHealth[] | undefined;
 }
 
 /** Returns a node's heights from its records and metrics. */
@@ -32,7 +34,8 @@ export type MeasureHeights = (node: NetworkNode | undefined, health: NodeHealth 
  * Uses the newer height from records or metrics. If the records know that height and tell whether the peer is behind, they decide. Otherwise
  * a node is behind if it lacks blocks that the channel had a minute ago, because metrics are not read at the same moment.
  */
-export function heightMeasure({ ledgers, channels }: KnownHeights): MeasureHeights {
+export function heightMeasure({ ledgers, channels, health: all = [] }: KnownHeights): MeasureHeights {
+  const known = Map.groupBy([...(ledgers ?? []), ...all.flatMap(({ heights }) => heights)], ({ channel }) => channel);
   const minuteAgo = new Map(channels?.map(({ channel, heightMinuteAgo }) => [channel, heightMinuteAgo]));
   const compared = new Map(
     ledgers?.flatMap(({ channel, peers }) => peers.map((peer) => [`${channel} ${peer.id}`, peer])),
@@ -42,8 +45,10 @@ export function heightMeasure({ ledgers, channels }: KnownHeights): MeasureHeigh
       const peer = compared.get(`${channel} ${node?.id}`);
       const isRecorded =
         peer !== undefined && peer.progress !== 'unknown' && (readAt === null || peer.lastBlock === height - 1);
-      const behind = isRecorded ? peer.blocksBehind : Math.max(0, (minuteAgo.get(channel) ?? 0) - height);
-      return { channel, height, readAt, behind };
+      const earlier = minuteAgo.get(channel) ?? 0;
+      const isBehind = isRecorded ? peer.blocksBehind > 0 : height < earlier;
+      const highest = Math.max(earlier, ...(known.get(channel) ?? []).map((one) => one.height));
+      return { channel, height, readAt, behind: isBehind ? blocksBehind(height, highest) : 0 };
     });
 }
 

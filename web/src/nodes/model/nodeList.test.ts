@@ -43,7 +43,7 @@ const alert = (more: Partial<Alert>): Alert => ({
 test('peers and orderers by organisation, of records and of operations services, each once', () => {
   const peers = [{ id: 'Org2MSP/peer0', lastBlock: 2, progress: 'behind', blocksBehind: 2 }];
   const organisations = organisationsOf({
-    ledgers: [{ channel: 'mychannel', peers } as unknown as LedgerComparison],
+    ledgers: [{ channel: 'mychannel', height: 5, peers } as unknown as LedgerComparison],
     nodes: [
       told('Org2MSP/peer1', 'peer', { channels: [{ channel: 'mychannel', height: 5 }] }),
       told('Org2MSP/peer0', 'peer', { channels: [{ channel: 'mychannel', height: 3 }] }),

@@ -39,7 +39,7 @@ interface Known {
 
 /** Peers and orderers from records and operations services, by organisation. */
 export function organisationsOf({ nodes, health, channels, ledgers, alerts }: Known): OrganisationNodes[] {
-  const measure = heightMeasure({ ledgers, channels });
+  const measure = heightMeasure({ ledgers, channels, health });
   const watched = new Map(health.map((one) => [one.id, one]));
   const told = new Map(nodes.map((node) => [node.id, node]));
   const rows = [...new Set([...told.keys(), ...watched.keys()])].flatMap((id) => {

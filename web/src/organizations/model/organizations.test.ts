@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { Certificate, NetworkNode } from '../../shared/api/types.ts';
-import { readChoice } from '../../shared/range/rangeAddress.ts';
-import { organizationSearch } from './organizationSearch.ts';
 import { organizationsOf } from './organizations.ts';
 
 const now = Date.parse('2026-12-01T00:00:00Z');
@@ -25,20 +23,5 @@ describe('organizationsOf', () => {
       ['A', [], 1, 1],
       ['B', ['B/peer', 'B/orderer'], 0, 0],
     ]);
-  });
-});
-
-describe('organizationSearch', () => {
-  it.each([
-    [['Org1MSP', 'started', ''], 'org:Org1MSP'],
-    [['Org1MSP', 'started', 'since=24h', true], 'org:Org1MSP is:wrong since:24h'],
-    [['My Org', 'endorsed', ''], 'endorsedby:"My Org"'],
-    [
-      ['Org2MSP', 'started', 'from=2026-11-01T00:00:00Z&to=2026-11-30T00:00:00Z'],
-      'org:Org2MSP since:2026-11-01T00:00:00.000Z until:2026-11-30T00:00:00.000Z',
-    ],
-  ] as const)('%j', (given, search) => {
-    const [msp, role, params, isWrong = false] = given;
-    expect(organizationSearch(msp, role, readChoice(new URLSearchParams(params)), isWrong)).toBe(search);
   });
 });

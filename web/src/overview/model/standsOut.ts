@@ -1,3 +1,4 @@
+import { STAGES, type StageName } from '#trace/figures.ts';
 import type { Statistics } from '../../shared/api/types.ts';
 
 /** A group with fewer transactions never stands out, because its figures may be chance. */
@@ -54,8 +55,6 @@ export function isSlower(group: Median, groups: readonly Median[]): boolean {
 }
 
 export type Latency = Statistics['latency'];
-export const STAGES = ['endorse', 'order', 'deliver', 'commit'] as const;
-export type StageName = (typeof STAGES)[number];
 
 /** How the median duration differs from an earlier time, and the stage that explains most of it. */
 export interface Change {

@@ -1,4 +1,4 @@
-import { countFailed, countSubmitted } from '#trace/states.ts';
+import { countOf } from '#trace/figures.ts';
 import type { Statistics, TxState } from '../../shared/api/types.ts';
 import type { TimeWindow } from '../../shared/model/range.ts';
 import { firstBucketOf, type PageRange } from '../../shared/range/pageRange.ts';
@@ -50,27 +50,6 @@ export const heightOf = ({ rates }: Column, layer: number): number =>
 
 export const totalOf = (column: Column): number => heightOf(column, STACKED.length);
 
-/** Counts of all transactions of a range. */
-export interface Totals {
-  readonly count: number;
-  /** Without queries. */
-  readonly submitted: number;
-  readonly failed: number;
-  /** Those that are in progress, or whose outcome is unknown. They may have failed too. */
-  readonly open: number;
-  /** Transactions a second. */
-  readonly rate: number;
-}
-
-export function totalsOf({ states }: Pick<Statistics, 'states'>, range: TimeWindow, observed: TimeWindow): Totals {
-  const count = Object.values(states).reduce((sum, one) => sum + one, 0);
-  const seconds = Math.max(1, observedMs(range, observed) / 1000);
-  const { in_progress: inProgress = 0, unknown = 0 } = states;
-  return {
-    count,
-    submitted: countSubmitted(states),
-    failed: countFailed(states),
-    open: inProgress + unknown,
-    rate: count / seconds,
-  };
-}
+/** Transactions a second. */
+export const rateOf = ({ states }: Pick<Statistics, 'states'>, range: TimeWindow, observed: TimeWindow): number =>
+  countOf('total', states) / Math.max(1, observedMs(range, observed) / 1000);

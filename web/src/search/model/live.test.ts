@@ -60,15 +60,14 @@ test('rows of which more may come are followed by when they began', () => {
 
 test('stages of all rows to one round scale; an outlier is cut, unknown stages are named', () => {
   expect(commonScale([valid])).toBe(1_000_000);
-  const late = { stages: { ...valid.stages, commit: 66_000_000 } };
+  const late = { durationUs: 67_000_000, stages: { ...valid.stages, commit: 66_000_000 } };
   expect(commonScale([valid, valid, valid, late, late])).toBe(2_000_000);
   expect(commonScale([])).toBe(1_000_000);
-  const bar = stageBarOf(valid.stages, 1_000_000);
-  expect(bar.parts.map((part) => part.stage)).toEqual(['endorse', 'order', 'deliver', 'commit']);
+  const bar = stageBarOf(valid, 1_000_000);
+  expect(bar.parts.map((part) => part.stage)).toEqual(['endorse', 'order', 'deliver', 'commit', 'unassigned']);
   expect(bar.cut).toBe(false);
-  expect(stageBarOf(valid.stages, 200_000)).toMatchObject({ cut: true });
-  expect(stageBarOf(failed.stages, 1_000_000).label).toBe(
-    'endorse 31 ms, order unknown, deliver unknown, commit unknown',
-  );
+  expect(stageBarOf({ ...valid, durationUs: 9e6 }, 1e7).label).toMatch(/, outside known stages 8\.\d+ s$/);
+  expect(stageBarOf(valid, 200_000)).toMatchObject({ cut: true });
+  expect(stageBarOf(failed, 1_000_000).label).toBe('endorse 31 ms, order unknown, deliver unknown, commit unknown');
   expect(mvccConflict.code).not.toBe(validMissingPeer.code);
 });

@@ -1,13 +1,18 @@
+import { modelTexts } from '../../shared/model/texts.ts';
+import { STAGES, type StageName, unassignedUs } from '#trace/figures.ts';
 import type { TraceSummary } from '../../shared/api/types.ts';
 import { niceStep } from '../../shared/model/niceStep.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { searchTexts } from '../texts.ts';
 
-export const STAGES = ['endorse', 'order', 'deliver', 'commit'] as const;
-export type StageName = (typeof STAGES)[number];
+export const PARTS = [...STAGES, 'unassigned'] as const;
+export const partName = (part: StagePart['stage']): string =>
+  part === 'unassigned' ? modelTexts.text(part).toLowerCase() : searchTexts.text(part);
+
+type Timed = Pick<TraceSummary, 'stages' | 'durationUs'>;
 
 export interface StagePart {
-  readonly stage: StageName;
+  readonly stage: StageName | 'unassigned';
   readonly durationUs: number;
   /** Shares of the scale, 0 to 1. */
   readonly start: number;
@@ -24,24 +29,25 @@ export interface StageBar {
  * One scale for all rows: a round value that covers nine of ten rows, but stays close to the typical row, so that a few very slow ones do
  * not flatten the rest.
  */
-export function commonScale(rows: readonly Pick<TraceSummary, 'stages'>[]): number {
+export function commonScale(rows: readonly Timed[]): number {
   const totals = rows
-    .map((row) => STAGES.reduce((sum, stage) => sum + Math.max(0, row.stages[stage] ?? 0), 0))
+    .map((row) => row.durationUs ?? 0)
     .filter((total) => total > 0)
     .toSorted((a, b) => a - b);
   const share = (part: number) => totals[Math.max(0, Math.ceil(totals.length * part) - 1)] ?? 1_000_000;
   return niceStep(Math.min(share(0.9), share(0.5) * 1.8));
 }
 
-/** The four stages of one row, end to end, on the common scale. Stages of unknown duration are omitted and listed. */
-export function stageBarOf(stages: TraceSummary['stages'], scaleUs: number): StageBar {
+/** The stages of one row and the rest, end to end, on the common scale. Stages of unknown duration are omitted and listed. */
+export function stageBarOf({ stages, durationUs: totalUs }: Timed, scaleUs: number): StageBar {
   let room = 1;
   let cut = false;
   const parts: StagePart[] = [];
   const words: string[] = [];
-  for (const stage of STAGES) {
-    const durationUs = stages[stage];
-    words.push(`${searchTexts.text(stage)} ${formatDuration(durationUs)}`);
+  const rest = unassignedUs(totalUs, (stage) => stages[stage]);
+  for (const stage of rest ? PARTS : STAGES) {
+    const durationUs = stage === 'unassigned' ? rest : stages[stage];
+    words.push(`${partName(stage)} ${formatDuration(durationUs)}`);
     if (durationUs === null || durationUs <= 0) {
       continue;
     }

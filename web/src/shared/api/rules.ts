@@ -23,7 +23,7 @@ export function useRules(enabled = true) {
   });
 }
 
-/** The rules with only the findings of a period, for a document that does not change while it is read. */
+/** The rules with only the findings of a period or a transaction. They do not change while they are read. */
 export function useRulesOfPeriod(query: z.infer<typeof schemas.RuleListQuery>) {
   return useQuery<RuleList, ApiError>({
     queryKey: [...KEY, query],

@@ -1,5 +1,8 @@
 import { Skeleton } from 'antd';
 import { Link } from 'react-router';
+import type { Scope } from '#trace/figures.ts';
+import { Figure } from '../parts/figure.tsx';
+import { UnattributedFailures } from './searchCount.tsx';
 import { tracePath } from '../api/client.ts';
 import { calledText } from '../model/hidden.ts';
 import { commonName, shortTxId } from '../model/names.ts';
@@ -14,7 +17,7 @@ import { useNoneVisible } from '../parts/useNoneVisible.ts';
 import type { RangeChoice } from '../range/pageRange.ts';
 import { ActivityChart } from './activityChart.tsx';
 import { ActivityTable } from './activityTable.tsx';
-import { actorSearch } from './actorSearch.ts';
+import { actorPath, actorSearch } from './actorSearch.ts';
 import './behaviour.css';
 import { type Activity, type Actor, useActivity, useUnusual } from './queries.ts';
 import { activityTexts } from './texts.ts';
@@ -25,12 +28,23 @@ interface Props {
   readonly period: RangeChoice;
 }
 
+/** A count is no link if no search selects it (a null scope), or if it covers only the newest transactions. */
+const figuresOf =
+  ({ actor, period }: Props, activity?: Activity) =>
+  (count: number, scope: Scope | null) =>
+    scope === null || activity?.isCut ? (
+      <span>{formatCount(count)}</span>
+    ) : (
+      <Figure count={count} search={actorSearch(actor, period, scope)} />
+    );
+
 /** What a client or an organisation did. */
 export function ActivityPanels({ actor, period }: Props) {
   const text = activityTexts.useText();
   const noneVisible = useNoneVisible();
   const { data, error, refetch } = useActivity(actor, period);
   const unusual = useUnusual(actor, period).data?.items ?? [];
+  const figure = figuresOf({ actor, period }, data);
   const hasAny = data !== undefined && data.transactions > 0;
   return (
     <>
@@ -39,16 +53,15 @@ export function ActivityPanels({ actor, period }: Props) {
         {error !== null && <InlineError error={error} onRetry={() => void refetch()} />}
         {error === null && data === undefined && <Skeleton active title={false} />}
         {data?.transactions === 0 && <p className="muted">{noneVisible ?? text('none')}</p>}
+        <UnattributedFailures actor={actor} period={period} />
         {hasAny && (
           <>
             <p>
-              {text('summary', {
-                count: data.transactions,
-                n: formatCount(data.transactions),
-                failed: formatCount(data.failed),
-                from: formatMinute(data.firstAt),
-                to: formatMinute(data.lastAt),
-              })}{' '}
+              {activityTexts.rich(
+                'summary',
+                { all: figure(data.transactions, {}), failed: figure(data.failed, { state: 'failed' }) },
+                { count: data.transactions, from: formatMinute(data.firstAt), to: formatMinute(data.lastAt) },
+              )}{' '}
               {data.isCut && <b>{text('cut')}</b>}
             </p>
             <ActivityChart actor={actor} activity={data} unusual={unusual} />
@@ -61,7 +74,8 @@ export function ActivityPanels({ actor, period }: Props) {
   );
 }
 
-type Called = Pick<Activity['functions']['items'][number], 'chaincode' | 'function' | 'isHidden'>;
+type RowOf<Table extends 'functions' | 'clients'> = Activity[Table]['items'][number];
+type Called = Pick<RowOf<'functions'>, 'chaincode' | 'function' | 'isHidden'>;
 
 const calledWords = ({ chaincode, function: name, isHidden }: Called): string =>
   chaincode === null
@@ -76,6 +90,14 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
     isNumber: true as const,
     render: (row: Readonly<Record<Name, number>>) => formatCount(row[name]),
   });
+  const figure = figuresOf({ actor, period }, activity);
+  const linked = <Row extends Record<'transactions' | 'failed', number>>(scopeOf: (row: Row) => Scope | null) =>
+    (['transactions', 'failed'] as const).map((name) => ({
+      title: text(name),
+      isNumber: true as const,
+      render: (row: Row) =>
+        figure(row[name], scopeOf(row) && { ...scopeOf(row), ...(name === 'failed' && { state: name }) }),
+    }));
   const last = { title: text('last'), render: (row: { readonly lastAt: string }) => formatMinute(row.lastAt) };
   const client = {
     title: text('client'),
@@ -88,19 +110,10 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
         title={text('functions')}
         rows={functions}
         columns={[
-          {
-            title: text('function'),
-            render: (row) =>
-              row.function === null ? (
-                calledWords(row)
-              ) : (
-                <Link to={actorSearch(actor, period, { chaincode: row.chaincode, function: row.function })}>
-                  {calledWords(row)}
-                </Link>
-              ),
-          },
-          counted('transactions'),
-          counted('failed'),
+          { title: text('function'), render: calledWords },
+          ...linked<RowOf<'functions'>>(({ chaincode, function: name }) =>
+            name === null ? null : { chaincode, function: name },
+          ),
           { title: text('first'), render: ({ firstAt }) => formatMinute(firstAt) },
           last,
         ]}
@@ -110,7 +123,7 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
           title={text('clients')}
           rows={clients}
           nothing={text('noClients')}
-          columns={[client, counted('transactions'), counted('failed'), last]}
+          columns={[client, ...linked<RowOf<'clients'>>(({ identity }) => ({ client: identity })), last]}
         />
       )}
       <ActivityTable
@@ -148,15 +161,11 @@ function Rankings({ actor, period, activity }: Props & { readonly activity: Acti
         rows={failures}
         nothing={text('noFailures')}
         columns={[
+          { title: text('outcome'), render: ({ state, code }) => <OutcomeTag of={{ state, code, block: null }} /> },
           {
-            title: text('outcome'),
-            render: ({ state, code }) => (
-              <Link to={actorSearch(actor, period, { state, code })}>
-                <OutcomeTag of={{ state, code, block: null }} />
-              </Link>
-            ),
+            ...counted('transactions'),
+            render: ({ transactions, state, code }) => figure(transactions, { state, code }),
           },
-          counted('transactions'),
           last,
         ]}
       />
@@ -186,7 +195,7 @@ function Recent({ actor, period, activity: { recent } }: Props & { readonly acti
     <ActivityTable<Row>
       title={text('recent')}
       rows={{ items: recent, total: recent.length }}
-      hint={<Link to={actorSearch(actor, period)}>{text('allTransactions')}</Link>}
+      hint={<Link to={actorPath(actor, period)}>{text('allTransactions')}</Link>}
       columns={[
         { title: text('when'), render: ({ startedAt }) => formatDateTime(startedAt).slice(0, 19) },
         {

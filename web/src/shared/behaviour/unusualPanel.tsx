@@ -7,7 +7,7 @@ import { formatDate, formatMinute } from '../model/time.ts';
 import { IdentityLink } from '../parts/identityLink.tsx';
 import { InlineError } from '../parts/inlineError.tsx';
 import { isChosen, type RangeChoice } from '../range/pageRange.ts';
-import { actorSearch, during } from './actorSearch.ts';
+import { actorPath, during } from './actorSearch.ts';
 import './behaviour.css';
 import { type Actor, type Observation, type UnusualList, useUnusual } from './queries.ts';
 import { unusualTexts } from './texts.ts';
@@ -149,7 +149,7 @@ function Item({ seen, isNamed }: { readonly seen: Observation; readonly isNamed:
       {kind === 'first_call' || kind === 'value' || kind === 'return' ? (
         <Link to={tracePath(transaction.channel, transaction.txId)}>{text('transaction')}</Link>
       ) : (
-        <Link to={actorSearch({ identity }, hour, { state: kind === 'failures' ? 'failed' : null })}>
+        <Link to={actorPath({ identity }, hour, { state: kind === 'failures' ? 'failed' : null })}>
           {text('transactions')}
         </Link>
       )}

@@ -98,6 +98,8 @@ function Panel({ panel, window, stepMs, mark, at, onAt }: PanelProps) {
   const text = metricsTexts.useText();
   const palette = PALETTES[useDark() ? 'dark' : 'light'];
   const unit = unitName(panel.unit);
+  // A height stays true after a node has died. A rate does not.
+  const isRate = panel.unit === 'perSecond' || panel.unit === 'cores';
   const { times, values } = aligned(panel.lines);
   const index = at === null ? null : nearest(times, at);
   return (
@@ -120,9 +122,12 @@ function Panel({ panel, window, stepMs, mark, at, onAt }: PanelProps) {
                 <line x1="0" x2="18" y1="4" y2="4" stroke={colour} strokeWidth="2.5" strokeDasharray={dash.join(' ')} />
               </svg>
               {line.name !== '' && <span className="line-name">{line.name}</span>}
-              <b>{formatValue(value, panel.unit)}</b>
+              <b>{formatValue(old && isRate ? null : value, panel.unit)}</b>
               {old && (
-                <span className="muted"> {text('at', { time: formatClock(isoOf(facts.lastAt)).slice(0, 8) })}</span>
+                <span className="muted">
+                  {' '}
+                  {text(isRate ? 'since' : 'at', { time: formatClock(isoOf(facts.lastAt)).slice(0, 8) })}
+                </span>
               )}
             </li>
           );

@@ -11,6 +11,7 @@ export const metricsTexts = defineTexts('metrics', {
     cursor: 'Time whose values are shown',
     cursorLatest: 'the latest values',
     silent: 'No values in this time range: <panels/>.',
+    since: 'since {{time}}',
     at: 'at {{time}}',
     moreLines: 'and {{number}} more, not shown',
 
@@ -63,6 +64,7 @@ export const metricsTexts = defineTexts('metrics', {
     cursor: '显示哪一时刻的值',
     cursorLatest: '最新值',
     silent: '此时间范围内没有值：<panels/>。',
+    since: '自 {{time}} 起',
     at: '{{time}}',
     moreLines: '另有 {{number}} 条未显示',
 

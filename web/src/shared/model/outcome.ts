@@ -1,4 +1,5 @@
-import type { Edge, TraceSummary, TxState } from '../api/types.ts';
+import { isFailed } from '#trace/states.ts';
+import type { Edge, Trace, TraceSummary, TxState } from '../api/types.ts';
 import { reasonOf } from './codeTexts.ts';
 import { modelTexts } from './texts.ts';
 
@@ -96,6 +97,17 @@ export function toneOfEdge(edge: Pick<Edge, 'point' | 'status' | 'error' | 'sour
   const tone = toneOfStatus(edge.status, edge.error);
   const arrived = (edge.point === 'deliver' || edge.point === 'gossip') && edge.source === 'record';
   return tone === 'unknown' && (arrived || (edge.point === 'forward' && edge.repeated !== true)) ? 'good' : tone;
+}
+
+/** Whether an orderer accepted the call, and then lost the transaction. */
+export const isLostAt = (edge: Edge, { state }: Partial<Trace>): boolean =>
+  state === 'lost' && edge.point === 'broadcast' && toneOfEdge(edge) !== 'bad';
+
+/** The colour of an edge. The calls of a failed transaction are green only beside one that shows the failure. */
+export function toneInTrace(edge: Edge, trace: Trace): Tone {
+  const tone = isLostAt(edge, trace) ? 'bad' : toneOfEdge(edge);
+  const hidesFailure = isFailed(trace.state) && trace.edges.every((one) => toneOfEdge(one) !== 'bad');
+  return tone === 'good' && hidesFailure ? 'unknown' : tone;
 }
 
 /** Mildest first. */

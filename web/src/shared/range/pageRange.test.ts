@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { earlier, rangeOf, readRecorded } from './pageRange.ts';
 import { readAgainst, readChoice, searchTimes } from './rangeAddress.ts';
-import { columnsOf, STACKED, totalsOf } from '../../overview/model/throughput.ts';
+import { columnsOf, STACKED, rateOf } from '../../overview/model/throughput.ts';
 
 const NOW = Date.parse('2026-11-21T12:00:30Z');
 const iso = (millis: number) => new Date(millis).toISOString();
@@ -15,7 +15,7 @@ test('a range that ends now has 60 bars and ends with a whole one', () => {
     '2026-11-21T12:01:00.000Z',
     60_000,
   ]);
-  expect(searchTimes(range)).toEqual({ since: '1h' });
+  expect(searchTimes(range)).toEqual({ since: iso(range.from) });
   expect(iso(earlier(range, 'day').from)).toBe('2026-11-20T11:01:00.000Z');
 });
 
@@ -79,16 +79,10 @@ test('rates of the current bar refer to the time since its start', () => {
     Object.fromEntries(columns[bar]!.rates.flatMap((rate, layer) => (rate > 0 ? [[STACKED[layer]!, rate]] : [])));
   expect([0, 1, 59].map(ratesOf)).toEqual([{ valid: 1, invalid: 0.1 }, {}, { valid: 2, query: 1 }]);
   expect(columnsOf([], range, range, range.to - 50_000)).toHaveLength(59);
-  expect(totalsOf({ states: { valid: 90, rejected: 10, query: 20 } }, range, range)).toEqual({
-    count: 120,
-    submitted: 100,
-    failed: 10,
-    open: 0,
-    rate: 120 / 3600,
-  });
+  expect(rateOf({ states: { valid: 90, rejected: 10, query: 20 } }, range, range)).toBe(120 / 3600);
   // A network that was observed for only a minute of the hour.
   const observed = { from: range.from + 60_000, to: range.from + 120_000 };
-  expect(totalsOf({ states: { valid: 120 } }, range, observed).rate).toBe(2);
+  expect(rateOf({ states: { valid: 120 } }, range, observed)).toBe(2);
 });
 
 test.each([

@@ -55,8 +55,6 @@ export function readAgainst(params: Params, { from, to }: TimeWindow): Against {
   return params.get('against') === 'week' || to - from > AGAINST.day ? 'week' : 'day';
 }
 
-/** The range as tokens of a search. */
-export function searchTimes({ kind, span, from, to }: PageRange): Readonly<Record<string, string>> {
-  const since = SPANS.find(({ key }) => key === span)?.since;
-  return kind === 'live' ? { since: since ?? isoOf(from) } : { since: isoOf(from), until: isoOf(to) };
-}
+/** The range as tokens of a search. It begins with a whole bar of the chart, so `since:1h` would list more than it counts. */
+export const searchTimes = ({ kind, from, to }: PageRange): Readonly<Record<string, string>> =>
+  kind === 'live' ? { since: isoOf(from) } : { since: isoOf(from), until: isoOf(to) };

@@ -2,7 +2,7 @@ import type { Edge, Trace } from '../../shared/api/types.ts';
 import { type Route, routeEdges } from '../../shared/graph/edgeRoutes.ts';
 import { graphSize } from '../../shared/graph/graphSize.ts';
 import { organisation } from '../../shared/model/names.ts';
-import { type Tone, toneOfEdge } from '../../shared/model/outcome.ts';
+import { isLostAt, type Tone, toneInTrace, toneOfEdge } from '../../shared/model/outcome.ts';
 import { formatDuration } from '../../shared/model/time.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { traceTexts } from '../texts.ts';
@@ -78,7 +78,7 @@ export function graphModelOf(trace: Trace, folded: FoldedTrace | null = null): G
     if (route === undefined) {
       return [];
     }
-    const tone = toneOfEdge(edge);
+    const tone = toneInTrace(edge, trace);
     const steps = callsOf(edge).map(({ seq }) => seq);
     return [{ id: edgeId(edge.seq), edge, steps, route, tone, label: labels.get(edge.seq) ?? '' }];
   });
@@ -157,11 +157,14 @@ function labelOfAll(calls: readonly Edge[], trace: Trace): string {
     durationUs: null,
     ...(method !== undefined && calls.every((call) => call.method === method) && { method }),
   };
-  return text('severalCalls', { count: calls.length, label: labelOf(common, { commits: [] }) });
+  return text('severalCalls', { count: calls.length, label: labelOf(common, { ...trace, commits: [] }) });
 }
 
 /** Label of an edge: the trace point, or how gossip delivered the block, and its duration; for a failed call, status and message; for a commit, the validation code. */
-export function labelOf(edge: Edge, trace: Pick<Trace, 'commits'>): string {
+export function labelOf(edge: Edge, trace: Pick<Trace, 'commits'> & Partial<Trace>): string {
+  if (isLostAt(edge, trace)) {
+    return text('edgeLost');
+  }
   const tone = toneOfEdge(edge);
   if (edge.point === 'commit') {
     const commit = trace.commits.find(({ peer }) => peer === edge.to);

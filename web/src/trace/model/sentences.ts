@@ -1,7 +1,7 @@
 import type { Commit, Edge, LeaderChange, Trace } from '../../shared/api/types.ts';
 import { completenessOf } from '../../shared/model/completeness.ts';
 import { displayNames, organisation } from '../../shared/model/names.ts';
-import { type OutcomeTone, outcomeOf, toneOfEdge } from '../../shared/model/outcome.ts';
+import { type OutcomeTone, outcomeOf, toneInTrace, toneOfEdge } from '../../shared/model/outcome.ts';
 import { formatDuration, microsOf } from '../../shared/model/time.ts';
 import { userText } from '../../shared/model/userText.ts';
 import { bftOrderers, bftSentences } from './bftSentences.ts';
@@ -51,7 +51,7 @@ function describe(trace: Trace): Sentence[] {
     const at = microsOf(edge.at ?? edge.respondedAt);
     return {
       seq: edge.seq,
-      tone: toneOfEdge(edge),
+      tone: toneInTrace(edge, trace),
       text: `${storyOf(edge)}${evidenceOf(edge)}`,
       afterUs: at === null || start === null ? null : at - start,
     };

@@ -1,6 +1,6 @@
 import type { Edge, Trace } from '../../shared/api/types.ts';
 import { niceStep } from '../../shared/model/niceStep.ts';
-import { type Tone, toneOfEdge } from '../../shared/model/outcome.ts';
+import { type Tone, toneInTrace, toneOfEdge } from '../../shared/model/outcome.ts';
 import { formatDuration, microsOf } from '../../shared/model/time.ts';
 import { traceTexts } from '../texts.ts';
 import { barWords, type LabelSide, Lanes, placeLabel, shareOf } from './barLabels.ts';
@@ -127,7 +127,7 @@ export function timelineOf(trace: Trace, others: readonly Period[] = [], pixels 
           const { side, extent } = placeLabel([from, to], words, pixels);
           return {
             seq: edge.seq,
-            tone: toneOfEdge(edge),
+            tone: toneInTrace(edge, trace),
             kind: end > start ? 'work' : 'mark',
             from,
             to,

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useParams, useSearchParams } from 'react-router';
+import { RuleFindings } from '../findings.tsx';
 import { TraceIncidents } from '../traceIncidents.tsx';
 import { type ApiError, getJson, paths, tracePath } from '../../shared/api/client.ts';
 import { useNodes } from '../../shared/api/monitoring.ts';
@@ -73,15 +74,12 @@ function Report({ trace }: { readonly trace: Trace }) {
       <Commits trace={trace} />
       <TraceIncidents trace={trace} />
       <ReportPart title={text('findings')}>
-        {trace.findings.length === 0 ? (
-          <p>{text('noFindings')}</p>
-        ) : (
-          <ul>
-            {gravestFirst(trace.findings).map((finding) => (
-              <ReportedFinding key={`${finding.code} ${finding.message}`} finding={finding} />
-            ))}
-          </ul>
-        )}
+        <ul>
+          {gravestFirst(trace.findings).map((finding) => (
+            <ReportedFinding key={`${finding.code} ${finding.message}`} finding={finding} />
+          ))}
+          <RuleFindings trace={trace} />
+        </ul>
       </ReportPart>
       <Certificates trace={trace} />
       <Integrity trace={trace} />

@@ -1,5 +1,5 @@
-import type { Statistics, TxState } from '../../shared/api/types.ts';
-import { codeLook, type Outcome, stateLook } from '../../shared/model/outcome.ts';
+import type { Statistics, TxState } from '../api/types.ts';
+import { codeLook, type Outcome, stateLook } from './outcome.ts';
 
 export interface OutcomeCount {
   readonly look: Outcome;

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { failedShare, figureOf, formatShare, searchOf, unassignedUs } from './figures.ts';
+
+test.each([
+  ['total', 125, 'org:A'],
+  ['submitted', 105, '-state:query org:A'],
+  ['failed', 13, 'state:failed org:A'],
+  ['open', 2, 'state:in_progress,unknown org:A'],
+  ['lost', 3, 'state:lost org:A'],
+] as const)('counts and searches the %s transactions', (name, count, search) => {
+  const states = { valid: 90, rejected: 10, lost: 3, query: 20, unknown: 2 };
+  expect(figureOf(name, states, { org: 'A', channel: null })).toEqual({ count, search });
+});
+
+test('quotes and excludes the names of a scope', () => {
+  expect(searchOf('total', { endorsedby: 'My Org', '-org': ['A', 'B'] })).toBe('endorsedby:"My Org" -org:A,B');
+});
+
+test('shows a share as 0 % only for none, and as 100 % only for all', () => {
+  const shares = [0, 0.000_001, 0.004, 0.05, 0.213, 0.999, 1].map((share) => formatShare(share));
+  expect(shares).toEqual(['0 %', '<0.1 %', '0.4 %', '5.0 %', '21 %', '>99 %', '100 %']);
+});
+
+test('leaves queries out of the share of failures, and gives none without a known outcome', () => {
+  expect([failedShare({ valid: 3, lost: 1, query: 9 }), failedShare({ unknown: 4 })]).toEqual(['25 %', '–']);
+});
+
+test('assigns the time of unknown stages to the rest', () => {
+  const stages = { endorse: 900, order: null, deliver: null, commit: 88 };
+  expect([1888, 500, null].map((total) => unassignedUs(total, (stage) => stages[stage]))).toEqual([900, 0, null]);
+});
