@@ -12,6 +12,7 @@ import { NAME_NOTICES } from '../names/nameNotices.ts';
 import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
 import { StatisticsQuery } from '../statistics/schemas.ts';
+import { explainedCounter } from './explainedFindings.ts';
 
 const LATEST = 3;
 /** Larger numbers are reported as this one. */
@@ -29,6 +30,7 @@ const OpenFinding = z.object({
     .string()
     .nullable()
     .describe('Start of the last transaction that an acknowledgement of all findings with this code covers'),
+  explained: z.int().optional().describe('With `explain`: number of transactions whose finding an incident explains'),
   latest: z
     .array(z.object({ channel: z.string(), txId: z.string(), startedAt: z.string().nullable() }))
     .describe(`The last ${LATEST} transactions with the finding`),
@@ -56,7 +58,9 @@ export const listOpenFindings = jsonOperation({
   summary: 'Findings of a time range by code, with the number that nobody has acknowledged',
   description: 'In the order of the catalogue, without codes that no transaction of the time range has.',
   params: NoInput,
-  query: StatisticsQuery.pick({ from: true, to: true, channel: true, strict: true }),
+  query: StatisticsQuery.pick({ from: true, to: true, channel: true, strict: true }).extend({
+    explain: z.enum(['true', 'false']).describe('Adds `explained`').optional(),
+  }),
   answer: {
     name: 'OpenFindingList',
     schema: OpenFindingList,
@@ -65,11 +69,17 @@ export const listOpenFindings = jsonOperation({
   },
   problems: ['invalid_request'],
   exampleQuery: 'from=2026-11-21T00:20:00Z',
-  async handle({ query: { from, to, channel, strict } }, { store, journal }: JournalContext) {
+  async handle({ query: { from, to, channel, strict, explain } }, { store, journal }: JournalContext) {
     const acknowledged = await journal.state(ACKNOWLEDGEMENTS);
     const range = given({ channel, from: from && asUtc(from), to: to && asUtc(to) });
     const all = await Promise.all(FINDING_CODES.map((code) => openFinding(store, acknowledged, code, range)));
     const items = all.filter((item) => item !== null);
+    if (explain === 'true') {
+      const countExplained = await explainedCounter(store, range);
+      for (const item of items) {
+        item.explained = await countExplained(item.code);
+      }
+    }
     return { body: { items, ...(await channelNotices(store, { channel, strict }, items.length === 0)) } };
   },
 });

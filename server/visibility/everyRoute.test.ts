@@ -228,7 +228,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     others: [400],
   },
   removeRule: { calls: [{ path: `${API}/rules/removals`, body: { id: 'none' } }], needs: 'operator', others: [404] },
-  listOpenFindings: get(`${API}/open-findings`),
+  listOpenFindings: get(`${API}/open-findings?explain=true`),
   listAcknowledgements: get(`${API}/acknowledgements`),
   addAcknowledgement: {
     calls: [

@@ -29,7 +29,7 @@ import { SessionGate } from './shared/session/sessionGate.tsx';
 import { PALETTES, useDark } from './shared/theme.ts';
 
 /** Most pages are loaded when they are opened. */
-const page = (load: () => Promise<ComponentType>) =>
+const page = <Props extends object>(load: () => Promise<ComponentType<Props>>) =>
   loadedLater(load, <Skeleton active className="panel pad" paragraph={{ rows: 8 }} />);
 
 const TracePage = page(async () => (await import('./trace/tracePage.tsx')).TracePage);
@@ -56,16 +56,11 @@ const OrganizationPage = page(async () => (await import('./organizations/organiz
 const IdentityPage = page(async () => (await import('./identities/identityPage.tsx')).IdentityPage);
 const UnusualPage = page(async () => (await import('./behaviour/unusualPage.tsx')).UnusualPage);
 const CertificatesPage = page(async () => (await import('./identities/certificatesPage.tsx')).CertificatesPage);
-const IncidentsPage = page(async () => (await import('./incidents/incidentsPage.tsx')).IncidentsPage);
 const IncidentPage = page(async () => (await import('./incidents/incidentPage.tsx')).IncidentPage);
 const IncidentReportPage = page(async () => (await import('./incidents/incidentReportPage.tsx')).IncidentReportPage);
-const ChecksPage = page(async () => (await import('./findings/checksPage.tsx')).ChecksPage);
-const FindingsPage = page(async () => (await import('./findings/findingsPage.tsx')).FindingsPage);
 const RulesPage = page(async () => (await import('./rules/rulesPage.tsx')).RulesPage);
-const FollowUpPage = page(async () => (await import('./followUp/followUpPage.tsx')).FollowUpPage);
 const ChangesPage = page(async () => (await import('./changes/changesPage.tsx')).ChangesPage);
 const AuditPage = page(async () => (await import('./audit/auditPage.tsx')).AuditPage);
-const AlertsPage = page(async () => (await import('./alerts/alertsPage.tsx')).AlertsPage);
 const AllBlocksPage = page(async () => (await import('./blocks/blocksPage.tsx')).AllBlocksPage);
 const BlocksPage = page(async () => (await import('./blocks/blocksPage.tsx')).BlocksPage);
 const BlockPage = page(async () => (await import('./blocks/blockPage.tsx')).BlockPage);
@@ -77,6 +72,14 @@ const OwnAccountPage = page(async () => (await import('./accounts/ownAccountPage
 const AccountsPage = page(async () => (await import('./accounts/accountsPage.tsx')).AccountsPage);
 const AuditTrailPage = page(async () => (await import('./auditTrail/auditTrailPage.tsx')).AuditTrailPage);
 const RunbookPage = page(async () => (await import('./alerts/runbookPage.tsx')).RunbookPage);
+const InboxPage = page(async () => (await import('./inbox/inboxPage.tsx')).InboxPage);
+const AlertSources = loadedLater(async () => (await import('./alerts/alertSources.tsx')).AlertSources);
+
+const inbox = (
+  <InboxPage>
+    <AlertSources />
+  </InboxPage>
+);
 
 const clients = new Map<string, QueryClient>();
 
@@ -200,9 +203,9 @@ function NetworkPages() {
           <WithKeptChoice>
             <Routes>
               <Route path="/" element={<Home />} />
-              <Route path="/incidents" element={<IncidentsPage />} />
+              <Route path="/incidents" element={inbox} />
               <Route path="/incidents/:id" element={<IncidentPage />} />
-              <Route path="/checks" element={<ChecksPage />} />
+              <Route path="/checks" element={inbox} />
               <Route path="/transactions" element={<SearchPage />} />
               <Route path="/trace/:txId" element={<TracePage />} />
               <Route path="/trace/:channel/:txId" element={<TracePage />} />
@@ -235,10 +238,10 @@ function NetworkPages() {
               <Route path="/audit" element={<AuditPage />} />
               <Route path="/channels" element={<ChannelsPage />} />
               <Route path="/channels/:channel" element={<ChannelPage />} />
-              <Route path="/findings" element={<FindingsPage />} />
+              <Route path="/findings" element={inbox} />
               <Route path="/rules" element={<RulesPage />} />
-              <Route path="/follow-up" element={<FollowUpPage />} />
-              <Route path="/alerts" element={<AlertsPage />} />
+              <Route path="/follow-up" element={inbox} />
+              <Route path="/alerts" element={inbox} />
               <Route path="/runbooks/:name" element={<RunbookPage />} />
               <Route path="/sign-in" element={<SignedInPage />} />
               <Route path="/account" element={<OwnAccountPage />} />

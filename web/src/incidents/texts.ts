@@ -2,18 +2,6 @@ import { defineTexts } from '../shared/i18n/defineTexts.ts';
 
 export const incidentsTexts = defineTexts('incidents', {
   en: {
-    title: 'Incidents',
-    pageTitle: 'FTL: incidents',
-    open: 'Open',
-    openAtEnd: 'Open at the end of the records, {{time}}',
-    ended: 'Ended',
-    none: 'FTL has found no incident in what it has read.',
-    noneInRange: 'FTL has found no ended incident in this time range.',
-    seeVerdict: 'The overview says what FTL cannot see.',
-    onlyOf: 'Only those of {{name}}.',
-    more: 'Show more',
-    tooMany: 'The latest {{shown}} of {{count}}. Choose a time range to see earlier ones.',
-
     notFound: 'Incident not found',
     notFoundPlain: 'Check the ID. Retention deletes an incident with its records.',
     merged: 'Later evidence merged incident {{id}} into this one.',
@@ -75,18 +63,6 @@ export const incidentsTexts = defineTexts('incidents', {
       'FTL derives an incident from the logs and blocks that it has read. Transactions that reached none of them are not counted.',
   },
   zh: {
-    title: '故障',
-    pageTitle: 'FTL：故障',
-    open: '未结束',
-    openAtEnd: '记录结束时（{{time}}）仍未结束',
-    ended: '已结束',
-    none: 'FTL 在已读取的内容中未发现故障。',
-    noneInRange: 'FTL 在此时间范围内未发现已结束的故障。',
-    seeVerdict: '概览会说明 FTL 看不到哪些方面。',
-    onlyOf: '仅显示 {{name}} 的故障。',
-    more: '显示更多',
-    tooMany: '共 {{count}} 个，显示最近的 {{shown}} 个。请选择时间范围以查看更早的故障。',
-
     notFound: '未找到该故障',
     notFoundPlain: '请检查 ID。超过保留期限后，故障会随记录一起被删除。',
     merged: '根据后来的证据，故障 {{id}} 已合并到本故障。',

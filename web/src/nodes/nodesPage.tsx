@@ -80,7 +80,7 @@ export function NodesPage() {
           <h2 id={`org-${msp}`}>
             {label} <span className="muted">{msp}</span>
           </h2>
-          {own.length > 0 && <AlertItems alerts={own} now={now} />}
+          {own.length > 0 && <AlertItems alerts={own} />}
           <ul className="node-rows">
             {rows.map((row) => (
               <Row

@@ -194,8 +194,8 @@ export const paths = {
   rulePreview: (query: Readonly<Record<string, Value | undefined>>) => `${api()}/rules/preview${search(query)}`,
   ruleRemovals: () => `${api()}/rules/removals`,
   networkFindings: () => `${api()}/network-findings`,
-  openFindings: ({ from, to }: TimeWindow) =>
-    `${api()}/open-findings${search({ from: new Date(from).toISOString(), to: new Date(to).toISOString() })}`,
+  openFindings: ({ from, to }: TimeWindow, explain: boolean) =>
+    `${api()}/open-findings${search({ explain: String(explain), from: new Date(from).toISOString(), to: new Date(to).toISOString() })}`,
   acknowledgements: (txId?: string) => `${api()}/acknowledgements${search({ txId })}`,
   followUps: () => `${api()}/follow-ups`,
   followUpsCsv: (states: readonly string[]) => `${api()}/follow-ups.csv${search({ state: states })}`,
@@ -226,7 +226,6 @@ export const paths = {
   latencyMap: (query: TraceListQuery) => `${api()}/latency-map${search({ ...query, estimate: true })}`,
   differences: (query: TraceListQuery) => `${api()}/differences${search({ ...query, estimate: true })}`,
   monitoring: () => `${api()}/monitoring`,
-  endedAlerts: () => `${api()}/alerts?state=ended`,
   alertTest: () => `${api()}/alerts/test`,
   alerts: (node?: string) => `${api()}/alerts${search({ node, ...strictFor(node) })}`,
   nodeHealth: (id: string) => `${api()}${nodePath(id)}/health`,

@@ -28,6 +28,8 @@ export const decisionTexts = defineTexts('decisions', {
     open: 'Open',
     in_progress: 'In progress',
     closed: 'Closed',
+    active: 'Not closed',
+    all: 'All',
     save: 'Save',
     list: 'Follow-up list',
 
@@ -70,6 +72,8 @@ export const decisionTexts = defineTexts('decisions', {
     open: '待处理',
     in_progress: '处理中',
     closed: '已关闭',
+    active: '未关闭',
+    all: '全部',
     save: '保存',
     list: '跟进列表',
 

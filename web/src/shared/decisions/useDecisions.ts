@@ -32,10 +32,10 @@ export function useFollowUps() {
 }
 
 /** Which findings of a time range nobody has acknowledged. */
-export function useOpenFindings(range: TimeWindow | null) {
+export function useOpenFindings(range: TimeWindow | null, explain = false) {
   return useQuery<OpenFindingList, ApiError>({
-    queryKey: ['decisions', 'openFindings', range?.from ?? null, range?.to ?? null],
-    queryFn: ({ signal }) => getJson<OpenFindingList>(paths.openFindings(range!), signal),
+    queryKey: ['decisions', 'openFindings', range?.from ?? null, range?.to ?? null, explain],
+    queryFn: ({ signal }) => getJson<OpenFindingList>(paths.openFindings(range!, explain), signal),
     enabled: range !== null,
     placeholderData: keepPreviousData,
     refetchInterval: AGAIN_MS,

@@ -1,21 +1,13 @@
-import { changeLanguage, currentLanguage, type Language, LANGUAGES, TAGS } from '../i18n/i18n.ts';
+import { changeLanguage, currentLanguage, LANGUAGES, TAGS } from '../i18n/i18n.ts';
 import { frameTexts } from './texts.ts';
 
-/** Changes the language of the page. The choice is kept in the browser. */
+/** Names the other language in that language, so that its readers find it. The choice is kept in the browser. */
 export function LanguageSwitch() {
   const text = frameTexts.useText();
+  const other = currentLanguage() === 'en' ? 'zh' : 'en';
   return (
-    <select
-      className="language"
-      aria-label={text('language')}
-      value={currentLanguage()}
-      onChange={({ target }) => changeLanguage(target.value as Language)}
-    >
-      {Object.entries(LANGUAGES).map(([language, name]) => (
-        <option key={language} value={language} lang={TAGS[language as Language]}>
-          {name}
-        </option>
-      ))}
-    </select>
+    <button type="button" className="language" title={text('language')} onClick={() => changeLanguage(other)}>
+      <span lang={TAGS[other]}>{LANGUAGES[other]}</span>
+    </button>
   );
 }

@@ -1,31 +1,9 @@
 /** The entries of the navigation, and the pages of each. */
+import type { frameTexts } from './texts.ts';
 
 export interface SubPage {
   /** Key of its text. */
-  readonly name:
-    | 'allIncidents'
-    | 'alerts'
-    | 'findings'
-    | 'checks'
-    | 'transactionSearch'
-    | 'latency'
-    | 'keys'
-    | 'conflicts'
-    | 'advice'
-    | 'blocks'
-    | 'channels'
-    | 'graph'
-    | 'organizations'
-    | 'nodes'
-    | 'certificates'
-    | 'sources'
-    | 'register'
-    | 'changes'
-    | 'reports'
-    | 'unusual'
-    | 'rules'
-    | 'followUp'
-    | 'auditTrail';
+  readonly name: Parameters<typeof frameTexts.text>[0];
   readonly path: string;
   /** Beginnings of other addresses that belong to it. */
   readonly also?: readonly string[];
@@ -42,12 +20,8 @@ export const SECTIONS: readonly Section[] = [
   {
     name: 'incidents',
     path: '/incidents',
-    pages: [
-      { name: 'allIncidents', path: '/incidents' },
-      { name: 'alerts', path: '/alerts', also: ['/runbooks'] },
-      { name: 'findings', path: '/findings' },
-      { name: 'checks', path: '/checks' },
-    ],
+    also: ['/alerts', '/findings', '/checks', '/follow-up', '/runbooks'],
+    pages: [],
   },
   {
     name: 'transactions',
@@ -92,7 +66,6 @@ export const SECTIONS: readonly Section[] = [
       { name: 'reports', path: '/reports/period', also: ['/reports'] },
       { name: 'unusual', path: '/unusual' },
       { name: 'rules', path: '/rules' },
-      { name: 'followUp', path: '/follow-up' },
       { name: 'auditTrail', path: '/audit-trail', isForAdministrators: true },
     ],
   },

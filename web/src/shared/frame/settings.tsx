@@ -2,13 +2,12 @@ import { offsetOf, offsetText } from '../../../../base/timeZone.ts';
 import { useTimeZone } from '../model/timeZone.ts';
 import { Popup } from '../parts/popup.tsx';
 import { useNow } from '../parts/useNow.ts';
-import { LanguageSwitch } from './languageSwitch.tsx';
 import { frameTexts } from './texts.ts';
 import { TimeZoneSwitch, useZoneInAddress } from './timeZoneSwitch.tsx';
 
 const GEAR = '⚙';
 
-/** Time zone and language. The button names the zone, because all times on the page depend on it. */
+/** The time zone. The button names the zone, because all times on the page depend on it. */
 export function Settings() {
   const text = frameTexts.useText();
   const zone = useTimeZone();
@@ -30,8 +29,6 @@ export function Settings() {
         <>
           <span aria-hidden="true">{text('timeZone')}</span>
           <TimeZoneSwitch />
-          <span aria-hidden="true">{text('language')}</span>
-          <LanguageSwitch />
         </>
       )}
     </Popup>

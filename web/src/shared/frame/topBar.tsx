@@ -8,9 +8,9 @@ import { addressWith, isSearch } from '../range/pageChoice.ts';
 import { TimePicker } from '../range/timePicker.tsx';
 import { AccountMenu } from '../session/accountMenu.tsx';
 import { useSession } from '../session/useSession.ts';
-import { AlertBadge } from './alertBadge.tsx';
 import { FindBox } from './findBox.tsx';
 import { IncidentBadge } from './incidentBadge.tsx';
+import { LanguageSwitch } from './languageSwitch.tsx';
 import { belongsTo, SECTIONS, type Section, sectionOf } from './sections.ts';
 import { Settings } from './settings.tsx';
 import { frameTexts } from './texts.ts';
@@ -41,6 +41,7 @@ export function TopBar() {
           {/* That page has a larger one. */}
           {pathname !== '/transactions' && <FindBox />}
           <TimePicker />
+          <LanguageSwitch />
           <Settings />
           <AccountMenu isComparison={false} />
         </div>
@@ -63,7 +64,7 @@ function SubPages({ section }: { readonly section: Section }) {
         .filter(({ isForAdministrators }) => isAdministrator || isForAdministrators === undefined)
         .map((page) => (
           <Link key={page.name} to={addressOf(page.path)} {...marked(belongsTo(pathname, page))}>
-            {text(page.name)} {page.name === 'alerts' && <AlertBadge />}
+            {text(page.name)}
           </Link>
         ))}
     </nav>
@@ -81,6 +82,7 @@ export function ComparisonBar({ timePicker }: { readonly timePicker: ReactNode }
       <NetworkSwitch isComparison />
       <div className="preferences">
         {timePicker}
+        <LanguageSwitch />
         <Settings />
         <AccountMenu isComparison />
       </div>

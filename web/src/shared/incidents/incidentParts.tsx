@@ -5,7 +5,6 @@ import { formatCount } from '../model/countWords.ts';
 import { incidentPath, searchPath } from '../model/paths.ts';
 import { userText } from '../model/userText.ts';
 import { useNow } from '../parts/useNow.ts';
-import { withCode } from '../parts/withCode.tsx';
 import './incidents.css';
 import { affectedSearch, effectsOf, incidentText, periodWords } from './incidentWords.ts';
 import { incidentTexts } from './texts.ts';
@@ -60,26 +59,28 @@ export function IncidentState({ incident: { to, severity } }: Pick<Props, 'incid
   );
 }
 
+export const IncidentHead = ({ incident, openAt }: Props) => (
+  <p>
+    <Link className="incident-title" to={incidentPath(incident.id)}>
+      {incidentText(incident, 'title')}
+    </Link>{' '}
+    <IncidentFacts incident={incident} openAt={openAt} />
+  </p>
+);
+
 interface ListProps extends Pick<Props, 'openAt'> {
   readonly incidents: readonly IncidentSummary[];
-  readonly hasCauses?: boolean;
 }
 
 /** Incidents as rows. Only open ones have a colour. */
-export function IncidentList({ incidents, openAt, hasCauses = false }: ListProps) {
+export function IncidentList({ incidents, openAt }: ListProps) {
   return (
     <ul className="incident-list">
       {incidents.map((incident) => (
         <li key={incident.id} data-kind={incident.kind}>
           <IncidentState incident={incident} />
-          <p>
-            <Link className="incident-title" to={incidentPath(incident.id)}>
-              {incidentText(incident, 'title')}
-            </Link>{' '}
-            <IncidentFacts incident={incident} openAt={openAt} />
-          </p>
+          <IncidentHead incident={incident} openAt={openAt} />
           {effectsOf(incident).length > 0 && <IncidentCost incident={incident} />}
-          {hasCauses && <p className="incident-cause">{withCode(incidentText(incident, 'cause'))}</p>}
         </li>
       ))}
     </ul>

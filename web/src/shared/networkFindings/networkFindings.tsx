@@ -1,11 +1,10 @@
 import { Link } from 'react-router';
 import type { NetworkFinding } from '../api/types.ts';
 import { serverText } from '../model/serverText.ts';
-import { SEVERITY_SYMBOLS, severityWord } from '../model/outcome.ts';
 import { searchPath } from '../model/paths.ts';
 import { InlineError } from '../parts/inlineError.tsx';
 import { networkFindingWords } from './networkFindingWords.ts';
-import './networkFindings.css';
+import { ItemRow } from '../parts/itemRow.tsx';
 import { networkFindingTexts } from './texts.ts';
 import { transactionSearch } from './transactionSearch.ts';
 import { useNetworkFindings } from './useNetworkFindings.ts';
@@ -22,13 +21,15 @@ export function NetworkFindings({ of }: { readonly of: (finding: NetworkFinding)
     return null;
   }
   return (
-    <section className="panel pad network-findings-panel" aria-labelledby="h-network-findings">
-      <h2 id="h-network-findings">{text('title')}</h2>
+    <section className="panel" aria-labelledby="h-network-findings">
+      <h2 className="panel-title" id="h-network-findings">
+        {text('title')}
+      </h2>
       {findings.isError && <InlineError error={findings.error} onRetry={() => void findings.refetch()} />}
       <List findings={own.slice(0, SHOWN)} />
       {own.length > SHOWN && (
         <details>
-          <summary>{text('more', { count: own.length - SHOWN })}</summary>
+          <summary className="pad">{text('more', { count: own.length - SHOWN })}</summary>
           <List findings={own.slice(SHOWN)} />
         </details>
       )}
@@ -37,15 +38,11 @@ export function NetworkFindings({ of }: { readonly of: (finding: NetworkFinding)
 }
 
 function List({ findings }: { readonly findings: readonly NetworkFinding[] }) {
-  return (
-    <ul className="network-findings">
-      {findings.map((finding) => (
-        <li key={finding.id} className={finding.severity}>
-          <NetworkFindingText finding={finding} />
-        </li>
-      ))}
-    </ul>
-  );
+  return findings.map((finding) => (
+    <ItemRow key={finding.id} severity={finding.severity}>
+      <NetworkFindingText finding={finding} />
+    </ItemRow>
+  ));
 }
 
 export function NetworkFindingText({ finding }: { readonly finding: NetworkFinding }) {
@@ -54,12 +51,7 @@ export function NetworkFindingText({ finding }: { readonly finding: NetworkFindi
   const message = serverText(finding.message, finding.translations);
   return (
     <>
-      <b>
-        <span className="symbol" title={severityWord(finding.severity)} aria-hidden="true">
-          {SEVERITY_SYMBOLS[finding.severity]}
-        </span>{' '}
-        <span className="visually-hidden">{severityWord(finding.severity)}</span> {title}
-      </b>
+      <b>{title}</b>
       <p lang={message.lang}>{message.text}</p>
       {finding.search !== null && (
         <p>

@@ -1,60 +1,51 @@
 import { Link } from 'react-router';
 import type { Alert } from '../api/types.ts';
 import { alertTitle, hasRunbook } from '../model/alertTitles.ts';
-import { ALERT_SYMBOLS, firingFor } from '../model/alerts.ts';
+import { firingFor } from '../model/alerts.ts';
 import { commonName } from '../model/names.ts';
-import { severityWord } from '../model/outcome.ts';
 import { conflictsPath, rulePath } from '../model/paths.ts';
 import { serverText } from '../model/serverText.ts';
 import { formatDateTime, formatDuration } from '../model/time.ts';
 import { NodeLink } from './nodeLink.tsx';
 import { partsTexts } from './texts.ts';
+import { ItemRow } from './itemRow.tsx';
+import { useNow } from './useNow.ts';
 
 interface Props {
   readonly alerts: readonly Alert[];
   /** ID of the node on whose page the alerts are shown. */
-  readonly at?: string;
-  readonly now: number;
+  readonly at?: string | undefined;
 }
 
-/** Firing alerts with severity, summary, start, location and runbook. */
-export function AlertItems({ alerts, at, now }: Props) {
+export const AlertItems = ({ alerts, at }: Props) =>
+  alerts.map((alert) => (
+    <ItemRow key={JSON.stringify(alert.labels)} severity={alert.severity} data-alert={alert.name}>
+      <AlertText alert={alert} at={at} />
+    </ItemRow>
+  ));
+
+/** A firing alert with summary, start, location and runbook. */
+export function AlertText({ alert, at }: Pick<Props, 'at'> & { readonly alert: Alert }) {
   const text = partsTexts.useText();
+  const now = useNow(5000);
   return (
-    <ul className="alerts">
-      {alerts.map((alert) => (
-        <li
-          key={JSON.stringify(alert.labels)}
-          className={`alert-item ${alert.severity}${alert.silenced ? ' silenced' : ''}`}
-          data-alert={alert.name}
-        >
-          <span className="alert-severity">
-            <span aria-hidden="true">{ALERT_SYMBOLS[alert.severity]}</span>{' '}
-            {alert.silenced
-              ? text('silenced', { severity: severityWord(alert.severity) })
-              : severityWord(alert.severity)}
-          </span>
-          <div className="alert-text">
-            <AlertTitle alert={alert} />
-            <AlertDescription alert={alert} />
-            <p className="muted alert-facts">
-              <span className="mono">{alert.name}</span>
-              {(at === undefined || !alert.nodes.includes(at)) && <Where alert={alert} />}
-              {alert.channel !== null && <span>{text('channel', { channel: alert.channel })}</span>}
-              <Since alert={alert} now={now} />
-              {alert.incident !== undefined && (
-                <Link to={`/incidents/${encodeURIComponent(alert.incident)}`}>{text('alertIncident')}</Link>
-              )}
-              {alert.name === 'FtlRuleMatched' && (
-                <Link to={rulePath(alert.labels['rule'] ?? '')}>{text('alertRule')}</Link>
-              )}
-              {alert.name === 'FtlConflicts' && <Link to={conflictsPath(alert.channel)}>{text('toConflicts')}</Link>}
-              <WhatToDo alert={alert} />
-            </p>
-          </div>
-        </li>
-      ))}
-    </ul>
+    <>
+      <AlertTitle alert={alert} />
+      <AlertDescription alert={alert} />
+      <p className="muted alert-facts">
+        {alert.silenced && <b>{text('silenced')}</b>}
+        <span className="mono">{alert.name}</span>
+        {(at === undefined || !alert.nodes.includes(at)) && <Where alert={alert} />}
+        {alert.channel !== null && <span>{text('channel', { channel: alert.channel })}</span>}
+        <Since alert={alert} now={now} />
+        {alert.incident !== undefined && (
+          <Link to={`/incidents/${encodeURIComponent(alert.incident)}`}>{text('alertIncident')}</Link>
+        )}
+        {alert.name === 'FtlRuleMatched' && <Link to={rulePath(alert.labels['rule'] ?? '')}>{text('alertRule')}</Link>}
+        {alert.name === 'FtlConflicts' && <Link to={conflictsPath(alert.channel)}>{text('toConflicts')}</Link>}
+        <WhatToDo alert={alert} />
+      </p>
+    </>
   );
 }
 

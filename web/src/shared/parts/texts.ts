@@ -8,7 +8,7 @@ export const partsTexts = defineTexts('parts', {
 
     // Alerts
     activeAlerts: 'Active alerts',
-    silenced: '{{severity}}, silenced',
+    silenced: 'silenced',
     channel: 'channel {{channel}}',
     alertRule: 'Findings of the rule',
     alertIncident: 'Incident',
@@ -46,7 +46,7 @@ export const partsTexts = defineTexts('parts', {
     nodeHint: '{{id}}：健康状况、指标、告警',
 
     activeAlerts: '活动告警',
-    silenced: '{{severity}}，已静默',
+    silenced: '已静默',
     channel: '通道 {{channel}}',
     alertRule: '规则的问题',
     alertIncident: '故障',

@@ -1,6 +1,6 @@
-import type { OpenFinding, Statistics } from '../../shared/api/types.ts';
-import { SEVERITIES, type Severity } from '../../shared/model/outcome.ts';
-import { firstBucketOf, type PageRange } from '../../shared/range/pageRange.ts';
+import type { OpenFinding, Statistics } from '../api/types.ts';
+import { SEVERITIES, type Severity } from '../model/outcome.ts';
+import { firstBucketOf, type PageRange } from '../range/pageRange.ts';
 
 type Figures = NonNullable<NonNullable<Statistics['breakdown']>['finding']>;
 type Code = Figures[number]['code'];
@@ -12,8 +12,6 @@ export interface FindingKind {
   readonly severity: Severity;
   /** Number of transactions. */
   readonly count: number;
-  /** In the time before; null while unknown. */
-  readonly before: number | null;
   /** Number that nobody has acknowledged; null while unknown. */
   readonly open: number | null;
   /** Transactions per bar of a chart. */
@@ -27,14 +25,12 @@ const rank = (severity: Severity) => SEVERITIES.indexOf(severity);
 
 interface Parts {
   readonly figures: Figures;
-  /** Undefined while loading, or if there is no earlier time. */
-  readonly before: Figures | undefined;
   readonly reviews: readonly OpenFinding[] | undefined;
   readonly range: PageRange;
 }
 
 /** What nobody has acknowledged comes first, then the gravest and the most frequent. */
-export function findingKinds({ figures, before, reviews, range }: Parts): FindingKind[] {
+export function findingKinds({ figures, reviews, range }: Parts): FindingKind[] {
   const kinds = [...Map.groupBy(figures, ({ code }) => code)].map(([code, own]): FindingKind => {
     const review = reviews?.find((one) => one.code === code) ?? null;
     const count = sum(own);
@@ -42,7 +38,6 @@ export function findingKinds({ figures, before, reviews, range }: Parts): Findin
       code,
       severity: own.map(({ severity }) => severity).toSorted((a, b) => rank(b) - rank(a))[0] ?? 'info',
       count,
-      before: before === undefined ? null : sum(before.filter((one) => one.code === code)),
       open: reviews === undefined ? null : (review?.open ?? count),
       bars: barsOf(own, range),
       organizations: added(
@@ -66,6 +61,8 @@ export function findingKinds({ figures, before, reviews, range }: Parts): Findin
 }
 
 const sum = (counted: readonly { readonly count: number }[]) => counted.reduce((all, { count }) => all + count, 0);
+
+export const countOfCode = (figures: Figures, code: Code): number => sum(figures.filter((one) => one.code === code));
 
 /** A transaction has each code at most once, so the numbers of its severities can be added. */
 function added<One extends { readonly count: number }>(all: readonly One[], keyOf: (one: One) => string | null): One[] {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { PageRange } from '../../shared/range/pageRange.ts';
-import { barsOf, findingKinds } from './findingKinds.ts';
+import type { PageRange } from '../range/pageRange.ts';
+import { barsOf, countOfCode, findingKinds } from './findingKinds.ts';
 
 const range: PageRange = { from: 0, to: 3000, bucketMs: 1000, kind: 'own', span: null };
 const at = (millis: number) => new Date(millis).toISOString();
@@ -38,13 +38,13 @@ const figures = [
 ];
 
 test('one kind has the figures of all its severities, and that of the gravest', () => {
-  const [altered, failed] = findingKinds({ figures, before: figures.slice(0, 1), reviews: undefined, range });
-  expect(altered).toMatchObject({ code: 'records_altered', severity: 'critical', before: 0, open: null });
+  const [altered, failed] = findingKinds({ figures, reviews: undefined, range });
+  expect(altered).toMatchObject({ code: 'records_altered', severity: 'critical', open: null });
+  expect([altered, failed].map((one) => countOfCode(figures.slice(0, 1), one!.code))).toEqual([0, 2]);
   expect(failed).toMatchObject({
     code: 'endorsement_failed',
     severity: 'error',
     count: 5,
-    before: 2,
     bars: [3, 0, 2],
     organizations: [
       { msp: 'Org2MSP', count: 3 },
@@ -59,10 +59,10 @@ test('one kind has the figures of all its severities, and that of the gravest', 
 
 test('what is acknowledged comes last, however grave', () => {
   const review = { code: 'records_altered' as const, open: 0, acknowledgedUntil: at(2000), latest: [] };
-  const kinds = findingKinds({ figures, before: undefined, reviews: [review], range });
-  expect(kinds.map(({ code, open, before }) => [code, open, before])).toEqual([
-    ['endorsement_failed', 5, null],
-    ['records_altered', 0, null],
+  const kinds = findingKinds({ figures, reviews: [review], range });
+  expect(kinds.map(({ code, open }) => [code, open])).toEqual([
+    ['endorsement_failed', 5],
+    ['records_altered', 0],
   ]);
 });
 

@@ -1,27 +1,34 @@
 /* oxlint-disable jsx-a11y/prefer-tag-over-role -- an inline drawing has no such tag. */
+import { useSearchParams } from 'react-router';
+import { AgainstChoice } from '../shared/range/againstChoice.tsx';
+import { readAgainst } from '../shared/range/rangeAddress.ts';
 import { formatCount } from '../shared/model/countWords.ts';
 import { type Severity, SEVERITIES, SEVERITY_SYMBOLS, severityWord } from '../shared/model/outcome.ts';
 import { formatDateTime, formatMinute, isoOf } from '../shared/model/time.ts';
 import { firstBucketOf, type PageRange } from '../shared/range/pageRange.ts';
-import type { RangeFindings } from './findingsQueries.ts';
-import { barsOf } from './model/findingKinds.ts';
-import { findingsTexts } from './texts.ts';
+import type { RangeFindings } from '../shared/inbox/findingsQueries.ts';
+import { barsOf } from '../shared/inbox/findingKinds.ts';
+import { inboxTexts } from './texts.ts';
 
 const GRAVEST_FIRST = SEVERITIES.toReversed();
 
 /** How many findings there were over time, by severity. */
 export function SeverityChart({ findings, range }: RangeFindings) {
-  const text = findingsTexts.useText();
+  const text = inboxTexts.useText();
+  const against = readAgainst(useSearchParams()[0], range);
   const layers = GRAVEST_FIRST.map((severity) => {
     const own = findings.filter((one) => one.severity === severity);
     return { severity, count: own.reduce((sum, { count }) => sum + count, 0), bars: barsOf(own, range) };
   }).filter(({ count }) => count > 0);
   return (
     <section className="panel pad severity-chart" aria-labelledby="h-over-time">
-      <h2 id="h-over-time">{text('overTime')}</h2>
-      <ul className="severity-counts">
+      <div className="header-line">
+        <h2 id="h-over-time">{text('overTime')}</h2>
+        {range.kind !== 'recording' && <AgainstChoice against={against} />}
+      </div>
+      <ul className="alert-facts">
         {layers.map(({ severity, count }) => (
-          <li key={severity} className={severity}>
+          <li key={severity}>
             <span aria-hidden="true">{SEVERITY_SYMBOLS[severity]}</span> <b>{formatCount(count)}</b>{' '}
             {severityWord(severity)}
           </li>

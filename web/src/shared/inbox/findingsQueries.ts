@@ -1,8 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
-import type { Statistics } from '../shared/api/types.ts';
-import { isoOf } from '../shared/model/time.ts';
-import type { PageRange } from '../shared/range/pageRange.ts';
+import { type ApiError, getJson, paths } from '../api/client.ts';
+import type { Statistics } from '../api/types.ts';
+import { isoOf } from '../model/time.ts';
+import type { PageRange } from '../range/pageRange.ts';
 
 export interface RangeFindings {
   readonly findings: NonNullable<NonNullable<Statistics['breakdown']>['finding']>;

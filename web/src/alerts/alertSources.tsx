@@ -1,0 +1,35 @@
+import { useAlerts, useAlertsWatched } from '../shared/api/monitoring.ts';
+import { serverText } from '../shared/model/serverText.ts';
+import { useLimits } from '../shared/session/useSession.ts';
+import { AlertDestinations } from './alertDestinations.tsx';
+import { alertsTexts } from './texts.ts';
+import './alerts.css';
+
+/** Below the inbox: where alerts come from, what they do not cover, and where they go. */
+export function AlertSources() {
+  const text = alertsTexts.useText();
+  const { data } = useAlerts();
+  const isUnwatched = useAlertsWatched() === false;
+  const isLimited = useLimits() !== null;
+  if (data === undefined) {
+    return null;
+  }
+  const { items, source, total, problem = null, problemTranslations, destinations } = data;
+  const elements = { code: <code />, option: <code className="option" /> };
+  return (
+    <>
+      <section className="panel pad">
+        <h2>{text(isUnwatched ? (isLimited ? 'noneMonitored' : 'notMonitored') : 'title')}</h2>
+        {problem !== null && <p className="bad-text">{serverText(problem, problemTranslations).text}</p>}
+        <p className="muted">
+          {!isUnwatched && text(`source_${source}`)}{' '}
+          {source === 'own' &&
+            !isLimited &&
+            alertsTexts.rich(isUnwatched ? 'startWithOperations' : 'forMore', elements)}{' '}
+          {total > items.length && text('mostSevere', { shown: items.length, total })}
+        </p>
+      </section>
+      {destinations !== undefined && <AlertDestinations destinations={destinations} />}
+    </>
+  );
+}

@@ -1,0 +1,115 @@
+import { useState } from 'react';
+import { Link, useSearchParams } from 'react-router';
+import { searchOf } from '#trace/figures.ts';
+import { useFindingCatalogue } from '../shared/api/findings.ts';
+import { tracePath } from '../shared/api/client.ts';
+import { currentLanguage } from '../shared/i18n/i18n.ts';
+import { formatCount } from '../shared/model/countWords.ts';
+import { CHINESE_EXPLANATIONS } from '../shared/model/findingExplanations.ts';
+import { findingTitle } from '../shared/model/findingTitles.ts';
+import { displayNames, shortTxId } from '../shared/model/names.ts';
+import { conflictsPath, organizationPath, searchPath } from '../shared/model/paths.ts';
+import { formatDateTime } from '../shared/model/time.ts';
+import { NodeLink } from '../shared/parts/nodeLink.tsx';
+import { partsTexts } from '../shared/parts/texts.ts';
+import { earlier, type PageRange } from '../shared/range/pageRange.ts';
+import { readAgainst, searchTimes } from '../shared/range/rangeAddress.ts';
+import { countOfCode, type FindingKind } from '../shared/inbox/findingKinds.ts';
+import { useRangeFindings } from '../shared/inbox/findingsQueries.ts';
+import { Figure } from '../shared/parts/figure.tsx';
+import { Bars } from './severityChart.tsx';
+import { inboxTexts } from './texts.ts';
+
+/** The others are in the search. */
+const MAX_LISTED = 6;
+
+interface Props {
+  readonly kind: FindingKind;
+  readonly range: PageRange;
+}
+
+/** One kind of finding with the number of its transactions. */
+export function KindText({ kind, range, isExpanded }: Props & { readonly isExpanded: boolean }) {
+  const text = inboxTexts.useText();
+  const { code, count, open, review } = kind;
+  const [isOpen, setOpen] = useState(isExpanded);
+  const known = useFindingCatalogue().data?.items.find((one) => one.code === code);
+  const explained = Math.min(count, review?.explained ?? 0);
+  return (
+    <>
+      <p className="alert-facts">
+        <b>{findingTitle(code, known?.title ?? code)}</b>
+        <Figure count={count} search={searchOf('total', { finding: code, ...searchTimes(range) })}>
+          {formatCount(count)} {text('transactions', { count })}
+        </Figure>
+        {explained > 0 && <span className="muted">{text('explained', { count: explained })}</span>}
+        {open !== null && open > 0 && open < count && (
+          <Link to={searchPath(searchOf('total', { finding: code, ...searchTimes(sinceAcknowledged(kind, range)) }))}>
+            {text('open', { count: open })}
+          </Link>
+        )}
+      </p>
+      <details open={isExpanded} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+        <summary>{text('details')}</summary>
+        <p>
+          {currentLanguage() === 'zh' ? CHINESE_EXPLANATIONS[code] : known?.explanation} <code>{code}</code>{' '}
+          {(code === 'mvcc_conflict' || code === 'phantom_read') && (
+            <Link to={conflictsPath(null)}>{partsTexts.text('toConflicts')}</Link>
+          )}
+        </p>
+        {isOpen && <KindFacts kind={kind} range={range} />}
+      </details>
+    </>
+  );
+}
+
+function KindFacts({ kind, range }: Props) {
+  const text = inboxTexts.useText();
+  const { code, identities, organizations, review } = kind;
+  const against = readAgainst(useSearchParams()[0], range);
+  const before = useRangeFindings(range.kind === 'recording' ? null : earlier(range, against)).data?.findings;
+  const names = displayNames(identities.map(({ id }) => id));
+  const lists = {
+    nodes: identities.map(({ id, count }) => (
+      <dd key={id}>
+        <NodeLink id={id}>{names.get(id) ?? id}</NodeLink> {formatCount(count)}
+      </dd>
+    )),
+    startedBy: organizations.map(({ msp, count }) => (
+      <dd key={msp}>
+        {msp === null ? text('unknown') : <Link to={organizationPath(msp)}>{msp}</Link>} {formatCount(count)}
+      </dd>
+    )),
+    latest: (review?.latest ?? []).map(({ channel, txId, startedAt }) => (
+      <dd key={`${channel} ${txId}`}>
+        <Link to={tracePath(channel, txId)} className="mono" title={txId}>
+          {shortTxId(txId)}
+        </Link>{' '}
+        {formatDateTime(startedAt).slice(0, 19)}
+      </dd>
+    )),
+  };
+  return (
+    <>
+      <Bars layers={[kind]} range={range} label={text('overTime')} />
+      {before && range.kind !== 'recording' && <p>{text(against, { count: countOfCode(before, code) })}</p>}
+      <dl className="kind-facts">
+        {(['nodes', 'startedBy', 'latest'] as const)
+          .filter((name) => lists[name].length > 0)
+          .map((name) => (
+            <div key={name}>
+              <dt className="muted">{text(name)}</dt>
+              {lists[name].slice(0, MAX_LISTED)}
+              {lists[name].length > MAX_LISTED && <dd>{text('more', { count: lists[name].length - MAX_LISTED })}</dd>}
+            </div>
+          ))}
+      </dl>
+    </>
+  );
+}
+
+/** The part of the range that no acknowledgement of all findings of this kind covers. */
+function sinceAcknowledged({ review }: FindingKind, range: PageRange): PageRange {
+  const until = Date.parse(review?.acknowledgedUntil ?? '');
+  return until >= range.from ? { ...range, kind: 'own', span: null, from: until + 1 } : range;
+}
