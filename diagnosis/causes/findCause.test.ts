@@ -94,7 +94,7 @@ describe('findCause', () => {
 });
 
 it("knows each message in the manual's table of failures of FTL's orderer", () => {
-  const [, table = ''] = readFileSync('docs/operate/ordering-cluster.md', 'utf8').split(/^## (?:Failures|Monitor)$/m);
+  const [, table = ''] = readFileSync('docs/nodes/ordering-cluster.md', 'utf8').split(/^## (?:Failures|Monitor)$/m);
   const messages = [...table.matchAll(/^\| (`.*?) \|/gm)]
     .flatMap(([, cell]) => cell!.match(/(?<=^`| `)[^`]+ [^`]+(?=`)/g) ?? [])
     .map((message) => message.replace(/\bN\b/, '7').replace('…', 'in /data/wal'));

@@ -41,7 +41,7 @@ export function loadPkcs11(require: (name: string) => unknown = createRequire(im
     const here = fileURLToPath(new URL('.', import.meta.url));
     throw new HsmError(
       'no_module',
-      `keys in an HSM need the package pkcs11js, which cannot be loaded from ${here} (${reason}). Install it as you installed FTL, for example with \`npm install --global pkcs11js\`. It needs a C++ compiler, make and Python. See docs/operate/hsm.md`,
+      `keys in an HSM need the package pkcs11js, which cannot be loaded from ${here} (${reason}). Install it as you installed FTL, for example with \`npm install --global pkcs11js\`. It needs a C++ compiler, make and Python. See docs/nodes/hsm.md`,
     );
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The API for plugins: `import … from 'fabric-ftl/plugins'`, wherever their files are (docs/develop/plugins.md).
+ * The API for plugins: `import … from 'fabric-ftl/plugins'`, wherever their files are (docs/nodes/plugins.md).
  */
 export {
   defaultEndorsement,

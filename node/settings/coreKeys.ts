@@ -148,7 +148,7 @@ export const CORE_KEYS: KeyTable = {
   'peer.limits.concurrency.gatewayService': used('count', 500),
   'peer.maxRecvMsgSize': used('size', 104_857_600),
   'peer.maxSendMsgSize': used('size', 104_857_600),
-  'vm.endpoint': used('text', null, 'runs [chaincode in containers](../operate/chaincode-containers.md)'),
+  'vm.endpoint': used('text', null, 'runs [chaincode in containers](../nodes/chaincode-containers.md)'),
   'vm.docker.tls.enabled': used('switch', false),
   'vm.docker.tls.ca.file': used('path', 'docker/ca.crt'),
   'vm.docker.tls.cert.file': used('path', 'docker/tls.crt'),
@@ -205,7 +205,7 @@ export const CORE_KEYS: KeyTable = {
   'ledger.state.stateDatabase': used(
     'text',
     'goleveldb',
-    '`goleveldb` (LevelDB), [`CouchDB`](../operate/couchdb.md) or `memory`',
+    '`goleveldb` (LevelDB), [`CouchDB`](../nodes/couchdb.md) or `memory`',
   ),
   'ledger.state.totalQueryLimit': used('count', 100_000),
   'ledger.state.couchDBConfig.couchDBAddress': used('text', '127.0.0.1:5984'),
@@ -255,7 +255,7 @@ export const CORE_KEYS: KeyTable = {
   'ftl.archive.endpoint': used(
     'text',
     null,
-    'URL of [object storage](../operate/object-storage.md) with the API of S3',
+    'URL of [object storage](../nodes/object-storage.md) with the API of S3',
   ),
   'ftl.archive.region': used('text', 'us-east-1'),
   'ftl.archive.bucket': used('text', null, 'must exist'),
@@ -280,7 +280,7 @@ export const CORE_KEYS: KeyTable = {
   'ftl.state.richQueries': used(
     'switch',
     false,
-    'for development: without CouchDB, the peer answers [rich queries](../develop/rich-queries.md) itself',
+    'for development: without CouchDB, the peer answers [rich queries](../nodes/rich-queries.md) itself',
   ),
   'ftl.tracing.enabled': used('switch', true, 'whether the node writes trace records'),
   'ftl.tracing.file': used('path', null, 'file for trace records. Default: standard output'),

@@ -12,7 +12,7 @@ import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { type ServingFtl, spawnServing } from '../kit/processes/servingFtl.ts';
 import { codeBlocks, commandsOf } from '../unit/docs/codeBlocks.ts';
 
-const PAGE = 'docs/develop/fabcoin.md';
+const PAGE = 'docs/nodes/fabcoin.md';
 const LAYOUT = `organizations:
   - { name: Orderer, domain: example.com, orderers: [{ name: orderer, port: 0, adminPort: 0, operationsPort: 0 }] }
   - { name: Org1, peers: &peers [{ port: 0, chaincodePort: 0, operationsPort: 0 }] }

@@ -85,7 +85,7 @@ test(
 
 /** Checks the examples of the docs as TypeScript of a project that has FTL installed. */
 function checkExamples(project: string): string {
-  const pages = ['docs/develop/plugins.md', 'docs/develop/api.md'].map((path) =>
+  const pages = ['docs/nodes/plugins.md', 'docs/develop/api.md'].map((path) =>
     readFileSync(join(CHECKOUT, path), 'utf8'),
   );
   const examples = [...pages.join('\n').matchAll(/```ts\n(?<code>import [^]*?)```/g)];

@@ -38,10 +38,10 @@ const LAYOUT = JSON.stringify({
   chaincodes: [{ name: 'assets', port: 0 }],
 });
 /** Its commands make, run and end the network that other pages follow. */
-const NETWORK_PAGE = 'docs/develop/local-network.md';
+const NETWORK_PAGE = 'docs/nodes/local-network.md';
 
 /** It needs a network of its own, so fabcoin.test.ts runs its commands. */
-const FABCOIN_PAGE = 'docs/develop/fabcoin.md';
+const FABCOIN_PAGE = 'docs/nodes/fabcoin.md';
 
 /** Their commands use the account of another page. */
 const WITH_ACCOUNT: ReadonlySet<string> = new Set(['docs/develop/api.md', 'docs/operate/upgrade-and-backup.md']);
@@ -180,7 +180,7 @@ describe('the commands in the manual', () => {
     expect(readdirSync(cwd)).toEqual([]);
   });
 
-  it('runs every command of docs/develop/local-network.md as written', async () => {
+  it('runs every command of docs/nodes/local-network.md as written', async () => {
     expect(await failureOf(NETWORK_PAGE, network)).toBeNull();
   });
 });

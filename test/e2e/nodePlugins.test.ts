@@ -16,7 +16,7 @@ import { NetworkFolder } from '#localnet/networkFolder.ts';
 import { upNetwork } from '#localnet/upNetwork.ts';
 import { FTL } from '../kit/processes/liveNetwork.ts';
 
-const PAGE = fileURLToPath(new URL('../../docs/develop/plugins.md', import.meta.url));
+const PAGE = fileURLToPath(new URL('../../docs/nodes/plugins.md', import.meta.url));
 const CHANNEL = 'mychannel';
 const LAYOUT = `organizations:
   - { name: Orderer, domain: example.com, orderers: [{ name: orderer, port: 0, adminPort: 0, operationsPort: 0 }] }

@@ -28,7 +28,7 @@ it.each([
     'docs/operate/latency.md',
     `at most ${number(MAX_TABULATED)} transactions, and for the parts at most ${MAX_TABULATED_BLOCKS}`,
   ],
-  ['docs/develop/fabcoin.md', `at most ${MAX_COINS} inputs and ${MAX_COINS} outputs`],
+  ['docs/nodes/fabcoin.md', `at most ${MAX_COINS} inputs and ${MAX_COINS} outputs`],
   ['docs/operate/monitoring.md', `scrapes up to ${MAX_TARGETS} nodes`],
   ['docs/operate/troubleshooting.md', `a window above ${number(BEATS_DEFAULTS.maxWindow)} events`],
   ['docs/operate/troubleshooting.md', `an event above ${BEATS_DEFAULTS.maxEventBytes / 1024 / 1024} MiB`],

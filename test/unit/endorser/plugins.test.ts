@@ -91,7 +91,7 @@ describe('libraries of plugins', () => {
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'ftl-plugins-'));
     // The examples of the documentation, as they stand there; what a peer's process gives to them has its own name under a test runner.
-    const page = await readFile(resolve(import.meta.dirname, '../../../docs/develop/plugins.md'), 'utf8');
+    const page = await readFile(resolve(import.meta.dirname, '../../../docs/nodes/plugins.md'), 'utf8');
     const examples = [...page.matchAll(/```ts\n([\s\S]*?)```/g)].map(([, code]) => code as string);
     const node = resolve(import.meta.dirname, '../../../node');
     for (const [index, code] of examples.entries()) {

@@ -104,7 +104,7 @@ function checkedImage(name: string, key: string): ConfiguredImage {
   if (!name.split('/').every((part) => /^[a-z0-9][\w.:@-]*$/i.test(part))) {
     throw new ChaincodeError(
       'build_failed',
-      `${key} is ${JSON.stringify(name)}, which is not the name of an image. For the variables that it may use, see docs/operate/chaincode-containers.md`,
+      `${key} is ${JSON.stringify(name)}, which is not the name of an image. For the variables that it may use, see docs/nodes/chaincode-containers.md`,
     );
   }
   return { name, key };
