@@ -13,7 +13,7 @@ import { recordSchemaPage, tracePointsPage } from './recordPages.ts';
 import { alertsPage } from './alertsPage.ts';
 import { causesPage } from './causesPage.ts';
 import { ftlMetricsPage } from './ftlMetricsPage.ts';
-import { incidentsPage } from './incidentsPage.ts';
+import { incidentKindsPage } from './incidentKindsPage.ts';
 import { logFormsPage } from './logFormsPage.ts';
 import { searchPage } from './searchPage.ts';
 import { securityPage } from './securityPage.ts';
@@ -22,7 +22,6 @@ import { securityPage } from './securityPage.ts';
 export const GENERATED_PAGES: Readonly<Record<string, () => string>> = {
   'CONTRIBUTING.md': architecturePage,
   ...experimentFiles(),
-  'docs/operate/incidents.md': incidentsPage,
   'docs/operate/security.md': securityPage,
   'docs/reference/alerts.md': alertsPage,
   'docs/reference/causes.md': causesPage,
@@ -31,6 +30,7 @@ export const GENERATED_PAGES: Readonly<Record<string, () => string>> = {
   'docs/reference/findings.md': findingsPage,
   'docs/reference/ftl-metrics.md': ftlMetricsPage,
   'docs/reference/ftl.schema.json': configurationSchema,
+  'docs/reference/incident-kinds.md': incidentKindsPage,
   'docs/reference/log-forms.md': logFormsPage,
   'docs/reference/logging-spec.md': loggingSpecPage,
   'docs/reference/metrics.md': () =>

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** docs/audit/evidence.md describes the format. */
+/** docs/reference/formats.md describes the format. */
 export const FORMAT = 'ftl-evidence';
 export const FORMAT_VERSION = 1;
 

@@ -9,7 +9,7 @@ export type ProofStatus = (typeof PROOF_STATUSES)[number];
 
 export interface Statement {
   readonly verdict: ProofStatus;
-  /** For scripts. docs/audit/evidence.md lists all. */
+  /** For scripts. docs/reference/formats.md lists all. */
   readonly code: string;
   readonly text: string;
 }
