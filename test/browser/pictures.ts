@@ -1,49 +1,81 @@
 /**
- * Takes the pictures of the manual from the running program, with the recorded networks of the tests:
+ * Follows the tutorial on a live network, with the commands of its `shell` blocks, and takes the pictures of the manual in both languages:
  *
  *     npm run build:web && node test/browser/pictures.ts
  */
-import { fileURLToPath } from 'node:url';
-import { startFtl } from '#test/kit/processes/startFtl.ts';
+import { mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { runFtl } from '#test/kit/processes/ftlProcess.ts';
+import { spawnServing } from '#test/kit/processes/servingFtl.ts';
+import { codeBlocks, commandsOf } from '../unit/docs/codeBlocks.ts';
+import { ROOT } from '../unit/docs/pages.ts';
 import { launchChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
-const inRepository = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-
+const ENGLISH = { locale: 'en-GB', images: 'docs/images' };
+const CHINESE = { locale: 'zh-CN', images: 'docs/images/zh-CN' };
 const GRAPH = '.graph[data-fitted="true"]';
-/** The timeline is drawn after the graph. */
-const TRACE = `main:has(${GRAPH}) .timeline svg`;
+const PATIENCE_S = 240;
 
-async function firstOf(url: string): Promise<{ readonly txId?: string }> {
-  const { items } = (await (await fetch(url)).json()) as { readonly items: readonly object[] };
-  return items[0] ?? {};
+const commands = codeBlocks('docs/tutorial.md').flatMap(({ language, text }) =>
+  language === 'shell' ? commandsOf(text) : [],
+);
+
+using folder = mkdtempDisposableSync(join(tmpdir(), 'ftl-pictures-'));
+await using browser = await launchChromium();
+const ftl = spawnServing(['start'], { cwd: folder.path });
+
+async function runNextCommand(): Promise<void> {
+  const args = commands.shift()?.slice('npx ftl'.split(' ').length) ?? [];
+  const { status, stderr } = await runFtl(args, { cwd: folder.path });
+  if (status !== 0) {
+    throw new Error(`ftl ${args.join(' ')} ended with ${status}: ${stderr}`);
+  }
 }
 
-const [healthy, troubled, browser] = await Promise.all([
-  startFtl({ imports: ['--contents', 'basic', inRepository('localnet/recording')] }),
-  startFtl({
-    imports: ['logs', 'blocks'].map((part) => inRepository(`test/vectors/fabric-incidents/${part}`)),
-    command: 'serve',
-  }),
-  launchChromium(),
-]);
-try {
-  const [good, bad] = [new URL(healthy.url).origin, new URL(troubled.url).origin];
-  const { txId } = await firstOf(`${good}/api/v1/traces?code=VALID&function=TransferAsset&limit=1&sort=block`);
-  const pages = [
-    { name: 'overview', url: bad, width: 1280, height: 800, ready: '.band' },
-    { name: 'trace', url: `${good}/trace/${txId}`, width: 1440, height: 1560, ready: TRACE },
-    { name: 'network', url: `${good}/network`, width: 1440, height: 960, ready: GRAPH },
-  ];
-  for (const { name, url, width, height, ready } of pages) {
-    await using opened = await openPage(browser, new URL(url).origin, { viewport: { width, height } });
-    await opened.page.goto(url);
-    await opened.page.locator(ready).first().waitFor();
-    await opened.page.waitForLoadState('networkidle');
-    await opened.page.screenshot({ path: inRepository(`docs/images/${name}.png`) });
-    process.stdout.write(`docs/images/${name}.png\n`);
+/** Waits until a list of the API has an item. */
+async function firstOf(list: string): Promise<{ readonly id?: string; readonly txId?: string }> {
+  for (let seconds = 0; seconds < PATIENCE_S; seconds++) {
+    const response = await fetch(`${await ftl.url}/api/v1/${list}`);
+    const { items } = (await response.json()) as { readonly items?: readonly object[] };
+    if (items?.[0] !== undefined) {
+      return items[0];
+    }
+    await setTimeout(1000);
   }
+  throw new Error(`${list} stays empty. FTL printed: ${ftl.printed()}`);
+}
+
+async function take(name: string, path: string, ready: string, height: number, languages = [ENGLISH, CHINESE]) {
+  const url = await ftl.url;
+  for (const { locale, images } of languages) {
+    await using opened = await openPage(browser, url, { locale, viewport: { width: 1280, height } });
+    await opened.page.goto(url + path);
+    await opened.page.locator(ready).first().waitFor();
+    // The requests of a live page never rest.
+    await setTimeout(1500);
+    await opened.page.screenshot({ path: join(ROOT, images, `${name}.png`) });
+    process.stdout.write(`${images}/${name}.png\n`);
+  }
+}
+
+try {
+  const { txId } = await firstOf('traces?code=MVCC_READ_CONFLICT');
+  await runNextCommand();
+  await take('trace', `/trace/${txId}`, GRAPH, 1200);
+  await take('network', '/network', GRAPH, 860, [ENGLISH]);
+  await take('healthy', '/', 'main svg', 720);
+
+  await runNextCommand();
+  const { id } = await firstOf('incidents?open=true&kind=node_down');
+  await firstOf(`traces?incident=${id}`);
+  await take('overview', '/', '.band', 800);
+  await take('incident', `/incidents/${id}`, 'main h2', 800);
+
+  await runNextCommand();
+  await firstOf('incidents?open=false&kind=node_down');
 } finally {
-  await browser.close();
-  await Promise.all([healthy.stop(), troubled.stop()]);
+  await ftl.end();
 }

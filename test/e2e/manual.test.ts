@@ -152,7 +152,9 @@ async function failureOf(page: string, folder: string): Promise<string | null> {
   return null;
 }
 
-const pages = PAGES.filter((page) => codeBlocks(page).some(({ language }) => language === 'sh'));
+/** Translations have the same commands, which a unit test checks. */
+const originals = PAGES.filter((page) => !page.endsWith('.zh-CN.md'));
+const pages = originals.filter((page) => codeBlocks(page).some(({ language }) => language === 'sh'));
 
 describe('the commands in the manual', () => {
   beforeAll(() => ['curl', 'openssl', 'unzip'].forEach((name) => requireProgram(name)));

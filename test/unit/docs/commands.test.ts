@@ -47,9 +47,15 @@ it('benchmarks take the options that the manual gives them', () => {
   expect(unknown).toEqual([]);
 });
 
+it.each(['README', 'docs/tutorial'])('%s has the same commands in Chinese as in English', (name) => {
+  const [english, chinese] = ['md', 'zh-CN.md'].map((end) => codeBlocks(`${name}.${end}`).map(({ text }) => text));
+  expect(chinese).toEqual(english);
+});
+
 describe('commands of the manual', () => {
   it.each(PAGES)('%s names only commands and options of ftl that there are', (page) => {
-    const blocks = codeBlocks(page).filter(({ language }) => language === 'sh');
+    // test/e2e/manual.test.ts runs the `sh` blocks. The `shell` blocks need the live network of test/browser/pictures.ts.
+    const blocks = codeBlocks(page).filter(({ language }) => language === 'sh' || language === 'shell');
     expect(blocks.flatMap(({ text }) => refusals(text, false))).toEqual([]);
     expect(inlineCode(page).flatMap((code) => refusals(code, true))).toEqual([]);
   });

@@ -16,7 +16,7 @@ export const readPage = (path: string): string => readFileSync(join(ROOT, path),
 
 /** Everything that people read: the manual, and the pages at the root. */
 export const PAGES: readonly string[] = FILES.filter((path) =>
-  /^(?:docs\/.*|README|CONTRIBUTING|CHANGELOG)\.md$/.test(path),
+  /^(?:docs\/.*|README(?:\.zh-CN)?|CONTRIBUTING|CHANGELOG)\.md$/.test(path),
 );
 
 /** Headings as GitHub names them in addresses. */
