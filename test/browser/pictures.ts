@@ -2,6 +2,8 @@
  * Follows the tutorial on a live network, with the commands of its `shell` blocks, and takes the pictures of the manual in both languages:
  *
  *     npm run build:web && node test/browser/pictures.ts
+ *
+ * The system needs a Chinese font, such as that of the package fonts-wqy-microhei.
  */
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
