@@ -133,7 +133,7 @@ export const listMissingEvidence = jsonOperation({
   tag: 'traces',
   summary: 'Blocks that an evidence file would lack',
   description:
-    'Takes the parameters of `/api/v1/evidence.zip`, and looks for the blocks without exporting anything. The store has no whole blocks, so the server takes them from its options `blocks` and `deliver`.',
+    'Takes the parameters of `/api/v1/evidence.zip`, and looks for the blocks without exporting anything. The store has no whole blocks, so the server takes them from its options `blocks` and `deliver`, and from imported files.',
   params: NoInput,
   query: EvidenceQuery,
   answer: {

@@ -160,7 +160,7 @@ test('flags networks with a lagging peer or expired certificates, and reports th
       .getByRole('row', { name: /peer0-nordfracht reported .*The server TLS certificate has expired/ })
       .waitFor();
     await page.goto(`${own}/networks/expired/`);
-    await page.getByText('0 of 1, 1 unknown').waitFor();
+    await page.getByText('0 of 1 submitted, 1 unknown').waitFor();
     expect(await page.getByRole('region', { name: 'Failed' }).getByRole('link').textContent()).toBe('–');
   } finally {
     await troubled.end();

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import { Figure } from '../shared/parts/figure.tsx';
 import { nodePath } from '../shared/api/client.ts';
 import type { RegisterKind } from '../shared/api/types.ts';
 import { organizationPath, searchPath } from '../shared/model/paths.ts';
@@ -29,11 +30,18 @@ export function TransactionsLink(props: {
   readonly children: ReactNode;
 }) {
   const { item, from, label, children } = props;
-  const parameters = { ...parametersOf(item), ...(from !== undefined && { from }) };
-  return (
-    <Link to={searchPath(transactionSearch(parameters))}>
+  const search = transactionSearch({ ...parametersOf(item), ...(from !== undefined && { from }) });
+  const shown = (
+    <>
       {children} <span className="visually-hidden">{label}</span>
-    </Link>
+    </>
+  );
+  return typeof children === 'number' ? (
+    <Figure count={children} search={search}>
+      {shown}
+    </Figure>
+  ) : (
+    <Link to={searchPath(search)}>{shown}</Link>
   );
 }
 

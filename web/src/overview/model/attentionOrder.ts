@@ -1,5 +1,5 @@
 import type { Statistics } from '../../shared/api/types.ts';
-import { SEVERITIES } from '../../shared/model/outcome.ts';
+import { gravestFirst, SEVERITIES } from '../../shared/model/outcome.ts';
 
 type Found = Pick<Statistics['findings'][number], 'code' | 'severity' | 'count'>;
 
@@ -7,7 +7,12 @@ const rank = (severity: Found['severity']) => SEVERITIES.indexOf(severity);
 
 /** What somebody has looked at comes last, because a wall screen shows only the beginning of the list. */
 export function attentionOrder<One extends Found>(findings: readonly One[], acknowledged: ReadonlySet<string>): One[] {
-  return findings.toSorted(
+  // A kind may occur with several severities, but has one list.
+  const kinds = Array.from(Map.groupBy(gravestFirst(findings), ({ code }) => code).values(), (all) => ({
+    ...all[0]!,
+    count: all.reduce((sum, { count }) => sum + count, 0),
+  }));
+  return kinds.toSorted(
     (a, b) =>
       Number(acknowledged.has(a.code)) - Number(acknowledged.has(b.code)) ||
       rank(b.severity) - rank(a.severity) ||

@@ -1,8 +1,9 @@
 import { Fragment } from 'react';
 import { Link } from 'react-router';
+import { Figure } from '../parts/figure.tsx';
 import type { IncidentSummary } from '../api/types.ts';
 import { formatCount } from '../model/countWords.ts';
-import { incidentPath, searchPath } from '../model/paths.ts';
+import { incidentPath } from '../model/paths.ts';
 import { userText } from '../model/userText.ts';
 import { useNow } from '../parts/useNow.ts';
 import './incidents.css';
@@ -43,9 +44,9 @@ export function IncidentCost({ incident }: Pick<Props, 'incident'>) {
       {effects.map((effect, index) => (
         <Fragment key={effect}>
           {index > 0 && text('comma')}
-          <Link to={searchPath(affectedSearch(incident, effect))}>
+          <Figure count={incident.transactions[effect]} search={affectedSearch(incident, effect)}>
             {text(effect, { number: formatCount(incident.transactions[effect]) })}
-          </Link>
+          </Figure>
         </Fragment>
       ))}
     </span>
