@@ -5,6 +5,7 @@ import { type LoadedOptions, loadOptions } from '#app/config/loadOptions.ts';
 import { misspeltVariables } from '#app/config/misspeltVariables.ts';
 import { environmentName, flagsOf, flagUsage, OPTIONS, type OptionKey, type OptionSpec } from '#app/config/options.ts';
 import { OTLP_EXPORT_OPTIONS as OTLP_EXPORT_TABLE } from '#app/config/options/otlpExportOptions.ts';
+import { GROUPED_HELP, helpGroupOf } from './helpGroups.ts';
 
 /** The store and its credentials. */
 export const STORE_OPTIONS: readonly OptionKey[] = [
@@ -41,8 +42,9 @@ export function addOptions(command: Command, keys: readonly OptionKey[]): Comman
     if (spec.list !== undefined && !option.variadic) {
       option.argParser((text, earlier: string[] | undefined) => [...(earlier ?? []), text]);
     }
-    command.addOption(option);
+    command.addOption(option.helpGroup(helpGroupOf(key)));
   }
+  command.configureHelp(GROUPED_HELP);
   return command.addOption(
     new Option('--config <file>', 'YAML file with options (FTL_CONFIG, default ftl.yaml if it is there)'),
   );

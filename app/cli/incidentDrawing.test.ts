@@ -52,3 +52,9 @@ test('calls an undecided cause a suspicion', () => {
   const drawn = drawIncident({ ...INCIDENT_EXAMPLE, certainty: 'suspected' }, null, PLAIN);
   expect(drawn).toContain(`Suspicion     ${INCIDENT_EXAMPLE.cause}`);
 });
+
+test('names the columns of ended incidents only on a terminal', () => {
+  const [, heading = '', line = ''] = drawIncidents([ENDED], null, { ...PLAIN, headings: true }).split('\n');
+  expect(heading.indexOf('INCIDENT')).toBe(line.indexOf(ENDED.title));
+  expect(drawIncidents([ENDED], null, PLAIN)).toBe(`Ended incidents (UTC):\n${line}\n`);
+});

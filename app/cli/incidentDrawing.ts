@@ -9,13 +9,19 @@ import { nameOf, quote } from '#trace/findings/wording.ts';
 import { EFFECTS } from '#diagnosis/incidents/incident.ts';
 import type { Moment, VerdictState } from '#diagnosis/verdict/verdict.ts';
 import { terminalTexts } from '#base/terminalText.ts';
+import { useColor } from './useColor.ts';
 
 type Style = Parameters<typeof styleText>[0];
 type Paint = (style: Style, text: string) => string;
 
 export interface Drawing {
   readonly color: boolean;
+  /** Whether lists name their columns. */
+  readonly headings?: boolean;
 }
+
+/** For standard output. A pipe gets no headings, because scripts read its lines. */
+export const outputDrawing = (): Drawing => ({ color: useColor(), headings: process.stdout.isTTY });
 
 const STATES: Readonly<Record<VerdictState, readonly [mark: string, style: Style]>> = {
   ok: ['✔', 'green'],
@@ -63,7 +69,7 @@ export function drawStatus(unsafe: StatusJson, drawing: Drawing, listCommand = '
     ...others.map((incident) => incidentLines(incident, at, paint)),
     [...moment, ...areas.map((area) => areaLine(area, paint))],
     titled('Ended incidents:', [
-      ...ended.slice(0, MAX_LINES).map((incident) => `  ${incidentLine(incident, at)}`),
+      ...endedLines(ended.slice(0, MAX_LINES), at, drawing),
       ...(earlier > 0 ? [`  and ${earlier} earlier: ${listCommand}`] : []),
     ]).map((line) => paint('dim', line)),
     titled(
@@ -95,10 +101,7 @@ export function drawIncidents(unsafe: readonly IncidentSummaryJson[], at: string
   const { open = [], ended = [] } = Object.groupBy(terminalTexts(unsafe), ({ to }) => (to === null ? 'open' : 'ended'));
   return asText([
     ...open.map((incident) => incidentLines(incident, at, paint)),
-    titled(
-      'Ended incidents (UTC):',
-      ended.map((incident) => `  ${incidentLine(incident, at)}`),
-    ),
+    titled('Ended incidents (UTC):', endedLines(ended, at, drawing)),
   ]);
 }
 
@@ -160,6 +163,11 @@ function incidentBody(incident: IncidentSummaryJson, at: string | null, paint: P
   return Object.entries(fields).flatMap(([name, value]) =>
     value === '' ? [] : [`  ${paint('dim', name.padEnd(13))} ${value}`],
   );
+}
+
+function endedLines(ended: readonly IncidentSummaryJson[], at: string | null, { headings }: Drawing): string[] {
+  const lines = ended.map((incident) => `  ${incidentLine(incident, at)}`);
+  return headings === true ? titled('  STARTED                DURATION  INCIDENT, ID', lines) : lines;
 }
 
 function incidentLine(incident: IncidentSummaryJson, at: string | null): string {

@@ -12,6 +12,7 @@ import { ALIASES, FILTERS, unknownKeys } from '#trace/search/tokens.ts';
 import { ArgumentWithFilters } from './completion/argumentWithFilters.ts';
 import { OptionWithValues } from './completion/optionWithValues.ts';
 import { flagOf, issueText } from './issueText.ts';
+import { FILTER_GROUP } from './helpGroups.ts';
 import { moment } from './moment.ts';
 
 const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
@@ -25,16 +26,14 @@ export class SearchCommand extends Command {
     this.addArgument(
       new ArgumentWithFilters('[search...]', 'IDs, words and filters, as on the page', new Map(filters)),
     );
+    this.optionsGroup(FILTER_GROUP);
     for (const [name, field] of FIELDS) {
       if (field.flag !== undefined) {
         this.addOption(optionOf(name, field, field.flag));
       }
     }
-    return this.option(
-      '--not <filter=value>',
-      'exclude a value of a filter, as in code=VALID; may be repeated',
-      repeated,
-    );
+    this.option('--not <filter=value>', 'exclude a value of a filter, as in code=VALID; may be repeated', repeated);
+    return this.optionsGroup('');
   }
 
   /** `-code:VALID` is a filter, not an option. Commander calls all arguments unknown from the first such one. */

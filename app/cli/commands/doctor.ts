@@ -14,9 +14,8 @@ import { hasSources } from '#app/config/options/collectorOptions.ts';
 import { type Check, checkLines } from '../check.ts';
 import { DISCOVERING_SOURCES, SOURCE_OPTIONS } from '../sources/sourceOptions.ts';
 import { doctorStatus, surveyedStatus } from '../doctorStatus.ts';
-import { drawStatus } from '../incidentDrawing.ts';
+import { drawStatus, outputDrawing } from '../incidentDrawing.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
-import { useColor } from '../useColor.ts';
 
 export function doctorCommand(): Command {
   const command = new Command('doctor')
@@ -58,7 +57,7 @@ export function doctorCommand(): Command {
       if (command.opts().json === true) {
         process.stdout.write(`${terminalJson({ ok, checks, status })}\n`);
       } else {
-        const drawn = status === null ? '' : `${drawStatus(status, { color: useColor() })}\n`;
+        const drawn = status === null ? '' : `${drawStatus(status, outputDrawing())}\n`;
         process.stdout.write(`${drawn}${terminalText(source)}.\n\nInstallation:\n${checkLines(checks)}`);
       }
       if (!ok) {

@@ -5,7 +5,6 @@ import { codeOf } from '#collector/errors.ts';
 import { addOptions, CONTENTS_OPTIONS, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { linesOfReports } from '../fileReports.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
-import { useColor } from '../useColor.ts';
 
 export function importCommand(): Command {
   const command = new Command('import')
@@ -48,7 +47,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         { openConfiguredStore },
         { commonCollectorOptions, deadLetterPath, historyOptions },
         { readStatus },
-        { drawStatus },
+        { drawStatus, outputDrawing },
         { findRecreation },
       ] = await Promise.all([
         import('../importFiles.ts'),
@@ -120,7 +119,7 @@ Exit status: 0 if all readable files were imported, 1 if no file was readable or
         }
         reportUnread(result);
         if (status !== null) {
-          process.stdout.write(`\n${drawStatus(status, { color: useColor() })}`);
+          process.stdout.write(`\n${drawStatus(status, outputDrawing())}`);
         }
       } finally {
         await store.close();

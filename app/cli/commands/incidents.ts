@@ -10,12 +10,11 @@ import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
 import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { OptionWithValues } from '../completion/optionWithValues.ts';
-import { drawIncident, drawIncidents } from '../incidentDrawing.ts';
+import { drawIncident, drawIncidents, outputDrawing } from '../incidentDrawing.ts';
 import { issueText } from '../issueText.ts';
 import { moment } from '../moment.ts';
 import { withStore } from '../refreshedStore.ts';
 import { terminalJson, terminalText } from '#base/terminalText.ts';
-import { useColor } from '../useColor.ts';
 
 /** Parameters of the API with the same names and validation. */
 const FILTERS = ['open', 'channel', 'node', 'kind', 'from', 'to'] as const;
@@ -79,7 +78,7 @@ Exit status: 0, even if an incident is open (see ftl status); 1 for an unknown I
         if (id !== undefined && found[0]!.id !== id) {
           process.stderr.write(`Note: incident ${id} was merged into ${found[0]!.id}.\n`);
         }
-        const drawing = { color: useColor() };
+        const drawing = outputDrawing();
         if (given['json'] === true) {
           process.stdout.write(incidents.map((incident) => `${terminalJson(incident)}\n`).join(''));
         } else if (incidents[0] === undefined) {

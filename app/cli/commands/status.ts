@@ -7,11 +7,10 @@ import { readStatus, type StatusJson } from '#server/incidents/describeVerdict.t
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { CommandFailure } from '../commandFailure.ts';
 import { sqliteFileOf } from '#app/store/configuredStore.ts';
-import { drawStatus } from '../incidentDrawing.ts';
+import { drawStatus, outputDrawing } from '../incidentDrawing.ts';
 import { askStore } from '../refreshedStore.ts';
 import { terminalJson } from '#base/terminalText.ts';
 import { DISCOVERING_SOURCES, SOURCE_OPTIONS } from '../sources/sourceOptions.ts';
-import { useColor } from '../useColor.ts';
 
 const OPEN_INCIDENT = 1;
 /** Other commands fail with exit status 1. Here 1 means an incident, which a script must distinguish from a mistyped path. */
@@ -74,7 +73,7 @@ Exit status: 0 if no incident is open (the state is ok or unknown), 1 if one is,
           : paths.length > 0
             ? 'ftl import FILES, then ftl incidents'
             : undefined;
-        process.stdout.write(json ? `${terminalJson(status)}\n` : drawStatus(status, { color: useColor() }, list));
+        process.stdout.write(json ? `${terminalJson(status)}\n` : drawStatus(status, outputDrawing(), list));
         if (status.state === 'incident') {
           process.exitCode = OPEN_INCIDENT;
         }

@@ -163,27 +163,38 @@ async function listTraces(pages: AsyncIterable<readonly TraceSummary[]>, format:
   if (format === 'csv') {
     process.stdout.write(CSV_HEADING);
   }
+  // Scripts read each line of a pipe as a trace.
+  let needsHeading = format === 'line' && process.stdout.isTTY;
   for await (const traces of pages) {
+    if (needsHeading && traces[0] !== undefined) {
+      process.stdout.write(`${traceHeading(traces[0])}\n`);
+      needsHeading = false;
+    }
     if (!process.stdout.write(traces.map(WRITERS[format]).join(''))) {
       await once(process.stdout, 'drain');
     }
   }
 }
 
-/** Start time, ID, state, block, chaincode function and findings. */
+const columns = (start: string, id: string, state: string, block: string, ...rest: string[]): string =>
+  [start.padEnd(27), id, state.padEnd(28), block.padStart(7), ...rest].join('  ').trimEnd();
+
+/** A dated ID is needed whole. */
+const shownId = ({ txId, txIdPrefix }: TraceSummary) => (txIdPrefix === undefined ? txId.slice(0, 12) : txId);
+
+export const traceHeading = (first: TraceSummary): string =>
+  columns('STARTED (UTC)', 'ID'.padEnd(shownId(first).length), 'STATE', 'BLOCK', 'FUNCTION, FINDINGS');
+
 export function traceLine(summary: TraceSummary): string {
   const trace = terminalTexts(summary);
-  return [
-    trace.startedAt ?? ''.padEnd(27),
-    // A dated ID is needed whole.
-    trace.txIdPrefix === undefined ? trace.txId.slice(0, 12) : trace.txId,
-    stateText(trace).padEnd(28),
-    String(trace.block?.number ?? '').padStart(7),
+  return columns(
+    trace.startedAt ?? '',
+    shownId(trace),
+    stateText(trace),
+    String(trace.block?.number ?? ''),
     shortened(calledOf(trace), LONGEST_CALL),
     trace.findings.map(({ code }) => code).join(' '),
-  ]
-    .join('  ')
-    .trimEnd();
+  );
 }
 
 /** Explains an empty list. At level info, orderer logs contain no transaction IDs. */

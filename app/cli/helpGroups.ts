@@ -1,0 +1,64 @@
+import type { Command, Help, Option } from 'commander';
+import type { OptionKey } from '#app/config/options.ts';
+import { COLLECTOR_OPTIONS } from '#app/config/options/collectorOptions.ts';
+import { EVIDENCE_OPTIONS } from '#app/config/options/evidenceOptions.ts';
+import { MONITORING_OPTIONS } from '#app/config/options/monitoringOptions.ts';
+import { OTLP_EXPORT_OPTIONS } from '#app/config/options/otlpExportOptions.ts';
+import { SERVER_OPTIONS } from '#app/config/options/serverOptions.ts';
+import { STORE_OPTIONS } from '#app/config/options/storeOptions.ts';
+
+/** Commander's heading for options without a group. */
+const UNGROUPED = 'Options:';
+export const FILTER_GROUP = 'Filters:';
+
+/** They appear first, with the command's own flags. */
+const COMMON: ReadonlySet<OptionKey> = new Set([
+  'store',
+  'logs',
+  'blocks',
+  'deliver',
+  'docker',
+  'kubernetes',
+  'namespace',
+  'profile',
+  'wallet',
+  'host',
+  'port',
+  'open',
+]);
+
+const keysOf = (table: object, pattern = /^/) => Object.keys(table).filter((key) => pattern.test(key));
+
+/** In the order of the help. An option belongs to the last group that has it, so a new one appears with its table. */
+const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  'Reading logs and blocks:': keysOf(COLLECTOR_OPTIONS),
+  'Contents and raw logs:': keysOf(COLLECTOR_OPTIONS, /^(?:contents|rawLogs)/),
+  'Alerts:': keysOf(MONITORING_OPTIONS),
+  'Metrics of nodes:': keysOf(MONITORING_OPTIONS, /^(?:operations|prometheus)/),
+  'Web server and sign-in:': keysOf(SERVER_OPTIONS),
+  'Retention:': keysOf(STORE_OPTIONS),
+  'Elasticsearch:': keysOf(STORE_OPTIONS, /^elasticsearch/),
+  'Receiving from Filebeat and OpenTelemetry:': keysOf(COLLECTOR_OPTIONS, /^(?:beats|otlp|inbox)/),
+  'Exporting spans:': keysOf(OTLP_EXPORT_OPTIONS),
+  'Signing evidence:': keysOf(EVIDENCE_OPTIONS),
+};
+const OTHERS = 'Other options:';
+const ORDER = [UNGROUPED, FILTER_GROUP, ...Object.keys(GROUPS), OTHERS];
+
+/** A list of this length is easier to read without headings. */
+const MAX_UNGROUPED = 12;
+
+export const helpGroupOf = (key: OptionKey): string =>
+  COMMON.has(key) ? UNGROUPED : (Object.entries(GROUPS).findLast(([, keys]) => keys.includes(key))?.[0] ?? OTHERS);
+
+/** Commander would show groups in the order in which their options were added. */
+export const GROUPED_HELP: Pick<Help, 'groupItems'> = {
+  groupItems<Item extends Command | Option>(_all: Item[], visible: Item[], groupOf: (item: Item) => string) {
+    const groups = Map.groupBy(visible, groupOf);
+    if (groups.has(UNGROUPED) && visible.length <= MAX_UNGROUPED) {
+      return new Map([[UNGROUPED, visible]]);
+    }
+    const sorted = [...groups].toSorted(([a], [b]) => ORDER.indexOf(a) - ORDER.indexOf(b));
+    return new Map(sorted.map(([heading, items]) => [heading === UNGROUPED ? 'Common options:' : heading, items]));
+  },
+};
