@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { parse } from 'yaml';
 import { environmentName, flagName, OPTIONS, type OptionKey, type Options, type OptionSpec } from './options.ts';
+import { parseSettings } from './parseSettings.ts';
 import { readText } from '#base/readText.ts';
 import { withoutUrlPassword } from '#base/urlPassword.ts';
 
@@ -76,13 +76,24 @@ export function parseOption(key: OptionKey, { value, where }: FoundValue): unkno
   const parsed = spec.type.safeParse(entriesOf(spec, { value, where }));
   if (!parsed.success) {
     const issue = parsed.error.issues[0];
-    const shown = spec.secret ? 'invalid' : JSON.stringify(value, maskPasswords);
+    const shown = mayHoldSecret(key) ? 'invalid' : JSON.stringify(value, maskPasswords);
     throw new ConfigError(`${where} is ${shown}: ${issue?.message ?? 'invalid'}. ${spec.meaning}`);
   }
   return parsed.data;
 }
 
-const maskPasswords = (_key: string, value: unknown) => (typeof value === 'string' ? withoutUrlPassword(value) : value);
+function mayHoldSecret(key: string): boolean {
+  const spec = (OPTIONS as Partial<Record<string, OptionSpec<unknown>>>)[key];
+  return spec?.secret === true || spec?.entry !== undefined;
+}
+
+/** The value of `networks` contains other options. */
+function maskPasswords(key: string, value: unknown): unknown {
+  if (mayHoldSecret(key)) {
+    return '***';
+  }
+  return typeof value === 'string' ? withoutUrlPassword(value) : value;
+}
 
 /** JSON, YAML, PEM or Base64. */
 const CONTENT = /["']\s*:|\w\w:(?:\s|$)|^\{\w+:|-----BEGIN|[A-Za-z\d+]{70}/;
@@ -143,7 +154,7 @@ function readConfigFile(sources: OptionSources): { file: Readonly<Record<string,
   }
   let content: unknown;
   try {
-    content = parse(readText(path));
+    content = parseSettings(readText(path));
   } catch (error) {
     throw new ConfigError(`Cannot read the configuration file ${path}: ${(error as Error).message}`, {
       cause: error,

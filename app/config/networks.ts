@@ -28,7 +28,7 @@ export interface ConfiguredNetworks {
 export const SHARED_KEYS: ReadonlySet<string> = new Set(
   Object.keys({ ...PROCESS_OPTIONS, ...SERVER_OPTIONS, ...EVIDENCE_OPTIONS }),
 );
-/** Options for collecting and storing. A network that does not set them inherits the top-level values. */
+/** Options for collecting, storing and notifying. A network that does not set them inherits the top-level values. */
 const INHERITED: ReadonlySet<OptionKey> = new Set([
   'elasticsearchRolloverAge',
   'elasticsearchRolloverSize',
@@ -59,6 +59,7 @@ const INHERITED: ReadonlySet<OptionKey> = new Set([
   'retention',
   'contentsRetention',
   'sumsRetention',
+  'receivers',
 ]);
 /** These apply only to the top-level Elasticsearch cluster, so that no other cluster receives its credentials. */
 const CREDENTIALS: ReadonlySet<OptionKey> = new Set([

@@ -1,6 +1,8 @@
+import type { ReceiverSettings } from '#base/settings/receivers.ts';
 import { ConfigError } from './loadOptions.ts';
 import { environmentName, flagName, type MonitoringSettings, type Options } from './options.ts';
 import { type OutgoingTls, readOutgoingTls } from './readOutgoingTls.ts';
+import { readReceivers } from './readReceivers.ts';
 import { readSecret } from './readSecret.ts';
 
 /** Where and how to send alerts. */
@@ -9,6 +11,7 @@ export interface AlertPushSettings {
   readonly format: Options['alertPushFormat'];
   readonly authorization?: string;
   readonly tls: OutgoingTls;
+  readonly receivers?: readonly ReceiverSettings[];
 }
 
 /**
@@ -17,7 +20,8 @@ export interface AlertPushSettings {
  */
 export function readAlertPush(options: MonitoringSettings): AlertPushSettings | null {
   const { alertPush: urls, alertPushFormat: format } = options;
-  if (urls.length === 0) {
+  const receivers = readReceivers(options.receivers, process.env);
+  if (urls.length === 0 && receivers.length === 0) {
     return null;
   }
   const variable = environmentName('alertPushAuthorization');
@@ -28,5 +32,11 @@ export function readAlertPush(options: MonitoringSettings): AlertPushSettings | 
   if (!/^[\x20-\x7e]*$/.test(authorization)) {
     throw new ConfigError(`${variable} must consist of ASCII characters, such as \`Bearer TOKEN\`.`);
   }
-  return { urls, format, ...(authorization !== '' && { authorization }), tls: readOutgoingTls(options, 'alertPush') };
+  return {
+    urls,
+    format,
+    ...(authorization !== '' && { authorization }),
+    tls: readOutgoingTls(options, 'alertPush'),
+    ...(receivers.length > 0 && { receivers }),
+  };
 }

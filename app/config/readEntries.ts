@@ -1,8 +1,8 @@
 import { dirname } from 'node:path';
-import { parse } from 'yaml';
 import { z } from 'zod';
 import { ConfigError } from './loadOptions.ts';
 import { flagName, type OptionKey } from './options.ts';
+import { parseSettings } from './parseSettings.ts';
 import { readText } from '#base/readText.ts';
 
 /** An option whose value is a list in the configuration file, or the path of a file with the list. */
@@ -41,7 +41,7 @@ export function readEntries<T extends z.ZodType>(option: ListOption, entry: T, e
 /** The file may also have the form of the configuration file. */
 function readList(key: OptionKey, file: string): unknown {
   try {
-    const content: unknown = parse(readText(file));
+    const content: unknown = parseSettings(readText(file));
     return typeof content === 'object' && content !== null && key in content
       ? (content as Record<string, unknown>)[key]
       : content;

@@ -73,7 +73,7 @@ export const sendTestAlert = jsonOperation({
   method: 'post',
   path: '/api/v1/alerts/test',
   tag: 'monitoring',
-  summary: 'Send a test alert to the destinations of `--alert-push`',
+  summary: 'Send a test alert to the destinations of `--receivers` and `--alert-push`',
   description:
     'Sends the alert `FtlTestAlert` once, without retries. `problem` of a destination says why it was not accepted. Requires the role `operator`, without limits on what the user sees.',
   params: NoInput,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { RECEIVER_FORMATS } from '#base/settings/receivers.ts';
 import { Translations } from '#trace/trace.ts';
 import { NAME_NOTICES, STRICT } from '../names/nameNotices.ts';
 
@@ -111,7 +112,7 @@ export const AlertQuery = z.strictObject({
 const PushDestination = z.object({
   /** Without path and query. */
   address: z.string(),
-  format: z.enum(['alertmanager', 'webhook']),
+  format: z.enum(RECEIVER_FORMATS),
   /** When it last accepted an alert; null if it has not since FTL started. */
   lastSentAt: z.string().nullable(),
   /** Why the last request failed. */
@@ -120,7 +121,7 @@ const PushDestination = z.object({
   problemTranslations: Translations.optional(),
 });
 export const AlertTest = z.object({
-  /** Empty without `--alert-push`. */
+  /** Empty without `--receivers` and `--alert-push`. */
   destinations: z.array(PushDestination),
 });
 

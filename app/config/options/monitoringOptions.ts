@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { splitPaths, splitUrls } from './listSyntax.ts';
 import { HttpUrl, option, Strings } from './optionSpec.ts';
+import { ReceiverEntry } from './receiverEntry.ts';
 
 /** The nodes' operations services, Prometheus, and alerts. */
 export const MONITORING_OPTIONS = {
@@ -54,6 +55,17 @@ export const MONITORING_OPTIONS = {
     fallback: '',
     placeholder: '<file>',
     meaning: 'YAML file with own rules: searches whose matches become findings and alerts.',
+  }),
+  receivers: option({
+    type: z.union([
+      z.string().refine((path) => !/:\/\/|:\s|\{/.test(path), 'must be the path of a file'),
+      z.array(z.unknown()),
+    ]),
+    entry: ReceiverEntry,
+    fallback: '',
+    placeholder: '<file>',
+    meaning:
+      'Where to send alerts: a YAML file with a list of `{format, url}`, for `slack`, `pagerduty`, `dingtalk`, `wecom`, `feishu`, `email`, `alertmanager` and `webhook`. In the configuration file also the list itself.',
   }),
   alertPush: option({
     type: z.array(HttpUrl),

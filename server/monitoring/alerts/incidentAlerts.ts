@@ -1,9 +1,22 @@
 import { placeText } from '#diagnosis/incidents/placeText.ts';
-import type { Incident } from '#diagnosis/incidents/incident.ts';
+import { EFFECTS, type Incident } from '#diagnosis/incidents/incident.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
+import { COMMA, joined } from '#trace/texts/phrases.ts';
 import { render } from '#trace/texts/render.ts';
-import { paragraph } from '#trace/texts/templates.ts';
+import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
 import { type Alert, alertOf } from './alerts.ts';
+
+const COSTS = defineTexts('alertCost', {
+  lost: ['{count} lost', '{count} 笔丢失'],
+  rejected: ['{count} rejected', '{count} 笔被拒绝'],
+  invalid: ['{count} invalid', '{count} 笔无效'],
+  delayed: ['{count} delayed', '{count} 笔延迟'],
+  soFar: ['Transactions so far: {counts}.', '目前受影响的交易：{counts}。'],
+  total: ['Transactions: {counts}.', '受影响的交易：{counts}。'],
+  none: ['FTL has found no affected transaction.', 'FTL 未发现受影响的交易。'],
+  uncounted: ['Missing or waiting calls are not counted yet.', '缺失或仍在等待的调用尚未计入。'],
+});
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -23,10 +36,23 @@ export function incidentLabels({ id, kind, severity, channel, nodes }: Incident)
   };
 }
 
+function costOf({ transactions, to, hasUncountedHarm }: Incident): Text {
+  const parts = EFFECTS.filter((effect) => transactions[effect] > 0).map((effect) =>
+    COSTS[effect]({ count: transactions[effect] }),
+  );
+  const uncounted = hasUncountedHarm ? COSTS.uncounted() : null;
+  if (parts.length === 0) {
+    return uncounted ?? COSTS.none();
+  }
+  return paragraph(COSTS[to === null ? 'soFar' : 'total']({ counts: joined(parts, COMMA) }), uncounted);
+}
+
 /** Labels and annotations, as a rule of Prometheus would give them. */
 export function describeAsAlert(incident: Incident): { readonly labels: Labels; readonly annotations: Labels } {
   const summary = render(incident.title);
   const description = render(paragraph(incident.cause, incident.remedy));
+  const cost = render(costOf(incident));
+  const remedy = render(incident.remedy);
   const where = placeText(incident.place);
   const place = where && render(where);
   // Alerts have no severity `error`, and a failed node needs action at once.
@@ -39,6 +65,10 @@ export function describeAsAlert(incident: Incident): { readonly labels: Labels; 
       summary_zh: summary.zh,
       description: description.en,
       description_zh: description.zh,
+      cost: cost.en,
+      cost_zh: cost.zh,
+      remedy: remedy.en,
+      remedy_zh: remedy.zh,
       certainty: incident.certainty,
       ...(place && { place: place.en, place_zh: place.zh }),
     },

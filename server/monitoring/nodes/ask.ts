@@ -1,11 +1,12 @@
-import { type IncomingMessage, request as requestHttp } from 'node:http';
-import { type RequestOptions, request as requestHttps } from 'node:https';
-import { checkServerIdentity } from 'node:tls';
+import type { IncomingMessage } from 'node:http';
+import type { RequestOptions } from 'node:https';
+import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
 import { readUpTo } from '#base/readUpTo.ts';
 import { formatMillis } from '#base/duration.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text, TextValue } from '#trace/texts/text.ts';
 import { MonitoringError } from '../monitoringError.ts';
+import { route } from './proxy.ts';
 
 const TEXTS = defineTexts('ask', {
   timeout: ['{who} did not respond within {limit}', '{who} 在 {limit} 内没有响应'],
@@ -57,6 +58,8 @@ export interface Question {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
   readonly tls?: ClientTls;
+  /** URL of an HTTP proxy. */
+  readonly proxy?: string | undefined;
   /** The flag that names the CA, for error messages. Defaults to that of the operations services. */
   readonly caFlag?: string;
   /** Another host name that the certificate may have, if the address differs from the node's name. */
@@ -79,7 +82,7 @@ export interface Answer {
  * @param who the server's name in error messages
  * @throws MonitoringError `unreachable`, `timeout`, `too_large`
  */
-export async function ask(url: URL, who: string, question: Question): Promise<Answer> {
+export async function ask(url: URL, who: TextValue, question: Question): Promise<Answer> {
   const { method = 'GET', headers = {}, body, tls = {}, name, timeoutMs, maxBytes } = question;
   const late = AbortSignal.timeout(timeoutMs);
   const signal = question.signal === undefined ? late : AbortSignal.any([late, question.signal]);
@@ -91,10 +94,9 @@ export async function ask(url: URL, who: string, question: Question): Promise<An
     headers: { ...headers, ...(body === undefined ? {} : { 'Content-Length': Buffer.byteLength(body) }) },
   };
   try {
+    const start = await route(url, options, question.proxy);
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      const sent = (url.protocol === 'https:' ? requestHttps : requestHttp)(url, options, resolve);
-      sent.on('error', reject);
-      sent.end(body);
+      start().on('response', resolve).on('error', reject).end(body);
     });
     const text = await textOf(response, who, maxBytes);
     const retryAfter = response.headers['retry-after'];
@@ -103,18 +105,29 @@ export async function ask(url: URL, who: string, question: Question): Promise<An
     if (error instanceof MonitoringError) {
       throw error;
     }
-    if (late.aborted) {
-      const limit = formatMillis(timeoutMs);
-      const message = TEXTS.timeout({ who, limit });
-      throw new MonitoringError('timeout', message, { cause: error });
-    }
-    const reason = reasonOf(error, url, question.caFlag);
-    const message = TEXTS.unreachable({ who, reason });
-    throw new MonitoringError('unreachable', message, { cause: error });
+    throw connectionFailure(error, { who, url, caFlag: question.caFlag, timeoutMs, isLate: late.aborted });
   }
 }
 
-function tlsOptions({ ca, cert, key }: ClientTls, name: string | undefined): RequestOptions {
+interface Attempt {
+  readonly who: TextValue;
+  readonly url: URL;
+  readonly caFlag: string | undefined;
+  readonly timeoutMs: number;
+  readonly isLate: boolean;
+}
+
+/** Explains the error of a socket. */
+export function connectionFailure(cause: unknown, { who, url, caFlag, timeoutMs, isLate }: Attempt): MonitoringError {
+  return isLate
+    ? new MonitoringError('timeout', TEXTS.timeout({ who, limit: formatMillis(timeoutMs) }), { cause })
+    : new MonitoringError('unreachable', TEXTS.unreachable({ who, reason: reasonOf(cause, url, caFlag) }), { cause });
+}
+
+export function tlsOptions(
+  { ca, cert, key }: ClientTls,
+  name?: string,
+): Pick<ConnectionOptions, keyof ClientTls | 'checkServerIdentity'> {
   return {
     ...(ca === undefined ? {} : { ca: typeof ca === 'string' ? ca : [...ca] }),
     ...(cert === undefined ? {} : { cert }),
@@ -125,7 +138,7 @@ function tlsOptions({ ca, cert, key }: ClientTls, name: string | undefined): Req
   };
 }
 
-async function textOf(response: IncomingMessage, who: string, maxBytes: number): Promise<string> {
+async function textOf(response: IncomingMessage, who: TextValue, maxBytes: number): Promise<string> {
   const body = await readUpTo(response, maxBytes);
   if (body === null) {
     throw new MonitoringError('too_large', TEXTS.tooLarge({ who, maxBytes }));

@@ -117,12 +117,12 @@ export class PushDestination {
     const { logger, now } = this.#modules;
     const { signal } = this.#stop;
     const delivery = await this.#receiver.send(alerts, signal);
-    const failure = delivery.isDelivered ? null : delivery.problem;
+    const failure = delivery.problem ?? null;
     if (failure !== null && failure.message !== this.#failure?.message && !signal.aborted) {
       logger.warn({ reason: failure.message }, 'failed to send an alert');
     }
     this.#failure = failure;
-    this.#sentAt = failure === null ? now() : this.#sentAt;
+    this.#sentAt = delivery.isDelivered ? now() : this.#sentAt;
     return delivery;
   }
 

@@ -41,7 +41,7 @@ function Destination({ address, format, lastSentAt, problem, problemTranslations
   const text = alertsTexts.useText();
   return (
     <li>
-      {text(`format_${format}`)} <span className="mono">{address}</span>{' '}
+      <code>{format}</code> <span className="mono">{address}</span>{' '}
       {problem === null ? (
         <span className="muted">
           {lastSentAt === null

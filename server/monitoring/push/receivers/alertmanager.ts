@@ -1,4 +1,4 @@
-import type { HttpFormat } from './httpSender.ts';
+import { codedReceipt, type HttpFormat, httpSender } from './httpSender.ts';
 import { fingerprintOf, timesOf } from './receiver.ts';
 
 const API_PATH = '/api/v2/alerts';
@@ -6,8 +6,26 @@ const API_REPEAT_MS = 60_000;
 /** Go's zero time, which Alertmanager sends for an alert without an end. */
 const NO_END = '0001-01-01T00:00:00Z';
 
+/** Only Feishu's values of `code` are errors, because other servers report success as 1, 200 or 20000. */
+const FEISHU_ERROR = /^(?:9499|11232|190\d\d)$/;
+
+const COMMON: Pick<HttpFormat, 'headers' | 'receipt'> = {
+  headers: ({ secret }) => (secret === undefined ? {} : { Authorization: secret }),
+  /** Any body confirms, except the errors that chat services and the bridges to them return with status 200. */
+  receipt({ errcode, errmsg, code, msg, ok, success, error }) {
+    if (ok === false || success === false) {
+      return { reason: typeof error === 'string' ? error : JSON.stringify({ ok, success }) };
+    }
+    if (typeof code === 'number' && FEISHU_ERROR.test(String(code))) {
+      return codedReceipt(code, msg);
+    }
+    return typeof errcode === 'number' && errcode !== 200 ? codedReceipt(errcode, errmsg) : 'accepted';
+  },
+};
+
 /** Alertmanager's API v2. Like those of Prometheus, an alert expires after four missed repetitions. */
-export const ALERTMANAGER: HttpFormat = {
+export const ALERTMANAGER = httpSender({
+  ...COMMON,
   pace: { mustRepeat: true, repeatMs: API_REPEAT_MS, batchSize: 1, minPauseMs: 0 },
   completeUrl(url) {
     url.pathname = url.pathname.endsWith(API_PATH) ? url.pathname : url.pathname.replace(/\/*$/, API_PATH);
@@ -19,10 +37,11 @@ export const ALERTMANAGER: HttpFormat = {
       const expiresAt = new Date(now + 4 * API_REPEAT_MS).toISOString();
       return { labels, annotations, startsAt, endsAt: endsAt ?? expiresAt, ...(link !== '' && { generatorURL: link }) };
     }),
-};
+});
 
 /** What Alertmanager sends to a `webhook_config`, with each alert as a group of its own. */
-export const WEBHOOK: HttpFormat = {
+export const WEBHOOK = httpSender({
+  ...COMMON,
   pace: { mustRepeat: false, repeatMs: 3_600_000, batchSize: 1, minPauseMs: 0 },
   body([alert], { now, pageUrl }) {
     const { labels, annotations, link } = alert!;
@@ -42,4 +61,4 @@ export const WEBHOOK: HttpFormat = {
       alerts: [{ status, labels, annotations, startsAt, endsAt: endsAt ?? NO_END, generatorURL: link, fingerprint }],
     };
   },
-};
+});

@@ -1,63 +1,101 @@
-import { withoutPasswordOf } from '#base/urlPassword.ts';
+import { isObject, tryParseJson } from '#base/json.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { MonitoringError } from '../../monitoringError.ts';
-import { ask, type ClientTls } from '../../nodes/ask.ts';
+import { type Answer, ask } from '../../nodes/ask.ts';
 import { DELIVERED, type Delivery, type Pace, type PushedAlert } from './receiver.ts';
+import { caSettingOf, nameOf, remedyOf, type Sender, type Sending, withoutSecrets } from './sender.ts';
 
-const TEXTS = defineTexts('pushDestination', {
-  check: ['; check {setting}', '；请检查 {setting}'],
+const TEXTS = defineTexts('httpSender', {
   status: ['{who} returned status {status}{remedy}', '{who} 返回了状态码 {status}{remedy}'],
+  refused: ['{who} refused the message: {reason}{remedy}', '{who} 拒绝了消息：{reason}{remedy}'],
+  unconfirmed: ['{who} did not confirm the message{remedy}', '{who} 没有确认收到消息{remedy}'],
 });
 
 const TIMEOUT_MS = 10_000;
 const MAX_ANSWER_BYTES = 1024 * 1024;
 const MAX_RETRY_AFTER_MS = 3_600_000;
+const BAD_MESSAGE: ReadonlySet<number> = new Set([400, 413, 422]);
 
-interface Sending {
-  readonly url: string;
-  readonly authorization?: string;
-  readonly tls?: ClientTls;
-  readonly pageUrl: string;
-  readonly now: number;
-  readonly signal: AbortSignal;
+export interface Refusal {
+  /** The receiver's code and words. */
+  readonly reason: string;
+  /** Whether it objects to this message only. By default, the status tells. */
+  readonly isAboutMessage?: boolean;
+  /** How long it throttles. */
+  readonly pauseMs?: number | undefined;
 }
+
+/** What the body of a response says. A portal or a wrong address returns status 200 too, which is `unknown`. */
+export type Receipt = 'accepted' | 'unknown' | Refusal;
 
 export interface HttpFormat {
   readonly pace: Pace;
-  completeUrl?(url: URL): void;
+  completeUrl?(url: URL, sending: Sending): void;
+  headers?(sending: Sending): Readonly<Record<string, string>>;
   body(alerts: readonly PushedAlert[], sending: Sending): unknown;
+  /** @param json empty unless the body is a JSON object */
+  receipt(json: Readonly<Record<string, unknown>>, text: string): Receipt;
 }
 
-/** @throws MonitoringError if there is no response */
-export async function post(format: HttpFormat, alerts: readonly PushedAlert[], sending: Sending): Promise<Delivery> {
-  const { authorization, tls = {}, signal, now } = sending;
-  const url = new URL(sending.url);
-  format.completeUrl?.(url);
-  const who = withoutPasswordOf(url, url.host);
-  const { status, retryAfter } = await ask(url, who, {
-    method: 'POST',
-    headers: {
-      'Content-Type': 'application/json',
-      ...(authorization !== undefined && { Authorization: authorization }),
-    },
-    body: JSON.stringify(format.body(alerts, sending)),
-    tls,
-    caFlag: '--alert-push-ca',
-    timeoutMs: TIMEOUT_MS,
-    maxBytes: MAX_ANSWER_BYTES,
-    signal,
-  });
-  if (status >= 200 && status < 300) {
+export interface ErrorCodes {
+  readonly aboutMessage?: readonly number[];
+  /** By code. */
+  readonly pausesMs?: Readonly<Record<number, number>>;
+}
+
+/** For services that return status 200 with a code, which is 0 for success. */
+export function codedReceipt(
+  code: unknown,
+  words: unknown,
+  { aboutMessage = [], pausesMs = {} }: ErrorCodes = {},
+): Receipt {
+  if (typeof code !== 'number') {
+    return 'unknown';
+  }
+  const reason = `${code} ${typeof words === 'string' ? words : ''}`;
+  return code === 0 ? 'accepted' : { reason, isAboutMessage: aboutMessage.includes(code), pauseMs: pausesMs[code] };
+}
+
+export const httpSender = (format: HttpFormat): Sender => ({
+  pace: format.pace,
+  async send(alerts, sending) {
+    const { tls = {}, proxy, signal } = sending;
+    const url = new URL(sending.url);
+    format.completeUrl?.(url, sending);
+    const answer = await ask(url, nameOf(sending), {
+      method: 'POST',
+      headers: { 'Content-Type': 'application/json', ...format.headers?.(sending) },
+      body: JSON.stringify(format.body(alerts, sending)),
+      tls,
+      proxy,
+      caFlag: caSettingOf(sending),
+      timeoutMs: TIMEOUT_MS,
+      maxBytes: MAX_ANSWER_BYTES,
+      signal,
+    });
+    const json = tryParseJson(answer.text);
+    return deliveryOf(answer, format.receipt(isObject(json) ? json : {}, answer.text.trim()), sending);
+  },
+});
+
+function deliveryOf({ status, retryAfter = '' }: Answer, receipt: Receipt, sending: Sending): Delivery {
+  const isSuccess = status >= 200 && status < 300;
+  if (isSuccess && receipt === 'accepted') {
     return DELIVERED;
   }
+  const refusal: Partial<Refusal> = typeof receipt === 'string' ? {} : receipt;
+  const { reason, pauseMs = null, isAboutMessage = BAD_MESSAGE.has(status) } = refusal;
   const isDenied = status === 401 || status === 403;
-  const setting = isDenied ? 'FTL_ALERT_PUSH_AUTHORIZATION' : '--alert-push, --alert-push-format';
-  const remedy = status >= 500 || status === 429 ? '' : TEXTS.check({ setting });
+  const isBusy = status >= 500 || status === 429 || pauseMs !== null;
+  const values = { who: nameOf(sending), remedy: isBusy ? '' : remedyOf(sending, isDenied) };
+  const unexplained = isSuccess ? TEXTS.unconfirmed(values) : TEXTS.status({ ...values, status });
+  const text =
+    reason === undefined ? unexplained : TEXTS.refused({ ...values, reason: withoutSecrets(reason, sending) });
   return {
     isDelivered: false,
-    problem: new MonitoringError(isDenied ? 'unauthorized' : 'bad_answer', TEXTS.status({ who, status, remedy })),
-    isRetryable: ![400, 413, 422].includes(status),
-    retryAfterMs: delayOf(retryAfter ?? '', now),
+    problem: new MonitoringError(isDenied ? 'unauthorized' : 'bad_answer', text),
+    isRetryable: isBusy || !isAboutMessage,
+    retryAfterMs: delayOf(retryAfter, sending.now) ?? pauseMs,
   };
 }
 

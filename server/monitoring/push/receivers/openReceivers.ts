@@ -1,36 +1,72 @@
+import { ALERT_SEVERITIES, type ReceiverFormat, type ReceiverSettings } from '#base/settings/receivers.ts';
 import { withoutPasswordOf } from '#base/urlPassword.ts';
 import { MonitoringError } from '../../monitoringError.ts';
 import type { ClientTls } from '../../nodes/ask.ts';
 import { ALERTMANAGER, WEBHOOK } from './alertmanager.ts';
-import { post } from './httpSender.ts';
-import { fingerprintOf, type Receiver } from './receiver.ts';
+import { DINGTALK } from './dingTalk.ts';
+import { EMAIL } from './email.ts';
+import { FEISHU } from './feishu.ts';
+import { PAGERDUTY } from './pagerDuty.ts';
+import { fingerprintOf, type Receiver, severityOf } from './receiver.ts';
+import { type Sender, withoutSecrets } from './sender.ts';
+import { SLACK } from './slack.ts';
+import { WECOM } from './weCom.ts';
 
-const FORMATS = { alertmanager: ALERTMANAGER, webhook: WEBHOOK };
+const SENDERS: Readonly<Record<ReceiverFormat, Sender>> = {
+  alertmanager: ALERTMANAGER,
+  webhook: WEBHOOK,
+  slack: SLACK,
+  pagerduty: PAGERDUTY,
+  dingtalk: DINGTALK,
+  wecom: WECOM,
+  feishu: FEISHU,
+  email: EMAIL,
+};
 
 export interface ReceiversOptions {
+  /** The addresses of `alertPush`, which share `format`, `authorization` and `tls`. */
   readonly urls: readonly string[];
   readonly format: 'alertmanager' | 'webhook';
   /** Value of the header `Authorization`. */
   readonly authorization?: string;
   readonly tls?: ClientTls;
+  /** Further ones, each with its own settings. */
+  readonly receivers?: readonly ReceiverSettings[];
   /** Address of the network's page, without a slash at the end; empty if unknown. */
   readonly pageUrl: string;
 }
 
 export function openReceivers(options: ReceiversOptions, now: () => number = Date.now): Receiver[] {
-  const { urls, format } = options;
-  return [...new Set(urls)].map((url) => ({
-    ...FORMATS[format].pace,
-    key: fingerprintOf({ format, url }),
-    address: withoutPasswordOf(new URL(url), new URL(url).origin),
+  const { urls, format, authorization: secret, tls, receivers = [], pageUrl } = options;
+  const unnamed = [...new Set(urls)].map((url) => ({ format, url, secret, tls }));
+  return [...unnamed, ...receivers].map((settings) => openReceiver(settings, pageUrl, now));
+}
+
+function openReceiver(settings: ReceiverSettings, pageUrl: string, now: () => number): Receiver {
+  const { name, format, minSeverity = 'info', channels } = settings;
+  const url = new URL(settings.url);
+  const origin = withoutPasswordOf(url, `${url.protocol}//${url.host}`);
+  return {
+    ...SENDERS[format].pace,
+    // With a name, what waits for it survives the correction of its address.
+    key: fingerprintOf(name === undefined ? { format, url: settings.url } : { format, name }),
+    address: name === undefined || name === format ? origin : `${origin} (${name})`,
     format,
-    accepts: () => true,
-    send: (alerts, signal) =>
-      post(FORMATS[format], alerts, { ...options, url, now: now(), signal }).catch((error: unknown) => ({
-        isDelivered: false,
-        problem: error instanceof MonitoringError ? error : new MonitoringError('bad_answer', String(error)),
-        isRetryable: true,
-        retryAfterMs: null,
-      })),
-  }));
+    accepts: (labels) =>
+      ALERT_SEVERITIES.indexOf(severityOf(labels)) >= ALERT_SEVERITIES.indexOf(minSeverity) &&
+      // An alert without a channel, such as that of a dead peer, may concern any.
+      (channels === undefined || labels['channel'] === undefined || channels.includes(labels['channel'])),
+    async send(alerts, signal) {
+      const sending = { ...settings, pageUrl, now: now(), signal };
+      try {
+        return await SENDERS[format].send(alerts, sending);
+      } catch (error) {
+        const problem =
+          error instanceof MonitoringError
+            ? error
+            : new MonitoringError('bad_answer', withoutSecrets(String(error), sending));
+        return { isDelivered: false, problem, isRetryable: true, retryAfterMs: null };
+      }
+    },
+  };
 }

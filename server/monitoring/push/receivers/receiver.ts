@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import type { ReceiverFormat } from '#base/settings/receivers.ts';
+import { ALERT_SEVERITIES, type ReceiverFormat } from '#base/settings/receivers.ts';
 import type { MonitoringError } from '../../monitoringError.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -7,7 +7,7 @@ type Labels = Readonly<Record<string, string>>;
 /** An alert as FTL sends it. Times in milliseconds since 1970. */
 export interface PushedAlert {
   readonly labels: Labels;
-  /** Messages for people show `summary`, `cost` and `description`, or their Chinese forms with `_zh`. */
+  /** Messages for people show `summary`, `place`, `cost`, `description` and `remedy`, or their Chinese forms with `_zh`. */
   readonly annotations: Labels;
   readonly startsAt: number;
   /** Null while it fires. */
@@ -19,6 +19,9 @@ export interface PushedAlert {
 /** The key by which receivers recognise a repeated or resolved alert. */
 export const fingerprintOf = (labels: Labels): string =>
   hash('sha256', JSON.stringify(Object.entries(labels).toSorted(([a], [b]) => (a < b ? -1 : 1)))).slice(0, 16);
+
+/** No filter hides an alert of unknown severity. */
+export const severityOf = (labels: Labels) => ALERT_SEVERITIES.find((one) => one === labels['severity']) ?? 'critical';
 
 /** A node's clock may be ahead, and Alertmanager keeps an alert firing until its end. */
 export function timesOf({ startsAt, endsAt }: PushedAlert, now: number): { startsAt: string; endsAt: string | null } {
@@ -39,7 +42,8 @@ export interface Undelivered {
   readonly retryAfterMs: number | null;
 }
 
-export type Delivery = { readonly isDelivered: true } | Undelivered;
+/** A delivered mail has a problem if some of its recipients were rejected. */
+export type Delivery = { readonly isDelivered: true; readonly problem?: MonitoringError } | Undelivered;
 
 export const DELIVERED: Delivery = { isDelivered: true };
 

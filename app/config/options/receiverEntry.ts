@@ -1,0 +1,53 @@
+import { z } from 'zod';
+import { ALERT_SEVERITIES, RECEIVER_FORMATS } from '#base/settings/receivers.ts';
+import { timeZoneNamed } from '#base/timeZone.ts';
+
+const Filled = z.string().min(1);
+const Mailbox = z.string().regex(/^[^\s@<>,;]+@[^\s@<>,;]+$/, 'must be one address, such as oncall@example.com');
+
+const COMMON = {
+  name: z
+    .string()
+    .regex(/^[\p{L}\p{N} _.-]{1,40}$/u, 'must be 1 to 40 letters, digits, spaces and hyphens')
+    .optional(),
+  url: Filled.optional(),
+  urlFile: Filled.optional(),
+  minSeverity: z.enum(ALERT_SEVERITIES).optional(),
+  channels: z.array(Filled).min(1).optional(),
+  ca: Filled.optional(),
+  proxy: Filled.optional(),
+};
+const SECRET = { secret: Filled.optional(), secretFile: Filled.optional() };
+const WORDING = {
+  language: z.enum(['en', 'zh']).optional(),
+  timeZone: Filled.refine(
+    (name) => timeZoneNamed(name) !== null,
+    'must be a time zone, such as Asia/Shanghai',
+  ).optional(),
+};
+
+/** Does not quote an unknown key, because YAML reads `{ secret:abc }` as one. */
+function entry<Shape extends z.ZodRawShape>(own: Shape) {
+  const shape = { ...own, ...COMMON };
+  return z.strictObject(shape, { error: `this format has only the keys ${Object.keys(shape).join(', ')}` });
+}
+
+/** An entry of the option `receivers`. */
+export const ReceiverEntry = z.discriminatedUnion(
+  'format',
+  [
+    entry({ format: z.enum(['alertmanager', 'webhook']), ...SECRET }),
+    entry({ format: z.enum(['slack', 'wecom']), ...WORDING }),
+    entry({ format: z.enum(['pagerduty', 'dingtalk', 'feishu']), ...SECRET, ...WORDING }),
+    entry({
+      format: z.literal('email'),
+      from: Mailbox,
+      to: z.array(Mailbox).min(1),
+      user: Filled.optional(),
+      startTls: z.boolean().optional(),
+      ...SECRET,
+      ...WORDING,
+    }),
+  ],
+  { error: `expected one of the formats ${RECEIVER_FORMATS.join(', ')}` },
+);

@@ -1,0 +1,76 @@
+import { once } from 'node:events';
+import { type ClientRequest, type IncomingMessage, request as requestHttp } from 'node:http';
+import { type RequestOptions, request as requestHttps } from 'node:https';
+import { isIP, type Socket } from 'node:net';
+import { unescape } from 'node:querystring';
+import { connect, type ConnectionOptions } from 'node:tls';
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { TextValue } from '#trace/texts/text.ts';
+import { MonitoringError } from '../monitoringError.ts';
+
+const TEXTS = defineTexts('proxy', {
+  through: ['{who} (through the proxy {proxy})', '{who}（经代理 {proxy}）'],
+  refused: [
+    'the proxy {proxy} returned status {status}; check its rules and password, or NO_PROXY',
+    '代理 {proxy} 返回了状态码 {status}；请检查其规则和密码，或 NO_PROXY',
+  ],
+});
+
+/** A server's name in error messages. */
+export const withProxy = (who: string, proxy: string | undefined): TextValue =>
+  proxy === undefined ? who : TEXTS.through({ who, proxy: new URL(proxy).host });
+
+/** Without the brackets of an IPv6 address. */
+export const hostnameOf = ({ hostname }: URL): string => hostname.replaceAll(/[[\]]/g, '');
+
+const requestOf = (url: URL, options: RequestOptions): ClientRequest =>
+  (url.protocol === 'https:' ? requestHttps : requestHttp)(url, options);
+
+/** TLS has no server name for an address. */
+const serverNameOf = (url: URL): string => (isIP(hostnameOf(url)) === 0 ? url.hostname : '');
+
+/** Returns the function that starts the request, so that the caller listens for errors from its first moment. */
+export async function route(
+  url: URL,
+  options: RequestOptions,
+  proxy: string | undefined,
+): Promise<() => ClientRequest> {
+  if (proxy === undefined) {
+    return () => requestOf(url, options);
+  }
+  if (url.protocol === 'http:') {
+    return () => requestToProxy(proxy, url.host, { ...options, path: url.origin + url.pathname + url.search });
+  }
+  const socket = await openTunnel(proxy, `${url.hostname}:${url.port || 443}`, options.signal);
+  const tls = { ...(options as ConnectionOptions), socket, host: hostnameOf(url), servername: serverNameOf(url) };
+  return () => requestOf(url, { ...options, agent: undefined, defaultPort: 443, createConnection: () => connect(tls) });
+}
+
+/**
+ * Connects to `host:port` with the method CONNECT.
+ * @throws MonitoringError if the proxy refuses, otherwise the socket's error
+ */
+export async function openTunnel(proxy: string, target: string, signal: AbortSignal | undefined): Promise<Socket> {
+  const request = requestToProxy(proxy, target, { method: 'CONNECT', path: target, agent: false, signal }).end();
+  const [{ statusCode: status = 0 }, socket, head] = (await once(request, 'connect')) as [
+    IncomingMessage,
+    Socket,
+    Buffer,
+  ];
+  // Its user may listen later, and then finds it closed.
+  socket.on('error', () => {});
+  if (status < 200 || status >= 300) {
+    socket.destroy();
+    throw new MonitoringError('unreachable', TEXTS.refused({ proxy: new URL(proxy).host, status }));
+  }
+  socket.unshift(head);
+  return socket;
+}
+
+function requestToProxy(proxy: string, host: string, options: RequestOptions): ClientRequest {
+  const { origin, username, password } = new URL(proxy);
+  const url = new URL(origin);
+  const request = requestOf(url, { ...options, servername: serverNameOf(url) }).setHeader('Host', host);
+  const credentials = Buffer.from(unescape(`${username}:${password}`)).toString('base64');
+  return username === '' ? request : request.setHeader('Proxy-Authorization', `Basic ${credentials}`);
+}

@@ -1,0 +1,46 @@
+import { shortened } from '#base/terminalText.ts';
+import { httpSender } from './httpSender.ts';
+import { messageOf } from './message.ts';
+import { fingerprintOf, severityOf, timesOf } from './receiver.ts';
+import { NO_REPEATS } from './sender.ts';
+
+const MAX_DETAILS_BYTES = 16_000;
+const MAX_SOURCE_LENGTH = 255;
+
+/** Events API v2. A repeated trigger would open an incident again that somebody has resolved there. */
+export const PAGERDUTY = httpSender({
+  pace: { ...NO_REPEATS, batchSize: 1, minPauseMs: 500 },
+  body([alert], sending) {
+    const { labels, endsAt } = alert!;
+    const keys = { routing_key: sending.secret, dedup_key: fingerprintOf(labels) };
+    if (endsAt !== null) {
+      return { ...keys, event_action: 'resolve' };
+    }
+    const { title, lines, link } = messageOf(alert!, sending, MAX_DETAILS_BYTES);
+    return {
+      ...keys,
+      event_action: 'trigger',
+      client: 'FTL',
+      ...(link !== '' && { client_url: link }),
+      payload: {
+        summary: title,
+        source: shortened(labels['node'] ?? 'FTL', MAX_SOURCE_LENGTH),
+        severity: severityOf(labels),
+        timestamp: timesOf(alert!, sending.now).startsAt,
+        group: labels['network'],
+        class: labels['kind'] ?? labels['alertname'],
+        custom_details: { details: lines.join('\n') },
+      },
+    };
+  },
+  receipt({ status, errors }, text) {
+    if (status === 'success') {
+      return 'accepted';
+    }
+    // It has status 400 like an invalid event, but the alert must wait for the correct key.
+    if (/routing.key/i.test(text)) {
+      return { reason: 'invalid routing key', isAboutMessage: false };
+    }
+    return Array.isArray(errors) ? { reason: errors.join(', ') } : 'unknown';
+  },
+});
