@@ -13,7 +13,7 @@ import { type Subject, textOfSubject } from '../journal/subjects.ts';
 import type { RuleAlert, RuleAlerts } from '../monitoring/alerts/ruleAlerts.ts';
 import { alertOfRule } from './ruleAlert.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
-import { type FileRule, ruleOfFile, SAVED_RULES } from './savedRules.ts';
+import { currentRules, type FileRule, ruleOfFile, SAVED_RULES } from './savedRules.ts';
 
 /** Deleted transactions and contents that were read again are no changes of summaries, so only a whole search notices them. */
 const WHOLE_SEARCH_MS = 15 * 60_000;
@@ -86,12 +86,16 @@ export class OwnRules {
 
   /** Returns whether a decision about a subject may be shown. Notes about a finding can repeat what the rule looks for. */
   async shownSubjects(viewer: RuleViewer): Promise<(subject: Subject) => boolean> {
+    const isShown = await this.shownRules(viewer);
+    return (subject) => subject.type !== 'rule_finding' || isShown(ruleIdOf(subject.id));
+  }
+
+  /** The same by the ID of a rule, which may have been removed. */
+  async shownRules(viewer: RuleViewer): Promise<(id: string) => boolean> {
     const saved = await this.journal.state(SAVED_RULES);
     const ruleOf = (id: string) => saved.get(id)?.rule ?? this.#ofFile.find((rule) => rule.id === id);
-    return (subject) =>
-      subject.type !== 'rule_finding' ||
-      // Nothing is known of a rule that was taken out of the file.
-      maySeeRule(viewer, ruleOf(ruleIdOf(subject.id)) ?? { scope: EVERYTHING, usesContents: true });
+    // Nothing is known of a rule that was taken out of the file.
+    return (id) => maySeeRule(viewer, ruleOf(id) ?? { scope: EVERYTHING, usesContents: true });
   }
 
   /** Never rejects. */
@@ -119,9 +123,8 @@ export class OwnRules {
     return this.#states.flatMap(({ rule, open }) => (isWanted(rule) && alertOfRule(rule, open, this.#now())) || []);
   }
 
-  async #current(): Promise<Rule[]> {
-    const saved = [...(await this.journal.state(SAVED_RULES)).values()];
-    return [...this.#ofFile, ...saved.flatMap(({ rule, isRemoved }) => (isRemoved ? [] : [rule]))];
+  #current(): Promise<Rule[]> {
+    return currentRules(this.#ofFile, this.journal);
   }
 
   async #freshen(): Promise<void> {
@@ -168,10 +171,12 @@ export class OwnRules {
 
   async #search(rule: Rule, changedFrom: number): Promise<Omit<RuleState, 'open'>> {
     const { logger } = this.#modules;
-    const known = this.#watches.get(rule.id) ?? {
-      watch: new RuleWatch(rule, this.storeFor(rule.scope)),
-      wholeAt: -Infinity,
-    };
+    const earlier = this.#watches.get(rule.id);
+    // An edited rule may have the same ID.
+    const known =
+      earlier?.watch.rule === rule
+        ? earlier
+        : { watch: new RuleWatch(rule, this.storeFor(rule.scope)), wholeAt: -Infinity };
     this.#watches.set(rule.id, known);
     const isWhole = this.#now() - known.wholeAt >= WHOLE_SEARCH_MS;
     try {

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import type { z } from 'zod';
 import { withLowPriority } from '#base/priority.ts';
 import type { UserStore } from '#store/traceStore.ts';
@@ -6,6 +7,7 @@ import { EVERYTHING, type Rule, type RuleDefinition } from '#trace/rules/rule.ts
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { given } from '../http/given.ts';
 import { NoInput } from '../http/noInput.ts';
 import { jsonOperation, type RequestContext } from '../http/operation.ts';
 import { requireOperator } from '../http/principal.ts';
@@ -36,8 +38,8 @@ const TEXTS = defineTexts('ruleRoutes', {
   tooMany: ['there are {count} rules already. Remove one first', '已有 {count} 条规则。请先移除一条'],
   sameName: ['another rule has this name', '已有同名规则'],
   ofFile: [
-    'This rule is kept in the file of --rules. Remove it there.',
-    '此规则保存在 --rules 指定的文件中，请在该文件中移除。',
+    'This rule is kept in the file of --rules. Remove it there, or change it there.',
+    '此规则保存在 --rules 指定的文件中，请在该文件中移除或修改。',
   ],
 });
 
@@ -129,29 +131,39 @@ export const addRule = jsonOperation({
   path: '/api/v1/rules',
   method: 'post',
   tag: 'decisions',
-  summary: 'Save a rule',
-  description: `Only operators may do so, for at most ${MAX_RULES} rules. The rule looks at what its author may see now. A saved rule cannot be changed: save another one, and remove this one.`,
+  summary: 'Save a new or edited rule',
+  description: `Only operators may do so, for at most ${MAX_RULES} rules. The rule looks at what its author may see now. An edited rule keeps its ID, scope and acknowledgements if its search and threshold stay the same. Otherwise a new rule takes its place.`,
   params: NoInput,
   query: NoInput,
   body: { name: 'NewRule', schema: NewRule, example: { ...DEFINITION, by: 'Ann Meyer' } },
   answer: { name: 'Rule', schema: SavedRule, description: 'The saved rule', example: RULE },
-  problems: CHANGE_PROBLEMS,
-  async handle({ body: { by, includesPast = false, ...definition }, principal, request }, context: Context) {
+  problems: [...CHANGE_PROBLEMS, 'rule_not_found'],
+  async handle({ body: { by, includesPast, replaces, ...definition }, principal, request }, context: Context) {
     // Also if the rule is refused. The journal has those that are saved.
     omitFromTrail(request, 'name', 'search');
     requireOperator(principal, TEXTS.changeRules());
     const { rules } = context;
     const usesContents = await admit(definition, context);
-    const others = await rules.rules(principal);
+    const all = await rules.rules(principal);
+    const edited = replaces === undefined ? null : requireSaved(all, replaces);
+    const others = all.filter((rule) => rule !== edited);
     if (others.length >= MAX_RULES || others.some(({ name }) => name === definition.name)) {
       const message = others.length >= MAX_RULES ? TEXTS.tooMany({ count: others.length }) : TEXTS.sameName();
       throw invalidInput([{ path: 'name', ...messageOf(message) }], 'body');
     }
-    const id = randomBytes(6).toString('hex');
-    const from = includesPast ? null : new Date().toISOString();
-    const { organizations, channels } = principal.visibility ?? EVERYTHING;
-    const content = { ...definition, from, scope: { organizations, channels }, usesContents };
-    const entry = await rules.journal.add(principal, { by, kind: RULE_SAVED, subject: id, content });
+    // Decisions and notes are about what one search found, and only those who may see that search may read them.
+    const isSame = edited?.search === definition.search && isDeepStrictEqual(edited.threshold, definition.threshold);
+    const kept = isSame ? edited : null;
+    const id = kept?.id ?? randomBytes(6).toString('hex');
+    const { organizations, channels } = kept?.scope ?? principal.visibility ?? EVERYTHING;
+    const content = {
+      ...definition,
+      from: (includesPast ?? edited?.from === null) ? null : (kept?.from ?? new Date().toISOString()),
+      scope: { organizations, channels },
+      usesContents: kept?.usesContents ?? usesContents,
+    };
+    const decision = { by, kind: RULE_SAVED, subject: id, content: given({ ...content, replaces }) };
+    const entry = await rules.journal.add(principal, decision);
     rules.invalidate();
     return { body: { id, ...content, saved: { at: entry.at, by: entry.by, verified: entry.verified } } };
   },
@@ -171,13 +183,7 @@ export const removeRule = jsonOperation({
   problems: [...CHANGE_PROBLEMS, 'rule_not_found'],
   async handle({ body: { id, by }, principal }, { rules, contents }: Context) {
     requireOperator(principal, TEXTS.changeRules());
-    const rule = (await rules.rules(principal)).find((one) => one.id === id);
-    if (rule === undefined) {
-      throw new ApiProblem('rule_not_found');
-    }
-    if (rule.saved === null) {
-      throw new ApiProblem('invalid_request', { detail: TEXTS.ofFile() });
-    }
+    const rule = requireSaved(await rules.rules(principal), id);
     if (rule.usesContents) {
       contents.noteShown();
     }
@@ -186,6 +192,18 @@ export const removeRule = jsonOperation({
     return { body: rule };
   },
 });
+
+/** @throws ApiProblem `rule_not_found`, or `invalid_request` for a rule of the file */
+function requireSaved(rules: readonly Rule[], id: string): Rule {
+  const rule = rules.find((one) => one.id === id);
+  if (rule === undefined) {
+    throw new ApiProblem('rule_not_found');
+  }
+  if (rule.saved === null) {
+    throw new ApiProblem('invalid_request', { detail: TEXTS.ofFile() });
+  }
+  return rule;
+}
 
 /**
  * Checks a rule of this user, and returns whether it looks into contents. That does not depend on whether any are stored yet.

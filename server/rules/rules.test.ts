@@ -111,6 +111,33 @@ test('previews the past, raises findings only from when the rule is saved, and f
   expect((await ask('holder', 'rules/removals', { id: ofFile?.id })).text).toContain('Remove it there');
 });
 
+test('keeps the ID, scope and acknowledgements of an edited rule with the same search, and adds the past on request', async () => {
+  const { id } = (await ask('org1', 'rules', { ...LARGE, includesPast: false })).body;
+  expect(await rulesOf('org1')).toMatchObject([{ outcome: { total: 0 } }]);
+  await ask('org1', 'rules', { ...LARGE, replaces: id });
+  const subject = { type: 'rule_finding', id: (await rulesOf('org1'))[0]?.outcome?.findings[0]?.id };
+  await ask('org1', 'acknowledgements', { subject });
+  await ask('holder', 'rules', { name: 'Large', search: LARGE.search, severity: 'info', replaces: id });
+  expect(await rulesOf('org1')).toMatchObject([
+    { id, name: 'Large', severity: 'info', saved: { by: 'holder' }, outcome: { total: 3, open: 2 } },
+  ]);
+});
+
+test('replaces a rule whose search is edited, and keeps the notes on its contents hidden', async () => {
+  const { id } = (await ask('holder', 'rules', LARGE)).body;
+  const [ofFile, saved] = await rulesOf('holder');
+  const subject = { type: 'rule_finding', id: saved?.outcome?.findings[0]?.id };
+  await ask('holder', 'acknowledgements', { subject, note: 'About Zoe' });
+  const edit = async (user: User, replaces = id) =>
+    (await ask(user, 'rules', { ...LARGE, search: 'state:valid', replaces })).status;
+  expect([await edit('reader'), await edit('administrator'), await edit('holder', ofFile?.id)]).toEqual([
+    403, 404, 400,
+  ]);
+  expect([await edit('holder'), await edit('holder')]).toEqual([200, 404]);
+  expect((await rulesOf('holder')).slice(1)).toMatchObject([{ search: 'state:valid', outcome: { open: 5 } }]);
+  expect((await ask('administrator', 'acknowledgements')).text).not.toContain('Zoe');
+});
+
 test('counts only the findings of a time range or of an organisation, if the query names one', async () => {
   await ask('holder', 'rules', LARGE);
   const totalOf = async (query: string) =>

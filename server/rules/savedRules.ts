@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { z } from 'zod';
 import { EVERYTHING, type Rule, RuleDefinition } from '#trace/rules/rule.ts';
-import type { Projection } from '../journal/journal.ts';
+import type { Journal, Projection } from '../journal/journal.ts';
 import { mayUseContents, readRuleSearch } from './ruleSearch.ts';
 
 /** Kinds of journal entries. Their subject is the ID of the rule. */
@@ -14,21 +14,31 @@ const Content = z.object({
   from: z.string().nullable(),
   scope: z.object({ organizations: Names, channels: Names }),
   usesContents: z.boolean(),
+  /** The rule that was edited. One entry does both, so that a failure leaves neither two rules nor none. */
+  replaces: z.string().optional(),
 });
 
 /** By ID. A removed rule stays known, because it still decides who sees the notes about its findings. */
 export const SAVED_RULES: Projection<Map<string, { readonly rule: Rule; isRemoved: boolean }>> = {
   begin: () => new Map(),
   apply(all, { kind, subject: id, content, at, by, verified }) {
-    const known = all.get(id);
     const data = kind === RULE_SAVED ? Content.safeParse(content).data : undefined;
+    const removed = all.get(kind === RULE_REMOVED ? id : (data?.replaces ?? ''));
+    if (removed !== undefined) {
+      removed.isRemoved = true;
+    }
     if (data !== undefined) {
-      all.set(id, { rule: { ...data, id, saved: { at, by, verified } }, isRemoved: false });
-    } else if (kind === RULE_REMOVED && known !== undefined) {
-      known.isRemoved = true;
+      const { replaces: _replaces, ...rule } = data;
+      all.set(id, { rule: { ...rule, id, saved: { at, by, verified } }, isRemoved: false });
     }
   },
 };
+
+/** The rules of the file, then the saved ones that are not removed. */
+export async function currentRules(ofFile: readonly Rule[], journal: Journal): Promise<Rule[]> {
+  const saved = [...(await journal.state(SAVED_RULES)).values()];
+  return [...ofFile, ...saved.flatMap(({ rule, isRemoved }) => (isRemoved ? [] : [rule]))];
+}
 
 export const FileRule = RuleDefinition.extend({ from: z.iso.datetime({ offset: true }).or(z.iso.date()).optional() });
 export type FileRule = z.infer<typeof FileRule>;

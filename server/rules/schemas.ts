@@ -93,7 +93,11 @@ export const PreviewQuery = z.strictObject({
 });
 
 export const NewRule = RuleDefinition.extend({
-  includesPast: z.boolean().describe('Also raises findings for earlier transactions. Default: false').optional(),
+  includesPast: z
+    .boolean()
+    .describe('Also raises findings for earlier transactions. Default: false, or as in the replaced rule')
+    .optional(),
+  replaces: z.string().max(64).describe('The ID of the saved rule to edit').optional(),
   by: By,
 });
 export const RuleRemoval = z.strictObject({ id: z.string().max(64), by: By });

@@ -35,6 +35,9 @@ const WORDS = {
     saveFollowUp: 'Save',
     followUps: 'Follow-up list',
     remove: 'Remove',
+    edit: 'Edit',
+    each: 'For each transaction',
+    replaces: /drops the rule’s present findings/,
     inReport: 'Findings of own rules',
   },
   'zh-CN': {
@@ -53,6 +56,9 @@ const WORDS = {
     saveFollowUp: '保存',
     followUps: '跟进列表',
     remove: '移除',
+    edit: '编辑',
+    each: '每笔交易',
+    replaces: /将不再保留/,
     inReport: '自定义规则的问题',
   },
 };
@@ -96,6 +102,19 @@ test.each(['en-GB', 'zh-CN'] as const)(
     await page.goto(`${ftl.url}/findings`);
     await expect.poll(async () => (await counts.allTextContents()).slice(2)).toEqual([total, open]);
     await counts.getByRole('link').click();
+
+    await button(words.edit).click();
+    await page.getByLabel(words.name).fill('For <Tom> only');
+    await button(words.save).click();
+    await page.getByRole('heading', { name: 'For <Tom> only' }).waitFor();
+    await button(words.save).waitFor({ state: 'detached' });
+    await rule.getByRole('button', { name: words.acknowledged }).waitFor();
+    await button(words.edit).click();
+    await page.getByText(words.each, { exact: true }).click();
+    await page.getByText(words.replaces).waitFor();
+    await button(words.preview).click();
+    await button(words.save).click();
+    await rule.getByRole('button', { name: words.acknowledged }).waitFor({ state: 'detached' });
     await rule.getByRole('button', { name: words.remove }).click();
     await dialog.getByRole('button', { name: words.remove }).click();
     await rule.waitFor({ state: 'detached' });

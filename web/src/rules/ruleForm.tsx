@@ -1,4 +1,4 @@
-import { Button, Checkbox, Form, Input, InputNumber, Segmented, Select, Space } from 'antd';
+import { Alert, Button, Checkbox, Form, Input, InputNumber, Segmented, Select, Space } from 'antd';
 import { useId, useState } from 'react';
 import { type NewRule, type RuleList, type RulePreviewQuery, useAddRule, useRulePreview } from '../shared/api/rules.ts';
 import { severityWord } from '../shared/model/outcome.ts';
@@ -7,7 +7,7 @@ import { useNameField } from './nameField.tsx';
 import { RuleOutcomeView } from './ruleOutcome.tsx';
 import { ruleTexts } from '../shared/rules/texts.ts';
 
-export type Draft = Pick<NewRule, 'search'> & Partial<Pick<NewRule, 'severity' | 'threshold'>>;
+export type Draft = Pick<NewRule, 'search'> & Partial<NewRule>;
 type Threshold = NonNullable<NewRule['threshold']>;
 
 const USUAL: Threshold = { moreThan: 10, within: '1h', per: 'client' };
@@ -20,20 +20,21 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** A new rule. It can be saved once its matches in the past are on the screen. */
+/** A new or edited rule. It can be saved once its matches in the past are on the screen. */
 export function RuleForm({ draft, decider, onClose }: Props) {
   const text = ruleTexts.useText();
   const id = useId();
   const [search, setSearch] = useState(draft.search);
   const [threshold, setThreshold] = useState(draft.threshold);
   const query: RulePreviewQuery = { ...(search.trim() !== '' && { search: search.trim() }), ...threshold };
-  const [asked, setAsked] = useState(draft.search === '' ? null : query);
+  const [asked, setAsked] = useState(draft.search === '' && draft.threshold === undefined ? null : query);
   const preview = useRulePreview(asked);
   const isCurrent = JSON.stringify(asked) === JSON.stringify(query);
+  const isChanged = JSON.stringify([search.trim(), threshold]) !== JSON.stringify([draft.search, draft.threshold]);
   const outcome = isCurrent ? preview.data : undefined;
   return (
     <section className="panel pad rule-form" aria-labelledby={`${id}title`}>
-      <h2 id={`${id}title`}>{text('newRule')}</h2>
+      <h2 id={`${id}title`}>{text(draft.replaces === undefined ? 'newRule' : 'editRule')}</h2>
       <Form layout="vertical" onFinish={() => (isCurrent ? void preview.refetch() : setAsked(query))}>
         <Form.Item label={text('search')} htmlFor={`${id}search`} extra={text('searchHint')}>
           <Input
@@ -70,6 +71,7 @@ export function RuleForm({ draft, decider, onClose }: Props) {
           <RuleOutcomeView outcome={outcome} isSaved={false} />
         </>
       )}
+      {draft.replaces !== undefined && isChanged && <Alert type="warning" title={text('replacesFindings')} />}
       {/* It stays mounted, so that a change of the search keeps the name. */}
       <div hidden={outcome === undefined}>
         {decider.mayDecide ? (
@@ -124,15 +126,15 @@ function ThresholdFields({
   );
 }
 
-function SaveForm({ draft: { search, threshold, severity: given = 'warning' }, decider, onClose }: Props) {
+function SaveForm({ draft, decider, onClose }: Props) {
   const text = ruleTexts.useText();
   const id = useId();
-  const [name, setName] = useState('');
-  const [severity, setSeverity] = useState(given);
-  const [includesPast, setIncludesPast] = useState(false);
+  const [name, setName] = useState(draft.name ?? '');
+  const [severity, setSeverity] = useState(draft.severity ?? 'warning');
+  const [includesPast, setIncludesPast] = useState(draft.includesPast ?? false);
   const { field, by } = useNameField(decider);
   const add = useAddRule();
-  const save = () => add.mutate({ name, search, severity, threshold, includesPast, ...by }, { onSuccess: onClose });
+  const save = () => add.mutate({ ...draft, name, severity, includesPast, ...by }, { onSuccess: onClose });
   return (
     <Form layout="vertical" onFinish={save}>
       <div className="rule-fields">

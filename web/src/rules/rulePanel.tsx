@@ -10,6 +10,7 @@ import { formatDuration, formatMinute } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { useNameField } from './nameField.tsx';
+import type { Draft } from './ruleForm.tsx';
 import { RuleOutcomeView } from './ruleOutcome.tsx';
 import { ruleTexts } from '../shared/rules/texts.ts';
 
@@ -18,11 +19,11 @@ interface Props {
   readonly decider: RuleList['decider'];
   /** The address names this rule, as the link of an alert does. */
   readonly isWanted: boolean;
-  readonly onCopy: () => void;
+  readonly onDraft: (draft: Draft) => void;
 }
 
 /** A rule in words, with its findings. */
-export function RulePanel({ rule, decider, isWanted, onCopy }: Props) {
+export function RulePanel({ rule, decider, isWanted, onDraft }: Props) {
   const text = ruleTexts.useText();
   const [isRemoving, setRemoving] = useState(false);
   const panel = useRef<HTMLElement>(null);
@@ -32,6 +33,8 @@ export function RulePanel({ rule, decider, isWanted, onCopy }: Props) {
     }
   }, [isWanted]);
   const { id, name, search, severity, threshold, from, scope, saved, outcome } = rule;
+  const copy = { search, severity, threshold };
+  const mayChange = decider.mayDecide && saved !== null;
   const limits = [...(scope.organizations ?? []), ...(scope.channels ?? [])].join(', ');
   return (
     <article ref={panel} className={`panel pad own-rule${isWanted ? ' wanted' : ''}`} aria-labelledby={`rule-${id}`}>
@@ -47,10 +50,15 @@ export function RulePanel({ rule, decider, isWanted, onCopy }: Props) {
               ? text('open', { count: outcome.open })
               : text(outcome.total > 0 ? 'allAcknowledged' : 'noFindings')}
         </b>
-        <Button size="small" onClick={onCopy}>
+        {mayChange && (
+          <Button size="small" onClick={() => onDraft({ ...copy, name, includesPast: from === null, replaces: id })}>
+            {text('edit')}
+          </Button>
+        )}
+        <Button size="small" onClick={() => onDraft(copy)}>
           {text('copy')}
         </Button>
-        {decider.mayDecide && saved !== null && (
+        {mayChange && (
           <Button size="small" onClick={() => setRemoving(true)}>
             {text('remove')}
           </Button>

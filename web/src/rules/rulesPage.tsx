@@ -33,7 +33,7 @@ export function RulesPage() {
     setDraft(null);
     put({ search: null });
   };
-  const copy = (rule: Draft) => {
+  const open = (rule: Draft) => {
     setDraft(rule);
     window.scrollTo(0, 0);
   };
@@ -57,7 +57,7 @@ export function RulesPage() {
           rule={rule}
           decider={decider}
           isWanted={rule.id === params.get('rule')}
-          onCopy={() => copy({ search: rule.search, severity: rule.severity, threshold: rule.threshold })}
+          onDraft={open}
         />
       ))}
     </div>

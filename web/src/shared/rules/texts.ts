@@ -52,6 +52,9 @@ export const ruleTexts = defineTexts('rules', {
     more: 'Show {{count}} more',
     listed: 'The list has {{shown}} of {{total}} findings.',
     copy: 'Copy',
+    edit: 'Edit',
+    editRule: 'Edit rule',
+    replacesFindings: 'Another search or threshold drops the rule’s present findings, acknowledgements and silences.',
     remove: 'Remove',
     removeQuestion: 'Remove the rule “{{name}}”? Its findings are removed too.',
 
@@ -113,6 +116,9 @@ export const ruleTexts = defineTexts('rules', {
     more: '再显示 {{count}} 个',
     listed: '列表显示 {{total}} 个问题中的 {{shown}} 个。',
     copy: '复制',
+    edit: '编辑',
+    editRule: '编辑规则',
+    replacesFindings: '更改搜索条件或阈值后，此规则现有的问题、确认和静默将不再保留。',
     remove: '移除',
     removeQuestion: '要移除规则“{{name}}”吗？它的问题也会一并移除。',
 
