@@ -52,6 +52,7 @@ import { addRule, listRules, previewRule, removeRule } from './rules/routes.ts';
 import { healthz, metrics, readyz, version } from './service/routes.ts';
 import { changeOwnPassword, createFirstAccount, getSession, signIn, signOut } from './access/routes/signIn.ts';
 import { endSessions, listSessions } from './access/routes/sessions.ts';
+import { addSilence, endSilence, listSilences } from './silences/routes.ts';
 import { listSources } from './sources/routes.ts';
 import { getStatistics } from './statistics/routes.ts';
 import { addToken, listTokens, revokeToken } from './access/routes/tokens.ts';
@@ -124,6 +125,9 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   deleteLogSpec,
   listAlerts,
   sendTestAlert,
+  listSilences,
+  addSilence,
+  endSilence,
   live,
   listNetworks,
   searchNetworks,

@@ -11,6 +11,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   serve: async () => (await import('./commands/start.ts')).serveCommand(),
   status: async () => (await import('./commands/status.ts')).statusCommand(),
   incidents: async () => (await import('./commands/incidents.ts')).incidentsCommand(),
+  silence: async () => (await import('./commands/silence.ts')).silenceCommand(),
   trace: async () => (await import('./commands/trace.ts')).traceCommand(),
   traces: async () => (await import('./commands/traces.ts')).tracesCommand(),
   key: async () => (await import('./commands/key.ts')).keyCommand(),

@@ -94,6 +94,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'differences',
   'rules',
   'decisions',
+  'silences',
   'advice',
   'evidence',
   'behaviour',

@@ -9,6 +9,10 @@ const CHECK_MS = 5000;
 
 type MarkedStore = Pick<TraceStore, 'append' | 'checkpoints'>;
 
+export async function isServedWithSignIn(store: MarkedStore): Promise<boolean> {
+  return (await store.checkpoints(SIGN_IN_CHECKPOINT)).get(SIGN_IN_CHECKPOINT) === ON;
+}
+
 /** A store was served with sign-in, and would now be open to everybody. */
 export class SignInWasOnError extends Error {
   override readonly name = 'SignInWasOnError';
@@ -49,7 +53,7 @@ export class SignInMarker {
   async start(network: string | null, { file, forgetSignIn = false }: AccessOptions): Promise<void> {
     if (this.#access.isRequired) {
       await this.#mark();
-    } else if (await this.#isMarked()) {
+    } else if (await isServedWithSignIn(this.#store)) {
       if (!forgetSignIn) {
         throw new SignInWasOnError(network, resolve(file));
       }
@@ -65,10 +69,6 @@ export class SignInMarker {
     await this.#mark();
   }
 
-  async #isMarked(): Promise<boolean> {
-    return (await this.#store.checkpoints(SIGN_IN_CHECKPOINT)).get(SIGN_IN_CHECKPOINT) === ON;
-  }
-
   #mark(): Promise<void> {
     this.#marking ??= this.#markIfRequired().finally(() => (this.#marking = null));
     return this.#marking;
@@ -77,7 +77,7 @@ export class SignInMarker {
   /** A store that cannot be written is still served, because sign-in protects it now. */
   async #markIfRequired(): Promise<void> {
     try {
-      if (this.#access.isRequired && !(await this.#isMarked())) {
+      if (this.#access.isRequired && !(await isServedWithSignIn(this.#store))) {
         await this.#store.append([], new Map([[SIGN_IN_CHECKPOINT, ON]]));
       }
       this.#isFailing = false;

@@ -21,6 +21,7 @@ export const PROBLEMS = {
   node_not_monitored: { status: 404, title: 'Node not monitored' },
   finding_not_found: { status: 404, title: 'Finding not found' },
   incident_not_found: { status: 404, title: 'Incident not found' },
+  silence_not_found: { status: 404, title: 'Silence not found' },
   rule_not_found: { status: 404, title: 'Rule not found' },
   channel_not_found: { status: 404, title: 'Channel not found' },
   block_not_found: { status: 404, title: 'Block not found' },

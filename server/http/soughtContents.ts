@@ -45,3 +45,8 @@ export function omitFromTrail({ res: response }: Request, ...names: readonly str
   const entries = Object.entries((locals['body'] ?? {}) as object);
   locals['body'] = Object.fromEntries(entries.map(([name, value]) => [name, names.includes(name) ? OMITTED : value]));
 }
+
+/** Records this in the audit trail in place of the request's body. */
+export function replaceInTrail({ res: response }: Request, change: object): void {
+  (response as Response).locals['body'] = change;
+}

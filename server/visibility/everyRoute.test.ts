@@ -254,6 +254,18 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   deleteLogSpec: { ...get(...nodePaths('logspec')), needs: 'operator', others: [404] },
   listAlerts: get(`${API}/alerts`, `${API}/alerts?state=ended`),
   sendTestAlert: { ...get(`${API}/alerts/test`), needs: 'operator', isForWholeViews: true },
+  listSilences: get(`${API}/silences`),
+  addSilence: {
+    calls: [{ path: `${API}/silences`, body: { match: {}, duration: '1h' } }],
+    needs: 'operator',
+    isForWholeViews: true,
+  },
+  endSilence: {
+    calls: [{ path: `${API}/silences/ends`, body: { id: 'none' } }],
+    needs: 'operator',
+    isForWholeViews: true,
+    others: [404],
+  },
   live: get(`${API}/live?after=0`),
   listNetworks: get(`${API}/networks`, `${API}/networks?range=all`),
   searchNetworks: get(
@@ -336,6 +348,7 @@ beforeAll(async () => {
     await post('/follow-ups', { subject: subject(PRIVATE), note }),
     await post('/follow-ups', { subject: { type: 'identity', id: spy.id }, note }),
     await post('/acknowledgements', { subject: { type: 'finding_kind', code: 'mvcc_conflict' }, note }),
+    await post('/silences', { match: {}, duration: '1h', note }),
     await post('/rules', { name: note, search: 'function:SecretFunction', severity: 'info', includesPast: true }),
     await post('/register', {
       items: [

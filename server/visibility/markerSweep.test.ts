@@ -101,10 +101,19 @@ async function everyCall(): Promise<Call[]> {
     path: '/api/v1/rules',
     body: { ...rule, name: 'Old' },
   });
+  const silence = { match: { channel: [HIDDEN_CHANNEL] }, duration: '1h', note: MARKERS.error };
+  const silenced = await server.ask(UNLIMITED, {
+    operation: '',
+    method: 'POST',
+    path: '/api/v1/silences',
+    body: silence,
+  });
   const items = [{ kind: 'identity', name: `${OF_ORG2.creator.id}2` }];
   const bodies: Readonly<Record<string, object>> = {
     addAcknowledgement: { subject, note: 'seen' },
     addFollowUp: { subject, note: 'seen' },
+    addSilence: silence,
+    endSilence: { id: bodyOf(silenced)['id'] },
     addRule: rule,
     removeRule: { id: bodyOf(added)['id'] },
     addRegisterItems: {

@@ -12,6 +12,7 @@ import { methodOf } from '#server/http/operation.ts';
 import { Journal } from '#server/journal/journal.ts';
 import { NetworksServer } from '#server/networksServer.ts';
 import { OPERATIONS } from '#server/operations.ts';
+import { SILENCE_ADDED } from '#server/silences/savedSilences.ts';
 import { RULE_SAVED } from '#server/rules/savedRules.ts';
 import { P1, START } from '#store/conformance/exampleRecords.ts';
 import { openStore } from '#store/openStore.ts';
@@ -92,6 +93,8 @@ export const SWEPT = OPERATIONS.filter(
   (one) => (one.tag !== 'access' || methodOf(one) === 'get') && one.id !== 'openapi' && one.id !== 'docs',
 );
 
+const SILENCE = 'of-kept-rule';
+
 interface Found {
   readonly incident: string;
   /** Of the first rule: one that both servers have, and one that only the planted contents raise. */
@@ -135,6 +138,8 @@ function callsFor(user: User, { incident, ruleFindings }: Found): Call[] {
   const bodies: Readonly<Record<string, readonly object[]>> = {
     addAcknowledgement: decisions,
     addFollowUp: decisions,
+    addSilence: [{ match: { rule: [KEPT_RULE] }, duration: '1h', note: word }],
+    endSilence: [{ id: SILENCE, note: word }],
     removeRule: [{ id: user === 'holder' ? REMOVED_RULE : KEPT_RULE }],
   };
   const ofOrg1 = { known: { ...known, txId: txIdAt(LAST_BLOCK) }, tried: {}, bodyFor };
@@ -259,6 +264,9 @@ async function saveRules(store: TraceStore): Promise<void> {
     const content = { ...rule, name: `plantedHolder ${subject}`, scope: { organizations: null, channels: null } };
     await new Journal(store).add({ name: 'holder' }, { by: undefined, kind: RULE_SAVED, subject, content });
   }
+  const [from, to] = [0, DAY_MS].map((ms) => new Date(Date.now() + ms).toISOString());
+  const content = { match: { rule: [KEPT_RULE] }, from, to, note: 'plantedHolder' };
+  await new Journal(store).add({ name: 'holder' }, { kind: SILENCE_ADDED, subject: SILENCE, content });
 }
 
 async function idsIn(store: TraceStore): Promise<Found> {

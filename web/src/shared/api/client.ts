@@ -192,6 +192,8 @@ export const paths = {
   registerRemovals: () => `${api()}/register/removals`,
   rules: (query: Readonly<Record<string, Value | undefined>> = {}) => `${api()}/rules${search(query)}`,
   rulePreview: (query: Readonly<Record<string, Value | undefined>>) => `${api()}/rules/preview${search(query)}`,
+  silences: () => `${api()}/silences`,
+  silenceEnds: () => `${api()}/silences/ends`,
   ruleRemovals: () => `${api()}/rules/removals`,
   networkFindings: () => `${api()}/network-findings`,
   openFindings: ({ from, to }: TimeWindow, explain: boolean) =>

@@ -23,13 +23,15 @@ interface Props {
   readonly action: string;
   /** Undefined while loading. */
   readonly decider: FollowUpList['decider'] | undefined;
+  /** One of the further fields lacks its value. */
+  readonly isIncomplete?: boolean;
   readonly isPending: boolean;
   readonly error: ApiError | null;
   readonly onDecide: (signed: Signed) => void;
   readonly onClose: () => void;
   /** Further fields. */
   readonly children?: ReactNode;
-  readonly history: ReactNode;
+  readonly history?: ReactNode;
 }
 
 /** A form for a decision with a note and a name, and what was decided before. */
@@ -45,28 +47,28 @@ export function DecisionDialog({ title, subject, decider, onClose, history, ...f
             {text('onlyOperators')} {decider.name === null && text('onlyHere')}
           </p>
         )}
-        <h3>{text('history')}</h3>
+        {history !== undefined && <h3>{text('history')}</h3>}
         {history}
       </div>
     </Modal>
   );
 }
 
-type FormProps = Pick<Props, 'action' | 'isPending' | 'error' | 'onDecide' | 'children'> & {
+type FormProps = Pick<Props, 'action' | 'isIncomplete' | 'isPending' | 'error' | 'onDecide' | 'children'> & {
   readonly decider: FollowUpList['decider'];
 };
 
-function DecisionForm({ decider, action, isPending, error, onDecide, children }: FormProps) {
+function DecisionForm({ decider, action, isIncomplete = false, isPending, error, onDecide, children }: FormProps) {
   const text = decisionTexts.useText();
   const [note, setNote] = useState('');
   const [name, setName] = useTypedName();
   const id = useId();
-  const isNamed = decider.name !== null || name.trim() !== '';
+  const isReady = !isIncomplete && (decider.name !== null || name.trim() !== '');
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        if (isNamed) {
+        if (isReady) {
           onDecide({
             ...(note.trim() !== '' && { note: note.trim() }),
             ...(decider.name === null && { by: name.trim() }),
@@ -103,7 +105,7 @@ function DecisionForm({ decider, action, isPending, error, onDecide, children }:
         <p className="muted">{text('recordedAs', { name: decider.name })}</p>
       )}
       {error !== null && <InlineError error={error} />}
-      <Button type="primary" htmlType="submit" loading={isPending} disabled={!isNamed}>
+      <Button type="primary" htmlType="submit" loading={isPending} disabled={!isReady}>
         {action}
       </Button>
     </form>

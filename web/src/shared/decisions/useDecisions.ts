@@ -58,7 +58,7 @@ export function unlessTold(
   return error?.problem.code === 'decided_meanwhile' ? {} : { seen: history[0]?.at ?? null };
 }
 
-function useDecide<Decision, Result>(path: string) {
+export function useDecide<Decision, Result>(path: string) {
   const queries = useQueryClient();
   return useMutation<Result, ApiError, Decision>({
     mutationFn: (decision) => changeJson<Result>('POST', path, decision),

@@ -41,6 +41,7 @@ const CHINESE_TITLES: Readonly<Record<string, string>> = {
   log_spec_not_kept: '无法保存先前的日志规范',
   finding_not_found: '未找到该问题',
   key_not_found: '未找到该键',
+  silence_not_found: '未找到该静默',
   rule_not_found: '未找到该规则',
   incident_not_found: '未找到该故障',
   decided_meanwhile: '其他人已在此期间作出决定',

@@ -1,0 +1,130 @@
+import { hash } from 'node:crypto';
+import { INCIDENT_KIND_NAMES } from '#diagnosis/incidents/kinds.ts';
+import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import type { UserStore } from '#store/traceStore.ts';
+import { mspIdOf } from '#trace/organizationOf.ts';
+import { parseDuration } from '#trace/search/writtenValues.ts';
+import { messageOf } from '#trace/texts/render.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import type { Text } from '#trace/texts/text.ts';
+import { given } from '../http/given.ts';
+import type { Principal } from '../http/principal.ts';
+import { ApiProblem, invalidInput } from '../http/problems.ts';
+import { unknownText } from '../http/unknownText.ts';
+import { requireIncident } from '../incidents/findIncidents.ts';
+import type { Journal } from '../journal/journal.ts';
+import { nodeNameOf } from './matchesIncident.ts';
+import { readSilences, SILENCE_ADDED, SILENCE_ENDED } from './savedSilences.ts';
+import { type MatchField, MAX_DAYS, type NewSilence, type Silence, type SilenceEnd } from './schemas.ts';
+
+const TEXTS = defineTexts('changeSilences', {
+  oneEnd: ['give either a duration or an end', '请指定时长或结束时间，二者取其一'],
+  duration: ['must be a duration such as 30min, 2h or 7d', '必须是时长，例如 30min、2h 或 7d'],
+  tooEarly: ['the end must be in the future, and after the start', '结束时间必须晚于当前时间和开始时间'],
+  tooLong: ['a silence lasts {days} days at most', '静默最长为 {days} 天'],
+  tooLate: ['must be within a year', '必须在一年之内'],
+  tooMany: [
+    'There are {count} active and scheduled silences already. End one first.',
+    '已有 {count} 个生效中或计划中的静默。请先结束一个。',
+  ],
+  ruleAlone: ['cannot be combined with conditions on incidents', '不能与针对故障的条件同时使用'],
+  unknown: ['“{value}” is unknown', '“{value}”未知'],
+  notFound: [
+    'No silence has this ID. `ftl silence list` shows the IDs.',
+    '没有具有此 ID 的静默。`ftl silence list` 可列出 ID。',
+  ],
+});
+
+const DAY_MS = 86_400_000;
+export const MAX_SILENCES = 200;
+
+interface Sources {
+  readonly store: UserStore;
+  readonly journal: Journal;
+  /** IDs of the own rules that the user sees. */
+  readonly ruleIds: readonly string[];
+}
+
+const invalid = (path: string, text: Text) => invalidInput([{ path, ...messageOf(text) }], 'body');
+
+/** @throws ApiProblem `invalid_request`, `incident_not_found`, `decision_not_saved` */
+export async function saveSilence(sources: Sources, principal: Principal, wanted: NewSilence): Promise<Silence> {
+  const { journal } = sources;
+  const { match, note, by } = wanted;
+  const period = periodOf(wanted, Date.now());
+  await checkMatch(sources, wanted);
+  const others = await readSilences(journal);
+  if (others.filter(({ state }) => state !== 'ended').length >= MAX_SILENCES) {
+    throw new ApiProblem('invalid_request', { detail: TEXTS.tooMany({ count: MAX_SILENCES }) });
+  }
+  const id = hash('sha256', JSON.stringify([others.length, match, period])).slice(0, 12);
+  await journal.add(principal, { by, kind: SILENCE_ADDED, subject: id, content: given({ match, ...period, note }) });
+  return requireSilence(await readSilences(journal), id);
+}
+
+/** One that has ended stays as it is, so that a script can end its window whether or not the work took longer. */
+export async function saveEnd(journal: Journal, principal: Principal, { id, note, by }: SilenceEnd): Promise<Silence> {
+  if (requireSilence(await readSilences(journal), id).state !== 'ended') {
+    await journal.add(principal, { by, kind: SILENCE_ENDED, subject: id, content: given({ note }) });
+  }
+  return requireSilence(await readSilences(journal), id);
+}
+
+/** @throws ApiProblem `silence_not_found` */
+export function requireSilence(silences: readonly Silence[], id: string): Silence {
+  const silence = silences.find((one) => one.id === id);
+  if (silence === undefined) {
+    throw new ApiProblem('silence_not_found', { detail: TEXTS.notFound() });
+  }
+  return silence;
+}
+
+function periodOf({ from, to, duration }: NewSilence, now: number): Pick<Silence, 'from' | 'to'> {
+  if ((to === undefined) === (duration === undefined)) {
+    throw invalid('duration', TEXTS.oneEnd());
+  }
+  const micros = duration === undefined ? 0 : parseDuration(duration.trim());
+  if (micros === null) {
+    throw invalid('duration', TEXTS.duration());
+  }
+  const planned = from === undefined ? now : Date.parse(from);
+  const end = to === undefined ? planned + micros / 1000 : Date.parse(to);
+  // The list must not say that the past was silenced.
+  const start = Math.max(planned, now);
+  if (start > now + 366 * DAY_MS) {
+    throw invalid('from', TEXTS.tooLate());
+  }
+  if (end <= start || end - start > MAX_DAYS * DAY_MS) {
+    const text = end <= start ? TEXTS.tooEarly() : TEXTS.tooLong({ days: MAX_DAYS });
+    throw invalid(to === undefined ? 'duration' : 'to', text);
+  }
+  return { from: new Date(start).toISOString(), to: new Date(end).toISOString() };
+}
+
+/** A misspelt name would be noticed only when the maintenance wakes somebody. */
+async function checkMatch({ store, ruleIds }: Sources, { match }: NewSilence): Promise<void> {
+  if (match.rule !== undefined && Object.keys(match).length > 1) {
+    throw invalid('match.rule', TEXTS.ruleAlone());
+  }
+  const [report, identities, channels] = await Promise.all([shownIncidents(store), store.nodes(), store.channels()]);
+  const nodes = [
+    ...identities.flatMap(({ id, kind }) => (kind === 'peer' || kind === 'orderer' ? id : [])),
+    ...report.incidents.flatMap((incident) => incident.nodes),
+  ];
+  const check = (field: MatchField, names: readonly (string | null)[], aliases: readonly string[] = []) => {
+    const value = match[field]?.find((one) => !names.includes(one) && !aliases.includes(one));
+    if (value !== undefined) {
+      const known = [...new Set(names)].flatMap((name) => name || []);
+      throw invalid(`match.${field}`, unknownText(TEXTS.unknown({ value }), value, known));
+    }
+  };
+  match.incident?.forEach((id) => requireIncident(report, id));
+  check('kind', INCIDENT_KIND_NAMES);
+  check(
+    'channel',
+    [...channels, ...report.incidents].map(({ channel }) => channel),
+  );
+  check('node', nodes.map(nodeNameOf), nodes);
+  check('organization', nodes.map(mspIdOf));
+  check('rule', ruleIds);
+}

@@ -1,0 +1,27 @@
+import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import { currentId } from '#diagnosis/incidents/incidentById.ts';
+import { mspIdOf } from '#trace/organizationOf.ts';
+import type { SilenceMatch } from './schemas.ts';
+
+export const nodeNameOf = (id: string): string => id.slice(id.indexOf('/') + 1);
+
+/** All nodes at fault must be covered, so that the maintenance of one orderer does not hide the failure of a second one. */
+export function matchesIncident(
+  match: SilenceMatch,
+  { id, kind, channel, nodes }: Incident,
+  report: Pick<IncidentReport, 'retired'>,
+): boolean {
+  const incidents = match.incident?.map((one) => currentId(report, one));
+  const named = nodes.map((node) => (match.node?.includes(node) === true ? node : nodeNameOf(node)));
+  return (
+    match.rule === undefined &&
+    covers(incidents, [id]) &&
+    covers(match.kind, [kind]) &&
+    covers(match.channel, [channel]) &&
+    covers(match.node, named) &&
+    covers(match.organization, nodes.map(mspIdOf))
+  );
+}
+
+const covers = (listed: readonly (string | null)[] | undefined, values: readonly (string | null)[]): boolean =>
+  listed === undefined || (values.length > 0 && values.every((value) => listed.includes(value)));

@@ -1,0 +1,139 @@
+import type { Request } from 'express';
+import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { defineTexts } from '#trace/texts/templates.ts';
+import { isBound } from '#trace/visibility.ts';
+import { NoInput } from '../http/noInput.ts';
+import { jsonOperation } from '../http/operation.ts';
+import { hasRole, type Principal } from '../http/principal.ts';
+import { ApiProblem } from '../http/problems.ts';
+import { omitFromTrail, replaceInTrail } from '../http/soughtContents.ts';
+import { deciderOf } from '../journal/decisionSchemas.ts';
+import type { JournalContext } from '../journal/journal.ts';
+import type { MonitoringContext } from '../monitoring/monitoring.ts';
+import type { RulesContext } from '../rules/ownRules.ts';
+import { MAX_SILENCES, requireSilence, saveEnd, saveSilence } from './changeSilences.ts';
+import { matchesIncident } from './matchesIncident.ts';
+import { readSilences } from './savedSilences.ts';
+import { NewSilence, Silence, SilenceEnd, SilenceList } from './schemas.ts';
+import { trailDetail } from './trailDetail.ts';
+
+const TEXTS = defineTexts('silenceRoutes', {
+  onlyOperators: [
+    'Only operators who see everything can add and end silences.',
+    '只有可以查看全部内容的运维人员才能添加和结束静默。',
+  ],
+});
+
+type Context = JournalContext & MonitoringContext & RulesContext;
+
+const DECISION = { at: '2026-11-21T08:00:00.000Z', by: 'Ann Meyer', verified: false, note: 'Upgrade' };
+const EXAMPLE: Silence = {
+  id: '9d41c07be2a5',
+  state: 'active',
+  match: { organization: ['Org1MSP'] },
+  from: DECISION.at,
+  to: '2026-11-21T10:00:00.000Z',
+  created: DECISION,
+  ended: null,
+};
+const PROBLEMS = ['invalid_request', 'forbidden', 'body_too_large', 'body_not_json', 'decision_not_saved'] as const;
+
+export const listSilences = jsonOperation({
+  id: 'listSilences',
+  path: '/api/v1/silences',
+  tag: 'decisions',
+  summary: 'Silences and maintenance windows',
+  description: 'Users with limits on what they see get an empty list. Silences in Alertmanager are not included.',
+  params: NoInput,
+  query: NoInput,
+  answer: {
+    name: 'SilenceList',
+    schema: SilenceList,
+    description: `The active and scheduled ones by their start, then the latest ended ones, up to ${MAX_SILENCES} in all`,
+    example: { decider: { mayDecide: true, name: null }, hasReceivers: true, items: [{ ...EXAMPLE, incidents: [] }] },
+  },
+  problems: ['invalid_request'],
+  async handle({ principal }, context: Context) {
+    const silences = await shownSilences(context, principal);
+    const report = silences.some(({ state }) => state === 'active') ? await shownIncidents(context.store) : null;
+    const incidentsOf = ({ state, match }: Silence) =>
+      report === null || state !== 'active'
+        ? []
+        : report.incidents.filter((one) => one.to === null && matchesIncident(match, one, report)).map(({ id }) => id);
+    return {
+      body: {
+        decider: { ...deciderOf(principal), mayDecide: maySilence(principal) },
+        hasReceivers: (context.monitoring.push?.states().length ?? 0) > 0,
+        items: silences.slice(0, MAX_SILENCES).map((one) => Object.assign(one, { incidents: incidentsOf(one) })),
+      },
+    };
+  },
+});
+
+export const addSilence = jsonOperation({
+  id: 'addSilence',
+  path: '/api/v1/silences',
+  method: 'post',
+  tag: 'decisions',
+  summary: 'Stop notifications for a time, from now or from a later start',
+  description:
+    'It applies to what `--alert-push` sends. Incidents, alerts, metrics and the verdict stay as they are. Requires the role `operator`, without limits on what the user sees.',
+  params: NoInput,
+  query: NoInput,
+  body: {
+    name: 'NewSilence',
+    schema: NewSilence,
+    example: { match: EXAMPLE.match, duration: '2h', note: DECISION.note, by: DECISION.by },
+  },
+  answer: { name: 'Silence', schema: Silence, description: 'The saved silence', example: EXAMPLE },
+  problems: [...PROBLEMS, 'incident_not_found'],
+  handle: ({ body, principal, request }, { store, journal, rules }: Context) =>
+    change(principal, request, async () => {
+      const ruleIds = (await rules.rules(principal)).map(({ id }) => id);
+      return saveSilence({ store, journal, ruleIds }, principal, body);
+    }),
+});
+
+export const endSilence = jsonOperation({
+  id: 'endSilence',
+  path: '/api/v1/silences/ends',
+  method: 'post',
+  tag: 'decisions',
+  summary: 'End a silence now, or cancel a maintenance window',
+  description: 'Requires the same rights as adding one. A silence that has ended stays as it is.',
+  params: NoInput,
+  query: NoInput,
+  body: { name: 'SilenceEnd', schema: SilenceEnd, example: { id: EXAMPLE.id, by: DECISION.by } },
+  answer: {
+    name: 'Silence',
+    schema: Silence,
+    description: 'The ended silence',
+    example: { ...EXAMPLE, state: 'ended', ended: { ...DECISION, at: '2026-11-21T08:40:00.000Z', note: null } },
+  },
+  problems: [...PROBLEMS, 'silence_not_found'],
+  handle: ({ body, principal, request }, context: Context) =>
+    change(principal, request, async () => {
+      requireSilence(await shownSilences(context, principal), body.id);
+      return saveEnd(context.journal, principal, body);
+    }),
+});
+
+/** The receivers belong to the whole network, so one organisation must not keep its faults from them. */
+const maySilence = ({ role, visibility }: Principal): boolean => hasRole(role, 'operator') && !isBound(visibility);
+
+async function change(principal: Principal, request: Request, save: () => Promise<Silence>) {
+  // The note of a refused request may be about a rule too.
+  omitFromTrail(request, 'note');
+  if (!maySilence(principal)) {
+    throw new ApiProblem('forbidden', { detail: TEXTS.onlyOperators() });
+  }
+  const silence = await save();
+  replaceInTrail(request, trailDetail(silence));
+  return { body: silence };
+}
+
+/** The journal of a user with limits has no silences. */
+async function shownSilences({ journal, rules }: Context, principal: Principal): Promise<Silence[]> {
+  const isShown = await rules.shownRules(principal);
+  return (await readSilences(journal)).filter(({ match }) => match.rule?.every(isShown) ?? true);
+}

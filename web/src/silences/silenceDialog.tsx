@@ -1,0 +1,91 @@
+import { Input, Select } from 'antd';
+import { useId, useState } from 'react';
+import { useChannels } from '../shared/api/channels.ts';
+import { paths } from '../shared/api/client.ts';
+import { useNodes } from '../shared/api/monitoring.ts';
+import { useRules } from '../shared/api/rules.ts';
+import { DecisionDialog } from '../shared/decisions/decisionDialog.tsx';
+import { useDecide } from '../shared/decisions/useDecisions.ts';
+import { isoOf } from '../shared/model/time.ts';
+import { readTime, timeZone } from '../shared/model/timeZone.ts';
+import { userText } from '../shared/model/userText.ts';
+import { silenceTexts } from './texts.ts';
+import { type NewSilence, type Silence, useSilences } from './useSilences.ts';
+
+const FIELDS = ['node', 'organization', 'channel', 'rule', 'all'] as const;
+type Field = (typeof FIELDS)[number];
+
+/** Silences an incident from now on. Without one, it asks what to silence, and from when. */
+export function SilenceDialog({ incident, onClose }: { readonly incident?: string; readonly onClose: () => void }) {
+  const text = silenceTexts.useText();
+  const id = useId();
+  const { data } = useSilences();
+  const add = useDecide<NewSilence, Silence>(paths.silences());
+  const [{ field, values }, setChosen] = useState<{ field: Field; values: string[] }>({ field: 'node', values: [] });
+  const [start, setStart] = useState('');
+  const [duration, setDuration] = useState('2h');
+  const options = useChoices(field);
+  const match = incident === undefined ? { ...(field !== 'all' && { [field]: values }) } : { incident: [incident] };
+  const millis = readTime(start);
+  // The server refuses an unreadable start, which must not mean now.
+  const from = millis === null ? start || undefined : isoOf(millis);
+  return (
+    <DecisionDialog
+      title={text('add')}
+      subject={`${text('effect')} ${data?.hasReceivers === false ? text('noReceivers') : ''}`}
+      action={text('silence')}
+      decider={data?.decider}
+      isIncomplete={Object.values(match).some(({ length }) => length === 0)}
+      isPending={add.isPending}
+      error={add.error}
+      onDecide={(signed) => add.mutate({ match, from, duration, ...signed }, { onSuccess: onClose })}
+      onClose={onClose}
+    >
+      {incident === undefined && (
+        <>
+          <label htmlFor={`${id}what`}>{text('what')}</label>
+          <Select
+            id={`${id}what`}
+            value={field}
+            options={FIELDS.map((value) => ({ value, label: text(value) }))}
+            onChange={(next) => setChosen({ field: next, values: [] })}
+          />
+          {field !== 'all' && (
+            <Select
+              mode="multiple"
+              aria-label={text(field)}
+              placeholder={text('choose')}
+              showSearch={{ optionFilterProp: 'label' }}
+              value={values}
+              options={options}
+              onChange={(next) => setChosen({ field, values: next })}
+            />
+          )}
+          <label htmlFor={`${id}from`}>{text('from', { zone: timeZone() })}</label>
+          <Input
+            id={`${id}from`}
+            type="datetime-local"
+            value={start}
+            onChange={({ target }) => setStart(target.value)}
+          />
+        </>
+      )}
+      <label htmlFor={`${id}for`}>{text('duration')}</label>
+      <Input id={`${id}for`} required value={duration} onChange={({ target }) => setDuration(target.value)} />
+    </DecisionDialog>
+  );
+}
+
+function useChoices(field: Field) {
+  const nodes = useNodes().data?.items.filter(({ kind }) => kind === 'peer' || kind === 'orderer');
+  const rules = useRules(field === 'rule').data?.items;
+  const values = {
+    node: nodes?.map(({ id }) => id),
+    organization: nodes?.flatMap(({ msp }) => msp ?? []),
+    channel: useChannels().data?.items.flatMap(({ channel }) => channel || []),
+    rule: rules?.map(({ id }) => id),
+    all: [],
+  };
+  const labelOf = (value: string) => userText(rules?.find(({ id }) => id === value)?.name ?? value);
+  return Array.from(new Set(values[field]), (value) => ({ value, label: labelOf(value) }));
+}
