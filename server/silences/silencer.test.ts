@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest';
+import type { Incident } from '#diagnosis/incidents/incident.ts';
+import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
+import { Journal } from '../journal/journal.ts';
+import { SILENCE_ADDED } from './savedSilences.ts';
+import { Silencer } from './silencer.ts';
+
+const DOWN = sampleIncident();
+const LABELS = { incident: DOWN.id, node: 'peer0.org1' };
+const TWO = { nodes: ['Org1MSP/peer0.org1', 'Org2MSP/peer0.org2'] };
+const [FROM, TO] = [1000, 2000];
+
+async function silencing(match: object, report = reportOf([DOWN])) {
+  const [from = '', to] = [FROM, TO].map((ms) => new Date(ms).toISOString());
+  const decided = { seq: 1, at: from, by: 'Ann', verified: true };
+  const entry = { ...decided, kind: SILENCE_ADDED, subject: 'a', content: { match, from, to } };
+  const store = { journal: async () => [entry], addToJournal: async () => entry };
+  const silencer = new Silencer(new Journal(store));
+  await silencer.update(report);
+  return { silencer, store };
+}
+
+test.each<[object, Partial<Incident>, boolean]>([
+  [{}, {}, true],
+  [{ incident: [DOWN.id] }, {}, true],
+  [{ incident: ['other'] }, {}, false],
+  [{ node: ['peer0.org1'] }, {}, true],
+  [{ node: ['peer0.org1'] }, TWO, false],
+  [{ node: ['peer0.org1'] }, { nodes: [] }, false],
+  [{ node: ['peer0.org1', 'Org2MSP/peer0.org2'] }, TWO, true],
+  [{ node: ['Org2MSP/peer0.org1'] }, {}, false],
+  [{ organization: ['Org1MSP'], kind: ['node_down'] }, {}, true],
+  [{ organization: ['Org1MSP'], kind: ['disk_full'] }, {}, false],
+  [{ organization: ['Org1MSP'] }, TWO, false],
+  [{ channel: ['trade'] }, { channel: 'trade' }, true],
+  [{ channel: ['trade'] }, {}, false],
+  [{ rule: ['r'] }, {}, false],
+  [{ ofLaterRelease: ['x'] }, {}, false],
+])('a silence of %j covers the incident of a peer with %j: %s', async (match, changes, expected) => {
+  const { silencer } = await silencing(match, reportOf([sampleIncident(changes)]));
+  expect(silencer.isSilenced(LABELS, FROM)).toBe(expected);
+});
+
+test.each([
+  [{}, { rule: 'r' }, true],
+  [{ rule: ['r'] }, { rule: 'r' }, true],
+  [{ rule: ['r'] }, { rule: 'other' }, false],
+  [{ node: ['peer0.org1'] }, { rule: 'r' }, false],
+  [{}, { alertname: 'FtlTestAlert' }, false],
+])('a silence of %j covers the alert %j: %s', async (match, labels, expected) => {
+  expect((await silencing(match)).silencer.isSilenced(labels, FROM)).toBe(expected);
+});
+
+test('follows a merged incident, whichever ID its alert has', async () => {
+  const retired = new Map([['old', { successor: DOWN.id, incident: sampleIncident({ id: 'old' }) }]]);
+  const { silencer } = await silencing({ incident: ['old'] }, { ...reportOf([DOWN]), retired });
+  expect(['old', DOWN.id].map((incident) => silencer.isSilenced({ incident }, FROM))).toEqual([true, true]);
+});
+
+test('begins and ends a maintenance window while the store fails', async () => {
+  const { silencer, store } = await silencing({ node: ['peer0.org1'] });
+  store.journal = () => Promise.reject(new Error('gone'));
+  await silencer.update(null);
+  expect([FROM - 1, FROM, TO - 1, TO].map((now) => silencer.isSilenced(LABELS, now))).toEqual([
+    false,
+    true,
+    true,
+    false,
+  ]);
+});
