@@ -17,6 +17,7 @@ import { visibleMonitoring } from '../visibility/visibleMonitoring.ts';
 import { LIVE } from '../live/options.ts';
 import type { NetworkServerOptions, ServerModules } from '../options.ts';
 import { OwnRules } from '../rules/ownRules.ts';
+import { Silencer } from '../silences/silencer.ts';
 import { TraceMetrics } from '../traceMetrics/traceMetrics.ts';
 import { FigureCache } from './figureCache.ts';
 import { type RangeName, readFigures } from './figures.ts';
@@ -72,6 +73,7 @@ export class NetworkApi implements SeenNetwork {
       store,
       storeFailure: options.storeFailure,
       ruleAlerts: () => rules.alertsToSend(),
+      silencer: new Silencer(journal),
       isRunning: () => (server.options.demonstration?.phase() ?? 'running') === 'running',
     });
     const all = { ...server.options, ...options };

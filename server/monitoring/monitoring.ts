@@ -9,7 +9,7 @@ import type { RequestContext } from '../http/operation.ts';
 import type { AlertSource } from './alerts/alerts.ts';
 import { alertmanagerAlerts, prometheusAlerts } from './alerts/alertSources.ts';
 import { createIncidentGauge } from './alerts/incidentMetric.ts';
-import { NotificationGate } from './alerts/notificationGate.ts';
+import { type GatedReport, NotificationGate } from './alerts/notificationGate.ts';
 import type { RuleAlerts } from './alerts/ruleAlerts.ts';
 import type { ClientTls } from './nodes/ask.ts';
 import { DiscoveredTargets } from './nodes/discoveredTargets.ts';
@@ -26,6 +26,7 @@ import { NodeProbes, type ProbeOptions } from './probes/nodeProbes.ts';
 import { PrometheusClient } from './prometheus/prometheusClient.ts';
 import { PrometheusSource } from './prometheus/prometheusSource.ts';
 import { AlertPush, type AlertPushOptions, type Succession } from './push/alertPush.ts';
+import type { IsSilenced } from './push/outbox.ts';
 import { Scraper, type ScraperOptions } from './scraping/scraper.ts';
 
 export interface MonitoringOptions {
@@ -66,6 +67,11 @@ export interface MonitoringModules {
   readonly ruleAlerts?: () => RuleAlerts;
   /** Why the collector cannot write to the store; null while it can. */
   readonly storeFailure?: (() => unknown) | undefined;
+  /** Keeps alerts from being sent (server/silences/). */
+  readonly silencer?: {
+    update(readIncidents: () => Promise<GatedReport>): Promise<GatedReport>;
+    readonly isSilenced: IsSilenced;
+  };
   /** False while FTL itself starts or stops the network. */
   readonly isRunning?: (() => boolean) | undefined;
 }
@@ -94,7 +100,7 @@ export class Monitoring {
 
   constructor(
     options: MonitoringOptions,
-    { logger, registry, store, storeFailure, isRunning, ruleAlerts }: MonitoringModules,
+    { logger, registry, store, storeFailure, isRunning, ruleAlerts, silencer }: MonitoringModules,
   ) {
     const { tls, nodeMs = NODE_MS, prometheus, alertmanager, authorization, logSpecFolder } = options;
     const client = new NodeClient({ ...(tls === undefined ? {} : { tls }), timeoutMs: nodeMs });
@@ -128,7 +134,8 @@ export class Monitoring {
         options.push === undefined
           ? null
           : new AlertPush(options.push, {
-              incidents,
+              incidents: () => silencer?.update(incidents) ?? incidents(),
+              isSilenced: (labels, at) => silencer?.isSilenced(labels, at) ?? false,
               ruleAlerts,
               store,
               storeFailure,

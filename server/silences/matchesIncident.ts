@@ -8,7 +8,7 @@ export const nodeNameOf = (id: string): string => id.slice(id.indexOf('/') + 1);
 /** All nodes at fault must be covered, so that the maintenance of one orderer does not hide the failure of a second one. */
 export function matchesIncident(
   match: SilenceMatch,
-  { id, kind, channel, nodes }: Incident,
+  { id, kind, channel, nodes }: Pick<Incident, 'id' | 'channel' | 'nodes'> & { readonly kind: string },
   report: Pick<IncidentReport, 'retired'>,
 ): boolean {
   const incidents = match.incident?.map((one) => currentId(report, one));

@@ -50,20 +50,25 @@ export const listSilences = jsonOperation({
     name: 'SilenceList',
     schema: SilenceList,
     description: `The active and scheduled ones by their start, then the latest ended ones, up to ${MAX_SILENCES} in all`,
-    example: { decider: { mayDecide: true, name: null }, hasReceivers: true, items: [{ ...EXAMPLE, incidents: [] }] },
+    example: {
+      decider: { mayDecide: true, name: null },
+      receivers: ['webhook'],
+      items: [{ ...EXAMPLE, incidents: [] }],
+    },
   },
   problems: ['invalid_request'],
   async handle({ principal }, context: Context) {
     const silences = await shownSilences(context, principal);
     const report = silences.some(({ state }) => state === 'active') ? await shownIncidents(context.store) : null;
+    const mayDecide = maySilence(principal);
     const incidentsOf = ({ state, match }: Silence) =>
       report === null || state !== 'active'
         ? []
         : report.incidents.filter((one) => one.to === null && matchesIncident(match, one, report)).map(({ id }) => id);
     return {
       body: {
-        decider: { ...deciderOf(principal), mayDecide: maySilence(principal) },
-        hasReceivers: (context.monitoring.push?.states().length ?? 0) > 0,
+        decider: { ...deciderOf(principal), mayDecide },
+        receivers: (mayDecide && context.monitoring.push?.states().map(({ format }) => format)) || [],
         items: silences.slice(0, MAX_SILENCES).map((one) => Object.assign(one, { incidents: incidentsOf(one) })),
       },
     };

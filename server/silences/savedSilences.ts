@@ -24,7 +24,7 @@ export const SILENCES: Projection<Map<string, SavedSilence>> = {
   },
 };
 
-export function stateOf({ from, to, ended }: SavedSilence, now: number): Silence['state'] {
+function stateOf({ from, to, ended }: SavedSilence, now: number): Silence['state'] {
   if (ended !== null || now >= Date.parse(to)) {
     return 'ended';
   }
@@ -41,4 +41,4 @@ export async function readSilences(journal: Journal): Promise<Silence[]> {
   ];
 }
 
-const endOf = ({ ended, to }: SavedSilence): string => ended?.at ?? to;
+export const endOf = ({ ended, to }: SavedSilence): string => ended?.at ?? to;

@@ -46,7 +46,9 @@ export type Silence = z.infer<typeof Silence>;
 
 export const SilenceList = z.object({
   decider: Decider,
-  hasReceivers: z.boolean().describe('Whether this server sends notifications. False for users with limits'),
+  receivers: z
+    .array(z.string())
+    .describe('The format of each receiver of this server. Empty for users who cannot add silences'),
   items: z.array(
     Silence.extend({ incidents: z.array(z.string()).describe('IDs of the open incidents that it silences now') }),
   ),

@@ -2,13 +2,14 @@ import { expect, test } from 'vitest';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { Journal } from '../journal/journal.ts';
-import { SILENCE_ADDED } from './savedSilences.ts';
+import { SILENCE_ADDED, SILENCE_ENDED } from './savedSilences.ts';
 import { Silencer } from './silencer.ts';
 
 const DOWN = sampleIncident();
 const LABELS = { incident: DOWN.id, node: 'peer0.org1' };
 const TWO = { nodes: ['Org1MSP/peer0.org1', 'Org2MSP/peer0.org2'] };
 const [FROM, TO] = [1000, 2000];
+const fail = () => Promise.reject(new Error('gone'));
 
 async function silencing(match: object, report = reportOf([DOWN])) {
   const [from = '', to] = [FROM, TO].map((ms) => new Date(ms).toISOString());
@@ -16,8 +17,8 @@ async function silencing(match: object, report = reportOf([DOWN])) {
   const entry = { ...decided, kind: SILENCE_ADDED, subject: 'a', content: { match, from, to } };
   const store = { journal: async () => [entry], addToJournal: async () => entry };
   const silencer = new Silencer(new Journal(store));
-  await silencer.update(report);
-  return { silencer, store };
+  await silencer.update(async () => report);
+  return { silencer, store, entry };
 }
 
 test.each<[object, Partial<Incident>, boolean]>([
@@ -57,10 +58,24 @@ test('follows a merged incident, whichever ID its alert has', async () => {
   expect(['old', DOWN.id].map((incident) => silencer.isSilenced({ incident }, FROM))).toEqual([true, true]);
 });
 
+test('goes by the labels after a restart, until the incidents are read', async () => {
+  const { store } = await silencing({ node: DOWN.nodes });
+  const restarted = new Silencer(new Journal(store));
+  await expect(restarted.update(fail)).rejects.toThrow('gone');
+  expect(['Org1MSP', 'Org2MSP'].map((msp) => restarted.isSilenced({ ...LABELS, msp }, FROM))).toEqual([true, false]);
+});
+
+test('still covers the time before somebody ended the silence', async () => {
+  const { silencer, store, entry } = await silencing({});
+  store.journal = async () => [entry, { ...entry, seq: 2, kind: SILENCE_ENDED, at: new Date(1500).toISOString() }];
+  await silencer.update(async () => reportOf([DOWN]));
+  expect([1499, 1500].map((at) => silencer.isSilenced(LABELS, at))).toEqual([true, false]);
+});
+
 test('begins and ends a maintenance window while the store fails', async () => {
   const { silencer, store } = await silencing({ node: ['peer0.org1'] });
-  store.journal = () => Promise.reject(new Error('gone'));
-  await silencer.update(null);
+  store.journal = fail;
+  await expect(silencer.update(fail)).rejects.toThrow('gone');
   expect([FROM - 1, FROM, TO - 1, TO].map((now) => silencer.isSilenced(LABELS, now))).toEqual([
     false,
     true,

@@ -2,7 +2,7 @@ import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
 import { incidentById } from '#diagnosis/incidents/incidentById.ts';
 import type { Journal } from '../journal/journal.ts';
 import { matchesIncident } from './matchesIncident.ts';
-import { type SavedSilence, SILENCES, stateOf } from './savedSilences.ts';
+import { endOf, type SavedSilence, SILENCES } from './savedSilences.ts';
 import type { SilenceMatch } from './schemas.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -17,30 +17,35 @@ export class Silencer {
     this.#journal = journal;
   }
 
-  /**
-   * Reads the silences, which other processes add too. Never rejects.
-   * @param report null if the incidents cannot be read
-   */
-  async update(report: IncidentReport | null): Promise<void> {
-    this.#report = report ?? this.#report;
+  /** Reads the silences, which other processes add too, and then the incidents, which may fail or take long. */
+  async update<R extends IncidentReport>(readIncidents: () => Promise<R>): Promise<R> {
     try {
       this.#silences = [...(await this.#journal.state(SILENCES)).values()];
     } catch {
       // Other parts report a store that cannot be read.
     }
+    const report = await readIncidents();
+    this.#report = report;
+    return report;
   }
 
-  /** Alerts about FTL itself are never silenced. */
-  isSilenced(labels: Labels, now: number): boolean {
-    return this.#silences.some((one) => stateOf(one, now) === 'active' && this.#matches(one.match, labels));
+  /** Alerts about FTL itself are never silenced. @param at may be in the past */
+  isSilenced(labels: Labels, at: number): boolean {
+    return this.#silences.some(
+      (one) => Date.parse(one.from) <= at && at < Date.parse(endOf(one)) && this.#matches(one.match, labels),
+    );
   }
 
-  #matches(match: SilenceMatch, { rule, incident: id }: Labels): boolean {
+  #matches(match: SilenceMatch, { rule, incident: id, kind = '', channel, node, msp = '' }: Labels): boolean {
     if (rule !== undefined) {
       return match.rule?.includes(rule) ?? Object.keys(match).length === 0;
     }
-    // An alert keeps its labels when its incident spreads to further nodes, so the incident decides.
-    const incident = id === undefined ? undefined : incidentById(this.#report, id);
-    return incident !== undefined && matchesIncident(match, incident, this.#report);
+    if (id === undefined) {
+      return false;
+    }
+    // An alert keeps its labels when its incident spreads to further nodes, so they decide only until the incidents are read.
+    const nodes = node?.split(',').map((name) => `${msp}/${name}`) ?? [];
+    const incident = incidentById(this.#report, id) ?? { id, kind, channel: channel ?? null, nodes };
+    return matchesIncident(match, incident, this.#report);
   }
 }

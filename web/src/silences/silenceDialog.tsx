@@ -26,13 +26,14 @@ export function SilenceDialog({ incident, onClose }: { readonly incident?: strin
   const [duration, setDuration] = useState('2h');
   const options = useChoices(field);
   const match = incident === undefined ? { ...(field !== 'all' && { [field]: values }) } : { incident: [incident] };
+  const limit = data?.receivers.length === 0 ? 'noReceivers' : data?.receivers.includes('alertmanager') && 'repeated';
   const millis = readTime(start);
   // The server refuses an unreadable start, which must not mean now.
   const from = millis === null ? start || undefined : isoOf(millis);
   return (
     <DecisionDialog
       title={text('add')}
-      subject={`${text('effect')} ${data?.hasReceivers === false ? text('noReceivers') : ''}`}
+      subject={`${text('effect')} ${limit ? text(limit) : ''}`}
       action={text('silence')}
       decider={data?.decider}
       isIncomplete={Object.values(match).some(({ length }) => length === 0)}
