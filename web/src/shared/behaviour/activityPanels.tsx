@@ -29,14 +29,9 @@ interface Props {
 }
 
 /** A count is no link if no search selects it (a null scope), or if it covers only the newest transactions. */
-const figuresOf =
-  ({ actor, period }: Props, activity?: Activity) =>
-  (count: number, scope: Scope | null) =>
-    scope === null || activity?.isCut ? (
-      <span>{formatCount(count)}</span>
-    ) : (
-      <Figure count={count} search={actorSearch(actor, period, scope)} />
-    );
+const figuresOf = (of: Props, activity?: Activity) => (count: number, scope: Scope | null) => (
+  <Figure count={count} search={activity?.isCut ? null : scope && actorSearch(of.actor, of.period, scope)} />
+);
 
 /** What a client or an organisation did. */
 export function ActivityPanels({ actor, period }: Props) {
@@ -53,20 +48,18 @@ export function ActivityPanels({ actor, period }: Props) {
         {error !== null && <InlineError error={error} onRetry={() => void refetch()} />}
         {error === null && data === undefined && <Skeleton active title={false} />}
         {data?.transactions === 0 && <p className="muted">{noneVisible ?? text('none')}</p>}
-        <UnattributedFailures actor={actor} period={period} />
         {hasAny && (
-          <>
-            <p>
-              {activityTexts.rich(
-                'summary',
-                { all: figure(data.transactions, {}), failed: figure(data.failed, { state: 'failed' }) },
-                { count: data.transactions, from: formatMinute(data.firstAt), to: formatMinute(data.lastAt) },
-              )}{' '}
-              {data.isCut && <b>{text('cut')}</b>}
-            </p>
-            <ActivityChart actor={actor} activity={data} unusual={unusual} />
-          </>
+          <p>
+            {activityTexts.rich(
+              'summary',
+              { all: figure(data.transactions, {}), failed: figure(data.failed, { state: 'failed' }) },
+              { count: data.transactions, from: formatMinute(data.firstAt), to: formatMinute(data.lastAt) },
+            )}{' '}
+            {data.isCut && <b>{text('cut')}</b>}
+          </p>
         )}
+        <UnattributedFailures actor={actor} period={period} />
+        {hasAny && <ActivityChart actor={actor} activity={data} unusual={unusual} />}
       </section>
       {hasAny && <Rankings actor={actor} period={period} activity={data} />}
       {hasAny && <Recent actor={actor} period={period} activity={data} />}

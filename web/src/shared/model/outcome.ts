@@ -101,7 +101,7 @@ export function toneOfEdge(edge: Pick<Edge, 'point' | 'status' | 'error' | 'sour
 
 /** Whether an orderer accepted the call, and then lost the transaction. */
 export const isLostAt = (edge: Edge, { state }: Partial<Trace>): boolean =>
-  state === 'lost' && edge.point === 'broadcast' && toneOfEdge(edge) !== 'bad';
+  state === 'lost' && edge.point === 'broadcast' && toneOfEdge(edge) === 'good';
 
 /** The colour of an edge. The calls of a failed transaction are green only beside one that shows the failure. */
 export function toneInTrace(edge: Edge, trace: Trace): Tone {
