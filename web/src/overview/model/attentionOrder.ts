@@ -1,9 +1,7 @@
 import type { Statistics } from '../../shared/api/types.ts';
-import { gravestFirst, SEVERITIES } from '../../shared/model/outcome.ts';
+import { gravestFirst } from '../../shared/model/outcome.ts';
 
 type Found = Pick<Statistics['findings'][number], 'code' | 'severity' | 'count'>;
-
-const rank = (severity: Found['severity']) => SEVERITIES.indexOf(severity);
 
 /** What somebody has looked at comes last, because a wall screen shows only the beginning of the list. */
 export function attentionOrder<One extends Found>(findings: readonly One[], acknowledged: ReadonlySet<string>): One[] {
@@ -12,10 +10,6 @@ export function attentionOrder<One extends Found>(findings: readonly One[], ackn
     ...all[0]!,
     count: all.reduce((sum, { count }) => sum + count, 0),
   }));
-  return kinds.toSorted(
-    (a, b) =>
-      Number(acknowledged.has(a.code)) - Number(acknowledged.has(b.code)) ||
-      rank(b.severity) - rank(a.severity) ||
-      b.count - a.count,
-  );
+  const sorted = gravestFirst(kinds.toSorted((a, b) => b.count - a.count));
+  return sorted.toSorted((a, b) => Number(acknowledged.has(a.code)) - Number(acknowledged.has(b.code)));
 }
