@@ -1,4 +1,4 @@
-import type { Command, Help, Option } from 'commander';
+import { type Command, Help, type Option } from 'commander';
 import type { OptionKey } from '#app/config/options.ts';
 import { COLLECTOR_OPTIONS } from '#app/config/options/collectorOptions.ts';
 import { EVIDENCE_OPTIONS } from '#app/config/options/evidenceOptions.ts';
@@ -51,8 +51,18 @@ const MAX_UNGROUPED = 12;
 export const helpGroupOf = (key: OptionKey): string =>
   COMMON.has(key) ? UNGROUPED : (Object.entries(GROUPS).findLast(([, keys]) => keys.includes(key))?.[0] ?? OTHERS);
 
-/** Commander would show groups in the order in which their options were added. */
-export const GROUPED_HELP: Pick<Help, 'groupItems'> = {
+const INDENT = ' '.repeat(6);
+
+export const GROUPED_HELP: Pick<Help, 'formatItem' | 'groupItems'> = {
+  /** Where long flags leave little room, commander would not wrap at all. The description then goes below its flag. */
+  formatItem(term, termWidth, description, help) {
+    const { helpWidth = 80, minWidthToWrap } = help;
+    if (helpWidth - termWidth - 4 >= minWidthToWrap) {
+      return Help.prototype.formatItem.call(help, term, termWidth, description, help);
+    }
+    return `  ${term}\n${help.boxWrap(description, helpWidth - INDENT.length).replaceAll(/^/gm, INDENT)}`;
+  },
+  /** Commander would show groups in the order in which their options were added. */
   groupItems<Item extends Command | Option>(_all: Item[], visible: Item[], groupOf: (item: Item) => string) {
     const groups = Map.groupBy(visible, groupOf);
     if (groups.has(UNGROUPED) && visible.length <= MAX_UNGROUPED) {
