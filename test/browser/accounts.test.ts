@@ -215,7 +215,7 @@ test('a server with a base path also serves its page without the proxy', async (
   await direct.page.goto(`${proxy.target}/blocks`);
   await fillIn(direct.page, ADMINISTRATOR);
   await direct.page.keyboard.press('Enter');
-  await direct.page.getByRole('heading', { name: 'Blocks' }).waitFor();
+  await direct.page.getByRole('heading', { name: 'Blocks', exact: true }).waitFor();
   expect(direct.page.url()).toContain(`${proxy.target}/blocks`);
 });
 

@@ -3,6 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { launchChromium } from './chromium.ts';
+import { openEntry } from './navigation.ts';
 import { openPage, type WatchedPage } from './watchedPage.ts';
 
 const RECORDING = join(import.meta.dirname, '../../localnet/recording');
@@ -30,7 +31,7 @@ afterEach(async () => {
 
 test('lists an identity as unexpected after it is removed from the register', async () => {
   await page.goto(ftl.url);
-  await page.getByRole('link', { name: 'Audit', exact: true }).click();
+  await openEntry(page, 'Network', 'Members');
   await page.getByRole('button', { name: 'Add all that were seen' }).click();
   await page.getByLabel('Your name').fill('Ann Meyer');
   await page.getByRole('button', { name: /^Register \d+ items$/ }).click();
@@ -54,7 +55,10 @@ test('previews a CSV file with its errors before registering its items', async (
   await page.goto(new URL('/audit', ftl.url).href);
   await page.getByRole('button', { name: 'Add from a file' }).click();
   const buffer = Buffer.from('Art;Name;Notiz\r\nchaincode;payments;=1+1\r\nfunction;Pay;\r\n', 'utf16le');
-  await page.getByLabel('File').setInputFiles({ name: 'Mappe1.csv', mimeType: 'text/csv', buffer });
+  await page
+    .locator('#register')
+    .getByLabel('File')
+    .setInputFiles({ name: 'Mappe1.csv', mimeType: 'text/csv', buffer });
   await page.getByText('Line 3: “Pay” needs its chaincode').waitFor();
   await page.getByLabel('Your name').fill('Ann Meyer');
   await page.getByRole('button', { name: 'Register 1 item', exact: true }).click();

@@ -22,7 +22,7 @@ test.for([
     weakened: 'one organisation is now enough',
     joined: 'Org3MSP joined',
   },
-  { locale: 'zh-CN', links: ['审计', '规则变更', '本月'], weakened: '现在一个组织即可', joined: 'Org3MSP 加入了通道' },
+  { locale: 'zh-CN', links: ['审计', '变更', '本月'], weakened: '现在一个组织即可', joined: 'Org3MSP 加入了通道' },
 ])('shows in three clicks which rules changed this month, in $locale', async ({ locale, links, weakened, joined }) => {
   await using opened = await openPage(browser, ftl.url, { locale });
   const { page, complaints } = opened;

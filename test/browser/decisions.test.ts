@@ -22,7 +22,8 @@ test('a finding is acknowledged, followed up, and both are kept with the name', 
   await using opened = await openPage(browser, ftl.url);
   const { page, complaints } = opened;
   await page.goto(new URL('/findings', ftl.url).href);
-  const code = (await page.getByRole('article').first().getAttribute('id')) ?? '';
+  const code =
+    (await page.getByRole('article').filter({ hasText: 'Latest transactions' }).first().getAttribute('id')) ?? '';
   const kind = page.locator(`#${code}`);
   await kind.getByRole('link').filter({ hasText: '…' }).first().click();
   // On the transaction's page, with the keyboard alone.
@@ -50,9 +51,10 @@ test('a finding is acknowledged, followed up, and both are kept with the name', 
   await dialog.getByText('Somebody else has decided meanwhile').waitFor();
   await dialog.getByText('Seen by Bob').waitFor();
   await dialog.getByRole('button', { name: 'Acknowledge' }).click();
-  await page.locator(`#h-acknowledged ~ #${code}`, { hasText: 'Seen by Ann' }).waitFor();
+  await page.locator(`#${code}[data-group="over"]`, { hasText: 'Seen by Ann' }).waitFor();
 
-  await page.getByRole('link', { name: 'Follow-up list' }).click();
+  await page.getByRole('combobox', { name: 'Show' }).click();
+  await page.getByTitle('Follow-up list', { exact: true }).click();
   await page.getByText('=2+2').waitFor();
   const [download] = await Promise.all([
     page.waitForEvent('download'),

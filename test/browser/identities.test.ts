@@ -84,13 +84,16 @@ afterEach(async () => {
 });
 
 test('lists the certificates that expire within 90 days', async () => {
-  await openEntry(page, 'Network', 'Certificates');
+  await openEntry(page, 'Network', 'Members');
   await page.getByText('Within 90 days 2').click();
   await page.waitForURL((url) => url.searchParams.get('expires') === '90');
   const owners = page.locator('[data-certificate] td:nth-child(2) a');
   await expect.poll(() => owners.allTextContents()).toEqual(['urgent', 'soon']);
   // The contents of a certificate, by keyboard.
-  await page.getByRole('button', { name: /of urgent/ }).press('Enter');
+  await page
+    .locator('#certificates')
+    .getByRole('button', { name: /of urgent/ })
+    .press('Enter');
   await page.getByText('CN=ca.org1.example.com').waitFor();
   expect(opened.complaints).toEqual([]);
 });
@@ -102,7 +105,7 @@ test('shows no conclusion about expiry when no certificate matches', async () =>
 });
 
 test('marks the slow peer and shows its commit delay', async () => {
-  await openEntry(page, 'Network', 'Nodes');
+  await openEntry(page, 'Network', 'Members');
   const slow = page.locator('.node-row', { has: page.locator('[data-slow]') });
   await slow.first().waitFor();
   expect(await slow.allTextContents()).toEqual([

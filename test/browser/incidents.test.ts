@@ -2,7 +2,9 @@ import { globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { openStore } from '#store/openStore.ts';
+import { unreadMarkKey } from '#trace/checkpoints/unreadMarks.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { accessibilityProblems } from './accessibility.ts';
 import { launchChromium } from './chromium.ts';
@@ -120,8 +122,10 @@ test('the time range is kept from page to page, also across a page without one',
   await openEntry(page, 'Ledger');
   await page.waitForURL((url) => url.pathname === '/blocks/trade');
   await expect.poll(() => timePicker(page).isDisabled()).toBe(true);
-  await openEntry(page, 'Incidents', 'Findings');
-  await page.waitForURL((url) => url.pathname === '/findings' && url.searchParams.get('to') === `${day}T22:13:30.000Z`);
+  await openEntry(page, 'Incidents');
+  await page.waitForURL(
+    (url) => url.pathname === '/incidents' && url.searchParams.get('to') === `${day}T22:13:30.000Z`,
+  );
   await openEntry(page, 'Transactions');
   await page.waitForURL((url) => url.searchParams.get('q') === `since:${day}T22:13:10.000Z until:${day}T22:13:30.000Z`);
   await rowsOf(page).first().waitFor();
@@ -148,13 +152,46 @@ test('an open incident leads the overview and the wall screen of a network witho
     expect(await page.locator('main').innerText()).not.toMatch(/✔|0 %|No active alerts|not read any logs/);
   }
   expect(await accessibilityProblems(page)).toEqual([]);
-  await page.getByRole('link', { name: 'Incidents 1 open incident' }).waitFor();
+  await page.getByRole('link', { name: 'Incidents 1 needs attention' }).waitFor();
   await openEntry(page, 'Transactions');
   await page.getByText('FTL has read records of this network').waitFor();
   expect(complaints).toEqual([]);
 });
 
-test('an acknowledged incident stays open, and is on the follow-up list by its title', async () => {
+test('the inbox says whose each incident is, and leaves out the findings that incidents explain', async () => {
+  await using opened = await openPage(browser, recovered.url);
+  const { page } = opened;
+  await page.goto(at(recovered, '/findings#rejected_by_orderer'));
+  await page
+    .locator('#rejected_by_orderer')
+    .getByText(/incidents explain/)
+    .waitFor();
+  await openEntry(page, 'Incidents');
+  await page.locator('[data-group="over"]', { hasText: quorum.title }).getByText('Whose: OrdererMSP').waitFor();
+  await page.locator('#mvcc_conflict', { hasText: '21 transactions' }).getByText('incidents explain 20').waitFor();
+  await page.locator('#rejected_by_orderer').waitFor({ state: 'detached' });
+  await page.getByRole('link', { name: 'Incidents 1 needs attention' }).waitFor();
+  await page.getByRole('button', { name: '中文' }).click();
+  await page.getByRole('heading', { name: '需要处理 · 1' }).waitFor();
+});
+
+test('the badge keeps counting an open incident while FTL is behind', async () => {
+  const store = await openStore(crashing.store);
+  const mark = (value: string) => store.append([], new Map([[unreadMarkKey('test'), value]]));
+  onTestFinished(async () => {
+    await mark('');
+    await store.close();
+  });
+  // Dated ahead, so that it does not expire on a slow machine.
+  const time = Date.now() + 600_000;
+  await mark(JSON.stringify({ at: time, behindSince: time - 45_000, bytes: 1e9 }));
+  await using opened = await openPage(browser, crashing.url);
+  await opened.page.goto(at(crashing, '/incidents'));
+  await opened.page.getByRole('link', { name: 'Incidents 1 known to need attention' }).waitFor();
+  await opened.page.getByRole('heading', { name: 'Needs attention · 1' }).waitFor();
+});
+
+test('an acknowledged incident stays open, and is one row of the inbox with its follow-up', async () => {
   await using opened = await openPage(browser, crashing.url);
   const { page, complaints } = opened;
   await page.goto(crashing.url);
@@ -168,7 +205,8 @@ test('an acknowledged incident stays open, and is on the follow-up list by its t
   await page.getByRole('button', { name: 'Follow up' }).click();
   await dialog.getByRole('button', { name: 'Save' }).click();
   await page.getByRole('button', { name: 'Follow up Open' }).waitFor();
-  await openEntry(page, 'Audit', 'Follow-up list');
+  await openEntry(page, 'Incidents');
+  await page.getByRole('article').getByRole('button', { name: 'Follow up Open' }).waitFor();
   await page.getByRole('link', { name: /^orderer3\.harbour\.example crash/ }).waitFor();
   await openEntry(page, 'Overview');
   await verdictOf(page)
@@ -206,7 +244,7 @@ test.for(['en-GB', 'zh-CN'])('the navigation is one row at 1280 px in %s, whatev
   const { page } = opened;
   // The longest text of the time picker.
   await page.goto(at(crashing, '/?from=2020-01-01T10:00:10Z&to=2020-02-01T10:00:20Z'));
-  await page.locator('.incident-badge').waitFor();
+  await page.locator('.alert-badge').waitFor();
   const entries = await page.locator('.top nav a').all();
   expect(entries).toHaveLength(6);
   for (const entry of entries) {

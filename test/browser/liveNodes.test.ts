@@ -137,18 +137,14 @@ test('shows a killed peer as unreachable in the graph, on its page and in the no
     .getByLabel('Problems')
     .getByText(/is unreachable/)
     .waitFor();
-  await page.getByRole('navigation').getByRole('link', { name: 'Nodes' }).click();
+  await page.getByRole('navigation').getByRole('link', { name: 'Members' }).click();
   await page.locator(`[data-node="${PEER2}"] [data-health="unreachable"]`).getByText('unreachable').waitFor();
   await page.locator(`[data-node="${PEER1}"] [data-health="ok"]`).getByText('healthy').waitFor();
 });
 
 test('shows the alert for a killed peer in the header, in the alert list and on the node page', async () => {
-  await page.goto(at('/incidents'));
+  await page.goto(at('/alerts'));
   await page.locator('.alert-badge.critical').waitFor();
-  await page
-    .getByRole('navigation')
-    .getByRole('link', { name: /^Alerts/ })
-    .click();
   const alert = page.locator('[data-alert="FtlPeerDown"]');
   await alert.getByText('Peer peer0.org2.example.com of Org2MSP is unreachable').waitFor();
   expect(await alert.textContent()).toMatch(/critical/);

@@ -166,8 +166,8 @@ describe('Go nodes that FTL reads itself', () => {
     expect(await tag('Org3MSP/peer0.org3.example.com').getAttribute('data-health')).toBe('unwatched');
     await expect.poll(() => page.locator(`[data-node="${PEER}"] .node-heights`).textContent()).toMatch(/mychannel \d+/);
 
-    await openEntry(page, 'Incidents');
-    await page.getByRole('link', { name: /^Alerts.*\d active, highest severity critical/ }).click();
+    await page.goto(at(ftl, '/alerts'));
+    await page.locator('.alert-badge.critical').waitFor();
     const alert = page.locator('[data-alert="FtlNodeUnhealthy"]');
     await alert.getByText('couchdb: no route to host').waitFor();
     expect(await alert.textContent()).toMatch(/critical.*since \d{4}-/s);
@@ -180,7 +180,8 @@ describe('Go nodes that FTL reads itself', () => {
     await page.locator('.page-head [data-health="ok"]').waitFor();
     await expect.poll(() => page.locator('[data-alert]').count()).toBe(0);
     await openEntry(page, 'Incidents');
-    await page.locator('.alert-badge[data-count="0"]').waitFor();
+    await page.getByText('Nothing that FTL can see needs attention.').waitFor();
+    await page.locator('.alert-badge').waitFor({ state: 'detached' });
     expect(opened.complaints).toEqual([]);
   });
 

@@ -276,7 +276,6 @@ test('offers the search for an unknown transaction, and says when no nodes are m
   await page.waitForURL((url) => url.pathname === '/transactions');
   // Without any node that is watched there is no zero to be proud of.
   await openEntry(page, 'Incidents');
-  await page.getByRole('link', { name: /^Alerts.*unknown: no nodes are monitored/i }).click();
   await page.getByRole('heading', { name: 'No nodes are monitored' }).waitFor();
   // The browser itself reports the 404 of the API; nothing else may be wrong.
   expect(complaints.filter((text) => !text.includes('404'))).toEqual([]);

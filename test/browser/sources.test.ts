@@ -28,7 +28,7 @@ test('the sources page names an unreachable engine, and what is lacking of a nod
   await expect.poll(ftl.printed).toContain(problem);
 
   writeFileSync(`${path}/${PEER}.log`, gunzipSync(readFileSync(LOG)));
-  await openEntry(page, 'Network', 'Nodes');
+  await openEntry(page, 'Network', 'Members');
   await link.click();
   await expect
     .poll(() => page.getByRole('row', { name: PEER }).getByRole('cell').allTextContents())

@@ -63,7 +63,7 @@ test('recovers a page that failed to load once the server responds', async () =>
   await openEntry(page, 'Ledger');
   await page.getByRole('heading', { name: 'This page failed to load' }).waitFor();
   await page.unroute('**/*');
-  await page.getByRole('heading', { name: 'Blocks' }).waitFor();
+  await page.getByRole('heading', { name: 'Blocks', exact: true }).waitFor();
   expect(await page.getByRole('alert').count()).toBe(0);
 });
 

@@ -144,12 +144,12 @@ test('lists ended incidents on the alerts page', async () => {
   // The test's own connections reconnect with a delay.
   await network.up();
   await page.goto(`${ftl.url}/alerts`);
-  const ended = page.getByRole('region', { name: 'Ended' });
+  const ended = page.locator('[data-group="over"]');
   await ended
     .getByRole('link', { name: /chaincode assets was unavailable/ })
     .first()
     .waitFor();
-  await expect.poll(() => page.locator('[data-alert="FtlIncident"]').count()).toBe(0);
+  await expect.poll(() => page.locator('.item-row:not([data-group="over"], .warning) .incident-facts').count()).toBe(0);
 });
 
 test('names a frozen orderer, and shows the transaction as valid once it resumes', async () => {

@@ -27,6 +27,9 @@ import { KeepChoice, WithKeptChoice } from './shared/range/keptChoice.tsx';
 import { OpenNotice } from './shared/session/openNotice.tsx';
 import { SessionGate } from './shared/session/sessionGate.tsx';
 import { PALETTES, useDark } from './shared/theme.ts';
+import { MergedPage } from './shared/frame/mergedPage.tsx';
+import { withToken } from './shared/model/query.ts';
+import { readChoice, searchWith } from './shared/range/rangeAddress.ts';
 
 /** Most pages are loaded when they are opened. */
 const page = <Props extends object>(load: () => Promise<ComponentType<Props>>) =>
@@ -64,7 +67,8 @@ const AuditPage = page(async () => (await import('./audit/auditPage.tsx')).Audit
 const AllBlocksPage = page(async () => (await import('./blocks/blocksPage.tsx')).AllBlocksPage);
 const BlocksPage = page(async () => (await import('./blocks/blocksPage.tsx')).BlocksPage);
 const BlockPage = page(async () => (await import('./blocks/blockPage.tsx')).BlockPage);
-const ChannelsPage = page(async () => (await import('./channels/channelsPage.tsx')).ChannelsPage);
+const ChannelList = loadedLater(async () => (await import('./channels/channelList.tsx')).ChannelList);
+const ChannelChoice = loadedLater(async () => (await import('./advice/analysisPage.tsx')).ChannelChoice);
 const ChannelPage = page(async () => (await import('./channels/channelPage.tsx')).ChannelPage);
 const SignInPage = loadedLater(async () => (await import('./signIn/signInPage.tsx')).SignInPage);
 const SignedInPage = page(async () => (await import('./signIn/signedInPage.tsx')).SignedInPage);
@@ -79,6 +83,34 @@ const inbox = (
   <InboxPage>
     <AlertSources />
   </InboxPage>
+);
+const performancePage = (
+  <MergedPage
+    name="performance"
+    parts={{ latency: <LatencyPage />, conflicts: <ConflictsPage />, advice: <AdvicePage /> }}
+  >
+    <ChannelChoice />
+  </MergedPage>
+);
+const channelsPage = (at?: string) => (
+  <MergedPage name="channels" at={at} parts={{ blocks: <BlocksPage />, configuration: <ChannelPage /> }}>
+    <ChannelList />
+  </MergedPage>
+);
+const membersPage = (at?: string) => (
+  <MergedPage
+    name="members"
+    at={at}
+    parts={{
+      organizations: <OrganizationsPage />,
+      nodes: <NodesPage />,
+      certificates: <CertificatesPage />,
+      register: <AuditPage />,
+    }}
+  />
+);
+const changesPage = (at?: string) => (
+  <MergedPage name="changes" at={at} parts={{ ruleChanges: <ChangesPage />, unusual: <UnusualPage /> }} />
 );
 
 const clients = new Map<string, QueryClient>();
@@ -215,29 +247,29 @@ function NetworkPages() {
               <Route path="/reports/organizations/:msp" element={<PeriodReportPage />} />
               <Route path="/reports/incidents/:id" element={<IncidentReportPage />} />
               <Route path="/compare" element={<ComparePage />} />
-              <Route path="/latency" element={<LatencyPage />} />
+              <Route path="/latency" element={performancePage} />
               <Route path="/keys" element={<KeysPage />} />
               <Route path="/keys/:channel/:namespace" element={<KeyPage />} />
               <Route path="/reports/keys/:channel/:namespace" element={<KeyReportPage />} />
               <Route path="/provenance/:channel/:txId" element={<ProvenancePage />} />
-              <Route path="/conflicts" element={<ConflictsPage />} />
-              <Route path="/advice" element={<AdvicePage />} />
+              <Route path="/conflicts" element={<ToPerformance part="conflicts" />} />
+              <Route path="/advice" element={<ToPerformance part="advice" />} />
               <Route path="/network" element={<NetworkPage />} />
-              <Route path="/nodes" element={<NodesPage />} />
+              <Route path="/nodes" element={membersPage('nodes')} />
               <Route path="/nodes/:msp/:name" element={<NodePage />} />
               <Route path="/blocks" element={<AllBlocksPage />} />
-              <Route path="/blocks/:channel" element={<BlocksPage />} />
+              <Route path="/blocks/:channel" element={channelsPage()} />
               <Route path="/blocks/:channel/:number" element={<BlockPage />} />
-              <Route path="/organizations" element={<OrganizationsPage />} />
+              <Route path="/organizations" element={membersPage()} />
               <Route path="/organizations/:msp" element={<OrganizationPage />} />
               <Route path="/identities/:msp/:name" element={<IdentityPage />} />
-              <Route path="/unusual" element={<UnusualPage />} />
+              <Route path="/unusual" element={changesPage('unusual')} />
               <Route path="/sources" element={<SourcesPage />} />
-              <Route path="/certificates" element={<CertificatesPage />} />
-              <Route path="/changes" element={<ChangesPage />} />
-              <Route path="/audit" element={<AuditPage />} />
-              <Route path="/channels" element={<ChannelsPage />} />
-              <Route path="/channels/:channel" element={<ChannelPage />} />
+              <Route path="/certificates" element={membersPage('certificates')} />
+              <Route path="/changes" element={changesPage()} />
+              <Route path="/audit" element={membersPage('register')} />
+              <Route path="/channels" element={<AllBlocksPage />} />
+              <Route path="/channels/:channel" element={channelsPage('configuration')} />
               <Route path="/findings" element={inbox} />
               <Route path="/rules" element={<RulesPage />} />
               <Route path="/follow-up" element={inbox} />
@@ -274,6 +306,14 @@ function SkipLink() {
 
 function Page({ children }: { readonly children: ReactNode }) {
   return <Crash>{children}</Crash>;
+}
+
+/** That page has its time range and its channel in a search text. */
+function ToPerformance({ part }: { readonly part: string }) {
+  const params = new URLSearchParams(useLocation().search);
+  const q = searchWith(withToken('', 'channel', params.get('channel')), readChoice(params));
+  const tz = params.get('tz');
+  return <Navigate replace to={`/latency?${new URLSearchParams({ q, ...(tz && { tz }) })}#${part}`} />;
 }
 
 /** In links of earlier releases, the search is here. */

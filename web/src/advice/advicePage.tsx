@@ -19,9 +19,8 @@ const KINDS = ['batch', 'deltas', 'reorder', 'submitted_queries', 'slow_endorser
 
 /** `/advice?range=1h`: what to change, what it would gain, and what could not be checked. */
 export function AdvicePage() {
-  const text = adviceTexts.useText();
   return (
-    <AnalysisPage title={text('title')} query={useAnalysis<AdviceList>('advice')}>
+    <AnalysisPage query={useAnalysis<AdviceList>('advice')}>
       {({ result, range }) =>
         range === null && result.items.length === 0 ? <NothingYet /> : <AdviceView {...result} />
       }

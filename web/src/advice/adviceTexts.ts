@@ -2,7 +2,6 @@ import { defineTexts } from '../shared/i18n/defineTexts.ts';
 
 export const adviceTexts = defineTexts('advice', {
   en: {
-    title: 'Advice',
     basis_one: 'Computed from {{shown}} transaction in blocks.',
     basis_other: 'Computed from {{shown}} transactions in blocks.',
     cut: 'These are the newest ones, since {{time}}. Choose an earlier time range for the others.',
@@ -115,7 +114,6 @@ export const adviceTexts = defineTexts('advice', {
     hidden: 'It needs the transactions of other organisations.',
   },
   zh: {
-    title: '建议',
     basis_other: '根据区块中的 {{shown}} 笔交易计算。',
     cut: '这些是自 {{time}} 以来最新的交易。要分析其他交易，请选择更早的时间范围。',
     none: '此时间范围内没有建议',

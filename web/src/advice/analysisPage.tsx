@@ -1,6 +1,6 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Button, Select, Skeleton } from 'antd';
-import { type ReactNode, useEffect } from 'react';
+import { type ReactNode } from 'react';
 import { useSearchParams } from 'react-router';
 import { useChannels } from '../shared/api/channels.ts';
 import type { ApiError } from '../shared/api/client.ts';
@@ -11,35 +11,32 @@ import { useLimits } from '../shared/session/useSession.ts';
 import './advice.css';
 import { conflictTexts } from './conflictTexts.ts';
 import type { Analysis } from './useAnalysis.ts';
+import { tokenValue, withToken } from '../shared/model/query.ts';
+import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 
 interface Props<Result> {
-  readonly title: string;
   readonly query: UseQueryResult<Analysis<Result>, ApiError>;
   readonly children: (analysis: Analysis<Result>) => ReactNode;
 }
 
-/** What the pages of conflicts and advice share: the heading, the choice of a channel, and what the figures cover. */
-export function AnalysisPage<Result>({ title, query, children }: Props<Result>) {
+/** What conflicts and advice share: what the figures cover. */
+export function AnalysisPage<Result>({ query, children }: Props<Result>) {
   const text = conflictTexts.useText();
   const limits = useLimits();
-  useEffect(() => {
-    document.title = `FTL: ${title}`;
-  }, [title]);
   const { data, error, isFetching, refetch } = query;
   const range = data?.range ?? null;
   return (
     <div className="analysis-page">
-      <div className="analysis-head">
-        <h1>{title}</h1>
+      <div className="header-line">
         {range !== null && (
           <span className="muted">
             {text('range', { from: formatMinute(isoOf(range.from)), to: formatMinute(isoOf(range.to)) })}
           </span>
         )}
-        <ChannelChoice />
-        <Button disabled={isFetching} onClick={() => void refetch()}>
+        <Button size="small" disabled={isFetching} onClick={() => void refetch()}>
           {text('again')}
         </Button>
+        {data?.isWider === true && <b>{text('wider')}</b>}
       </div>
       {limits !== null && <p className="muted">{text('limited', { limits })}</p>}
       {error === null ? (
@@ -58,23 +55,17 @@ export function AnalysisPage<Result>({ title, query, children }: Props<Result>) 
 /** No channel has this name. */
 const ALL = '*';
 
-function ChannelChoice() {
+export function ChannelChoice() {
   const text = conflictTexts.useText();
-  const [params, setParams] = useSearchParams();
-  const chosen = params.get('channel');
+  const search = useSearchParams()[0].get('q') ?? '';
+  const put = usePutAddress();
+  const chosen = tokenValue(search, 'channel') ?? null;
   const channels = (useChannels().data?.items ?? []).map(({ channel }) => channel).filter((name) => name !== '');
   if (channels.length < 2 && chosen === null) {
     return null;
   }
-  const choose = (channel: string) => {
-    const next = new URLSearchParams(params);
-    if (channel === ALL) {
-      next.delete('channel');
-    } else {
-      next.set('channel', channel);
-    }
-    setParams(next, { replace: true });
-  };
+  const choose = (channel: string) =>
+    put({ q: withToken(search, 'channel', channel === ALL ? null : channel) || null, select: null });
   return (
     <Select
       aria-label={text('channel')}

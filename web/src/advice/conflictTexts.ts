@@ -2,7 +2,7 @@ import { defineTexts } from '../shared/i18n/defineTexts.ts';
 
 export const conflictTexts = defineTexts('conflicts', {
   en: {
-    title: 'Conflicts',
+    wider: 'Of the search, only the time range and a single channel apply here.',
     range: '{{from}} to {{to}}',
     again: 'Refresh',
     channel: 'Channel',
@@ -38,7 +38,7 @@ export const conflictTexts = defineTexts('conflicts', {
     example: 'Newest',
   },
   zh: {
-    title: '冲突',
+    wider: '搜索条件中，仅时间范围和单个通道在此生效。',
     range: '{{from}} 至 {{to}}',
     again: '刷新',
     channel: '通道',

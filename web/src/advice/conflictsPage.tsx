@@ -6,7 +6,6 @@ import type { Conflicts } from '../shared/api/types.ts';
 import { formatCount, formatShare } from '../shared/model/countWords.ts';
 import { keysPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
-import { NothingYet } from '../shared/parts/states.tsx';
 import type { PageRange } from '../shared/range/pageRange.ts';
 import { searchIn } from '../shared/range/searchFor.ts';
 import { AnalysisPage } from './analysisPage.tsx';
@@ -18,10 +17,15 @@ type Counts = Pick<Conflicts['keys'][number], 'conflicts' | 'sameBlock' | 'earli
 
 /** `/conflicts?range=1h`: on which keys transactions fail, and to whom they lose. */
 export function ConflictsPage() {
-  const text = conflictTexts.useText();
   return (
-    <AnalysisPage title={text('title')} query={useAnalysis<Conflicts>('conflicts')}>
-      {({ result, range }) => (range === null ? <NothingYet /> : <ConflictsView conflicts={result} range={range} />)}
+    <AnalysisPage query={useAnalysis<Conflicts>('conflicts')}>
+      {({ result, range, channel }) =>
+        range === null ? (
+          conflictTexts.text('none')
+        ) : (
+          <ConflictsView conflicts={result} range={range} channel={channel} />
+        )
+      }
     </AnalysisPage>
   );
 }
@@ -29,9 +33,10 @@ export function ConflictsPage() {
 interface Props {
   readonly conflicts: Conflicts;
   readonly range: PageRange;
+  readonly channel: string | null;
 }
 
-function ConflictsView({ conflicts, range }: Props) {
+function ConflictsView({ conflicts, range, channel }: Props) {
   const text = conflictTexts.useText();
   const { analysed, keys, keyCount, prefixes, pairs } = conflicts;
   if (analysed === 0) {
@@ -47,7 +52,7 @@ function ConflictsView({ conflicts, range }: Props) {
   };
   return (
     <>
-      <Answer conflicts={conflicts} range={range} />
+      <Answer conflicts={conflicts} range={range} channel={channel} />
       <Ranking
         title={
           keyCount > keys.length ? text('someKeys', { shown: keys.length, all: formatCount(keyCount) }) : text('keys')
@@ -88,12 +93,12 @@ function ConflictsView({ conflicts, range }: Props) {
   );
 }
 
-function Answer({ conflicts, range }: Props) {
+function Answer({ conflicts, range, channel }: Props) {
   const text = conflictTexts.useText();
   const [params] = useSearchParams();
   const { total, analysed, withoutKey, sameBlock, earlierBlock, keys, keyCount } = conflicts;
   const [hottest] = keys;
-  const codes = { code: ['MVCC_READ_CONFLICT', 'PHANTOM_READ_CONFLICT'], channel: params.get('channel') };
+  const codes = { code: ['MVCC_READ_CONFLICT', 'PHANTOM_READ_CONFLICT'], channel };
   const all = formatCount(analysed);
   return (
     <section className="panel pad analysis-answer" aria-labelledby="h-answer">
@@ -119,7 +124,7 @@ function Answer({ conflicts, range }: Props) {
       )}
       {withoutKey > 0 && <p className="warn-text">{text('withoutKey', { part: formatCount(withoutKey), all })}</p>}
       <p>
-        <Link to={{ pathname: '/advice', search: params.toString() }}>{text('toAdvice')}</Link>
+        <Link to={{ hash: 'advice', search: params.toString() }}>{text('toAdvice')}</Link>
       </p>
     </section>
   );

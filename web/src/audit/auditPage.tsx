@@ -1,5 +1,5 @@
 import { Button, Input, Segmented, Select, Skeleton } from 'antd';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { paths } from '../shared/api/client.ts';
 import type { RegisterKind, RegisterState } from '../shared/api/types.ts';
@@ -42,11 +42,7 @@ const KINDS_TEXTS = {
 
 /** `/audit?show=registered&kind=identity&q=ann`: what is expected in the network, and what others take part. */
 export function AuditPage() {
-  const text = auditTexts.useText();
   const register = useRegister();
-  useEffect(() => {
-    document.title = `FTL: ${text('title')}`;
-  }, [text]);
   if (register.data === undefined) {
     return register.isError ? (
       <ErrorNotice error={register.error} onRetry={() => void register.refetch()} />
@@ -55,11 +51,11 @@ export function AuditPage() {
     );
   }
   return (
-    <div className="audit-page">
+    <>
       {register.isError && <InlineError error={register.error} onRetry={() => void register.refetch()} />}
       <Head register={register.data} />
       <Lists register={register.data} />
-    </div>
+    </>
   );
 }
 
@@ -72,7 +68,6 @@ function Head({ register }: { readonly register: RegisterState }) {
   const form = { register, onClose: close };
   return (
     <section className="panel pad page-head">
-      <h1>{text('title')}</h1>
       <RegisterSummary register={register} />
       <div className="audit-actions">
         {register.mayChange &&

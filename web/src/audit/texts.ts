@@ -2,7 +2,6 @@ import { defineTexts } from '../shared/i18n/defineTexts.ts';
 
 export const auditTexts = defineTexts('audit', {
   en: {
-    title: 'Register',
     plain: 'Register who and what you expect in the network. FTL then reports everything else as a finding.',
     empty: 'Nothing is registered, so nothing is unexpected.',
     unexpected_one: '{{count}} item is unexpected.',
@@ -112,7 +111,6 @@ export const auditTexts = defineTexts('audit', {
     unreadable: 'The browser cannot read the file.',
   },
   zh: {
-    title: '登记册',
     plain: '请登记网络中预期的参与方和链码。FTL 会将其余一切报告为发现的问题。',
     empty: '尚未登记任何内容，因此没有意外项。',
     unexpected_other: '{{count}} 项不在预期之内。',

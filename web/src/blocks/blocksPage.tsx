@@ -1,14 +1,13 @@
-import { Select, Skeleton } from 'antd';
-import { useEffect, useState } from 'react';
-import { Link, Navigate, useNavigate, useParams, useSearchParams } from 'react-router';
+import { Skeleton } from 'antd';
+import { useState } from 'react';
+import { Link, Navigate, useParams, useSearchParams } from 'react-router';
 import { useChannels } from '../shared/api/channels.ts';
 import type { Block } from '../shared/api/types.ts';
 import { formatValue } from '../shared/metrics/panel.ts';
 import { hiddenTexts } from '../shared/model/hidden.ts';
 import { displayNames } from '../shared/model/names.ts';
-import { blockPath, blocksPath, channelPath } from '../shared/model/paths.ts';
+import { blockPath, blocksPath } from '../shared/model/paths.ts';
 import { formatDateTime, formatDuration, formatWhen } from '../shared/model/time.ts';
-import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
 import { BLOCKS_PER_PAGE, useBlocks } from './blockQueries.ts';
@@ -22,7 +21,7 @@ import { useUnread } from './useUnread.ts';
 import '../shared/parts/plainTable.css';
 import './blocks.css';
 
-/** `/blocks`: redirects to the channel with the most transactions. */
+/** `/channels` and `/blocks`: redirects to the channel with the most transactions. */
 export function AllBlocksPage() {
   const channels = useChannels();
   if (channels.data === undefined) {
@@ -33,7 +32,7 @@ export function AllBlocksPage() {
     );
   }
   const [busiest] = channels.data.items
-    .filter(({ height }) => height > 0)
+    .filter(({ channel }) => channel !== '')
     .toSorted((a, b) => b.traces - a.traces || (a.channel < b.channel ? -1 : 1));
   return busiest === undefined ? <NoBlocks /> : <Navigate replace to={blocksPath(busiest.channel)} />;
 }
@@ -48,22 +47,12 @@ export function BlocksPage() {
   const blocks = useBlocks(channel, before);
   const isUnknown = useIsUnknown(channel);
   const unread = useUnread(channel)((before ?? 1) - 1);
-  useEffect(() => {
-    document.title = text('listTitle', { channel });
-  }, [text, channel]);
   if (isUnknown) {
     return <UnknownChannel channel={channel} />;
   }
   return (
     <div className="blocks-page">
-      <section className="panel pad header-line">
-        <h1>{text('blocks')}</h1>
-        <ChannelChoice channel={channel} />
-        <Link to={channelPath(channel)}>{text('aboutChannel')}</Link>
-        <div className="block-navigation">
-          <GoToBlock channel={channel} />
-        </div>
-      </section>
+      <GoToBlock channel={channel} />
       {blocks.isError && blocks.data !== undefined && (
         <InlineError error={blocks.error} onRetry={() => void blocks.refetch()} />
       )}
@@ -86,25 +75,6 @@ export function BlocksPage() {
         </section>
       )}
     </div>
-  );
-}
-
-function ChannelChoice({ channel }: { readonly channel: string }) {
-  const text = blockTexts.useText();
-  const navigate = useNavigate();
-  const channels = useChannels();
-  const names = channels.data?.items.filter(({ height }) => height > 0).map((one) => one.channel) ?? [];
-  if (names.length < 2) {
-    return <span className="what">{userText(channel)}</span>;
-  }
-  return (
-    <Select
-      aria-label={text('channel')}
-      value={channel}
-      options={names.map((value) => ({ value, label: userText(value) }))}
-      onChange={(name) => void navigate(blocksPath(name))}
-      popupMatchSelectWidth={false}
-    />
   );
 }
 

@@ -1,5 +1,5 @@
 import { Segmented, Skeleton } from 'antd';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { type RuleUpdate, useRuleChanges } from '../shared/api/ruleChanges.ts';
 import { formatDay, isoOf } from '../shared/model/time.ts';
@@ -7,7 +7,6 @@ import { ErrorNotice } from '../shared/parts/states.tsx';
 import { useNow } from '../shared/parts/useNow.ts';
 import { chosenWindow } from '../shared/range/pageRange.ts';
 import { readChoice } from '../shared/range/rangeAddress.ts';
-import { PartialNote } from '../shared/session/partialNote.tsx';
 import { ChangesSummary, RuleUpdates } from '../shared/changes/ruleUpdates.tsx';
 import { changesTexts } from '../shared/changes/texts.ts';
 
@@ -48,9 +47,6 @@ export function ChangesPage() {
     ...(window !== null && { from: isoOf(window.from) }),
     ...(choice.own !== null && { to: isoOf(choice.own.to) }),
   });
-  useEffect(() => {
-    document.title = text('pageTitle');
-  }, [text]);
   if (changes.data === undefined) {
     return changes.error === null ? (
       <Skeleton active className="panel pad" paragraph={{ rows: 6 }} />
@@ -64,11 +60,9 @@ export function ChangesPage() {
   return (
     <section className="panel pad changes-page">
       <div className="header-line">
-        <h1>{text('title')}</h1>
         <Link to={monthSearch(now, 0)}>{text('thisMonth')}</Link>
         <Link to={monthSearch(now, -1)}>{text('lastMonth')}</Link>
       </div>
-      <PartialNote />
       <ChangesSummary list={changes.data} hasRange={window !== null} />
       {items.length > 1 && (
         <Segmented

@@ -1,69 +1,46 @@
 import { Skeleton } from 'antd';
-import { useEffect } from 'react';
 import { Link, useParams } from 'react-router';
 import { useLedgers } from '../shared/api/ledgers.ts';
 import type { ChannelDetails } from '../shared/api/types.ts';
 import { IncidentsOf } from '../shared/incidents/incidentsOf.tsx';
-import { blockPath, searchPath } from '../shared/model/paths.ts';
-import { withToken } from '../shared/model/query.ts';
+import { blockPath } from '../shared/model/paths.ts';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
-import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
-import { useNoneVisible } from '../shared/parts/useNoneVisible.ts';
+import { ErrorNotice } from '../shared/parts/states.tsx';
 import { ChaincodeTable } from './chaincodeTable.tsx';
 import { useChannel } from './channelQueries.ts';
 import { ConfigHistory } from './configHistory.tsx';
 import { ConfigurationView } from './configurationView.tsx';
 import { ledgerWords } from './ledgerWords.ts';
 import { LedgerTable } from './ledgerTable.tsx';
-import { BlockCount } from './blockCount.tsx';
 import { channelTexts } from './texts.ts';
 import '../shared/parts/plainTable.css';
 import './channels.css';
 
 /** `/channels/:channel`: members, orderers, policies, chaincodes, ledgers, and how the configuration changed. */
 export function ChannelPage() {
-  const text = channelTexts.useText();
   const { channel = '' } = useParams();
   const details = useChannel(channel);
-  const noneVisible = useNoneVisible();
-  useEffect(() => {
-    document.title = text('title', { channel });
-  }, [text, channel]);
   if (details.data === undefined) {
     if (details.error === null) {
       return <Skeleton active className="panel pad" paragraph={{ rows: 10 }} />;
     }
-    if (details.error.status === 404) {
-      return (
-        <Notice symbol="∅" title={text('notFound')}>
-          <p>{noneVisible ?? text('notFoundWhy', { channel: userText(channel) })}</p>
-          <Link to="/channels">{text('allChannels')}</Link>
-        </Notice>
-      );
-    }
-    return <ErrorNotice error={details.error} onRetry={() => void details.refetch()} />;
+    // The list of blocks says that the channel is unknown.
+    return details.error.status !== 404 && <ErrorNotice error={details.error} onRetry={() => void details.refetch()} />;
   }
   return <ChannelView key={channel} details={details.data} />;
 }
 
 function ChannelView({ details }: { readonly details: ChannelDetails }) {
   const text = channelTexts.useText();
-  const { channel, height, configuration, chaincodes } = details;
+  const { channel, configuration, chaincodes } = details;
   const ledgers = useLedgers();
   const own = ledgers.data?.items.find((one) => one.channel === channel);
   const members = configuration?.organizations.filter(({ role }) => role === 'application').length ?? 0;
   return (
     <div className="channel-page">
       <section className="panel pad">
-        <div className="header-line">
-          <h1>{userText(channel)}</h1>
-          <BlockCount channel={channel} height={height} />
-          <Link to={searchPath(withToken('', 'channel', channel))}>{text('transactions')}</Link>
-          <span className="actions">
-            <Link to="/channels">{text('allChannels')}</Link>
-          </span>
-        </div>
+        <b>{userText(channel)}</b>
         {own !== undefined && (
           <p className={own.state === 'different' ? 'conclusion bad-text' : 'conclusion'}>
             {ledgerWords(own, text)}{' '}

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Button, Input, Skeleton } from 'antd';
-import { useEffect, useMemo } from 'react';
+import { useMemo } from 'react';
 import { useSearchParams } from 'react-router';
 import { problemText } from '../../../trace/search/problems.ts';
 import { type ApiError, getJson, paths } from '../shared/api/client.ts';
@@ -14,7 +14,6 @@ import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, ParameterIssues } from '../shared/parts/states.tsx';
 import { useOrganizations } from '../shared/parts/useOrganizations.ts';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
-import { PartialNote } from '../shared/session/partialNote.tsx';
 import { Comparison } from './comparison.tsx';
 import { HeatMap } from './heatMap.tsx';
 import {
@@ -59,9 +58,6 @@ export function LatencyPage() {
     queryFn: ({ signal }) => getJson(path ?? '', signal),
     enabled: typeof path === 'string',
   });
-  useEffect(() => {
-    document.title = text('pageTitle');
-  }, [text]);
   const select = (next: Selection | null) => put({ select: next && writeSelection(next) });
   const choice = (own: Selection, label: string) => (
     <Button
@@ -78,7 +74,6 @@ export function LatencyPage() {
     <div className="latency-page">
       <section className="panel pad">
         <div className="header-line">
-          <h1>{text('title')}</h1>
           <Input.Search
             key={search}
             className="latency-search"
@@ -91,7 +86,6 @@ export function LatencyPage() {
           {hasConditions && choice('search', text('compareSearch'))}
           {choice('slowest', text('whySlowest', { percent: SLOWEST_PERCENT }))}
         </div>
-        <PartialNote />
         {!isValid && (
           <div role="alert" className="bad-text">
             {parsed.problems.map(({ kind, token }) => (

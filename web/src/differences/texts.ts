@@ -2,8 +2,6 @@ import { defineTexts } from '../shared/i18n/defineTexts.ts';
 
 export const differenceTexts = defineTexts('differences', {
   en: {
-    pageTitle: 'FTL: latency',
-    title: 'Latency',
     search: 'Transactions in the heat map',
     searchHint: 'All transactions, or a search such as chaincode:basic',
     filter: 'Filter',
@@ -73,8 +71,6 @@ export const differenceTexts = defineTexts('differences', {
     method: 'A difference shows where to look. It does not prove a cause.',
   },
   zh: {
-    pageTitle: 'FTL：延迟',
-    title: '延迟',
     search: '热力图中的交易',
     searchHint: '全部交易，或输入搜索条件，如 chaincode:basic',
     filter: '筛选',

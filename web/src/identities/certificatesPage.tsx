@@ -1,5 +1,5 @@
 import { Select, Segmented, Skeleton } from 'antd';
-import { useEffect, useMemo } from 'react';
+import { useMemo } from 'react';
 import { useSearchParams } from 'react-router';
 import type { CertificateList } from '../shared/api/types.ts';
 import { certificateTexts } from '../shared/certificates/texts.ts';
@@ -15,24 +15,20 @@ import './identities.css';
 import {
   type CertificateFilter,
   filterCertificates,
+  KINDS,
   type Period,
   PERIODS,
   readFilter,
 } from './model/certificateFilter.ts';
 import { identitiesTexts } from './texts.ts';
 
-const KINDS = ['client', 'admin', 'peer', 'orderer', 'ca'] as const;
 const PERIOD_TEXTS = { all: 'periodAll', expired: 'periodExpired', '30': 'period30', '90': 'period90' } as const;
 
 /** `/certificates`: certificates of clients, nodes and CAs, the first to expire first. */
 export function CertificatesPage() {
-  const text = identitiesTexts.useText();
   const [params] = useSearchParams();
   const filter = readFilter(params);
   const all = useCertificates({});
-  useEffect(() => {
-    document.title = `FTL: ${text('title')}`;
-  }, [text]);
   return (
     <div className="identities-page">
       {all.data === undefined ? (
@@ -69,7 +65,6 @@ function Certificates({ list, filter }: { readonly list: CertificateList; readon
   return (
     <>
       <section className="panel pad page-head">
-        <h1>{text('title')}</h1>
         <p className="conclusion">
           {counts.expired > 0 && <b className="bad-text">{text('expired', { count: counts.expired })} </b>}
           {counts['90'] > 0 && <b className="warn-text">{text('soon', { count: counts['90'] })} </b>}

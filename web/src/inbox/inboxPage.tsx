@@ -34,7 +34,7 @@ const STATES = ['active', ...FOLLOW_UP_STATES, 'all'] as const;
 /** `/incidents?range=24h&node=…&channel=…`: what needs attention, what is being handled, and what is over. The children follow the rows. */
 export function InboxPage({ children }: { readonly children: ReactNode }) {
   const text = inboxTexts.useText();
-  const { pathname, hash } = useLocation();
+  const { pathname } = useLocation();
   const [params] = useSearchParams();
   const navigate = useNavigate();
   const put = usePutAddress();
@@ -54,7 +54,7 @@ export function InboxPage({ children }: { readonly children: ReactNode }) {
   });
   const rules = useRules();
   const status = useStatus();
-  useAnchor(hash.slice(1));
+  useAnchor();
   useEffect(() => {
     document.title = `FTL: ${text('title')}`;
   }, [text]);

@@ -123,7 +123,7 @@ function Aside({ item }: Pick<Props, 'item'>) {
 }
 
 /** The most specific that the evidence names: organisations, or else nodes, a service, a chaincode or a channel. */
-function ownersOf({ incident, alert, finding, kind, rule, followUp }: InboxItem): string[] {
+function ownersOf({ incident, alert, finding, kind, rule, followUp, repeats = [] }: InboxItem): string[] {
   const { text } = inboxTexts;
   const place = incident?.place;
   const subject = followUp?.subject;
@@ -132,6 +132,7 @@ function ownersOf({ incident, alert, finding, kind, rule, followUp }: InboxItem)
     finding?.organizations ?? [place?.organization ?? alert?.msp],
     (incident ?? alert)?.nodes ?? kind?.identities.map(({ id }) => id) ?? [subject?.type === 'identity' && subject.id],
     kind?.organizations.map(({ msp }) => msp) ?? rule?.outcome?.findings.map((one) => one.subject) ?? [],
+    repeats.flatMap((one) => one.finding?.organizations ?? []),
     [place?.party === 'ordering' && text('ordering'), alert?.node, finding?.subject],
     [place?.chaincode && text('chaincode', { name: place.chaincode })],
     [channel && text('channel', { name: channel })],

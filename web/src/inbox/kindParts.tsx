@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { searchOf } from '#trace/figures.ts';
 import { useFindingCatalogue } from '../shared/api/findings.ts';
 import { tracePath } from '../shared/api/client.ts';
 import { currentLanguage } from '../shared/i18n/i18n.ts';
@@ -8,17 +7,18 @@ import { formatCount } from '../shared/model/countWords.ts';
 import { CHINESE_EXPLANATIONS } from '../shared/model/findingExplanations.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
 import { displayNames, shortTxId } from '../shared/model/names.ts';
-import { conflictsPath, organizationPath, searchPath } from '../shared/model/paths.ts';
+import { conflictsPath, organizationPath } from '../shared/model/paths.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { partsTexts } from '../shared/parts/texts.ts';
 import { earlier, type PageRange } from '../shared/range/pageRange.ts';
-import { readAgainst, searchTimes } from '../shared/range/rangeAddress.ts';
+import { readAgainst } from '../shared/range/rangeAddress.ts';
 import { countOfCode, type FindingKind } from '../shared/inbox/findingKinds.ts';
 import { useRangeFindings } from '../shared/inbox/findingsQueries.ts';
 import { Figure } from '../shared/parts/figure.tsx';
 import { Bars } from './severityChart.tsx';
 import { inboxTexts } from './texts.ts';
+import { searchFor, searchIn } from '../shared/range/searchFor.ts';
 
 /** The others are in the search. */
 const MAX_LISTED = 6;
@@ -39,14 +39,12 @@ export function KindText({ kind, range, isExpanded }: Props & { readonly isExpan
     <>
       <p className="alert-facts">
         <b>{findingTitle(code, known?.title ?? code)}</b>
-        <Figure count={count} search={searchOf('total', { finding: code, ...searchTimes(range) })}>
+        <Figure count={count} search={searchIn(range, { finding: code })}>
           {formatCount(count)} {text('transactions', { count })}
         </Figure>
         {explained > 0 && <span className="muted">{text('explained', { count: explained })}</span>}
         {open !== null && open > 0 && open < count && (
-          <Link to={searchPath(searchOf('total', { finding: code, ...searchTimes(sinceAcknowledged(kind, range)) }))}>
-            {text('open', { count: open })}
-          </Link>
+          <Link to={searchFor(sinceAcknowledged(kind, range), { finding: code })}>{text('open', { count: open })}</Link>
         )}
       </p>
       <details open={isExpanded} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>

@@ -1,5 +1,5 @@
 import { Skeleton } from 'antd';
-import { useEffect, useMemo } from 'react';
+import { useMemo } from 'react';
 import { Link } from 'react-router';
 import { useLedgers } from '../shared/api/ledgers.ts';
 import { useAlerts, useMonitoring, useNodes } from '../shared/api/monitoring.ts';
@@ -30,9 +30,6 @@ export function NodesPage() {
   const alerts = useAlerts();
   const speeds = usePeerSpeeds();
   const now = useNow(15_000);
-  useEffect(() => {
-    document.title = `FTL: ${text('title')}`;
-  }, [text]);
   const ledgers = useLedgers();
   const organisations = useMemo(
     () =>
@@ -54,8 +51,7 @@ export function NodesPage() {
   const all = organisations.flatMap((one) => one.nodes);
   return (
     <div className="nodes-page">
-      <section className="panel pad page-head">
-        <h1>{text('title')}</h1>
+      <div>
         <p className="muted">
           {all.length === 0
             ? text('none')
@@ -67,7 +63,7 @@ export function NodesPage() {
           <p className="hint">{nodesTexts.rich('listOperations', { code: <code /> })}</p>
         )}
         <SourcesLink />
-      </section>
+      </div>
       {monitoring.isError && <InlineError error={monitoring.error} onRetry={() => void monitoring.refetch()} />}
       {alerts.isError && <InlineError error={alerts.error} onRetry={() => void alerts.refetch()} />}
       {all.length === 0 && (

@@ -2,7 +2,6 @@ import { defineTexts } from '../shared/i18n/defineTexts.ts';
 
 export const nodesTexts = defineTexts('nodes', {
   en: {
-    title: 'Nodes',
     none: 'none',
     known: '{{count}} known',
     listOperations:
@@ -80,7 +79,6 @@ export const nodesTexts = defineTexts('nodes', {
     since: '; since {{time}}',
   },
   zh: {
-    title: '节点',
     none: '无',
     known: '已知 {{count}} 个',
     listOperations:

@@ -1,4 +1,3 @@
-import { useEffect } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { searchOf } from '#trace/figures.ts';
 import { certificatesPath, organizationPath } from '../shared/model/paths.ts';
@@ -18,9 +17,6 @@ export function OrganizationsPage() {
   const text = organizationsTexts.useText();
   const [params] = useSearchParams();
   const period = readChoice(params);
-  useEffect(() => {
-    document.title = `FTL: ${text('title')}`;
-  }, [text]);
   return (
     <div className="organizations-page">
       <WithOrganizations>
@@ -31,12 +27,11 @@ export function OrganizationsPage() {
             </Notice>
           ) : (
             <>
-              <section className="panel pad page-head">
-                <h1>{text('title')}</h1>
+              <div>
                 <p className="muted">{text('plain')}</p>
                 <OlderData period={period} />
                 <UnattributedFailures actor={{}} period={period} />
-              </section>
+              </div>
               <section className="panel" aria-label={text('title')}>
                 <div className="table-scroll">
                   <table className="plain-table">

@@ -1,6 +1,7 @@
 import type { Certificate } from '../../shared/api/types.ts';
 import { type ExpiryState, expiryOf } from '../../shared/certificates/expiry.ts';
 
+export const KINDS = ['client', 'admin', 'peer', 'orderer', 'ca'] as const;
 export const PERIODS = ['all', 'expired', '30', '90'] as const;
 export type Period = (typeof PERIODS)[number];
 
@@ -24,7 +25,7 @@ export function readFilter(params: URLSearchParams): CertificateFilter {
   return {
     period: period ?? 'all',
     organization: params.get('organization'),
-    kind: params.get('kind'),
+    kind: KINDS.find((one) => one === params.get('kind')) ?? null,
     renewed: params.has('renewed'),
   };
 }

@@ -3,7 +3,6 @@ import { defineTexts } from '../i18n/defineTexts.ts';
 export const changesTexts = defineTexts('changes', {
   en: {
     title: 'Changes of the rules',
-    pageTitle: 'FTL: changes of the rules',
     count_one: 'The rules changed once.',
     count_other: 'The rules changed {{count}} times.',
     weakenings_one: 'One change weakened a policy.',
@@ -39,7 +38,6 @@ export const changesTexts = defineTexts('changes', {
   },
   zh: {
     title: '规则变更',
-    pageTitle: 'FTL：规则变更',
     count_other: '规则变更了 {{count}} 次。',
     weakenings_other: '其中 {{count}} 次放宽了策略。',
     none: '已收集的区块中没有规则变更。',

@@ -1,7 +1,11 @@
 import { useEffect } from 'react';
+import { useLocation } from 'react-router';
 
-/** Scrolls to an element, and keeps it in view while the page around it loads, until the user acts. */
-export function useAnchor(id: string): void {
+/** Scrolls to the element of the hash, or else to `usual`, and keeps it in view while the page around it loads, until the user acts. */
+export function useAnchor(usual = ''): void {
+  const { pathname, hash } = useLocation();
+  const id = hash.slice(1) || usual;
+  const entry = (window.history.state as { readonly idx?: number } | null)?.idx;
   useEffect(() => {
     const observer = new ResizeObserver(() => document.getElementById(id)?.scrollIntoView());
     const done = new AbortController();
@@ -11,5 +15,6 @@ export function useAnchor(id: string): void {
     }
     observer.observe(document.body);
     return () => done.abort();
-  }, [id]);
+    // oxlint-disable-next-line react/exhaustive-deps -- A link scrolls. A filter, which replaces the entry of the history, does not.
+  }, [pathname, entry]);
 }
