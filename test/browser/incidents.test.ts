@@ -175,6 +175,17 @@ test('the inbox says whose each incident is, and leaves out the findings that in
   await page.getByRole('heading', { name: '需要处理 · 1' }).waitFor();
 });
 
+test('a failed check and the incident that it causes are one row, with the organisations of the check', async () => {
+  const ftl = await startFtl({ imports: [inVectors('broken-networks/no-anchor-peers')], command: 'serve' });
+  onTestFinished(async () => void (await ftl.stop()));
+  await using opened = await openPage(browser, ftl.url);
+  await opened.page.goto(at(ftl, '/incidents'));
+  const rows = opened.page.locator('.inbox-rows > [data-group="needed"]');
+  await expect
+    .poll(() => rows.allInnerTexts())
+    .toEqual([expect.stringMatching(/no anchor peer.*Other reports of this fault: 1.*Whose: BakeryMSP, MillMSP/s)]);
+});
+
 test('the badge keeps counting an open incident while FTL is behind', async () => {
   const store = await openStore(crashing.store);
   const mark = (value: string) => store.append([], new Map([[unreadMarkKey('test'), value]]));

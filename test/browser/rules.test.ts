@@ -33,7 +33,6 @@ const WORDS = {
     acknowledged: 'Acknowledged',
     followUp: 'Follow up',
     saveFollowUp: 'Save',
-    followUps: 'Follow-up list',
     remove: 'Remove',
     edit: 'Edit',
     each: 'For each transaction',
@@ -54,7 +53,6 @@ const WORDS = {
     acknowledged: '已确认',
     followUp: '跟进',
     saveFollowUp: '保存',
-    followUps: '跟进列表',
     remove: '移除',
     edit: '编辑',
     each: '每笔交易',
@@ -91,7 +89,7 @@ test.each(['en-GB', 'zh-CN'] as const)(
     await rule.getByRole('button', { name: words.acknowledge }).first().click();
     await dialog.getByRole('button', { name: words.acknowledge }).click();
     await rule.getByRole('button', { name: words.acknowledged }).waitFor();
-    await page.getByRole('link', { name: words.followUps }).click();
+    await page.goto(`${ftl.url}/follow-up`);
     await page.getByRole('link', { name: /^For <Tom> · Org/ }).click();
     await rule.waitFor();
     const counts = page.getByRole('row', { name: /For <Tom>/ }).getByRole('cell');
@@ -100,8 +98,9 @@ test.each(['en-GB', 'zh-CN'] as const)(
     const [, , total, open] = await counts.allTextContents();
     expect(Number(total) - Number(open)).toBe(1);
     await page.goto(`${ftl.url}/findings`);
-    await expect.poll(async () => (await counts.allTextContents()).slice(2)).toEqual([total, open]);
-    await counts.getByRole('link').click();
+    const link = page.getByRole('link', { name: 'For <Tom>', exact: true });
+    expect((await link.locator('..').innerText()).match(/\d+/g)).toEqual([total, open]);
+    await link.click();
 
     await button(words.edit).click();
     await page.getByLabel(words.name).fill('For <Tom> only');

@@ -44,7 +44,10 @@ export function KindText({ kind, range, isExpanded }: Props & { readonly isExpan
         </Figure>
         {explained > 0 && <span className="muted">{text('explained', { count: explained })}</span>}
         {open !== null && open > 0 && open < count && (
-          <Link to={searchFor(sinceAcknowledged(kind, range), { finding: code })}>{text('open', { count: open })}</Link>
+          <span>
+            {text('open', { count: open })} ·{' '}
+            <Link to={searchFor(sinceAcknowledged(kind, range), { finding: code })}>{text('later')}</Link>
+          </span>
         )}
       </p>
       <details open={isExpanded} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>

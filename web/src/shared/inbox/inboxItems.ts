@@ -1,3 +1,4 @@
+import { valuesIn } from '#trace/texts/mapValues.ts';
 import type { ListedRule } from '../api/rules.ts';
 import type { Acknowledgement, Alert, FollowUp, IncidentSummary, NetworkFinding, Subject } from '../api/types.ts';
 import { isSameSubject } from '../decisions/model/isSameSubject.ts';
@@ -34,7 +35,7 @@ export interface InboxItem {
   readonly repeats?: readonly InboxItem[];
 }
 
-/** By the code of a finding: the kinds of incidents and the alerts that report the same fault. */
+/** By the code of a finding: the kinds of incidents, the causes of misconfigurations and the alerts that report the same fault. */
 const SAME_FAULT: Readonly<Partial<Record<FindingKind['code'] | NetworkFinding['code'], readonly string[]>>> = {
   codes_diverge: ['ledgers_diverge', 'FtlLedgersDiverge'],
   block_hash_diverges: ['ledgers_diverge', 'FtlLedgersDiverge'],
@@ -47,6 +48,11 @@ const SAME_FAULT: Readonly<Partial<Record<FindingKind['code'] | NetworkFinding['
   certificate_reported: ['certificate_expired', 'FtlCertificateExpires7d'],
   consenter_expires: ['certificate_expired', 'FtlCertificateExpires7d', 'FtlCertificateExpires30d'],
   consenter_wrong_name: ['certificate_wrong_name'],
+  no_anchor_peers: ['cause.no_anchor_peers.title'],
+  policy_unsatisfiable: ['cause.no_peer_combination.title'],
+  collection_lacks_peers: ['cause.required_peer_count.title'],
+  definition_pending: ['cause.definition_not_agreed.title', 'cause.definition_not_approved.title'],
+  approvals_differ: ['cause.definition_not_agreed.title'],
 };
 
 const FOLLOW_UP_GROUPS = { open: 'needed', in_progress: 'handled', closed: null } as const;
@@ -124,6 +130,12 @@ function explains({ incident, alert }: InboxItem, item: InboxItem): boolean {
     return incident === undefined
       ? rule !== undefined && alert?.labels['rule'] === rule.id
       : item.alert?.incident === incident.id;
+  }
+  if (incident?.kind === 'misconfiguration' && finding?.text !== undefined) {
+    const { channel, place, texts } = incident;
+    const names = valuesIn(finding.text);
+    const isSameCode = finding.subject === channel || place.chaincode === null || names.includes(place.chaincode);
+    return SAME_FAULT[code]?.includes(texts.title.id) === true && names.includes(channel ?? '') && isSameCode;
   }
   const isThere = (id: string) => finding?.subject === id || finding?.identities.includes(id);
   return (
