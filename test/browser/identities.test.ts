@@ -101,6 +101,8 @@ test('lists the certificates that expire within 90 days', async () => {
 test('shows no conclusion about expiry when no certificate matches', async () => {
   await page.goto(new URL('/certificates?organization=Org9MSP', ftl.url).href);
   await page.getByText('No certificate matches.').waitFor();
+  // The address opens the page of members at this part.
+  await expect.poll(async () => Math.abs((await page.locator('#certificates').boundingBox())!.y)).toBeLessThan(2);
   expect(await page.locator('.conclusion').textContent()).toBe('');
 });
 

@@ -169,7 +169,7 @@ test('the inbox says whose each incident is, and leaves out the findings that in
   await openEntry(page, 'Incidents');
   await page.locator('[data-group="over"]', { hasText: quorum.title }).getByText('Whose: OrdererMSP').waitFor();
   await page.locator('#mvcc_conflict', { hasText: '21 transactions' }).getByText('incidents explain 20').waitFor();
-  await page.locator('#rejected_by_orderer').waitFor({ state: 'detached' });
+  await expect.poll(() => page.locator('#rejected_by_orderer').count()).toBe(0);
   await page.getByRole('link', { name: 'Incidents 1 needs attention' }).waitFor();
   await page.getByRole('button', { name: '中文' }).click();
   await page.getByRole('heading', { name: '需要处理 · 1' }).waitFor();
@@ -177,7 +177,7 @@ test('the inbox says whose each incident is, and leaves out the findings that in
 
 test('a failed check and the incident that it causes are one row, with the organisations of the check', async () => {
   const ftl = await startFtl({ imports: [inVectors('broken-networks/no-anchor-peers')], command: 'serve' });
-  onTestFinished(async () => void (await ftl.stop()));
+  onTestFinished(() => ftl.stop());
   await using opened = await openPage(browser, ftl.url);
   await opened.page.goto(at(ftl, '/incidents'));
   const rows = opened.page.locator('.inbox-rows > [data-group="needed"]');
@@ -199,7 +199,7 @@ test('the badge keeps counting an open incident while FTL is behind', async () =
   await using opened = await openPage(browser, crashing.url);
   await opened.page.goto(at(crashing, '/incidents'));
   await opened.page.getByRole('link', { name: 'Incidents 1 known to need attention' }).waitFor();
-  await opened.page.getByRole('heading', { name: 'Needs attention · 1' }).waitFor();
+  await expect.poll(() => opened.page.locator('[data-group="needed"]').count()).toBe(1);
 });
 
 test('an acknowledged incident stays open, and is one row of the inbox with its follow-up', async () => {

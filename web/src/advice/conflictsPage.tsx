@@ -36,7 +36,7 @@ interface Props {
   readonly channel: string | null;
 }
 
-function ConflictsView({ conflicts, range, channel }: Props) {
+function ConflictsView({ conflicts, ...scope }: Props) {
   const text = conflictTexts.useText();
   const { analysed, keys, keyCount, prefixes, pairs } = conflicts;
   if (analysed === 0) {
@@ -52,7 +52,7 @@ function ConflictsView({ conflicts, range, channel }: Props) {
   };
   return (
     <>
-      <Answer conflicts={conflicts} range={range} channel={channel} />
+      <Answer conflicts={conflicts} {...scope} />
       <Ranking
         title={
           keyCount > keys.length ? text('someKeys', { shown: keys.length, all: formatCount(keyCount) }) : text('keys')

@@ -8,6 +8,7 @@ import { hiddenTexts } from '../shared/model/hidden.ts';
 import { displayNames } from '../shared/model/names.ts';
 import { blockPath, blocksPath } from '../shared/model/paths.ts';
 import { formatDateTime, formatDuration, formatWhen } from '../shared/model/time.ts';
+import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
 import { BLOCKS_PER_PAGE, useBlocks } from './blockQueries.ts';
@@ -52,7 +53,10 @@ export function BlocksPage() {
   }
   return (
     <div className="blocks-page">
-      <GoToBlock channel={channel} />
+      <div className="header-line">
+        <b>{userText(channel)}</b>
+        <GoToBlock channel={channel} />
+      </div>
       {blocks.isError && blocks.data !== undefined && (
         <InlineError error={blocks.error} onRetry={() => void blocks.refetch()} />
       )}
@@ -70,7 +74,7 @@ export function BlocksPage() {
         )
       ) : (
         <section className="panel" aria-label={text('blocks')}>
-          <BlockTable channel={channel} blocks={blocks.data.items} />
+          <BlockTable key={`${channel} ${before}`} channel={channel} blocks={blocks.data.items} />
           <Pages channel={channel} before={before} hasOlder={blocks.data.next !== null} blocks={blocks.data.items} />
         </section>
       )}

@@ -84,7 +84,7 @@ export function InboxPage({ children }: { readonly children: ReactNode }) {
   const { at, isLive } = open.data ?? {};
   const range = figures?.range;
   const shown = { range, openAt: millisOf(at), isExpanded: filter !== 'incidents' };
-  const isUnsure = isPartial || status.data?.lag !== undefined;
+  const isUnsure = isPartial || errors.size > 0 || status.data?.lag !== undefined;
   const isWhole = filter === 'incidents' && name === undefined;
   return (
     <div className="inbox">
@@ -130,7 +130,7 @@ export function InboxPage({ children }: { readonly children: ReactNode }) {
         <NothingYet />
       ) : (
         <section className="panel inbox-rows">
-          {!isLoading && (isUnsure || !groups.has('needed')) && (
+          {!isLoading && (isUnsure || groups.size === 0 || (isWhole && !groups.has('needed'))) && (
             <p className="pad">
               <b>{text(isUnsure ? 'unsure' : isWhole ? 'none' : 'noneHere')}</b>{' '}
               <Link to="/">{text('seeVerdict')}</Link>

@@ -19,6 +19,7 @@ import { Figure } from '../shared/parts/figure.tsx';
 import { Bars } from './severityChart.tsx';
 import { inboxTexts } from './texts.ts';
 import { searchFor, searchIn } from '../shared/range/searchFor.ts';
+import { withCode } from '../shared/parts/withCode.tsx';
 
 /** The others are in the search. */
 const MAX_LISTED = 6;
@@ -53,7 +54,8 @@ export function KindText({ kind, range, isExpanded }: Props & { readonly isExpan
       <details open={isExpanded} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>{text('details')}</summary>
         <p>
-          {currentLanguage() === 'zh' ? CHINESE_EXPLANATIONS[code] : known?.explanation} <code>{code}</code>{' '}
+          {withCode((currentLanguage() === 'zh' ? CHINESE_EXPLANATIONS[code] : known?.explanation) ?? '')}{' '}
+          <code>{code}</code>{' '}
           {(code === 'mvcc_conflict' || code === 'phantom_read') && (
             <Link to={conflictsPath(null)}>{partsTexts.text('toConflicts')}</Link>
           )}

@@ -13,6 +13,7 @@ test.each([
   ['/trace/mychannel/be8ab01d', '?edge=3', '/transactions'],
   ['/nodes/Org1MSP/peer0.org1.example.com', '?range=6h', '/nodes?range=6h'],
   ['/blocks/mychannel/4', '', '/blocks'],
+  ['/reports/period', '', '/reports/period'],
 ])('maps %s%s to %s when switching networks', (path, search, expected) => {
   expect(samePage(path, search)).toBe(expected);
 });

@@ -14,5 +14,5 @@ export function samePage(path: string, search: string): string {
     return searchPath(['since', 'until'].reduce((kept, key) => withToken(kept, key, tokenValue(text, key)), ''));
   }
   const kept = new URLSearchParams(KEPT.flatMap((name) => (given.has(name) ? [[name, given.get(name) ?? '']] : [])));
-  return `/${page}${kept.size === 0 ? '' : `?${kept}`}`;
+  return `/${page === 'reports' ? 'reports/period' : page}${kept.size === 0 ? '' : `?${kept}`}`;
 }

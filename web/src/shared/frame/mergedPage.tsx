@@ -31,7 +31,7 @@ export function MergedPage({ name, parts, at = '', children }: Props) {
         <h1>{text(name)}</h1>
         {names.slice(1).map((hash) => (
           <Link key={hash} to={{ search, hash }}>
-            {text(hash)} <span aria-hidden="true">↓</span>
+            {text(hash)} <span aria-hidden="true">{'↓'}</span>
           </Link>
         ))}
         {children}
