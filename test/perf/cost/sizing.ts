@@ -9,7 +9,7 @@ const SHARD_GB = 20;
 /** An assumption: a node of the cluster has this many cores, and each node writes to one shard. */
 const CORES_A_SHARD = 8;
 
-/** The lines of the sizing table in docs/operate/performance.md, which explains the formulas. */
+/** The lines of the sizing table. docs/operate/performance.md shows its main columns. */
 export function sizingTable(sqlite: Cost, elasticsearch: Cost | undefined): string[] {
   const rows: string[] = [];
   for (const rate of RATES) {
