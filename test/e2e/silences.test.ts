@@ -27,6 +27,9 @@ test('a silence from the terminal holds back the alert of a crashing orderer unt
     name: 'ann',
     password: 'kiwi garden lamp',
     role: 'administrator',
+    organizations: null,
+    channels: null,
+    networks: null,
   });
   const { token } = new Tokens(accounts, Date.now).add(actor, 'ann', {
     label: 'test',
