@@ -13,7 +13,7 @@ import { ApiProblem, invalidInput } from '../http/problems.ts';
 import { unknownText } from '../http/unknownText.ts';
 import { requireIncident } from '../incidents/findIncidents.ts';
 import type { Journal } from '../journal/journal.ts';
-import { nodeNameOf } from './matchesIncident.ts';
+import { nodeNameOf } from './matching.ts';
 import { readSilences, SILENCE_ADDED, SILENCE_ENDED } from './savedSilences.ts';
 import { type MatchField, MAX_DAYS, type NewSilence, type Silence, type SilenceEnd } from './schemas.ts';
 

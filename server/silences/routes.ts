@@ -12,7 +12,7 @@ import type { JournalContext } from '../journal/journal.ts';
 import type { MonitoringContext } from '../monitoring/monitoring.ts';
 import type { RulesContext } from '../rules/ownRules.ts';
 import { MAX_SILENCES, requireSilence, saveEnd, saveSilence } from './changeSilences.ts';
-import { matchesIncident } from './matchesIncident.ts';
+import { matchesIncident, matchesRule } from './matching.ts';
 import { readSilences } from './savedSilences.ts';
 import { NewSilence, Silence, SilenceEnd, SilenceList } from './schemas.ts';
 import { trailDetail } from './trailDetail.ts';
@@ -53,7 +53,7 @@ export const listSilences = jsonOperation({
     example: {
       decider: { mayDecide: true, name: null },
       receivers: ['webhook'],
-      items: [{ ...EXAMPLE, incidents: [] }],
+      items: [{ ...EXAMPLE, incidents: [], rules: [] }],
     },
   },
   problems: ['invalid_request'],
@@ -61,15 +61,20 @@ export const listSilences = jsonOperation({
     const silences = await shownSilences(context, principal);
     const report = silences.some(({ state }) => state === 'active') ? await shownIncidents(context.store) : null;
     const mayDecide = maySilence(principal);
-    const incidentsOf = ({ state, match }: Silence) =>
+    const open = report?.incidents.filter(({ to }) => to === null) ?? [];
+    const rules = await context.rules.rules(principal);
+    const coveredBy = ({ state, match }: Silence) =>
       report === null || state !== 'active'
-        ? []
-        : report.incidents.filter((one) => one.to === null && matchesIncident(match, one, report)).map(({ id }) => id);
+        ? { incidents: [], rules: [] }
+        : {
+            incidents: open.filter((one) => matchesIncident(match, one, report)).map(({ id }) => id),
+            rules: rules.map(({ id }) => id).filter((id) => matchesRule(match, id)),
+          };
     return {
       body: {
         decider: { ...deciderOf(principal), mayDecide },
         receivers: (mayDecide && context.monitoring.push?.states().map(({ format }) => format)) || [],
-        items: silences.slice(0, MAX_SILENCES).map((one) => Object.assign(one, { incidents: incidentsOf(one) })),
+        items: silences.slice(0, MAX_SILENCES).map((one) => Object.assign(one, coveredBy(one))),
       },
     };
   },

@@ -50,7 +50,10 @@ export const SilenceList = z.object({
     .array(z.string())
     .describe('The format of each receiver of this server. Empty for users who cannot add silences'),
   items: z.array(
-    Silence.extend({ incidents: z.array(z.string()).describe('IDs of the open incidents that it silences now') }),
+    Silence.extend({
+      incidents: z.array(z.string()).describe('IDs of the open incidents that it silences now'),
+      rules: z.array(z.string()).describe('The same for own rules'),
+    }),
   ),
 });
 export type SilenceList = z.infer<typeof SilenceList>;

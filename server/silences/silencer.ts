@@ -1,7 +1,7 @@
 import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
 import { incidentById } from '#diagnosis/incidents/incidentById.ts';
 import type { Journal } from '../journal/journal.ts';
-import { matchesIncident } from './matchesIncident.ts';
+import { matchesIncident, matchesRule } from './matching.ts';
 import { endOf, type SavedSilence, SILENCES } from './savedSilences.ts';
 import type { SilenceMatch } from './schemas.ts';
 
@@ -38,7 +38,7 @@ export class Silencer {
 
   #matches(match: SilenceMatch, { rule, incident: id, kind = '', channel, node, msp = '' }: Labels): boolean {
     if (rule !== undefined) {
-      return match.rule?.includes(rule) ?? Object.keys(match).length === 0;
+      return matchesRule(match, rule);
     }
     if (id === undefined) {
       return false;

@@ -42,6 +42,9 @@ test('a silence from the terminal holds back the alert of a crashing orderer unt
 
   const ftl = spawnServing([
     'start',
+    // Without a collector, old logs raise no alerts.
+    '--logs',
+    ...LOGS,
     '--store',
     storeIn(folder),
     '--alert-push',
@@ -61,7 +64,7 @@ test('a silence from the terminal holds back the alert of a crashing orderer unt
   await expect
     .poll(async () => [...(await store.checkpoints(ALERT_OUTBOX_PREFIX)).values()].join())
     .toContain('FtlIncident');
-  expect(await ask('status')).toMatchObject({ open: [{ id: incident }] });
+  await expect.poll(() => ask('status')).toMatchObject({ open: [{ id: incident }] });
   const other = (await ask('silences', { match: { kind: ['disk_full'] }, duration: '1h' })) as Silence;
   const unrecorded = await silence('end', id, '--accounts', join(folder, 'other.db'));
   expect([unrecorded.status, unrecorded.stderr]).toEqual([1, expect.stringContaining('with --accounts')]);

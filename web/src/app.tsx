@@ -77,10 +77,12 @@ const AccountsPage = page(async () => (await import('./accounts/accountsPage.tsx
 const AuditTrailPage = page(async () => (await import('./auditTrail/auditTrailPage.tsx')).AuditTrailPage);
 const RunbookPage = page(async () => (await import('./alerts/runbookPage.tsx')).RunbookPage);
 const InboxPage = page(async () => (await import('./inbox/inboxPage.tsx')).InboxPage);
+const SilenceList = loadedLater(async () => (await import('./silences/silenceList.tsx')).SilenceList);
 const AlertSources = loadedLater(async () => (await import('./alerts/alertSources.tsx')).AlertSources);
 
 const inbox = (
   <InboxPage>
+    <SilenceList />
     <AlertSources />
   </InboxPage>
 );

@@ -17,6 +17,7 @@ import { AlertText } from '../shared/parts/alertItems.tsx';
 import { ItemRow } from '../shared/parts/itemRow.tsx';
 import { withCode } from '../shared/parts/withCode.tsx';
 import type { PageRange } from '../shared/range/pageRange.ts';
+import { IncidentSilence } from '../shared/silences/silenceButton.tsx';
 import { KindText } from './kindParts.tsx';
 import { inboxTexts } from './texts.ts';
 
@@ -118,6 +119,7 @@ function Aside({ item }: Pick<Props, 'item'>) {
       </p>
       {subject && <AcknowledgeButton subject={subject} isCovered={isCovered} {...(until != null && { until })} />}
       {followed && <FollowUpButton subject={followed} />}
+      {item.incident?.to === null && <IncidentSilence id={item.id} />}
     </div>
   );
 }

@@ -16,6 +16,7 @@ import { userText } from '../shared/model/userText.ts';
 import { partsTexts } from '../shared/parts/texts.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 import { PartialNote } from '../shared/session/partialNote.tsx';
+import { IncidentSilence } from '../shared/silences/silenceButton.tsx';
 import { namedNodes, NodeLinks, Proof } from './accusation.tsx';
 import { EvidenceTable, evidenceWords } from './evidenceTable.tsx';
 import './incidentPages.css';
@@ -51,6 +52,7 @@ function IncidentView({ incident, openAt }: ShownIncident) {
           <span className="actions">
             <AcknowledgeButton subject={subject} isCovered={acknowledgement !== null} />
             <FollowUpButton subject={subject} />
+            {incident.to === null && <IncidentSilence id={id} />}
           </span>
         </div>
         <dl className="incident-summary">

@@ -3,9 +3,9 @@ import { DecidedBy } from '../shared/decisions/decisionHistory.tsx';
 import { userText } from '../shared/model/userText.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { useLimits } from '../shared/session/useSession.ts';
-import { Coverage, SilenceButton } from './silenceButton.tsx';
-import { silenceTexts } from './texts.ts';
-import { type Silence, useSilences } from './useSilences.ts';
+import { Coverage, SilenceButton } from '../shared/silences/silenceButton.tsx';
+import { silenceTexts } from '../shared/silences/texts.ts';
+import { type Silence, useSilences } from '../shared/silences/useSilences.ts';
 
 /** All silences. Accounts with limits see none, so they are not told that there are none. */
 export function SilenceList() {
@@ -49,7 +49,8 @@ const rowOf = (silence: Silence) => (
     </p>
     {silence.ended !== null && (
       <p className="muted">
-        {silenceTexts.text('endedEarly')} <DecidedBy entry={silence.ended} /> {userText(silence.ended.note ?? '')}
+        {silenceTexts.text('endedEarly')} <DecidedBy entry={silence.ended} />{' '}
+        {silence.ended.note && `· ${userText(silence.ended.note)}`}
       </p>
     )}
   </li>

@@ -32,6 +32,7 @@ test.each<[string, object, string]>([
     'f needed,i over',
   ],
   ['a silence', { alerts: [{ ...alert, silenced: true }] }, 'i handled'],
+  ['a silence in FTL', { alerts: [alert], silencedIds: ['i'] }, 'i handled'],
   ['a follow-up in progress', { followUps: [followUp('in_progress')] }, 'i handled'],
   ['closed follow-ups', { followUps: [followUp('closed'), followUp('closed', 'j')] }, 'i needed,incident/j over'],
   ['all transactions of a finding', { kinds: [{ ...kind, review: { explained: 2 } }] }, 'i needed'],

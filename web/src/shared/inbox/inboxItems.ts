@@ -16,6 +16,8 @@ export interface InboxSources {
   readonly rules: readonly ListedRule[];
   readonly acknowledgements: readonly Acknowledgement[];
   readonly followUps: readonly FollowUp[];
+  /** Of the incidents and rules that FTL's own silences cover. */
+  readonly silencedIds?: readonly string[];
 }
 
 /** It has one of the five sources, or only a follow-up. */
@@ -84,6 +86,7 @@ function itemsOfSources({
   kinds,
   rules,
   acknowledgements,
+  silencedIds = [],
 }: InboxSources): InboxItem[] {
   const currentOf = (subject: Subject) =>
     acknowledgements.find((one) => isSameSubject(one.subject, subject))?.current ?? null;
@@ -92,14 +95,17 @@ function itemsOfSources({
     ...incidents.map((incident): InboxItem => {
       const { id, severity, to, acknowledgement } = incident;
       const own = alerts.filter((alert) => alert.incident === id);
-      const isSilenced = own.length > 0 && own.every(({ silenced }) => silenced);
+      const isSilenced = silencedIds.includes(id) || (own.length > 0 && own.every(({ silenced }) => silenced));
       const group = to === null ? groupOf(severity, acknowledgement !== null || isSilenced) : 'over';
       return { id, group, severity, incident, acknowledgement, subject: { type: 'incident', id } };
     }),
     ...alerts.flatMap((alert): InboxItem[] => {
-      const { labels, severity, silenced } = alert;
+      const { labels, severity } = alert;
+      const silenced = alert.silenced || silencedIds.includes(labels['rule'] ?? '');
       const id = JSON.stringify(labels);
-      return repeatsIncident(alert) ? [] : [{ id, group: groupOf(severity, silenced), severity, alert }];
+      return repeatsIncident(alert)
+        ? []
+        : [{ id, group: groupOf(severity, silenced), severity, alert: { ...alert, silenced } }];
     }),
     ...networkFindings.map((finding): InboxItem => {
       const { id, severity } = finding;

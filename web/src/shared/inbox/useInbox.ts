@@ -6,6 +6,7 @@ import { useKept } from '../parts/useKept.ts';
 import { useNow } from '../parts/useNow.ts';
 import { type RangeChoice, rangeOf } from '../range/pageRange.ts';
 import { useRecorded } from '../range/useRecorded.ts';
+import { useSilences } from '../silences/useSilences.ts';
 import { findingKinds } from './findingKinds.ts';
 import { useRangeFindings } from './findingsQueries.ts';
 import type { InboxSources } from './inboxItems.ts';
@@ -26,6 +27,7 @@ export function useInbox(choice: RangeChoice, shownAs: 'page' | 'badge') {
   const network = useNetworkFindings();
   const acknowledgements = useAcknowledgements();
   const followUps = useFollowUps();
+  const silences = useSilences();
   const recorded = useRecorded();
   const range = recorded.data == null ? null : rangeOf(choice, recorded.data, now);
   const current = useRangeFindings(range);
@@ -40,6 +42,7 @@ export function useInbox(choice: RangeChoice, shownAs: 'page' | 'badge') {
       ? findingKinds({ figures: figures.findings, reviews: reviews.data?.items, range: figures.range })
       : [],
     rules: [],
+    silencedIds: silences.data?.items.flatMap(({ incidents, rules }) => incidents.concat(rules)) ?? [],
     acknowledgements: acknowledgements.data?.items ?? [],
     followUps: followUps.data?.items ?? [],
   };

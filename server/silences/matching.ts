@@ -23,5 +23,8 @@ export function matchesIncident(
   );
 }
 
+export const matchesRule = (match: SilenceMatch, id: string): boolean =>
+  match.rule?.includes(id) ?? Object.keys(match).length === 0;
+
 const covers = (listed: readonly (string | null)[] | undefined, values: readonly (string | null)[]): boolean =>
   listed === undefined || (values.length > 0 && values.every((value) => listed.includes(value)));

@@ -1,14 +1,14 @@
 import { Input, Select } from 'antd';
 import { useId, useState } from 'react';
-import { useChannels } from '../shared/api/channels.ts';
-import { paths } from '../shared/api/client.ts';
-import { useNodes } from '../shared/api/monitoring.ts';
-import { useRules } from '../shared/api/rules.ts';
-import { DecisionDialog } from '../shared/decisions/decisionDialog.tsx';
-import { useDecide } from '../shared/decisions/useDecisions.ts';
-import { isoOf } from '../shared/model/time.ts';
-import { readTime, timeZone } from '../shared/model/timeZone.ts';
-import { userText } from '../shared/model/userText.ts';
+import { useChannels } from '../api/channels.ts';
+import { paths } from '../api/client.ts';
+import { useNodes } from '../api/monitoring.ts';
+import { useRules } from '../api/rules.ts';
+import { DecisionDialog } from '../decisions/decisionDialog.tsx';
+import { useDecide } from '../decisions/useDecisions.ts';
+import { isoOf } from '../model/time.ts';
+import { readTime, timeZone } from '../model/timeZone.ts';
+import { userText } from '../model/userText.ts';
 import { silenceTexts } from './texts.ts';
 import { type NewSilence, type Silence, useSilences } from './useSilences.ts';
 

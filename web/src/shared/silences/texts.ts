@@ -1,4 +1,4 @@
-import { defineTexts } from '../shared/i18n/defineTexts.ts';
+import { defineTexts } from '../i18n/defineTexts.ts';
 
 export const silenceTexts = defineTexts('silences', {
   en: {
@@ -25,7 +25,7 @@ export const silenceTexts = defineTexts('silences', {
     organization: 'Organisations',
     channel: 'Channels',
     rule: 'Rules',
-    from: 'Start ({{zone}}; empty for now)',
+    from: 'Start ({{zone}}; leave empty to start now)',
     duration: 'Duration (such as 30min, 2h or 7d)',
   },
   zh: {

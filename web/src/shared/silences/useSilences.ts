@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
-import type { SilenceList } from '../../../server/silences/schemas.ts';
-import { type ApiError, getJson, paths } from '../shared/api/client.ts';
+import type { SilenceList } from '../../../../server/silences/schemas.ts';
+import { type ApiError, getJson, paths } from '../api/client.ts';
 
-export type { NewSilence, Silence, SilenceEnd } from '../../../server/silences/schemas.ts';
+export type { NewSilence, Silence, SilenceEnd } from '../../../../server/silences/schemas.ts';
 
 export function useSilences() {
   return useQuery<SilenceList, ApiError>({
