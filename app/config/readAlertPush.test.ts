@@ -30,3 +30,9 @@ test('gives the top-level credentials only to networks without their own destina
     { urls: ['http://127.0.0.1:1'], format: 'alertmanager', tls: {} },
   ]);
 });
+
+test('gives the heartbeat none of the credentials of alertPush', () => {
+  const url = 'http://127.0.0.1:1/ping';
+  const environment = { FTL_ALERT_HEARTBEAT: url, FTL_ALERT_PUSH_AUTHORIZATION: 'Bearer x' };
+  expect(readAlertPush(loadOptions({ flags: {}, environment }).options)?.heartbeat).toEqual({ format: 'webhook', url, flag: '--alert-heartbeat', tls: {} });
+});

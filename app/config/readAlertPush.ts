@@ -1,7 +1,9 @@
+import { getCACertificates } from 'node:tls';
 import type { ReceiverSettings } from '#base/settings/receivers.ts';
 import { ConfigError } from './loadOptions.ts';
 import { environmentName, flagName, type MonitoringSettings, type Options } from './options.ts';
 import { type OutgoingTls, readOutgoingTls } from './readOutgoingTls.ts';
+import { environmentProxy } from './readProxy.ts';
 import { readReceivers } from './readReceivers.ts';
 import { readSecret } from './readSecret.ts';
 
@@ -12,6 +14,7 @@ export interface AlertPushSettings {
   readonly authorization?: string;
   readonly tls: OutgoingTls;
   readonly receivers?: readonly ReceiverSettings[];
+  readonly heartbeat?: ReceiverSettings;
 }
 
 /**
@@ -19,9 +22,9 @@ export interface AlertPushSettings {
  * @throws ConfigError for unusable files and credentials; the message never contains a secret
  */
 export function readAlertPush(options: MonitoringSettings): AlertPushSettings | null {
-  const { alertPush: urls, alertPushFormat: format } = options;
+  const { alertPush: urls, alertPushFormat: format, alertHeartbeat } = options;
   const receivers = readReceivers(options.receivers, process.env);
-  if (urls.length === 0 && receivers.length === 0) {
+  if (urls.length === 0 && receivers.length === 0 && alertHeartbeat === '') {
     return null;
   }
   const variable = environmentName('alertPushAuthorization');
@@ -32,11 +35,24 @@ export function readAlertPush(options: MonitoringSettings): AlertPushSettings | 
   if (!/^[\x20-\x7e]*$/.test(authorization)) {
     throw new ConfigError(`${variable} must consist of ASCII characters, such as \`Bearer TOKEN\`.`);
   }
+  const tls = readOutgoingTls(options, 'alertPush');
   return {
     urls,
     format,
     ...(authorization !== '' && { authorization }),
-    tls: readOutgoingTls(options, 'alertPush'),
+    tls,
     ...(receivers.length > 0 && { receivers }),
+    ...(alertHeartbeat !== '' && { heartbeat: readHeartbeat(new URL(alertHeartbeat), tls) }),
   };
+}
+
+/** It is another service than `alertPush`, so it gets none of its credentials. */
+function readHeartbeat(url: URL, { ca }: OutgoingTls): ReceiverSettings {
+  const flag = `--${flagName('alertHeartbeat')}`;
+  if (url.username + url.password !== '') {
+    throw new ConfigError(`${flag} must not contain a user or password. Use an address with a token in its path or query.`);
+  }
+  // The CAs of a private Alertmanager must not lock out a public service.
+  const tls = ca === undefined ? {} : { ca: [...getCACertificates('default'), ca].flat() };
+  return { format: 'webhook', url: url.href, flag, tls, proxy: environmentProxy(url, process.env) };
 }

@@ -17,6 +17,8 @@ export const ALERT_SEVERITIES = ['info', 'warning', 'critical'] as const;
 export interface ReceiverSettings {
   /** Unique. Absent for an address of `alertPush`. */
   readonly name?: string;
+  /** The option that names it, if that is neither `receivers` nor `alertPush`. */
+  readonly flag?: string;
   readonly format: ReceiverFormat;
   readonly url: string;
   /** The `Authorization` header, routing key, signing secret or password, by format. */

@@ -2,6 +2,7 @@ import { json } from 'node:stream/consumers';
 import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { AlertWebhook } from '#test/kit/monitoring/alertWebhook.ts';
 import { tlsMaterial } from '#test/kit/organization/tlsMaterial.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { standIn } from '#test/kit/server/standIn.ts';
@@ -238,4 +239,11 @@ test.each([true, false])('resolves its alerts on closing only if the network was
   succession.isReplaced = isReplaced;
   await push.close();
   expect(received).toMatchObject(isReplaced ? [{ body: { status: 'resolved' } }] : []);
+});
+
+test('posts a heartbeat with the name of its network', async () => {
+  await using deadMansSwitch = await AlertWebhook.start();
+  const { after } = await pushing({ network: 'trade', heartbeat: { format: 'webhook', url: deadMansSwitch.url } });
+  await after(0);
+  expect(deadMansSwitch.told).toMatchObject([{ labels: { alertname: 'FtlHeartbeat', network: 'trade' } }]);
 });

@@ -4,15 +4,16 @@ import type { Logger } from 'pino';
 import { Gauge, type Registry } from 'prom-client';
 import { BACKGROUND_CLOCK } from '#base/clock.ts';
 import { orTimeout } from '#base/race.ts';
+import type { ReceiverSettings } from '#base/settings/receivers.ts';
 import { StoreError } from '#store/errors.ts';
 import type { RecordWriter } from '#store/traceStore.ts';
 import type { GatedReport } from '../alerts/notificationGate.ts';
 import type { PageAlert, RuleAlerts } from '../alerts/ruleAlerts.ts';
 import type { Evaluation } from './firingAlerts.ts';
-import { Heartbeat, type Ping } from './heartbeat.ts';
+import { Heartbeat, HEARTBEAT_ALERT } from './heartbeat.ts';
 import type { Firing, IsSilenced } from './outbox.ts';
 import { type DestinationState, PushDestination } from './pushDestination.ts';
-import { openReceivers, type ReceiversOptions } from './receivers/openReceivers.ts';
+import { openReceiver, openReceivers, type ReceiversOptions } from './receivers/openReceivers.ts';
 import type { PushedAlert, Receiver } from './receivers/receiver.ts';
 import { reserveFile } from './reserveFile.ts';
 import type { StoreFailure } from './storeAlert.ts';
@@ -31,6 +32,8 @@ export interface AlertPushOptions extends ReceiversOptions {
   readonly network: string | null;
   /** For the files that hold the outboxes while the store refuses them. */
   readonly reserveFolder?: string;
+  /** A dead man's switch. */
+  readonly heartbeat?: ReceiverSettings;
 }
 
 /** Whether a network that was created again takes the place of this one. */
@@ -54,7 +57,7 @@ interface AlertPushModules {
   readonly isSilenced?: IsSilenced | undefined;
   /** Instead of those that the options name. */
   readonly receivers?: readonly Receiver[];
-  readonly ping?: Ping;
+  readonly heartbeat?: Pick<Receiver, 'send'>;
   readonly logger: Logger;
   readonly registry: Registry;
   readonly now?: () => number;
@@ -85,8 +88,10 @@ export class AlertPush {
       const reserve = reserveFolder === undefined ? undefined : reserveFile(join(reserveFolder, receiver.key));
       return new PushDestination(receiver, { store, reserve, isSilenced, complete, logger, now });
     });
-    const { ping } = modules;
-    this.#heartbeat = ping && new Heartbeat(ping, logger);
+    const heartbeat = modules.heartbeat ?? (options.heartbeat && openReceiver(options.heartbeat, options.pageUrl, now));
+    const labels = this.#withNetwork(HEARTBEAT_ALERT.labels);
+    const beat = { ...HEARTBEAT_ALERT, labels, startsAt: now(), link: this.#link('/') };
+    this.#heartbeat = heartbeat && new Heartbeat(heartbeat, beat, logger);
     createPushGauge(registry, () => this.states());
   }
 

@@ -1,11 +1,15 @@
 import type { Logger } from 'pino';
 import type { Evaluation } from './firingAlerts.ts';
-import type { Delivery } from './receivers/receiver.ts';
+import type { PushedAlert, Receiver } from './receivers/receiver.ts';
 
 const INTERVAL_MS = 60_000;
 const RETRY_MS = 10_000;
 
-export type Ping = (signal: AbortSignal) => Promise<Delivery>;
+export const HEARTBEAT_ALERT = {
+  labels: { alertname: 'FtlHeartbeat', severity: 'info' },
+  annotations: { summary: 'FTL is watching the network', summary_zh: 'FTL 正在监视网络' },
+  endsAt: null,
+};
 
 /** Why a fault of the network might not reach anybody now; null if it would. */
 function obstacleOf({ report, storeFailure }: Evaluation, isDelivering: boolean): string | null {
@@ -26,14 +30,16 @@ function obstacleOf({ report, storeFailure }: Evaluation, isDelivering: boolean)
 
 /** Pings a dead man's switch while FTL can both find incidents and deliver their alerts. */
 export class Heartbeat {
-  readonly #ping: Ping;
+  readonly #receiver: Pick<Receiver, 'send'>;
+  readonly #alert: PushedAlert;
   readonly #logger: Logger;
   readonly #stop = new AbortController();
   #dueAt: number | undefined;
   #loggedReason: string | null = null;
 
-  constructor(ping: Ping, logger: Logger) {
-    this.#ping = ping;
+  constructor(receiver: Pick<Receiver, 'send'>, alert: PushedAlert, logger: Logger) {
+    this.#receiver = receiver;
+    this.#alert = alert;
     this.#logger = logger;
   }
 
@@ -42,7 +48,7 @@ export class Heartbeat {
     const obstacle = obstacleOf(evaluation, isDelivering);
     if (obstacle === null && lateMs >= 0) {
       this.#dueAt = now + INTERVAL_MS;
-      const delivery = await this.#ping(this.#stop.signal);
+      const delivery = await this.#receiver.send([this.#alert], this.#stop.signal);
       if (!delivery.isDelivered) {
         this.#dueAt = now + Math.max(RETRY_MS, delivery.retryAfterMs ?? 0);
       }

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { BACKGROUND_CLOCK } from '#base/clock.ts';
+import { tryParseJson } from '#base/json.ts';
 import { orTimeout } from '#base/race.ts';
 import { isWriteRefused, StoreError } from '#store/errors.ts';
 import type { RecordWriter } from '#store/traceStore.ts';
@@ -70,9 +71,5 @@ function noResponse(): never {
 
 /** Null for an empty or damaged text. */
 export function parseSaved<T>(schema: z.ZodType<T>, text: string): T | null {
-  try {
-    return schema.parse(JSON.parse(text));
-  } catch {
-    return null;
-  }
+  return schema.safeParse(tryParseJson(text)).data ?? null;
 }

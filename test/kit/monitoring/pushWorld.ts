@@ -138,10 +138,10 @@ export class PushWorld {
         },
         isSilenced: (labels, at) => this.isSilenced(labels, at),
         receivers: [receiver],
-        ping: async () => {
+        heartbeat: { send: async () => {
           this.heartbeats++;
           return DELIVERED;
-        },
+        } },
         logger: LOGGER,
         registry: new Registry(),
         now: () => this.now,

@@ -42,7 +42,7 @@ export function openReceivers(options: ReceiversOptions, now: () => number = Dat
   return [...unnamed, ...receivers].map((settings) => openReceiver(settings, pageUrl, now));
 }
 
-function openReceiver(settings: ReceiverSettings, pageUrl: string, now: () => number): Receiver {
+export function openReceiver(settings: ReceiverSettings, pageUrl: string, now: () => number): Receiver {
   const { name, format, minSeverity = 'info', channels } = settings;
   const url = new URL(settings.url);
   const origin = withoutPasswordOf(url, `${url.protocol}//${url.host}`);

@@ -32,9 +32,9 @@ export const NO_REPEATS = { mustRepeat: false, repeatMs: null } as const;
 export const nameOf = ({ url, proxy }: Sending) => withProxy(withoutPasswordOf(new URL(url), new URL(url).host), proxy);
 
 /** Names the setting to correct. */
-export function remedyOf({ name }: Sending, isDenied: boolean): Text {
+export function remedyOf({ name, flag }: Sending, isDenied: boolean): Text {
   const setting = isDenied ? 'FTL_ALERT_PUSH_AUTHORIZATION' : '--alert-push, --alert-push-format';
-  return name === undefined ? TEXTS.check({ setting }) : TEXTS.checkEntry({ name });
+  return name === undefined ? TEXTS.check({ setting: flag ?? setting }) : TEXTS.checkEntry({ name });
 }
 
 export const caSettingOf = ({ name }: Sending): string => (name === undefined ? '--alert-push-ca' : 'receivers[].ca');
