@@ -34,5 +34,10 @@ test('gives the top-level credentials only to networks without their own destina
 test('gives the heartbeat none of the credentials of alertPush', () => {
   const url = 'http://127.0.0.1:1/ping';
   const environment = { FTL_ALERT_HEARTBEAT: url, FTL_ALERT_PUSH_AUTHORIZATION: 'Bearer x' };
-  expect(readAlertPush(loadOptions({ flags: {}, environment }).options)?.heartbeat).toEqual({ format: 'webhook', url, flag: '--alert-heartbeat', tls: {} });
+  expect(readAlertPush(loadOptions({ flags: {}, environment }).options)?.heartbeat).toEqual({
+    format: 'webhook',
+    url,
+    flag: '--alert-heartbeat',
+    tls: {},
+  });
 });

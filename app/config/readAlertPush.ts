@@ -50,7 +50,9 @@ export function readAlertPush(options: MonitoringSettings): AlertPushSettings | 
 function readHeartbeat(url: URL, { ca }: OutgoingTls): ReceiverSettings {
   const flag = `--${flagName('alertHeartbeat')}`;
   if (url.username + url.password !== '') {
-    throw new ConfigError(`${flag} must not contain a user or password. Use an address with a token in its path or query.`);
+    throw new ConfigError(
+      `${flag} must not contain a user or password. Use an address with a token in its path or query.`,
+    );
   }
   // The CAs of a private Alertmanager must not lock out a public service.
   const tls = ca === undefined ? {} : { ca: [...getCACertificates('default'), ca].flat() };

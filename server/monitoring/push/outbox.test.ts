@@ -183,6 +183,15 @@ test('keeps a silenced alert from expiring in Alertmanager', async () => {
   expect(await world.run(60)).toEqual(['firing a']);
 });
 
+test('sends no heartbeat while it crashes before it can deliver', async () => {
+  const { world, server } = await running();
+  world.kill(server);
+  world.heartbeats = 0;
+  world.start();
+  await world.run(10);
+  expect(world.heartbeats).toBe(0);
+});
+
 test.for<[string, Partial<PushWorld>]>([
   ['the disk is full', { writeError: FULL }],
   ['the store cannot be read', { isReadable: false }],

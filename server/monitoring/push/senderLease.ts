@@ -17,6 +17,7 @@ export class SenderLease {
   readonly #name: string;
   readonly #me = randomUUID();
   #isMine = false;
+  #isServedElsewhere = false;
   #text: string | null = null;
   #lease: z.infer<typeof Lease> | null = null;
   #changedAt = -Infinity;
@@ -29,7 +30,7 @@ export class SenderLease {
 
   /** Whether another server has reported that it delivers. */
   get isServedElsewhere(): boolean {
-    return this.#lease !== null && this.#lease.holder !== this.#me && !this.#lease.isFailing && !this.#lease.isReleased;
+    return this.#isServedElsewhere;
   }
 
   /** Claims or renews the lease, and returns whether this server sends. */
@@ -42,6 +43,9 @@ export class SenderLease {
       this.#lease = parseSaved(Lease, text);
       // Only the first look trusts another machine's clock.
       this.#changedAt = this.#text === null ? Math.min(now, this.#lease?.at ?? now) : now;
+      // The first lease that it reads may be that of a dead process.
+      this.#isServedElsewhere =
+        this.#text !== null && this.#lease?.isFailing === false && this.#lease.holder !== this.#me;
       this.#text = text;
       this.#isMine = this.#lease === null ? this.#isMine : this.#lease.holder === this.#me;
     }
@@ -50,6 +54,7 @@ export class SenderLease {
         await this.#write(now, { isFailing, isReleased: false });
       }
     } else if (this.#lease?.isReleased !== false || now - this.#changedAt >= EXPIRES_MS) {
+      this.#isServedElsewhere = false;
       this.#isMine = !(await this.#write(now, { isFailing, isReleased: false }));
     }
     return this.#isMine;

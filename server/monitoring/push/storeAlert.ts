@@ -18,6 +18,8 @@ const TEXTS = defineTexts('storeAlert', {
 const LASTING_MS = 30_000;
 
 export const STORE_RECOVERED = {
+  summary: 'FTL can watch the network again',
+  summary_zh: 'FTL 已恢复监视网络',
   description: 'The store works again.',
   description_zh: '存储已恢复正常。',
 };

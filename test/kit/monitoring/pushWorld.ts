@@ -138,10 +138,12 @@ export class PushWorld {
         },
         isSilenced: (labels, at) => this.isSilenced(labels, at),
         receivers: [receiver],
-        heartbeat: { send: async () => {
-          this.heartbeats++;
-          return DELIVERED;
-        } },
+        heartbeat: {
+          send: async () => {
+            this.heartbeats++;
+            return DELIVERED;
+          },
+        },
         logger: LOGGER,
         registry: new Registry(),
         now: () => this.now,
