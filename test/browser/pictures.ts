@@ -56,6 +56,7 @@ async function take(name: string, path: string, ready: string, height: number, l
     await using opened = await openPage(browser, url, { locale, viewport: { width: 1280, height } });
     await opened.page.goto(url + path);
     await opened.page.locator(ready).first().waitFor();
+    await opened.page.locator('.ant-skeleton').first().waitFor({ state: 'hidden' });
     // The requests of a live page never rest.
     await setTimeout(1500);
     await opened.page.screenshot({ path: join(ROOT, images, `${name}.png`) });
@@ -68,13 +69,13 @@ try {
   await runNextCommand();
   await take('trace', `/trace/${txId}`, GRAPH, 1200);
   await take('network', '/network', GRAPH, 860, [ENGLISH]);
-  await take('healthy', '/', 'main svg', 720);
+  await take('healthy', '/', '.overview .panel', 720);
 
   await runNextCommand();
   const { id } = await firstOf('incidents?open=true&kind=node_down');
   await firstOf(`traces?incident=${id}`);
   await take('overview', '/', '.band', 800);
-  await take('incident', `/incidents/${id}`, 'main h2', 800);
+  await take('incident', `/incidents/${id}`, '#h-lanes', 800);
 
   await runNextCommand();
   await firstOf('incidents?open=false&kind=node_down');
