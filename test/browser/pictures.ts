@@ -57,6 +57,7 @@ async function take(name: string, path: string, ready: string, height: number, l
     await opened.page.goto(url + path);
     await opened.page.locator(ready).first().waitFor();
     await opened.page.locator('.ant-skeleton').first().waitFor({ state: 'hidden' });
+    await opened.page.getByText('FTL is behind').first().waitFor({ state: 'hidden' });
     // The requests of a live page never rest.
     await setTimeout(1500);
     await opened.page.screenshot({ path: join(ROOT, images, `${name}.png`) });
@@ -67,15 +68,15 @@ async function take(name: string, path: string, ready: string, height: number, l
 try {
   const { txId } = await firstOf('traces?code=MVCC_READ_CONFLICT');
   await runNextCommand();
-  await take('trace', `/trace/${txId}`, GRAPH, 1200);
+  await take('trace', `/trace/${txId}`, GRAPH, 1020);
   await take('network', '/network', GRAPH, 860, [ENGLISH]);
-  await take('healthy', '/', '.overview .panel', 720);
+  await take('healthy', '/', '.network-verdict[data-state="ok"]', 720);
 
   await runNextCommand();
   const { id } = await firstOf('incidents?open=true&kind=node_down');
   await firstOf(`traces?incident=${id}`);
-  await take('overview', '/', '.band', 800);
-  await take('incident', `/incidents/${id}`, '#h-lanes', 800);
+  await take('overview', '/', '.band', 860);
+  await take('incident', `/incidents/${id}`, '#h-lanes', 600);
 
   await runNextCommand();
   await firstOf('incidents?open=false&kind=node_down');
