@@ -39,6 +39,7 @@ import { listNetworkFindings } from './register/networkFindingRoutes.ts';
 import { listNetworks, searchNetworks } from './fleet/routes.ts';
 import type { Operation } from './http/operation.ts';
 import { listOpenFindings } from './decisions/openFindingRoutes.ts';
+import { exportReport, getReport } from './report/routes.ts';
 import { listPeerSpeeds } from './statistics/peerSpeedRoutes.ts';
 import {
   addRegisterItems,
@@ -63,6 +64,8 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   getStatus,
   listIncidents,
   getIncident,
+  getReport,
+  exportReport,
   searchTraces,
   exportTracesAsCsv,
   exportTracesAsNdjson,

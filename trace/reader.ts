@@ -6,7 +6,7 @@ import type { StoredRecord } from './record/record.ts';
 import type { Page, PartialCount, PartialPage, ThinSample, TraceKey, TraceQuery } from './search/traceQuery.ts';
 import type { View } from './search/view.ts';
 import type { SpanList } from './spans/span.ts';
-import type { Activity, StateCounts, Statistics, StatisticsQuery } from './statistics.ts';
+import type { Activity, LoggedPeriod, LoggedQuery, StateCounts, Statistics, StatisticsQuery } from './statistics.ts';
 import type { Certificate } from './topology/certificates.ts';
 import type { Network } from './topology/network.ts';
 import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from './topology/summaries.ts';
@@ -105,6 +105,8 @@ export interface TraceSearch {
   /** Who took part in transactions, and what they called, as far as the view shows it. */
   activity(view?: View): Promise<Activity>;
   statistics(query: StatisticsQuery): Promise<Statistics>;
+  /** When logs show transactions, ascending. These are the ones with a duration, which blocks alone do not give. */
+  loggedPeriods(query: LoggedQuery): Promise<readonly LoggedPeriod[]>;
 }
 
 /** Blocks, nodes and channels. */
@@ -167,6 +169,8 @@ export interface LimitedReader extends TraceReader {
   readonly visibility: Visibility;
   /** The collectors' heartbeats. Other checkpoints name files. */
   heartbeats(): Promise<Map<string, string>>;
+  /** As `readRetentionMark`. */
+  retentionMark(): Promise<number>;
   hasMasks(): Promise<boolean>;
   /** Without amounts; null while FTL keeps up. */
   lag(): Promise<Lag | null>;

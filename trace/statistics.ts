@@ -15,6 +15,17 @@ export interface StatisticsQuery {
   readonly view?: View;
 }
 
+export interface LoggedQuery extends Pick<StatisticsQuery, 'from' | 'to' | 'channel' | 'view'> {
+  /** At least a minute. A longer time between two transactions ends a period. */
+  readonly maxPauseUs: number;
+}
+
+/** The starts of its first and its last transaction, in microseconds. */
+export interface LoggedPeriod {
+  readonly first: number;
+  readonly last: number;
+}
+
 /** `function` of a chaincode, `organization` of the creator, `node` that endorsed or committed, kind of `finding`. */
 export const BREAKDOWNS = ['function', 'organization', 'node', 'finding'] as const;
 

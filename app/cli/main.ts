@@ -12,6 +12,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   status: async () => (await import('./commands/status.ts')).statusCommand(),
   incidents: async () => (await import('./commands/incidents.ts')).incidentsCommand(),
   silence: async () => (await import('./commands/silence.ts')).silenceCommand(),
+  report: async () => (await import('./commands/report.ts')).reportCommand(),
   trace: async () => (await import('./commands/trace.ts')).traceCommand(),
   traces: async () => (await import('./commands/traces.ts')).tracesCommand(),
   key: async () => (await import('./commands/key.ts')).keyCommand(),

@@ -98,6 +98,7 @@ export const SERVER_FEATURES: readonly string[] = [
   'advice',
   'evidence',
   'behaviour',
+  'report',
   'live',
   'traceMetrics',
   'visibility',

@@ -67,33 +67,37 @@ export const listChanges = jsonOperation({
     },
   },
   problems: ['invalid_request', 'channel_not_found'],
-  async handle({ query: { channel: asked, from, to, limit = PAGE, cursor } }, { store }) {
-    const channels =
-      asked === undefined ? (await store.channels()).map(({ channel }) => channel).filter(Boolean) : [asked];
-    const histories = await Promise.all(channels.map((channel) => store.channelHistory(channel)));
-    if (
-      asked !== undefined &&
-      histories[0] === null &&
-      !(await store.channels()).some((one) => one.channel === asked)
-    ) {
-      throw new ApiProblem('channel_not_found');
-    }
-    const [start, end] = [from ? Date.parse(from) : -Infinity, to ? Date.parse(to) : Infinity];
-    const entries = channels
-      .flatMap((channel, at) => (histories[at] ? entriesOf(store, channel, histories[at]) : []))
-      .filter(({ millis }) => millis >= start && millis < end)
-      .toSorted((a, b) => (a.key < b.key ? 1 : -1));
-    const left = entries.filter(({ key }) => cursor === undefined || key < cursor);
-    let certificates: Promise<readonly Certificate[]> | undefined;
-    const items: Item[] = [];
-    for (const { load } of left.slice(0, limit)) {
-      items.push(await load(() => (certificates ??= store.certificates())));
-    }
-    const next = left.length > limit ? (left[limit - 1]?.key ?? null) : null;
-    const channelsWithoutBlocks = channels.filter((_, at) => histories[at] === null);
-    return { body: { items, total: entries.length, next, channelsWithoutBlocks } };
+  async handle({ query }, { store }) {
+    return { body: await readChanges(store, query) };
   },
 });
+
+/** @throws ApiProblem `channel_not_found` */
+export async function readChanges(
+  store: UserStore,
+  { channel: asked, from, to, limit = PAGE, cursor }: z.output<typeof ChangeQuery>,
+): Promise<z.output<typeof ChangeList>> {
+  const channels =
+    asked === undefined ? (await store.channels()).map(({ channel }) => channel).filter(Boolean) : [asked];
+  const histories = await Promise.all(channels.map((channel) => store.channelHistory(channel)));
+  if (asked !== undefined && histories[0] === null && !(await store.channels()).some((one) => one.channel === asked)) {
+    throw new ApiProblem('channel_not_found');
+  }
+  const [start, end] = [from ? Date.parse(from) : -Infinity, to ? Date.parse(to) : Infinity];
+  const entries = channels
+    .flatMap((channel, at) => (histories[at] ? entriesOf(store, channel, histories[at]) : []))
+    .filter(({ millis }) => millis >= start && millis < end)
+    .toSorted((a, b) => (a.key < b.key ? 1 : -1));
+  const left = entries.filter(({ key }) => cursor === undefined || key < cursor);
+  let certificates: Promise<readonly Certificate[]> | undefined;
+  const items: Item[] = [];
+  for (const { load } of left.slice(0, limit)) {
+    items.push(await load(() => (certificates ??= store.certificates())));
+  }
+  const next = left.length > limit ? (left[limit - 1]?.key ?? null) : null;
+  const channelsWithoutBlocks = channels.filter((_, at) => histories[at] === null);
+  return { items, total: entries.length, next, channelsWithoutBlocks };
+}
 
 function entriesOf(store: UserStore, channel: string, history: ChannelHistory): Entry[] {
   const entry = ({ at, block }: FromBlock<unknown>, name: string, load: Entry['load']): Entry => ({

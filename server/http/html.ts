@@ -21,14 +21,14 @@ nav ul { columns: 2; padding-left: 1.2rem; } @media (max-width: 40rem) { nav ul 
 `;
 
 /** An HTML page without scripts and external resources. */
-export function plainPage(title: string, body: string, language = 'en'): string {
+export function plainPage(title: string, body: string, language = 'en', style = STYLE): string {
   return `<!doctype html>
 <html lang="${language}">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escapeHtml(title)}</title>
-<style>${STYLE}</style>
+<style>${style}</style>
 </head>
 <body>
 ${body}

@@ -58,7 +58,7 @@ const NDJSON: Format = {
   line: (trace) => `${JSON.stringify(trace)}\n`,
 };
 
-const TimeZone = z
+export const TimeZone = z
   .string()
   .max(64)
   .refine((name) => timeZoneNamed(name) !== null, issueMessage(TEXTS.timeZone()))

@@ -187,6 +187,8 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   },
   searchErrorMessages: get(`${API}/error-messages?text=secret-value`, `${API}/error-messages?text=rejected`),
   explainError: get(...[OWN, SHARED].map((id) => `${API}/explain?text=${id}+MVCC_READ_CONFLICT`)),
+  getReport: get(`${API}/report?from=2026-01&to=2026-12&appendix=true`),
+  exportReport: get(`${API}/report.html?from=2026-01&to=2026-12&appendix=true`),
   listPeerSpeeds: get(`${API}/peer-speeds`),
   getActivity: get(...['', '?organization=Org2MSP', `?identity=${spy.id}`].map((query) => `${API}/activity${query}`)),
   listUnusual: get(`${API}/unusual`, `${API}/unusual?identity=${spy.id}`),

@@ -1,6 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import type { PartialIdentity } from '#trace/record/identity.ts';
-import { at, client, exampleRecords, P1, P2, peer, record, txIdOf } from './exampleRecords.ts';
+import type { LoggedQuery } from '#trace/statistics.ts';
+import {
+  at,
+  blockRecords,
+  client,
+  exampleRecords,
+  P1,
+  P2,
+  peer,
+  record,
+  START,
+  txIdOf,
+  unloggedBlock,
+} from './exampleRecords.ts';
 import { refreshAll } from './readEverything.ts';
 import type { NewStore } from './storeUnderTest.ts';
 
@@ -18,8 +31,27 @@ const endorsed = (ms: number, sender: PartialIdentity, node: string) =>
     }),
   );
 
+const block = (minute: number, channel = 'mychannel') =>
+  blockRecords({ channel, number: minute, ms: minute * 60_000, txs: { [txIdOf(`${minute}`)]: 'VALID' } });
+
 export function activitySuite(newStore: NewStore): void {
   describe('activity', () => {
+    it('ends a logged period at a long pause, which blocks without logs do not fill', async () => {
+      const { store } = await newStore();
+      const unlogged = [7, 8, 9].flatMap((n) =>
+        unloggedBlock({ number: n, ms: n * 60_000, txs: { [txIdOf(`${n}`)]: 'VALID' } }),
+      );
+      // The last two are around midnight.
+      await store.append([...[1, 6, 12, 719, 721].flatMap((n) => block(n)), ...unlogged, ...block(14, 'other')]);
+      await refreshAll(store);
+      const minutes = async (selection: Pick<LoggedQuery, 'channel' | 'from'>) =>
+        (await store.loggedPeriods({ ...selection, maxPauseUs: 330e6 })).map(({ first, last }) =>
+          [first, last].map((us) => Math.round((us / 1000 - START) / 60_000)).join('-'),
+        );
+      expect(await minutes({})).toEqual(['1-6', '12-14', '719-721']);
+      expect(await minutes({ channel: 'mychannel', from: at(120_000) })).toEqual(['6-6', '12-12', '719-721']);
+    });
+
     it('returns no activity for an empty store', async () => {
       const { store } = await newStore();
       expect(await store.activity()).toEqual({ participants: [], functions: [] });

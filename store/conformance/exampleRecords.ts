@@ -110,6 +110,15 @@ export function blockRecords(options: BlockOptions): StoredRecord[] {
   return records;
 }
 
+/** A block that no log mentions. */
+export function unloggedBlock(options: BlockOptions): StoredRecord[] {
+  const { channel = 'mychannel', number, ms = number * 1000 } = options;
+  const txs = Object.entries(options.txs).map(([id, code], n) =>
+    record({ channel, ms, point: 'block.tx', source: 'block', block: { number }, tx_id: id, tx_index: n, code }),
+  );
+  return [...blockRecords(options).filter((one) => one.record.ftl.source === 'block'), ...txs];
+}
+
 /** IDs that share their first 8 digits. */
 export const ALIKE = [txIdOf('abcdef0100'), txIdOf('abcdef0111')] as const;
 export const IDS = {

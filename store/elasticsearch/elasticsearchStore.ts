@@ -9,7 +9,14 @@ import { runAsync, type Task } from '../core/task.ts';
 import { StoreError } from '../errors.ts';
 import type { Inbox } from '../inbox.ts';
 import type { JournalEntry, NewJournalEntry } from '../journal.ts';
-import type { Activity, StateCounts, Statistics, StatisticsQuery } from '#trace/statistics.ts';
+import type {
+  Activity,
+  LoggedPeriod,
+  LoggedQuery,
+  StateCounts,
+  Statistics,
+  StatisticsQuery,
+} from '#trace/statistics.ts';
 import type {
   AppendResult,
   Backlog,
@@ -151,6 +158,10 @@ class ElasticsearchBackend implements Backend {
 
   async countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {
     return this.#open().source.countStates(query);
+  }
+
+  async loggedPeriods(query: LoggedQuery): Promise<readonly LoggedPeriod[]> {
+    return this.#open().statistics.loggedPeriods(query);
   }
 
   async activity(view?: View): Promise<Activity> {

@@ -11,7 +11,14 @@ import type { Task } from '../core/task.ts';
 import { TraceStatistics } from '../core/statistics/traceStatistics.ts';
 import { StoreError } from '../errors.ts';
 import type { JournalEntry, NewJournalEntry } from '../journal.ts';
-import type { Activity, StateCounts, Statistics, StatisticsQuery } from '#trace/statistics.ts';
+import type {
+  Activity,
+  LoggedPeriod,
+  LoggedQuery,
+  StateCounts,
+  Statistics,
+  StatisticsQuery,
+} from '#trace/statistics.ts';
 import type {
   AppendResult,
   Backlog,
@@ -277,6 +284,10 @@ class SqliteBackend implements Backend {
 
   async countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts> {
     return this.#do(() => this.#current).source.countStates(query);
+  }
+
+  async loggedPeriods(query: LoggedQuery): Promise<readonly LoggedPeriod[]> {
+    return this.#do(() => this.#current).statistics.loggedPeriods(query);
   }
 
   async activity(view?: View): Promise<Activity> {

@@ -26,7 +26,15 @@ import { readLag, withoutAmounts } from '#trace/lag.ts';
 import type { Lag } from '#trace/lagSchema.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import { hasMasks } from '#trace/checkpoints/maskMarks.ts';
-import type { Activity, StateCounts, Statistics, StatisticsQuery } from '#trace/statistics.ts';
+import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
+import type {
+  Activity,
+  LoggedPeriod,
+  LoggedQuery,
+  StateCounts,
+  Statistics,
+  StatisticsQuery,
+} from '#trace/statistics.ts';
 import type { BlockDetails, BlockOverview } from '#trace/block.ts';
 import type { LimitedIncidentSource } from '#diagnosis/incidents/shownIncidents.ts';
 import type { ChangeOptions, Changes, FindOptions } from '#trace/reader.ts';
@@ -264,6 +272,10 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
     return (await this.#store.behaviourSums?.(period, withValues, await this.view())) ?? null;
   }
 
+  async loggedPeriods(query: LoggedQuery): Promise<readonly LoggedPeriod[]> {
+    return this.#store.loggedPeriods({ ...query, view: await this.view() });
+  }
+
   async activity(): Promise<Activity> {
     return this.#store.activity(await this.view());
   }
@@ -288,6 +300,10 @@ export class VisibleStore implements LimitedIncidentSource, JournalStore {
 
   heartbeats(): Promise<Map<string, string>> {
     return this.#store.checkpoints(HEARTBEAT_PREFIX);
+  }
+
+  retentionMark(): Promise<number> {
+    return readRetentionMark(this.#store);
   }
 
   hasMasks(): Promise<boolean> {

@@ -51,6 +51,7 @@ test('prints a weakened policy on the first page of a report', async () => {
   const { page } = opened;
   await page.emulateMedia({ media: 'print' });
   await page.goto(new URL('/reports/period?from=2026-11-01&to=2026-11-30', ftl.url).href);
-  const box = await page.locator('.rule-updates > [data-weakened="true"]').boundingBox();
+  const box = await page.getByText('A policy was weakened.').boundingBox();
+  await page.getByRole('row', { name: /one organisation is now enough/ }).waitFor();
   expect(box!.y + box!.height).toBeLessThan(1000);
 });

@@ -96,9 +96,12 @@ test('incidents are in the reports, and on the pages of their nodes and channels
   expect(await page.getByRole('cell', { name: 'lost', exact: true }).count()).toBe(quorum.transactions.lost);
 
   await page.goto(at(recovered, '/reports/period'));
-  await page.getByText(`${incidents.length} incidents.`).waitFor();
-  await page.goto(at(recovered, '/reports/organizations/Org1MSP'));
-  await page.getByRole('link', { name: /^peer1\.org1.* state database/ }).waitFor();
+  await page.getByRole('row', { name: `Incidents ${incidents.length} –` }).waitFor();
+  await page.goto(at(recovered, '/reports/organizations/Org1MSP?appendix=true'));
+  await page
+    .getByRole('link', { name: /^peer1\.org1.* state database/ })
+    .last()
+    .waitFor();
   expect(complaints.filter((text) => !text.includes('404'))).toEqual([]);
 });
 

@@ -154,8 +154,10 @@ test('flags networks with a lagging peer or expired certificates, and reports th
     await page.getByText('2 need attention').waitFor();
     await page.getByRole('row', { name: /^stuck.*1 peer behind/ }).waitFor();
     await page.getByRole('row', { name: /^expired.*unknown.*3 findings about the network/ }).waitFor();
-    await page.goto(`${own}/networks/expired/reports/period`);
-    await page.getByText(/^1 transaction, 0 failed\. .*2 incidents.* The outcome of 1 is unknown\./).waitFor();
+    await page.goto(`${own}/networks/expired/reports/period?appendix=true`);
+    for (const name of [/without queries 1 /, /rejected or lost 0 /, /^Outcome unknown 1 /, /^Incidents 2 /]) {
+      await page.getByRole('row', { name }).waitFor();
+    }
     await page
       .getByRole('row', { name: /peer0-nordfracht reported .*The server TLS certificate has expired/ })
       .waitFor();

@@ -1,11 +1,16 @@
+import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { Browser } from 'playwright-core';
+import { promisify } from 'node:util';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
+import { reportHtml } from '#server/report/reportHtml.ts';
+import { crowdedReport } from '#test/kit/server/crowdedReport.ts';
 import { launchChromium } from './chromium.ts';
 import { openPage } from './watchedPage.ts';
 
 const RECORDING = fileURLToPath(new URL('../../localnet/recording', import.meta.url));
+const FTL = fileURLToPath(new URL('../../bin/ftl.js', import.meta.url));
 /** What remains of A4 between margins of 15 mm, in CSS pixels. */
 const PRINTED_WIDTH = 680;
 
@@ -19,49 +24,83 @@ afterAll(async () => {
   await ftl?.stop();
 });
 
-test('the report of an organisation has whole IDs and hashes, names its limits, and prints without cut tables', async () => {
+const printedPages = async (page: Page) =>
+  (await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
+const wordsOf = async (page: Page) => (await page.locator('.doc-report').textContent())?.replace(/Made on \S+ \S+/, '');
+
+test('shows last month in two clicks, on two pages, with the words that ftl report writes', async () => {
+  await using opened = await openPage(browser, ftl.url, { timezoneId: 'UTC' });
+  const { page, complaints } = opened;
+  await page.clock.setFixedTime('2026-12-05T12:00:00Z');
+  await page.goto(ftl.url);
+  await page.getByRole('link', { name: 'Report', exact: true }).click();
+  await page.getByRole('link', { name: 'Last month' }).click();
+  await page.getByRole('heading', { name: 'Network report: November 2026' }).waitFor();
+  await page.getByText('The records do not show whether the availability target of 99.9 % was met.').waitFor();
+  expect(await printedPages(page)).toBe(2);
+  expect(complaints).toEqual([]);
+
+  const shown = await wordsOf(page);
+  const flags = ['--store', ftl.store, '--month', '2026-11', '--time-zone', 'UTC', '--out', '-'];
+  const { stdout } = await promisify(execFile)(process.execPath, [FTL, 'report', ...flags]);
+  await page.goto('about:blank');
+  await page.setContent(stdout);
+  expect(await wordsOf(page)).toBe(shown);
+});
+
+test.for([
+  ['en', 'en-GB', 'Left to the appendix: 33 more. Their cost'],
+  ['zh', 'zh-CN', '另有 33 项，见附录。其影响'],
+] as const)('prints 40 organisations, incidents and changes on two pages in %s', async ([language, locale, rest]) => {
+  await using opened = await openPage(browser, ftl.url, { locale });
+  const { page } = opened;
+  const json = crowdedReport(language);
+  await page.setContent(reportHtml(json));
+  expect(await printedPages(page)).toBe(2);
+  await page.route(/\/api\/v1\/report\?/, (route) => route.fulfill({ json }));
+  await page.goto(new URL('/reports/period?from=2026-11&to=2026-11', ftl.url).href);
+  await page.getByText(rest).waitFor();
+  expect(await printedPages(page)).toBe(2);
+});
+
+test('the report of an organisation has whole IDs in its appendix, names its limits, and prints without cut tables', async () => {
   await using opened = await openPage(browser, ftl.url);
   const { page, complaints } = opened;
   const url = ftl.url.replace(/\/$/, '');
   await page.goto(`${url}/reports/period?from=2001-01-01&to=2001-01-02`);
-  await page.getByText('0 transactions, 0 failed. The store begins after this period').waitFor();
+  await page.getByRole('row', { name: 'Transactions, without queries – –' }).waitFor();
+  await page.getByRole('row', { name: '2 d Before the first collected log' }).waitFor();
   await page.goto(`${url}/organizations/Org2MSP`);
   await page.getByRole('link', { name: 'Report for an audit' }).click();
   await page.getByRole('heading', { name: 'Report of Org2MSP' }).waitFor();
   await page.getByLabel('Prepared by').fill('A. Auditor');
-  await page.getByText('81 transactions, 4 failed.').waitFor();
-  await page
-    .getByText(/Unknown which organisations? started \d+ other transactions? of this period. All ledgers agree./)
-    .waitFor();
-  await page.getByRole('row', { name: /67 mychannel.*Org2MSP\/Admin@org2.*\/Channel\/Application\/Org3MSP/ }).waitFor();
-  await page.getByText('What this report cannot show').waitFor();
-  const response = await fetch(`${url}/api/v1/traces?startedBy=Org2MSP&limit=1000`);
+  await page.getByRole('row', { name: /^Failed: invalid, rejected or lost 4 / }).waitFor();
+  await page.getByRole('row', { name: /^unknown \d+/ }).waitFor();
+  await page.getByText('All ledgers agree.').waitFor();
+  await page.getByLabel('Appendix').click();
+  await page.getByRole('row', { name: /Org3MSP joined.*Block 67.*Org2MSP\/Admin@org2/ }).waitFor();
+  const response = await fetch(`${url}/api/v1/traces?startedBy=Org2MSP&state=failed&order=asc`);
   const { items } = (await response.json()) as { items: { txId: string }[] };
-  await page.locator('.report .ant-skeleton').first().waitFor({ state: 'detached' });
-  const rows = page.locator('.report-transactions').last().locator('.whole-id');
-  await expect.poll(() => rows.count()).toBe(items.length);
-  expect((await rows.allTextContents()).toSorted()).toEqual(items.map(({ txId }) => txId).toSorted());
+  expect(await page.locator('.doc-report a code').allTextContents()).toEqual(items.map(({ txId }) => txId));
 
   await page.setViewportSize({ width: PRINTED_WIDTH, height: 1000 });
   await page.emulateMedia({ media: 'print' });
   expect(await page.getByRole('navigation').first().isVisible()).toBe(false);
   const widths = await page.locator('.report table').evaluateAll((tables) => tables.map((table) => table.scrollWidth));
   expect(Math.max(...widths)).toBeLessThanOrEqual(PRINTED_WIDTH);
-  const pdf = (await page.pdf({ format: 'A4', preferCSSPageSize: true })).toString('latin1');
-  expect(pdf.match(/\/Type \/Page\b/g)?.length).toBeGreaterThan(3);
+  expect(await printedPages(page)).toBeGreaterThan(3);
   expect(complaints).toEqual([]);
 });
 
-test('asks to print the report again if a section is still loading', async () => {
+test('asks to print the report again if it is still loading', async () => {
   await using opened = await openPage(browser, ftl.url);
   const { page } = opened;
-  await page.route(/\/api\/v1\/traces\?.*state=invalid/, () => {
+  await page.route(/\/api\/v1\/report\?/, () => {
     // Never answered.
   });
   await page.goto(new URL('/reports/period', ftl.url).href);
-  const failures = page.locator('section', { has: page.getByRole('heading', { name: 'What failed, and why' }) });
-  await failures.locator('.ant-skeleton').waitFor();
+  await page.locator('.report .ant-skeleton').waitFor();
   await page.emulateMedia({ media: 'print' });
-  await failures.getByText('Print the report again').waitFor();
-  expect(await failures.locator('.ant-skeleton').isVisible()).toBe(false);
+  await page.getByText('Print the report again').waitFor();
+  expect(await page.locator('.report .ant-skeleton').isVisible()).toBe(false);
 });

@@ -93,7 +93,7 @@ test.each(['en-GB', 'zh-CN'] as const)(
     await page.getByRole('link', { name: /^For <Tom> · Org/ }).click();
     await rule.waitFor();
     const counts = page.getByRole('row', { name: /For <Tom>/ }).getByRole('cell');
-    await page.goto(`${ftl.url}/reports/period`);
+    await page.goto(`${ftl.url}/reports/period?appendix=true`);
     await page.getByRole('heading', { name: words.inReport }).waitFor();
     const [, , total, open] = await counts.allTextContents();
     expect(Number(total) - Number(open)).toBe(1);

@@ -1,3 +1,4 @@
+import { isText, valuesIn } from '#trace/texts/mapValues.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Timeline } from '../../signals/timeline.ts';
@@ -36,6 +37,17 @@ const TEXTS = defineTexts('incident.consequence', {
 });
 
 const hadNoLeader = (channel: string, ms: number): Text => TEXTS.hadNoLeader({ channel, time: durationValue(ms) });
+
+/** How long an incident's cause says that a channel did not work. Stored incidents have that only there. Null if it does not say. */
+export function standstillMs(cause: Text): number | null {
+  const ids = [hadNoLeader, orderedNothing].map((write) => write('', 0).id);
+  const times = valuesIn(cause)
+    .filter(isText)
+    // `adoptTemplate` adds to the ID of an earlier wording.
+    .filter(({ id }) => ids.some((known) => id.startsWith(known)))
+    .flatMap(({ values: { time } }) => (typeof time === 'object' && 'durationUs' in time ? time.durationUs : []));
+  return times.length === 0 ? null : Math.ceil(times.reduce((sum, us) => sum + us) / 1000);
+}
 
 /** How long the channel did not work. Null if that was too short to tell. */
 function pastStandstill(timeline: Timeline, cause: Hypothesis, period: NoLeaderHypothesis): Text | null {

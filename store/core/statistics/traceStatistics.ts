@@ -1,7 +1,8 @@
 import { LRUCache } from 'lru-cache';
 import { formatTime } from '#base/timestamps.ts';
+import { DAY_US } from '#base/timeUnits.ts';
 import type { View } from '#trace/search/view.ts';
-import type { Activity, Statistics, StatisticsQuery } from '#trace/statistics.ts';
+import type { Activity, LoggedPeriod, LoggedQuery, Statistics, StatisticsQuery } from '#trace/statistics.ts';
 import { SAMPLE } from './durationSample.ts';
 import { figuresOf } from './figures.ts';
 import { loadDurations } from './loadDurations.ts';
@@ -50,6 +51,24 @@ export class TraceStatistics {
         ...figuresOf(query, { bucketUs, counts, durations }),
         ...noteOf(expired),
       };
+    });
+  }
+
+  async loggedPeriods(query: LoggedQuery): Promise<readonly LoggedPeriod[]> {
+    return this.#answer(['logged', query], async () => {
+      const { selected, ends: all } = await this.#select(query);
+      const timedEnds = async (ends: Ends, bucketUs: number) =>
+        (await selected.within({ range: { from: ends.first, to: ends.last + 1 }, ends, bucketUs })).timedEnds();
+      const periods: Ends[] = [];
+      // Days first, so that years of blocks without logs cost only their sums.
+      for (const day of all === null ? [] : await timedEnds(all, DAY_US)) {
+        // No longer pause fits into such a bucket.
+        for (const { first, last } of await timedEnds(day, query.maxPauseUs)) {
+          const continues = first - (periods.at(-1)?.last ?? -Infinity) <= query.maxPauseUs;
+          periods.push({ first: continues ? periods.pop()!.first : first, last });
+        }
+      }
+      return periods;
     });
   }
 

@@ -1,3 +1,4 @@
+import { HOUR_MS } from '#base/timeUnits.ts';
 import { predicateOf } from '#trace/search/predicate.ts';
 import { seenBy } from '#trace/search/view.ts';
 import { conditionOf } from '../../core/searchQuery.ts';
@@ -19,6 +20,8 @@ import type { KeptFigures } from './keptFigures.ts';
 
 /** Besides its text. */
 const BYTES_PER_TERM = 120;
+/** Numbers of summaries. */
+const PROBES = [2, 32];
 
 /** The exact counts of the traces that one question selects. */
 export class SelectedSums {
@@ -78,9 +81,31 @@ export class SelectedSums {
     const range = { ...buckets.range, from: Math.max(0, buckets.range.from) };
     const found = [];
     for (const bucket of rangesOf({ ...buckets, range, ends: yield* this.timedSpan(range) })) {
-      found.push(yield* this.timedSpan(bucket));
+      // Short periods seldom have sums, so all their summaries would be read.
+      const probed = buckets.bucketUs < HOUR_MS * 1000 ? yield* this.#probeTimedEnds(bucket) : undefined;
+      found.push(probed === undefined ? yield* this.timedSpan(bucket) : probed);
     }
     return found.filter((ends) => ends !== null);
+  }
+
+  /** From a few summaries at each end. Undefined if these do not tell. */
+  *#probeTimedEnds(range: TimeRange): Steps<Ends | null | undefined> {
+    for (const limit of PROBES) {
+      yield 2 * limit;
+      const { sql, values } = this.#currentSummaries(range);
+      const sides = ['ASC', 'DESC'].map((order) => {
+        const select = `SELECT started, shape, duration >= 0 FROM ${sql} ORDER BY started ${order} LIMIT ${limit}`;
+        return this.#parts.db.all(select, ...values) as [number, number, number][];
+      });
+      const [first, last] = sides.map((rows) => rows.find(([, shape, isTimed]) => isTimed && this.selectsShape(shape)));
+      if (first !== undefined && last !== undefined) {
+        return { first: first[0], last: last[0] };
+      }
+      if (sides[0]!.length < limit) {
+        return null;
+      }
+    }
+    return undefined;
   }
 
   *timedSpan(range: TimeRange): Steps<Ends | null> {

@@ -81,6 +81,8 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
     'from={year}&by=function&by=organization&by=node',
     'from={year}&by=organization&by=finding',
   ],
+  '/report': ['from={month}', 'from={year}', 'from={month}&channel={channel}&organization={msp}&appendix=true'],
+  '/report.html': ['from={month}'],
   '/latency-map': RANGES,
   '/differences': ['state=invalid&from={year}', 'state=invalid&from={hour}', 'endorsedBy={msp}&estimate=true'],
   '/blocks': ['', 'channel=absent'],

@@ -12,6 +12,7 @@ import { keyCommand } from '#app/cli/commands/key.ts';
 import { ledgerCommand } from '#app/cli/commands/ledger.ts';
 import { networkCommand } from '#app/cli/commands/network.ts';
 import { ordererCommand, peerCommand } from '#app/cli/commands/nodes.ts';
+import { reportCommand } from '#app/cli/commands/report.ts';
 import { silenceCommand } from '#app/cli/commands/silence.ts';
 import { collectCommand, serveCommand, startCommand } from '#app/cli/commands/start.ts';
 import { statusCommand } from '#app/cli/commands/status.ts';
@@ -36,6 +37,7 @@ const COMMANDS = [
   networkCommand,
   ordererCommand,
   peerCommand,
+  reportCommand,
   serveCommand,
   silenceCommand,
   startCommand,

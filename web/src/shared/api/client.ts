@@ -218,6 +218,7 @@ export const paths = {
   unusual: (query: Readonly<Record<string, Value>>) => `${api()}/unusual${search(query)}`,
   conflicts: (query: AnalysisQuery) => `${api()}/conflicts${search(query)}`,
   advice: (query: AnalysisQuery) => `${api()}/advice${search(query)}`,
+  report: (format: '' | '.html', query: Query) => `${api()}/report${format}${search(query)}`,
   peerSpeeds: () => `${api()}/peer-speeds`,
   statistics: (query: StatisticsQuery) => `${api()}/statistics${search(query)}`,
   keys: (query: Query) => `${api()}/keys${search(query)}`,

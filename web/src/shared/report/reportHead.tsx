@@ -66,7 +66,7 @@ export function ReportHead({ title, fileName, back, backText, from, to, tools, c
   );
 }
 
-function Author() {
+export function Author() {
   const text = reportPartsTexts.useText();
   const [name, setName] = useTypedName();
   return (

@@ -59,8 +59,6 @@ export const ruleTexts = defineTexts('rules', {
     removeQuestion: 'Remove the rule “{{name}}”? Its findings are removed too.',
 
     rule: 'Rule',
-    totalFindings: 'Findings',
-    openFindings: 'Not acknowledged',
     time: 'Time',
     who: 'Started by',
     what: 'Transactions',
@@ -123,8 +121,6 @@ export const ruleTexts = defineTexts('rules', {
     removeQuestion: '要移除规则“{{name}}”吗？它的问题也会一并移除。',
 
     rule: '规则',
-    totalFindings: '问题数',
-    openFindings: '未确认',
     time: '时间',
     who: '发起方',
     what: '交易',

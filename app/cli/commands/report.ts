@@ -1,0 +1,56 @@
+import { writeFile } from 'node:fs/promises';
+import { Command } from 'commander';
+import type { OptionKey } from '#app/config/options.ts';
+import { terminalJson, terminalText } from '#base/terminalText.ts';
+import { REPORT_LANGUAGES } from '#diagnosis/report/periodReport.ts';
+import { DEFAULT_TARGET } from '#diagnosis/report/target.ts';
+import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
+import { OptionWithValues } from '../completion/optionWithValues.ts';
+import { issueText } from '../issueText.ts';
+
+const OPTIONS: readonly OptionKey[] = [...STORE_OPTIONS, 'rules'];
+
+export function reportCommand(): Command {
+  const command: Command = new Command('report')
+    .description('Write the report of a month, a quarter or any period: two pages of HTML')
+    .option('--month <month>', 'such as 2026-11 (default: the last month that is over)')
+    .option('--quarter <quarter>', 'such as 2026-Q4')
+    .option('--from <time>', 'first day of any other period, or a time in ISO 8601')
+    .option('--to <time>', 'its last day, or a time that is not included (default: now)')
+    .option('--channel <name>', 'only this channel')
+    .option('--organization <msp-id>', 'only the transactions and incidents of this organisation')
+    .option('--target <percent>', `availability target (default: ${DEFAULT_TARGET})`)
+    .addOption(new OptionWithValues('--language <language>', 'en or zh (default: en)', REPORT_LANGUAGES))
+    .option('--time-zone <name>', 'such as Asia/Shanghai (default: that of this machine)')
+    .option('--appendix', 'add whole lists, findings, hashes, certificates and failed transactions')
+    .option('--out <file>', 'file to write or replace, or - for standard output (default: ftl-report_….html)')
+    .option('--json', 'JSON instead of HTML, by default on standard output');
+  addOptions(command, OPTIONS)
+    .addHelpText(
+      'after',
+      `
+Examples:
+  ftl report --month 2026-11
+  ftl report --quarter 2026-Q4 --language zh --time-zone Asia/Shanghai --appendix
+  ftl report --from 2026-11-02 --to 2026-11-08 --json | jq .period.availability
+
+It reads the store, and needs no running server. For a PDF, print the file in a browser.
+
+Exit status: 0, even if the target was missed; 1 for an invalid period or an unknown name.`,
+    )
+    .action(async (flags: Record<string, string | true> & { readonly out?: string }) => {
+      const { reportOfStore } = await import('../reportOfStore.ts');
+      const result = await reportOfStore(optionsOf(command, OPTIONS).options, flags);
+      if ('issues' in result) {
+        command.error(issueText(result.issues));
+      }
+      const isJson = flags['json'] === true;
+      const text = isJson ? `${terminalJson(result.report)}\n` : result.html;
+      const file = flags.out ?? (isJson ? '-' : result.fileName);
+      if (file !== '-') {
+        await writeFile(file, text);
+      }
+      process.stdout.write(file === '-' ? text : `Wrote ${terminalText(file)}\n`);
+    });
+  return command;
+}

@@ -1,0 +1,53 @@
+import { pino } from 'pino';
+import type { Options } from '#app/config/options.ts';
+import { readRuleFile } from '#app/serving/ruleFile.ts';
+import { FTL_VERSION } from '#app/version.ts';
+import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
+import { fileNameOf } from '#diagnosis/report/wording.ts';
+import { type InputIssue, parseInput } from '#server/http/parseInput.ts';
+import { ApiProblem } from '#server/http/problems.ts';
+import { Journal } from '#server/journal/journal.ts';
+import { readReport } from '#server/report/readReport.ts';
+import { reportHtml } from '#server/report/reportHtml.ts';
+import { ReportQuery } from '#server/report/reportQuery.ts';
+import { OwnRules } from '#server/rules/ownRules.ts';
+import { visibleDecisions } from '#server/visibility/visibleDecisions.ts';
+import type { TraceStore } from '#store/traceStore.ts';
+import { VisibleStore } from '#store/visible/visibleStore.ts';
+import { isBound, type Visibility } from '#trace/visibility.ts';
+import { askStore } from './refreshedStore.ts';
+
+type Result =
+  | { readonly report: PeriodReport; readonly html: string; readonly fileName: string }
+  | { readonly issues: readonly InputIssue[] };
+
+/** @param flags those with the name of a parameter of the API have its meaning and validation */
+export async function reportOfStore(options: Options, flags: Readonly<Record<string, string | true>>): Promise<Result> {
+  const given = Object.keys(ReportQuery.shape).filter((name) => name in flags);
+  const query = parseInput(ReportQuery, {
+    timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
+    ...Object.fromEntries(given.map((name) => [name, String(flags[name])])),
+  });
+  if ('issues' in query) {
+    return query;
+  }
+  try {
+    const report = await askStore(options, (store) => readReport(sourcesOf(store, options), query.data));
+    return { report, html: reportHtml(report), fileName: `${fileNameOf(report)}.html` };
+  } catch (error) {
+    if (error instanceof ApiProblem && error.details.issues !== undefined) {
+      return { issues: error.details.issues };
+    }
+    throw error;
+  }
+}
+
+function sourcesOf(store: TraceStore, options: Options) {
+  const journal = new Journal(store);
+  const storeFor = (scope: Visibility) =>
+    isBound(scope) ? new VisibleStore(store, scope, visibleDecisions(scope)) : store;
+  const ofFile = options.rules === '' ? [] : readRuleFile(options.rules);
+  // The report itself marks a rule whose search fails.
+  const rules = new OwnRules(ofFile, { store, journal, storeFor, logger: pino({ enabled: false }) });
+  return { store, journal, version: FTL_VERSION, ruleStates: () => rules.states({ contents: true }) };
+}

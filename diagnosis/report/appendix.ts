@@ -1,0 +1,137 @@
+import { countOf } from '#trace/figures.ts';
+import { changeList, incidentList, ledgerList, MAX_ROWS, organizationList, unseenList } from './lists.ts';
+import { type Content, section, table, tag } from './markup.ts';
+import type { Appendix, PeriodReport } from './periodReport.ts';
+import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
+
+type Part = (report: PeriodReport, appendix: Appendix) => Content;
+
+const code = (text: string) => tag('div', tag('code', text));
+
+function part(report: PeriodReport, title: string, content: Content, omitted = 0): Content {
+  const { say } = wordingOf(report);
+  const rest = omitted > 0 && tag('p.note', say('omitted', { count: formatCount(omitted) }));
+  return section(say('appendix', { title }), content || (!rest && tag('p', say('none'))), rest);
+}
+
+const wholeLists: Part = (report) => {
+  const { say } = wordingOf(report);
+  const hasMore = report.organizations.length > MAX_ROWS.organizations;
+  return [
+    part(report, say('incidents'), incidentList(report, true)),
+    part(report, say('changes'), changeList(report, true)),
+    hasMore && part(report, say('organizations'), organizationList(report, true)),
+    part(report, say('blind'), unseenList(report, true)),
+    part(report, say('ledgers'), ledgerList(report, true)),
+  ];
+};
+
+const integrity: Part = (report, appendix) => {
+  const { say, span } = wordingOf(report);
+  const hashes = table(
+    [
+      [say('block'), 22],
+      [say('hash'), 38],
+      [say('recordedBy'), 40],
+    ],
+    appendix.hashes.map(({ channel, block, kind, hash, nodes }) => [
+      `${channel} ${block}`,
+      [say(`${kind}Hash`), code(hash)],
+      nodes.join(', '),
+    ]),
+  );
+  const gaps = table(
+    [
+      [say('name'), 40],
+      [say('reason'), 15],
+      [say('when'), 45],
+    ],
+    report.recordGaps.map((gap) => [gap.node, say(gap.isMissing ? 'missing' : 'altered'), span(gap)]),
+  );
+  return [part(report, say('hashes'), hashes), part(report, say('recordGaps'), gaps), tag('p.note', say('protection'))];
+};
+
+const findings: Part = (report, appendix) => {
+  const { say } = wordingOf(report);
+  const [severity, transactions] = [
+    [say('severity'), 18],
+    [say('transactions'), 22, 'number'],
+  ] as const;
+  const codes = table(
+    [[say('name'), 78], transactions],
+    appendix.codes.map((one) => [one.code, formatCount(one.count)]),
+  );
+  const ofTransactions = table(
+    [[say('name'), 60], severity, transactions],
+    appendix.findings.map((one) => [
+      [one.title, ' ', tag('code', one.code)],
+      say(one.severity),
+      formatCount(one.count),
+    ]),
+  );
+  const ofNetwork = table(
+    [[say('reason'), 82], severity],
+    appendix.networkFindings.map((one) => [one.message, say(one.severity)]),
+  );
+  const ofRules = table(
+    [[say('name'), 50], severity, [say('total'), 16, 'number'], [say('unacknowledged'), 16, 'number']],
+    appendix.rules.map((one) => [
+      [one.name, one.isPartial && tag('div.note', say('partial'))],
+      say(one.severity),
+      formatCount(one.total),
+      formatCount(one.open),
+    ]),
+  );
+  return [
+    part(report, say('codes'), codes),
+    part(report, say('findings'), ofTransactions),
+    part(report, say('networkFindings'), ofNetwork),
+    ofRules && part(report, say('rules'), ofRules),
+  ];
+};
+
+const certificates: Part = (report, appendix) => {
+  const { say, time } = wordingOf(report);
+  const day = (iso: string) => time(iso).slice(0, 10);
+  const rows = appendix.certificates.map((one) => [
+    [`${one.msp} · ${one.role} · ${one.subject}`, tag('div.note', one.issuer)],
+    [tag('div.note', code(one.serial)), code(`SHA-256:${one.fingerprint}`)],
+    [
+      say('fromTo', { from: day(one.notBefore), to: day(one.notAfter) }),
+      one.revokedAt !== null && tag('div.bad', say('revoked', { time: day(one.revokedAt) })),
+    ],
+  ]);
+  const list = table(
+    [
+      [say('subject'), 50],
+      [say('serial'), 35],
+      [say('validity'), 15],
+    ],
+    rows,
+  );
+  return part(report, say('certificates'), list, appendix.omittedCertificates);
+};
+
+const failures: Part = (report, appendix) => {
+  const { say, time } = wordingOf(report);
+  const rows = appendix.failures.map(({ channel, txId, startedAt, called, creator, state, reasons }) => {
+    const href = `/trace/${encodeURIComponent(channel || '-')}/${encodeURIComponent(txId)}`;
+    return [
+      [startedAt === null ? UNKNOWN : time(startedAt), tag('div.note', channel)],
+      [tag('a', tag('code', txId), { href }), tag('div.note', [called, creator].filter(Boolean).join(' · '))],
+      [say(state), ...reasons].join(' · '),
+    ];
+  });
+  const list = table(
+    [
+      [say('when'), 22],
+      [say('transaction'), 40],
+      [say('reason'), 38],
+    ],
+    rows,
+  );
+  return part(report, say('failures'), list, countOf('failed', report.period.states) - rows.length);
+};
+
+export const appendixOf: Part = (report, appendix) =>
+  [wholeLists, integrity, findings, certificates, failures].map((write) => write(report, appendix));

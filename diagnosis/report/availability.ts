@@ -1,0 +1,90 @@
+import { MINUTE_MS } from '#base/timeUnits.ts';
+import { standstillMs } from '../checks/ordering/leaderlessTime.ts';
+import { isBlindSpot } from '../incidents/blindness.ts';
+import type { Incident } from '../incidents/incident.ts';
+import { lengthOf, outside, type Period, within } from './period.ts';
+import type { Availability, UNSEEN_REASONS } from './periodReport.ts';
+
+/** A longer time without a logged transaction is unseen, because an idle network and a lost log leave the same records. */
+export const MAX_PAUSE_MS = 5 * MINUTE_MS;
+
+/** Times in milliseconds. `-Infinity` where nothing is lacking. */
+export interface AvailabilityEvidence {
+  readonly now: number;
+  /** Logs show transactions at most `MAX_PAUSE_MS` apart. */
+  readonly logged: readonly Period[];
+  readonly incidents: readonly Incident[];
+  /** Open incidents are known to last until then. */
+  readonly diagnosedUntil: number;
+  readonly keptFrom: number;
+  readonly readFrom: number;
+  readonly firstLogAt: number;
+}
+
+type State = 'available' | 'unavailable' | (typeof UNSEEN_REASONS)[number];
+
+/** Each moment of a period is in exactly one state. */
+export type Timeline = ReadonlyMap<State, readonly Period[]>;
+
+const spanOf = ({ from, to }: Incident, until: number): Period => ({
+  from: Date.parse(from),
+  to: to === null ? until : Date.parse(to),
+});
+
+/** The time for which an incident stopped ordering, if it did. */
+export function outageOf(incident: Incident, diagnosedUntil: number): Period[] {
+  const { kind, severity, relapses, cause } = incident;
+  if (kind === 'ledgers_diverge' || (severity !== 'critical' && kind !== 'network_stopped')) {
+    return [];
+  }
+  const { from, to } = spanOf(incident, diagnosedUntil);
+  // A leader may stay down for days after the others have replaced it. The cause tells only of the first standstill.
+  const stated = relapses === 0 && kind !== 'quorum_lost' ? standstillMs(cause) : null;
+  return [{ from, to: stated === null ? to : Math.min(to, from + stated) }];
+}
+
+const before = (to: number) => [{ from: -Infinity, to }];
+
+export function timelineOf(period: Period, evidence: AvailabilityEvidence): Timeline {
+  const { now, logged, incidents, diagnosedUntil } = evidence;
+  // The first that applies decides, so only what nothing else claims is available.
+  const claims: readonly (readonly [State, readonly Period[]])[] = [
+    ['future', [{ from: now, to: Infinity }]],
+    ['unavailable', incidents.flatMap((one) => outageOf(one, diagnosedUntil))],
+    ['deleted', before(evidence.keptFrom)],
+    ['unread', before(evidence.readFrom)],
+    ['before_logs', before(evidence.firstLogAt)],
+    ['blind_spot', incidents.filter(isBlindSpot).map((one) => spanOf(one, diagnosedUntil))],
+    ['nothing_logged', outside(logged, period)],
+    ['available', [period]],
+  ];
+  let taken: Period[] = [];
+  return new Map(
+    claims.map(([state, claimed]) => {
+      const own = outside([...taken, ...outside(claimed, period)], period);
+      taken = taken.concat(own);
+      return [state, own];
+    }),
+  );
+}
+
+export function timesIn(timeline: Timeline, window: Period) {
+  const total = (state: State) => lengthOf(within(timeline.get(state) ?? [], window));
+  const [availableMs, unavailableMs] = [total('available'), total('unavailable')];
+  return { availableMs, unavailableMs, unseenMs: lengthOf([window]) - availableMs - unavailableMs };
+}
+
+/** The target is met or missed only if the unseen time cannot change that. @param target percent */
+export function availabilityOf(timeline: Timeline, period: Period, target: number): Availability {
+  const times = timesIn(timeline, period);
+  const { availableMs, unavailableMs, unseenMs } = times;
+  const allowedMs = Math.round((lengthOf([period]) * (100 - target)) / 100);
+  const seenMs = availableMs + unavailableMs;
+  const isMet = seenMs > 0 && unavailableMs + unseenMs <= allowedMs;
+  return {
+    ...times,
+    allowedMs,
+    percent: seenMs === 0 ? null : Math.floor((100_000 * availableMs) / seenMs) / 1000,
+    result: unavailableMs > allowedMs ? 'missed' : isMet ? 'met' : 'unknown',
+  };
+}

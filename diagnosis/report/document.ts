@@ -1,0 +1,72 @@
+import { formatShare } from '#trace/figures.ts';
+import { appendixOf } from './appendix.ts';
+import { availabilityChart } from './chart.ts';
+import { comparisonTable } from './figureTables.ts';
+import { changeList, incidentList, ledgerList, organizationList, unseenList } from './lists.ts';
+import { type Content, section, type Tag, tag } from './markup.ts';
+import type { PeriodReport } from './periodReport.ts';
+import { wordingOf } from './wording.ts';
+
+const RESULTS = { met: ['met', '.good'], missed: ['missed', '.bad'], unknown: ['undecided', ''] } as const;
+const LEDGERS = {
+  same: 'allSame',
+  partly_known: 'knownSame',
+  different: 'someDiffer',
+  unknown: 'notCompared',
+} as const;
+
+/** Two pages, and the appendix if the report has one. */
+export function documentOf(report: PeriodReport): Tag {
+  const { say, duration } = wordingOf(report);
+  return tag('article.report', [
+    tag('div.sheet.summary', [
+      headOf(report),
+      conclusionOf(report),
+      comparisonTable(report),
+      availabilityChart(report),
+      tag('p.note', say('definition', { pause: duration(report.maxPauseMs) })),
+      tag('p.note', say('signs')),
+      section(say('organizations'), organizationList(report, false)),
+      section(say('ledgers'), ledgerList(report, false)),
+    ]),
+    tag('div.sheet.summary', [
+      section(say('incidents'), incidentList(report, false)),
+      section(say('changes'), changeList(report, false)),
+      section(say('blind'), unseenList(report, false), tag('p.note', say('onlyCollected'))),
+    ]),
+    report.appendix !== undefined && tag('div.sheet', appendixOf(report, report.appendix)),
+  ]);
+}
+
+function headOf(report: PeriodReport): Content {
+  const { say, span, time } = wordingOf(report);
+  const { organization: msp, channel, limitedTo, version } = report;
+  const period = span(report.period);
+  const scope = channel === null ? say('allChannels') : say('oneChannel', { channel });
+  return [
+    tag('h1.lines2', msp === null ? say('title', { period }) : say('titleOf', { msp, period })),
+    tag('p.note', `${scope} · ${say('made', { zone: report.timeZone, time: time(report.madeAt), version })}`),
+    msp !== null && tag('p.note', say('ofOrganization')),
+    limitedTo !== null && tag('p.lines2', say('limited', { names: limitedTo.join(', ') })),
+  ];
+}
+
+function conclusionOf(report: PeriodReport): Content {
+  const { say, duration } = wordingOf(report);
+  const { result, availableMs, unavailableMs, unseenMs, allowedMs } = report.period.availability;
+  const [headline, colour] = RESULTS[result];
+  const ledgers = report.ledgers[0]?.state ?? 'unknown';
+  const sentences = [
+    unavailableMs > 0
+      ? say('stopped', { time: duration(unavailableMs), allowed: duration(allowedMs) })
+      : availableMs > 0 && say('neverStopped'),
+    unseenMs > 0 && say('unseenShare', { share: formatShare(unseenMs, availableMs + unavailableMs + unseenMs) }),
+    tag(ledgers === 'different' ? 'b.bad' : 'span', say(LEDGERS[ledgers])),
+    report.changes.some(({ isWeakening }) => isWeakening) && tag('b.bad', say('someWeakened')),
+    report.recordGaps.length > 0 && tag('b.bad', say('someGaps')),
+  ].map((one) => one && [one, say('space')]);
+  return tag(`div.conclusion${colour}`, [
+    tag('p', tag('b', say(headline, { target: report.target }))),
+    tag('p', sentences),
+  ]);
+}

@@ -1,0 +1,76 @@
+import { type CountName, countOf, failedShare, figureOf } from '#trace/figures.ts';
+import { type Content, lines, table, tag } from './markup.ts';
+import type { Figures, PeriodReport } from './periodReport.ts';
+import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
+
+type Traffic = Omit<PeriodReport['organizations'][number], 'incidents' | 'msp'> & { readonly msp?: string | null };
+
+/** The cells about some transactions of a period. */
+function cellsOf(report: PeriodReport, period: Figures, { msp, states, isSampled }: Traffic = period) {
+  // A 0 would claim that nothing happened.
+  const isUnknown = period.availability.percent === null && countOf('total', period.states) === 0;
+  const scope = { channel: report.channel, org: msp ?? report.organization, since: period.from, until: period.to };
+  const count = (name: CountName): Content => {
+    const { count: value, search } = figureOf(name, states, scope);
+    const hasList = value > 0 && msp !== null && !period.hasExpired;
+    const link = { href: `/transactions?q=${encodeURIComponent(search)}`, 'data-figure': value };
+    const text = formatCount(value);
+    return isUnknown ? UNKNOWN : [!period.isComplete && '≥ ', hasList ? tag('a', text, link) : text];
+  };
+  return {
+    count,
+    failed: [count('failed'), countOf('failed', states) > 0 && ` (${failedShare(states)})`] satisfies Content,
+    latency: (us: number | null) =>
+      us === null ? UNKNOWN : `${isSampled ? '≈ ' : ''}${wordingOf(report).duration(us / 1000)}`,
+  };
+}
+
+/** The period beside the one before. */
+export function comparisonTable(report: PeriodReport): Content {
+  const { say, span, duration } = wordingOf(report);
+  const rowsOf = (period: Figures): (readonly [string, Content])[] => {
+    const { count, failed, latency } = cellsOf(report, period);
+    const { percent, availableMs, unavailableMs, unseenMs } = period.availability;
+    const ofSeen = say('ofSeen', { time: duration(availableMs + unavailableMs) });
+    return [
+      [say('availability'), percent === null ? UNKNOWN : [tag('b', `${percent} %`), ofSeen]],
+      [say('unavailable'), percent === null ? UNKNOWN : duration(unavailableMs)],
+      [say('unseen'), duration(unseenMs)],
+      [say('submitted'), count('submitted')],
+      [say('failedAll'), failed],
+      // Blocks do not show what was lost.
+      [say('ofThemLost'), percent === null && !period.states.lost ? UNKNOWN : count('lost')],
+      [say('withoutOutcome'), count('open')],
+      [say('latency'), period.p50Us === null ? UNKNOWN : `${latency(period.p50Us)} / ${latency(period.p95Us)}`],
+      [say('incidents'), percent === null && period.incidents === 0 ? UNKNOWN : formatCount(period.incidents)],
+    ];
+  };
+  const before = rowsOf(report.before);
+  return table(
+    [
+      [say('figure'), 34],
+      [say('thisPeriod'), 33, 'number'],
+      [say('periodBefore', { period: span(report.before) }), 33, 'number'],
+    ],
+    rowsOf(report.period).map(([name, value], n) => [name, value, before[n]![1]]),
+  );
+}
+
+export function organizationTable(report: PeriodReport, organizations: PeriodReport['organizations']): Content {
+  const { say } = wordingOf(report);
+  return table(
+    [
+      [say('startedBy'), 25],
+      [say('transactions'), 22, 'number'],
+      [say('failed'), 21, 'number'],
+      [say('p95'), 16, 'number'],
+      [say('ownIncidents'), 16, 'number'],
+    ],
+    organizations.map((one) => {
+      const { count, failed, latency } = cellsOf(report, report.period, one);
+      const isUnknown = one.msp === null || (one.incidents === 0 && report.period.availability.percent === null);
+      const incidents = isUnknown ? UNKNOWN : formatCount(one.incidents);
+      return [lines(1, one.msp ?? say('unknown')), count('submitted'), failed, latency(one.p95Us), incidents];
+    }),
+  );
+}

@@ -1,0 +1,143 @@
+import { EFFECTS } from '../incidents/incident.ts';
+import { organizationTable } from './figureTables.ts';
+import { type Content, lines, table, tag } from './markup.ts';
+import type { PeriodReport } from './periodReport.ts';
+import { formatCount, UNKNOWN, wordingOf } from './wording.ts';
+
+/** What fits on two pages of A4 when every row is as high as it can be. */
+export const MAX_ROWS = { organizations: 10, ledgers: 4, incidents: 7, changes: 6 } as const;
+
+/** The summary has the first rows of a list. The appendix has all, with details. */
+export type List = (report: PeriodReport, isWhole: boolean) => Content;
+
+function shortened<Name extends keyof typeof MAX_ROWS>(report: PeriodReport, name: Name, isWhole: boolean) {
+  const rows = report[name].slice(0, isWhole ? Infinity : MAX_ROWS[name]) as PeriodReport[Name];
+  const count = report[name].length - rows.length;
+  return { rows, rest: count > 0 && tag('p.note', wordingOf(report).say('more', { count })) };
+}
+
+export const organizationList: List = (report, isWhole) => {
+  const { rows, rest } = shortened(report, 'organizations', isWhole);
+  return [organizationTable(report, rows) || tag('p', wordingOf(report).say('none')), rest];
+};
+
+export const ledgerList: List = (report, isWhole) => {
+  const { say } = wordingOf(report);
+  const { rows, rest } = shortened(report, 'ledgers', isWhole);
+  const cells = rows.map(({ channel, state, block, peers }) => {
+    const same = peers.filter(({ ledger }) => ledger === 'same').length;
+    const agree = say('agree', { same, peers: peers.length, block: block ?? UNKNOWN });
+    const results = {
+      same: agree,
+      partly_known: say('othersUnknown', { agree }),
+      different: tag('b.bad', say('differ', { block: block ?? UNKNOWN })),
+      unknown: say('noHashes'),
+    };
+    const ofPeers = peers.map(({ id, ledger, lastBlock }) =>
+      tag('div.note', `${id} · ${say(ledger)} · ${say('lastBlock')} ${lastBlock ?? UNKNOWN}`),
+    );
+    return [lines(1, channel), [results[state], isWhole && ofPeers]];
+  });
+  return [
+    table(
+      [
+        [say('channel'), 25],
+        [say('comparison'), 75],
+      ],
+      cells,
+    ) || tag('p', say('none')),
+    rest,
+  ];
+};
+
+function costOf(report: PeriodReport, incidents: PeriodReport['incidents']): string {
+  const { say, duration } = wordingOf(report);
+  const downMs = incidents.reduce((sum, one) => sum + one.unavailableMs, 0);
+  const effects = EFFECTS.flatMap((effect) => {
+    const count = incidents.reduce((sum, one) => sum + one.transactions[effect], 0);
+    return count === 0 ? [] : say('affected', { count: formatCount(count), effect: say(effect) });
+  });
+  const down = downMs > 0 ? [say('downFor', { time: duration(downMs) })] : [];
+  return [...down, ...effects].join(say('comma')) || say('noCost');
+}
+
+export const incidentList: List = (report, isWhole) => {
+  const { say, time, duration } = wordingOf(report);
+  const { rows } = shortened(report, 'incidents', isWhole);
+  const rest = report.incidents.slice(rows.length);
+  const cells = rows.map((incident) => {
+    const { id, from, to, title, channel, cause } = incident;
+    const link = tag('a', title, { href: `/incidents/${encodeURIComponent(id)}` });
+    return [
+      [time(from), tag('div.note', to === null ? say('stillOpen') : duration(Date.parse(to) - Date.parse(from)))],
+      [
+        lines(2, [link, channel !== null && !title.includes(channel) && ` · ${channel}`]),
+        isWhole && tag('div.note', cause),
+      ],
+      lines(2, costOf(report, [incident])),
+    ];
+  });
+  return [
+    table(
+      [
+        [say('when'), 22],
+        [say('incident'), isWhole ? 56 : 43],
+        [say('cost'), isWhole ? 22 : 35],
+      ],
+      cells,
+    ) || tag('p', say('noIncidents')),
+    rest.length > 0 && tag('p.note', say('moreIncidents', { count: rest.length, cost: costOf(report, rest) })),
+  ];
+};
+
+export const changeList: List = (report, isWhole) => {
+  const { say, time } = wordingOf(report);
+  const { rows, rest } = shortened(report, 'changes', isWhole);
+  const cells = rows.map(({ at, channel, block, message, isWeakening, author, signers }) => {
+    const who = { block, author: author ?? say('unknown'), signers: signers.join(', ') || say('unknown') };
+    return [
+      time(at),
+      [lines(2, isWeakening ? tag('span.bad', message) : message), isWhole && tag('div.note', say('signed', who))],
+      lines(2, channel),
+    ];
+  });
+  return [
+    table(
+      [
+        [say('when'), 22],
+        [say('change'), 62],
+        [say('channel'), 16],
+      ],
+      cells,
+    ) || tag('p', say('noChanges')),
+    rest,
+    report.omittedUpdates > 0 && tag('p.note', say('omitted', { count: report.omittedUpdates })),
+  ];
+};
+
+export const unseenList: List = (report, isWhole) => {
+  const { say, span, duration } = wordingOf(report);
+  const { nodesWithoutLogs: nodes, channelsWithoutBlocks: channels } = report;
+  const cells = report.unseen.map(({ reason, ms, count, longest }) => {
+    const rest = count > longest.length && say('andShorter', { count: count - longest.length });
+    const when = isWhole || count === 1 ? [longest.map(span).join(say('comma')), rest] : say('periods', { count });
+    return [duration(ms), say(reason), when];
+  });
+  const notes = [
+    nodes.length > 0 && say('withoutLogs', { count: nodes.length, names: nodes.join(', ') }),
+    channels.length > 0 && say('withoutBlocks', { names: channels.join(', ') }),
+    (report.period.hasExpired || report.before.hasExpired) && say('expired'),
+    report.hasFailedChecks && say('failedChecks'),
+  ];
+  return [
+    table(
+      [
+        [say('length'), 17],
+        [say('reason'), 38],
+        [say('when'), 45],
+      ],
+      cells,
+    ),
+    notes.map((note) => note && tag('p.lines1', note)),
+  ];
+};

@@ -1,0 +1,140 @@
+import { z } from 'zod';
+import { CHANGE_KINDS } from '#trace/changes/ruleChange.ts';
+import { FAILED_STATES, TX_STATES } from '#trace/states.ts';
+import { EFFECTS } from '../incidents/incident.ts';
+import { LEDGER_STATES, PEER_LEDGERS } from '../ledgers/ledgerComparison.ts';
+
+export const REPORT_LANGUAGES = ['en', 'zh'] as const;
+export const UNSEEN_REASONS = ['before_logs', 'nothing_logged', 'blind_spot', 'deleted', 'unread', 'future'] as const;
+
+const list = <Shape extends z.ZodRawShape>(shape: Shape) => z.array(z.object(shape));
+const Names = z.array(z.string());
+const Severity = z.enum(['info', 'warning', 'error', 'critical']);
+const PERIOD = { from: z.string(), to: z.string().describe('Not included') };
+const TIMES = { availableMs: z.number(), unavailableMs: z.number(), unseenMs: z.number() };
+const TRAFFIC = {
+  states: z.partialRecord(z.enum(TX_STATES), z.int()),
+  p50Us: z.number().nullable(),
+  p95Us: z.number().nullable(),
+  isSampled: z.boolean().describe('The percentiles are estimates'),
+};
+
+const Availability = z.object({
+  ...TIMES,
+  allowedMs: z.number().describe('The unavailable time that the target allows'),
+  percent: z.number().nullable().describe('Of the seen time, rounded down. Null if FTL saw nothing'),
+  result: z.enum(['met', 'missed', 'unknown']).describe('`unknown` if it depends on the unseen time'),
+});
+export type Availability = z.infer<typeof Availability>;
+
+const Figures = z.object({
+  ...PERIOD,
+  ...TRAFFIC,
+  availability: Availability,
+  incidents: z.int(),
+  hasExpired: z.boolean().describe('The counts include transactions that retention has deleted'),
+  isComplete: z.boolean().describe('False if history of this time is unread or deleted, so counts may be too low'),
+});
+export type Figures = z.infer<typeof Figures>;
+
+const Appendix = z.object({
+  codes: list({ code: z.string(), count: z.int() }),
+  findings: list({ code: z.string(), title: z.string(), severity: Severity, count: z.int() }),
+  networkFindings: list({ severity: Severity, message: z.string() }),
+  rules: list({
+    name: z.string(),
+    severity: Severity,
+    total: z.int().nullable(),
+    open: z.int().nullable(),
+    isPartial: z.boolean().describe('The rule has not examined all transactions of the period'),
+  }),
+  hashes: list({
+    channel: z.string(),
+    block: z.int(),
+    kind: z.enum(['block', 'commit']),
+    hash: z.string(),
+    nodes: Names,
+  }).describe('Of the last block of the period, and of the first one with a conflict'),
+  certificates: list({
+    msp: z.string(),
+    role: z.string(),
+    subject: z.string(),
+    issuer: z.string(),
+    serial: z.string(),
+    fingerprint: z.string(),
+    notBefore: z.string(),
+    notAfter: z.string(),
+    revokedAt: z.string().nullable(),
+  }),
+  omittedCertificates: z.int(),
+  failures: list({
+    channel: z.string(),
+    txId: z.string(),
+    startedAt: z.string().nullable(),
+    called: z.string(),
+    creator: z.string().nullable(),
+    state: z.enum(FAILED_STATES),
+    reasons: Names,
+  }).describe('The first failed transactions'),
+});
+export type Appendix = z.infer<typeof Appendix>;
+
+/** All that the report of a period says. Sentences are in its language. */
+export const PeriodReport = z.object({
+  madeAt: z.string(),
+  version: z.string(),
+  language: z.enum(REPORT_LANGUAGES),
+  timeZone: z.string(),
+  target: z.number(),
+  maxPauseMs: z.number().describe('A longer time without a logged transaction is unseen'),
+  channel: z.string().nullable(),
+  organization: z.string().nullable(),
+  limitedTo: Names.nullable().describe('The organisations and channels of a limited account'),
+  period: Figures,
+  before: Figures,
+  slices: list({ ...PERIOD, ...TIMES }).describe('Days, or equal parts of a short or long period'),
+  unseen: list({
+    reason: z.enum(UNSEEN_REASONS),
+    ms: z.number(),
+    count: z.int(),
+    longest: list(PERIOD).describe('At most 20'),
+  }),
+  organizations: list({
+    msp: z.string().nullable().describe('Null for transactions whose creator is unknown'),
+    ...TRAFFIC,
+    incidents: z.int().describe('Those whose fault is at this organisation'),
+  }),
+  incidents: list({
+    id: z.string(),
+    from: z.string(),
+    to: z.string().nullable(),
+    channel: z.string().nullable(),
+    title: z.string(),
+    cause: z.string(),
+    unavailableMs: z.number().describe('Within the period'),
+    transactions: z.record(z.enum(EFFECTS), z.int()).describe('Of the period, channel and organisation'),
+  }).describe('The most costly first'),
+  changes: list({
+    at: z.string(),
+    channel: z.string(),
+    block: z.int(),
+    kind: z.enum(CHANGE_KINDS),
+    message: z.string(),
+    isWeakening: z.boolean(),
+    author: z.string().nullable(),
+    signers: Names,
+  }).describe('Weakened policies first, settings last'),
+  omittedUpdates: z.int().describe('Earlier configuration updates and definitions that `changes` lacks'),
+  ledgers: list({
+    channel: z.string(),
+    state: z.enum(LEDGER_STATES),
+    block: z.int().nullable().describe('Up to which they agree, or since which they differ'),
+    peers: list({ id: z.string(), ledger: z.enum(PEER_LEDGERS), lastBlock: z.int().nullable() }),
+  }).describe('As of `madeAt`, the worst first'),
+  channelsWithoutBlocks: Names,
+  nodesWithoutLogs: Names,
+  recordGaps: list({ node: z.string(), isMissing: z.boolean().describe('Otherwise altered'), ...PERIOD }),
+  hasFailedChecks: z.boolean().describe('Incidents may be missing'),
+  appendix: Appendix.optional(),
+});
+export type PeriodReport = z.infer<typeof PeriodReport>;

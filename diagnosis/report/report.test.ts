@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { HOUR_MS } from '#base/timeUnits.ts';
+import { sampleIncident } from '#test/kit/server/sampleIncident.ts';
+import { paragraph } from '#trace/texts/templates.ts';
+import { orderedNothing } from '../checks/ordering/stalls.ts';
+import type { Incident } from '../incidents/incident.ts';
+import { type AvailabilityEvidence, availabilityOf, timelineOf } from './availability.ts';
+import { daysIn, inIso, lastUnit, lengthOf, periodBefore, periodOf } from './period.ts';
+
+const PERIOD = { from: 0, to: 1_000_000 };
+const ALL_SEEN: AvailabilityEvidence = {
+  now: 2e6,
+  diagnosedUntil: 2e6,
+  logged: [PERIOD],
+  incidents: [],
+  keptFrom: -Infinity,
+  readFrom: -Infinity,
+  firstLogAt: -Infinity,
+};
+const timeline = (changes: Partial<AvailabilityEvidence>) => timelineOf(PERIOD, { ...ALL_SEEN, ...changes });
+const judged = (changes: Partial<AvailabilityEvidence>) => availabilityOf(timeline(changes), PERIOD, 99.9);
+const incident = (from: number, to: number, changes: Partial<Incident> = {}) =>
+  sampleIncident({ severity: 'critical', ...inIso({ from, to }), ...changes });
+
+test.for([
+  ['future', { now: 995_000 }],
+  ['deleted', { keptFrom: 5000 }],
+  ['unread', { readFrom: 5000 }],
+  ['before_logs', { firstLogAt: 5000 }],
+  ['nothing_logged', { logged: [{ from: 2000, to: 997_000 }] }],
+  ['blind_spot', { incidents: [incident(1000, 6000, { kind: 'blind_spot', severity: 'warning' })] }],
+] as const)('does not count unseen time as available: %s', ([reason, evidence]) => {
+  expect(lengthOf(timeline(evidence).get(reason)!)).toBe(5000);
+  expect(judged(evidence)).toMatchObject({ availableMs: 995_000, unseenMs: 5000, result: 'unknown' });
+});
+
+test('decides the target only if the unseen time cannot change the result', () => {
+  expect(judged({ incidents: [incident(0, 1000)] })).toMatchObject({ result: 'met', percent: 99.9 });
+  expect(judged({ incidents: [incident(0, 1001)] })).toMatchObject({ result: 'missed', percent: 99.899 });
+  expect(judged({ incidents: [incident(0, 1000)], now: 999_999 }).result).toBe('unknown');
+  expect(judged({ incidents: [incident(0, 1001)], logged: [] }).result).toBe('missed');
+  expect(judged({ logged: [] })).toMatchObject({ result: 'unknown', percent: null });
+});
+
+test.for([
+  ['overlapping incidents once', [incident(-500, 300), incident(200, 400)], 400],
+  ['an open incident until the end of the records', [incident(100, 0, { to: null })], 800],
+  ['a planned stop', [incident(0, 70, { kind: 'network_stopped', severity: 'warning' })], 70],
+  [
+    'only the standstill that a dead leader caused',
+    [incident(0, 900, { cause: paragraph(orderedNothing('a', 12)) })],
+    12,
+  ],
+  ['no failure of one peer', [incident(0, 70, { severity: 'error' })], 0],
+  ['no divergence of ledgers', [incident(0, 70, { kind: 'ledgers_diverge' })], 0],
+] as const)('counts as unavailable %s', ([, incidents, ms]) => {
+  expect(judged({ incidents, diagnosedUntil: 900 }).unavailableMs).toBe(ms);
+});
+
+test('periods follow the calendar of the time zone across a change of its clocks', () => {
+  const zone = 'Europe/Berlin';
+  const october = lastUnit('month', Date.parse('2026-10-31T23:30Z'), zone);
+  expect(october).toEqual(periodOf({ from: '2026-09-30T22:00Z', to: '2026-10-31T23:00Z' }));
+  expect(periodBefore(october, zone).from).toBe(Date.parse('2026-08-31T22:00Z'));
+  const days = daysIn(october, zone);
+  expect([days.length, lengthOf([days[24]!])]).toEqual([31, 25 * HOUR_MS]);
+  expect(periodBefore(days[25]!, zone)).toEqual(days[24]);
+  expect(lastUnit('quarter', Date.parse('2027-02-01'), 'UTC')).toEqual(periodOf({ from: '2026-10', to: '2027-01' }));
+});

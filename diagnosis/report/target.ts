@@ -1,0 +1,2 @@
+/** Availability in percent. */
+export const DEFAULT_TARGET = 99.9;

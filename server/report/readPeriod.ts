@@ -1,0 +1,72 @@
+import type { IncidentReport } from '#diagnosis/incidents/incident.ts';
+import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { type AvailabilityEvidence, availabilityOf, MAX_PAUSE_MS, timelineOf } from '#diagnosis/report/availability.ts';
+import { inIso } from '#diagnosis/report/period.ts';
+import type { Figures } from '#diagnosis/report/periodReport.ts';
+import type { UserStore } from '#store/traceStore.ts';
+import { readRetentionMark } from '#trace/checkpoints/retentionMark.ts';
+import { completenessOf } from '#trace/history/readCompleteness.ts';
+import { isLimited } from '#trace/reader.ts';
+import type { GroupFigures } from '#trace/statistics.ts';
+import type { NodeSummary } from '#trace/topology/summaries.ts';
+import { given } from '../http/given.ts';
+import { diagnosedUntil, incidentsIn, reportedIncidents } from './reportedIncidents.ts';
+import type { ReportRequest } from './reportQuery.ts';
+
+/** What is the same for every period. */
+export interface Basis extends Pick<AvailabilityEvidence, 'keptFrom' | 'readFrom' | 'firstLogAt'> {
+  readonly diagnosis: IncidentReport;
+  readonly nodes: readonly NodeSummary[];
+}
+
+export async function readBasis(store: UserStore): Promise<Basis> {
+  const completeness = await completenessOf(store);
+  const [diagnosis, nodes] = await Promise.all([shownIncidents(store), store.nodes()]);
+  const starts = nodes.flatMap(({ firstSeenAt }) => (firstSeenAt === null ? [] : Date.parse(firstSeenAt)));
+  return {
+    diagnosis,
+    nodes,
+    readFrom: completeness === null ? -Infinity : Date.parse(completeness.from),
+    keptFrom: await (isLimited(store) ? store.retentionMark() : readRetentionMark(store)),
+    // When the logs of others began is hidden. That time is unseen all the same, because nothing was logged in it.
+    firstLogAt: isLimited(store) || starts.length === 0 ? -Infinity : Math.min(...starts),
+  };
+}
+
+export function trafficOf(group: Pick<GroupFigures, 'states' | 'latency'> | undefined) {
+  const { p50 = null, p95 = null, rankError } = group?.latency.total ?? {};
+  return { states: group?.states ?? {}, p50Us: p50, p95Us: p95, isSampled: rankError !== undefined };
+}
+
+export async function readPeriod(store: UserStore, basis: Basis, request: ReportRequest) {
+  const { period, channel, organization, now } = request;
+  const { diagnosis } = basis;
+  const statistics = await store.statistics({
+    ...inIso(period),
+    ...given({ channel }),
+    by: ['organization', 'finding'],
+  });
+  // Transactions just outside the period vouch for its edges.
+  const around = inIso({ from: Math.max(0, period.from - MAX_PAUSE_MS), to: period.to + MAX_PAUSE_MS });
+  const logged = await store.loggedPeriods({ ...around, ...given({ channel }), maxPauseUs: MAX_PAUSE_MS * 1000 });
+  const timeline = timelineOf(period, {
+    ...basis,
+    now,
+    logged: logged.map(({ first, last }) => ({ from: Math.ceil(first / 1000), to: Math.floor(last / 1000) })),
+    incidents: incidentsIn(diagnosis, request),
+    diagnosedUntil: diagnosedUntil(diagnosis),
+  });
+  const availability = availabilityOf(timeline, period, request.target);
+  const isInDoubt = availability.result === 'met' && diagnosis.failedChecks !== undefined;
+  const incidents = await reportedIncidents(store, diagnosis, request);
+  const own = statistics.breakdown?.organization?.find(({ msp }) => msp === organization);
+  const figures: Figures = {
+    ...inIso(period),
+    ...trafficOf(organization === undefined ? statistics : own),
+    availability: isInDoubt ? { ...availability, result: 'unknown' } : availability,
+    incidents: incidents.length,
+    hasExpired: statistics.expired !== undefined,
+    isComplete: period.from >= Math.max(basis.readFrom, basis.keptFrom),
+  };
+  return { figures, timeline, incidents, statistics };
+}

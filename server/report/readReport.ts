@@ -1,0 +1,155 @@
+import { DAY_MS } from '#base/timeUnits.ts';
+import { compareLedgers } from '#diagnosis/ledgers/compareLedgers.ts';
+import type { LedgerComparison } from '#diagnosis/ledgers/ledgerComparison.ts';
+import { MAX_PAUSE_MS, type Timeline, timesIn } from '#diagnosis/report/availability.ts';
+import { daysIn, inIso, lengthOf, type Period, periodBefore } from '#diagnosis/report/period.ts';
+import { type PeriodReport, UNSEEN_REASONS } from '#diagnosis/report/periodReport.ts';
+import type { UserStore } from '#store/traceStore.ts';
+import type { RuleChange } from '#trace/changes/ruleChange.ts';
+import { countOf } from '#trace/figures.ts';
+import type { Statistics } from '#trace/statistics.ts';
+import { readChanges } from '../changes/routes.ts';
+import { type AppendixSources, readAppendix } from './readAppendix.ts';
+import { type Basis, readBasis, readPeriod, trafficOf } from './readPeriod.ts';
+import { incidentsIn, isFaultOf } from './reportedIncidents.ts';
+import { type ReportQuery, type ReportRequest, resolveQuery } from './reportQuery.ts';
+import { isDuring } from './selection.ts';
+
+const MAX_UPDATES = 1000;
+const MAX_UNSEEN_PERIODS = 20;
+const EQUAL_SLICES = 48;
+const WORST_FIRST: readonly LedgerComparison['state'][] = ['different', 'unknown', 'partly_known', 'same'];
+const RANKS: Readonly<Record<RuleChange['kind'], number>> = {
+  member: 0,
+  policy: 1,
+  chaincode: 1,
+  revocation: 1,
+  consenter: 2,
+  collection: 2,
+  unknown: 3,
+  setting: 4,
+};
+
+/** The one computation behind the page, the API and `ftl report`. @throws ApiProblem `invalid_request` */
+export async function readReport(
+  sources: AppendixSources & { readonly version: string },
+  query: ReportQuery,
+  now = Date.now(),
+): Promise<PeriodReport> {
+  const { store, version } = sources;
+  const request = await resolveQuery(store, query, now);
+  const { period, channel, organization, timeZone, language, target } = request;
+  const basis = await readBasis(store);
+  const { figures, timeline, incidents, statistics } = await readPeriod(store, basis, request);
+  const earlier = { from: Math.max(0, periodBefore(period, timeZone).from), to: period.from };
+  const ledgers = await compareLedgers(store, channel);
+  const { visibility } = store;
+  return {
+    madeAt: new Date(now).toISOString(),
+    version,
+    language,
+    timeZone,
+    target,
+    maxPauseMs: MAX_PAUSE_MS,
+    channel: channel ?? null,
+    organization: organization ?? null,
+    limitedTo: visibility === undefined ? null : [...(visibility.organizations ?? []), ...(visibility.channels ?? [])],
+    period: figures,
+    before: (await readPeriod(store, basis, { ...request, period: earlier })).figures,
+    slices: slicesOf(period, timeZone).map((slice) => Object.assign(inIso(slice), timesIn(timeline, slice))),
+    unseen: unseenOf(timeline),
+    organizations: await organizationsOf(store, basis, statistics, request),
+    incidents,
+    ...(await changesOf(store, request)),
+    ledgers: ledgers.map(ledgerOf).toSorted((a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)),
+    ...lackingOf(basis, request),
+    ...(query.appendix === 'true' && { appendix: await readAppendix(sources, request, statistics, ledgers) }),
+  };
+}
+
+function slicesOf(period: Period, zone: string): Period[] {
+  const length = lengthOf([period]);
+  const edge = (n: number) => period.from + Math.round((n * length) / EQUAL_SLICES);
+  return length > 6 * DAY_MS && length < 100 * DAY_MS
+    ? daysIn(period, zone)
+    : Array.from({ length: EQUAL_SLICES }, (_, n) => ({ from: edge(n), to: edge(n + 1) }));
+}
+
+const unseenOf = (timeline: Timeline): PeriodReport['unseen'] =>
+  UNSEEN_REASONS.map((reason) => {
+    const periods = (timeline.get(reason) ?? []).toSorted((a, b) => lengthOf([b]) - lengthOf([a]));
+    const longest = periods.slice(0, MAX_UNSEEN_PERIODS).map(inIso);
+    return { reason, ms: lengthOf(periods), count: periods.length, longest };
+  }).filter(({ count }) => count > 0);
+
+/** A member that started nothing has a row too, unless the account may not see what it started. */
+async function organizationsOf(store: UserStore, { diagnosis }: Basis, statistics: Statistics, request: ReportRequest) {
+  const groups = new Map(statistics.breakdown?.organization?.map((one) => [one.msp, one]));
+  const { organization } = request;
+  const members = (await membersOf(store, request)).filter(
+    (msp) => store.visibility?.organizations?.includes(msp) !== false,
+  );
+  const incidents = incidentsIn(diagnosis, request);
+  // Transactions of unknown creators may be those of the report's organisation.
+  return [...new Set([...groups.keys(), ...members])]
+    .filter((msp) => organization === undefined || msp === organization || msp === null)
+    .map((msp) =>
+      Object.assign({ msp }, trafficOf(groups.get(msp)), {
+        incidents: incidents.filter((one) => msp !== null && isFaultOf(one, msp)).length,
+      }),
+    )
+    .toSorted((a, b) => countOf('submitted', b.states) - countOf('submitted', a.states));
+}
+
+/** At any time of the period. */
+async function membersOf(store: UserStore, request: ReportRequest): Promise<string[]> {
+  const channels =
+    request.channel === undefined ? (await store.channels()).map((one) => one.channel) : [request.channel];
+  const histories = await Promise.all(channels.filter(Boolean).map((channel) => store.channelHistory(channel)));
+  return histories
+    .flatMap(
+      (history) => history?.configs.filter(({ at }, n, all) => isDuring(request, at, all[n + 1]?.at ?? null)) ?? [],
+    )
+    .flatMap(({ value }) => value.organizations.map(({ msp }) => msp))
+    .toSorted();
+}
+
+async function changesOf(store: UserStore, { period, channel: asked, language }: ReportRequest) {
+  const list = await readChanges(store, { ...inIso(period), channel: asked, limit: MAX_UPDATES });
+  const changes = list.items.toReversed().flatMap(({ at, channel, block, author, signers, changes: all }) =>
+    all.map(({ kind, message, translations, strength }) => ({
+      at,
+      channel,
+      block,
+      kind,
+      message: (language === 'zh' && translations?.['zh-CN']) || message,
+      isWeakening: strength === 'weakened',
+      author,
+      signers,
+    })),
+  );
+  return {
+    changes: changes.toSorted((a, b) => Number(b.isWeakening) - Number(a.isWeakening) || RANKS[a.kind] - RANKS[b.kind]),
+    omittedUpdates: list.total - list.items.length,
+    channelsWithoutBlocks: list.channelsWithoutBlocks,
+  };
+}
+
+const ledgerOf = ({ channel, state, upTo, conflict, peers }: LedgerComparison) => ({
+  channel,
+  state,
+  block: (state === 'different' ? conflict?.block : upTo?.number) ?? null,
+  peers: peers.map(({ id, ledger, lastBlock }) => ({ id, ledger, lastBlock })),
+});
+
+const lackingOf = ({ nodes, diagnosis }: Basis, request: ReportRequest) => ({
+  nodesWithoutLogs: nodes
+    .filter(({ kind, observed }) => !observed && (kind === 'peer' || kind === 'orderer'))
+    .map(({ id }) => id),
+  recordGaps: nodes.flatMap(({ id, streamBreaks }) =>
+    streamBreaks
+      .filter(({ since, until }) => isDuring(request, since, until))
+      .map(({ kind, since, until }) => ({ node: id, isMissing: kind === 'missing', from: since, to: until })),
+  ),
+  hasFailedChecks: diagnosis.failedChecks !== undefined,
+});

@@ -1,0 +1,63 @@
+import { EFFECTS, type Incident, type IncidentReport } from '#diagnosis/incidents/incident.ts';
+import { outageOf } from '#diagnosis/report/availability.ts';
+import { inIso, lengthOf, within } from '#diagnosis/report/period.ts';
+import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
+import type { UserStore } from '#store/traceStore.ts';
+import { mspIdOf } from '#trace/organizationOf.ts';
+import { filterIncidents } from '../incidents/findIncidents.ts';
+import type { ReportRequest } from './reportQuery.ts';
+import { conditionsOf, sentenceOf } from './selection.ts';
+
+type Reported = PeriodReport['incidents'][number];
+
+export const isFaultOf = ({ nodes, place }: Incident, msp: string): boolean =>
+  place.organization === msp || nodes.some((id) => mspIdOf(id) === msp);
+
+export const incidentsIn = ({ incidents }: IncidentReport, { period, channel }: ReportRequest): Incident[] =>
+  filterIncidents(incidents, { ...inIso(period), ...(channel !== undefined && { channel: [channel] }) });
+
+export const diagnosedUntil = ({ at }: IncidentReport): number => (at === null ? -Infinity : Date.parse(at));
+
+/** The most costly first. */
+export async function reportedIncidents(
+  store: UserStore,
+  all: IncidentReport,
+  request: ReportRequest,
+): Promise<Reported[]> {
+  const { period, organization } = request;
+  const reported: Reported[] = [];
+  for (const incident of incidentsIn(all, request)) {
+    const { id, from, to, channel } = incident;
+    const transactions = await costOf(store, all, incident, request);
+    const unavailableMs = lengthOf(within(outageOf(incident, diagnosedUntil(all)), period));
+    const hasCost = unavailableMs > 0 || EFFECTS.some((effect) => transactions[effect] > 0);
+    if (organization === undefined || hasCost || isFaultOf(incident, organization)) {
+      const [title, cause] = [sentenceOf(request, incident.title), sentenceOf(request, incident.cause)];
+      reported.push({ id, from, to, channel, title, cause, unavailableMs, transactions });
+    }
+  }
+  return reported.toSorted(
+    (a, b) =>
+      b.unavailableMs - a.unavailableMs ||
+      failedBy(b) - failedBy(a) ||
+      b.transactions.delayed - a.transactions.delayed ||
+      a.from.localeCompare(b.from),
+  );
+}
+
+const failedBy = ({ transactions: { lost, rejected, invalid } }: Reported) => lost + rejected + invalid;
+
+/** An incident may reach beyond the report's period, channel or organisation. */
+async function costOf(store: UserStore, all: IncidentReport, incident: Incident, request: ReportRequest) {
+  const { period, channel = incident.channel, organization } = request;
+  const end = incident.to === null ? diagnosedUntil(all) : Date.parse(incident.to);
+  const isInPeriod = Date.parse(incident.from) >= period.from && end < period.to;
+  if (isInPeriod && channel === incident.channel && organization === undefined) {
+    return incident.transactions;
+  }
+  const counts = { lost: 0, rejected: 0, invalid: 0, delayed: 0 };
+  for (const [effect, among] of Map.groupBy(all.affected.get(incident.id) ?? [], (one) => one.effect)) {
+    counts[effect] = await store.countTraces({ ...conditionsOf(request), among }, among.length);
+  }
+  return counts;
+}

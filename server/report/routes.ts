@@ -1,0 +1,61 @@
+import { PeriodReport } from '#diagnosis/report/periodReport.ts';
+import { fileNameOf } from '#diagnosis/report/wording.ts';
+import type { ContentsContext } from '../contents/contentsAccess.ts';
+import { NoInput } from '../http/noInput.ts';
+import { type Input, jsonOperation, rawOperation } from '../http/operation.ts';
+import type { JournalContext } from '../journal/journal.ts';
+import type { RulesContext } from '../rules/ownRules.ts';
+import { REPORT_EXAMPLE } from './example.ts';
+import { readReport } from './readReport.ts';
+import { reportHtml } from './reportHtml.ts';
+import { ReportQuery } from './reportQuery.ts';
+
+type Context = JournalContext & RulesContext & ContentsContext & { readonly options: { readonly version: string } };
+
+const SHARED = {
+  tag: 'incidents',
+  params: NoInput,
+  query: ReportQuery,
+  problems: ['invalid_request', 'channel_not_found'],
+  exampleQuery: 'from=2026-01&to=2026-12&appendix=true',
+} as const;
+
+function reportFor({ query, principal }: Input<unknown, ReportQuery>, context: Context): Promise<PeriodReport> {
+  const { store, journal, rules, contents, options } = context;
+  const ruleStates = async () => {
+    const states = await rules.states(principal);
+    if (states.some(({ rule }) => rule.usesContents)) {
+      contents.noteShown();
+    }
+    return states;
+  };
+  return readReport({ store, journal, ruleStates, version: options.version }, query);
+}
+
+export const getReport = jsonOperation({
+  ...SHARED,
+  id: 'getReport',
+  path: '/api/v1/report',
+  summary: 'The report of a period: availability, transactions, incidents, changes and ledgers',
+  description: 'What `ftl report --json` prints. Time that FTL could not see never counts as available.',
+  answer: { name: 'PeriodReport', schema: PeriodReport, description: 'The report', example: REPORT_EXAMPLE },
+  async handle(input, context: Context) {
+    return { body: await reportFor(input, context) };
+  },
+});
+
+export const exportReport = rawOperation({
+  ...SHARED,
+  id: 'exportReport',
+  path: '/api/v1/report.html',
+  summary: 'The report of a period as a self-contained file',
+  answer: { mediaType: 'text/html', description: 'Two pages of A4, and the appendix on request' },
+  async handle(input, context: Context, response) {
+    const report = await reportFor(input, context);
+    const html = reportHtml(report);
+    response
+      .attachment(`${fileNameOf(report)}.html`)
+      .set('cache-control', 'no-store')
+      .send(html);
+  },
+});

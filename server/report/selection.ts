@@ -1,0 +1,23 @@
+import { inIso, localTime } from '#diagnosis/report/period.ts';
+import { mapValues } from '#trace/texts/mapValues.ts';
+import { render } from '#trace/texts/render.ts';
+import type { Text } from '#trace/texts/text.ts';
+import { given } from '../http/given.ts';
+import type { ReportRequest } from './reportQuery.ts';
+
+/** Selects the transactions of a report. */
+export const conditionsOf = ({ period, channel, organization }: ReportRequest) => ({
+  ...inIso(period),
+  ...given({ channel, startedBy: organization }),
+});
+
+/** What has no time may be of the period. */
+export const isDuring = ({ period }: ReportRequest, from: string | null, to: string | null): boolean =>
+  (from === null || Date.parse(from) < period.to) && (to === null || Date.parse(to) >= period.from);
+
+export function sentenceOf({ timeZone, language }: ReportRequest, text: Text): string {
+  const local = mapValues(text, (value) =>
+    typeof value === 'object' && 'time' in value ? localTime(Date.parse(value.time), timeZone).slice(11) : value,
+  );
+  return render(local)[language];
+}

@@ -1,0 +1,75 @@
+import { Link, useSearchParams } from 'react-router';
+import { isUnit, lastUnit, type Period } from '#diagnosis/report/period.ts';
+import { DEFAULT_TARGET } from '#diagnosis/report/target.ts';
+import { useChannels } from '../shared/api/channels.ts';
+import { timeZone } from '../shared/model/timeZone.ts';
+import { userText } from '../shared/model/userText.ts';
+import { daysOf } from './model/reportPeriod.ts';
+import { reportsTexts } from './texts.ts';
+
+const LISTED_MONTHS = 36;
+
+/** What a report is about. The address holds every choice, and the time picker gives any other period. */
+export function ReportChoices({ period, now }: { readonly period: Period; readonly now: number }) {
+  const text = reportsTexts.useText();
+  const [params, setParams] = useSearchParams();
+  const channels = useChannels().data?.items.filter(({ channel }) => channel !== '');
+  const changed = (changes: Readonly<Record<string, string>>) =>
+    new URLSearchParams(Object.entries({ ...Object.fromEntries(params), ...changes }).filter(([, value]) => value));
+  const month = isUnit('month', period, timeZone()) ? daysOf(period).from.slice(0, 7) : '';
+  const today = new Date(now);
+  const months = Array.from({ length: LISTED_MONTHS }, (_, n) =>
+    new Date(Date.UTC(today.getFullYear(), today.getMonth() - n)).toISOString().slice(0, 7),
+  );
+  return (
+    <p className="report-tools">
+      {(['month', 'quarter'] as const).map((unit) => (
+        <Link key={unit} to={`?${changed(daysOf(lastUnit(unit, now, timeZone())))}`}>
+          {text(unit)}
+        </Link>
+      ))}
+      <label>
+        {text('otherMonth')}{' '}
+        <select value={month} onChange={({ target: { value } }) => setParams(changed({ from: value, to: value }))}>
+          {(months.includes(month) ? months : [month, ...months]).map((one) => (
+            <option key={one}>{one}</option>
+          ))}
+        </select>
+      </label>
+      <label>
+        {text('channel')}{' '}
+        <select
+          value={params.get('channel') ?? ''}
+          onChange={({ target }) => setParams(changed({ channel: target.value }))}
+        >
+          <option value="">{text('all')}</option>
+          {channels?.map(({ channel }) => (
+            <option key={channel} value={channel}>
+              {userText(channel)}
+            </option>
+          ))}
+        </select>
+      </label>
+      <label>
+        {text('target')}{' '}
+        <input
+          type="number"
+          step="any"
+          placeholder={String(DEFAULT_TARGET)}
+          key={params.get('target')}
+          defaultValue={params.get('target') ?? ''}
+          onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
+          onBlur={({ target }) => setParams(changed({ target: target.value }), { replace: true })}
+        />
+      </label>
+      <label>
+        <input
+          type="checkbox"
+          checked={params.get('appendix') === 'true'}
+          onChange={({ target }) => setParams(changed({ appendix: target.checked ? 'true' : '' }))}
+        />{' '}
+        {text('appendix')}
+      </label>
+    </p>
+  );
+}
