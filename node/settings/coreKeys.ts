@@ -252,11 +252,7 @@ export const CORE_KEYS: KeyTable = {
   'ftl.committer.certificates': used('paths', null, 'for an endorser: the signing certificates of its committer'),
   'ftl.committer.maxLag': used('count', 20, 'an endorser that lacks more blocks refuses proposals'),
   'ftl.committer.timeout': used('duration', '5s', 'how long a proposal waits for the committer and its blocks'),
-  'ftl.archive.endpoint': used(
-    'text',
-    null,
-    'URL of [object storage](../nodes/object-storage.md) with the API of S3',
-  ),
+  'ftl.archive.endpoint': used('text', null, 'URL of [object storage](../nodes/object-storage.md) with the API of S3'),
   'ftl.archive.region': used('text', 'us-east-1'),
   'ftl.archive.bucket': used('text', null, 'must exist'),
   'ftl.archive.prefix': used('text', null, 'of all keys. Peers may share it'),
