@@ -343,7 +343,7 @@ describe('empty states', () => {
       .first()
       .waitFor();
     expect(await notice.getByRole('heading').textContent()).toBe('No records of this channel');
-    expect(await notice.getByRole('button').allTextContents()).toEqual(['Show all channels']);
+    await expect.poll(() => notice.getByRole('button').allTextContents()).toEqual(['Show all channels']);
     await notice.getByRole('button', { name: 'Show all channels' }).click();
     await page.waitForURL((url) => !url.searchParams.has('channel'));
     await page.locator('.graph[data-fitted="true"]').waitFor();

@@ -1,0 +1,150 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { matchPath } from 'react-router';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { getOrMake } from '#base/getOrMake.ts';
+import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
+import { VECTORS } from '#test/kit/setup/vectorPath.ts';
+import { parseSearch, searchParameters } from '#trace/search/parseSearch.ts';
+import { launchChromium } from './chromium.ts';
+import { openPage } from './watchedPage.ts';
+
+interface Anchor {
+  readonly textContent: string;
+  getAttribute(name: string): string | null;
+}
+
+const APP = readFileSync(new URL('../../web/src/app.tsx', import.meta.url), 'utf8');
+const ROUTES = Array.from(APP.matchAll(/<Route\s+path="(\/[^"]*)"/g), ([, path]) => path!);
+/** A number on its own, and not part of a name such as `peer0` or of a duration. */
+const COUNT = /(?<![^\s(])\d[\d,]*(?=$|[\s+)])(?!\s(?:[µm]?s|min|h)\b)/;
+/** These pages must have figures, so that the test cannot pass by finding none. */
+const WITH_FIGURES = [
+  '/',
+  '/?by=organization',
+  '/incidents?state=all',
+  '/reports/period?range=all&appendix=true',
+  '/channels',
+  '/organizations',
+  '/network',
+];
+const TABS = 3;
+
+let browser: Browser;
+/** With rejected and lost transactions of unknown creators, and a revoked user. */
+let troubled: StartedFtl;
+let twoChannels: StartedFtl;
+
+const serve = (name: string) =>
+  startFtl({ imports: ['logs', 'blocks'].map((part) => join(VECTORS, name, part)), command: 'serve' });
+
+beforeAll(async () => {
+  [troubled, twoChannels, browser] = await Promise.all([
+    serve('fabric-incidents'),
+    serve('field-two-channels'),
+    launchChromium(),
+  ]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await Promise.all([troubled?.stop(), twoChannels?.stop()]);
+});
+
+const ask = async <T>({ url }: StartedFtl, path: string) => (await (await fetch(`${url}/api/v1/${path}`)).json()) as T;
+
+/** Asks what the list asks for this search. */
+async function listed(ftl: StartedFtl, search: string) {
+  const parsed = parseSearch(search, { timeZone: 'UTC' });
+  expect(parsed.problems, search).toEqual([]);
+  const query = new URLSearchParams({ limit: '1', count: 'true' });
+  for (const [name, values] of Object.entries(searchParameters(parsed, Date.now(), 'UTC'))) {
+    [values].flat().forEach((value) => query.append(name, String(value)));
+  }
+  return ask<{ total?: { count: number }; items: { txId: string }[] }>(ftl, `traces?${query.toString()}`);
+}
+
+const linksOf = (page: Page) =>
+  page.locator('main a[href^="/"]').evaluateAll((links: Anchor[]) =>
+    links.map((link) => ({
+      href: link.getAttribute('href')!,
+      text: link.textContent || (link.getAttribute('title') === null ? '' : 'a bar'),
+      figure: link.getAttribute('data-figure'),
+    })),
+  );
+
+/** Compares the figures of these pages with their lists. For each route in `sought`, it also follows the first link there. */
+async function compareFigures(ftl: StartedFtl, paths: readonly string[], sought = new Set<string>()) {
+  const problems: string[] = [];
+  const lists = new Map<string, ReturnType<typeof listed>>();
+  const left = [...new Set(paths)];
+  const visit = async (page: Page, path: string) => {
+    await page.goto(ftl.url + path);
+    await page
+      .locator(WITH_FIGURES.includes(path) ? '[data-figure]' : 'main :is(h1, h2)')
+      .first()
+      .waitFor({ state: 'attached' });
+    await page.waitForLoadState('networkidle');
+    await page.locator('main .ant-skeleton').first().waitFor({ state: 'detached' });
+    for (const { href, text, figure } of await linksOf(page)) {
+      const { pathname, searchParams } = new URL(href, ftl.url);
+      const search = searchParams.get('q') ?? '';
+      if (figure !== null) {
+        const count = (await getOrMake(lists, search, () => listed(ftl, search))).total?.count;
+        const shown = text.includes('%') ? figure : (COUNT.exec(text)?.[0].replaceAll(',', '') ?? figure);
+        if (count !== Number(figure) || shown !== figure || text === '') {
+          problems.push(`${path}: "${text}" counts ${figure}, but ${search} lists ${count}`);
+        }
+      } else if (pathname === '/transactions' && COUNT.test(text)) {
+        problems.push(`${path}: "${text}" links to a list, but is not a <Figure>`);
+      } else if (ROUTES.some((route) => matchPath(route, pathname) !== null && sought.delete(route))) {
+        left.push(href);
+      }
+    }
+  };
+  const tab = async () => {
+    await using opened = await openPage(browser, ftl.url);
+    for (let path = left.shift(); path !== undefined; path = left.shift()) {
+      await visit(opened.page, path);
+    }
+  };
+  await Promise.all(Array.from({ length: TABS }, tab));
+  return problems;
+}
+
+test('each figure of each page equals the length of the list behind its link', { timeout: 600_000 }, async () => {
+  const sought = new Set(ROUTES.filter((route) => route.includes(':')));
+  const paths = [...WITH_FIGURES, ...ROUTES.filter((route) => !sought.has(route)), '/organizations/Org2MSP'];
+  expect(await compareFigures(troubled, paths, sought)).toEqual([]);
+});
+
+test('figures equal their lists in a network with two channels', async () => {
+  expect(await compareFigures(twoChannels, ['/', '/channels', '/organizations', '/network'])).toEqual([]);
+});
+
+test('the page of a revoked user shows its incident, and the failures that no record attributes', async () => {
+  await using opened = await openPage(browser, troubled.url);
+  await opened.page.goto(`${troubled.url}/identities/Org1MSP/User2@org1.example.com`);
+  await opened.page.getByRole('link', { name: /The revoked certificate of .*User2/ }).waitFor();
+  expect(await opened.page.getByRole('link', { name: /whose creator no record names/ }).textContent()).toBe('77');
+});
+
+test('the trace of a lost transaction has no green step, and shows the finding of a rule that matches it', async () => {
+  for (const state of ['lost', 'invalid']) {
+    const rule = { name: `All ${state}`, search: `state:${state}`, severity: 'error', includesPast: true, by: 'Ann' };
+    const headers = { 'content-type': 'application/json' };
+    const saved = await fetch(`${troubled.url}/api/v1/rules`, { method: 'POST', headers, body: JSON.stringify(rule) });
+    expect(saved.status).toBe(200);
+  }
+  await using opened = await openPage(browser, troubled.url);
+  const { page } = opened;
+  await page.goto(`${troubled.url}/trace/${(await listed(troubled, 'state:lost')).items[0]!.txId}`);
+  await expect.poll(() => page.locator('.findings a[href^="/rules"]').allTextContents()).toEqual(['All lost']);
+  await page.locator('.timeline .bar.bad').first().waitFor();
+  expect(await page.locator('.sentence.good, .bar.good').count()).toBe(0);
+});
+
+test('evidence lacks no block after an import, without --blocks', async () => {
+  const { txId } = (await listed(troubled, 'state:valid')).items[0]!;
+  expect(await ask(troubled, `evidence/missing?txId=${txId}`)).toEqual({ items: [] });
+});
