@@ -32,7 +32,7 @@ test.for([
   for (const name of links) {
     await page.getByRole('link', { name, exact: true }).click();
     // Audit opens with the report, which has links of the same names and may still change its address.
-    await page.locator(name === links[0] ? 'main .report h1' : '.changes-page').waitFor();
+    await page.locator(name === links[0] ? 'main:has(h1):not(:has(.network-verdict))' : '.changes-page').waitFor();
   }
   await page.waitForURL(/from=2026-11-01&to=2026-11-30/);
   const rows = page.locator('.rule-updates > li');

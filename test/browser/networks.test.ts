@@ -163,7 +163,7 @@ test('flags networks with a lagging peer or expired certificates, and reports th
       .waitFor();
     await page.goto(`${own}/networks/expired/`);
     await page.getByText('0 of 1 submitted, 1 unknown').waitFor();
-    expect(await page.getByRole('region', { name: 'Failed' }).getByRole('link').textContent()).toBe('–');
+    expect(await page.getByRole('region', { name: 'Failed' }).locator('a.figure').textContent()).toBe('–');
   } finally {
     await troubled.end();
   }
