@@ -159,9 +159,10 @@ test.each(['12/x', '1234/x', '12#x', 'ab/x', 'a "b@c'])(
   'does not quote the unencoded password %s of a URL that it refuses',
   (password) => {
     const url = `htp://ann.b:${password}@host`;
-    for (const key of ['prometheusUrl', 'alertPush', 'otlpExport']) {
+    for (const key of ['prometheusUrl', 'otlpExport']) {
       expect(() => loadOptions({ flags: { [key]: url }, environment: {} })).toThrow('is "htp://ann.b:***@host"');
     }
+    expect(() => loadOptions({ flags: { alertPush: url }, environment: {} })).toThrow('--alert-push is invalid: must');
     expect(() => isSameStore(`elasticsearch:${url}`, '')).toThrow(/^The store URL holds credentials/);
   },
 );

@@ -84,7 +84,7 @@ export function parseOption(key: OptionKey, { value, where }: FoundValue): unkno
 
 function mayHoldSecret(key: string): boolean {
   const spec = (OPTIONS as Partial<Record<string, OptionSpec<unknown>>>)[key];
-  return spec?.secret === true || spec?.entry !== undefined;
+  return spec?.secret === true || spec?.mayHoldToken === true || spec?.entry !== undefined;
 }
 
 /** The value of `networks` contains other options. */

@@ -110,6 +110,11 @@ export function networksOf({ options, defaulted, fromFile, configFile }: LoadedO
   // Records that were collected before the networks got names must not disappear.
   const hasRecords = exists(options.store) && !named.some((one) => isSameStore(one.options.store, options.store));
   const hasUnnamed = named.length === 0 || hasRecords || SOURCES.some((key) => !defaulted.has(key));
+  if (!hasUnnamed && options.alertHeartbeat !== '') {
+    throw new ConfigError(
+      `${where}: named networks do not inherit \`alertHeartbeat\`. Give each its own in the configuration file.`,
+    );
+  }
   rejectShared(hasUnnamed ? [{ name: '', options }, ...named] : named, where);
   return { hasUnnamed, named };
 }

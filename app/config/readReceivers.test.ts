@@ -44,6 +44,13 @@ test.each([
   [`[{ ${SLACK}, proxy: 'socks5://a:HIDDEN@proxy.example' }]`, /HTTP proxy/],
   ['[{ format: slack, url: chat.example/HIDDEN }]', /starts with http/],
   ['[{ format: webhook, url: "https://a:HIDDEN@chat.example" }]', /user or password/],
+  [`[{ ${SLACK}, channels: ['#ops'] }]`, /Fabric channel/],
+  ['[{ format: slack, url: "https://chat.example/HIDDEN # ops" }]', /spaces/],
+  ['[{ format: pagerduty, secret: " " }]', /is empty/],
+  [`[{ format: pagerduty, secret: "\${HIDDEN}" }]`, /does not expand/],
+  [`[{ ${MAIL.replace('mail.example', 'mail.example:465')} }]`, /Use smtps/],
+  ['[]\nalertHeartbeat: switch.example/HIDDEN', /starts with http/],
+  ['[]\nalertPush: [https://chat.example/HIDDEN, other]', /starts with http/],
   ['[{ format: pagerduty }]', /integration key/],
   ['[{ format: pagerduty, secretFile: HIDDEN }]', /cannot read secretFile/],
   [`[{ ${MAIL}, secret: HIDDEN }]`, /set user/],
@@ -58,6 +65,11 @@ test.each([
 test('gives the top-level receivers to networks without their own list', () => {
   const { named } = networksOf(load(`receivers: [{ ${MAIL} }]\nnetworks: { trade: {}, food: { receivers: [] } }`));
   expect(named.map(({ options }) => readAlertPush(options))).toMatchObject([{ receivers: [{ name: 'email' }] }, null]);
+});
+
+test('refuses a heartbeat that no network would send', () => {
+  const loaded = load('store: sqlite:none/ftl.db\nalertHeartbeat: https://switch.example\nnetworks: { trade: {} }');
+  expect(() => networksOf(loaded)).toThrow('do not inherit `alertHeartbeat`');
 });
 
 test('uses the proxy of the environment, except for e-mail and entries with their own', () => {

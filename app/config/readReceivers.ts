@@ -67,7 +67,12 @@ function valueOrFile(entry: Entry, key: 'url' | 'secret', { where, folder }: Pla
     throw new ConfigError(`${where}: cannot read ${key}File (${code}). Paths start in ${resolve(folder)}.`, { cause });
   }
   if (value !== undefined && !/^.+$/.test(value)) {
-    throw new ConfigError(`${where}: the ${key} must be one line.`);
+    throw new ConfigError(`${where}: the ${key} ${value === '' ? 'is empty' : 'must be one line'}.`);
+  }
+  if (/\$\{\w+\}/.test(entry[key] ?? '')) {
+    throw new ConfigError(
+      `${where}: FTL does not expand variables in ${key}. Put the value in a file, and set ${key}File.`,
+    );
   }
   return value;
 }
@@ -78,10 +83,16 @@ function mistakeOf({ format, url, secret, user, startTls }: ReceiverSettings): s
   if (parsed === null || parsed.host === '' || ![`${scheme}:`, `${scheme}s:`].includes(parsed.protocol)) {
     return `set url or urlFile to an address that starts with ${scheme}:// or ${scheme}s://`;
   }
+  if (/\s/.test(url)) {
+    return 'the url must not contain spaces or a comment';
+  }
   if (parsed.username + parsed.password !== '') {
     return 'the url must not contain a user or password. Set secret or secretFile';
   }
   if (format === 'email') {
+    if (parsed.protocol === 'smtp:' && parsed.port === '465') {
+      return 'port 465 begins with TLS. Use smtps:// instead of smtp://';
+    }
     if ((user === undefined) !== (secret === undefined)) {
       return 'set user together with its password in secret or secretFile';
     }

@@ -68,12 +68,14 @@ export const MONITORING_OPTIONS = {
       'Where to send alerts: a YAML file with a list of `{format, url}`, for `slack`, `pagerduty`, `dingtalk`, `wecom`, `feishu`, `email`, `alertmanager` and `webhook`. In the configuration file also the list itself.',
   }),
   alertHeartbeat: option({
+    mayHoldToken: true,
     type: z.union([z.literal(''), HttpUrl]),
     fallback: '',
     placeholder: '<url>',
     meaning: 'Dead man’s switch to which FTL posts every minute while it can find incidents and deliver their alerts.',
   }),
   alertPush: option({
+    mayHoldToken: true,
     type: z.array(HttpUrl),
     fallback: [],
     list: splitUrls,

@@ -12,6 +12,8 @@ export interface OptionSpec<T> {
   readonly mayBeBlank?: true;
   /** Not available as a flag, because other users of the machine can read the arguments of a process. Messages do not show the value. */
   readonly secret?: true;
+  /** An address whose path or query often is a token. Messages do not show the value. */
+  readonly mayHoldToken?: true;
   /** The value names files with keys. Their content in its place is refused, because messages show paths. */
   readonly namesKeyFiles?: true;
   /** The value is a file with a list, or in YAML the list itself. Its reader validates each entry with this schema, which editors get too. */

@@ -4,6 +4,8 @@ import { timeZoneNamed } from '#base/timeZone.ts';
 
 const Filled = z.string().min(1);
 const Mailbox = z.string().regex(/^[^\s@<>,;]+@[^\s@<>,;]+$/, 'must be one address, such as oncall@example.com');
+/** Any other name, such as a chat's `#ops`, would silently filter out the alerts of all channels. */
+const Channel = z.string().regex(/^[a-z][a-z\d.-]*$/, 'must be the name of a Fabric channel, such as mychannel');
 
 const COMMON = {
   name: z
@@ -13,7 +15,7 @@ const COMMON = {
   url: Filled.optional(),
   urlFile: Filled.optional(),
   minSeverity: z.enum(ALERT_SEVERITIES).optional(),
-  channels: z.array(Filled).min(1).optional(),
+  channels: z.array(Channel, 'must be a list, such as [mychannel]').min(1).optional(),
   ca: Filled.optional(),
   proxy: Filled.optional(),
 };
@@ -42,7 +44,7 @@ export const ReceiverEntry = z.discriminatedUnion(
     entry({
       format: z.literal('email'),
       from: Mailbox,
-      to: z.array(Mailbox).min(1),
+      to: z.array(Mailbox, 'must be a list, such as [oncall@example.com]').min(1),
       user: Filled.optional(),
       startTls: z.boolean().optional(),
       ...SECRET,
