@@ -213,3 +213,35 @@ test.for<[string, Partial<PushWorld>]>([
   await world.run(70);
   expect(world.heartbeats).toBeGreaterThan(5);
 });
+
+test.each([
+  ['a silence', 'pagerduty', { isSilenced: () => true }, ['5']],
+  ['an outage', 'slack', { respond: () => OUTAGE }, ['5']],
+  // A request without a response may have opened the first one there, so it needs its end.
+  ['an outage', 'pagerduty', { respond: () => OUTAGE }, [undefined, '5']],
+] as const)('skips the outdated notifications of a rule after %s of %s', async (_name, format, obstacle, numbers) => {
+  const { world } = await running({ format });
+  Object.assign(world, obstacle);
+  for (let count = 1; count <= 5; count++) {
+    world.rules = ruleWith(count, count);
+    await world.run(90);
+  }
+  Object.assign(world, { isSilenced: () => false, respond: () => DELIVERED });
+  await world.run(70);
+  expect(world.received.map(({ labels }) => labels['notification'])).toEqual(numbers);
+});
+
+test('keeps the sender after an outage of the store, even if the other server reaches the store first', async () => {
+  const { world } = await running();
+  const other = world.start();
+  world.respond = () => OUTAGE;
+  world.set('a');
+  await world.run(2);
+  await other.push.look();
+  Object.assign(world, { isReadable: false, writeError: new StoreError('io', 'gone'), respond: () => DELIVERED });
+  expect(await world.run(60)).toEqual(['firing a', 'firing FtlStoreFails']);
+  world.loseReserve();
+  Object.assign(world, { isReadable: true, writeError: null });
+  await other.push.look();
+  expect(await world.run(100)).toEqual(['resolved FtlStoreFails']);
+});

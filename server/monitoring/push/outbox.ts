@@ -28,6 +28,8 @@ export const OutboxEntry = z.object({
   alert: Firing,
   /** When the receiver first and last accepted it as firing. */
   sent: z.object({ first: z.number(), last: z.number() }).nullable(),
+  /** It may have arrived, even without a response. */
+  isTried: z.boolean().default(false),
   /** Only a final end is sent, and never taken back. */
   end: End.extend({ seenAt: z.number(), isFinal: z.boolean() }).nullable(),
   /** When the receiver last refused this alert in particular. */
@@ -73,7 +75,9 @@ export class Outbox {
         entry.end = isSurplus ? { annotations: REPLACED, endsAt: now, seenAt: now, isFinal: true } : null;
       }
       if (this.#receiver.accepts(alert.labels) && !entries.some((entry) => keyOf(entry.alert) === keyOf(alert))) {
-        this.#state.entries.push({ alert, sent: null, end: null, refusedAt: null });
+        // After a silence or an outage, they would all arrive at once with the same words.
+        this.#remove((entry) => entries.includes(entry) && !this.#needsEnd(entry));
+        this.#state.entries.push({ alert, sent: null, isTried: false, end: null, refusedAt: null });
       }
     }
     for (const entry of [...open.values()].flat()) {
@@ -121,6 +125,12 @@ export class Outbox {
           .slice(0, 1);
   }
 
+  noteTried(batch: readonly Notification[]): void {
+    for (const { entry } of batch) {
+      entry.isTried = true;
+    }
+  }
+
   noteDelivered(batch: readonly Notification[], now: number): void {
     for (const { entry, alert } of batch) {
       entry.sent = { first: entry.sent?.first ?? now, last: now };
@@ -129,7 +139,8 @@ export class Outbox {
         this.#remove((one) => one === entry);
       } else if (!STATEFUL.has(this.#receiver.format)) {
         const siblings = this.#siblingsOf(entry);
-        const earlier = new Set(siblings.slice(0, siblings.indexOf(entry)));
+        // A later alert may have replaced it during the request.
+        const earlier = new Set(siblings.slice(0, Math.max(0, siblings.indexOf(entry))));
         this.#remove((one) => earlier.has(one));
       }
     }
@@ -161,6 +172,10 @@ export class Outbox {
       (end === null && this.#siblingsOf(entry).at(-1) === entry && !this.#isSilenced(alert.labels, now))
       ? firing
       : null;
+  }
+
+  #needsEnd({ sent, isTried }: OutboxEntry): boolean {
+    return sent !== null || (isTried && STATEFUL.has(this.#receiver.format));
   }
 
   /** The entries that end with this one, including itself. */

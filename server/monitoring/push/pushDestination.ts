@@ -183,6 +183,7 @@ export class PushDestination {
       if (batch.length === 0) {
         return;
       }
+      outbox.noteTried(batch);
       await this.#save();
       const delivery = await this.send(batch.map(({ alert }) => alert));
       if (delivery.isDelivered) {

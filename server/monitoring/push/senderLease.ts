@@ -37,6 +37,8 @@ export class SenderLease {
   async look(now: number, isFailing: boolean): Promise<boolean> {
     const text = await this.#store.read(ALERT_SENDER_PREFIX, this.#name);
     if (text === null) {
+      // The holder cannot renew either, and only it knows what it sends meanwhile.
+      this.#changedAt = now;
       return this.#isMine;
     }
     if (text !== this.#text) {

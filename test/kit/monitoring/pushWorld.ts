@@ -19,6 +19,7 @@ import {
   type Undelivered,
 } from '#server/monitoring/push/receivers/receiver.ts';
 import { StoreError } from '#store/errors.ts';
+import type { RecordWriter } from '#store/traceStore.ts';
 import { reportOf, sampleIncident } from '../server/sampleIncident.ts';
 
 const LOOK_MS = 2000;
@@ -84,7 +85,13 @@ export class PushWorld {
     this.set(id, { to: this.time() });
   }
 
-  start(): Server {
+  /** As for a server on another machine. */
+  loseReserve(): void {
+    rmSync(join(this.#folder, 'receiver'));
+  }
+
+  /** @param store instead of the simulated one */
+  start(store?: RecordWriter): Server {
     const gate = new NotificationGate();
     /** A dead server gets no further. */
     const step = async (unnoted?: readonly PushedAlert[]): Promise<void> => {
@@ -124,7 +131,7 @@ export class PushWorld {
       {
         incidents: () => read(() => ({ ...gate.apply(this.#collected, null, this.now), ...this.report })),
         ruleAlerts: () => this.rules,
-        store: {
+        store: store ?? {
           checkpoints: () => read(() => new Map(this.#checkpoints)),
           append: async (_records, checkpoints) => {
             await step();
