@@ -245,3 +245,15 @@ test('keeps the sender after an outage of the store, even if the other server re
   await other.push.look();
   expect(await world.run(100)).toEqual(['resolved FtlStoreFails']);
 });
+
+test('takes over from a dead sender although the store often cannot be read', async () => {
+  const { world, server } = await running();
+  world.start();
+  world.kill(server);
+  world.set('a');
+  for (let step = 0; step < 12; step++) {
+    world.isReadable = step % 2 === 0;
+    await world.run(6);
+  }
+  expect(world.received).toMatchObject([{ labels: { incident: 'a' } }]);
+});

@@ -22,6 +22,7 @@ export class SenderLease {
   #lease: z.infer<typeof Lease> | null = null;
   #changedAt = -Infinity;
   #renewedAt = -Infinity;
+  #lookedAt: number | undefined;
 
   constructor(store: OutboxStore, name: string) {
     this.#store = store;
@@ -36,9 +37,11 @@ export class SenderLease {
   /** Claims or renews the lease, and returns whether this server sends. */
   async look(now: number, isFailing: boolean): Promise<boolean> {
     const text = await this.#store.read(ALERT_SENDER_PREFIX, this.#name);
+    const elapsedMs = now - (this.#lookedAt ?? now);
+    this.#lookedAt = now;
     if (text === null) {
-      // The holder cannot renew either, and only it knows what it sends meanwhile.
-      this.#changedAt = now;
+      // The lease does not age, because its holder cannot renew it, and only the holder knows what it sends meanwhile.
+      this.#changedAt += elapsedMs;
       return this.#isMine;
     }
     if (text !== this.#text) {
