@@ -19,7 +19,7 @@ test('an operator silences an incident, plans a maintenance window in the zone o
   const mark = page.getByRole('button', { name: /^Silenced until/ });
   await page.goto(`${ftl.url}/incidents?tz=Asia/Shanghai`);
   await page.getByRole('button', { name: 'Silence', exact: true }).click();
-  await dialog.getByText(/--alert-push is not set/).waitFor();
+  await dialog.getByText(/it has no receivers/).waitFor();
   await dialog.getByLabel('Note').fill('New <disk>');
   await dialog.getByLabel('Your name').fill('Ann Meyer');
   await submit.click();

@@ -11,5 +11,15 @@ test.each<[string, Partial<Incident>]>([
   ['Transactions so far: 2 lost, 1 delayed.', { transactions: { ...NONE, lost: 2, delayed: 1 } }],
   ['Transactions: 2 lost.', { transactions: { ...NONE, lost: 2 }, to: '2026-11-21T00:00:30.000000Z' }],
 ])('states the cost of an incident in its alert: %s', (cost, incident) => {
-  expect(describeAsAlert(sampleIncident({ transactions: NONE, ...incident })).annotations).toMatchObject({ cost });
+  expect(
+    describeAsAlert(sampleIncident({ kind: 'disk_full', transactions: NONE, ...incident })).annotations,
+  ).toMatchObject({ cost });
+});
+
+test.each([
+  ['other', 'FTL has found no affected transaction. Clients’ calls to a peer that is down leave no record there.'],
+  ['ordering', 'FTL has found no affected transaction.'],
+] as const)('says that the cost may be incomplete only if the dead node is a peer: party %s', (party, cost) => {
+  const down = sampleIncident({ kind: 'node_down', transactions: NONE });
+  expect(describeAsAlert({ ...down, place: { ...down.place, party } }).annotations).toMatchObject({ cost });
 });

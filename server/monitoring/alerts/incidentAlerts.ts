@@ -15,6 +15,10 @@ const COSTS = defineTexts('alertCost', {
   soFar: ['Transactions so far: {counts}.', '目前受影响的交易：{counts}。'],
   total: ['Transactions: {counts}.', '受影响的交易：{counts}。'],
   none: ['FTL has found no affected transaction.', 'FTL 未发现受影响的交易。'],
+  unseen: [
+    'Clients’ calls to a peer that is down leave no record there.',
+    '客户端对已宕机节点的调用不会在该节点留下记录。',
+  ],
   uncounted: ['Missing or waiting calls are not counted yet.', '缺失或仍在等待的调用尚未计入。'],
 });
 
@@ -36,15 +40,17 @@ export function incidentLabels({ id, kind, severity, channel, nodes }: Incident)
   };
 }
 
-function costOf({ transactions, to, hasUncountedHarm }: Incident): Text {
+function costOf({ transactions, to, hasUncountedHarm, kind, place }: Incident): Text {
   const parts = EFFECTS.filter((effect) => transactions[effect] > 0).map((effect) =>
     COSTS[effect]({ count: transactions[effect] }),
   );
   const uncounted = hasUncountedHarm ? COSTS.uncounted() : null;
+  // All calls of an organisation may fail at its gateway, without a noticeable drop in the channel's rate.
+  const unseen = kind === 'node_down' && place.party !== 'ordering' ? COSTS.unseen() : null;
   if (parts.length === 0) {
-    return uncounted ?? COSTS.none();
+    return uncounted ?? paragraph(COSTS.none(), unseen);
   }
-  return paragraph(COSTS[to === null ? 'soFar' : 'total']({ counts: joined(parts, COMMA) }), uncounted);
+  return paragraph(COSTS[to === null ? 'soFar' : 'total']({ counts: joined(parts, COMMA) }), uncounted ?? unseen);
 }
 
 /** Labels and annotations, as a rule of Prometheus would give them. */

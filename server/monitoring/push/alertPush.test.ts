@@ -3,12 +3,14 @@ import { pino } from 'pino';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { AlertWebhook } from '#test/kit/monitoring/alertWebhook.ts';
+import { RESOLVED } from '#test/kit/monitoring/receivers.ts';
 import { tlsMaterial } from '#test/kit/organization/tlsMaterial.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { standIn } from '#test/kit/server/standIn.ts';
 import { english } from '#trace/texts/render.ts';
 import type { GatedReport } from '../alerts/notificationGate.ts';
 import { AlertPush, type AlertPushOptions } from './alertPush.ts';
+import { messageOf } from './receivers/message.ts';
 
 const OPEN = sampleIncident();
 const ENDED = sampleIncident({ to: '2026-11-21T00:00:30.000000Z' });
@@ -141,6 +143,16 @@ test('resolves a superseded incident with a note about new evidence, and fires i
   expect(await after(60)).toMatchObject([
     { body: { status: 'resolved', commonAnnotations: { description: expect.stringContaining('New evidence') } } },
   ]);
+});
+
+test('tells people that a superseded incident is withdrawn, not resolved', async () => {
+  const { state, after } = await pushing({});
+  await after(0);
+  state.report = reportOf([]);
+  await after(2);
+  const { commonAnnotations } = (await after(60))[0]!.body as { commonAnnotations: Record<string, string> };
+  const sending = { format: 'slack', url: '', pageUrl: '', now: state.now, signal: AbortSignal.abort() } as const;
+  expect(messageOf({ ...RESOLVED, annotations: commonAnnotations }, sending, 3000).title).toContain('Withdrawn: ');
 });
 
 test('sends no alerts for old logs, and resolves none when the collector stops', async () => {

@@ -23,6 +23,7 @@ const LOOK_MS = 2000;
 const PATIENCE_MS = 5000;
 const NO_RULES: RuleAlerts = { alerts: [], isKnown: () => true };
 const RECREATED = {
+  withdrawn: 'true',
   description: 'The network was created again. This alert was about the earlier one.',
   description_zh: '网络已重新创建。本告警针对的是之前的网络。',
 };

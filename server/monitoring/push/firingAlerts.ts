@@ -10,6 +10,7 @@ import { alertOfStore, STORE_RECOVERED, type StoreFailure } from './storeAlert.t
 
 /** Its receivers must not take this for a recovery. */
 const WITHDRAWN = {
+  withdrawn: 'true',
   description: 'New evidence has changed this incident. If the fault persists, another alert replaces this one.',
   description_zh: '新的证据改变了该故障。如果故障仍然存在，将由另一条告警取代本告警。',
 };

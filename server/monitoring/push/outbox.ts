@@ -13,6 +13,7 @@ const MAX_PER_SUBJECT = 10;
 /** These keep each set of labels open until it is resolved. People who read messages need only one end of a fault. */
 const STATEFUL: ReadonlySet<string> = new Set(['alertmanager', 'webhook', 'pagerduty']);
 const REPLACED = {
+  withdrawn: 'true',
   description: 'A later alert replaces this one. Its cause persists.',
   description_zh: '本告警已由之后的告警取代，其原因仍然存在。',
 };

@@ -119,7 +119,8 @@ export class PushDestination {
     const delivery = await this.#receiver.send(alerts, signal);
     const failure = delivery.problem ?? null;
     if (failure !== null && failure.message !== this.#failure?.message && !signal.aborted) {
-      logger.warn({ reason: failure.message }, 'failed to send an alert');
+      const { address, format } = this.#receiver;
+      logger.warn({ receiver: address, format, reason: failure.message }, 'failed to send an alert');
     }
     this.#failure = failure;
     this.#sentAt = delivery.isDelivered ? now() : this.#sentAt;

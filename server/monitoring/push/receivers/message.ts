@@ -12,6 +12,7 @@ const TEXTS = defineTexts('alertMessage', {
   warning: ['Warning: {value}', '警告：{value}'],
   info: ['Info: {value}', '提示：{value}'],
   resolved: ['Resolved: {value}', '已解除：{value}'],
+  withdrawn: ['Withdrawn: {value}', '已撤回：{value}'],
   since: ['Since: {from}', '开始时间：{from}'],
   period: ['When: {from} to {to} ({duration})', '时间：{from} 至 {to}（{duration}）'],
   channel: ['Channel: {value}', '通道：{value}'],
@@ -24,6 +25,8 @@ const TEXTS = defineTexts('alertMessage', {
 });
 
 const MAX_TITLE_BYTES = 400;
+/** As incidents write it, in UTC. After a date or before a zone, it is part of a quotation. */
+const TIME_OF_DAY = /(?<!\d[ T])\b\d\d:\d\d:\d\d\.\d{3}\b(?! ?(?:[A-Z]{3}|[+-]\d))/g;
 
 /** An alert in words for people. All but the link is inert. */
 export interface Message {
@@ -36,13 +39,17 @@ export interface Message {
 /** @param maxBytes of its `plainText`, in UTF-8 */
 export function messageOf(alert: PushedAlert, sending: Sending, maxBytes: number): Message {
   const { labels, annotations, link, endsAt } = alert;
-  const { language = 'en' } = sending;
+  const { language = 'en', timeZone = 'UTC' } = sending;
   const nodes = labels['node']?.split(',') ?? [];
-  const said = (name: string) => annotations[`${name}_${language}`] ?? annotations[name] ?? '';
+  const said = (name: string) => {
+    const text = annotations[`${name}_${language}`] ?? annotations[name] ?? '';
+    return timeZone === 'UTC' ? text : text.replaceAll(TIME_OF_DAY, '$& UTC');
+  };
   const line = (text: (values: { value: string }) => Text, value = '') =>
     value === '' ? '' : render(text({ value: inertText(value, nodes) }))[language];
   const source = labels['network'] === undefined ? '[FTL]' : `[FTL ${labels['network']}]`;
-  const headline = line(TEXTS[endsAt === null ? severityOf(labels) : 'resolved'], said('summary'));
+  const ending = 'withdrawn' in annotations ? 'withdrawn' : 'resolved';
+  const headline = line(TEXTS[endsAt === null ? severityOf(labels) : ending], said('summary'));
   const title = cut(`${source} ${headline}`, MAX_TITLE_BYTES);
   // A description that was replaced, as for a superseded alert, is no longer the cause and its remedy.
   const remedy = said('description').endsWith(said('remedy')) ? said('remedy') : '';

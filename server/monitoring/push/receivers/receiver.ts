@@ -7,7 +7,10 @@ type Labels = Readonly<Record<string, string>>;
 /** An alert as FTL sends it. Times in milliseconds since 1970. */
 export interface PushedAlert {
   readonly labels: Labels;
-  /** Messages for people show `summary`, `place`, `cost`, `description` and `remedy`, or their Chinese forms with `_zh`. */
+  /**
+   * Messages for people show `summary`, `place`, `cost`, `description` and `remedy`, or their Chinese forms with `_zh`. An end with
+   * `withdrawn` is not a recovery.
+   */
   readonly annotations: Labels;
   readonly startsAt: number;
   /** Null while it fires. */

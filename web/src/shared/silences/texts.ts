@@ -4,7 +4,7 @@ export const silenceTexts = defineTexts('silences', {
   en: {
     title: 'Silences and maintenance windows',
     effect: 'A silence stops FTL’s notifications. Incidents and the verdict stay as they are.',
-    noReceivers: 'This server sends none, because --alert-push is not set.',
+    noReceivers: 'This server sends none, because it has no receivers.',
     repeated: 'An alert that Alertmanager already has needs a silence there.',
     none: 'None is active or scheduled.',
     add: 'New silence',
@@ -31,7 +31,7 @@ export const silenceTexts = defineTexts('silences', {
   zh: {
     title: '静默与维护窗口',
     effect: '静默会停止 FTL 的通知，故障和总体结论保持不变。',
-    noReceivers: '此服务器未设置 --alert-push，因此不发送通知。',
+    noReceivers: '此服务器未设置 receivers，因此不发送通知。',
     repeated: 'Alertmanager 已收到的告警需要在 Alertmanager 中静默。',
     none: '没有生效中或计划中的静默。',
     add: '新建静默',
