@@ -114,7 +114,17 @@ export function blockRecords(options: BlockOptions): StoredRecord[] {
 export function unloggedBlock(options: BlockOptions): StoredRecord[] {
   const { channel = 'mychannel', number, ms = number * 1000 } = options;
   const txs = Object.entries(options.txs).map(([id, code], n) =>
-    record({ channel, ms, point: 'block.tx', source: 'block', block: { number }, tx_id: id, tx_index: n, code }),
+    record({
+      channel,
+      ms,
+      point: 'block.tx',
+      source: 'block',
+      block: { number },
+      tx_id: id,
+      tx_index: n,
+      code,
+      client_time: at(ms),
+    }),
   );
   return [...blockRecords(options).filter((one) => one.record.ftl.source === 'block'), ...txs];
 }
