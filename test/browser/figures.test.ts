@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { matchPath } from 'react-router';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { getOrMake } from '#base/getOrMake.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
@@ -17,6 +16,7 @@ interface Anchor {
 
 const APP = readFileSync(new URL('../../web/src/app.tsx', import.meta.url), 'utf8');
 const ROUTES = Array.from(APP.matchAll(/<Route\s+path="(\/[^"]*)"/g), ([, path]) => path!);
+const patternOf = (route: string) => new RegExp(`^${route.replaceAll(/:\w+/g, '[^/]+')}$`);
 /** A number on its own, and not part of a name such as `peer0` or of a duration. */
 const COUNT = /(?<![^\s(])\d[\d,]*(?=$|[\s+)])(?!\s(?:[µm]?s|min|h)\b)/;
 /** These pages must have figures, so that the test cannot pass by finding none. */
@@ -97,7 +97,7 @@ async function compareFigures(ftl: StartedFtl, paths: readonly string[], sought 
         }
       } else if (pathname === '/transactions' && COUNT.test(text)) {
         problems.push(`${path}: "${text}" links to a list, but is not a <Figure>`);
-      } else if (ROUTES.some((route) => matchPath(route, pathname) !== null && sought.delete(route))) {
+      } else if (ROUTES.some((route) => patternOf(route).test(pathname) && sought.delete(route))) {
         left.push(href);
       }
     }
