@@ -53,7 +53,7 @@ test.each([
 });
 
 test('follows a merged incident, whichever ID its alert has', async () => {
-  const retired = new Map([['old', { successor: DOWN.id }]]);
+  const retired = new Map([['old', { successor: DOWN.id, incident: sampleIncident({ id: 'old' }), affected: [] }]]);
   const { silencer } = await silencing({ incident: ['old'] }, { ...reportOf([DOWN]), retired });
   expect(['old', DOWN.id].map((incident) => silencer.isSilenced({ incident }, FROM))).toEqual([true, true]);
 });
