@@ -6,9 +6,11 @@ const ago = (hours: number): string => new Date(LONG_LEDGER_END - hours * 3_600_
 /** For the names in braces. `txId` and its parts come from the store. */
 export const VALUES = {
   hour: ago(1),
+  week: ago(7 * 24),
   month: ago(30 * 24),
   halfYear: ago(180 * 24),
   year: ago(365 * 24),
+  ever: new Date(0).toISOString(),
   channel: 'trade',
   number: '50',
   msp: 'Org1MSP',
@@ -61,10 +63,13 @@ const SEARCHES = [
 
 const OF_KEY = ['chaincode=basic&key={key}'];
 const RANGES = ['from={year}', 'from={hour}'];
+/** The inbox's badge asks on every page, for the time range that was chosen last. */
+const OF_BADGE = ['from={hour}', 'from={week}', 'from={year}'];
+const FIRST_AND_LAST = ['asc&from={ever}', 'desc&from={ever}', 'asc&from={hour}'].map((one) => `limit=1&order=${one}`);
 
 /** A route that is not listed is asked without a query. */
 const QUERIES: Readonly<Record<string, readonly string[]>> = {
-  '/traces': SEARCHES,
+  '/traces': [...SEARCHES, ...FIRST_AND_LAST],
   '/traces.csv': ['from={hour}'],
   '/traces.ndjson': ['from={hour}'],
   '/error-messages': ['text=absent'],
@@ -80,7 +85,10 @@ const QUERIES: Readonly<Record<string, readonly string[]>> = {
     '',
     'from={year}&by=function&by=organization&by=node',
     'from={year}&by=organization&by=finding',
+    ...OF_BADGE.map((range) => `${range}&by=finding`),
   ],
+  '/open-findings': ['', ...OF_BADGE.map((range) => `${range}&explain=true`)],
+  '/incidents': ['', 'open=true&limit=1000'],
   '/report': ['from={month}', 'from={year}', 'from={month}&channel={channel}&organization={msp}&appendix=true'],
   '/report.html': ['from={month}'],
   '/latency-map': RANGES,
