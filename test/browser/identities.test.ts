@@ -106,6 +106,18 @@ test('shows no conclusion about expiry when no certificate matches', async () =>
   expect(await page.locator('.conclusion').textContent()).toBe('');
 });
 
+test('filters certificates and the register by kind, each without clearing the other', async () => {
+  await page.goto(new URL('/certificates?organization=Org9MSP&kind=peer', ftl.url).href);
+  const showAll = page.getByText('No certificate matches.').getByRole('button');
+  await showAll.waitFor();
+  const kind = page.locator('.audit-choices').getByRole('combobox');
+  await kind.click();
+  await page.locator('.ant-select-item-option', { hasText: /^chaincode$/i }).click();
+  await page.waitForURL((url) => url.searchParams.get('kind') === 'peer,chaincode');
+  await showAll.click();
+  await page.waitForURL((url) => url.searchParams.get('kind') === 'chaincode');
+});
+
 test('marks the slow peer and shows its commit delay', async () => {
   await openEntry(page, 'Network', 'Members');
   const slow = page.locator('.node-row', { has: page.locator('[data-slow]') });

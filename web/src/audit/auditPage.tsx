@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { paths } from '../shared/api/client.ts';
 import type { RegisterKind, RegisterState } from '../shared/api/types.ts';
+import { withKind } from '../shared/model/kindParameter.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { ErrorNotice } from '../shared/parts/states.tsx';
 import { usePutAddress } from '../shared/parts/usePutAddress.ts';
@@ -196,7 +197,7 @@ function Choices({ filter: { list, kind, text: words }, counts }: ChoicesProps) 
           <Select<RegisterKind | ''>
             aria-label={text('kind')}
             value={kind ?? ''}
-            onChange={(value) => put({ kind: value === '' ? null : value })}
+            onChange={(value) => put({ kind: withKind(window.location.search, REGISTER_KINDS, value) })}
             options={[
               { value: '', label: text('anyKind') },
               ...REGISTER_KINDS.map((value) => ({ value, label: text(value) })),

@@ -4,6 +4,7 @@ import { useSearchParams } from 'react-router';
 import type { CertificateList } from '../shared/api/types.ts';
 import { certificateTexts } from '../shared/certificates/texts.ts';
 import { useCertificates } from '../shared/certificates/useCertificates.ts';
+import { withKind } from '../shared/model/kindParameter.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
 import { NetworkFindings } from '../shared/networkFindings/networkFindings.tsx';
 import { ErrorNotice, Notice } from '../shared/parts/states.tsx';
@@ -82,7 +83,9 @@ function Certificates({ list, filter }: { readonly list: CertificateList; readon
             <button
               type="button"
               className="linkish"
-              onClick={() => put({ expires: null, organization: null, kind: null })}
+              onClick={() =>
+                put({ expires: null, organization: null, kind: withKind(window.location.search, KINDS, '') })
+              }
             >
               {text('showAll')}
             </button>
@@ -142,7 +145,7 @@ function Choices({ list, filter: { period, organization, kind }, counts }: Choic
       <Select
         aria-label={text('kind')}
         value={kind ?? ''}
-        onChange={(value) => put({ kind: value === '' ? null : value })}
+        onChange={(value) => put({ kind: withKind(window.location.search, KINDS, value) })}
         options={[{ value: '', label: text('anyKind') }, ...KINDS.map((value) => ({ value, label: kindText(value) }))]}
         popupMatchSelectWidth={false}
       />

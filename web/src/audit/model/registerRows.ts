@@ -1,4 +1,5 @@
 import type { RegisterKind, RegisterState } from '../../shared/api/types.ts';
+import { readKind } from '../../shared/model/kindParameter.ts';
 import { REGISTER_KINDS } from './registerItem.ts';
 
 export type Registered = RegisterState['items'][number];
@@ -17,7 +18,7 @@ export interface RegisterFilter {
 export function readFilter(params: URLSearchParams): RegisterFilter {
   return {
     list: LISTS.find((list) => list === params.get('show')) ?? 'unregistered',
-    kind: REGISTER_KINDS.find((kind) => kind === params.get('kind')) ?? null,
+    kind: readKind(params, REGISTER_KINDS),
     text: params.get('q') ?? '',
   };
 }

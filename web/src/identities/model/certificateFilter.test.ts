@@ -29,6 +29,7 @@ describe('filterCertificates', () => {
     ['expires=90', 'cd'],
     ['expires=90&organization=Org2MSP', 'd'],
     ['kind=peer', 'c'],
+    ['kind=identity,peer', 'c'],
     ['expires=tomorrow', 'acde'],
   ])('%s', (query, shown) => {
     expect(filtered(query).shown).toBe(shown);

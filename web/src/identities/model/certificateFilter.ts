@@ -1,5 +1,6 @@
 import type { Certificate } from '../../shared/api/types.ts';
 import { type ExpiryState, expiryOf } from '../../shared/certificates/expiry.ts';
+import { readKind } from '../../shared/model/kindParameter.ts';
 
 export const KINDS = ['client', 'admin', 'peer', 'orderer', 'ca'] as const;
 export const PERIODS = ['all', 'expired', '30', '90'] as const;
@@ -25,7 +26,7 @@ export function readFilter(params: URLSearchParams): CertificateFilter {
   return {
     period: period ?? 'all',
     organization: params.get('organization'),
-    kind: KINDS.find((one) => one === params.get('kind')) ?? null,
+    kind: readKind(params, KINDS),
     renewed: params.has('renewed'),
   };
 }
