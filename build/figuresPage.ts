@@ -28,7 +28,12 @@ ${TX_STATES.map((state) => row(state, STATES[state], searchOf(state))).join('\n'
 
 ## Counts without a list
 
-- Calls between nodes, endorsements by peer, and uses of keys. No search selects these.
+- Calls between nodes, and endorsements and findings by node. \`peer:\` selects every transaction that the node took part in.
+- Reads, writes, versions and conflicts of a key. \`key:\` selects every use. The key's page lists its history.
+- Outcomes within a block, which the block's page lists. Its total is a link unless \`block:\` finds fewer: a repeated transaction belongs to its first block, and logs may not name all.
+- Numbers within the sentences of the verdict and of incidents. The cost below them has the links.
+- Findings by severity, of unknown creators, or that an incident explains.
+- Findings that are not acknowledged, if there are 100,000 or more, or if more than about 30 were acknowledged one by one.
 - Activity of more than 20,000 transactions, of which only the newest are counted.
 - Transactions that retention has deleted. With \`--sums-retention\` they are counted, but no longer listed.
 `;

@@ -3,6 +3,7 @@ import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
 import { replacing, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { blockRecords, txIdOf } from '#store/conformance/exampleRecords.ts';
 import { StoreError } from '#store/errors.ts';
+import { MAX_OPERANDS } from '#trace/search/expression.ts';
 import { AcknowledgementList } from './acknowledgementRoutes.ts';
 import { FollowUpList } from './followUpRoutes.ts';
 import { OpenFindingList } from './openFindingRoutes.ts';
@@ -36,7 +37,33 @@ async function open(query = ''): Promise<number | null | undefined> {
   return items.find(({ code }) => code === 'mvcc_conflict')?.open;
 }
 
+async function openSearch(): Promise<string | undefined> {
+  const { items } = await expectAnswer(await server.get('/api/v1/open-findings'), OpenFindingList);
+  return items.find(({ code }) => code === 'mvcc_conflict')?.search;
+}
+
 describe('acknowledgements', () => {
+  it('gives a search that lists exactly the open findings', async () => {
+    await post('acknowledgements', { subject: KIND, by: 'Bob' });
+    expect(await openSearch()).toBeUndefined();
+    await server.add([4, 5, 6].flatMap(conflict));
+    for (const number of [4, 6]) {
+      await post('acknowledgements', { subject: finding(number), by: 'Ann' });
+    }
+    const listed = await server.get(`/api/v1/traces?q=${encodeURIComponent((await openSearch())!)}`);
+    expect(await listed.json()).toMatchObject({ items: [{ txId: finding(5).txId }] });
+    expect(await open()).toBe(1);
+  });
+
+  it('gives no search if it would have to exclude more transactions than a search takes', async () => {
+    const numbers = Array.from({ length: MAX_OPERANDS }, (_, index) => 4 + index);
+    await server.add(numbers.flatMap(conflict));
+    for (const number of numbers) {
+      await post('acknowledgements', { subject: finding(number), by: 'Ann' });
+    }
+    expect([await open(), await openSearch()]).toEqual([3, undefined]);
+  });
+
   it('acknowledges existing findings, leaves later ones open, and withdraws an acknowledgement', async () => {
     expect(await open()).toBeNull();
     expect((await post('acknowledgements', { subject: finding(2), note: 'known', by: 'Ann' })).status).toBe(200);

@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import { searchOf } from '#trace/figures.ts';
+import { parseSearch } from '#trace/search/parseSearch.ts';
 import { FINDING_CODES, type FindingCode } from '#trace/findings/codes.ts';
 import { approximateTime, formatTime } from '#base/timestamps.ts';
 import type { TraceQuery } from '#trace/search/traceQuery.ts';
@@ -15,6 +17,7 @@ import { StatisticsQuery } from '../statistics/schemas.ts';
 import { explainedCounter } from './explainedFindings.ts';
 
 const LATEST = 3;
+const ID_LENGTH = 64;
 /** Larger numbers are reported as this one. */
 const MAX_COUNTED = 100_000;
 
@@ -26,6 +29,10 @@ const OpenFinding = z.object({
     .describe(
       `Number of transactions whose finding nobody has acknowledged. ${MAX_COUNTED} means that many or more. Null: nobody has acknowledged any finding with this code`,
     ),
+  search: z
+    .string()
+    .optional()
+    .describe('The search that lists the `open` transactions. Absent if there are none, or if no search is exact'),
   acknowledgedUntil: z
     .string()
     .nullable()
@@ -41,6 +48,7 @@ type OpenFinding = z.infer<typeof OpenFinding>;
 const EXAMPLE: OpenFinding = {
   code: 'mvcc_conflict',
   open: 2,
+  search: 'finding:mvcc_conflict since:2026-11-21T00:24:10.115000Z',
   acknowledgedUntil: '2026-11-21T00:24:10.114999Z',
   latest: [
     {
@@ -100,7 +108,7 @@ async function openFinding(
   const own = singlyAcknowledged(acknowledged, code);
   return {
     code,
-    open: until === null && own.length === 0 ? null : await countOpen(store, { code, until, own, range }),
+    ...(until === null && own.length === 0 ? { open: null } : await countOpen(store, { code, until, own, range })),
     acknowledgedUntil: until,
     latest: items.map(({ channel, txId, startedAt }) => ({ channel, txId, startedAt })),
   };
@@ -129,16 +137,37 @@ interface Reviewed {
   readonly range: Range;
 }
 
-async function countOpen(store: UserStore, { code, until, own, range }: Reviewed): Promise<number> {
+async function countOpen(
+  store: UserStore,
+  { code, until, own, range }: Reviewed,
+): Promise<Pick<OpenFinding, 'open' | 'search'>> {
   const rest = until === null ? range : startedAfter(until, range);
-  const open = await store.countTraces({ ...rest, finding: code }, MAX_COUNTED);
-  if (open === 0) {
-    return 0;
+  const count = await store.countTraces({ ...rest, finding: code }, MAX_COUNTED);
+  if (count === 0) {
+    return { open: 0 };
   }
+  const ofChannel = own.filter(({ channel }) => range.channel === undefined || range.channel === channel);
   const counts = await Promise.all(
-    own
-      .filter(({ channel }) => range.channel === undefined || range.channel === channel)
-      .map(({ channel, txId }) => store.countTraces({ ...rest, finding: code, channel, txId }, 1)),
+    ofChannel.map(({ channel, txId }) => store.countTraces({ ...rest, finding: code, channel, txId }, 1)),
   );
-  return open - counts.reduce((sum, count) => sum + count, 0);
+  // The user's store has found these, so the search names no hidden transaction.
+  const excluded = ofChannel.filter((_, index) => counts[index] === 1);
+  const open = count - excluded.length;
+  const search = open > 0 && count < MAX_COUNTED ? searchWithout(excluded, code, rest) : null;
+  return { open, ...(search !== null && { search }) };
+}
+
+/** Null if the search language cannot exclude exactly these. */
+function searchWithout(excluded: readonly OneFinding[], finding: FindingCode, range: Range): string | null {
+  const named = (channel: Range['channel']) => (channel === '' ? '-' : channel);
+  const search = [
+    searchOf('total', { finding, channel: named(range.channel), since: range.from, until: range.to }),
+    ...Array.from(
+      Map.groupBy(excluded, ({ channel }) => channel),
+      ([channel, own]) => `NOT (${searchOf('total', { channel: named(channel), tx: own.map(({ txId }) => txId) })})`,
+    ),
+  ].join(' ');
+  // `tx:` matches beginnings, so a shorter ID could exclude other transactions too.
+  const hasWholeIds = excluded.every(({ txId }) => txId.length === ID_LENGTH);
+  return hasWholeIds && parseSearch(search, { timeZone: 'UTC' }).problems.length === 0 ? search : null;
 }

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { getOrMake } from '#base/getOrMake.ts';
 import { type StartedFtl, startFtl } from '#test/kit/processes/startFtl.ts';
 import { VECTORS } from '#test/kit/setup/vectorPath.ts';
-import { parseSearch, searchParameters } from '#trace/search/parseSearch.ts';
 import { launchChromium } from './chromium.ts';
+import { expectFigure, listed } from './listed.ts';
 import { openPage } from './watchedPage.ts';
 
 interface Anchor {
@@ -25,6 +25,7 @@ const WITH_FIGURES = [
   '/?by=organization',
   '/incidents?state=all',
   '/reports/period?range=all&appendix=true',
+  '/findings',
   '/channels',
   '/organizations',
   '/network',
@@ -52,17 +53,6 @@ afterAll(async () => {
 });
 
 const ask = async <T>({ url }: StartedFtl, path: string) => (await (await fetch(`${url}/api/v1/${path}`)).json()) as T;
-
-/** Asks what the list asks for this search. */
-async function listed(ftl: StartedFtl, search: string) {
-  const parsed = parseSearch(search, { timeZone: 'UTC' });
-  expect(parsed.problems, search).toEqual([]);
-  const query = new URLSearchParams({ limit: '1', count: 'true' });
-  for (const [name, values] of Object.entries(searchParameters(parsed, Date.now(), 'UTC'))) {
-    [values].flat().forEach((value) => query.append(name, String(value)));
-  }
-  return ask<{ total?: { count: number }; items: { txId: string }[] }>(ftl, `traces?${query.toString()}`);
-}
 
 const linksOf = (page: Page) =>
   page.locator('main a[href^="/"]').evaluateAll((links: Anchor[]) =>
@@ -147,4 +137,20 @@ test('the trace of a lost transaction has no green step, and shows the finding o
 test('evidence lacks no block after an import, without --blocks', async () => {
   const { txId } = (await listed(troubled, 'state:valid')).items[0]!;
   expect(await ask(troubled, `evidence/missing?txId=${txId}`)).toEqual({ items: [] });
+});
+
+test('the counts of open findings and of a block link to exactly their transactions', async () => {
+  const code = 'never_ordered';
+  const { items, total } = await listed(troubled, `finding:${code}`);
+  await using opened = await openPage(browser, troubled.url);
+  const { page } = opened;
+  const subject = { type: 'finding', code, channel: items[0]!.channel, txId: items[0]!.txId };
+  await page.request.post(`${troubled.url}/api/v1/acknowledgements`, { data: { subject, by: 'Ann' } });
+  await page.goto(`${troubled.url}/findings`);
+  const open = page.getByRole('link', { name: /\d not acknowledged$/ });
+  expect(await open.textContent()).toBe(`${total!.count - 1} not acknowledged`);
+  await expectFigure(open);
+  const { channel, block } = (await listed(troubled, 'state:invalid')).items[0]!;
+  await page.goto(`${troubled.url}/blocks/${channel}/${block!.number}`);
+  await expectFigure(page.locator('.block-header [data-figure]'));
 });

@@ -113,9 +113,9 @@ test('filters certificates and the register by kind, each without clearing the o
   const kind = page.locator('.audit-choices').getByRole('combobox');
   await kind.click();
   await page.locator('.ant-select-item-option', { hasText: /^chaincode$/i }).click();
-  await page.waitForURL((url) => url.searchParams.get('kind') === 'peer,chaincode');
+  await expect.poll(() => new URL(page.url()).searchParams.get('kind')).toBe('peer,chaincode');
   await showAll.click();
-  await page.waitForURL((url) => url.searchParams.get('kind') === 'chaincode');
+  await expect.poll(() => new URL(page.url()).searchParams.get('kind')).toBe('chaincode');
 });
 
 test('marks the slow peer and shows its commit delay', async () => {

@@ -10,6 +10,7 @@ import { type ServingFtl, spawnServing } from '#test/kit/processes/servingFtl.ts
 import { exampleRecords } from '#store/conformance/exampleRecords.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { launchChromium } from './chromium.ts';
+import { expectFigure } from './listed.ts';
 import { pickRange } from './navigation.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -63,6 +64,8 @@ test('lists and searches networks with the same channel names, and keeps their d
   const trade = page.getByRole('row', { name: /^贸易联盟/ });
   await trade.getByRole('link', { name: 'agree' }).waitFor();
   expect(await accessibilityProblems(page)).toEqual([]);
+  await expectFigure(trade.locator('[data-figure]', { hasText: '%' }));
+  await expectFigure(trade.locator('[data-figure]').last());
 
   // The search says which network it is.
   await page.getByLabel('Find in all networks').fill('FoodMSP');

@@ -8,6 +8,7 @@ import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import type { StoredRecord } from '#trace/record/record.ts';
 import { blockRecords, START, stored, txIdOf } from '#store/conformance/exampleRecords.ts';
 import { launchChromium } from './chromium.ts';
+import { expectFigure } from './listed.ts';
 import { verdictOf } from './navigation.ts';
 import { openPage } from './watchedPage.ts';
 
@@ -29,11 +30,11 @@ afterAll(async () => {
   await ftl?.stop();
 });
 
-/** Each block has a transfer, and an asset that is created. With a delay of the ordering service, every other creation fails. */
+/** Each block has a transfer, and an asset that is created. The first creation fails, and with a delay of ordering every other one. */
 function dayOf(first: number, begin: number, delayMs: number): StoredRecord[] {
   return Array.from({ length: BLOCKS }, (_, n) => {
     const number = first + n;
-    const code = delayMs > 0 && n % 2 === 0 ? 'MVCC_READ_CONFLICT' : 'VALID';
+    const code = n === 0 || (delayMs > 0 && n % 2 === 0) ? 'MVCC_READ_CONFLICT' : 'VALID';
     const txs = { [txIdOf(`a${number}-`)]: 'VALID', [txIdOf(`b${number}-`)]: code };
     return blockRecords({ number, txs, ms: begin - START + n * 10_000 }).map((one) => delayed(one, delayMs));
   }).flat();
@@ -63,6 +64,12 @@ test('shows on the overview whether ledgers agree, why latency rose and which fu
   const change = page.locator('.change');
   await change.waitFor();
   expect(await change.innerText()).toMatch(/^Slower than a day before: .* Ordering takes 700 ms longer\.$/);
+  const before = page.locator('.tile .before');
+  expect((await before.allTextContents()).join('|')).toMatch(
+    /^A day before: \d+\|A day before: [\d.]+ %\|A day before: \d/,
+  );
+  await expectFigure(before.nth(0).getByRole('link'));
+  await expectFigure(before.nth(1).getByRole('link'));
 
   // Which function fails most?
   const most = page.locator('.groups tbody tr').first();
@@ -81,4 +88,28 @@ test('the overview draws its chart in a browser that reports an invalid language
   await page.goto(ftl.url);
   await page.locator('.uplot canvas').first().waitFor();
   expect(complaints).toEqual([]);
+});
+
+test('links the findings of the day before to their transactions', async () => {
+  await using opened = await openPage(browser, ftl.url);
+  await opened.page.goto(`${ftl.url}/findings?range=1h`);
+  const link = opened.page.locator('#mvcc_conflict').getByRole('link', { name: /^a day before/ });
+  expect(await link.textContent()).toBe('a day before: 1');
+  await expectFigure(link);
+});
+
+test('counts the findings of a live week again before the range moves', async () => {
+  await using opened = await openPage(browser, ftl.url);
+  const { page } = opened;
+  const asked: string[] = [];
+  page.on('request', (request) => void (request.url().includes('by=finding') && asked.push(request.url())));
+  await page.clock.install();
+  await page.goto(`${ftl.url}/findings?range=7d`);
+  await page.locator('article [data-figure]').first().waitFor();
+  asked.length = 0;
+  const isRepeated = async () => {
+    await page.clock.fastForward(30_000);
+    return new Set(asked).size < asked.length;
+  };
+  await expect.poll(isRepeated, { interval: 300 }).toBe(true);
 });

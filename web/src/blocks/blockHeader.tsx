@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { Link, useNavigate } from 'react-router';
+import { searchOf } from '#trace/figures.ts';
 import { useChannels } from '../shared/api/channels.ts';
 import type { BlockDetails } from '../shared/api/types.ts';
 import { formatValue } from '../shared/metrics/panel.ts';
@@ -8,6 +9,8 @@ import { displayNames } from '../shared/model/names.ts';
 import { blockPath, blocksPath, channelPath } from '../shared/model/paths.ts';
 import { formatDateTime, formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
+import { Figure } from '../shared/parts/figure.tsx';
+import { useBlockTransactions } from './blockQueries.ts';
 import { GoToBlock } from './goToBlock.tsx';
 import { contradictionsOf } from './model/contradictions.ts';
 import { outcomeCounts } from './model/txRows.ts';
@@ -18,6 +21,9 @@ import { blockTexts } from './texts.ts';
 export function BlockHeader({ block }: { readonly block: BlockDetails }) {
   const text = blockTexts.useText();
   const { channel, number, txCount, hidden } = block;
+  // The search lacks transactions that no record names, and finds one that was ordered twice only in its first block.
+  const isListed = useBlockTransactions(channel, number).data?.length === txCount;
+  const search = isListed ? searchOf('total', { channel, block: String(number) }) : null;
   return (
     <section className="panel pad block-header" aria-label={text('block', { number })}>
       <div className="header-line">
@@ -26,11 +32,15 @@ export function BlockHeader({ block }: { readonly block: BlockDetails }) {
           {userText(channel)}
         </Link>
         <span>
-          {txCount === null
-            ? text('transactionsUnknown')
-            : hidden === undefined
-              ? text('transactions', { count: txCount })
-              : hiddenTexts.text('ownTransactions', { count: txCount })}
+          {txCount === null ? (
+            text('transactionsUnknown')
+          ) : (
+            <Figure count={txCount} search={search}>
+              {hidden === undefined
+                ? text('transactions', { count: txCount })
+                : hiddenTexts.text('ownTransactions', { count: txCount })}
+            </Figure>
+          )}
         </span>
         {block.dataBytes !== null && <span title={text('sizeHint')}>{formatValue(block.dataBytes, 'bytes')}</span>}
         <OutcomeCountsView counts={outcomeCounts(block)} />

@@ -1,6 +1,6 @@
 import { Tag } from 'antd';
 import type { ReactNode } from 'react';
-import { FAILED_STATES } from '#trace/states.ts';
+import { type CountName, searchOf } from '#trace/figures.ts';
 import type { ListedNetwork } from '../shared/api/types.ts';
 import { VERDICT_SYMBOLS } from '../shared/incidents/incidentWords.ts';
 import { incidentTexts } from '../shared/incidents/texts.ts';
@@ -8,7 +8,6 @@ import { ALERT_SYMBOLS } from '../shared/model/alerts.ts';
 import { withBasePath } from '../shared/model/basePath.ts';
 import { formatCount, formatShare } from '../shared/model/countWords.ts';
 import { incidentsPath, searchPath } from '../shared/model/paths.ts';
-import { withToken } from '../shared/model/query.ts';
 import { serverText } from '../shared/model/serverText.ts';
 import { formatDateTime, formatWhen } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
@@ -18,8 +17,6 @@ import type { ComparedRange } from './model/ranges.ts';
 import { toneOf } from './model/worstFirst.ts';
 import { networkTexts } from './texts.ts';
 
-/** As in a search. */
-const SINCE = { '15m': '15min', '1h': '1h', '24h': '24h', '7d': '7d', all: null } as const;
 const LEDGERS = {
   same: { symbol: '✔', className: 'good-text' },
   partly_known: { symbol: '◐', className: 'unknown-text' },
@@ -83,7 +80,7 @@ function NetworkRow({ network, range, now }: RowProps) {
           {network.state === 'running' ? text('loading') : <Trouble network={network} />}
         </td>
       ) : (
-        <Figures figures={figures} path={path} range={range} now={now} />
+        <Figures figures={figures} path={path} now={now} />
       )}
     </tr>
   );
@@ -103,17 +100,20 @@ function Trouble({ network: { state, problem, problemTranslations } }: { readonl
   );
 }
 
-interface FigureProps extends Omit<Props, 'networks'> {
+interface FigureProps extends Pick<Props, 'now'> {
   readonly figures: NonNullable<ListedNetwork['figures']>;
   readonly path: string;
 }
 
-function Figures({ figures, path, range, now }: FigureProps) {
+function Figures({ figures, path, now }: FigureProps) {
   const text = networkTexts.useText();
   const { verdict, transactions, submitted, failed, unknown, ledgers, peersBehind, networkFindings, newestAt } =
     figures;
-  const search = (state: readonly string[] | null) =>
-    path + searchPath(withToken(withToken('', 'state', state), 'since', SINCE[range]));
+  // Like <Figure>, whose links stay within one network.
+  const figure = (name: CountName, count: number) => ({
+    href: path + searchPath(searchOf(name, { since: figures.from })),
+    'data-figure': count,
+  });
   return (
     <>
       <Cell label={text('verdict')}>
@@ -143,13 +143,15 @@ function Figures({ figures, path, range, now }: FigureProps) {
       <Cell label={text('failed')} isNumber>
         {submitted > 0 && submitted === unknown && <span className="muted">{text('unknown')}</span>}
         {submitted > unknown && (
-          <a href={search(FAILED_STATES)} className={failed > 0 ? 'bad-text' : undefined}>
+          <a {...figure('failed', failed)} className={failed > 0 ? 'bad-text' : undefined}>
             {formatShare(failed, submitted)}
           </a>
         )}
       </Cell>
       <Cell label={text('transactions')} isNumber>
-        <a href={search(null)}>{transactions === 0 ? text('noTransactions') : formatCount(transactions)}</a>
+        <a {...figure('total', transactions)}>
+          {transactions === 0 ? text('noTransactions') : formatCount(transactions)}
+        </a>
       </Cell>
       <Cell label={text('alerts')}>
         <a href={`${path}/alerts`}>

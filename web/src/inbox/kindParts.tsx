@@ -7,7 +7,7 @@ import { formatCount } from '../shared/model/countWords.ts';
 import { CHINESE_EXPLANATIONS } from '../shared/model/findingExplanations.ts';
 import { findingTitle } from '../shared/model/findingTitles.ts';
 import { displayNames, shortTxId } from '../shared/model/names.ts';
-import { conflictsPath, organizationPath } from '../shared/model/paths.ts';
+import { conflictsPath } from '../shared/model/paths.ts';
 import { formatDateTime } from '../shared/model/time.ts';
 import { NodeLink } from '../shared/parts/nodeLink.tsx';
 import { partsTexts } from '../shared/parts/texts.ts';
@@ -18,7 +18,7 @@ import { useRangeFindings } from '../shared/inbox/findingsQueries.ts';
 import { Figure } from '../shared/parts/figure.tsx';
 import { Bars } from './severityChart.tsx';
 import { inboxTexts } from './texts.ts';
-import { searchFor, searchIn } from '../shared/range/searchFor.ts';
+import { searchIn } from '../shared/range/searchFor.ts';
 import { withCode } from '../shared/parts/withCode.tsx';
 
 /** The others are in the search. */
@@ -46,8 +46,9 @@ export function KindText({ kind, range, isExpanded }: Props & { readonly isExpan
         {explained > 0 && <span className="muted">{text('explained', { count: explained })}</span>}
         {open !== null && open > 0 && open < count && (
           <span>
-            {text('open', { count: open })} ·{' '}
-            <Link to={searchFor(sinceAcknowledged(kind, range), { finding: code })}>{text('later')}</Link>
+            <Figure count={open} search={review?.search ?? null}>
+              {text('open', { count: open })}
+            </Figure>
           </span>
         )}
       </p>
@@ -70,7 +71,7 @@ function KindFacts({ kind, range }: Props) {
   const text = inboxTexts.useText();
   const { code, identities, organizations, review } = kind;
   const against = readAgainst(useSearchParams()[0], range);
-  const before = useRangeFindings(range.kind === 'recording' ? null : earlier(range, against)).data?.findings;
+  const before = useRangeFindings(range.kind === 'recording' ? null : earlier(range, against)).data;
   const names = displayNames(identities.map(({ id }) => id));
   const lists = {
     nodes: identities.map(({ id, count }) => (
@@ -80,7 +81,9 @@ function KindFacts({ kind, range }: Props) {
     )),
     startedBy: organizations.map(({ msp, count }) => (
       <dd key={msp}>
-        {msp === null ? text('unknown') : <Link to={organizationPath(msp)}>{msp}</Link>} {formatCount(count)}
+        <Figure count={count} search={msp === null ? null : searchIn(range, { finding: code, org: msp })}>
+          {msp ?? text('unknown')} {formatCount(count)}
+        </Figure>
       </dd>
     )),
     latest: (review?.latest ?? []).map(({ channel, txId, startedAt }) => (
@@ -95,7 +98,13 @@ function KindFacts({ kind, range }: Props) {
   return (
     <>
       <Bars layers={[kind]} range={range} label={text('overTime')} />
-      {before && range.kind !== 'recording' && <p>{text(against, { count: countOfCode(before, code) })}</p>}
+      {before && range.kind !== 'recording' && (
+        <p>
+          <Figure count={countOfCode(before.findings, code)} search={searchIn(before.range, { finding: code })}>
+            {text(against, { count: countOfCode(before.findings, code) })}
+          </Figure>
+        </p>
+      )}
       <dl className="kind-facts">
         {(['nodes', 'startedBy', 'latest'] as const)
           .filter((name) => lists[name].length > 0)
@@ -109,10 +118,4 @@ function KindFacts({ kind, range }: Props) {
       </dl>
     </>
   );
-}
-
-/** The part of the range that no acknowledgement of all findings of this kind covers. */
-function sinceAcknowledged({ review }: FindingKind, range: PageRange): PageRange {
-  const until = Date.parse(review?.acknowledgedUntil ?? '');
-  return until >= range.from ? { ...range, kind: 'own', span: null, from: until + 1 } : range;
 }

@@ -1,3 +1,4 @@
+import type { ReactElement } from 'react';
 import { Link } from 'react-router';
 import { type CountName, countOf, failedShare, figureOf } from '#trace/figures.ts';
 import { Figure } from '../shared/parts/figure.tsx';
@@ -7,7 +8,6 @@ import type { TimeWindow } from '../shared/model/range.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { searchFor } from '../shared/range/searchFor.ts';
 import type { Against } from '../shared/range/pageRange.ts';
-import { formatCount } from '../shared/model/countWords.ts';
 import { rateOf } from './model/throughput.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
 import { overviewTexts } from './texts.ts';
@@ -36,7 +36,9 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
   const { total } = statistics.latency;
   const isUndecided = hasIncident && failed.count === 0 && range.kind !== 'own';
   // The space keeps the line free while the earlier figures are loading.
-  const than = (value: string) => (earlierCount === 0 ? '\u00a0' : text('beforeWas', { when: text(against), value }));
+  const than = (value: ReactElement) =>
+    earlierCount === 0 ? '\u00a0' : overviewTexts.rich('beforeWas', { value }, { when: text(against) });
+  const earlierFigure = (name: CountName) => figureOf(name, earlier ?? {}, searchTimes(before?.range ?? range));
   return (
     <>
       <section className="panel tile" aria-label={text('transactions')}>
@@ -46,7 +48,7 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
         <p className="muted before">
           {earlier && earlierCount === 0
             ? text('beforeNone', { when: text(against) })
-            : than(formatCount(earlierCount))}
+            : than(<Figure {...earlierFigure('total')} />)}
         </p>
       </section>
       <section className={`panel tile${failed.count > 0 ? ' has-failed' : ''}`} aria-label={text('failed')}>
@@ -61,7 +63,9 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
             unknown: <Figure {...unknown} />,
           })}
         </p>
-        <p className="muted before">{than(failedShare(earlier ?? {}))}</p>
+        <p className="muted before">
+          {than(<Figure {...earlierFigure('failed')}>{failedShare(earlier ?? {})}</Figure>)}
+        </p>
       </section>
       <section className="panel tile" aria-label={text('duration')}>
         <h2 title={text('ofCommitted')}>{text('duration')}</h2>
@@ -72,7 +76,7 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
           {total.p95 !== null && text('p95', { time: formatDuration(total.p95) })}
           {total.p95 === null && submitted.count > 0 && text('noneCommitted')}
         </p>
-        <p className="muted before">{than(formatDuration(before?.statistics.latency.total.p50))}</p>
+        <p className="muted before">{than(<span>{formatDuration(before?.statistics.latency.total.p50)}</span>)}</p>
       </section>
     </>
   );

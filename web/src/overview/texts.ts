@@ -29,7 +29,7 @@ export const overviewTexts = defineTexts('overview', {
     ofAll: '<failed/> of <all/> submitted',
     ofAllUnknown: '<failed/> of <all/> submitted, <unknown/> unknown',
     noneCommitted: 'No transaction is known to be committed',
-    beforeWas: '{{when}}: {{value}}',
+    beforeWas: '{{when}}: <value/>',
     beforeNone: '{{when}}: none recorded',
     unknown: 'unknown',
 
@@ -142,7 +142,7 @@ export const overviewTexts = defineTexts('overview', {
     ofAll: '提交的 <all/> 笔中有 <failed/> 笔',
     ofAllUnknown: '提交的 <all/> 笔中有 <failed/> 笔，<unknown/> 笔未知',
     noneCommitted: '没有已知已提交的交易',
-    beforeWas: '{{when}}：{{value}}',
+    beforeWas: '{{when}}：<value/>',
     beforeNone: '{{when}}：没有记录',
     unknown: '未知',
 

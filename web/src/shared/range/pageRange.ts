@@ -131,8 +131,11 @@ function wholeBuckets(window: TimeWindow): TimeWindow & { readonly bucketMs: num
   return { from: firstBucketOf({ from, bucketMs }), to: Math.ceil(to / bucketMs) * bucketMs, bucketMs };
 }
 
+/** It has ended, also if the range is live. */
 export const earlier = (range: PageRange, against: Against): PageRange => ({
   ...range,
+  kind: 'own',
+  span: null,
   from: range.from - AGAINST[against],
   to: range.to - AGAINST[against],
 });
