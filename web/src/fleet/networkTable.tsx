@@ -3,7 +3,6 @@ import type { ReactNode } from 'react';
 import { type CountName, searchOf } from '#trace/figures.ts';
 import type { ListedNetwork } from '../shared/api/types.ts';
 import { VERDICT_SYMBOLS } from '../shared/incidents/incidentWords.ts';
-import { incidentTexts } from '../shared/incidents/texts.ts';
 import { ALERT_SYMBOLS } from '../shared/model/alerts.ts';
 import { withBasePath } from '../shared/model/basePath.ts';
 import { formatCount, formatShare } from '../shared/model/countWords.ts';
@@ -122,9 +121,7 @@ function Figures({ figures, path, now }: FigureProps) {
           {serverText(verdict.headline, verdict.translations).text}
         </a>
         {verdict.openIncidents > 1 && (
-          <Warning href={path + incidentsPath()}>
-            {incidentTexts.text('openCount', { count: verdict.openIncidents })}
-          </Warning>
+          <Warning href={path + incidentsPath()}>{text('openCount', { count: verdict.openIncidents })}</Warning>
         )}
       </Cell>
       <Cell label={text('ledgers')}>
