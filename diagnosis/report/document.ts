@@ -1,4 +1,4 @@
-import { formatShare } from '#trace/figures.ts';
+import { countOf, failedShare, formatShare } from '#trace/figures.ts';
 import { appendixOf } from './appendix.ts';
 import { availabilityChart } from './chart.ts';
 import { comparisonTable } from './figureTables.ts';
@@ -56,12 +56,21 @@ function conclusionOf(report: PeriodReport): Content {
   const { result, availableMs, unavailableMs, unseenMs, allowedMs } = report.period.availability;
   const [headline, colour] = RESULTS[result];
   const ledgers = report.ledgers[0]?.state ?? 'unknown';
+  const isLagging = report.ledgers.some(({ peers }) => peers.some(({ progress }) => progress !== 'current'));
+  const { states } = report.period;
+  const open = report.incidents.filter(({ to }) => to === null).length;
   const sentences = [
     unavailableMs > 0
       ? say('stopped', { time: duration(unavailableMs), allowed: duration(allowedMs) })
       : availableMs > 0 && say('neverStopped'),
     unseenMs > 0 && say('unseenShare', { share: formatShare(unseenMs, availableMs + unavailableMs + unseenMs) }),
-    tag(ledgers === 'different' ? 'b.bad' : 'span', say(LEDGERS[ledgers])),
+    // Ordering may be available while every transaction fails.
+    countOf('failed', states) > 0 && say('failedShare', { share: failedShare(states) }),
+    open > 0 && tag('b', say('someOpen', { count: open })),
+    tag(
+      ledgers === 'different' ? 'b.bad' : 'span',
+      say(ledgers === 'same' && isLagging ? 'sameSoFar' : LEDGERS[ledgers]),
+    ),
     report.changes.some(({ isWeakening }) => isWeakening) && tag('b.bad', say('someWeakened')),
     report.recordGaps.length > 0 && tag('b.bad', say('someGaps')),
   ].map((one) => one && [one, say('space')]);

@@ -10,12 +10,17 @@ function cellsOf(report: PeriodReport, period: Figures, { msp, states, isSampled
   // A 0 would claim that nothing happened.
   const isUnknown = period.availability.percent === null && countOf('total', period.states) === 0;
   const scope = { channel: report.channel, org: msp ?? report.organization, since: period.from, until: period.to };
+  // A valid one without a creator is a channel's configuration.
+  const mayBeOwn = msp !== null && scope.org !== null ? { ...period.withoutCreator, valid: 0 } : {};
+  // Blocks do not show what was rejected or lost.
+  const isPartial = !period.isComplete || period.availability.percent === null;
   const count = (name: CountName): Content => {
     const { count: value, search } = figureOf(name, states, scope);
     const hasList = value > 0 && msp !== null && !period.hasExpired;
     const link = { href: `/transactions?q=${encodeURIComponent(search)}`, 'data-figure': value };
     const text = formatCount(value);
-    return isUnknown ? UNKNOWN : [!period.isComplete && '≥ ', hasList ? tag('a', text, link) : text];
+    const isMinimum = isPartial || countOf(name, mayBeOwn) > 0;
+    return isUnknown ? UNKNOWN : [isMinimum && '≥ ', hasList ? tag('a', text, link) : text];
   };
   return {
     count,

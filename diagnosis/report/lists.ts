@@ -1,3 +1,4 @@
+import { countOf } from '#trace/figures.ts';
 import { EFFECTS } from '../incidents/incident.ts';
 import { organizationTable } from './figureTables.ts';
 import { type Content, lines, table, tag } from './markup.ts';
@@ -18,15 +19,18 @@ function shortened<Name extends keyof typeof MAX_ROWS>(report: PeriodReport, nam
 
 export const organizationList: List = (report, isWhole) => {
   const { rows, rest } = shortened(report, 'organizations', isWhole);
-  return [organizationTable(report, rows) || tag('p', wordingOf(report).say('none')), rest];
+  const { say } = wordingOf(report);
+  const count = countOf('failed', report.period.withoutCreator);
+  const note = count > 0 && tag('p.note', say('withoutCreator', { count: formatCount(count) }));
+  return [organizationTable(report, rows) || tag('p', say('none')), note, rest];
 };
 
 export const ledgerList: List = (report, isWhole) => {
   const { say } = wordingOf(report);
   const { rows, rest } = shortened(report, 'ledgers', isWhole);
-  const cells = rows.map(({ channel, state, block, peers }) => {
+  const cells = rows.map(({ channel, state, block, height, peers }) => {
     const same = peers.filter(({ ledger }) => ledger === 'same').length;
-    const agree = say('agree', { same, peers: peers.length, block: block ?? UNKNOWN });
+    const agree = say('agree', { same, peers: peers.length, block: block ?? UNKNOWN, last: height - 1 });
     const results = {
       same: agree,
       partly_known: say('othersUnknown', { agree }),

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { CHANGE_KINDS } from '#trace/changes/ruleChange.ts';
 import { FAILED_STATES, TX_STATES } from '#trace/states.ts';
 import { EFFECTS } from '../incidents/incident.ts';
-import { LEDGER_STATES, PEER_LEDGERS } from '../ledgers/ledgerComparison.ts';
+import { LEDGER_STATES, PEER_LEDGERS, PROGRESS } from '../ledgers/ledgerComparison.ts';
 
 export const REPORT_LANGUAGES = ['en', 'zh'] as const;
 export const UNSEEN_REASONS = ['before_logs', 'nothing_logged', 'blind_spot', 'deleted', 'unread', 'future'] as const;
@@ -30,6 +30,7 @@ export type Availability = z.infer<typeof Availability>;
 const Figures = z.object({
   ...PERIOD,
   ...TRAFFIC,
+  withoutCreator: TRAFFIC.states.describe('Transactions of unknown creators, which may be those of any organisation'),
   availability: Availability,
   incidents: z.int(),
   hasExpired: z.boolean().describe('The counts include transactions that retention has deleted'),
@@ -129,7 +130,13 @@ export const PeriodReport = z.object({
     channel: z.string(),
     state: z.enum(LEDGER_STATES),
     block: z.int().nullable().describe('Up to which they agree, or since which they differ'),
-    peers: list({ id: z.string(), ledger: z.enum(PEER_LEDGERS), lastBlock: z.int().nullable() }),
+    height: z.int(),
+    peers: list({
+      id: z.string(),
+      ledger: z.enum(PEER_LEDGERS),
+      progress: z.enum(PROGRESS),
+      lastBlock: z.int().nullable(),
+    }),
   }).describe('As of `madeAt`, the worst first'),
   channelsWithoutBlocks: Names,
   nodesWithoutLogs: Names,

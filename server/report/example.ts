@@ -12,7 +12,7 @@ const figures = (from: string, to: string): Figures => {
   const ms = Date.parse(to) - Date.parse(from);
   const times = { availableMs: ms - 72_000, unavailableMs: 72_000, unseenMs: 0, allowedMs: ms / 1000 };
   const availability = { ...times, percent: 99.997, result: 'met' } as const;
-  return { from, to, ...TRAFFIC, availability, incidents: 1, hasExpired: false, isComplete: true };
+  return { from, to, ...TRAFFIC, withoutCreator: {}, availability, incidents: 1, hasExpired: false, isComplete: true };
 };
 
 export const REPORT_EXAMPLE: PeriodReport = {
@@ -44,7 +44,7 @@ export const REPORT_EXAMPLE: PeriodReport = {
   ],
   changes: [],
   omittedUpdates: 0,
-  ledgers: [{ channel: 'mychannel', state: 'unknown', block: null, peers: [] }],
+  ledgers: [{ channel: 'mychannel', state: 'unknown', block: null, height: 1204, peers: [] }],
   channelsWithoutBlocks: [],
   nodesWithoutLogs: [],
   recordGaps: [],

@@ -59,10 +59,11 @@ export async function readPeriod(store: UserStore, basis: Basis, request: Report
   const availability = availabilityOf(timeline, period, request.target);
   const isInDoubt = availability.result === 'met' && diagnosis.failedChecks !== undefined;
   const incidents = await reportedIncidents(store, diagnosis, request);
-  const own = statistics.breakdown?.organization?.find(({ msp }) => msp === organization);
+  const startedBy = (id: string | null) => statistics.breakdown?.organization?.find(({ msp }) => msp === id);
   const figures: Figures = {
     ...inIso(period),
-    ...trafficOf(organization === undefined ? statistics : own),
+    ...trafficOf(organization === undefined ? statistics : startedBy(organization)),
+    withoutCreator: startedBy(null)?.states ?? {},
     availability: isInDoubt ? { ...availability, result: 'unknown' } : availability,
     incidents: incidents.length,
     hasExpired: statistics.expired !== undefined,

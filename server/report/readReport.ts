@@ -1,4 +1,5 @@
 import { DAY_MS } from '#base/timeUnits.ts';
+import { isFaultOf } from '#diagnosis/incidents/isFaultOf.ts';
 import { compareLedgers } from '#diagnosis/ledgers/compareLedgers.ts';
 import type { LedgerComparison } from '#diagnosis/ledgers/ledgerComparison.ts';
 import { MAX_PAUSE_MS, type Timeline, timesIn } from '#diagnosis/report/availability.ts';
@@ -11,7 +12,7 @@ import type { Statistics } from '#trace/statistics.ts';
 import { readChanges } from '../changes/routes.ts';
 import { type AppendixSources, readAppendix } from './readAppendix.ts';
 import { type Basis, readBasis, readPeriod, trafficOf } from './readPeriod.ts';
-import { incidentsIn, isFaultOf } from './reportedIncidents.ts';
+import { incidentsIn } from './reportedIncidents.ts';
 import { type ReportQuery, type ReportRequest, resolveQuery } from './reportQuery.ts';
 import { isDuring } from './selection.ts';
 
@@ -135,11 +136,12 @@ async function changesOf(store: UserStore, { period, channel: asked, language }:
   };
 }
 
-const ledgerOf = ({ channel, state, upTo, conflict, peers }: LedgerComparison) => ({
+const ledgerOf = ({ channel, state, height, upTo, conflict, peers }: LedgerComparison) => ({
   channel,
   state,
   block: (state === 'different' ? conflict?.block : upTo?.number) ?? null,
-  peers: peers.map(({ id, ledger, lastBlock }) => ({ id, ledger, lastBlock })),
+  height,
+  peers: peers.map(({ id, ledger, progress, lastBlock }) => ({ id, ledger, progress, lastBlock })),
 });
 
 const lackingOf = ({ nodes, diagnosis }: Basis, request: ReportRequest) => ({

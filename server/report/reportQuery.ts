@@ -23,6 +23,8 @@ const TEXTS = defineTexts('reportQuery', {
     'give only one period: a month, a quarter, or from and to',
     '只能指定一个期间：月份、季度，或 from 与 to',
   ],
+  start: ['is required if the end of the period is given', '指定结束时间时必须提供'],
+  target: ['must be above 0 and at most 100, such as 99.9', '必须大于 0 且不超过 100，例如 99.9'],
   order: ['must be before the end of the period', '必须早于期间的结束时间'],
 });
 
@@ -46,7 +48,7 @@ export const ReportQuery = z.strictObject({
   timeZone: TimeZone.describe('IANA time zone of days, months and written times. Defaults to UTC'),
   language: z.enum(REPORT_LANGUAGES).describe('Defaults to `en`').optional(),
   target: z.coerce
-    .number()
+    .number(issueMessage(TEXTS.target()))
     .positive()
     .max(100)
     .describe(`Availability in percent. Defaults to ${DEFAULT_TARGET}`)
@@ -71,7 +73,7 @@ export async function resolveQuery(store: UserStore, query: ReportQuery, now: nu
 const invalid = (path: string, text: Text) => invalidInput([{ path, ...messageOf(text) }], 'query');
 
 function askedPeriod({ month, quarter, from, to }: ReportQuery, zone: string, now: number): Period {
-  const read = (path: string, text = '') => {
+  const read = (path: string, text: string) => {
     const at = readMoment(text, zone, path === 'to' ? 'end' : 'start');
     if (at === null || at < 0 || at > LATEST) {
       throw invalid(path, TEXTS.time());
@@ -90,6 +92,9 @@ function askedPeriod({ month, quarter, from, to }: ReportQuery, zone: string, no
   }
   if ((from ?? to) === undefined) {
     return lastUnit('month', now, zone);
+  }
+  if (from === undefined) {
+    throw invalid('from', TEXTS.start());
   }
   const period = { from: read('from', from), to: to === undefined ? now : read('to', to) };
   if (period.from >= period.to) {

@@ -1,20 +1,28 @@
 import { EFFECTS, type Incident, type IncidentReport } from '#diagnosis/incidents/incident.ts';
+import { isFaultOf } from '#diagnosis/incidents/isFaultOf.ts';
 import { outageOf } from '#diagnosis/report/availability.ts';
 import { inIso, lengthOf, within } from '#diagnosis/report/period.ts';
 import type { PeriodReport } from '#diagnosis/report/periodReport.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import { mspIdOf } from '#trace/organizationOf.ts';
 import { filterIncidents } from '../incidents/findIncidents.ts';
 import type { ReportRequest } from './reportQuery.ts';
 import { conditionsOf, sentenceOf } from './selection.ts';
 
 type Reported = PeriodReport['incidents'][number];
 
-export const isFaultOf = ({ nodes, place }: Incident, msp: string): boolean =>
-  place.organization === msp || nodes.some((id) => mspIdOf(id) === msp);
+const wholeSecond = (iso: string) => iso.replace(/\.\d+/, '.000000');
+
+/** As on the pages, the length of an incident is the difference of the times that are shown. */
+const inWholeSeconds = (incident: Incident): Incident => ({
+  ...incident,
+  from: wholeSecond(incident.from),
+  to: incident.to && wholeSecond(incident.to),
+});
 
 export const incidentsIn = ({ incidents }: IncidentReport, { period, channel }: ReportRequest): Incident[] =>
-  filterIncidents(incidents, { ...inIso(period), ...(channel !== undefined && { channel: [channel] }) });
+  filterIncidents(incidents, { ...inIso(period), ...(channel !== undefined && { channel: [channel] }) }).map(
+    inWholeSeconds,
+  );
 
 export const diagnosedUntil = ({ at }: IncidentReport): number => (at === null ? -Infinity : Date.parse(at));
 

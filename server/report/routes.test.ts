@@ -50,6 +50,13 @@ test('counts only the part of an incident that is in the period', async () => {
   expect(report.period.availability.result).toBe('missed');
 });
 
+test('takes the length of an incident from the whole seconds that the pages show', async () => {
+  const incidents = async () => reportOf([sampleIncident({ severity: 'critical', from: at(1100), to: at(80_900) })]);
+  const html = reportHtml(await read(replacing({ incidents })(server.store)));
+  expect(html).toContain('1 min 19 s unavailable');
+  expect(html).not.toContain('1 min 20 s');
+});
+
 const checkpoints = async (key?: string) => new Map(key === RETENTION_MARK ? [[key, minute(2)]] : []);
 
 test('tells a limited account what retention has deleted, and nothing of other channels', async () => {
@@ -103,6 +110,13 @@ test.for([
 ])('refuses %s, and names the parameter', async (query) => {
   const response = await server.get(`/api/v1/report?${query}`);
   expect(await response.json()).toMatchObject({ status: 400, issues: [{ path: query.split('=')[0] }] });
+});
+
+test.for([
+  ['target=99,9', 'such as 99.9'],
+  ['to=2026-05-01', 'is required'],
+] as const)('says how to correct %s', async ([query, advice]) => {
+  expect(await (await server.get(`/api/v1/report?${query}`)).text()).toContain(advice);
 });
 
 test('writes names into the file as text', () => {

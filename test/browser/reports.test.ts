@@ -48,6 +48,11 @@ test('shows last month in two clicks, on two pages, with the words that ftl repo
   expect(await wordsOf(page)).toBe(shown);
 });
 
+test('ftl report refuses to write HTML under the name of a PDF file', async () => {
+  const written = promisify(execFile)(process.execPath, [FTL, 'report', '--out', 'missing/report.pdf']);
+  await expect(written).rejects.toThrow('print it as PDF in a browser');
+});
+
 test.for([
   ['en', 'en-GB', 'Left to the appendix: 33 more. Their cost'],
   ['zh', 'zh-CN', '另有 33 项，见附录。其影响'],
@@ -74,7 +79,7 @@ test('the report of an organisation has whole IDs in its appendix, names its lim
   await page.getByRole('link', { name: 'Report for an audit' }).click();
   await page.getByRole('heading', { name: 'Report of Org2MSP' }).waitFor();
   await page.getByLabel('Prepared by').fill('A. Auditor');
-  await page.getByRole('row', { name: /^Failed: invalid, rejected or lost 4 / }).waitFor();
+  await page.getByRole('row', { name: /^Failed: invalid, rejected or lost ≥ 4 / }).waitFor();
   await page.getByRole('row', { name: /^unknown \d+/ }).waitFor();
   await page.getByText('All ledgers agree.').waitFor();
   await page.getByLabel('Appendix').click();

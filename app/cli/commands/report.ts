@@ -39,6 +39,9 @@ It reads the store, and needs no running server. For a PDF, print the file in a 
 Exit status: 0, even if the target was missed; 1 for an invalid period or an unknown name.`,
     )
     .action(async (flags: Record<string, string | true> & { readonly out?: string }) => {
+      if (/\.pdf$/i.test(flags.out ?? '')) {
+        command.error('error: --out: the report is HTML. Write a .html file, and print it as PDF in a browser');
+      }
       const { reportOfStore } = await import('../reportOfStore.ts');
       const result = await reportOfStore(optionsOf(command, OPTIONS).options, flags);
       if ('issues' in result) {

@@ -10,7 +10,15 @@ export function crowdedReport(language: PeriodReport['language']): PeriodReport 
   const span = { from: '2026-11-01T08:00:01.000Z', to: '2026-11-29T09:00:01.000Z' };
   const traffic = { states: { valid: 912_000_000, lost: 1_700_000 }, p50Us: 61e6, p95Us: 190e6, isSampled: true };
   const availability = { ...REPORT_EXAMPLE.period.availability, unseenMs: 5e7, result: 'unknown' } as const;
-  const period = { ...REPORT_EXAMPLE.period, ...span, ...traffic, availability, hasExpired: true, isComplete: false };
+  const period = {
+    ...REPORT_EXAMPLE.period,
+    ...span,
+    ...traffic,
+    withoutCreator: traffic.states,
+    availability,
+    hasExpired: true,
+    isComplete: false,
+  };
   const transactions = { lost: 1700, rejected: 2500, invalid: 3100, delayed: 12_000 };
   const change = { at: span.from, channel, kind: 'policy', message: long, isWeakening: true, author: null } as const;
   return {
@@ -22,10 +30,10 @@ export function crowdedReport(language: PeriodReport['language']): PeriodReport 
     before: period,
     unseen: UNSEEN_REASONS.map((reason) => ({ reason, ms: 5e7, count: 300, longest: [span] })),
     organizations: many((n) => ({ msp: `Org${n}MSP`.repeat(9), ...traffic, incidents: n })),
-    incidents: many(() => ({ ...REPORT_EXAMPLE.incidents[0]!, title: long, transactions })),
+    incidents: many(() => ({ ...REPORT_EXAMPLE.incidents[0]!, to: null, title: long, transactions })),
     changes: many((block) => ({ ...change, block, signers: [] })),
     omittedUpdates: 5,
-    ledgers: many(() => ({ channel, state: 'partly_known', block: 12_345_678, peers: [] })),
+    ledgers: many(() => ({ channel, state: 'partly_known', block: 12_345_678, height: 23_456_789, peers: [] })),
     channelsWithoutBlocks: [long],
     nodesWithoutLogs: [long],
     recordGaps: [{ node: 'peer0', isMissing: true, ...span }],
