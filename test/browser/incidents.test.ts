@@ -161,6 +161,18 @@ test('an open incident leads the overview and the wall screen of a network witho
   expect(complaints).toEqual([]);
 });
 
+test('an open incident is on the page of its organisation, and above the network graph', async () => {
+  await using opened = await openPage(browser, recovered.url);
+  const { page } = opened;
+  const status = (await (await fetch(at(recovered, '/api/v1/status'))).json()) as object;
+  const json = { ...status, open: [{ ...quorum, to: null }] };
+  await page.route('**/api/v1/status', (route) => route.fulfill({ json }));
+  for (const path of ['/organizations/OrdererMSP', '/network']) {
+    await page.goto(at(recovered, path));
+    await page.getByRole('region', { name: 'Incidents' }).getByRole('link', { name: quorum.title }).waitFor();
+  }
+});
+
 test('the inbox says whose each incident is, and leaves out the findings that incidents explain', async () => {
   await using opened = await openPage(browser, recovered.url);
   const { page } = opened;

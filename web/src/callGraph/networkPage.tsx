@@ -7,6 +7,7 @@ import { useNewest } from '../shared/api/recorded.ts';
 import type { Statistics } from '../shared/api/types.ts';
 import { FoldButtons } from '../shared/graph/foldButtons.tsx';
 import { readOpen, writeOpen } from '../shared/graph/openFolds.ts';
+import { OpenIncidents } from '../shared/incidents/incidentsOf.tsx';
 import { worstHealth } from '../shared/model/health.ts';
 import { formatDateTime, isoOf } from '../shared/model/time.ts';
 import { InlineError } from '../shared/parts/inlineError.tsx';
@@ -265,6 +266,7 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
         {ended !== null && <p className="hint">{text('noneSince', { time: formatDateTime(isoOf(ended)) })}</p>}
         <PartialNote />
       </section>
+      <OpenIncidents />
       {failed?.error && <InlineError error={failed.error} onRetry={() => void failed.refetch()} />}
       {(all.data !== undefined || failed === undefined) && (
         <div className="network-main" aria-busy={!arrived}>

@@ -23,5 +23,9 @@ function progressSentence({ peers }: LedgerComparison, text: Text): string {
   if (count > 0) {
     return text('behind', { count });
   }
+  const silent = peers.filter(({ progress, lacksSince }) => progress === 'unknown' && lacksSince !== null).length;
+  if (silent > 0) {
+    return text('recordsEndEarly', { count: silent });
+  }
   return text(peers.length > 0 && peers.every(({ progress }) => progress === 'current') ? 'allCurrent' : 'noneBehind');
 }

@@ -98,7 +98,7 @@ function KindFacts({ kind, range }: Props) {
   return (
     <>
       <Bars layers={[kind]} range={range} label={text('overTime')} />
-      {before && range.kind !== 'recording' && (
+      {before?.hasTransactions && range.kind !== 'recording' && (
         <p>
           <Figure count={countOfCode(before.findings, code)} search={searchIn(before.range, { finding: code })}>
             {text(against, { count: countOfCode(before.findings, code) })}

@@ -77,7 +77,7 @@ function NodeView({ id }: { readonly id: string }) {
       {health.isError && <InlineError error={health.error} onRetry={() => void health.refetch()} />}
       {health.data && <Reasons health={health.data} />}
       <IncidentsOf node={id} />
-      <NodeAlerts id={id} />
+      <NodeAlerts id={id} showsIncidents />
       <NetworkFindings of={({ identities }) => identities.includes(id)} />
       <div className="node-facts">
         {kind === 'peer' && (

@@ -5,6 +5,7 @@ import { ActivityPanels } from '../shared/behaviour/activityPanels.tsx';
 import { UnusualPanel } from '../shared/behaviour/unusualPanel.tsx';
 import type { Certificate } from '../shared/api/types.ts';
 import { ExpiryTag } from '../shared/certificates/expiryTag.tsx';
+import { OpenIncidents } from '../shared/incidents/incidentsOf.tsx';
 import { commonName } from '../shared/model/names.ts';
 import { certificatesPath, identityPath, organizationReportPath } from '../shared/model/paths.ts';
 import { formatMinute } from '../shared/model/time.ts';
@@ -89,6 +90,7 @@ function Details({ organization, now }: { readonly organization: Organization; r
           ))}
         </dl>
       </section>
+      <OpenIncidents msp={msp} />
       <NetworkFindings of={({ organizations }) => organizations.includes(msp)} />
       <UnusualPanel actor={{ organization: msp }} period={period} />
       <ActivityPanels actor={{ organization: msp }} period={period} />

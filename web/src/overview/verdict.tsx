@@ -80,7 +80,7 @@ export function Verdict({ status, now, isWall }: Props) {
       </div>
       <ul className="areas" aria-label={text('areas')}>
         {areas.map((area) => (
-          <Area key={area.area} area={area} />
+          <Area key={area.area} area={area.hint === detail ? { ...area, hint: null } : area} />
         ))}
       </ul>
     </section>

@@ -25,6 +25,9 @@ export function Peers({ row }: { readonly row: TraceSummary }) {
   );
 }
 
+/** Beside a valid transaction, this code would read as its outcome. */
+const shortTitle = (code: string) => (code === 'not_committed_by' ? 'missing on a peer' : code.replaceAll('_', ' '));
+
 const RANK = { critical: 0, error: 1, warning: 2, info: 3 };
 
 /** The gravest finding, and the number of others. */
@@ -40,7 +43,7 @@ export function Findings({ row }: { readonly row: TraceSummary }) {
       title={sorted.map((one) => `${one.severity}: ${findingTitle(one.code, one.code)}`).join('\n')}
     >
       <span aria-hidden="true">{SEVERITY_SYMBOLS[first.severity]}</span>{' '}
-      {findingTitle(first.code, first.code.replaceAll('_', ' '))}
+      {findingTitle(first.code, shortTitle(first.code))}
       {sorted.length > 1 && ` +${sorted.length - 1}`}
     </span>
   );

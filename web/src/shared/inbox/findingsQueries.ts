@@ -1,4 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { countOf } from '#trace/figures.ts';
 import { type ApiError, getJson, paths } from '../api/client.ts';
 import type { Statistics } from '../api/types.ts';
 import { isoOf } from '../model/time.ts';
@@ -6,6 +7,7 @@ import type { PageRange } from '../range/pageRange.ts';
 
 export interface RangeFindings {
   readonly findings: NonNullable<NonNullable<Statistics['breakdown']>['finding']>;
+  readonly hasTransactions: boolean;
   readonly range: PageRange;
 }
 
@@ -16,8 +18,8 @@ export function useRangeFindings(range: PageRange | null) {
     queryFn: async ({ signal }) => {
       const { from, to, bucketMs } = range!;
       const path = paths.statistics({ from: isoOf(from), to: isoOf(to), bucketUs: bucketMs * 1000, by: ['finding'] });
-      const { breakdown } = await getJson<Statistics>(path, signal);
-      return { findings: breakdown?.finding ?? [], range: range! };
+      const { breakdown, states } = await getJson<Statistics>(path, signal);
+      return { findings: breakdown?.finding ?? [], hasTransactions: countOf('total', states) > 0, range: range! };
     },
     enabled: range !== null,
     placeholderData: keepPreviousData,

@@ -1,5 +1,6 @@
 import { Link } from 'react-router';
-import { useIncidents } from '../api/incidents.ts';
+import { isFaultOf } from '#diagnosis/incidents/isFaultOf.ts';
+import { useIncidents, useStatus } from '../api/incidents.ts';
 import { incidentsPath } from '../model/paths.ts';
 import { InlineError } from '../parts/inlineError.tsx';
 import { IncidentList } from './incidentParts.tsx';
@@ -24,6 +25,19 @@ export function IncidentsOf(subject: { readonly node: string } | { readonly chan
           {text('more', { count: data.total - SHOWN })}
         </Link>
       )}
+    </section>
+  );
+}
+
+/** The open incidents of an organisation, or else of the network. Renders nothing if there are none. */
+export function OpenIncidents({ msp }: { readonly msp?: string }) {
+  const text = incidentTexts.useText();
+  const { data } = useStatus();
+  const open = data?.open.filter((one) => msp === undefined || isFaultOf(one, msp)) ?? [];
+  return open.length === 0 ? null : (
+    <section className="panel pad incidents-panel" aria-label={text('incidents')}>
+      <IncidentList incidents={open.slice(0, SHOWN)} openAt={millisOf(data?.at)} />
+      {open.length > SHOWN && <Link to={incidentsPath()}>{text('more', { count: open.length - SHOWN })}</Link>}
     </section>
   );
 }

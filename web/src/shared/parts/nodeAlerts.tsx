@@ -3,11 +3,17 @@ import { AlertItems } from './alertItems.tsx';
 import { InlineError } from './inlineError.tsx';
 import { partsTexts } from './texts.ts';
 
+interface Props {
+  readonly id: string;
+  /** The page lists the node's incidents, which their alerts would repeat. */
+  readonly showsIncidents?: boolean;
+}
+
 /** A node's firing alerts, or a note that they are unknown. Renders nothing if there are none. */
-export function NodeAlerts({ id }: { readonly id: string }) {
+export function NodeAlerts({ id, showsIncidents = false }: Props) {
   const text = partsTexts.useText();
   const alerts = useAlerts(id);
-  const own = alerts.data?.items ?? [];
+  const own = alerts.data?.items.filter(({ labels }) => !(showsIncidents && 'incident' in labels)) ?? [];
   if (own.length === 0 && !alerts.isError) {
     return null;
   }
