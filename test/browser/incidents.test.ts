@@ -173,6 +173,20 @@ test('an open incident is on the page of its organisation, and above the network
   }
 });
 
+test('an ID in the search box leads to the incident of its transaction, without a word of block hashes', async () => {
+  await using opened = await openPage(browser, recovered.url);
+  const { page } = opened;
+  const lost = await fetch(at(recovered, `/api/v1/traces?incident=${quorum.id}&state=lost`));
+  const { items } = (await lost.json()) as { items: { txId: string }[] };
+  await page.goto(at(recovered, '/sources'));
+  await page.getByRole('searchbox').fill(items[0]!.txId);
+  await Promise.all([page.waitForResponse(/api\/v1\/.*blocks/), page.keyboard.press('Enter')]);
+  await rowsOf(page).waitFor();
+  await page.locator('.choices').waitFor({ state: 'detached' });
+  await rowsOf(page).click();
+  await page.getByRole('region', { name: 'Lost in this incident' }).waitFor();
+});
+
 test('the inbox says whose each incident is, and leaves out the findings that incidents explain', async () => {
   await using opened = await openPage(browser, recovered.url);
   const { page } = opened;

@@ -158,7 +158,7 @@ test('flags networks with a lagging peer or expired certificates, and reports th
     await page.getByRole('row', { name: /^stuck.*1 peer behind/ }).waitFor();
     await page.getByRole('row', { name: /^expired.*unknown.*3 findings about the network/ }).waitFor();
     await page.goto(`${own}/networks/expired/reports/period?appendix=true`);
-    for (const name of [/without queries 1 /, /rejected or lost 0 /, /^Outcome unknown 1 /, /^Incidents 2 /]) {
+    for (const name of [/without queries ≥ 1 /, /rejected or lost ≥ 0 /, /^Outcome unknown ≥ 1 /, /^Incidents 2 /]) {
       await page.getByRole('row', { name }).waitFor();
     }
     await page

@@ -79,7 +79,7 @@ test('the report of an organisation has whole IDs in its appendix, names its lim
   await page.getByRole('link', { name: 'Report for an audit' }).click();
   await page.getByRole('heading', { name: 'Report of Org2MSP' }).waitFor();
   await page.getByLabel('Prepared by').fill('A. Auditor');
-  await page.getByRole('row', { name: /^Failed: invalid, rejected or lost ≥ 4 / }).waitFor();
+  await page.getByRole('row', { name: /^Failed: invalid, rejected or lost 4 / }).waitFor();
   await page.getByRole('row', { name: /^unknown \d+/ }).waitFor();
   await page.getByText('All ledgers agree.').waitFor();
   await page.getByLabel('Appendix').click();

@@ -82,7 +82,8 @@ export function Choices({ text, isEmpty }: { readonly text: string; readonly isE
     ...codes.map((code) => ({ to: searchPath(`code:${code}`), label: words('choiceCode', { code }) })),
   ];
   const isLooking = blockHash !== null && hashed.isFetching;
-  const isNowhere = pasted.blockHash !== null && hashed.data?.length === 0;
+  // Above a transaction with this ID, it would read as "in no block".
+  const isNowhere = isEmpty && pasted.blockHash !== null && hashed.data?.length === 0;
   if (links.length === 0 && !isLooking && !isNowhere) {
     return null;
   }
