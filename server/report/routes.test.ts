@@ -51,7 +51,8 @@ test('counts only the part of an incident that is in the period', async () => {
 });
 
 test('takes the length of an incident from the whole seconds that the pages show', async () => {
-  const incidents = async () => reportOf([sampleIncident({ severity: 'critical', from: at(1100), to: at(80_900) })]);
+  const incident = sampleIncident({ severity: 'critical', from: at(1100), to: at(80_900) });
+  const incidents = async () => reportOf([incident]);
   const html = reportHtml(await read(replacing({ incidents })(server.store)));
   expect(html).toContain('1 min 19 s unavailable');
   expect(html).not.toContain('1 min 20 s');

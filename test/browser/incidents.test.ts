@@ -169,7 +169,7 @@ test('an open incident is on the page of its organisation, and above the network
   await page.route('**/api/v1/status', (route) => route.fulfill({ json }));
   for (const path of ['/organizations/OrdererMSP', '/network']) {
     await page.goto(at(recovered, path));
-    await page.getByRole('region', { name: 'Incidents' }).getByRole('link', { name: quorum.title }).waitFor();
+    expect(await page.getByRole('region', { name: 'Incidents' }).innerText()).toContain(quorum.title);
   }
 });
 
@@ -182,7 +182,7 @@ test('an ID in the search box leads to the incident of its transaction, without 
   await page.getByRole('searchbox').fill(items[0]!.txId);
   await Promise.all([page.waitForResponse(/api\/v1\/.*blocks/), page.keyboard.press('Enter')]);
   await rowsOf(page).waitFor();
-  await page.locator('.choices').waitFor({ state: 'detached' });
+  await expect.poll(() => page.locator('.choices').count()).toBe(0);
   await rowsOf(page).click();
   await page.getByRole('region', { name: 'Lost in this incident' }).waitFor();
 });
