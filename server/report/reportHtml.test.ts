@@ -22,7 +22,9 @@ test('marks the failures of a period without logs as a minimum', () => {
 test('concludes with failures and open incidents, even if the target was met', () => {
   const period = { ...REPORT_EXAMPLE.period, states: { valid: 59, rejected: 41 } };
   const incidents = [{ ...REPORT_EXAMPLE.incidents[0]!, to: null }];
-  expect(wordsOf({ period, incidents })).toMatch(/was met.*41 % of the known transactions failed. Open incidents: 1/);
+  expect(wordsOf({ period, incidents })).toMatch(
+    /Ordering met.*41 % of the known transactions failed. Open incidents: 1/,
+  );
 });
 
 test.for(['behind', 'unknown'] as const)(
