@@ -218,6 +218,10 @@ export class BlockPipeline {
       const applied = await applyConfigurations(number, transactions, bundle);
       newBundle = applied === null ? null : usable(applied);
     } else if (number > 0) {
+      if (!verified.isConfig && bundle.application?.capabilities.v20Validation !== true) {
+        const detail = 'its transactions need the validation rules from before Fabric 2.0, which are not supported';
+        throw new CommitError('unsupported_capability', number, detail);
+      }
       const evaluator = this.#evaluator ?? new PolicyEvaluator(bundle);
       const { state, blocks } = this.#ledger;
       await timed(verified.durations, 'policies', async () => {
@@ -264,23 +268,12 @@ export class BlockPipeline {
   }
 }
 
-/**
- * @throws CommitError `unsupported_capability`: a capability that this node does not support, or the rules of releases before 2.0, which
- * are not implemented here
- */
+/** @throws CommitError `unsupported_capability` */
 function usable(bundle: ChannelBundle): ChannelBundle {
   try {
     bundle.requireSupported('peer');
   } catch (cause) {
     throw new CommitError('unsupported_capability', null, textOfError(cause), { cause });
-  }
-  if (bundle.application?.capabilities.v20Validation !== true) {
-    const names = [...(bundle.application?.capabilities.names ?? [])].join(', ') || 'none';
-    throw new CommitError(
-      'unsupported_capability',
-      null,
-      `the channel uses validation rules from before Fabric 2.0, which are not supported (Application capabilities: ${names})`,
-    );
   }
   return bundle;
 }
