@@ -23,6 +23,7 @@ export interface AddressOverride {
 /** The validated settings of `core.yaml`. Durations are in milliseconds, sizes in bytes, paths are absolute. */
 export interface PeerSettings {
   readonly id: string;
+  readonly networkId: string;
   readonly listenAddress: string;
   /** The address at which other nodes reach the peer. */
   readonly address: string;
@@ -193,6 +194,7 @@ export function peerSettings(
   const gossip = gossipSettings(config, ownAddress);
   return {
     id: config.value('peer.id', 'text'),
+    networkId: config.value('peer.networkId', 'text'),
     listenAddress: address(config, 'peer.listenAddress') as string,
     address: ownAddress,
     chaincodeListenAddress: address(config, 'peer.chaincodeListenAddress'),

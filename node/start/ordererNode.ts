@@ -137,6 +137,8 @@ async function startParts(
   shutdown.add(renewal.start(log));
   context.tracer.nodeStart(NODE_RELEASE, server.address);
   shutdown.add(() => context.problems.stopping());
+  // Scripts wait for this line of Go's orderer.
+  log.info({}, 'Beginning to serve requests');
   log.info(
     {
       address: server.address,

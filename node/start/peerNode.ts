@@ -139,13 +139,16 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
   const { name: roleName } = settings.role;
   watchCertificates(context, shownCertificates(settings), log);
   shutdown.add(renewal.start(log));
-  tracer.nodeStart(NODE_RELEASE, reachable(settings.address, server.port), roleName === 'full' ? undefined : roleName);
+  const address = reachable(settings.address, server.port);
+  tracer.nodeStart(NODE_RELEASE, address, roleName === 'full' ? undefined : roleName);
   await gossip.start();
   privateData.start();
   shutdown.add(() => privateData.close());
   channels.start();
   shutdown.add(() => typeof state === 'object' && state.stopWaiting());
   shutdown.add(() => context.problems.stopping());
+  // Scripts wait for this line of Go's peer.
+  log.info({}, `Started peer with ID=[${settings.id}], network ID=[${settings.networkId}], address=[${address}]`);
   log.info(
     {
       address: server.address,

@@ -96,12 +96,14 @@ function start(args: readonly string[], environment: Readonly<Record<string, str
 
 async function startOrderer(): Promise<NodeProcess> {
   const node = start(['orderer', 'start'], ordererEnvironment());
+  await node.says(/^Beginning to serve requests$/);
   await node.says(/^orderer is ready$/);
   return node;
 }
 
 async function startPeer(): Promise<NodeProcess> {
   const node = start(['peer', 'node', 'start'], peerEnvironment());
+  await node.says(/^Started peer with ID=\[.+\], network ID=\[dev\], address=\[.+:\d+\]$/);
   await node.says(/^peer .* is ready$/);
   return node;
 }

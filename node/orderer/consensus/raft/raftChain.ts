@@ -257,7 +257,7 @@ export class RaftChain {
     const { node, accepted } = this.#modules;
     const { leader, term } = node;
     if (leader !== this.#leader) {
-      log.info(`Raft leader changed: ${this.#leader} -> ${leader} at term ${term}`);
+      log.info(`Raft leader changed: ${this.#leader} -> ${leader}`);
       metrics.leaderChanges.inc();
       metrics.isLeader.set(leader === id ? 1 : 0);
     } else if (node.role === 'candidate') {
