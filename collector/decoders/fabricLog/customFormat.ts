@@ -12,6 +12,9 @@ import { findTime } from './writtenTime.ts';
 const MAX_SAMPLE = 4000;
 /** Maximum length of the text before the message, and after it. */
 const MAX_HEAD = 300;
+/** An entry of FTL's nodes as JSON, possibly escaped by a wrapper, or on a terminal. Some have Go's words, but their events are in records. */
+const OWN_DEFAULT_FORMAT =
+  /\{\\*"level\\*":\d\d,\\*"time\\*":\\*"[\d:.TZ-]+\\*",\\*"logger\\*":|(?<![\dT])\d\d:\d\d:\d\dZ (?:debug|info |warn |error) \[/;
 
 interface KnownMessage {
   readonly at: number;
@@ -40,7 +43,7 @@ export class CustomFormat {
       return undefined;
     }
     const text = withoutColour(line);
-    const known = findMessage(text);
+    const known = OWN_DEFAULT_FORMAT.test(text) ? undefined : findMessage(text);
     if (known === undefined) {
       return undefined;
     }
