@@ -211,6 +211,22 @@ describe('the Raft storage', () => {
     await expect(restore()).rejects.toThrow('which is missing. Check Consensus.SnapDir');
   });
 
+  it('replays the log without a missing snapshot of its own only while the log has every entry', async () => {
+    const compact = async (index: number): Promise<void> => {
+      const { storage } = await RaftStorage.open(options);
+      await storage.saveSnapshot(snapshotAt(index));
+      await storage.close();
+      rmSync(options.snapshotFolder, { recursive: true });
+    };
+    await save({ entries: entries(1, 4), hardState: hard(1, 4, 2) });
+    await compact(3);
+    expect(await restore()).toEqual({ hardState: hard(1, 4, 2), snapshot: null, entries: entries(1, 4) });
+    rmSync(options.walFolder, { recursive: true });
+    await save(...largeSaves(3));
+    await compact(2);
+    await expect(restore()).rejects.toThrow('which is missing. Check Consensus.SnapDir');
+  });
+
   it('refuses records of an unknown kind', async () => {
     await save({ hardState: hard(1, 0) });
     const record = encodeRecords([{ kind: 9, position: 1, epoch: 1, data: new Uint8Array(0) }]);

@@ -4,7 +4,7 @@ import { type Entry, type HardState, NO_DATA, NO_NODE, type Snapshot } from '../
 import type { Ready, Restored } from '../core/nodeTypes.ts';
 import { type LogRecord, packNumbers, unpackNumbers } from '../../log/logRecords.ts';
 import { SegmentedLog } from '../../log/segmentedLog.ts';
-import { SnapshotFiles } from './snapshotFiles.ts';
+import { MissingSnapshotError, SnapshotFiles } from './snapshotFiles.ts';
 
 export interface RaftStorageOptions {
   /** The channel's folder below `Consensus.WALDir`. */
@@ -49,9 +49,23 @@ export class RaftStorage {
   }
 
   /** @throws OrdererError `corrupt`; errors of the file system */
-  static async open({ walFolder, snapshotFolder, segmentBytes }: RaftStorageOptions): Promise<OpenedStorage> {
+  static async open(options: RaftStorageOptions): Promise<OpenedStorage> {
+    try {
+      return await RaftStorage.#open(options, new Replay());
+    } catch (error) {
+      if (!(error instanceof MissingSnapshotError)) {
+        throw error;
+      }
+      // Files are deleted whole, so the log may still have every entry that the snapshot replaced.
+      return RaftStorage.#open(options, new Replay(OWN_SNAPSHOT)).catch(() => Promise.reject(error));
+    }
+  }
+
+  static async #open(
+    { walFolder, snapshotFolder, segmentBytes }: RaftStorageOptions,
+    replay: Replay,
+  ): Promise<OpenedStorage> {
     const snapshots = new SnapshotFiles(snapshotFolder);
-    const replay = new Replay();
     const log = await SegmentedLog.open(
       {
         folder: walFolder,
@@ -153,8 +167,17 @@ class Replay {
   marker: { readonly index: number; readonly term: number } | null = null;
   #hardState: HardState | null = null;
   #entries: Entry[] = [];
+  readonly #skipped: number | undefined;
+
+  /** @param skipped a kind of record that does not count */
+  constructor(skipped?: number) {
+    this.#skipped = skipped;
+  }
 
   add({ kind, position: index, epoch: term, data }: LogRecord): void {
+    if (kind === this.#skipped) {
+      return;
+    }
     if (kind === HARD_STATE) {
       this.#hardState = { term, vote: unpackNumbers(data)[0] ?? NO_NODE, commit: index };
     } else if (kind === OWN_SNAPSHOT || kind === RECEIVED_SNAPSHOT) {

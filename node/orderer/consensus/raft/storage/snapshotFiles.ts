@@ -11,6 +11,8 @@ const SUFFIX = '.snapshot';
 const VOTERS = 0;
 const DATA = 1;
 
+export class MissingSnapshotError extends OrdererError {}
+
 /**
  * The snapshots of a channel, each in a file that is named after its index. A file counts only once the write-ahead log names it, so an
  * interrupted write does no harm.
@@ -46,7 +48,7 @@ export class SnapshotFiles {
         throw cause;
       }
       const message = `the write-ahead log needs the snapshot ${path}, which is missing. Check Consensus.SnapDir. ${remedy}`;
-      throw new OrdererError('corrupt', message);
+      throw new MissingSnapshotError('corrupt', message);
     });
     const [voters, data] = decodeRecords(bytes).records;
     if (voters?.kind !== VOTERS || data?.kind !== DATA || data.position !== index || data.epoch !== term) {
