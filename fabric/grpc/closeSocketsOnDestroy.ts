@@ -7,8 +7,12 @@ const CREATE = '_createSecureConnector';
 /**
  * Closes sockets that the gRPC library leaves to the system when a connection is closed, and that would keep the process running while the
  * server hangs. It aborts a TLS handshake without a response, and does not wait for the server to close an established connection.
+ * @param check throws to refuse a connection after its handshake
  */
-export function closeSocketsOnDestroy(credentials: ChannelCredentials): ChannelCredentials {
+export function closeSocketsOnDestroy(
+  credentials: ChannelCredentials,
+  check: (socket: Socket) => void,
+): ChannelCredentials {
   const create = credentials[CREATE].bind(credentials);
   credentials[CREATE] = (...args) => {
     const connector = create(...args);
@@ -22,6 +26,7 @@ export function closeSocketsOnDestroy(credentials: ChannelCredentials): ChannelC
         open.set(socket, 'handshake');
         socket.once('close', () => open.delete(socket));
         const secured = await connector.connect(socket);
+        check(secured.socket);
         open.set(socket, 'established');
         return secured;
       },

@@ -1,6 +1,12 @@
 import { X509Certificate } from 'node:crypto';
-import { isIP } from 'node:net';
-import { checkServerIdentity, type ConnectionOptions, createSecureContext, type SecureContext } from 'node:tls';
+import { isIP, type Socket } from 'node:net';
+import {
+  checkServerIdentity,
+  type ConnectionOptions,
+  createSecureContext,
+  type SecureContext,
+  type TLSSocket,
+} from 'node:tls';
 import * as grpc from '@grpc/grpc-js';
 import { hostOf } from '#base/address.ts';
 import { formatMillis } from '#base/duration.ts';
@@ -9,6 +15,7 @@ import { Incoming } from './incoming.ts';
 import { STREAM_WINDOW_BYTES } from './flowControl.ts';
 import { closeSocketsOnDestroy } from './closeSocketsOnDestroy.ts';
 import { RPC_STATUS, RpcError, type RpcStatus } from './rpcError.ts';
+import { wasValid } from './timeShift.ts';
 import { certificateHash } from './tlsMaterial.ts';
 
 /** Maximum size of one message, as Fabric's. */
@@ -35,7 +42,8 @@ class Connection implements GrpcClient {
     const { serverName, keepalive, clientCertificate } = options;
     this.address = options.address;
     this.certificateHash = clientCertificate && certificateHash(clientCertificate.certificate);
-    this.#client = new grpc.Client(options.address, closeSocketsOnDestroy(credentialsOf(options)), {
+    const credentials = closeSocketsOnDestroy(credentialsOf(options), (socket) => checkShifted(socket, options));
+    this.#client = new grpc.Client(options.address, credentials, {
       'grpc.max_receive_message_length': options.maxMessageBytes ?? MAX_MESSAGE_BYTES,
       'grpc.max_send_message_length': options.maxMessageBytes ?? MAX_MESSAGE_BYTES,
       // Short outages are common on laptops, and the default backoff of up to two minutes is too long for them.
@@ -200,7 +208,37 @@ function credentialsOf(options: ConnectOptions): grpc.ChannelCredentials {
   const context = secureContextOf(options);
   return context === null
     ? grpc.credentials.createInsecure()
-    : grpc.credentials.createFromSecureContext(context, { checkServerIdentity: serverCheck(options) });
+    : grpc.credentials.createFromSecureContext(context, verificationOf(options));
+}
+
+/** With a time shift, the handshake refuses no server, and `checkShifted` must follow it. */
+export function verificationOf(options: ConnectOptions): {
+  readonly checkServerIdentity: ReturnType<typeof serverCheck>;
+  readonly rejectUnauthorized?: boolean;
+} {
+  return { checkServerIdentity: serverCheck(options), ...(isShifted(options) && { rejectUnauthorized: false }) };
+}
+
+/** Call it after the handshake and before the first request. Does nothing without a time shift. @throws why the server is refused */
+export function checkShifted(socket: Socket, options: ConnectOptions): void {
+  const secured = socket as TLSSocket;
+  if (!isShifted(options) || secured.authorized) {
+    return;
+  }
+  const code = String(secured.authorizationError);
+  const error = wasValid(secured, 'server', [options.tlsRoots as string], options.timeShiftMs as number)
+    ? serverCheck(options)('', secured.getPeerCertificate())
+    : Object.assign(new Error(`the server's certificate is refused in spite of TLSHandshakeTimeShift: ${code}`), {
+        code,
+      });
+  if (error !== undefined) {
+    socket.destroy();
+    throw error;
+  }
+}
+
+function isShifted({ tlsRoots, timeShiftMs = 0 }: ConnectOptions): boolean {
+  return tlsRoots !== null && timeShiftMs > 0;
 }
 
 /** Null without TLS. @throws RpcError INVALID_ARGUMENT */
@@ -224,7 +262,7 @@ export function secureContextOf({ tlsRoots, clientCertificate }: ConnectOptions)
 }
 
 /** Checks the server's certificate against the expected name, regardless of the name that was sent, and against a pinned key. */
-export function serverCheck(options: ConnectOptions): NonNullable<ConnectionOptions['checkServerIdentity']> {
+function serverCheck(options: ConnectOptions): NonNullable<ConnectionOptions['checkServerIdentity']> {
   const { address, serverPublicKey } = options;
   const hasKey = (der: Buffer): boolean =>
     serverPublicKey === undefined ||

@@ -1,5 +1,5 @@
 import type { Http2Server, IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
-import type { SecureContextOptions } from 'node:tls';
+import type { SecureContextOptions, Server as TlsServer } from 'node:tls';
 import * as grpc from '@grpc/grpc-js';
 import { textOfError } from '#base/errorText.ts';
 import { InFlight } from '#base/inFlight.ts';
@@ -11,6 +11,7 @@ import { enforcePings, serversOf } from './pingPolicy.ts';
 import { RpcError, type RpcStatus } from './rpcError.ts';
 import { type CallLimits, ServerCall } from './serverCall.ts';
 import type { GrpcService, Method } from './service.ts';
+import { shiftClientCheck } from './timeShift.ts';
 import { checkServerTls, type ServerTls } from './tlsMaterial.ts';
 
 export interface GrpcServerOptions {
@@ -140,6 +141,7 @@ export class GrpcServer {
       this.#port = port;
       for (const server of servers) {
         this.#serve(server);
+        this.#credentials?.shiftTime(server as unknown as TlsServer);
         if (this.#minPingIntervalMs !== null) {
           enforcePings(server, this.#minPingIntervalMs);
         }
@@ -342,6 +344,7 @@ function secondsSince(startedAt: number): number {
 }
 
 class Credentials extends grpc.ServerCredentials {
+  readonly #timeShiftMs: number | undefined;
   #context: SecureContextOptions;
 
   constructor(tls: ServerTls, handshakeTimeout = 120_000) {
@@ -353,11 +356,16 @@ class Credentials extends grpc.ServerCredentials {
     const rejectUnauthorized = tls.requireClientCertificate ?? false;
     super({ requestCert: true, rejectUnauthorized, minVersion: 'TLSv1.2', handshakeTimeout }, context);
     this.#context = context;
+    this.#timeShiftMs = tls.timeShiftMs;
     tls.onRenewal?.(({ certificate, key }) => this.#update({ cert: Buffer.from(certificate), key: Buffer.from(key) }));
   }
 
   updateClientRoots(roots: readonly (string | Uint8Array)[]): void {
     this.#update({ ca: roots.map((root) => Buffer.from(root as string)) });
+  }
+
+  shiftTime(server: TlsServer): void {
+    shiftClientCheck(server, this.#timeShiftMs, () => this.#context.ca as Buffer[]);
   }
 
   /** Applies to new connections. Open ones are not affected. */

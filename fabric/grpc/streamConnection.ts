@@ -5,13 +5,14 @@ import {
   constants,
   type IncomingHttpHeaders,
 } from 'node:http2';
+import type { Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type ConnectionOptions, TLSSocket } from 'node:tls';
 import { backoffDelay } from '#base/backoff.ts';
 import { formatMillis } from '#base/duration.ts';
 import type { ClientStream, ConnectOptions, GrpcClient } from './client.ts';
 import { STREAM_WINDOW_BYTES, widenConnectionWindow } from './flowControl.ts';
-import { MAX_MESSAGE_BYTES, secureContextOf, sentName, serverCheck } from './grpcClient.ts';
+import { checkShifted, MAX_MESSAGE_BYTES, secureContextOf, sentName, verificationOf } from './grpcClient.ts';
 import { Incoming } from './incoming.ts';
 import { keyingMaterialOf, type TlsExporter } from './keyingMaterial.ts';
 import { framed, MessageReader } from './messageReader.ts';
@@ -133,10 +134,15 @@ class StreamConnection implements FrameClient {
     const timer = setTimeout(() => reject(new Error('the server does not respond')), timeoutMs);
     session.on('error', reject);
     session.on('close', () => reject(new Error('the connection was closed')));
-    session.once('connect', () => widenConnectionWindow(session));
+    let socket: Socket | undefined;
+    session.once('connect', (_, connected) => {
+      socket = connected;
+      widenConnectionWindow(session);
+    });
     session.once('remoteSettings', () => resolve());
     try {
       await promise;
+      checkShifted(socket as Socket, this.#options);
     } catch (error) {
       this.#drop();
       throw error;
@@ -329,5 +335,5 @@ function decoded(details: string): string {
 /** @throws RpcError INVALID_ARGUMENT */
 function tlsOf(options: ConnectOptions): ConnectionOptions | null {
   const secureContext = secureContextOf(options);
-  return secureContext && { secureContext, servername: sentName(options), checkServerIdentity: serverCheck(options) };
+  return secureContext && { secureContext, servername: sentName(options), ...verificationOf(options) };
 }

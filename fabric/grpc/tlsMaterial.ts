@@ -14,8 +14,14 @@ export interface Renewable {
   readonly onRenewal?: ((listener: (pair: KeyPair) => void) => void) | undefined;
 }
 
+/** For an orderer, which must run with expired certificates until its channels have replaced them. */
+export interface ExpiryTolerance {
+  /** If it is set, the server starts with an expired certificate. Above 0, it also accepts clients that were valid so many milliseconds ago. */
+  readonly timeShiftMs?: number | undefined;
+}
+
 /** TLS settings of a server: its certificate, and the clients that it accepts. */
-export interface ServerTls extends Renewable {
+export interface ServerTls extends Renewable, ExpiryTolerance {
   /** PEM; intermediate certificates may follow. */
   readonly certificate: string | Uint8Array;
   /** PEM. */
@@ -31,9 +37,9 @@ export interface ServerTls extends Renewable {
  * @param what name of the certificate in error messages
  * @throws GrpcServerError `bad_certificate`, `bad_key`, `key_mismatch`, `expired_certificate`
  */
-export function checkServerTls({ certificate, key, clientRoots = [] }: ServerTls, what = 'TLS'): void {
+export function checkServerTls({ certificate, key, clientRoots = [], timeShiftMs }: ServerTls, what = 'TLS'): void {
   const parsed = checkKeyPair(certificate, key, what);
-  if (parsed.validToDate < new Date()) {
+  if (timeShiftMs === undefined && parsed.validToDate < new Date()) {
     throw new GrpcServerError(
       'expired_certificate',
       `${named(parsed, what)} expired at ${parsed.validToDate.toISOString()}, so clients would reject it. Issue a new one`,

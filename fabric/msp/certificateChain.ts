@@ -44,7 +44,12 @@ export interface ChainResult {
  * All chains that Go's `Certificate.Verify` finds with Fabric's options: at the given time, and for the extended key usage of TLS servers
  * if certificates restrict their usage (Go's default, which Fabric does not change).
  */
-export function findChains(leaf: Certificate, anchors: TrustAnchors, at: Date): ChainResult {
+export function findChains(
+  leaf: Certificate,
+  anchors: TrustAnchors,
+  at: Date,
+  usage: string = OID.serverAuth,
+): ChainResult {
   const found: (readonly Certificate[])[] = [];
   let reason = 'certificate signed by unknown authority';
   let checks = 0;
@@ -85,7 +90,7 @@ export function findChains(leaf: Certificate, anchors: TrustAnchors, at: Date): 
   } else {
     extend([leaf]);
   }
-  const usable = found.filter(allowsServerAuth);
+  const usable = found.filter((chain) => allowsUsage(chain, usage));
   if (usable.length === 0 && found.length > 0) {
     reason = 'incompatible extended key usage';
   }
@@ -119,15 +124,10 @@ function problemOf(
   return limit !== null && below.length - 1 > limit ? 'too many intermediate CAs for the path length constraint' : null;
 }
 
-function allowsServerAuth(chain: readonly Certificate[]): boolean {
+function allowsUsage(chain: readonly Certificate[], usage: string): boolean {
   return chain.every(({ extensions: { extendedKeyUsage: usages } }) => {
     // As in Go, an empty list restricts nothing.
-    return (
-      usages === null ||
-      usages.length === 0 ||
-      usages.includes(OID.anyExtendedKeyUsage) ||
-      usages.includes(OID.serverAuth)
-    );
+    return usages === null || usages.length === 0 || usages.includes(OID.anyExtendedKeyUsage) || usages.includes(usage);
   });
 }
 

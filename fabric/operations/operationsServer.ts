@@ -103,7 +103,7 @@ function httpsServer(
   limits: object,
   listener: (request: IncomingMessage, response: ServerResponse) => void,
 ): Server {
-  checkServerTls({ certificate: tls.certificate, key: tls.key, clientRoots: tls.clientRoots }, 'operations TLS');
+  checkServerTls(tls, 'operations TLS');
   const server = createTlsServer(tls, listener, limits);
   server.on('secureConnection', (socket: TLSSocket) => {
     // Node accepts a connection with an untrusted certificate; Go does not.

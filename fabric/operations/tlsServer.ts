@@ -1,9 +1,10 @@
 import type { RequestListener } from 'node:http';
 import { createServer, type Server, type ServerOptions } from 'node:https';
 import type { SecureContextOptions } from 'node:tls';
-import type { Renewable } from '#fabric/grpc/tlsMaterial.ts';
+import { shiftClientCheck } from '#fabric/grpc/timeShift.ts';
+import type { ExpiryTolerance, Renewable } from '#fabric/grpc/tlsMaterial.ts';
 
-export interface HttpsTls extends Renewable {
+export interface HttpsTls extends Renewable, ExpiryTolerance {
   /** PEM. */
   readonly certificate: string | Uint8Array;
   readonly key: string | Uint8Array;
@@ -26,6 +27,7 @@ export function createTlsServer(tls: HttpsTls, listener: RequestListener, option
     { ...options, ...contextOf(tls), requestCert: true, rejectUnauthorized: tls.clientAuthRequired },
     listener,
   );
+  shiftClientCheck(server, tls.timeShiftMs, () => tls.clientRoots);
   tls.onRenewal?.((pair) => server.setSecureContext(contextOf(pair)));
   return server;
 }
