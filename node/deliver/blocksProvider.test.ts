@@ -266,6 +266,8 @@ describe('an orderer of a BFT service that keeps blocks back', () => {
     expect(await peer.take(6)).toEqual([0, 1, 2, 3, 4, 5]);
     expect(peer.failures[0]).toContain(`block censorship detected, endpoint: ${silent.address}`);
     expect(peer.traced).toContain(`delivery_refused began at ${silent.address}`);
+    expect(peer.events[0]).toEqual({ kind: 'tolerant' });
+    expect(peer.events).toContainEqual(expect.objectContaining({ kind: 'censored', address: silent.address }));
     expect(peer.senders.slice(3)).toEqual(Array.from({ length: 3 }, () => honest.address));
     await peer.end();
   });

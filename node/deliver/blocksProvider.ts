@@ -36,6 +36,9 @@ export interface BlocksProviderOptions {
 }
 
 export type ProviderEvent =
+  /** `tolerant`: the peer watches the other orderers for blocks that its own withholds. */
+  | { readonly kind: 'tolerant' | 'trusting' }
+  | { readonly kind: 'censored'; readonly address: string; readonly reason: string }
   | { readonly kind: 'subscribed'; readonly address: string; readonly from: number }
   | { readonly kind: 'failed'; readonly address: string | null; readonly reason: string; readonly failures: number }
   | { readonly kind: 'refreshed'; readonly endpoints: readonly OrdererEndpoint[] };
@@ -103,6 +106,7 @@ export class BlocksProvider implements BlockSource {
 
   async *blocks(signal: AbortSignal): AsyncGenerator<ReceivedBlock, void> {
     this.#next = this.#modules.chain.height;
+    this.#modules.onEvent?.({ kind: this.#watchesOthers ? 'tolerant' : 'trusting' });
     while (!signal.aborted) {
       if (!(await this.#backOff(signal))) {
         return;
@@ -146,6 +150,10 @@ export class BlocksProvider implements BlockSource {
     this.#sleptMs = 0;
     this.#modules.onEvent?.({ kind: 'refreshed', endpoints });
     this.#attempt?.abort(REFRESHED);
+  }
+
+  get #watchesOthers(): boolean {
+    return this.#modules.chain.bundle.orderer?.consensusType === 'BFT' && this.#options.policy !== 'simple';
   }
 
   #configured(): readonly OrdererEndpoint[] {
@@ -201,7 +209,7 @@ export class BlocksProvider implements BlockSource {
   async #watch(endpoint: OrdererEndpoint, attempt: AbortController): Promise<void> {
     const { chain, tracer } = this.#modules;
     const others = this.#endpoints.filter(({ address }) => address !== endpoint.address);
-    if (chain.bundle.orderer?.consensusType !== 'BFT' || this.#options.policy === 'simple' || others.length === 0) {
+    if (!this.#watchesOthers || others.length === 0) {
       return;
     }
     const found = await watchForCensorship(
@@ -220,6 +228,7 @@ export class BlocksProvider implements BlockSource {
       attempt.signal,
     );
     if (found !== null) {
+      this.#modules.onEvent?.({ kind: 'censored', address: endpoint.address, reason: found });
       const error = `block censorship detected, endpoint: ${endpoint.address}: ${found}`;
       const problem = {
         event: 'delivery_refused',

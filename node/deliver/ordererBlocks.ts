@@ -6,6 +6,9 @@ import { BlocksProvider, type BlocksProviderOptions, type ProviderEvent } from '
 import { endpointOverrides } from './ordererEndpoints.ts';
 
 const EVENTS: Readonly<Record<ProviderEvent['kind'], string>> = {
+  tolerant: 'Creating a BFT (byzantine fault tolerant) BlockDeliverer',
+  trusting: 'Creating a CFT (crash fault tolerant) BlockDeliverer',
+  censored: 'Block censorship detected',
   subscribed: 'pulling blocks from orderer',
   failed: 'failed to pull blocks from orderer',
   refreshed: 'orderer endpoints changed',
@@ -29,7 +32,8 @@ export function ordererBlocks(
       tracer,
       connect: (endpoint) => connectToNode(endpoint, settings),
       giveUp: () => giveUp(chain.channelId),
-      onEvent: (event) => log.info({ channel: chain.channelId, ...event }, EVENTS[event.kind]),
+      onEvent: (event) =>
+        log[event.kind === 'censored' ? 'warn' : 'info']({ channel: chain.channelId, ...event }, EVENTS[event.kind]),
     });
 }
 

@@ -41,6 +41,11 @@ export class NodeLogs {
     this.#metrics = modules.metrics;
   }
 
+  /** For lines that would cost time even if they were not written. */
+  isEnabled(logger: string, level: Written): boolean {
+    return this.#levels.enabled(logger, level);
+  }
+
   named(logger: string): LogSink {
     const at = (level: Written & LevelName) => {
       const label = { level };

@@ -29,6 +29,8 @@ export interface BroadcastModules {
   readonly chains: Pick<Registrar, 'chain' | 'openChain'>;
   readonly tracer: Tracer;
   readonly metrics: OrdererMetrics | null;
+  /** Called at most once for a stream, which a refusal ends. */
+  readonly onRefused?: ((address: string, channelId: string | null, reason: string) => void) | undefined;
 }
 
 /** The result of a message. */
@@ -97,6 +99,9 @@ export class Broadcast {
     const admitted = this.#clients === null ? requests : this.#limited(requests, context);
     for await (const answer of inOrder(admitted, process, this.#options.pipeline)) {
       this.#record(answer);
+      if (answer.error !== null) {
+        this.#modules.onRefused?.(context.address, answer.step?.channelId ?? null, recordedText(answer.error));
+      }
       yield answer.error === null ? SUCCESS : responseOf(answer.status, textOfError(answer.error));
       if (answer.status !== common.Status.SUCCESS) {
         return;

@@ -158,7 +158,7 @@ describe('maintenance', () => {
     const creator = network.ordererOrg.client;
     expect(await answer(await update({ maintenance: true, consensusType: 'solo' }, { creator }))).toMatchObject({
       status: 'BAD_REQUEST',
-      info: expect.stringContaining('failed to find a consenter for consensus type: solo'),
+      info: expect.stringContaining('attempted to change consensus type from etcdraft to solo'),
     });
     expect(await answer(await update({ maintenance: false }, { creator }))).toEqual({ status: 'SUCCESS', info: '' });
     await blockOf(orderer, 2);

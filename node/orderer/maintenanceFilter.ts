@@ -5,6 +5,8 @@ import { decodeConfigUpdate, updateOfEnvelope } from '#fabric/channel/configUpda
 import type { OrdererSection } from '#fabric/channel/ordererSection.ts';
 import { OrdererError } from './ordererError.ts';
 
+export const INSPECTION_FAILED = 'config transaction inspection failed';
+
 /** A proposed configuration change. */
 export interface ConfigChange {
   readonly now: ChannelBundle;
@@ -110,5 +112,5 @@ function otherChanges(update: Uint8Array): string | null {
 }
 
 function fail(detail: string): OrdererError {
-  return new OrdererError('config_rejected', `config transaction inspection failed: ${detail}`);
+  return new OrdererError('config_rejected', `${INSPECTION_FAILED}: ${detail}`);
 }

@@ -10,7 +10,7 @@ import { ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import { configUpdateText } from './configUpdateText.ts';
 import { CreatorCheck } from './creatorCheck.ts';
-import { checkMaintenance } from './maintenanceFilter.ts';
+import { checkMaintenance, INSPECTION_FAILED } from './maintenanceFilter.ts';
 import { OrdererError } from './ordererError.ts';
 
 export type MessageClass = 'normal' | 'config_update' | 'config' | 'unsupported';
@@ -29,6 +29,8 @@ export interface MessageProcessorModules {
   readonly bundle: () => ChannelBundle;
   /** Lets the consenter validate a new configuration. @throws OrdererError */
   readonly checkConsensus: (current: ChannelBundle, next: ChannelBundle) => void;
+  /** Lets the next consensus type validate a migration that maintenance mode allows. @throws OrdererError */
+  readonly checkMigration?: (current: ChannelBundle, next: ChannelBundle) => void;
 }
 
 export interface ConfigCheck {
@@ -103,6 +105,9 @@ export class MessageProcessor {
     }
     await within('config update for existing channel did not pass maintenance checks', async () => {
       checkMaintenance({ now: bundle, next, update: envelope.bytes }, this.#options.permittedTypes);
+      if (next.orderer?.consensusType !== bundle.orderer?.consensusType) {
+        await within(INSPECTION_FAILED, async () => this.#modules.checkMigration?.(bundle, next));
+      }
     });
     return { envelope: config, sequence: bundle.sequence };
   }

@@ -18,9 +18,18 @@ export async function openOrderer(
 ): Promise<Orderer> {
   const { tls, admin } = settings;
   const log = operations.logs.named('orderer.common.multichannel');
+  const broadcastLog = operations.logs.named('orderer.common.broadcast');
   const chainLog = (type: string): ChainLog => {
-    const named = operations.logs.named(`orderer.consensus.${type}`);
-    return { info: (message) => named.info({}, message), warn: (message) => named.warn({}, message) };
+    const logger = `orderer.consensus.${type}`;
+    const named = operations.logs.named(logger);
+    return {
+      get isDebug() {
+        return operations.logs.isEnabled(logger, 'debug');
+      },
+      debug: (message) => named.debug({}, message),
+      info: (message) => named.info({}, message),
+      warn: (message) => named.warn({}, message),
+    };
   };
   const orderer = await Orderer.open(
     {
@@ -29,6 +38,7 @@ export async function openOrderer(
       snapshotFolder: settings.snapshotPath,
       evictionSuspicionMs: settings.evictionSuspicionMs,
       tickIntervalOverrideMs: settings.tickIntervalOverrideMs,
+      replicationPolicy: settings.replicationPolicy,
       serverCertificate: () => (settings.cluster.listener?.tls ?? tls)?.certificate ?? null,
       adoptedTopicIds: settings.kafka.adoptedTopicIds,
       broadcast: { pipeline: settings.broadcastPipeline, throttling: settings.throttling },
@@ -44,6 +54,7 @@ export async function openOrderer(
       registry: operations.registry,
       warn: (message, error) => log.warn({ err: error }, message),
       info: (message) => log.info({}, message),
+      onRefused: (address, channel, reason) => broadcastLog.warn({ address, channel }, `broadcast refused: ${reason}`),
       raftLog: chainLog('etcdraft'),
       bftLog: chainLog('smartbft.chain'),
       kafkaLog: chainLog('kafka'),

@@ -4,11 +4,11 @@ import type { Clock } from '#base/clock.ts';
 import type { Method } from '#fabric/grpc/service.ts';
 import { BLOCK_STORE_DEFAULTS, type BlockStoreOptions } from '#node/ledger/blocks/blockStore.ts';
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
-import { Broadcast, type BroadcastOptions } from './broadcast.ts';
+import { Broadcast, type BroadcastModules, type BroadcastOptions } from './broadcast.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { GrpcCluster } from './cluster/grpcCluster.ts';
 import { BftConsensus } from './consensus/bft/bftConsensus.ts';
-import type { BftIntake } from './consensus/bft/bftContext.ts';
+import type { BftIntake, ReplicationPolicy } from './consensus/bft/bftContext.ts';
 import type { ConsensusType } from './consensus/consenter.ts';
 import { KafkaConsensus } from './consensus/kafka/kafkaConsensus.ts';
 import type { OpenPartition } from './consensus/kafka/partition.ts';
@@ -33,6 +33,7 @@ export interface OrdererOptions {
   readonly evictionSuspicionMs: number;
   /** Null: each channel's own interval. */
   readonly tickIntervalOverrideMs: number | null;
+  readonly replicationPolicy: ReplicationPolicy;
   /** PEM of the TLS server's certificate, by which this orderer finds itself among a channel's consenters; null without TLS. */
   readonly serverCertificate: ServerCertificate;
   readonly pending: PendingDurability;
@@ -55,6 +56,7 @@ export const ORDERER_DEFAULTS = {
   snapshotFolder: null,
   evictionSuspicionMs: 10 * 60_000,
   tickIntervalOverrideMs: null,
+  replicationPolicy: 'consensus',
   pending: 'written',
   payloads: { maxBytes: 1024 * 1024 * 1024 },
   // Enough for the blocks that peers request right after their creation.
@@ -76,6 +78,7 @@ export interface OrdererModules {
   /** Log messages for the operator. */
   readonly warn?: (message: string, error: unknown) => void;
   readonly info?: (message: string) => void;
+  readonly onRefused?: BroadcastModules['onRefused'];
   /** Called when a channel is added, removed or reconfigured. */
   readonly onConfig?: () => void;
   readonly beforeConfig?: OrderingChainModules['beforeConfig'];
@@ -136,7 +139,7 @@ export class Orderer {
         { cluster, identity: signer.identity, tracer, registry, log: modules.raftLog, clock },
       ),
       new BftConsensus(
-        { walFolder: all.pendingFolder, retryMs: all.retryMs },
+        { walFolder: all.pendingFolder, retryMs: all.retryMs, replicationPolicy: all.replicationPolicy },
         { cluster, signer, tracer, registry, log: modules.bftLog, clock, admits: modules.bftIntake },
       ),
       ...(openPartition === undefined
@@ -157,7 +160,12 @@ export class Orderer {
         beforeConfig: modules.beforeConfig,
       },
     );
-    const broadcast = new Broadcast(all.broadcast, { chains: registrar, tracer, metrics });
+    const broadcast = new Broadcast(all.broadcast, {
+      chains: registrar,
+      tracer,
+      metrics,
+      onRefused: modules.onRefused,
+    });
     try {
       const participation =
         all.participation === null ? null : await ParticipationServer.listen(all.participation, registrar);

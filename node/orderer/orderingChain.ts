@@ -25,6 +25,7 @@ export interface OrderingChainModules extends PullerModules {
   /** Consensus types by their name in a channel's configuration. */
   readonly consensusTypes: ReadonlyMap<string, ConsensusType>;
   readonly reporter: StatusReporter;
+  readonly info: (message: string) => void;
   /**
    * The channels that this orderer knowingly follows: it joined them as a follower, or a configuration removed it. If it is not a consenter
    * of any other channel, its certificate has changed.
@@ -65,6 +66,7 @@ export class OrderingChain implements Chain, Participant {
         signer: modules.signer,
         bundle: () => ledger.bundle,
         checkConsensus: (current, next) => this.#checkConsensus(current, next),
+        checkMigration: (current, next) => this.#checkMigration(current, next),
       },
     );
     ledger.listen({
@@ -164,18 +166,20 @@ export class OrderingChain implements Chain, Participant {
   }
 
   #checkConsensus(current: ChannelBundle, next: ChannelBundle): void {
-    const type = consensusOf(next, this.#modules.consensusTypes);
-    const from = current.orderer?.consensusType ?? '';
-    if (type.name === from) {
+    const [from = '', to = ''] = [current.orderer?.consensusType, next.orderer?.consensusType];
+    if (to === from) {
       this.#consenter.validateTransition(next);
     } else if (this.#modules.consensusTypes.get(from)?.isFinal === true) {
-      const reason = `attempted to change consensus type from ${from} to ${type.name}, transition not supported`;
+      const reason = `attempted to change consensus type from ${from} to ${to}, transition not supported`;
       throw new OrdererError('config_rejected', reason);
-    } else if (type.isMigrationTarget !== false) {
-      // A migration. The running consenter cannot judge the metadata of another type.
-      type.isMember(next);
-      type.validateMigration?.(current, next);
     }
+  }
+
+  /** The running consenter cannot judge the metadata of another type. */
+  #checkMigration(current: ChannelBundle, next: ChannelBundle): void {
+    const type = consensusOf(next, this.#modules.consensusTypes);
+    type.validateMigration?.(current, next);
+    type.isMember(next);
   }
 
   /** False also for a configuration that this orderer cannot order under. */

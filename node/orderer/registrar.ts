@@ -10,6 +10,7 @@ import { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { lastConfigOf } from './blockWriter.ts';
 import { ChannelLedger } from './channelLedger.ts';
+import { BFT } from './consensus/bft/bftConfig.ts';
 import type { ChannelStatus, ConsensusRelation, ConsenterStatus } from './consensus/consenter.ts';
 import { type Join, Onboarding } from './follower/onboarding.ts';
 import { checkJoinBlock } from './joinCheck.ts';
@@ -84,6 +85,9 @@ export class Registrar implements Chains {
       await registrar.close();
       throw error;
     }
+    modules.info(
+      `Registrar initializing without a system channel, number of application channels: ${registrar.#channels.size}`,
+    );
     for (const channel of registrar.#channels.values()) {
       registrar.#start(channel);
     }
@@ -165,7 +169,9 @@ export class Registrar implements Chains {
    * @throws OrdererError `channel_not_found`, `block_not_found` …
    */
   async fetchBlock(channelId: string, blockId: string): Promise<BlockView> {
-    const chain = this.#active(channelId);
+    // A Go orderer that a BFT channel has removed still serves it, so scripts ask it for the block that removed it.
+    const known = this.chain(channelId);
+    const chain = known?.bundle.orderer?.consensusType === BFT ? known : this.#active(channelId);
     const newest = chain.height - 1;
     let number = Number(blockId);
     if (blockId === 'oldest') {

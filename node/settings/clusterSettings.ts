@@ -15,6 +15,8 @@ export interface ClusterSettings {
   readonly clientCertificate: KeyPairSettings | null;
   /** PEM. */
   readonly rootCas: readonly Uint8Array[];
+  /** Of calls to other orderers. As in Fabric, it is that of the listener on which they call this one. */
+  readonly timeShiftMs: number;
   readonly dialTimeoutMs: number;
   readonly rpcTimeoutMs: number;
   /** In messages. */
@@ -34,10 +36,12 @@ export function clusterSettings(config: FabricConfig, general: TlsSettings | nul
   const tls = address !== null || general !== null;
   // Without TLS, the files need not exist.
   const rootCas = tls ? config.readAll(`${SECTION}.RootCAs`) : [];
+  const timeShiftMs =
+    address === null ? (general?.timeShiftMs ?? 0) : config.value(`${SECTION}.TLSHandshakeTimeShift`, 'duration');
   const listener =
     address === null
       ? null
-      : { address, tls: { ...keyPair(config, 'Server'), clientRoots: rootCas, clientAuthRequired: true } };
+      : { address, tls: { ...keyPair(config, 'Server'), clientRoots: rootCas, clientAuthRequired: true, timeShiftMs } };
   const hasOwn = ['ClientCertificate', 'ClientPrivateKey'].some(
     (key) => config.get(`${SECTION}.${key}`, 'path') !== null,
   );
@@ -50,6 +54,7 @@ export function clusterSettings(config: FabricConfig, general: TlsSettings | nul
     tls,
     clientCertificate: tls && hasOwn ? keyPair(config, 'Client') : shared,
     rootCas,
+    timeShiftMs,
     dialTimeoutMs: positive('DialTimeout', 'duration'),
     rpcTimeoutMs: positive('RPCTimeout', 'duration'),
     sendBufferSize: positive('SendBufferSize', 'count'),

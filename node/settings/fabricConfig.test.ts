@@ -366,6 +366,16 @@ describe('cluster settings', () => {
     );
   });
 
+  it('shifts the time of calls to other orderers as that of the listener on which they call', () => {
+    const listener = 'ListenAddress: a, ListenPort: 7051, ServerCertificate: server, ServerPrivateKey: server';
+    const general = { ...TLS, ORDERER_GENERAL_TLS_TLSHANDSHAKETIMESHIFT: '1s' };
+    expect(cluster('TLSHandshakeTimeShift: 2s', general).timeShiftMs).toBe(1000);
+    expect(cluster(`${listener}, TLSHandshakeTimeShift: 2s`, general)).toMatchObject({
+      timeShiftMs: 2000,
+      listener: { tls: { timeShiftMs: 2000 } },
+    });
+  });
+
   it('keeps snapshots with the log if only Consensus.WALDir is set', () => {
     expect(['', 'WALDir: /wal', 'WALDir: /wal, SnapDir: /snap'].map(snapshots)).toEqual([SNAP_DIR, null, '/snap']);
   });

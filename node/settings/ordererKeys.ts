@@ -23,7 +23,11 @@ export const ORDERER_KEYS: KeyTable = {
   ),
   'General.TLS.ClientAuthRequired': used('switch', false),
   'General.TLS.ClientRootCAs': used('paths', []),
-  'General.TLS.TLSHandshakeTimeShift': refused('duration', '0s', 'correct the clock or the certificates'),
+  'General.TLS.TLSHandshakeTimeShift': used(
+    'duration',
+    '0s',
+    'also accepts TLS certificates that were valid this long ago. Without a separate cluster listener, it applies to other consenters too',
+  ),
   'General.Keepalive.ServerMinInterval': used(
     'duration',
     '60s',
@@ -92,16 +96,16 @@ export const ORDERER_KEYS: KeyTable = {
     12,
     'an orderer that needs blocks retries until it has them',
   ),
-  'General.Cluster.ReplicationPolicy': noEffect(
+  'General.Cluster.ReplicationPolicy': used(
     'text',
-    null,
-    'with BFT, an orderer always compares the heights of the others, as with `consensus`',
+    'consensus',
+    'a BFT consenter that is behind compares the heights of the others. With `simple` it pulls from the first that is ahead',
   ),
   'General.Cluster.ReplicationBackgroundRefreshInterval': noEffect('duration', '5m', 'there is no system channel'),
-  'General.Cluster.TLSHandshakeTimeShift': noEffect(
+  'General.Cluster.TLSHandshakeTimeShift': used(
     'duration',
     '0s',
-    'expired certificates are always refused. Renew them with the same key, which needs no configuration update',
+    'the same for other consenters, with a separate cluster listener',
   ),
   'General.BootstrapMethod': refused(
     'text',
@@ -160,6 +164,7 @@ export const ORDERER_KEYS: KeyTable = {
   'Operations.TLS.RootCAs': noEffect('paths', [], 'the service makes no calls'),
   'Operations.TLS.ClientAuthRequired': used('switch', false, 'for every request'),
   'Operations.TLS.ClientRootCAs': used('paths', []),
+  'Operations.TLS.TLSHandshakeTimeShift': noEffect('duration', '0s', 'Fabric ignores it too'),
   'Metrics.Provider': used('text', 'disabled', '`prometheus`, `statsd` or `disabled`'),
   'Metrics.Statsd.Network': used('text', 'udp', '`udp` or `tcp`'),
   'Metrics.Statsd.Address': used('text', '127.0.0.1:8125'),
@@ -172,6 +177,11 @@ export const ORDERER_KEYS: KeyTable = {
   'Admin.TLS.RootCAs': noEffect('paths', [], 'the service opens no connections'),
   'Admin.TLS.ClientAuthRequired': used('switch', true),
   'Admin.TLS.ClientRootCAs': used('paths', []),
+  'Admin.TLS.TLSHandshakeTimeShift': used(
+    'duration',
+    '0s',
+    'also accepts client certificates that were valid this long ago',
+  ),
   'ChannelParticipation.Enabled': used('switch', true),
   'ChannelParticipation.MaxRequestBodySize': used('size', '1 MB'),
   'Consensus.WALDir': used(
@@ -187,7 +197,7 @@ export const ORDERER_KEYS: KeyTable = {
   'Consensus.EvictionSuspicion': used(
     'duration',
     '10m',
-    'time without a leader after which a Raft consenter checks whether it was removed',
+    'time without a leader after which a Raft consenter checks whether it was removed. At least three election timeouts',
   ),
   'Consensus.TickIntervalOverride': used('duration', null, "replaces the channels' `TickInterval`"),
   'ftl.broadcast.pipeline': used('count', 32, 'messages of one Broadcast stream that are handled at once. Fabric: 1'),

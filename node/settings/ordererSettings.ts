@@ -46,6 +46,7 @@ export interface OrdererSettings {
   /** Null: each channel's own interval. */
   readonly tickIntervalOverrideMs: number | null;
   readonly cluster: ClusterSettings;
+  readonly replicationPolicy: 'consensus' | 'simple';
   readonly kafka: KafkaSettings;
   /** Null if the channel participation API is disabled. */
   readonly admin: { readonly host: string; readonly port: number; readonly tls: TlsSettings | null } | null;
@@ -81,8 +82,10 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
         ...keyPairSettings(config, 'General.TLS.Certificate', 'General.TLS.PrivateKey'),
         clientRoots: flag('General.TLS.ClientAuthRequired') ? config.readAll('General.TLS.ClientRootCAs') : [],
         clientAuthRequired: flag('General.TLS.ClientAuthRequired'),
+        timeShiftMs: duration('General.TLS.TLSHandshakeTimeShift'),
       }
     : null;
+  const operations = operationsSettings(config, ORDERER_OPERATIONS_KEYS);
   const rate = config.value('General.Throttling.Rate', 'count');
   return {
     listenAddress: `${config.value('General.ListenAddress', 'text')}:${config.value('General.ListenPort', 'count')}`,
@@ -113,11 +116,13 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
     evictionSuspicionMs: config.positive('Consensus.EvictionSuspicion', 'duration') as number,
     tickIntervalOverrideMs: config.positive('Consensus.TickIntervalOverride', 'duration'),
     cluster: clusterSettings(config, tls),
+    replicationPolicy: config.get('General.Cluster.ReplicationPolicy', 'text') === 'simple' ? 'simple' : 'consensus',
     kafka: kafkaSettings(config),
     admin: flag('ChannelParticipation.Enabled') ? admin(config) : null,
     maxRequestBodySize: config.value('ChannelParticipation.MaxRequestBodySize', 'size'),
     tracing: tracingSettings(config),
-    operations: operationsSettings(config, ORDERER_OPERATIONS_KEYS),
+    // As on the other listeners, an expired certificate does not prevent the start.
+    operations: { ...operations, tls: operations.tls && { ...operations.tls, timeShiftMs: 0 } },
   };
 }
 
@@ -164,6 +169,7 @@ function admin(config: FabricConfig): NonNullable<OrdererSettings['admin']> {
           ...keyPairSettings(config, 'Admin.TLS.Certificate', 'Admin.TLS.PrivateKey'),
           clientRoots: config.readAll('Admin.TLS.ClientRootCAs'),
           clientAuthRequired: true,
+          timeShiftMs: config.value('Admin.TLS.TLSHandshakeTimeShift', 'duration'),
         }
       : null,
   };

@@ -1,3 +1,4 @@
+import type { ExpiryTolerance } from '#fabric/grpc/tlsMaterial.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 
 /** A TLS certificate and its key, in PEM. */
@@ -11,7 +12,7 @@ export interface KeyPairSettings {
 }
 
 /** Certificate and key of a TLS server, and its client CAs. All in PEM. */
-export interface TlsSettings extends KeyPairSettings {
+export interface TlsSettings extends KeyPairSettings, ExpiryTolerance {
   readonly clientRoots: readonly Uint8Array[];
   readonly clientAuthRequired: boolean;
 }

@@ -134,6 +134,12 @@ async function startParts(
     'operations TLS': settings.operations.tls,
   };
   watchCertificates(context, shown, log);
+  if ([tls, listener?.tls, admin?.tls].some((one) => (one?.timeShiftMs ?? 0) > 0)) {
+    log.warn(
+      {},
+      'TLSHandshakeTimeShift is set, so expired TLS certificates are accepted. Remove it once they are renewed',
+    );
+  }
   shutdown.add(renewal.start(log));
   context.tracer.nodeStart(NODE_RELEASE, server.address);
   shutdown.add(() => context.problems.stopping());

@@ -93,8 +93,8 @@ export const IDENTITIES: Subject = {
         ],
       ],
       remedy: [
-        'Find it with `openssl x509 -noout -dates -in FILE`, renew it and restart the program that uses it. For an orderer’s TLS certificate keep the key (`fabric-ca-client reenroll --csr.keyrequest.reusekey`); with a new key the channel configuration must be updated too. Fabric CA re-enrols with an expired enrolment certificate only if `ca.reenrollIgnoreCertExpiry` is true (1.5.1 and newer). Otherwise enrol again with the secret.',
-        '请用 `openssl x509 -noout -dates -in FILE` 找到该证书，续期后重启使用它的程序。续期排序节点的 TLS 证书时请保留私钥（`fabric-ca-client reenroll --csr.keyrequest.reusekey`）；若使用新私钥，还必须更新通道配置。只有在 `ca.reenrollIgnoreCertExpiry` 为 true 时（1.5.1 及更高版本），Fabric CA 才允许使用已过期的登记证书重新登记；否则请使用密码再次登记。',
+        'Find it with `openssl x509 -noout -dates -in FILE`, renew it and restart the program that uses it. For an orderer’s TLS certificate keep the key (`fabric-ca-client reenroll --csr.keyrequest.reusekey`); with a new key the channel configuration must be updated too, and the orderers need `TLSHandshakeTimeShift` until then. Fabric CA re-enrols with an expired enrolment certificate only if `ca.reenrollIgnoreCertExpiry` is true (1.5.1 and newer). Otherwise enrol again with the secret.',
+        '请用 `openssl x509 -noout -dates -in FILE` 找到该证书，续期后重启使用它的程序。续期排序节点的 TLS 证书时请保留私钥（`fabric-ca-client reenroll --csr.keyrequest.reusekey`）；若使用新私钥，还必须更新通道配置，在此之前排序节点需要设置 `TLSHandshakeTimeShift`。只有在 `ca.reenrollIgnoreCertExpiry` 为 true 时（1.5.1 及更高版本），Fabric CA 才允许使用已过期的登记证书重新登记；否则请使用密码再次登记。',
       ],
       possibleDefects: [
         {

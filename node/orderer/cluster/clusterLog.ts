@@ -52,6 +52,14 @@ export class ClusterLog {
     }
   }
 
+  /** Reports a consenter that this orderer has refused to call. */
+  expired(endpoint: string): void {
+    this.warn(
+      { channel: '', endpoint },
+      'refused a consenter: tls: bad certificate: its certificate or its CA has expired. Renew it with the same key, or set TLSHandshakeTimeShift on all orderers until the channels have a new one',
+    );
+  }
+
   /** Warns if the certificate that another consenter has shown expires soon. */
   checkExpiry({ subject, notAfter }: Certificate, role: 'client' | 'server', channel: string, endpoint: string): void {
     if (notAfter.getTime() - this.#now() <= this.#expiryWarningMs) {

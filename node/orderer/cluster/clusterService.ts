@@ -9,6 +9,7 @@ import { decodeStepRequest } from './stepRequest.ts';
 
 /** Longest name of a channel in Fabric. */
 export const MAX_CHANNEL_LENGTH = 249;
+const UNAUTHORIZED = "certificate extracted from TLS connection isn't authorized";
 
 export interface ClusterServiceModules {
   readonly channels: ReadonlyMap<string, MemberChannel>;
@@ -78,9 +79,9 @@ async function receive(
     if (from === null) {
       log.warn(
         { channel: request.channel, endpoint },
-        "refused a cluster message: no other consenter of the channel has the sender's TLS key. Unless it was removed, compare its General.Cluster.ClientCertificate with the channel's configuration",
+        `refused a cluster message: ${UNAUTHORIZED}, because no other consenter of the channel has the sender's TLS key. Unless it was removed, compare its General.Cluster.ClientCertificate with the channel's configuration`,
       );
-      throw new OrdererError('permission_denied', "certificate extracted from TLS connection isn't authorized");
+      throw new OrdererError('permission_denied', UNAUTHORIZED);
     }
     log.checkExpiry(certificate, 'client', request.channel, endpoint);
     if (request.kind === 'consensus') {

@@ -50,7 +50,7 @@ class TestNode {
   }
 
   async listen(): Promise<void> {
-    const tls = { certificate: this.tls.certificatePem, key: this.tls.keyPem };
+    const tls = { certificate: this.tls.certificatePem, key: this.tls.keyPem, timeShiftMs: 0 };
     this.#server = await GrpcServer.listen({ address: `${HOST}:${this.#port}`, tls }, this.cluster.services);
     this.#port = this.#server.port;
   }
@@ -344,6 +344,16 @@ describe('authentication of consenters', () => {
     await expect(doubting.open([receiver.member]).submit(2, NONE, 0)).rejects.toThrow('local issuer');
     say(trusting.open([receiver.member]), 'a');
     expect(await first(receiver.received)).toBe('one 3: a');
+  });
+
+  it('reaches a consenter with an expired certificate only with a time shift, and names that remedy', async () => {
+    const receiver = await start(2, {}, renewed(issue(), -1 / 86_400));
+    const [plain, shifted] = [await start(1), await start(3, { timeShiftMs: 240_000 })];
+    receiver.open([plain.member, shifted.member]);
+    say(plain.open([receiver.member]), 'refused');
+    expect(await first(plain.warnings)).toMatch(/tls: bad certificate: .* set TLSHandshakeTimeShift/);
+    say(shifted.open([receiver.member]), 'accepted');
+    expect(await first(receiver.received)).toBe('one 3: accepted');
   });
 
   it('accepts certificates that were renewed with the same key, and warns once that they expire soon', async () => {

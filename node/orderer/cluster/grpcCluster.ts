@@ -36,6 +36,7 @@ export interface ClusterOptions extends Omit<ClusterSettings, 'listener' | 'clie
 export const CLUSTER_DEFAULTS = {
   clientCertificate: null,
   rootCas: [],
+  timeShiftMs: 0,
   dialTimeoutMs: 5000,
   rpcTimeoutMs: 7000,
   sendBufferSize: 100,
@@ -215,11 +216,12 @@ export class GrpcCluster implements Cluster {
   }
 
   #connectOptions(address: string, channelRoots: readonly string[]): ConnectOptions {
-    const { tls, rootCas, clientCertificate, maxReceiveBytes } = this.#options;
+    const { tls, rootCas, clientCertificate, maxReceiveBytes, timeShiftMs } = this.#options;
     return {
       address,
       tlsRoots: tls ? [...channelRoots, ...rootCas.map((pem) => Buffer.from(pem).toString())].join('\n') : null,
       ...(clientCertificate === null ? {} : { clientCertificate }),
+      timeShiftMs,
       maxMessageBytes: maxReceiveBytes,
       keepalive: KEEPALIVE,
     };

@@ -80,7 +80,12 @@ export class MemberConnection {
     this.#isRetired = false;
     const client = connectForStreams(this.#options());
     this.#client = client;
-    await client.connect(this.#dialTimeoutMs);
+    await client.connect(this.#dialTimeoutMs).catch((error: NodeJS.ErrnoException) => {
+      if (error.code === 'CERT_HAS_EXPIRED') {
+        this.#log.expired(client.address);
+      }
+      throw error;
+    });
     this.#certificate = Certificate.fromDer(client.serverCertificate as Uint8Array);
     this.#attempts = 0;
     this.#log.connected(client.address);

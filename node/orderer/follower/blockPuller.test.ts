@@ -117,6 +117,17 @@ describe('a block puller', () => {
     expect(pulled).toHaveLength(5);
   });
 
+  it("reports in Go's words that the channel's policy forbids it to pull", async () => {
+    const { puller, append, warnings } = await pulling([Object.assign(holding(good), { denial: 'not a reader' })]);
+    const stop = new AbortController();
+    const retrying = append(puller.upTo(1, stop.signal)).catch(() => {});
+    await expect
+      .poll(() => warnings[0])
+      .toMatch(/Received status:FORBIDDEN from \S+: forbidden pulling the channel channel=mychannel/);
+    stop.abort();
+    await retrying;
+  });
+
   it('catches up from an orderer that has no leader', async () => {
     const source = holding(good);
     source.failure = 'no leader';

@@ -110,7 +110,14 @@ export class BlockPuller {
         }
       } catch (error) {
         signal.throwIfAborted();
-        problems.set(source.endpoint.address, textOfError(error));
+        const { address } = source.endpoint;
+        problems.set(address, textOfError(error));
+        if (error instanceof SilenceError && Math.max(...proven) >= this.#height) {
+          this.#modules.warn(
+            `channel ${this.#chain.channelId}: Block censorship detected, block source endpoint: ${address}. It claims to have block ${this.#height}, but sent ${error.message}`,
+            null,
+          );
+        }
       }
     }
     if (this.#height <= last) {

@@ -8,6 +8,7 @@ import { PullingTask } from './pullingTask.ts';
 
 export interface FollowerModules extends PullerModules {
   readonly tracer: Tracer;
+  readonly info: (message: string) => void;
   readonly isMember: (bundle: ChannelBundle) => boolean;
   /** Called once, when the follower has stopped because the configuration in force names this orderer. */
   readonly added: () => void;
@@ -38,6 +39,7 @@ export class Follower extends InactiveConsenter {
 
   override start(): void {
     this.#task.start((signal) => this.#follow(signal));
+    this.#modules.info(`Created and started a follower.Chain for channel ${this.#ledger.channelId}`);
   }
 
   override halt(): Promise<void> {

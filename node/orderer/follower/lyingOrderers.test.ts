@@ -7,6 +7,7 @@ import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { type DeliveringOrderer, deliveringOrderer } from '#test/kit/orderer/deliveringOrderer.ts';
 import { MemoryChain } from '#test/kit/orderer/memoryChain.ts';
 import { OrdererNetwork } from '#test/kit/orderer/ordererNetwork.ts';
+import { until } from '#test/kit/until.ts';
 import { GrpcCluster } from '../cluster/grpcCluster.ts';
 import { blockOfDecision, proposalOfBlock, signProposal } from '../consensus/bft/proposals.ts';
 import { BlockPuller } from './blockPuller.ts';
@@ -89,6 +90,28 @@ describe('a block puller among BFT orderers', () => {
 
   it('gets signed blocks that only one orderer shows', async () => {
     expect((await pulled([genesis], [good, [genesis], [genesis]])).hashes).toEqual(hashesOf(good));
+  });
+
+  it('reports an orderer that shows a signed header and withholds the blocks before it', async () => {
+    const withheld = new MemoryChain(
+      'mychannel',
+      good.map(({ bytes }) => bytes),
+    );
+    const read = withheld.block.bind(withheld);
+    withheld.block = (number) => (number === 1 ? new Promise(() => {}) : read(number));
+    servers.push(await deliveringOrderer(withheld));
+    const { address } = servers[0] as DeliveringOrderer;
+    const chain = { channelId: 'mychannel', lastBlock: genesis, bundle: ChannelBundle.fromBlock(genesis) };
+    const warnings: string[] = [];
+    const { dialer } = new GrpcCluster({ replication: { pullTimeoutMs: 100 } });
+    const modules = { dialer, signer: network.signer, warn: (message: string) => warnings.push(message) };
+    const puller = new BlockPuller(chain, modules, ChannelBundle.fromBlock(genesisWith([address])));
+    // On a slow machine the header may be late too.
+    await until(async () => {
+      await Array.fromAsync(puller.attested(new AbortController().signal));
+      return warnings.some((one) => one.includes(`Block censorship detected, block source endpoint: ${address}`));
+    });
+    expect(warnings.at(-1)).toContain('cannot pull block 1 from any orderer');
   });
 
   it("refuses a block with a signature that is not a consenter's", async () => {

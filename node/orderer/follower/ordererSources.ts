@@ -1,5 +1,5 @@
 import type { Signer } from '#fabric/crypto/sign.ts';
-import { deliverBlocks } from '#fabric/client/deliverClient.ts';
+import { deliverBlocks, DeliverError } from '#fabric/client/deliverClient.ts';
 import type { OrdererEndpoint } from '#node/deliver/ordererEndpoints.ts';
 import type { SeekRequest } from '#fabric/client/seekEnvelope.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
@@ -49,9 +49,16 @@ export async function* blocksFrom(
       yield block;
       timer = watch();
     }
+  } catch (error) {
+    throw error instanceof DeliverError && error.status === 'FORBIDDEN' ? forbidden(endpoint, seek, error) : error;
   } finally {
     clearTimeout(timer);
     signal.removeEventListener('abort', stop);
     client.close();
   }
+}
+
+function forbidden({ address }: OrdererEndpoint, { channelId }: SeekRequest, cause: DeliverError): DeliverError {
+  const message = `Received status:FORBIDDEN from ${address}: forbidden pulling the channel channel=${channelId}`;
+  return new DeliverError(cause.code, message, cause.status, { cause });
 }

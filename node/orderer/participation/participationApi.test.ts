@@ -239,7 +239,7 @@ describe('a block to join by is refused', () => {
     [
       'whose consenter has a certificate of nobody known',
       () => network.genesis({}, [new OrdererNetwork().server]).bytes,
-      /^cannot join: failed to determine cluster membership from join-block: consenter orderer0.example.com:7050 has invalid certificate: verifying tls client cert with serial number \d+: x509: the name of the issuing CA matches, but its key does not/u,
+      /^cannot join: failed to determine cluster membership from join-block: failed to validate config metadata of ordering config: consenter orderer0.example.com:7050 has invalid certificate: verifying tls client cert with serial number \d+: x509: the name of the issuing CA matches, but its key does not/u,
     ],
   ])('%s', async (_, block, error) => {
     await open();

@@ -32,6 +32,8 @@ export function bftMetadata(changes: TestBftOptions): Uint8Array {
   const given = { ...DEFAULTS, ...changes };
   const { Options } = orderer.smartbft;
   const options = new Options();
+  options.setRequestBatchMaxCount(100);
+  options.setRequestBatchMaxBytes(10 * 1024 * 1024);
   options.setRequestBatchMaxInterval(given.requestBatchMaxInterval);
   options.setRequestForwardTimeout(given.requestForwardTimeout);
   options.setRequestComplainTimeout(given.requestComplainTimeout);

@@ -10,13 +10,16 @@ import { blockResponse } from '#fabric/client/deliverResponse.ts';
 import { DeliverService } from '#node/deliver/deliverService.ts';
 import type { OrdererEndpoint } from '#node/deliver/ordererEndpoints.ts';
 
-/** An orderer's Deliver service over real gRPC, open to anybody. */
+/** An orderer's Deliver service over real gRPC, open to anybody unless its chain has a `denial`. */
 export interface DeliveringOrderer extends AsyncDisposable {
   readonly address: string;
   stop(): Promise<void>;
 }
 
-export async function deliveringOrderer(chain: Chain, address = '127.0.0.1:0'): Promise<DeliveringOrderer> {
+export async function deliveringOrderer(
+  chain: Chain & { readonly denial?: string },
+  address = '127.0.0.1:0',
+): Promise<DeliveringOrderer> {
   const service = new DeliverService(
     { failurePollMs: 5 },
     { chains: { chain: (id) => (id === chain.channelId ? chain : null) }, tracer: NO_TRACER },
@@ -29,7 +32,7 @@ export async function deliveringOrderer(chain: Chain, address = '127.0.0.1:0'): 
           kind: 'stream',
           handle: (requests, context) =>
             service.handle(
-              { dataType: 'block', authorize: async () => null, respond: blockResponse },
+              { dataType: 'block', authorize: async () => chain.denial ?? null, respond: blockResponse },
               requests,
               context,
             ),

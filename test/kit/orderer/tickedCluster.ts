@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { OrdererOptions } from '#node/orderer/orderer.ts';
 import { VirtualClock } from '../gossip/virtualClock.ts';
+import { chainLines } from './chainLines.ts';
 import type { ClusterNode } from './clusterNode.ts';
 import { allBlocks, txIdsOf } from './openOrderer.ts';
 import { OrdererCluster } from './ordererCluster.ts';
@@ -38,7 +39,7 @@ export class TickedCluster implements AsyncDisposable {
   ): Promise<TickedCluster> {
     const clocks = new Map<ClusterNode, VirtualClock>();
     const log: string[] = [];
-    const raftLog = { info: (line: string) => log.push(line), warn: (line: string) => log.push(line) };
+    const raftLog = chainLines(log);
     const cluster = await OrdererCluster.start({
       size,
       network,

@@ -1,4 +1,5 @@
 import type { Timer } from '#base/clock.ts';
+import { lastConfigOf } from '../../blockWriter.ts';
 import { type BftChannelCluster, bftMembers } from '../../cluster/bftCluster.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { RetriedWrites } from '../retriedWrites.ts';
@@ -9,7 +10,7 @@ import { BftNode } from './core/bftNode.ts';
 import type { Message, SavedRecord } from './core/messages.ts';
 import type { BftEvent, BftMachine, BftStatus, Ready } from './core/nodeTypes.ts';
 import { decodeMessage, encodeMessage } from './core/wire.ts';
-import { logEvent } from './eventLog.ts';
+import { logEvent, logMessage } from './eventLog.ts';
 import { Intake } from './intake.ts';
 import type { BftRequest } from './requests.ts';
 import { Tasks } from './tasks.ts';
@@ -66,7 +67,7 @@ export class BftChain {
       now: this.#now,
     });
     const pooled = (requestId: string) => this.#node.pooled(requestId);
-    const verifier = new Verifier(support, pooled);
+    const verifier = new Verifier(support, pooled, context.log);
     this.#tasks = new Tasks(context, { ledger, verifier, input: (give) => this.#input(give) });
     this.intake = new Intake(context, {
       verifier,
@@ -129,6 +130,7 @@ export class BftChain {
   #receive(from: number, payload: Uint8Array): undefined {
     const message = decodeMessage(payload);
     this.#context.records.heard(from, message.type);
+    logMessage(this.#context, from, message);
     // While nothing can be saved, nothing is sent, and answers would pile up.
     if (this.#saves.failure === null) {
       if (message.type === 'prePrepare') {
@@ -224,13 +226,14 @@ export class BftChain {
   #report(event: BftEvent<BftRequest>): void {
     const { id, records, log, metrics, support } = this.#context;
     records.event(event);
-    logEvent(log, event);
+    logEvent(this.#context, event, this.#node);
     if (event.type === 'leaderChanged') {
       metrics.leaderId.set(event.leader);
       metrics.isLeader.set(event.leader === id ? 1 : 0);
     } else if (event.type === 'reconfigured' && event.removed) {
       this.#isRemoved = true;
-      log.warn(`Detected our own eviction from the channel at block [${support.height - 1}]`);
+      log.warn(`Detected our own eviction from the channel in block [${lastConfigOf(support.lastBlock)}]`);
+      log.info('Evicted in reconfiguration, shutting down');
       records.evicted();
       support.evicted();
     }

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { hex } from '#base/bytes.ts';
 import { verifyBlockSignatures } from '#fabric/validation/verifyBlock.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
+import { chainLines } from '#test/kit/orderer/chainLines.ts';
 import { blockOf, broadcast, orderedUpTo } from '#test/kit/orderer/openOrderer.ts';
 import { OrdererCluster } from '#test/kit/orderer/ordererCluster.ts';
 import { until } from '#test/kit/until.ts';
@@ -43,6 +44,30 @@ describe('four BFT orderers', () => {
     expect(await orderedUpTo(orderer, idOf(lonely))).toEqual([idOf(unwanted), idOf(lonely)]);
   });
 
+  it('let one catch up with the replication policy simple, and let it serve the block that removes it', async () => {
+    const bftLog = chainLines();
+    await using cluster = await OrdererCluster.start({
+      size: 4,
+      channel: { bft: {} },
+      options: { replicationPolicy: 'simple' },
+      modules: ({ name }) => (name === 'orderer3' ? { bftLog } : {}),
+    });
+    await cluster.joinAll();
+    const [first, late] = [cluster.node(0), cluster.node(3)];
+    await late.stop();
+    for (let blocks = 0; blocks < 2; blocks++) {
+      await orderedUpTo(first.orderer, (await cluster.send(first, 1))[0]!);
+    }
+    await late.start();
+    await until(() => late.chain.height === 3);
+    expect(bftLog.lines).toContain('Simple Sync initiated channel=mychannel node=4');
+    expect(bftLog.lines).toContain('Message from 1 channel=mychannel node=4');
+    await cluster.reconfigure(cluster.nodes.slice(0, 3));
+    await until(() => late.role === 'follower active');
+    expect(bftLog.lines).toContain('Evicted in reconfiguration, shutting down channel=mychannel node=4');
+    expect((await late.orderer.registrar.fetchBlock('mychannel', 'config')).number).toBe(3);
+  });
+
   it('migrate from Raft without a restart, also one that is down meanwhile, and only with the same consenters', async () => {
     await using cluster = await OrdererCluster.start({ size: 4, channel: { v3: true } });
     await cluster.joinAll();
@@ -55,7 +80,13 @@ describe('four BFT orderers', () => {
     await late.stop();
     const bft = { bft: {}, maintenance: true };
     await expect(cluster.reconfigure(nodes.slice(0, 3), bft)).rejects.toThrow(
-      'not equal to the number of raft consenters',
+      /maintenance checks: config transaction inspection failed: invalid BFT consenter mapping .* not equal to the number of raft/,
+    );
+    await expect(cluster.reconfigure(nodes, { ...bft, bft: { requestPoolSize: 0 } })).rejects.toThrow(
+      'config transaction inspection failed: invalid BFT metadata configuration',
+    );
+    await expect(cluster.reconfigure(nodes, { bft: { requestPoolSize: 0 } })).rejects.toThrow(
+      'config transaction inspection failed: config update contains changes to groups within the Orderer group',
     );
     await cluster.reconfigure(nodes, bft);
     await cluster.reconfigure(nodes, { bft: {} });

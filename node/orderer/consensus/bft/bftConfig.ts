@@ -17,6 +17,7 @@ export const BFT = 'BFT';
 const MAX_BATCH_BYTES = MAX_BLOCK_BYTES - 8 * 1024 * 1024;
 /** Go's orderers compare the size of a batch with this default of `RequestMaxBytes`, whatever the channel sets. */
 const MIN_BATCH_BYTES = 10 * 1024;
+const NO_CONSENTERS = 'bft consenters are missing. List them in consenter_mapping of the value Orderers';
 
 /**
  * The consenters and options of a configuration of type BFT. It refuses what Go's orderers cannot run with.
@@ -54,12 +55,20 @@ export function validateMigration(current: ChannelBundle, next: ChannelBundle): 
   if (from.consensusType !== 'etcdraft') {
     throw rejected(`attempted to change consensus type from ${from.consensusType} to BFT, transition not supported`);
   }
+  try {
+    checkMigratedOptions(next.orderer as OrdererSection);
+  } catch (error) {
+    throw asOrdererError(error).within('invalid BFT metadata configuration');
+  }
   const before = from.raftMetadata()?.getConsentersList() ?? [];
   const after = (next.orderer as OrdererSection).consenters;
   const context = 'invalid BFT consenter mapping configuration';
+  if (after.length === 0) {
+    throw rejected(`${context}: Invalid new config: ${NO_CONSENTERS}`);
+  }
   if (before.length !== after.length) {
     throw rejected(
-      `${context}: the number of bft consenters: ${after.length} is not equal to the number of raft consenters: ${before.length}`,
+      `${context}: Invalid new config: the number of bft consenters: ${after.length} is not equal to the number of raft consenters: ${before.length}`,
     );
   }
   const missing = before.find((one) => !after.some((other) => isSameConsenter(one, other)));
@@ -70,6 +79,16 @@ export function validateMigration(current: ChannelBundle, next: ChannelBundle): 
   }
   // Go's orderers accept a migration without the policy, and then refuse the update that ends maintenance mode.
   validateBftUpdate(next);
+}
+
+/** In a migration alone, Go's orderers also check the two options that `BatchSize` replaces. */
+function checkMigratedOptions(section: OrdererSection): void {
+  optionsOf(section);
+  const given = section.bftOptions() as orderer.smartbft.Options;
+  const minBytes = Math.max(positive('RequestBatchMaxCount', given.getRequestBatchMaxCount()), MIN_BATCH_BYTES);
+  if (given.getRequestBatchMaxBytes() < minBytes) {
+    throw rejected(`config validation failed: RequestBatchMaxBytes must be at least ${minBytes}`);
+  }
 }
 
 function isSameConsenter(raft: orderer.etcdraft.Consenter, bft: Consenter): boolean {
@@ -83,7 +102,7 @@ function isSameConsenter(raft: orderer.etcdraft.Consenter, bft: Consenter): bool
 
 function checkConsenters({ mspManager }: ChannelBundle, consenters: readonly Consenter[]): void {
   if (consenters.length === 0) {
-    throw rejected('bft consenters are missing. List them in consenter_mapping of the value Orderers');
+    throw rejected(NO_CONSENTERS);
   }
   const ids = new Set<number>();
   for (const { id, mspId, identity, clientTlsCert, serverTlsCert } of consenters) {

@@ -11,7 +11,7 @@ import { type ChainLog, logOfChannel } from '../chainLog.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
 import { BFT, checkedBftConfig, validateMigration } from './bftConfig.ts';
 import { BftConsenter } from './bftConsenter.ts';
-import type { BftIntake } from './bftContext.ts';
+import type { BftIntake, ReplicationPolicy } from './bftContext.ts';
 import { consenterIdOf } from './bftLedger.ts';
 import { BftLog, checkGoLog } from './bftLog.ts';
 import { type BftMetrics, bftMetrics } from './bftMetrics.ts';
@@ -22,6 +22,7 @@ export interface BftConsensusOptions {
   readonly walFolder: string;
   /** Delay before a failed write is retried, in milliseconds. */
   readonly retryMs: number;
+  readonly replicationPolicy: ReplicationPolicy;
 }
 
 export interface BftConsensusModules {
@@ -81,6 +82,7 @@ export class BftConsensus implements ConsensusType {
         clock,
         admits,
         retryMs: this.#options.retryMs,
+        replicationPolicy: this.#options.replicationPolicy,
         log,
         records: new BftRecords(tracer, channelId, id, support.height),
         metrics: this.#metricsOf(channelId),

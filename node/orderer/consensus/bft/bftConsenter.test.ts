@@ -4,6 +4,7 @@ import { Registry } from 'prom-client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { VirtualClock } from '#test/kit/gossip/virtualClock.ts';
+import { chainLines } from '#test/kit/orderer/chainLines.ts';
 import { blockOf, broadcast, chainOf, openOrderer, txIdsOf } from '#test/kit/orderer/openOrderer.ts';
 import { OrdererNetwork, type TestChannelOptions } from '#test/kit/orderer/ordererNetwork.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
@@ -53,6 +54,33 @@ describe('a BFT consenter', () => {
     }
   });
 
+  it("logs its view and each step of a block in Go's words, the steps only at the level debug", async () => {
+    const bftLog = { ...chainLines(), isDebug: false };
+    await start({ maxMessageCount: 1 }, { bftLog });
+    await answer(network.transaction());
+    await answer(network.transaction());
+    await blockOf(orderer, 2);
+    expect(bftLog.lines).toEqual([
+      'Changing to leader role, current view: 0, current leader: 1 channel=mychannel node=1',
+      'Starting view with number 0, sequence 1, and decisions 0 channel=mychannel node=1',
+    ]);
+    bftLog.isDebug = true;
+    await answer(network.transaction());
+    await until(() => bftLog.lines.some((line) => line.startsWith('Sequence: 3-->4')));
+    expect(bftLog.lines.slice(-4, -1)).toEqual([
+      'Proposing proposal sequence 3 in view 0 channel=mychannel node=1',
+      'Deciding on seq 3 channel=mychannel node=1',
+      expect.stringContaining('writing block 3 with 1 transactions'),
+    ]);
+  });
+
+  it('reports each refusal of Broadcast with its reason', async () => {
+    const onRefused = vi.fn<NonNullable<OrdererModules['onRefused']>>();
+    await start({}, { onRefused });
+    await broadcast(orderer, [network.transaction(), network.transaction({ channelId: 'other' })]);
+    expect(onRefused.mock.calls).toEqual([[expect.any(String), 'other', 'channel does not exist']]);
+  });
+
   it('refuses a request that it has ordered before a restart', async () => {
     await start({ maxMessageCount: 1 });
     const sent = [network.transaction(), network.transaction()];
@@ -70,7 +98,7 @@ describe('a BFT consenter', () => {
     await start({});
     await orderer.close();
     writeFileSync(join(folder.path, 'pending', 'mychannel', '0000000000000001.wal'), 'Go');
-    const bftLog = { info: vi.fn<(message: string) => void>(), warn: vi.fn<(message: string) => void>() };
+    const bftLog = { ...chainLines(), warn: vi.fn<(message: string) => void>() };
     orderer = await openOrderer(folder.path, network, {}, { bftLog });
     expect(bftLog.warn).toHaveBeenCalledWith(expect.stringContaining('the write-ahead log of a Go BFT orderer'));
     expect(await answer(network.transaction())).toEqual(SUCCESS);

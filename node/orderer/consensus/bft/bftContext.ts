@@ -8,6 +8,9 @@ import type { BftRecords } from './records/bftRecords.ts';
 /** Whether a request of a client or of another consenter enters the pool. One that does not is answered as if it had. */
 export type BftIntake = (channelId: string, envelope: EnvelopeView) => boolean;
 
+/** `General.Cluster.ReplicationPolicy`: whether an orderer that pulls blocks compares the others' heights, or takes the first that is ahead. */
+export type ReplicationPolicy = 'consensus' | 'simple';
+
 /** What all parts of one channel's consenter share. `signal` aborts when it has halted or failed for good. */
 export interface BftContext extends RetryContext {
   /** This orderer's ID among the channel's consenters. */
@@ -17,6 +20,7 @@ export interface BftContext extends RetryContext {
   readonly records: BftRecords;
   readonly metrics: BftMetrics;
   readonly admits: BftIntake;
+  readonly replicationPolicy: ReplicationPolicy;
   /** Stops the channel. */
   readonly fail: (error: unknown) => void;
 }

@@ -71,7 +71,7 @@ export class BftLedger {
 
   /** The block is durable when it resolves. @throws OrdererError `corrupt`, `config_rejected`; the signal's reason */
   async deliver(decision: Decision): Promise<void> {
-    const { support } = this.#context;
+    const { support, log } = this.#context;
     const started = performance.now();
     const block = blockOfDecision(decision);
     if (block.number !== support.height || !sameBytes(block.previousHash, support.lastBlock.hash)) {
@@ -82,6 +82,12 @@ export class BftLedger {
     }
     // Retrying would not help against a configuration that this release cannot use.
     support.bundleOf(block);
+    if (log.isDebug) {
+      const signers = decision.signatures.map(({ signer }) => signer).join(' ');
+      log.debug(
+        `Delivering proposal, writing block ${block.number} with ${block.data.length} transactions and metadata with signatures from [${signers}]`,
+      );
+    }
     await this.#writes.run(`write block ${block.number}`, () => support.appendSigned(block));
     await this.#writes.run(`sync block ${block.number}`, () => support.flush());
     this.#appended(block, started);
@@ -89,10 +95,12 @@ export class BftLedger {
 
   /** Pulls the blocks that the other orderers have. @throws the signal's reason */
   async sync(): Promise<void> {
-    const { support, signal, log, fail } = this.#context;
+    const { support, signal, log, fail, replicationPolicy } = this.#context;
     if (this.#config.nodes.length === 1) {
       return;
     }
+    const isSimple = replicationPolicy === 'simple';
+    log.debug(`${isSimple ? 'Simple' : 'BFT'} Sync initiated`);
     const from = support.height;
     let started = performance.now();
     const onBlock = (block: BlockView): void => {
@@ -107,11 +115,13 @@ export class BftLedger {
     };
     for (let round = 0, pulled = Infinity; round < MAX_SYNC_ROUNDS && pulled > 1; round++) {
       const { height } = support;
-      await this.#writes.run('append pulled blocks', () => support.pullAttested(signal, onBlock));
+      await this.#writes.run('append pulled blocks', () =>
+        isSimple ? support.pullAvailable(signal, onBlock, []) : support.pullAttested(signal, onBlock),
+      );
       pulled = support.height - height;
     }
     if (support.height > from) {
-      log.info(`Synchronized with the cluster, fetched blocks [${from}] to [${support.height - 1}]`);
+      log.info(`Finished synchronizing with cluster, fetched blocks [${from}] to [${support.height - 1}]`);
     }
   }
 
@@ -134,9 +144,12 @@ export class BftLedger {
   }
 
   #appended(block: BlockView, started: number): void {
-    const { support, records, metrics, signer, id } = this.#context;
+    const { support, records, metrics, signer, id, log } = this.#context;
     records.written(block, microsecondsSince(started));
     metrics.committedBlock.set(block.number);
+    if (log.isDebug) {
+      log.debug(`Sequence: ${block.number}-->${block.number + 1}`);
+    }
     if (isConfigBlock(block)) {
       const config = checkedBftConfig(support.bundle);
       const isListed = consenterIdOf(support.bundle, signer) === id;

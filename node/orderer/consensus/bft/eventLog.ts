@@ -1,13 +1,25 @@
-import type { ChainLog } from '../chainLog.ts';
-import type { BftEvent } from './core/nodeTypes.ts';
+import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
+import type { BftContext } from './bftContext.ts';
+import type { Message } from './core/messages.ts';
+import type { BftEvent, BftMachine } from './core/nodeTypes.ts';
 
-/** Logs what an operator needs to know. Events of each block, and those that another consenter can cause at will, are left out. */
-export function logEvent(log: ChainLog, event: BftEvent): void {
+type LogContext = Pick<BftContext, 'id' | 'log' | 'support'>;
+
+/** Logs what an operator needs to know. Events of each block are at the level debug. Those that another consenter can cause at will are left out. */
+export function logEvent(context: LogContext, event: BftEvent, node: Pick<BftMachine, 'status'>): void {
+  const { id, log } = context;
   if (event.type === 'leaderChanged' && event.cause !== 'rotation') {
-    log.info(`Consenter ${event.leader} leads view ${event.view} from sequence ${event.seq}`);
+    const { view, seq, leader } = event;
+    const role = leader === id ? 'leader' : 'follower';
+    log.info(`Changing to ${role} role, current view: ${view}, current leader: ${leader}`);
+    log.info(`Starting view with number ${view}, sequence ${seq}, and decisions ${node.status().decisionsInView}`);
   } else if (event.type === 'complained') {
     const request = event.request === null ? '' : `, request ${event.request.id}`;
-    log.warn(`Complaining about leader ${event.leader} of view ${event.view}: ${event.reason}${request}`);
+    log.warn(
+      event.reason === 'heartbeatTimeout'
+        ? `Heartbeat timeout expired, complaining about leader: ${event.leader} of view ${event.view}`
+        : `Complaining about leader ${event.leader} of view ${event.view}: ${event.reason}${request}`,
+    );
   } else if (event.type === 'viewChangeBegun') {
     log.info(`Changing to view ${event.nextView}, after complaints of consenters ${event.complainers.join(', ')}`);
   } else if (event.type === 'proposalRefused') {
@@ -16,5 +28,37 @@ export function logEvent(log: ChainLog, event: BftEvent): void {
     log.warn(`Consenter ${event.signer} has signed two blocks for sequence ${event.seq} of view ${event.view}`);
   } else if (event.type === 'requestDropped' && event.reason === 'timeout') {
     log.warn(`Discarding request ${event.request.id}, which is in no block after RequestAutoRemoveTimeout`);
+  } else if (log.isDebug) {
+    logProgress(context, event);
+  }
+}
+
+export function logMessage({ id, log }: LogContext, from: number, { type }: Message): void {
+  if (log.isDebug) {
+    log.debug(`Message from ${from}`);
+    log.debug(`${id} got message from ${from}: ${type}`);
+  }
+}
+
+function logProgress({ id, log, support }: LogContext, event: BftEvent): void {
+  if (event.type === 'proposed') {
+    const { lastBlock, bundle } = support;
+    if (lastBlock.number > 0 && isConfigBlock(lastBlock)) {
+      log.debug(
+        `Skipping verifying prev commit signatures due to verification sequence advancing from ${bundle.sequence - 1} to ${bundle.sequence}`,
+      );
+    }
+    log.debug(
+      event.leader === id
+        ? `Proposing proposal sequence ${event.seq} in view ${event.view}`
+        : `Processed proposal with seq ${event.seq}`,
+    );
+  } else if (event.type === 'decided') {
+    log.debug(`Deciding on seq ${event.seq}`);
+  } else if (event.type === 'viewChangeEnded') {
+    if (event.bySync) {
+      log.debug(`Node ${id} was informed of a new view ${event.view}`);
+    }
+    log.debug(`ViewChanged, the new view is ${event.view}`);
   }
 }

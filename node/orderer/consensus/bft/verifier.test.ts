@@ -18,7 +18,7 @@ import { checkedBftConfig } from './bftConfig.ts';
 import { encodeProposalPayload } from './core/digests.ts';
 import type { Proposal } from './core/messages.ts';
 import { encodeViewMetadata } from './core/wire.ts';
-import { blockOfDecision, decisionOfBlock, proposalOfBlock, signProposal } from './proposals.ts';
+import { blockOfDecision, blockOfProposal, decisionOfBlock, proposalOfBlock, signProposal } from './proposals.ts';
 import { type BftRequest, requestIdOf, requestOf } from './requests.ts';
 import { Verifier } from './verifier.ts';
 
@@ -153,6 +153,19 @@ describe('the verifier of a BFT consenter', () => {
     ['a payload that is not one', () => ({ ...propose(blockOf([good])), payload: good }), 'proposal payload'],
   ])('refuses a proposal with %s', async (_, proposal, reason) => {
     await expect(verifier.proposal(proposal())).rejects.toThrow(reason);
+  });
+
+  it('accepts a proposal without the deprecated slot of the last configuration, but not with a wrong one', async () => {
+    const proposal = propose(blockOf([good]));
+    const { data, metadata } = blockOfProposal(proposal);
+    const listOf = (all: readonly Uint8Array[]) =>
+      all.reduce((list, one) => list.element(1, one), new WireWriter()).finish();
+    const withSlot = (slot: Uint8Array): Proposal => ({
+      ...proposal,
+      payload: encodeProposalPayload({ data: listOf(data), metadata: listOf(metadata.with(1, slot)) }),
+    });
+    expect(await verifier.proposal(withSlot(new Uint8Array(0)))).toHaveLength(1);
+    await expect(verifier.proposal(withSlot(Uint8Array.of(1)))).rejects.toThrow("block's metadata");
   });
 
   it('does not verify a request of the pool again, unless its bytes differ', async () => {

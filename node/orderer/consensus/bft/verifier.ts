@@ -11,6 +11,7 @@ import { lastConfigOf } from '../../blockWriter.ts';
 import { CreatorCheck } from '../../creatorCheck.ts';
 import { configEnvelopeOf } from '../../messageProcessor.ts';
 import { OrdererError, textOfError } from '../../ordererError.ts';
+import type { ChainLog } from '../chainLog.ts';
 import type { ConsenterSupport } from '../consenter.ts';
 import { decodeSignatureMessage, signedBytes } from './core/digests.ts';
 import type { Proposal, Signature, SignedViewData } from './core/messages.ts';
@@ -26,10 +27,12 @@ export type Pooled = (id: string) => BftRequest | undefined;
 export class Verifier {
   readonly #support: ConsenterSupport;
   readonly #pooled: Pooled;
+  readonly #log: ChainLog | undefined;
   readonly #intact = new WeakSet<BlockView>();
   #creators: { readonly bundle: ChannelBundle; readonly check: CreatorCheck } | null = null;
 
-  constructor(support: ConsenterSupport, pooled: Pooled) {
+  constructor(support: ConsenterSupport, pooled: Pooled, log?: ChainLog) {
+    this.#log = log;
     this.#support = support;
     this.#pooled = pooled;
   }
@@ -60,7 +63,10 @@ export class Verifier {
     verifyChain(block, { height, hash: lastBlock.hash }, channelId);
     this.#intact.add(block);
     const slots = proposedSlots(block, proposal.metadata, lastConfigOf(lastBlock));
-    if (block.metadata.length !== slots.length || !slots.every((slot, at) => sameBytes(slot, block.metadata[at]!))) {
+    // Nothing reads the deprecated slot of the last configuration, and Go's consenters accept a proposal without it.
+    const fits = (slot: Uint8Array, at: number): boolean =>
+      sameBytes(slot, slots[at]!) || (at === common.BlockMetadataIndex.LAST_CONFIG && slot.length === 0);
+    if (block.metadata.length !== slots.length || !block.metadata.every(fits)) {
       throw invalid("the block's metadata does not match the proposal's view and the last configuration block");
     }
     const ids = block.envelopes.map(requestIdOf);
@@ -141,7 +147,12 @@ export class Verifier {
       const check = new CreatorCheck(bundle, { checkExpiration: false, ignoresMaintenance: true });
       this.#creators = { bundle, check };
     }
-    await this.#creators.check.check(envelope, 0);
+    try {
+      await this.#creators.check.check(envelope, 0);
+    } catch (error) {
+      this.#log?.debug(`SigFilter evaluation failed: ${textOfError(error)}`);
+      throw error;
+    }
     if (isConfig(envelope)) {
       await this.#checkConfig(envelope);
     }

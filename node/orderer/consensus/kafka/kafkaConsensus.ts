@@ -10,7 +10,7 @@ import { OrdererError } from '../../ordererError.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
 import { type PayloadMetrics, payloadMetrics } from '../payloads/payloadMetrics.ts';
 import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/payloadStore.ts';
-import type { ChainLog } from '../chainLog.ts';
+import { type ChainLog, logOfChannel } from '../chainLog.ts';
 import { checkedConsenters, checkSettings, validateConsenters } from '../raft/consenterChecks.ts';
 import { consentersOf, type ListedConsenter, readBlockMetadata } from '../raft/membership.ts';
 import { OwnCertificates, type ServerCertificate } from '../raft/ownCertificates.ts';
@@ -77,7 +77,6 @@ export class KafkaConsensus implements ConsensusType {
     const { openPartition, cluster, tracer, log, clock = FOREGROUND_CLOCK } = this.#modules;
     const { channelId, bundle } = support;
     const own = checkedConsenters(bundle)[this.#seatIn(bundle)] as ListedConsenter;
-    const suffix = ` channel=${channelId}`;
     const base: Omit<KafkaContext, 'carrier'> = {
       support,
       genesisHash: ((await support.block(0)) as BlockView).hash,
@@ -87,7 +86,7 @@ export class KafkaConsensus implements ConsensusType {
       adoptedTopicIds,
       retryMs,
       clock,
-      log: { info: (message) => log?.info(message + suffix), warn: (message) => log?.warn(message + suffix) },
+      log: logOfChannel(log, channelId),
       tracer,
       metrics: this.#metricsOf(channelId),
     };

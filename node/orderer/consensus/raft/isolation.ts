@@ -24,16 +24,30 @@ export class Isolation {
   #ticks = 0;
   #sendFailedAt = -Infinity;
   #checkedAt = -Infinity;
+  #hasLostQuorum = false;
+  #isStopped = false;
   #checking: Promise<void> | null = null;
 
   constructor(context: ChainContext, modules: IsolationModules, evictionSuspicionMs: number) {
     this.#context = context;
     this.#modules = modules;
-    this.#suspicionTicks = Math.max(1, Math.ceil(evictionSuspicionMs / context.timing.tickMs));
+    // An election is the cheaper way to find a leader, so it has the first try.
+    this.#suspicionTicks = Math.max(this.#refusalTicks, Math.ceil(evictionSuspicionMs / context.timing.tickMs));
   }
 
   get isCutOff(): boolean {
-    return this.#ticks >= REFUSAL_TIMEOUTS * this.#context.timing.electionTick;
+    return this.#hasLostQuorum || this.#ticks >= this.#refusalTicks;
+  }
+
+  /** A leader that has stepped down knows that it reaches no majority, so its clients need not wait for an election. */
+  quorumLost(): void {
+    this.#hasLostQuorum = true;
+  }
+
+  /** For a consenter that knows of its eviction. */
+  stopChecking(): void {
+    this.#isStopped = true;
+    this.#context.log.info('Periodic check is stopping.');
   }
 
   /** A leader that is heard but cannot be reached is as useless as none. */
@@ -44,6 +58,7 @@ export class Isolation {
   /** Messages flow to a leader of a new term. */
   leaderFound(): void {
     this.#ticks = 0;
+    this.#hasLostQuorum = false;
     this.#sendFailedAt = -Infinity;
   }
 
@@ -53,7 +68,7 @@ export class Isolation {
     const hasFailed = ++this.#now - this.#sendFailedAt <= this.#context.timing.electionTick;
     this.#ticks = hasLeader && !hasFailed ? 0 : this.#ticks + 1;
     // A removed consenter may miss the second step. It leaves early unless the one that remains needs its vote for that step.
-    if (this.isCutOff && applier.membership.members.length > 1 && !isListed()) {
+    if (this.#ticks >= this.#refusalTicks && applier.membership.members.length > 1 && !isListed()) {
       evict();
     } else if (this.#ticks > 0 && this.#ticks % this.#suspicionTicks === 0) {
       this.#check();
@@ -64,7 +79,7 @@ export class Isolation {
 
   /** The others address this orderer by another ID, as after a removal and an addition that it has missed. */
   wrongId(id: number): void {
-    if (this.#now - this.#checkedAt > REFUSAL_TIMEOUTS * this.#context.timing.electionTick) {
+    if (this.#now - this.#checkedAt > this.#refusalTicks) {
       this.#context.log.warn(`Received a message for consenter ${id}. This orderer's configuration may be out of date`);
       this.#check();
     }
@@ -75,16 +90,20 @@ export class Isolation {
     await this.#checking;
   }
 
+  get #refusalTicks(): number {
+    return REFUSAL_TIMEOUTS * this.#context.timing.electionTick;
+  }
+
   /** The others leave Raft soon after the block that changes the consensus type, which only maintenance mode allows. */
   get #mayHaveMissedMigration(): boolean {
     const { support, timing } = this.#context;
-    const isDue = this.isCutOff && this.#ticks % timing.electionTick === 0;
+    const isDue = this.#ticks >= this.#refusalTicks && this.#ticks % timing.electionTick === 0;
     return isDue && support.bundle.orderer?.maintenance === true;
   }
 
   #check(): void {
     this.#checkedAt = this.#now;
-    if (!this.#modules.applier.isCatchingUp) {
+    if (!this.#isStopped && !this.#modules.applier.isCatchingUp) {
       this.#checking ??= this.#compareWithOthers().finally(() => (this.#checking = null));
     }
   }

@@ -1,5 +1,6 @@
 import { ordererTlsRoots } from '#node/deliver/ordererEndpoints.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
+import { lastConfigOf } from '../../blockWriter.ts';
 import type { ChannelCluster, Cluster, ClusterMember, StreamKind } from '../../cluster/cluster.ts';
 import { textOfError } from '../../ordererError.ts';
 import { Payloads } from '../payloads/payloads.ts';
@@ -59,7 +60,8 @@ export class RaftChain {
   #term = 0;
   #hasReadyLeader = false;
   #dueIndex = 0;
-  #activeNodes = -1;
+  #activeNodes: readonly number[] | null = null;
+  #isCutOff = false;
   #isListed = true;
   #isEvicted = false;
   #certificateProblem: string | null = null;
@@ -87,7 +89,7 @@ export class RaftChain {
         payloads,
         onBlock: (block, isConfig) => this.#blockWritten(block, isConfig),
         onConfChange: (change) => this.#votersChanged(change),
-        onCaughtUp: () => (this.#isListed ? this.#votersSettled() : this.#evict()),
+        onCaughtUp: () => (this.#isListed ? this.#votersSettled() : this.#pulledEviction()),
         takeSnapshot: (snapshot) => this.#replica.takeSnapshot(snapshot),
       },
       membership,
@@ -107,6 +109,7 @@ export class RaftChain {
       applier,
       onTick: () => this.#tick(),
       onWrongId: (id) => this.#isolation.wrongId(id),
+      onQuorumLost: () => this.#quorumLost(),
       onUnreachable: (id) => this.#unreachable(id),
     });
     this.#duties = new LeaderDuties(context, {
@@ -199,15 +202,17 @@ export class RaftChain {
     this.#duties.update();
     const { active } = this.#replica;
     active.update(node.leader, node.voters);
-    if (active.ids.length !== this.#activeNodes) {
-      this.#activeNodes = active.ids.length;
-      this.#context.metrics.activeNodes.set(this.#activeNodes);
+    if (active.ids !== this.#activeNodes) {
+      this.#activeNodesSet(active.ids);
     }
     // Only now can no block of an earlier leader commit any more, so a message that is in none may be handed over again.
     if (!this.#hasReadyLeader && !this.#isEvicted && this.hasLeader && this.#applier.term === this.#term) {
       this.#hasReadyLeader = true;
       this.#isolation.leaderFound();
       accepted.leaderReady(this.#leader, this.#term);
+      if (this.#leader === this.#context.id) {
+        this.#context.log.info(`Start accepting requests as Raft leader at block [${this.#applier.height - 1}]`);
+      }
     }
   }
 
@@ -258,28 +263,50 @@ export class RaftChain {
     const { leader, term } = node;
     if (leader !== this.#leader) {
       log.info(`Raft leader changed: ${this.#leader} -> ${leader}`);
+      if (leader === NO_NODE) {
+        log.info(`No leader is present, cluster size is ${this.membership.members.length}`);
+      }
       metrics.leaderChanges.inc();
       metrics.isLeader.set(leader === id ? 1 : 0);
-    } else if (node.role === 'candidate') {
-      log.info(`${id} became candidate at term ${term}`);
     }
     if (term !== this.#term) {
+      log.info(`${id} became ${node.role} at term ${term}`);
       // The next leader gets these messages again. A deposed Go leader would pass on its copies too.
       this.#link.cancelSubmits();
     }
     this.#leader = leader;
     this.#term = term;
     this.#hasReadyLeader = false;
+    this.#activeNodes = null;
     accepted.leaderLost();
     this.router.leaderLost();
     events.leader(leader, term);
   }
 
+  #activeNodesSet(ids: readonly number[]): void {
+    const { id, log, metrics } = this.#context;
+    const list = ids.join(' ');
+    if (ids.length > 0 && list !== this.#activeNodes?.join(' ')) {
+      log.debug(`Current active nodes in cluster are: [${list}]`);
+      if (this.#leader !== id) {
+        log.info(`Store ActiveNodes [${list}]`);
+      }
+    }
+    this.#activeNodes = ids;
+    metrics.activeNodes.set(ids.length);
+  }
+
+  #quorumLost(): void {
+    this.#context.log.warn(`${this.#context.id} stepped down to follower since quorum is not active`);
+    this.#isolation.quorumLost();
+  }
+
   #tick(): void {
     const { node, accepted } = this.#modules;
-    const wasCutOff = this.#isolation.isCutOff;
+    const wasCutOff = this.#isCutOff;
     this.#isolation.tick(this.#hasReadyLeader);
-    if (this.#isolation.isCutOff && !wasCutOff) {
+    this.#isCutOff = this.#isolation.isCutOff;
+    if (this.#isCutOff && !wasCutOff) {
       this.#context.log.warn(`Broadcast refuses messages: ${this.refusal}. ${accepted.size} accepted messages wait`);
     }
     this.#duties.tick();
@@ -373,13 +400,19 @@ export class RaftChain {
     support.evicted();
   }
 
+  #pulledEviction(): void {
+    this.#evict();
+    this.#context.log.info('Pulled all blocks up to eviction block.');
+  }
+
   #evict(): void {
     if (this.#isEvicted) {
       return;
     }
     this.#isEvicted = true;
     const { log, events, support, fail } = this.#context;
-    log.warn(`Detected our own eviction from the channel at block [${support.height - 1}]`);
+    log.warn(`Detected our own eviction from the channel in block [${lastConfigOf(support.lastBlock)}]`);
+    this.#isolation.stopChecking();
     events.evicted();
     this.#leaving = this.#leave().catch(fail);
   }

@@ -44,12 +44,6 @@ async function elected(nodes: readonly ClusterNode[]): Promise<ClusterNode> {
   return (await leaderOf(nodes)) as ClusterNode;
 }
 
-const refuses = ({ chain }: ClusterNode): Promise<boolean> =>
-  chain.consenter.waitReady().then(
-    () => false,
-    () => true,
-  );
-
 const hashesOf = async (node: ClusterNode) => (await allBlocks(node.orderer)).map(({ hash }) => Buffer.from(hash));
 
 describe('a Raft cluster of three', () => {
@@ -61,6 +55,14 @@ describe('a Raft cluster of three', () => {
     expect(await ticked.ordered(a, nodes, first)).toEqual([first, first, first]);
     // Three entries add the founders, and one starts the term.
     expect(await lastMetadata(c)).toEqual({ consenterIdsList: [1, 2, 3], nextConsenterId: 4, raftIndex: 5 });
+    expect(ticked.log).toEqual(
+      expect.arrayContaining([
+        'Raft leader changed: 0 -> 1 channel=mychannel node=2',
+        'Start accepting requests as Raft leader at block [0] channel=mychannel node=1',
+        'Current active nodes in cluster are: [1 2 3] channel=mychannel node=1',
+        'Store ActiveNodes [1 2 3] channel=mychannel node=3',
+      ]),
+    );
     const pending = await cluster.send(a, 1);
     await a.stop();
     const successor = await elected([b, c]);
@@ -98,7 +100,7 @@ describe('a Raft cluster of three', () => {
     expect(ordered).toHaveLength(4);
   });
 
-  it('lets a leader that is cut off accept, then refuse, stay healthy, and order what it accepted once', async () => {
+  it('lets a leader that is cut off accept, refuse once it steps down, stay healthy, and order what it accepted once', async () => {
     await using ticked = await three();
     const { cluster, nodes } = ticked;
     const [a, b, c] = nodes;
@@ -107,7 +109,8 @@ describe('a Raft cluster of three', () => {
     a.cut();
     const waiting = await cluster.send(a, 2);
     await ticked.skip(a, 20);
-    await ticked.tick([a], () => refuses(a));
+    // Sooner than the three election timeouts after which a follower refuses.
+    expect(ticked.log).toContain('1 stepped down to follower since quorum is not active channel=mychannel node=1');
     expect(await broadcast(a.orderer, [cluster.network.transaction()])).toEqual([
       { status: 'SERVICE_UNAVAILABLE', info: 'no Raft leader' },
     ]);
@@ -305,6 +308,12 @@ describe('the consenters of a Raft channel', () => {
     await until(async () => (await raftMetric(a, 'cluster_size')) === 2);
     await c.start();
     await ticked.tick([c], () => c.role === 'follower active');
+    expect(ticked.log.filter((line) => line.endsWith(' node=3')).slice(-4)).toEqual([
+      'Detected our own eviction from the channel in block [1] channel=mychannel node=3',
+      'Periodic check is stopping. channel=mychannel node=3',
+      'Pulled all blocks up to eviction block. channel=mychannel node=3',
+      'Raft node stopped channel=mychannel node=3',
+    ]);
     const all = await cluster.send(b, 1);
     expect(await ticked.ordered(a, nodes, all)).toEqual([all, all, all]);
   });

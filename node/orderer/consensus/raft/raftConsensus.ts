@@ -2,10 +2,12 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Registry } from 'prom-client';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
+import { printGoDuration } from '#fabric/channel/goDuration.ts';
 import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import { type Clock, FOREGROUND_CLOCK } from '#base/clock.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import type { Cluster, ClusterMember } from '../../cluster/cluster.ts';
+import { asOrdererError } from '../../messageProcessor.ts';
 import type { ConsensusType, Consenter, ConsenterSupport } from '../consenter.ts';
 import { type PayloadMetrics, payloadMetrics } from '../payloads/payloadMetrics.ts';
 import { type PayloadLimits, payloadFolder, PayloadStore } from '../payloads/payloadStore.ts';
@@ -14,7 +16,7 @@ import { type ChainLog, logOfChannel } from '../chainLog.ts';
 import { channelOptionsOf } from './channelOptions.ts';
 import { checkedConsenters, checkSettings } from './consenterChecks.ts';
 import { RaftNode } from './core/raftNode.ts';
-import { readBlockMetadata } from './membership.ts';
+import { type ListedConsenter, readBlockMetadata } from './membership.ts';
 import { OwnCertificates, type ServerCertificate } from './ownCertificates.ts';
 import { RaftConsenter } from './raftConsenter.ts';
 import { type ChannelMetrics, raftMetrics } from './raftMetrics.ts';
@@ -64,7 +66,12 @@ export class RaftConsensus implements ConsensusType {
   }
 
   isMember(bundle: ChannelBundle): boolean {
-    const consenters = checkedConsenters(bundle);
+    let consenters: readonly ListedConsenter[];
+    try {
+      consenters = checkedConsenters(bundle);
+    } catch (error) {
+      throw asOrdererError(error).within('failed to validate config metadata of ordering config');
+    }
     if (!consenters.some((one) => this.#certificates.isServerOf(one))) {
       return false;
     }
@@ -97,6 +104,10 @@ export class RaftConsensus implements ConsensusType {
       payloadStore = await PayloadStore.open(payloadFolder(this.#options.walFolder, channelId), this.#options.payloads);
       const { tickMs, electionTick, heartbeatTick, maxInflightBlocks, batchSize } = channelOptionsOf(bundle);
       const timing = { tickMs: tickIntervalOverrideMs ?? tickMs, electionTick, heartbeatTick };
+      if (tickIntervalOverrideMs !== null) {
+        const interval = printGoDuration(BigInt(Math.round(tickIntervalOverrideMs * 1e6)));
+        log.info(`TickIntervalOverride is set, overriding channel configuration tick interval to ${interval}`);
+      }
       const limits = { maxBytesPerMessage: batchSize.preferredMaxBytes, maxInflightMessages: maxInflightBlocks };
       const node = new RaftNode({ id, electionTick, heartbeatTick, ...limits, random: Math.random }, restored);
       const origin = restored === null && isFirst ? 'bootstrap' : (restored?.snapshot ?? null);

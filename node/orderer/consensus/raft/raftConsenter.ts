@@ -162,6 +162,7 @@ export class RaftConsenter implements Consenter {
     } finally {
       await Promise.all([storage.close(), payloadStore.close()]);
       this.#isStopped = true;
+      this.#base.log.info('Raft node stopped');
     }
   }
 

@@ -27,6 +27,8 @@ export interface ReplicaModules {
   readonly onTick: () => void;
   /** A consenter knows this orderer under another ID. */
   readonly onWrongId: (id: number) => void;
+  /** This leader has stepped down, because it has not heard from a majority for an election timeout. */
+  readonly onQuorumLost: () => void;
   /** A message could not be sent. */
   readonly onUnreachable: (id: number) => void;
 }
@@ -182,11 +184,15 @@ export class Replica {
   }
 
   #tick(): void {
-    const { node, onTick } = this.#modules;
+    const { node, onTick, onQuorumLost } = this.#modules;
     this.#ticks++;
     this.active.tick();
     if (this.failure === null) {
+      const { role } = node;
       node.tick();
+      if (role === 'leader' && node.role !== role) {
+        onQuorumLost();
+      }
       this.#startsElection &&= node.leader === NO_NODE;
       // A candidate is left alone, or slow disks would never finish an election.
       if (
