@@ -26,8 +26,8 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   network: async () => (await import('./commands/network.ts')).networkCommand(),
   fabcoin: async () => (await import('./commands/fabcoin.ts')).fabcoinCommand(),
   identity: async () => (await import('./commands/identity.ts')).identityCommand(),
-  peer: async () => (await import('./commands/nodes.ts')).peerCommand(),
-  orderer: async () => (await import('./commands/nodes.ts')).ordererCommand(),
+  peer: async () => (await import('./commands/peer.ts')).peerCommand(),
+  orderer: async () => (await import('./commands/orderer.ts')).ordererCommand(),
   doctor: async () => (await import('./commands/doctor.ts')).doctorCommand(),
   completion: async () => (await import('./commands/completion.ts')).completionCommand(),
 };

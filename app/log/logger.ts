@@ -8,8 +8,15 @@ import { formatLogLine } from './logLine.ts';
 const CLEAR_LINE = '\r\u001b[K';
 const forPeople = (line: string): string => `${CLEAR_LINE}${formatLogLine(line) ?? line.trimEnd()}\n`;
 
+let format = isatty(2) ? forPeople : (line: string): string => line;
+
 /** Shared by all loggers of this process. */
-const standardError = new LogDestination(2, writeSync, isatty(2) ? forPeople : undefined);
+const standardError = new LogDestination(2, writeSync, (line) => format(line));
+
+/** Sets the format of all later lines of this process. @param convert gets a line as JSON */
+export function setLogFormat(convert: (line: string) => string): void {
+  format = convert;
+}
 
 /**
  * FTL's own log goes to standard error, because standard output is for the results of a command. It is JSON unless standard error is a

@@ -18,6 +18,7 @@ import { type Line, LineCounter } from './fabricLog/lineCounter.ts';
 import { isHttpServerLine } from './fabricLog/rules/httpServer.ts';
 import { isCrash } from './fabricLog/rules/panic.ts';
 import { ftlRecord } from './ftlRecord.ts';
+import { isOwnEntry } from './ownEntry.ts';
 import { plainKind } from './plainLine.ts';
 import { entryLine, parseObject } from './wrappers/entryFields.ts';
 import { LineUnwrapper, type UnwrappedLine } from './wrappers/lineUnwrapper.ts';
@@ -221,7 +222,8 @@ class AnyDecoder implements StreamDecoder {
 
   /** Returns undefined if the line can be decoded now. */
   #held(writer: NodeDecoder, line: Line): Decoded | undefined {
-    if (writer.counter.admits(line)) {
+    // FTL's nodes write records between their numbered entries, and quote no line breaks.
+    if ((!writer.counter.isInDoubt && isOwnEntry(line.text)) || writer.counter.admits(line)) {
       return undefined;
     }
     return writer.counter.isFull ? this.#release(writer, false) : NOTHING;
@@ -370,7 +372,7 @@ class NodeDecoder {
 
   /** Decodes an entry without a wrapper. */
   plain(text: string, kind: 'fabric' | 'ftl'): Decoded {
-    if (this.#format !== 'auto') {
+    if (this.#format !== 'auto' || isOwnEntry(text)) {
       return this.line(text);
     }
     return this.kept(text, kind === 'ftl' ? this.#ftl.line(text) : this.#fabric.line(text));
@@ -381,6 +383,9 @@ class NodeDecoder {
   }
 
   #decode(text: string, origin?: LineOrigin): Decoded {
+    if (isOwnEntry(text)) {
+      return NOTHING;
+    }
     switch (this.#format) {
       case 'ftl':
         return text.trim() === '' ? NOTHING : this.#ftl.line(text, origin);

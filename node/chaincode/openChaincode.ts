@@ -96,6 +96,9 @@ export async function openChaincode(
   shutdown.add(() => chaincodes.stop());
   const packages = await InstalledPackages.open({ store, builder: chaincodes.builder });
   const userRunsChaincode = settings.chaincode.devMode;
+  if (userRunsChaincode) {
+    log.warn({}, 'Running in chaincode development mode: any program may register as chaincode, without TLS');
+  }
   const definitions = new ChaincodeDefinitionCache({ mspId, userRunsChaincode }, { channels, packages });
   const indexes = new ChaincodeIndexes({
     channel: (channelId) => channels.channel(channelId),

@@ -442,6 +442,26 @@ describe('an orderer process and a peer process with mutual TLS', () => {
     await expect.poll(height).toBe(5);
   });
 
+  it('logs in the format of FABRIC_LOGGING_FORMAT, and ftl import reads only the records beside that log', async () => {
+    await peer.stop();
+    const { CORE_FTL_TRACING_FILE: _, ...environment } = peerEnvironment();
+    peer = start(['peer', 'node', 'start', '--peer-chaincodedev=true'], { ...environment, FABRIC_LOGGING_FORMAT: 'json' });
+    await peer.says(/ is ready$/);
+    const { stdout, stderr } = await peer.stop();
+    expect(peer.log).toContainEqual(
+      expect.objectContaining({ level: 'warn', name: 'chaincode', msg: expect.stringContaining('development mode') }),
+    );
+    writeFileSync(join(path, 'peer.log'), stderr + stdout);
+    const imported = await runFtl(['import', 'peer.log', '--json'], { cwd: path });
+    expect(JSON.parse(imported.stdout)).toMatchObject({ traces: 0, deadLetters: 0 });
+    expect(JSON.parse(imported.stdout).added).toBeGreaterThanOrEqual(stdout.trim().split('\n').length);
+  });
+
+  it.each(['peer', 'orderer'])('prints the version of the %s on the line that scripts read', async (program) => {
+    const { stdout } = await runFtl([program, 'version']);
+    expect(stdout).toMatch(new RegExp(`^${program}:\n Version: ftl-\\S+ \\(Fabric 3\\.1\\)\n Commit SHA: `));
+  });
+
   it('stops the orderer cleanly on a signal during start-up', async () => {
     await orderer.stop('SIGINT');
     const starting = start(['orderer', 'start'], ordererEnvironment());

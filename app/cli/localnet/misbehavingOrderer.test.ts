@@ -22,7 +22,7 @@ function misbehaviourReached(start: string, edges: RegExp): string[] {
 }
 
 it('keeps misbehaviour out of everything that ftl orderer imports or starts', () => {
-  expect(misbehaviourReached('app/cli/commands/nodes.ts', MENTIONS)).toEqual([]);
+  expect(misbehaviourReached('app/cli/commands/orderer.ts', MENTIONS)).toEqual([]);
 });
 
 it('keeps misbehaviour out of the imports of every other command', () => {

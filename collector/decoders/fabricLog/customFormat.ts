@@ -1,4 +1,5 @@
 import type { DeadLetter } from '../decoder.ts';
+import { hasOwnMark } from '../ownEntry.ts';
 import { isLevel, levelName, withoutColour } from './consoleLine.ts';
 import { SUBJECT_RULES } from './rules/table.ts';
 import { findTime } from './writtenTime.ts';
@@ -39,7 +40,7 @@ export class CustomFormat {
    * Detects the format of a line with a known message. Returns a dead letter if the format lacks required parts; undefined for other lines.
    */
   static learn(line: string): CustomFormat | DeadLetter | undefined {
-    if (line.length > MAX_SAMPLE) {
+    if (line.length > MAX_SAMPLE || hasOwnMark(line)) {
       return undefined;
     }
     const text = withoutColour(line);

@@ -4,6 +4,7 @@ import type { DeadLetter } from '../decoder.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
 import { isLevel } from '../fabricLog/consoleLine.ts';
 import { CustomFormat } from '../fabricLog/customFormat.ts';
+import { hasOwnMark } from '../ownEntry.ts';
 import { HeldPieces, Pieces } from './pieces.ts';
 import { prefixOf } from './prefix.ts';
 import { RUNTIMES } from './runtimes.ts';
@@ -284,6 +285,10 @@ export class LineUnwrapper {
   /** `INFO | …` and `W: …` look like the prefix of a container or a file. */
   #inside(wrapper: Wrapper, text: string): Inside | undefined {
     const inside = wrapper.open(text, this.#knows);
+    // Only a prefix can be around an entry that FTL's mark ends. Anything else is a request's text within it.
+    if (inside !== undefined && hasOwnMark(text) && !hasOwnMark(inside.text)) {
+      return undefined;
+    }
     const source = inside?.source;
     // The name in a JSON member is not a guess.
     return source === undefined || wrapper.writing === 'json' || isSourceName(source) ? inside : undefined;

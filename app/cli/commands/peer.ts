@@ -1,0 +1,38 @@
+import { setFlagsFromString } from 'node:v8';
+import { Command, InvalidArgumentError } from 'commander';
+import { peerSettings } from '#node/settings/peerSettings.ts';
+import { ENDORSER_HEAP_FLAG } from '#bin/startFlags.js';
+import { loadNode, runUntilInterrupted, startHelp } from '../nodes/runNode.ts';
+import { versionCommand } from '../nodes/versionCommand.ts';
+import { waitForInterrupt } from '../waitForInterrupt.ts';
+
+/** The counterpart of Fabric's `peer node` and `peer version`. */
+export function peerCommand(): Command {
+  const start = new Command('start')
+    .description('Start a peer and run it until it is interrupted')
+    .option('--peer-chaincodedev [boolean]', 'accept chaincode that you start yourself, like `chaincode.mode: dev`', parseSwitch)
+    .addHelpText('after', startHelp('core'))
+    .action(async ({ peerChaincodedev }: { readonly peerChaincodedev?: boolean }) => {
+      // Registered first, so that a signal during the opening of the ledgers also stops the node gracefully.
+      const interrupted = waitForInterrupt();
+      const { config, log, modules } = loadNode('core', peerChaincodedev === true ? { CORE_CHAINCODE_MODE: 'dev' } : {});
+      const settings = peerSettings(config, process.env);
+      if (settings.role.name === 'endorser') {
+        setFlagsFromString(ENDORSER_HEAP_FLAG);
+      }
+      const { Peer } = await import('#node/start/peerNode.ts');
+      await runUntilInterrupted(await Peer.start(settings, { ...modules, interrupted }), interrupted, log);
+    });
+  return new Command('peer')
+    .description('Run a Fabric peer')
+    .addCommand(new Command('node').description('Operate a peer node').addCommand(start))
+    .addCommand(versionCommand('peer'));
+}
+
+/** Go's switches also take a value, as in `--peer-chaincodedev=true`. */
+function parseSwitch(value: string): boolean {
+  if (!/^(?:[01tf]|true|false)$/i.test(value)) {
+    throw new InvalidArgumentError('Use true or false.');
+  }
+  return /^[1t]/i.test(value);
+}
