@@ -5,7 +5,7 @@ import { type PolicyGroup, PolicyManager } from '#fabric/policy/policyManager.ts
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { ApplicationSection, ChannelSections, ConsortiumsSection, HashingAlgorithm } from './sections.ts';
-import type { ChannelCapabilities } from './capabilities.ts';
+import { ApplicationCapabilities, type ChannelCapabilities } from './capabilities.ts';
 import { validateTransition } from './validateTransition.ts';
 import { ChannelError } from './channelError.ts';
 import { type Config, type ConfigGroup, decodeConfig } from './configGroup.ts';
@@ -111,6 +111,11 @@ export class ChannelBundle {
   /** Increases by one with each update. */
   get sequence(): number {
     return this.config.sequence;
+  }
+
+  /** They decide how transactions are validated. A channel without peers has none. */
+  get applicationCapabilities(): ApplicationCapabilities {
+    return this.application?.capabilities ?? new ApplicationCapabilities([]);
   }
 
   /** Whether blocks may be signed in the BFT form, which identifies consenters by number. */

@@ -11,6 +11,6 @@ export interface ChaincodeDefinition {
   /** Serialised `protos.ApplicationPolicy`, or `common.SignaturePolicyEnvelope` in a legacy definition. */
   readonly validationParameter: Uint8Array;
   readonly collections: CollectionConfigPackage;
-  /** From before the lifecycle of Fabric 2.0. Its collections are not read. */
+  /** From before the lifecycle of Fabric 2.0. It has no implicit collections. */
   readonly legacy?: boolean;
 }

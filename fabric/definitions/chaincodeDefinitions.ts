@@ -4,7 +4,7 @@ import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
 import { readStateData } from '#fabric/protos/stateDataMessage.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
-import { bytesField, textField, wireFields } from '#fabric/protos/wireFields.ts';
+import { readChaincodeData } from './chaincodeData.ts';
 import type { ChaincodeDefinition } from './chaincodeDefinition.ts';
 import { CollectionConfigPackage } from './collectionConfigPackage.ts';
 import { DefinitionError } from './definitionError.ts';
@@ -13,6 +13,7 @@ import {
   DEFINITION_TYPE,
   fieldKey,
   LEGACY_NAMESPACE,
+  legacyCollectionsKey,
   metadataKey,
   NAMESPACES,
 } from './definitionState.ts';
@@ -77,7 +78,7 @@ export class ChaincodeDefinitions {
     );
     try {
       return metadata == null
-        ? await this.#readLegacy(name)
+        ? await findLegacyDefinition(name, async (key) => (await this.#state.get(LEGACY_NAMESPACE, key))?.value ?? null)
         : readDefinition(
             metadata.value,
             fields.map((field) => field?.value ?? NOTHING),
@@ -89,29 +90,32 @@ export class ChaincodeDefinitions {
       throw cause;
     }
   }
+}
 
-  async #readLegacy(name: string): Promise<ChaincodeDefinition | null> {
-    const data = await this.#state.get(LEGACY_NAMESPACE, name);
-    if (data === null) {
-      return null;
-    }
-    // Name, version, escc and vscc as text; policy …
-    const what = 'ccprovider.ChaincodeData';
-    const fields = wireFields(data.value, what);
-    const [, version, endorsementPlugin, validationPlugin] = [1, 2, 3, 4].map((number) =>
-      textField(fields, number, what),
-    ) as [string, string, string, string];
-    return {
-      sequence: 0,
-      version,
-      endorsementPlugin,
-      initRequired: false,
-      validationPlugin,
-      validationParameter: bytesField(fields, 5),
-      collections: CollectionConfigPackage.EMPTY,
-      legacy: true,
-    };
+/**
+ * A chaincode's definition in `lscc`, or null. It reads the keys that a Go peer reads, because read sets must be equal.
+ * @param read gives the value of a key of `lscc`
+ * @throws ProtoError
+ */
+export async function findLegacyDefinition(
+  name: string,
+  read: (key: string) => Promise<Uint8Array | null>,
+): Promise<ChaincodeDefinition | null> {
+  const bytes = await read(name);
+  if (bytes === null) {
+    return null;
   }
+  const { version, endorsementPlugin, validationPlugin, endorsementPolicy } = readChaincodeData(bytes);
+  return {
+    sequence: 0,
+    version,
+    endorsementPlugin,
+    initRequired: false,
+    validationPlugin,
+    validationParameter: endorsementPolicy,
+    collections: CollectionConfigPackage.fromBytes((await read(legacyCollectionsKey(name))) ?? NOTHING),
+    legacy: true,
+  };
 }
 
 /** @param fields serialised `lifecycle.StateData`, as `DEFINITION_FIELDS` lists them; empty where there is none */

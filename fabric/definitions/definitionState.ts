@@ -13,6 +13,11 @@ export const DEFINITION_FIELDS = ['Sequence', 'EndorsementInfo', 'ValidationInfo
 /** Where chaincodes were defined before the lifecycle of 2.0; a channel that was upgraded keeps them there. */
 export const LEGACY_NAMESPACE = 'lscc';
 
+/** Key of a chaincode's `protos.CollectionConfigPackage` in `lscc`. Its definition has the chaincode's name as key. */
+export function legacyCollectionsKey(name: string): string {
+  return `${name}~collection`;
+}
+
 /** Key of a structure's type and list of fields. */
 export function metadataKey(namespace: string, name: string): string {
   return `${namespace}/metadata/${name}`;

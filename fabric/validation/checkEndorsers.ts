@@ -9,6 +9,13 @@ export interface CheckedEndorsers {
   readonly key: string;
   /** Why the other endorsements do not count, as readable text. */
   readonly rejected: readonly string[];
+  /** Why the endorsements satisfy no policy at all. */
+  readonly refusal?: string;
+}
+
+/** Identities whose signatures were verified elsewhere. */
+export function endorsersOf(identities: readonly MspIdentity[]): CheckedEndorsers {
+  return { identities, key: keyOf(identities), rejected: [] };
 }
 
 function keyOf(identities: readonly MspIdentity[]): string {
@@ -21,7 +28,7 @@ function keyOf(identities: readonly MspIdentity[]): string {
 
 /** Verifies the signatures of all endorsements in parallel. Each covers the response and the endorser's own identity. */
 export async function checkEndorsers(
-  action: TransactionActionView,
+  action: Pick<TransactionActionView, 'endorsements' | 'proposalResponsePayloadBytes'>,
   msps: IdentityDeserializer,
 ): Promise<CheckedEndorsers> {
   const { endorsements, proposalResponsePayloadBytes: answer } = action;

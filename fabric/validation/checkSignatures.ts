@@ -5,6 +5,7 @@ import { MspError } from '#fabric/msp/mspError.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { type CheckedEndorsers, checkEndorsers } from './checkEndorsers.ts';
+import { checkFirstEndorsers } from './firstEndorsers.ts';
 import { type WrittenNamespaces, writtenNamespaces } from './namespaceRules.ts';
 import { checkBody, checkHeaders } from './transactionForm.ts';
 import { Code, invalid, VALID, type ValidationResult } from './validationResult.ts';
@@ -77,9 +78,11 @@ export async function checkTransaction(envelope: EnvelopeView, bundle: ChannelBu
   let written: WrittenNamespaces | null = null;
   let endorsersChecked: Promise<CheckedEndorsers> | null = null;
   if (body.code === Code.VALID && header.type === common.HeaderType.ENDORSER_TRANSACTION) {
-    written = writtenNamespaces(envelope);
+    const capabilities = bundle.applicationCapabilities;
+    written = writtenNamespaces(envelope, capabilities);
     if (written.result.code === Code.VALID) {
-      endorsersChecked = checkEndorsers(envelope.transaction.action, bundle.mspManager);
+      const check = capabilities.v13Validation ? checkEndorsers : checkFirstEndorsers;
+      endorsersChecked = check(envelope.transaction.action, bundle.mspManager);
     }
   }
   const creator = await creatorChecked;

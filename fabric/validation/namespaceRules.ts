@@ -1,16 +1,18 @@
+import type { ApplicationCapabilities } from '#fabric/channel/capabilities.ts';
+import { RESERVED_NAMES } from '#fabric/definitions/definitionRules.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { NamespaceView } from '#fabric/protos/readWriteSetView.ts';
 import { readChaincodeEvent } from '#fabric/protos/shimMessages.ts';
 import { type ChaincodeIdMessage, readHeaderExtension } from '#fabric/protos/transactionMessages.ts';
 import { invalidOrRethrow } from './transactionForm.ts';
-import { Code, invalid, VALID, type ValidationResult } from './validationResult.ts';
+import { Code, invalid, type TxCode, VALID, type ValidationResult } from './validationResult.ts';
 
 /** The parts of an endorser transaction that matter for endorsement policies. */
 export interface WrittenNamespaces {
   readonly result: ValidationResult;
   /** The chaincode that was called; empty where the result is not VALID. */
   readonly chaincode: string;
-  /** Each of these must be endorsed according to its own policies: the called chaincode, and all that were written to. */
+  /** Each of these must be endorsed according to its own policies: the called chaincode (from V1_2 on), and all that were written to. */
   readonly namespaces: readonly string[];
 }
 
@@ -18,10 +20,10 @@ const refused = (result: ValidationResult): WrittenNamespaces => ({ result, chai
 
 /**
  * Finds the namespaces whose policies a transaction must satisfy, after it checks chaincode name, version, event and read-write set
- * (Fabric, txvalidator/v20/plugindispatcher `Dispatch`).
+ * (Fabric, txvalidator/v20/plugindispatcher `Dispatch`, and txvalidator/v14 `VSCCValidateTx` without V2_0).
  * @throws CommitError `beyond_limits`
  */
-export function writtenNamespaces(envelope: EnvelopeView): WrittenNamespaces {
+export function writtenNamespaces(envelope: EnvelopeView, capabilities: ApplicationCapabilities): WrittenNamespaces {
   let asked: ChaincodeIdMessage | null;
   try {
     asked = readHeaderExtension(envelope.channelHeader.extension);
@@ -45,7 +47,7 @@ export function writtenNamespaces(envelope: EnvelopeView): WrittenNamespaces {
   try {
     namespaces = envelope.transaction.action.readWriteSet.namespaces;
     // Every part is decoded, even without writes, because a set that is damaged anywhere is invalid as a whole.
-    writes = namespaces.map(writesSomething);
+    writes = namespaces.map((one) => writesSomething(one, capabilities));
   } catch (error) {
     return refused(invalidOrRethrow(error, Code.BAD_RWSET));
   }
@@ -56,27 +58,28 @@ export function writtenNamespaces(envelope: EnvelopeView): WrittenNamespaces {
     return refused(invalid(Code.INVALID_OTHER_REASON, 'no chaincode ID in the chaincode action'));
   }
   const chaincode = asked.name;
+  const code = invalidChaincodeCode(capabilities);
   if (chaincode === '') {
-    return refused(invalid(Code.INVALID_CHAINCODE, 'empty chaincode name in the header extension'));
+    return refused(invalid(code, 'empty chaincode name in the header extension'));
   }
   if (chaincode !== ran.name) {
     return refused(
       invalid(
-        Code.INVALID_CHAINCODE,
+        code,
         `the proposal invokes chaincode ${chaincode}, but the chaincode action is from ${ran.name || '(none)'}`,
       ),
     );
   }
   if (ran.version === '') {
-    return refused(invalid(Code.INVALID_CHAINCODE, `no version of chaincode ${chaincode} in the chaincode action`));
+    return refused(invalid(code, `no version of chaincode ${chaincode} in the chaincode action`));
   }
-  if (event.length > 0) {
+  if (event.length > 0 && capabilities.v12Validation) {
     const wrong = wrongEvent(event, chaincode);
     if (wrong !== null) {
       return refused(wrong);
     }
   }
-  const written = new Set([chaincode]);
+  const written = new Set(capabilities.v12Validation ? [chaincode] : []);
   const seen = new Set<string>();
   for (const [index, { namespace }] of namespaces.entries()) {
     if (seen.has(namespace)) {
@@ -87,7 +90,31 @@ export function writtenNamespaces(envelope: EnvelopeView): WrittenNamespaces {
       written.add(namespace);
     }
   }
-  return { result: VALID, chaincode, namespaces: [...written] };
+  return capabilities.v20Validation
+    ? { result: VALID, chaincode, namespaces: [...written] }
+    : withSystemChaincodes(chaincode, [...written]);
+}
+
+/** The code for a chaincode that is misnamed or not defined. */
+export function invalidChaincodeCode({ v20Validation }: ApplicationCapabilities): TxCode {
+  return v20Validation ? Code.INVALID_CHAINCODE : Code.INVALID_OTHER_REASON;
+}
+
+/**
+ * Without V2_0, a call of a system chaincode needs only its own policy, whatever it writes. Other chaincode may write to none of their
+ * namespaces but that of `qscc`.
+ */
+function withSystemChaincodes(chaincode: string, written: readonly string[]): WrittenNamespaces {
+  if (chaincode === 'escc' || chaincode === 'vscc') {
+    return refused(invalid(Code.ILLEGAL_WRITESET, `system chaincode ${chaincode} cannot be invoked`));
+  }
+  if (RESERVED_NAMES.has(chaincode)) {
+    return { result: VALID, chaincode, namespaces: [chaincode] };
+  }
+  const reserved = written.find((namespace) => namespace !== 'qscc' && RESERVED_NAMES.has(namespace));
+  return reserved === undefined
+    ? { result: VALID, chaincode, namespaces: written }
+    : refused(invalid(Code.ILLEGAL_WRITESET, `chaincode ${chaincode} writes to system chaincode ${reserved}`));
 }
 
 function wrongEvent(bytes: Uint8Array, chaincode: string): ValidationResult | null {
@@ -104,9 +131,17 @@ function wrongEvent(bytes: Uint8Array, chaincode: string): ValidationResult | nu
   }
 }
 
-/** Whether there are writes of values, metadata, private values or private metadata. */
-function writesSomething(namespace: NamespaceView): boolean {
-  const isPublic = namespace.writes.length > 0 || namespace.metadataWrites.length > 0;
-  const isPrivate = namespace.collections.some((one) => one.writes.length > 0 || one.metadataWrites.length > 0);
-  return isPublic || isPrivate;
+/** Whether there are writes of values, or of private values and metadata if the channel has those features. */
+function writesSomething(
+  { writes, metadataWrites, collections }: NamespaceView,
+  capabilities: ApplicationCapabilities,
+): boolean {
+  if (writes.length > 0 || (metadataWrites.length > 0 && capabilities.keyLevelEndorsement)) {
+    return true;
+  }
+  return (
+    collections.some(
+      (one) => one.writes.length > 0 || (one.metadataWrites.length > 0 && capabilities.keyLevelEndorsement),
+    ) && capabilities.privateChannelData
+  );
 }

@@ -74,6 +74,7 @@ interface StartedBlock {
  *   │  - - - - - - from here on, the previous block must be committed - - - - - - -
  *   │              ID neither in the ledger nor twice in block                      checkBlock.ts
  *   │              definitions; policies of keys, collections, chaincodes           checkPolicies.ts
+ *   │              without V2_0: instantiations and upgrades                        checkLscc.ts, upgradeConflicts.ts
  *   │              new configuration against the current one                        configTransactions.ts
  * ValidatedBlock   versions and ranges read; codes; commit hash                     commitBlock.ts
  *   │  - - - - - - nothing is written before this - - - - - - - - - - - - - - - - -
@@ -218,10 +219,6 @@ export class BlockPipeline {
       const applied = await applyConfigurations(number, transactions, bundle);
       newBundle = applied === null ? null : usable(applied);
     } else if (number > 0) {
-      if (!verified.isConfig && bundle.application?.capabilities.v20Validation !== true) {
-        const detail = 'its transactions need the validation rules from before Fabric 2.0, which are not supported';
-        throw new CommitError('unsupported_capability', number, detail);
-      }
       const evaluator = this.#evaluator ?? new PolicyEvaluator(bundle);
       const { state, blocks } = this.#ledger;
       await timed(verified.durations, 'policies', async () => {

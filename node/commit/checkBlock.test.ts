@@ -1,5 +1,6 @@
 import { common } from '@hyperledger/fabric-protos';
 import { expect, it } from 'vitest';
+import { ApplicationCapabilities } from '#fabric/channel/capabilities.ts';
 import { type BlockModules, checkBlock } from './checkBlock.ts';
 import type { CheckedTransaction } from '#fabric/validation/checkSignatures.ts';
 import { Code, invalid, VALID } from '#fabric/validation/validationResult.ts';
@@ -13,6 +14,7 @@ const checked = (type: number, txId: string, result = VALID): CheckedTransaction
 
 const modules = {
   state: {},
+  bundle: { applicationCapabilities: new ApplicationCapabilities(['V2_0']) },
   blocks: { hasTxIds: async (txIds: readonly string[]) => txIds.map((txId) => txId === 'old') },
 } as unknown as BlockModules;
 

@@ -1,6 +1,7 @@
 import { common } from '@hyperledger/fabric-protos';
 import type { BlockReader } from '#fabric/blockFiles/blockReader.ts';
 import { checkPolicies, type PolicyModules } from './checkPolicies.ts';
+import { markUpgradeConflicts, upgradesIn } from './upgradeConflicts.ts';
 import type { CheckedTransaction } from '#fabric/validation/checkSignatures.ts';
 import { Code, invalid, VALID, type ValidationResult } from '#fabric/validation/validationResult.ts';
 
@@ -12,7 +13,7 @@ export interface BlockModules extends PolicyModules {
 /**
  * Validates every transaction of a block, except for the versions that it read. Structure and signatures were checked before; the checks
  * here need the ledger. They run in Fabric's order, which decides the code if several would apply: duplicate ID in the ledger, chaincode
- * and writes, endorsement policies, duplicate ID in the block.
+ * and writes, endorsement policies, duplicate ID in the block, an upgrade in the block.
  */
 export async function checkBlock(
   transactions: readonly CheckedTransaction[],
@@ -34,7 +35,14 @@ export async function checkBlock(
       results[index] = result;
     }
   }
-  markDuplicatesInBlock(transactions, results);
+  const { v20Validation, forbidDuplicateTxIdInBlock } = modules.bundle.applicationCapabilities;
+  const upgrades = v20Validation ? null : upgradesIn(transactions, results);
+  if (forbidDuplicateTxIdInBlock) {
+    markDuplicatesInBlock(transactions, results);
+  }
+  if (upgrades !== null) {
+    markUpgradeConflicts(transactions, upgrades, results);
+  }
   return results;
 }
 

@@ -1,8 +1,11 @@
 import type { ChaincodeDefinitions } from '#fabric/definitions/chaincodeDefinitions.ts';
+import { LEGACY_NAMESPACE } from '#fabric/definitions/definitionState.ts';
 import type { NamespaceView } from '#fabric/protos/readWriteSetView.ts';
 import type { CheckedEndorsers } from '#fabric/validation/checkEndorsers.ts';
 import type { CheckedTransaction } from '#fabric/validation/checkSignatures.ts';
-import { type EndorsementRules, endorsementRules } from './endorsementRules.ts';
+import { invalidChaincodeCode } from '#fabric/validation/namespaceRules.ts';
+import { checkLscc } from './checkLscc.ts';
+import { type EndorsementRules, endorsementRules, lsccEndorsementRules } from './endorsementRules.ts';
 import { KeyLevelPolicies, someWrittenKeys, writtenKeys } from './keyLevelPolicies.ts';
 import type { PolicyAnswer, PolicyEvaluator } from './policyEvaluator.ts';
 import { type PluginAnswers, runValidationPlugins, type ValidationPluginModules } from './runValidationPlugins.ts';
@@ -17,7 +20,8 @@ export interface PolicyModules extends ValidationPluginModules {
 
 /**
  * Evaluates the endorsement policies for the transactions of a block, in block order. For each namespace that a transaction wrote to, these
- * are the policies of the keys, the collections and the chaincode (Fabric, the validation logic of 2.0).
+ * are the policies of the keys, the collections and the chaincode (Fabric, core/handlers/validation/builtin). Keys have policies from V1_3
+ * on, and collections from V2_0 on.
  *
  * @param transactions null for those that were already found invalid
  * @returns a result for each, VALID if no policy was evaluated
@@ -27,56 +31,82 @@ export async function checkPolicies(
   transactions: readonly (CheckedTransaction | null)[],
   modules: PolicyModules,
 ): Promise<ValidationResult[]> {
+  const { definitions, state, bundle, plugins } = modules;
+  const { v20Validation } = bundle.applicationCapabilities;
   const rules = new Map<string, EndorsementRules | string>();
+  const lsccAnswers = new Map<CheckedTransaction, PolicyAnswer>();
   const views: NamespaceView[] = [];
   for (const transaction of transactions) {
-    const written = transaction?.written;
-    if (written == null) {
+    if (transaction?.written == null) {
       continue;
     }
+    const { written, envelope } = transaction;
     for (const namespace of written.namespaces) {
       if (!rules.has(namespace)) {
-        const { definitions, bundle, plugins } = modules;
-        rules.set(namespace, await endorsementRules(namespace, definitions, bundle, plugins));
+        const found = v20Validation
+          ? endorsementRules(namespace, definitions, bundle, plugins)
+          : lsccEndorsementRules(namespace, state, bundle, plugins);
+        rules.set(namespace, await found);
       }
     }
-    views.push(...(transaction as CheckedTransaction).envelope.transaction.action.readWriteSet.namespaces);
+    if (!v20Validation && written.chaincode === LEGACY_NAMESPACE) {
+      lsccAnswers.set(transaction, await checkLscc(envelope, modules));
+    }
+    views.push(...envelope.transaction.action.readWriteSet.namespaces);
   }
-  const keyLevel = await KeyLevelPolicies.load(modules.state, views);
+  const keyLevel = await KeyLevelPolicies.load(state, views, v20Validation ? undefined : (policy) => policy);
   const answers = await runValidationPlugins(transactions, rules, modules);
+  const block = { rules, keyLevel, lsccAnswers };
   return transactions.map((one, index) =>
-    one === null || one.written === null
-      ? VALID
-      : checkTransactionPolicies(one, rules, keyLevel, modules.evaluator, answers.get(index)),
+    one === null || one.written === null ? VALID : checkTransactionPolicies(one, block, modules, answers.get(index)),
   );
+}
+
+/** What was read from the state for the transactions of a block. */
+interface BlockPolicies {
+  readonly rules: ReadonlyMap<string, EndorsementRules | string>;
+  readonly keyLevel: KeyLevelPolicies;
+  readonly lsccAnswers: ReadonlyMap<CheckedTransaction, PolicyAnswer>;
 }
 
 function checkTransactionPolicies(
   transaction: CheckedTransaction,
-  rulesOf: ReadonlyMap<string, EndorsementRules | string>,
-  keyLevel: KeyLevelPolicies,
-  evaluator: PolicyEvaluator,
+  { rules: rulesOf, keyLevel, lsccAnswers }: BlockPolicies,
+  { evaluator, bundle: { applicationCapabilities: capabilities } }: PolicyModules,
   pluginAnswers: PluginAnswers | undefined,
 ): ValidationResult {
   const { namespaces } = transaction.written ?? { namespaces: [] };
   const endorsers = transaction.endorsers as CheckedEndorsers;
-  const { readWriteSet } = transaction.envelope.transaction.action;
+  const { readWriteSet, chaincode: ran } = transaction.envelope.transaction.action;
   let result = VALID;
   // All namespaces are evaluated, although the first failure decides, because a key's new policy takes effect if its own namespace's
   // policies were satisfied. (Fabric evaluates them in no particular order.)
   for (const namespace of namespaces) {
-    const rules = rulesOf.get(namespace) as EndorsementRules | string;
-    const refused = typeof rules === 'string' ? invalid(Code.INVALID_CHAINCODE, rules) : null;
-    const view = readWriteSet.namespace(namespace);
-    const unmet = refused === null ? checkNamespace(namespace, view, rules as EndorsementRules) : null;
-    if (refused === null && unmet === null && view !== null) {
-      keyLevel.noteUpdates(view);
-    }
+    const own = resultFor(namespace, rulesOf.get(namespace) as EndorsementRules | string);
     if (result.code === Code.VALID) {
-      result = refused ?? (unmet === null ? VALID : policyFailure(unmet, endorsers));
+      result = own;
     }
   }
   return result;
+
+  function resultFor(namespace: string, rules: EndorsementRules | string): ValidationResult {
+    if (typeof rules === 'string') {
+      return invalid(invalidChaincodeCode(capabilities), rules);
+    }
+    if (rules.version !== undefined && namespace === ran.name && rules.version !== ran.version) {
+      const reason = `version ${ran.version} of chaincode ${namespace} ran, but the channel has ${rules.version}`;
+      return invalid(Code.EXPIRED_CHAINCODE, reason);
+    }
+    const view = readWriteSet.namespace(namespace);
+    const unmet = checkNamespace(namespace, view, rules) ?? lsccAnswers.get(transaction) ?? null;
+    if (unmet !== null) {
+      return policyFailure(unmet, endorsers);
+    }
+    if (view !== null) {
+      keyLevel.noteUpdates(view);
+    }
+    return VALID;
+  }
 
   function checkNamespace(name: string, view: NamespaceView | null, rules: EndorsementRules): PolicyAnswer {
     if (rules.plugin !== undefined) {
@@ -84,13 +114,14 @@ function checkTransactionPolicies(
       return answer === undefined ? `the validation plugin of ${name} was not called` : answer;
     }
     const asked = new PolicyChecks(name, rules, endorsers, evaluator);
-    const keys = view === null ? [] : keyLevel.isEmpty ? someWrittenKeys(view) : writtenKeys(view);
-    for (const key of keys) {
-      const unmet = keyLevel.wasUpdated(key)
-        ? `the endorsement policy of key ${JSON.stringify(key.stateKey.key)} was changed earlier in the block`
-        : asked.ask(keyLevel.policyOf(key), key.collection, key.stateKey.key);
-      if (unmet !== null) {
-        return unmet;
+    if (view !== null && capabilities.keyLevelEndorsement) {
+      for (const key of keyLevel.isEmpty ? someWrittenKeys(view) : writtenKeys(view)) {
+        const unmet = keyLevel.wasUpdated(key)
+          ? `the endorsement policy of key ${JSON.stringify(key.stateKey.key)} was changed earlier in the block`
+          : asked.ask(keyLevel.policyOf(key), key.collection, key.stateKey.key);
+        if (unmet !== null) {
+          return unmet;
+        }
       }
     }
     return asked.askAtLeastChaincode();

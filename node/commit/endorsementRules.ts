@@ -1,7 +1,13 @@
 import { common, msp, peer } from '@hyperledger/fabric-protos';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
-import type { ChaincodeDefinitions } from '#fabric/definitions/chaincodeDefinitions.ts';
+import { type ChaincodeDefinitions, findLegacyDefinition } from '#fabric/definitions/chaincodeDefinitions.ts';
+import { RESERVED_NAMES } from '#fabric/definitions/definitionRules.ts';
+import { LEGACY_NAMESPACE } from '#fabric/definitions/definitionState.ts';
+import { signedByAny } from '#fabric/policy/policyDsl.ts';
+import { invalidOrRethrow } from '#fabric/validation/transactionForm.ts';
+import { Code } from '#fabric/validation/validationResult.ts';
+import type { StateReader } from '#node/ledger/state/stateDatabase.ts';
 import { implicitOwner, LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
@@ -12,9 +18,11 @@ import { policyReference, signaturePolicyAsApplicationPolicy } from '#fabric/pol
 const BUILT_IN_PLUGIN = 'vscc';
 const LIFECYCLE_POLICY = '/Channel/Application/LifecycleEndorsement';
 
-/** The endorsement policies of a chaincode's namespace, as serialised `protos.ApplicationPolicy`s. */
+/** The endorsement policies of a chaincode's namespace, in the form that the channel's `PolicyEvaluator` takes. */
 export interface EndorsementRules {
   readonly policy: Uint8Array;
+  /** Without V2_0: the version that a call of the chaincode must have run. */
+  readonly version?: string;
   /** Decides instead of the policies. */
   readonly plugin?: ValidationPlugin;
   /** The policy of a collection: its own, or `refused`, or null if the namespace's policy applies. */
@@ -35,7 +43,45 @@ export async function endorsementRules(
   if (namespace === LIFECYCLE_NAMESPACE) {
     return lifecycleRules(bundle);
   }
-  const definition = await definitions.find(namespace);
+  return rulesOfDefinition(namespace, await definitions.find(namespace), plugins, (one) => definedRules(one, bundle));
+}
+
+/**
+ * Like `endorsementRules`, for a channel without V2_0 (Fabric: code INVALID_OTHER_REASON). Only `lscc` defines chaincodes there, and any
+ * member may endorse for a system chaincode.
+ * @throws CommitError `unknown_plugin`, `beyond_limits`
+ */
+export async function lsccEndorsementRules(
+  namespace: string,
+  state: StateReader,
+  bundle: ChannelBundle,
+  plugins: ValidationPlugins = {},
+): Promise<EndorsementRules | string> {
+  if (RESERVED_NAMES.has(namespace)) {
+    const mspIds = (bundle.application?.organizations ?? []).map(({ mspId }) => mspId);
+    return { policy: signedByAny('member', mspIds).serializeBinary(), collectionPolicy: () => null };
+  }
+  let found: ChaincodeDefinition | null;
+  try {
+    found = await findLegacyDefinition(
+      namespace,
+      async (key) => (await state.get(LEGACY_NAMESPACE, key))?.value ?? null,
+    );
+  } catch (error) {
+    // The name may be the key of another chaincode's collections.
+    return `definition of chaincode ${namespace}: ${invalidOrRethrow(error, Code.INVALID_OTHER_REASON).reason}`;
+  }
+  return rulesOfDefinition(namespace, found, plugins, ({ validationParameter: policy, version }) => {
+    return { policy, version, collectionPolicy: () => null };
+  });
+}
+
+function rulesOfDefinition(
+  namespace: string,
+  definition: ChaincodeDefinition | null,
+  plugins: ValidationPlugins,
+  builtIn: (definition: ChaincodeDefinition) => EndorsementRules,
+): EndorsementRules | string {
   if (definition === null) {
     return `chaincode ${namespace} is not defined on the channel`;
   }
@@ -45,7 +91,7 @@ export async function endorsementRules(
   if (definition.validationParameter.length === 0) {
     return `the definition of ${namespace} has no endorsement policy`;
   }
-  const rules = definition.legacy === true ? legacyRules(definition) : definedRules(definition, bundle);
+  const rules = builtIn(definition);
   if (definition.validationPlugin === BUILT_IN_PLUGIN) {
     return rules;
   }
@@ -72,8 +118,11 @@ export function lifecycleRules(bundle: ChannelBundle): EndorsementRules {
   };
 }
 
-/** Rules of a definition that is not a legacy one, without its plugin. */
+/** Rules of a definition as `protos.ApplicationPolicy`s, without its plugin. */
 export function definedRules(definition: ChaincodeDefinition, bundle: ChannelBundle): EndorsementRules {
+  if (definition.legacy === true) {
+    return legacyRules(definition);
+  }
   return {
     policy: definition.validationParameter,
     collectionPolicy(collection) {

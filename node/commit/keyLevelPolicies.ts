@@ -70,6 +70,8 @@ function privateKey(namespace: string, collection: string, keyHash: Uint8Array):
   return { collection, stateKey: { namespace: hashedNamespace(namespace, collection), key: hashedKey(keyHash) } };
 }
 
+type PolicyConversion = (stored: Uint8Array) => Uint8Array;
+
 const nameOf = ({ namespace, key }: StateKey): string => `${namespace}\u0000${key}`;
 
 /**
@@ -81,8 +83,15 @@ export class KeyLevelPolicies {
   readonly #policies = new Map<string, Uint8Array | CommitError>();
   readonly #updated = new Set<string>();
 
-  /** Reads the policies of all keys that a block writes, in one round trip. Namespaces that never had any are skipped. */
-  static async load(state: StateReader, namespaces: Iterable<NamespaceView>): Promise<KeyLevelPolicies> {
+  /**
+   * Reads the policies of all keys that a block writes, in one round trip. Namespaces that never had any are skipped.
+   * @param convert turns a stored policy into the form that the channel's `PolicyEvaluator` takes
+   */
+  static async load(
+    state: StateReader,
+    namespaces: Iterable<NamespaceView>,
+    convert: PolicyConversion = signaturePolicyAsApplicationPolicy,
+  ): Promise<KeyLevelPolicies> {
     const policies = new KeyLevelPolicies();
     const wanted = new Map<string, StateKey>();
     for (const view of namespaces) {
@@ -99,14 +108,14 @@ export class KeyLevelPolicies {
     const values = await state.getMany(keys);
     for (const [index, value] of values.entries()) {
       if (value !== null && value.metadata !== null) {
-        policies.#add(keys[index] as StateKey, value.metadata);
+        policies.#add(keys[index] as StateKey, value.metadata, convert);
       }
     }
     return policies;
   }
 
   /**
-   * The key's own serialised `protos.ApplicationPolicy`; null if that of its collection or chaincode applies.
+   * The key's own policy, converted; null if that of its collection or chaincode applies.
    * @throws CommitError `state_unreadable` for a policy that cannot be read, because validation cannot continue then, as in Fabric
    */
   policyOf(key: WrittenKey): Uint8Array | null {
@@ -134,11 +143,11 @@ export class KeyLevelPolicies {
     }
   }
 
-  #add(key: StateKey, metadata: Uint8Array): void {
+  #add(key: StateKey, metadata: Uint8Array, convert: PolicyConversion): void {
     try {
       const parameter = decodeMetadata(metadata).get(VALIDATION_PARAMETER);
       if (parameter !== undefined && parameter.length > 0) {
-        this.#policies.set(nameOf(key), signaturePolicyAsApplicationPolicy(parameter));
+        this.#policies.set(nameOf(key), convert(parameter));
       }
     } catch (cause) {
       if (cause instanceof ProtoError) {

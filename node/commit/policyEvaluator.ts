@@ -4,6 +4,7 @@ import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { applicationPolicy } from '#fabric/policy/applicationPolicy.ts';
 import type { Policy } from '#fabric/policy/policy.ts';
 import { PolicyError } from '#fabric/policy/policyError.ts';
+import { SignaturePolicy } from '#fabric/policy/signaturePolicy.ts';
 import { isOwnLimit } from '#fabric/protos/protoError.ts';
 import type { CheckedEndorsers } from '#fabric/validation/checkEndorsers.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
@@ -31,10 +32,13 @@ export class PolicyEvaluator {
 
   /**
    * Evaluates a serialised `protos.ApplicationPolicy` for endorsers with valid signatures. A policy that cannot be used is never satisfied
-   * (Fabric, `ApplicationPolicyEvaluator`).
+   * (Fabric, `ApplicationPolicyEvaluator`). Without V2_0, each policy is a `common.SignaturePolicyEnvelope` instead.
    * @throws CommitError `beyond_limits`
    */
   evaluate(policyBytes: Uint8Array, endorsers: CheckedEndorsers): PolicyAnswer {
+    if (endorsers.refusal !== undefined) {
+      return endorsers.refusal;
+    }
     const name = Buffer.from(policyBytes.buffer, policyBytes.byteOffset, policyBytes.byteLength).toString('latin1');
     const question = `${name}\u0000${endorsers.key}`;
     let answer = this.#results.get(question);
@@ -73,7 +77,9 @@ export class PolicyEvaluator {
 
 function compile(bytes: Uint8Array, bundle: ChannelBundle): Policy | PolicyError {
   try {
-    return applicationPolicy(bytes, { policies: bundle.policies, msps: bundle.mspManager });
+    return bundle.applicationCapabilities.v20Validation
+      ? applicationPolicy(bytes, { policies: bundle.policies, msps: bundle.mspManager })
+      : SignaturePolicy.fromBytes(bytes, bundle.mspManager);
   } catch (error) {
     if (error instanceof PolicyError) {
       return error;

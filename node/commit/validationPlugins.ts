@@ -20,7 +20,10 @@ export interface ValidationContext {
   readonly endorsers: readonly MspIdentity[];
   /** The definition's validation parameter. The plugin defines its meaning. */
   readonly parameter: Uint8Array;
-  /** Evaluates a serialised `protos.ApplicationPolicy` for the endorsers. @returns null if it is satisfied, else the reason */
+  /**
+   * Evaluates a serialised `protos.ApplicationPolicy` for the endorsers, or a `common.SignaturePolicyEnvelope` on a channel without V2_0.
+   * @returns null if it is satisfied, else the reason
+   */
   readonly evaluatePolicy: (policy: Uint8Array) => string | null;
   /**
    * Verifies a signature on the peer's threads, by Fabric's rules: ECDSA in DER over SHA-256 with a low S, or Ed25519. Never rejects. The

@@ -1,5 +1,6 @@
 import { hex } from '#base/bytes.ts';
 import type { BlockReader } from '#fabric/blockFiles/blockReader.ts';
+import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { StateDatabase, VersionedEntry } from '#node/ledger/state/stateDatabase.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { validationCodeName } from '#fabric/protos/enumNames.ts';
@@ -71,10 +72,16 @@ export async function verifyLedger({
   const pipeline = await BlockPipeline.open({}, { ledger: shadow, validationPlugins });
   let transactions = 0;
   let count = 0;
+  let isHashed = true;
   for await (const computed of pipeline.run(received(blocks))) {
     const stored = await blocks.byNumber(computed.number);
     if (stored !== null) {
-      compareBlock(stored, computed, found);
+      compareCodes(stored, computed, found);
+      // A peer that began the chain before release 1.4.2 never stores commit hashes, even after its upgrade.
+      isHashed = stored.commitHash !== null || (computed.number === 1 ? await beganWithV20(blocks) : isHashed);
+      if (isHashed) {
+        compareCommitHash(stored, computed, found);
+      }
     }
     transactions += computed.transactions.length;
     count++;
@@ -111,7 +118,12 @@ class Findings {
   }
 }
 
-function compareBlock(stored: BlockView, computed: CommittedBlock, found: Findings): void {
+async function beganWithV20(blocks: BlockReader): Promise<boolean> {
+  const genesis = await blocks.byNumber(0);
+  return genesis !== null && ChannelBundle.fromBlock(genesis).applicationCapabilities.v20Validation;
+}
+
+function compareCodes(stored: BlockView, computed: CommittedBlock, found: Findings): void {
   const { number: block } = computed;
   for (const [index, { id: txId, code, codeName, reason }] of computed.transactions.entries()) {
     const storedCode = stored.transactionsFilter[index];
@@ -120,10 +132,13 @@ function compareBlock(stored: BlockView, computed: CommittedBlock, found: Findin
       found.add({ kind: 'code', block, index, txId, stored: name, computed: codeName, reason });
     }
   }
+}
+
+function compareCommitHash(stored: BlockView, computed: CommittedBlock, found: Findings): void {
   const was = hex(stored.commitHash ?? new Uint8Array());
   const is = hex(computed.commitHash ?? new Uint8Array());
   if (was !== is) {
-    found.add({ kind: 'commit_hash', block, stored: was, computed: is });
+    found.add({ kind: 'commit_hash', block: computed.number, stored: was, computed: is });
   }
 }
 

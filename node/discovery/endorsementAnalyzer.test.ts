@@ -29,6 +29,8 @@ interface Chaincode {
   /** `AND(0,2)`: peers of these organisations. */
   readonly policy: string | Uint8Array;
   readonly sequence?: number;
+  /** The version with which `lscc` defines it. */
+  readonly legacy?: string;
   readonly collections?: Readonly<Record<string, { readonly members: string; readonly policy?: string }>>;
 }
 
@@ -41,7 +43,7 @@ function applicationPolicy(text: string): peer.ApplicationPolicy {
   return policy;
 }
 
-function definitionOf({ policy, sequence = 1, collections = {} }: Chaincode): ChaincodeDefinition {
+function definitionOf({ policy, sequence = 1, legacy, collections = {} }: Chaincode): ChaincodeDefinition {
   return {
     sequence,
     version: '1.0',
@@ -58,6 +60,7 @@ function definitionOf({ policy, sequence = 1, collections = {} }: Chaincode): Ch
         }),
       ),
     ),
+    ...(legacy === undefined ? {} : { legacy: true, version: legacy }),
   };
 }
 
@@ -335,6 +338,12 @@ describe('policies of keys, which clients send', () => {
     expect(await refusal(envelope(nOutOf(999, repeated(999))))).toBe('no_peers');
     expect(await refusal(envelope(nOutOf(1, repeated(999))))).toBe('none');
   });
+});
+
+it('plans a chaincode of lscc with its bare signature policy and the peers that announce its version', async () => {
+  const chaincodes = { old: { policy: signaturePolicy('OR(0,2)').serializeBinary(), legacy: '7' } };
+  const analyzer = analyzerOf({ chaincodes, installed: (organization) => ({ old: organization === 2 ? 7 : 1 }) });
+  expect(printed(await analyzer.plan(CHANNEL, interestIn(['old'])))).toEqual(['2']);
 });
 
 describe('peers that an interest authorises', () => {

@@ -90,7 +90,7 @@ export class EndorsementAnalyzer implements EndorsementPlanner {
     const calls: Call[] = [];
     for (const message of interest.getChaincodesList()) {
       const name = message.getName();
-      const isLifecycle = name === LIFECYCLE_NAMESPACE;
+      const isLifecycle = name === LIFECYCLE_NAMESPACE && bundle?.applicationCapabilities.lifecycleV20 === true;
       const found =
         bundle === undefined || isLifecycle ? null : await this.#modules.definitions.definition(channelId, name);
       if (bundle === undefined || (found === null && !isLifecycle)) {
@@ -104,7 +104,11 @@ export class EndorsementAnalyzer implements EndorsementPlanner {
   }
 }
 
-/** Peers announce the sequence of a definition as its version. */
+/** Peers announce the sequence of a definition as its version, unless it is from before the lifecycle of 2.0. */
+function announcedVersion({ legacy, version, sequence }: ChaincodeDefinition): string {
+  return legacy === true ? version : String(sequence);
+}
+
 function hasChaincodes(
   calls: readonly Call[],
   sequence: 'defined' | 'any' = 'defined',
@@ -115,7 +119,7 @@ function hasChaincodes(
         definition === null ||
         chaincodes.some(
           ({ name, version }) =>
-            name === message.getName() && (sequence === 'any' || version === String(definition.sequence)),
+            name === message.getName() && (sequence === 'any' || version === announcedVersion(definition)),
         ),
     );
 }

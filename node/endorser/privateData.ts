@@ -2,7 +2,7 @@ import { ledger } from '@hyperledger/fabric-protos';
 import type { CollectionConfig } from '#fabric/definitions/collectionConfig.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import { implicitCollectionConfig } from '#fabric/definitions/collectionMembers.ts';
-import { fieldKey, LEGACY_NAMESPACE, NAMESPACES } from '#fabric/definitions/definitionState.ts';
+import { fieldKey, LEGACY_NAMESPACE, legacyCollectionsKey, NAMESPACES } from '#fabric/definitions/definitionState.ts';
 import type { QueryExecutor } from '#node/ledger/simulator/queryExecutor.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import type { PeerChannel } from '#node/peer/peerChannel.ts';
@@ -125,7 +125,7 @@ async function definedCollections(chaincode: string, query: QueryExecutor): Prom
   if (field !== null) {
     return { configs: configsIn(stateDataBytes(field)), legacy: false };
   }
-  const legacy = await query.getState(LEGACY_NAMESPACE, `${chaincode}~collection`);
+  const legacy = await query.getState(LEGACY_NAMESPACE, legacyCollectionsKey(chaincode));
   if (legacy === null) {
     throw new EndorserError('private_data', `no collection config for chaincode "${chaincode}"`);
   }

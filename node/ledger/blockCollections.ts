@@ -1,4 +1,4 @@
-import { fieldKey, NAMESPACES } from '#fabric/definitions/definitionState.ts';
+import { fieldKey, LEGACY_NAMESPACE, legacyCollectionsKey, NAMESPACES } from '#fabric/definitions/definitionState.ts';
 import { LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
 import { stateDataBytes } from '#fabric/protos/stateDataMessage.ts';
 import type { MvccResult } from './mvcc/mvcc.ts';
@@ -15,18 +15,26 @@ export async function definedCollections(
   { updates }: MvccResult,
   state: StateReader,
 ): Promise<readonly CollectionConfigInfo[]> {
-  const lifecycle = updates.public.get(LIFECYCLE_NAMESPACE);
+  const after = async (namespace: string, key: string): Promise<Uint8Array | null> => {
+    const update = updates.public.get(namespace)?.get(key);
+    return (update === undefined ? await state.get(namespace, key) : update)?.value ?? null;
+  };
   const found: CollectionConfigInfo[] = [];
-  for (const name of lifecycle?.keys() ?? []) {
-    const chaincode = SEQUENCE_KEY.exec(name)?.[1];
+  for (const key of updates.public.get(LIFECYCLE_NAMESPACE)?.keys() ?? []) {
+    const chaincode = SEQUENCE_KEY.exec(key)?.[1];
     if (chaincode === undefined) {
       continue;
     }
-    const key = fieldKey(NAMESPACES, chaincode, 'Collections');
-    const update = lifecycle?.get(key);
-    const value = update === undefined ? (await state.get(LIFECYCLE_NAMESPACE, key))?.value : update.value;
-    if (value != null) {
+    const value = await after(LIFECYCLE_NAMESPACE, fieldKey(NAMESPACES, chaincode, 'Collections'));
+    if (value !== null) {
       found.push({ chaincode, block, collections: stateDataBytes(value) });
+    }
+  }
+  // An instantiation or upgrade writes the chaincode's name. If it writes no collections, those of the version before remain.
+  for (const [chaincode, { value }] of updates.public.get(LEGACY_NAMESPACE) ?? []) {
+    const collections = value === null ? null : await after(LEGACY_NAMESPACE, legacyCollectionsKey(chaincode));
+    if (collections !== null) {
+      found.push({ chaincode, block, collections });
     }
   }
   return found;

@@ -1,6 +1,7 @@
 import type { ChaincodeDefinitionSource, EndorsementInfo, InstalledPackage } from '#node/chaincode/chaincodeSupport.ts';
 import type { CommittedBlock } from '#node/commit/blockStages.ts';
 import type { ChaincodeDefinition } from '#fabric/definitions/chaincodeDefinition.ts';
+import { findLegacyDefinition } from '#fabric/definitions/chaincodeDefinitions.ts';
 import { fieldKey, LEGACY_NAMESPACE, NAMESPACES } from '#fabric/definitions/definitionState.ts';
 import type { QueryExecutor } from '#node/ledger/simulator/queryExecutor.ts';
 import type { PeerChannel, PeerChannels } from '#node/peer/peerChannel.ts';
@@ -78,13 +79,11 @@ export class ChaincodeDefinitionCache implements ChaincodeDefinitionSource {
    */
   async endorsementInfo(channelId: string, name: string, query: QueryExecutor): Promise<EndorsementInfo | null> {
     const channel = this.#channel(channelId);
-    if (channel.bundle.application?.capabilities.lifecycleV20 !== true) {
-      throw legacy(name, channelId);
-    }
-    const sequence = await during(
-      `could not get current sequence for chaincode '${name}' on channel '${channelId}'`,
-      () => currentSequence(name, new PublicState(query)),
-    );
+    const sequence = channel.bundle.applicationCapabilities.lifecycleV20
+      ? await during(`could not get current sequence for chaincode '${name}' on channel '${channelId}'`, () =>
+          currentSequence(name, new PublicState(query)),
+        )
+      : 0;
     if (sequence === 0) {
       // A Go peer reads this key too, because it then searches the definitions of the 1.x lifecycle.
       if ((await query.getState(LEGACY_NAMESPACE, name)) !== null) {
@@ -120,6 +119,19 @@ export class ChaincodeDefinitionCache implements ChaincodeDefinitionSource {
   async definition(channelId: string, name: string): Promise<LocalDefinition | null> {
     const cached = await this.#cached(this.#channel(channelId), name);
     return cached === null ? null : this.#local(cached);
+  }
+
+  /** Like `definition`, but also finds a chaincode that only `lscc` defines, which other peers may run. @throws LifecycleError */
+  async anyDefinition(channelId: string, name: string): Promise<Pick<LocalDefinition, 'definition'> | null> {
+    const local = await this.definition(channelId, name);
+    if (local !== null) {
+      return local;
+    }
+    await using query = await this.#channel(channelId).query();
+    const definition = await during(`could not get the definition of '${name}' in lscc`, () =>
+      findLegacyDefinition(name, (key) => query.getState(LEGACY_NAMESPACE, key)),
+    );
+    return definition === null ? null : { definition };
   }
 
   /** All chaincodes of a channel, sorted by name. @throws LifecycleError */
@@ -263,6 +275,6 @@ function writesTo(block: CommittedBlock, namespace: string): boolean {
 function legacy(name: string, channelId: string): LifecycleError {
   return new LifecycleError(
     'legacy',
-    `chaincode '${name}' on channel '${channelId}' was defined by the lifecycle of Fabric 1.x, which is not supported. Define it again with 'peer lifecycle chaincode'`,
+    `chaincode '${name}' on channel '${channelId}' was defined by the lifecycle of Fabric 1.x, whose packages this peer does not run. Enable the application capability V2_0, and define it again with 'peer lifecycle chaincode'`,
   );
 }

@@ -1,4 +1,5 @@
 import { peer } from '@hyperledger/fabric-protos';
+import { findLegacyDefinition } from '#fabric/definitions/chaincodeDefinitions.ts';
 import { LEGACY_NAMESPACE } from '#fabric/definitions/definitionState.ts';
 import { approveDefinition } from './approveDefinition.ts';
 import { checkCollections, checkCollectionsKept, checkNameAndVersion, staticCollections } from './checkDefinition.ts';
@@ -142,17 +143,15 @@ async function checkInput(
   const collections = staticCollections(definitionOf(args).collections);
   const { bundle, simulator } = call();
   checkCollections(collections, bundle.mspManager);
-  const committed = await during(`could not retrieve committed definition for chaincode '${name}'`, () =>
-    during('could not get info about chaincode', () => findDefinition(name, new PublicState(simulator))),
-  );
+  const committed = await during(`could not retrieve committed definition for chaincode '${name}'`, async () => {
+    const defined = await during('could not get info about chaincode', () =>
+      findDefinition(name, new PublicState(simulator)),
+    );
+    // The first definition of a chaincode that `lscc` instantiated must keep its collections too.
+    return defined ?? findLegacyDefinition(name, (key) => simulator.getState(LEGACY_NAMESPACE, key));
+  });
   if (committed !== null) {
     checkCollectionsKept(collections, committed.collections);
-  } else if ((await simulator.getState(LEGACY_NAMESPACE, name)) !== null) {
-    // Go peers read that key too, and both need the same read set. An upgrade would have to keep its contents.
-    throw new LifecycleError(
-      'legacy',
-      `chaincode '${name}' was defined by the lifecycle of Fabric 1.x, and upgrading such a definition is not supported`,
-    );
   }
 }
 

@@ -1,6 +1,12 @@
 import { type common, msp } from '@hyperledger/fabric-protos';
 import type { CollectionConfig } from '#fabric/definitions/collectionConfig.ts';
 import type { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
+import {
+  CHAINCODE_NAME,
+  CHAINCODE_VERSION,
+  firstOtherThanOr,
+  RESERVED_NAMES,
+} from '#fabric/definitions/definitionRules.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import type { MspManager } from '#fabric/msp/mspManager.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
@@ -10,11 +16,8 @@ import { LifecycleError } from './lifecycleError.ts';
 
 const { MSPPrincipal } = msp;
 
-const CHAINCODE_NAME = /^[a-zA-Z0-9]+(?:[-_][a-zA-Z0-9]+)*$/;
-const CHAINCODE_VERSION = /^[A-Za-z0-9_.+-]+$/;
 /** Accepts the same names as Fabric's expression, but without its nested repetition. */
 const COLLECTION_NAME = /^[A-Za-z0-9-][A-Za-z0-9_-]*$/;
-const SYSTEM_CHAINCODES = new Set(['cscc', 'escc', 'lscc', 'qscc', 'vscc']);
 
 /** @throws LifecycleError `refused` */
 export function checkNameAndVersion(name: string, version: string): void {
@@ -23,7 +26,7 @@ export function checkNameAndVersion(name: string, version: string): void {
       `invalid chaincode name '${name}'. Names can only consist of alphanumerics, '_', and '-' and can only begin with alphanumerics`,
     );
   }
-  if (SYSTEM_CHAINCODES.has(name)) {
+  if (RESERVED_NAMES.has(name)) {
     refuse(`chaincode name '${name}' is the name of a system chaincode`);
   }
   if (!CHAINCODE_VERSION.test(version)) {
@@ -178,24 +181,6 @@ function ruleProblem(rule: common.SignaturePolicy | undefined, principals: numbe
   return index >= 0 && index < principals
     ? null
     : `identity index out of range, requested ${index}, but identities length is ${principals}`;
-}
-
-/** The first number other than 1 that a rule requires; null if the rule consists only of ORs. */
-function firstOtherThanOr(rule: common.SignaturePolicy | undefined): number | null {
-  const outOf = rule?.getNOutOf();
-  if (outOf === undefined) {
-    return null;
-  }
-  if (outOf.getN() !== 1) {
-    return outOf.getN();
-  }
-  for (const one of outOf.getRulesList()) {
-    const n = firstOtherThanOr(one);
-    if (n !== null) {
-      return n;
-    }
-  }
-  return null;
 }
 
 function refuse(message: string, cause?: unknown): never {

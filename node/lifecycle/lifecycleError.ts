@@ -8,7 +8,7 @@ import { textOfError } from '#base/errorText.ts';
  * - `not_defined`: no committed definition has that name (status 404); `not_installed`: this peer does not have the package;
  * - `not_approved`: this organisation has not approved the committed definition;
  * - `changed`: the definition changed while a transaction was running on the previous one;
- * - `legacy`: defined by the lifecycle before 2.0, which is not supported;
+ * - `legacy`: defined by the lifecycle before 2.0, whose packages this peer does not run;
  * - `no_channel`: outside any channel; `access`: access denied; `install`: a package could not be stored or built;
  * - `state`: the ledger contains data that `_lifecycle` does not write.
  */

@@ -2,6 +2,7 @@ import { peer } from '@hyperledger/fabric-protos';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ChaincodeDefinitions } from '#fabric/definitions/chaincodeDefinitions.ts';
 import { StateUpdates } from '#node/ledger/state/stateUpdates.ts';
+import { chaincodeData, collectionsOf } from '#test/kit/blocks/lsccTransactions.ts';
 import {
   approval,
   CHANNEL,
@@ -108,18 +109,30 @@ describe('a definition after another', () => {
 });
 
 describe('what the ledger holds', () => {
-  it('from before the lifecycle of 2.0 is not gone on from', async () => {
+  it('from lscc is not run, and can be defined again with the same collections', async () => {
     await using network = await LifecycleNetwork.start();
-    const { org1 } = network;
-    await write(org1, 'lscc', 'old', Buffer.from([0x0a, 0x03, 0x6f, 0x6c, 0x64]));
+    const { org1, org2 } = network;
+    for (const one of network.peers) {
+      await write(one, 'lscc', 'old', chaincodeData({ name: 'old' }));
+      await write(one, 'lscc', 'old~collection', collectionsOf({ name: 'kept', blockToLive: 7 }));
+    }
+    const endorsementInfo = async () => {
+      await using query = await org1.channel.query();
+      return await org1.definitions.endorsementInfo(CHANNEL, 'old', query);
+    };
+    await expect(endorsementInfo()).rejects.toMatchObject({ code: 'legacy' });
+    expect(await org1.channel.collectionNames('old', org1.channel.ledger.state)).toEqual(new Set(['kept']));
+    expect((await org1.definitions.anyDefinition(CHANNEL, 'old'))?.definition).toMatchObject({ legacy: true });
     expect(await org1.run('ApproveChaincodeDefinitionForMyOrg', approval({ name: 'old' }))).toMatchObject({
       status: 500,
-      message:
-        "failed to invoke backing implementation of 'ApproveChaincodeDefinitionForMyOrg': error validating chaincode definition: chaincode 'old' was defined by the lifecycle of Fabric 1.x, and upgrading such a definition is not supported",
+      message: expect.stringContaining('does not contain previously defined collections') as string,
     });
-    await using query = await org1.channel.query();
-    await expect(org1.definitions.endorsementInfo(CHANNEL, 'old', query)).rejects.toMatchObject({ code: 'legacy' });
-    expect(await org1.channel.collectionNames('old', org1.channel.ledger.state)).toBeNull();
+
+    const again = { name: 'old', collections: [kept] };
+    await network.submit(org1, 'ApproveChaincodeDefinitionForMyOrg', approval(again));
+    await network.submit(org2, 'ApproveChaincodeDefinitionForMyOrg', approval(again));
+    expect(await network.submit(org1, 'CommitChaincodeDefinition', commitment(again))).toBe('VALID');
+    expect(await endorsementInfo()).toMatchObject({ endorsementPlugin: 'escc' });
   });
 
   it('that no lifecycle chaincode wrote is told of', async () => {

@@ -10,8 +10,12 @@ import { implicitCollection, LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycl
 export function collectionNames(bundle: () => ChannelBundle): CollectionNames {
   return async (namespace, state) => {
     const definition = namespace === LIFECYCLE_NAMESPACE ? null : await new ChaincodeDefinitions(state).find(namespace);
-    if (namespace !== LIFECYCLE_NAMESPACE && (definition === null || definition.legacy === true)) {
+    if (namespace !== LIFECYCLE_NAMESPACE && definition === null) {
       return null;
+    }
+    if (definition?.legacy === true) {
+      const { byName } = definition.collections;
+      return byName.size === 0 ? null : new Set(byName.keys());
     }
     const implicit = (bundle().application?.organizations ?? []).map(({ mspId }) => implicitCollection(mspId));
     return new Set([...(definition?.collections.byName.keys() ?? []), ...implicit]);

@@ -110,7 +110,11 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
   });
   const deliver = openDeliver(settings, context, { chains: channels, metrics: metrics.deliver });
   const role = openRole(settings, context, { ...chaincode, channels, deliver, sources });
-  const endorsers = new EndorsementAnalyzer({ peers: gossip, channels, definitions: chaincode.definitions });
+  const endorsers = new EndorsementAnalyzer({
+    peers: gossip,
+    channels,
+    definitions: { definition: (channelId, name) => chaincode.definitions.anyDefinition(channelId, name) },
+  });
   const known = { channels, peers: gossip, endorsers };
   const endorser = await openEndorser(settings, context, {
     ...chaincode,

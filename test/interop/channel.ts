@@ -35,8 +35,8 @@ export async function joinPeers(network: InteropNetwork, ...hosts: readonly stri
   }
 }
 
-export async function chainInfo(peer: PeerCommand): Promise<ChainInfo> {
-  const printed = await peer.run('channel', 'getinfo', '-c', CHANNEL);
+export async function chainInfo(peer: PeerCommand, channel = CHANNEL): Promise<ChainInfo> {
+  const printed = await peer.run('channel', 'getinfo', '-c', channel);
   return JSON.parse(printed.slice(printed.indexOf('{'))) as ChainInfo;
 }
 

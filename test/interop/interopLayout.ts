@@ -14,6 +14,8 @@ export interface InteropOptions {
   readonly identities?: (folder: NetworkFolder, layout: Layout) => Promise<void>;
   /** Of nodes, by full name; ours unless named. */
   readonly nodes?: Readonly<Record<string, Maker>>;
+  /** Nodes that are not started, because only their identities are needed. */
+  readonly unused?: readonly string[];
   /** Number or roles of the peers of each organisation. */
   readonly organizations: Readonly<Record<string, number | readonly string[]>>;
   /** Default 1. */

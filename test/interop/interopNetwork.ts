@@ -72,7 +72,8 @@ export class InteropNetwork implements AsyncDisposable {
         }
       }
       // Each is waited for, so that none is started when the others have been ended.
-      const starts = await Promise.allSettled(network.hosts.map((host) => network.startNode(host)));
+      const used = network.hosts.filter((host) => options.unused?.includes(host) !== true);
+      const starts = await Promise.allSettled(used.map((host) => network.startNode(host)));
       const failed = starts.find((start) => start.status === 'rejected');
       if (failed !== undefined) {
         throw failed.reason;

@@ -90,16 +90,6 @@ function withCapabilities(group: 'Application' | null, names: readonly string[])
   return { ...config, channelGroup: group === null ? changed(root) : { ...root, groups } };
 }
 
-it('joins a channel without V2_0, and stops at its first ordinary transaction', async () => {
-  await using test = await testLedger({ channelId: CHANNEL });
-  const maker = new BlockMaker(orderers.node);
-  const first = maker.next([genesisEnvelope(CHANNEL, withCapabilities('Application', ['V1_4_2']))]);
-  await expect(commitAll(test.pipeline, [first, maker.next([transaction([put('a')])])])).rejects.toMatchObject({
-    code: 'unsupported_capability',
-  });
-  expect(test.ledger.height).toBe(1);
-});
-
 describe('a channel that this node cannot be part of', () => {
   it.each([
     ['with a capability that is not known', withCapabilities(null, ['V2_0', 'V9_9']), /V9_9/],

@@ -13,6 +13,7 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import { render } from '#trace/texts/render.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
+import { unpackBlocks } from '../kit/blocks/packedBlocks.ts';
 
 interface Truth {
   readonly kind: string;
@@ -31,12 +32,8 @@ const records: StoredRecord[] = [];
 beforeAll(async () => {
   const [folder, store] = [temporaryFolder(), await openStore('sqlite::memory:')];
   try {
-    const bytes = gunzipSync(readFileSync(pathOf('blocks.gz')));
-    for (let at = 0, number = 0; at < bytes.length; at += 4 + bytes.readUInt32BE(at)) {
-      writeFileSync(
-        join(folder.path, `supply_${number++}.block`),
-        bytes.subarray(at + 4, at + 4 + bytes.readUInt32BE(at)),
-      );
+    for (const [number, block] of unpackBlocks(gunzipSync(readFileSync(pathOf('blocks.gz')))).entries()) {
+      writeFileSync(join(folder.path, `supply_${number}.block`), block);
     }
     await importAll(
       { paths: [pathOf('logs'), folder.path] },

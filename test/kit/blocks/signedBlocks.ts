@@ -24,6 +24,8 @@ export interface NamespaceWrites {
     readonly keys: readonly string[];
     /** Keys whose metadata are written. */
     readonly metadataOf?: readonly string[];
+    /** The endorsement policy that those keys get. */
+    readonly policy?: Uint8Array;
     readonly privateHash?: Uint8Array;
   }[];
 }
@@ -64,7 +66,7 @@ export function readWriteSet(namespaces: readonly NamespaceWrites[]): Uint8Array
     const one = new ledger.rwset.NsReadWriteSet();
     one.setNamespace(namespace);
     one.setRwset(kv.serializeBinary());
-    for (const { name, keys, metadataOf = [], privateHash } of collections) {
+    for (const { name, keys, metadataOf = [], policy, privateHash } of collections) {
       const hashed = new kvrwset.HashedRWSet();
       for (const key of keys) {
         const write = new kvrwset.KVWriteHash();
@@ -73,7 +75,8 @@ export function readWriteSet(namespaces: readonly NamespaceWrites[]): Uint8Array
         hashed.addHashedWrites(write);
       }
       for (const key of metadataOf) {
-        const write = new kvrwset.KVMetadataWriteHash();
+        const entries = policy === undefined ? [] : [{ name: 'VALIDATION_PARAMETER', value: policy }];
+        const write = kvrwset.KVMetadataWriteHash.deserializeBinary(encodeMetadata(entries));
         write.setKeyHash(createHash('sha256').update(key).digest());
         hashed.addMetadataWrites(write);
       }
@@ -94,7 +97,7 @@ export interface TransactionParts {
   readonly endorsers: readonly Signer[];
   readonly chaincode: string;
   readonly version?: string;
-  readonly args?: readonly string[];
+  readonly args?: readonly (string | Uint8Array)[];
   readonly results: Uint8Array;
   readonly nonce?: Uint8Array;
   /** Instead of what it should be. */
@@ -195,9 +198,9 @@ function chaincodeId(name: string, version = ''): peer.ChaincodeID {
   return id;
 }
 
-function proposalPayload(chaincode: string, args: readonly string[]): Uint8Array {
+function proposalPayload(chaincode: string, args: readonly (string | Uint8Array)[]): Uint8Array {
   const input = new peer.ChaincodeInput();
-  input.setArgsList(args.map(bytesOf));
+  input.setArgsList(args.map((one) => (typeof one === 'string' ? bytesOf(one) : one)));
   const spec = new peer.ChaincodeSpec();
   spec.setChaincodeId(chaincodeId(chaincode));
   spec.setInput(input);

@@ -4,6 +4,7 @@ import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
 import { GrpcServer } from '#fabric/grpc/grpcServer.ts';
 import type { GrpcClient } from '#fabric/grpc/client.ts';
+import type { ServerTls } from '#fabric/grpc/tlsMaterial.ts';
 import { NO_TRACER } from '#node/tracing/tracer.ts';
 import type { Chain } from '#node/deliver/chain.ts';
 import { blockResponse } from '#fabric/client/deliverResponse.ts';
@@ -19,12 +20,13 @@ export interface DeliveringOrderer extends AsyncDisposable {
 export async function deliveringOrderer(
   chain: Chain & { readonly denial?: string },
   address = '127.0.0.1:0',
+  tls: ServerTls | null = null,
 ): Promise<DeliveringOrderer> {
   const service = new DeliverService(
     { failurePollMs: 5 },
     { chains: { chain: (id) => (id === chain.channelId ? chain : null) }, tracer: NO_TRACER },
   );
-  const server = await GrpcServer.listen({ address, tls: null }, [
+  const server = await GrpcServer.listen({ address, tls }, [
     {
       name: 'orderer.AtomicBroadcast',
       methods: {
