@@ -105,7 +105,8 @@ function afterUpgrade(n: string, members: Members): Blocks {
       ['deploy', lsccCall('deploy', { name: 'late' })],
       ['upgrade', lsccCall('upgrade', { name, version: '9' })],
     ],
-    ...calls(n, 'upgraded', members),
+    // These would fail in two namespaces with different codes, of which a Go peer picks one at random.
+    ...calls(n, 'upgraded', members).map((block) => block.filter(([title]) => !/^call .scc$/.test(title))),
     ...privateCalls(n, 'upgraded', members),
     [
       ['define in _lifecycle', { chaincode: '_lifecycle', results: readWriteSet([definition]) }],
