@@ -16,6 +16,7 @@ export interface OpenEndorserModules
   /** Default: private data stay on this peer. */
   readonly distributor?: PrivateDataDistributor;
   readonly readiness?: Readiness | undefined;
+  readonly rebuildGate: { readonly isClosed: boolean };
 }
 
 /** Creates the endorser, whose `service` is `protos.Endorser`. @throws EndorserError `plugin` */

@@ -60,6 +60,8 @@ export interface EndorserModules extends ExecutionModules {
   readonly distributor?: PrivateDataDistributor;
   /** Default: always ready. */
   readonly readiness?: Readiness | undefined;
+  /** Closed after a reset or rollback. Default: open. */
+  readonly rebuildGate?: { readonly isClosed: boolean };
   /** The creation of indexes in progress, which the first query after a definition or an installation waits for. */
   readonly indexes?: { pending(channelId: string): Promise<void> | undefined };
   readonly metrics?: EndorserMetrics;
@@ -75,6 +77,7 @@ export interface EndorserModules extends ExecutionModules {
  *   │               headers decode                                              unpackProposal.ts
  * ReceivedProposal  trace `endorse.request`                                     proposalTrace.ts
  *   │               creator's certificate has not expired, clocks agree         authFilters.ts
+ *   │               no channel is below its height before a reset               peer/maintenance/rebuildGate.ts
  *   │               chaincode and input decode; proposal hash                   unpackProposal.ts
  * UnpackedProposal
  *   │               the channel exists on this peer
@@ -157,6 +160,9 @@ export class Endorser {
     const { authFilters = {} } = this.#options;
     const { channels, localMsp, readiness, now = () => new Date() } = this.#modules;
     checkAuthFilters(received, authFilters, now());
+    if (this.#modules.rebuildGate?.isClosed === true) {
+      throw new EndorserError('stopped', 'endorse requests are blocked while ledgers are being rebuilt');
+    }
     if (invocation.value === null) {
       throw invocation.error;
     }

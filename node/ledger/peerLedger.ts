@@ -4,6 +4,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import { makeFolder } from '#base/makeFolder.ts';
 import { BlocksToLive, expirySource } from './blockExpiry.ts';
 import { blockToLiveBy } from './blockCollections.ts';
+import { readFormerHeight } from './blocks/formerHeight.ts';
 import { applyState, hasNewTxId, purgedKeys, purgeMarkers } from './blockUpdates.ts';
 import { completeReplay } from './checkpointRecovery.ts';
 import { LedgerError } from './ledgerError.ts';
@@ -82,7 +83,7 @@ export class PeerLedger implements AsyncDisposable {
   static async open(options: PeerLedgerOptions): Promise<PeerLedger> {
     const stores = await openStores(options);
     try {
-      stores.privateData.alignWith(stores.blocks.height);
+      stores.privateData.alignWith(stores.blocks.height, await readFormerHeight(stores.blocks.files.folder));
       await recoverDatabases(stores, options.onRecovery ?? (() => {}));
       await completeReplay(stores);
       await forgetOtherState(options);
@@ -200,8 +201,11 @@ export class PeerLedger implements AsyncDisposable {
     const { blocks, history } = this;
     // Throws if a read has failed, which may have changed a validation code.
     await this.state.savepoint();
-    // The process was killed after it stored the private data and before it stored the block. The stored private data is used.
-    const ahead = this.privateData.height === block.number + 1;
+    // The block was rolled back, or the process was killed after it stored the private data. The stored private data is used.
+    const ahead = this.privateData.height > block.number;
+    if (ahead) {
+      await this.privateData.recommit(block, missingPrivateData, purgeMarkers(result.purges));
+    }
     const data = ahead ? await this.privateData.ofBlock(block.number) : privateData;
     // Throws if private data does not match the hash in the block. Nothing has been written yet.
     await addPrivateUpdates(block, result, data, this.state, { verifyHashes: !ahead });

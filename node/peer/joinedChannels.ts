@@ -59,13 +59,13 @@ export class JoinedChannels implements PeerChannels, Chains {
   }
 
   /**
-   * Opens all channels that the peer has joined. One that fails to open is reported (`onFailure`) and skipped.
+   * Opens all channels that the peer has joined and not paused. One that fails to open is reported (`onFailure`) and skipped.
    * Removes a channel whose join was interrupted by a crash. No blocks are committed before {@link start}.
    */
   static async open(options: JoinedChannelsOptions, modules: JoinedChannelsModules): Promise<JoinedChannels> {
     const channels = new JoinedChannels(options, modules);
     await options.folders.removePartial();
-    for (const channelId of await options.folders.channels()) {
+    for (const channelId of await options.folders.activeChannels()) {
       try {
         channels.#add(await channels.#open(channelId, null));
       } catch (error) {
@@ -236,7 +236,8 @@ export class JoinedChannels implements PeerChannels, Chains {
   async #reserve(channelId: string, what: string, make: () => Promise<JoinedChannel>): Promise<JoinedChannel> {
     const there = this.#joining.has(channelId) || (await this.#options.folders.channels()).includes(channelId);
     if (there || this.#joining.has(channelId)) {
-      throw new PeerChannelError('exists', `${what}: ledger [${channelId}] already exists with state [ACTIVE]`);
+      const state = (await this.#options.folders.paused()).includes(channelId) ? 'INACTIVE' : 'ACTIVE';
+      throw new PeerChannelError('exists', `${what}: ledger [${channelId}] already exists with state [${state}]`);
     }
     this.#joining.add(channelId);
     try {

@@ -1,5 +1,6 @@
+import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
 import { channelFolder } from '#fabric/blockFiles/channelId.ts';
 import { checkedChannelId } from '#fabric/blockFiles/channelId.ts';
@@ -9,6 +10,8 @@ import { makeFolder } from '#base/makeFolder.ts';
 
 /** Lists ledgers that are being created. */
 const UNDER_CONSTRUCTION = 'ftlUnderConstruction';
+/** Lists channels that the peer does not open. */
+const PAUSED = 'ftlPaused';
 
 /** Where a peer keeps its channels, below `peer.fileSystemPath`, as a Go peer lays it out. */
 export class LedgerFolders {
@@ -40,10 +43,33 @@ export class LedgerFolders {
     return join(this.ledgers, 'ftlSnapshotRequests', `${checkedChannelId(channelId)}.json`);
   }
 
+  blockFiles(channelId: string): string {
+    return channelFolder(join(this.ledgers, LEDGER_FOLDERS.blocks), channelId);
+  }
+
+  /** The channels that the peer opens. */
+  async activeChannels(): Promise<readonly string[]> {
+    const paused = await this.paused();
+    return (await this.channels()).filter((id) => !paused.includes(id));
+  }
+
   /** Channels with a complete ledger. */
   async channels(): Promise<readonly string[]> {
-    const partial = new Set(await this.#underConstruction());
+    const partial = new Set(await this.#marked(UNDER_CONSTRUCTION));
     return (await channelsIn(this.ledgers)).filter((id) => !partial.has(id)).toSorted();
+  }
+
+  /** Channels that keep their ledger, and that the peer does not open. */
+  paused(): Promise<readonly string[]> {
+    return this.#marked(PAUSED);
+  }
+
+  async setPaused(channelId: string, isPaused: boolean): Promise<void> {
+    const folder = join(this.ledgers, PAUSED);
+    await mkdir(folder, { recursive: true });
+    const marker = join(folder, checkedChannelId(channelId));
+    await (isPaused ? writeFile(marker, '', { flush: true }) : rm(marker, { force: true }));
+    await syncFolder(folder);
   }
 
   /**
@@ -60,7 +86,7 @@ export class LedgerFolders {
     try {
       made = await make();
     } catch (error) {
-      await this.#remove(channelId);
+      await this.remove(channelId);
       throw error;
     }
     await rm(marker);
@@ -70,16 +96,16 @@ export class LedgerFolders {
 
   /** Removes ledgers whose creation was interrupted. @returns their channels */
   async removePartial(): Promise<readonly string[]> {
-    const partial = await this.#underConstruction();
+    const partial = await this.#marked(UNDER_CONSTRUCTION);
     for (const channelId of partial) {
-      await this.#remove(channelId);
+      await this.remove(channelId);
     }
     return partial;
   }
 
-  async #underConstruction(): Promise<readonly string[]> {
+  async #marked(list: string): Promise<readonly string[]> {
     try {
-      return await readdir(join(this.ledgers, UNDER_CONSTRUCTION));
+      return await readdir(join(this.ledgers, list));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
         return [];
@@ -88,22 +114,35 @@ export class LedgerFolders {
     }
   }
 
-  async #remove(channelId: string): Promise<void> {
-    const blocks = join(this.ledgers, LEDGER_FOLDERS.blocks);
-    const parts = [LEDGER_FOLDERS.state, LEDGER_FOLDERS.checkpoint, LEDGER_FOLDERS.remoteState, LEDGER_FOLDERS.history];
-    const folders = [
-      channelFolder(blocks, channelId),
-      join(blocks, 'index', channelId),
-      ...[...parts, 'privateData', 'collectionHistory', 'joinedFrom'].map((name) =>
-        join(this.ledgers, name, channelId),
-      ),
+  /** Removes all that the peer rebuilds from a channel's blocks and private data. Without its file here, a state in CouchDB is replaced. */
+  async removeDatabases(channelId: string): Promise<void> {
+    const { blocks, state, checkpoint, remoteState, history } = LEDGER_FOLDERS;
+    const parts = [join(blocks, 'index'), state, checkpoint, remoteState, history, 'collectionHistory'];
+    await removeDurably([
+      ...parts.map((name) => join(this.ledgers, name, checkedChannelId(channelId))),
+      join(this.ledgers, checkpoint, `${channelId}_late`),
+    ]);
+  }
+
+  /** Removes a channel's ledger. Its finished snapshots stay. The caller has to repeat it after a crash. */
+  async remove(channelId: string): Promise<void> {
+    await this.removeDatabases(channelId);
+    await removeDurably([
+      this.blockFiles(channelId),
+      ...['privateData', 'joinedFrom', PAUSED].map((name) => join(this.ledgers, name, channelId)),
       join(this.root, 'transientStore', channelId),
       this.snapshotRequests(channelId),
-    ];
-    for (const folder of folders) {
-      await rm(folder, { recursive: true, force: true });
+      // Removed last, because until then it marks the other files as incomplete.
+      join(this.ledgers, UNDER_CONSTRUCTION, channelId),
+    ]);
+  }
+}
+
+async function removeDurably(paths: readonly string[]): Promise<void> {
+  for (const path of paths) {
+    await rm(path, { recursive: true, force: true });
+    if (existsSync(dirname(path))) {
+      await syncFolder(dirname(path));
     }
-    // Removed last, because until then it marks the other files as incomplete.
-    await rm(join(this.ledgers, UNDER_CONSTRUCTION, checkedChannelId(channelId)), { force: true });
   }
 }

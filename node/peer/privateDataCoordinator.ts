@@ -94,10 +94,10 @@ export class PrivateDataCoordinator implements CommitLedger {
     const eligible = await this.#eligibility(expected);
     listed();
     await this.#noteNewMemberships(block, result);
-    // After a crash between the two stores, the ledger uses the private data that it has already stored.
+    // After a rollback, or a crash between the two stores, the ledger uses its stored private data, and finds what is missing.
     const isStored = ledger.privateData.height > block.number;
     const privateData = isStored
-      ? prepared.privateData
+      ? []
       : await this.#gatherer.gather(
           block,
           expected.filter(({ namespace, collection }) => eligible(namespace, collection)),
@@ -109,7 +109,7 @@ export class PrivateDataCoordinator implements CommitLedger {
     this.#definitions.changed(result.updates.public.keys());
     committed(block.number);
     const eligibleFor = missing.filter((one) => one.eligible);
-    if (eligibleFor.length > 0) {
+    if (eligibleFor.length > 0 && !isStored) {
       onMissing(block, eligibleFor);
     }
     this.#purging = this.#purging.then(() => this.#purge(block, expected.length > 0));

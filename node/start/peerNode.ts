@@ -16,6 +16,7 @@ import { peerMetrics } from '#node/operations/nodeMetrics.ts';
 import type { NodeOperations } from '#node/operations/nodeOperations.ts';
 import { AccessControl } from '#node/peer/accessControl.ts';
 import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
+import { claimLedgers } from '#node/peer/maintenance/claimLedgers.ts';
 import { openChannels } from '#node/peer/openChannels.ts';
 import { snapshotService } from '#node/peer/snapshotService.ts';
 import { openRole } from '#node/roles/openRole.ts';
@@ -90,6 +91,7 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
           interrupted: modules.interrupted,
           onLost: (channelId, error) => reopen?.(channelId, error),
         });
+  const rebuildGate = await claimLedgers(settings, state, context);
   const channels = await openChannels(settings, context, {
     metrics,
     state,
@@ -99,6 +101,7 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
     onConfig: () => clientRoots.refresh(),
   });
   reopen = (channelId, error) => channels.reopen(channelId, error);
+  channels.forEachOpen((channel) => rebuildGate.watch(channel));
 
   const chaincode = await openChaincode(settings, context, { channels, access, metrics: metrics.chaincode });
   const { gossip, service, sources } = openGossip(settings, context, {
@@ -123,6 +126,7 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
     metrics: metrics.endorser,
     distributor: privateData.distributor,
     readiness: role.readiness,
+    rebuildGate,
   });
   const services = [
     endorser.service,

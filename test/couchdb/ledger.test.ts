@@ -2,15 +2,20 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { peer as protos } from '@hyperledger/fabric-protos';
 import { expect, inject, it } from 'vitest';
+import { NO_LOG } from '#node/chaincode/chaincodeLog.ts';
 import { verifyLedger } from '#node/commit/verifyLedger.ts';
 import type { StoreOptions } from '#node/ledger/ledgerStores.ts';
 import { PeerLedger } from '#node/ledger/peerLedger.ts';
 import { verifySnapshot } from '#node/ledger/snapshots/snapshotMetadata.ts';
 import { CouchClient } from '#node/ledger/state/couch/couchClient.ts';
 import { CouchDb } from '#node/ledger/state/couch/couchDb.ts';
+import { listDatabases } from '#node/ledger/state/couch/serverDatabases.ts';
 import { MemoryStateDatabase } from '#node/ledger/state/memoryStateDatabase.ts';
 import type { StateDatabase } from '#node/ledger/state/stateDatabase.ts';
 import type { JoinedChannel } from '#node/peer/joinedChannel.ts';
+import { LedgerFolders } from '#node/peer/ledgerFolders.ts';
+import { type Maintenance, maintain } from '#node/peer/maintenance/maintenance.ts';
+import { dropRemoteState } from '#node/peer/maintenance/remoteState.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { BlockMaker } from '../kit/blocks/signedBlocks.ts';
 import { channelConfig, genesisEnvelope } from '../kit/channel/signedChannel.ts';
@@ -94,6 +99,30 @@ it('a channel whose database is deleted rebuilds its state with the private data
   await own.block(transaction([put('z')]));
   expect(own.peer.failures).toMatchObject([{ code: 'lost' }]);
   expect(await keysOf(own.channel().ledger.state)).toEqual(['basic a', 'basic z', 'basic$$pkept k']);
+});
+
+it('rollback replaces the state in CouchDB, and unjoin deletes only the databases of this peer', async () => {
+  await using own = await ownPeer('couchdb');
+  await using other = await ownPeer('couchdb');
+  await own.block(transaction([put('a')]));
+  await own.block(transaction([put('b')]));
+  const modules = { folders: new LedgerFolders(own.peer.folder), log: NO_LOG, hasArchive: false };
+  const run = async (command: Maintenance): Promise<void> => {
+    await own.peer.channels.close();
+    await maintain(command, { ...modules, dropRemoteState: (id) => dropRemoteState(id, own.couchDb, modules) });
+  };
+  await run({ name: 'rollback', channelId: CHANNEL, block: 2 });
+  own.blocks.pop();
+  await own.peer.restart();
+  expect(await keysOf(own.channel().ledger.state)).toEqual(['basic a']);
+
+  await other.couchDb.drop({ folder: join(own.ledgers, 'ftlCouchDb'), channelId: CHANNEL });
+  await run({ name: 'unjoin', channelId: CHANNEL });
+  const admin = new CouchClient(own.settings);
+  const names = await listDatabases(admin);
+  await admin.close();
+  expect(names.filter((name) => name.startsWith(own.settings.databasePrefix))).toEqual([]);
+  expect(names).toContain(`${other.settings.databasePrefix}${CHANNEL}_`);
 });
 
 it('a ledger moves from LevelDB to CouchDB and back, and a snapshot of CouchDB can be joined', async () => {

@@ -27,6 +27,8 @@ import { createNetwork } from '#localnet/createNetwork.ts';
 import type { Layout, OrdererLayout, OrganizationLayout, PeerLayout } from '#localnet/layout.ts';
 import { issueAuthority, issueTls } from '#fabric/crypto/issueCertificates.ts';
 import { NetworkFolder } from '#localnet/networkFolder.ts';
+import { LedgerFolders } from '#node/peer/ledgerFolders.ts';
+import { lockLedgers } from '#node/peer/maintenance/ledgerLock.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { checkStream, readRecords } from '#test/kit/trace/recordStream.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
@@ -107,6 +109,9 @@ async function startPeer(): Promise<NodeProcess> {
   await node.says(/^peer .* is ready$/);
   return node;
 }
+
+const rollback = () =>
+  runFtl(['peer', 'node', 'rollback', '--channelID', CHANNEL, '-b', '2'], { environment: peerEnvironment() });
 
 /** A connection of an organisation's administrator, who shows the TLS certificate. */
 function connectionOf(
@@ -301,6 +306,20 @@ describe('an orderer process and a peer process with mutual TLS', () => {
     await expect.poll(height).toBe(4);
   });
 
+  it('rolls a stopped peer back, which refuses proposals until it has its former height', async () => {
+    expect(await rollback()).toMatchObject({ status: 1, stderr: expect.stringContaining('is in use. Stop the peer') });
+    await Promise.all([peer.stop(), orderer.stop()]);
+    {
+      await using _ = await lockLedgers(new LedgerFolders(folder.node(peerNode.host).data));
+      await expect(startPeer()).rejects.toThrow('another peer node command is executing');
+    }
+    expect(await rollback()).toMatchObject({ status: 0, stderr: expect.stringContaining('rolled back') });
+    peer = await startPeer();
+    await expect(height()).rejects.toThrow('endorse requests are blocked while ledgers are being rebuilt');
+    orderer = await startOrderer();
+    await expect.poll(height).toBe(4);
+  });
+
   it('exits with 1 and the reason when a certificate, path, address or setting is invalid', async () => {
     const expired = issueTls(
       issueAuthority('tlsca', 'org1', new Date('2001-01-01')),
@@ -445,7 +464,10 @@ describe('an orderer process and a peer process with mutual TLS', () => {
   it('logs in the format of FABRIC_LOGGING_FORMAT, and ftl import reads only the records beside that log', async () => {
     await peer.stop();
     const { CORE_FTL_TRACING_FILE: _, ...environment } = peerEnvironment();
-    peer = start(['peer', 'node', 'start', '--peer-chaincodedev=true'], { ...environment, FABRIC_LOGGING_FORMAT: 'json' });
+    peer = start(['peer', 'node', 'start', '--peer-chaincodedev=true'], {
+      ...environment,
+      FABRIC_LOGGING_FORMAT: 'json',
+    });
     await peer.says(/ is ready$/);
     const { stdout, stderr } = await peer.stop();
     expect(peer.log).toContainEqual(

@@ -2,6 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { Command, InvalidArgumentError } from 'commander';
 import { peerSettings } from '#node/settings/peerSettings.ts';
 import { ENDORSER_HEAP_FLAG } from '#bin/startFlags.js';
+import { maintenanceCommands } from '../nodes/maintenanceCommands.ts';
 import { loadNode, runUntilInterrupted, startHelp } from '../nodes/runNode.ts';
 import { versionCommand } from '../nodes/versionCommand.ts';
 import { waitForInterrupt } from '../waitForInterrupt.ts';
@@ -10,12 +11,19 @@ import { waitForInterrupt } from '../waitForInterrupt.ts';
 export function peerCommand(): Command {
   const start = new Command('start')
     .description('Start a peer and run it until it is interrupted')
-    .option('--peer-chaincodedev [boolean]', 'accept chaincode that you start yourself, like `chaincode.mode: dev`', parseSwitch)
+    .option(
+      '--peer-chaincodedev [boolean]',
+      'accept chaincode that you start yourself, like `chaincode.mode: dev`',
+      parseSwitch,
+    )
     .addHelpText('after', startHelp('core'))
     .action(async ({ peerChaincodedev }: { readonly peerChaincodedev?: boolean }) => {
       // Registered first, so that a signal during the opening of the ledgers also stops the node gracefully.
       const interrupted = waitForInterrupt();
-      const { config, log, modules } = loadNode('core', peerChaincodedev === true ? { CORE_CHAINCODE_MODE: 'dev' } : {});
+      const { config, log, modules } = loadNode(
+        'core',
+        peerChaincodedev === true ? { CORE_CHAINCODE_MODE: 'dev' } : {},
+      );
       const settings = peerSettings(config, process.env);
       if (settings.role.name === 'endorser') {
         setFlagsFromString(ENDORSER_HEAP_FLAG);
@@ -23,10 +31,11 @@ export function peerCommand(): Command {
       const { Peer } = await import('#node/start/peerNode.ts');
       await runUntilInterrupted(await Peer.start(settings, { ...modules, interrupted }), interrupted, log);
     });
-  return new Command('peer')
-    .description('Run a Fabric peer')
-    .addCommand(new Command('node').description('Operate a peer node').addCommand(start))
-    .addCommand(versionCommand('peer'));
+  const node = new Command('node').description('Operate a peer node');
+  for (const command of [start, ...maintenanceCommands()]) {
+    node.addCommand(command);
+  }
+  return new Command('peer').description('Run a Fabric peer').addCommand(node).addCommand(versionCommand('peer'));
 }
 
 /** Go's switches also take a value, as in `--peer-chaincodedev=true`. */

@@ -25,7 +25,7 @@ class Reconciling {
   readonly #ending = new AbortController();
   readonly #run: Promise<void>;
 
-  constructor() {
+  constructor(height = 200) {
     const place = { tx: 0, namespace: 'basic', collection: '_implicit_org_Org1MSP' };
     const { bundle, ledger } = implicitCollectionsOnly();
     const channel = {
@@ -34,6 +34,7 @@ class Reconciling {
         ...ledger,
         blocks: {
           firstBlock: 100,
+          height,
           envelope: () => Promise.reject(new ArchiveError('unavailable', 'the store is down')),
         },
         collections: { collectionBefore: async () => null },
@@ -128,6 +129,14 @@ describe('private data of older blocks', () => {
     await vi.advanceTimersByTimeAsync(MINUTE);
     expect(peer.stored.map(([block]) => block)).toEqual([2, 1]);
     expect(peer.missing).toEqual({ prioritized: [101], deprioritized: [] });
+    await peer.stop();
+  });
+
+  it('leaves the data of blocks that were rolled back until the ledger has them again', async () => {
+    const peer = new Reconciling(2);
+    peer.missing.prioritized = [1, 2, 3];
+    await vi.advanceTimersByTimeAsync(MINUTE);
+    expect(peer.asked).toEqual(['1']);
     await peer.stop();
   });
 

@@ -76,7 +76,8 @@ export class PrivateDataReconciler {
 
   /** Goes through a list of missing data once, latest blocks first. */
   async #reconcile(list: 'prioritized' | 'deprioritized', signal: AbortSignal): Promise<void> {
-    let below = Number.MAX_SAFE_INTEGER;
+    // After a rollback, the store also lists blocks that the ledger does not have yet.
+    let below = this.#modules.channel()?.ledger.blocks.height ?? 0;
     let reconciled = 0;
     for (;;) {
       const channel = this.#modules.channel();

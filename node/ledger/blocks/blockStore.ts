@@ -313,7 +313,7 @@ function viewOf(block: BlockView | Uint8Array): BlockView {
 }
 
 /** A Go peer keeps the indexes of all channels in one LevelDB at this path. FTL must not write to its folder. */
-async function refuseForeign(folder: string): Promise<void> {
+export async function refuseForeign(folder: string): Promise<void> {
   try {
     await access(join(folder, 'index', 'CURRENT'), constants.F_OK);
   } catch {

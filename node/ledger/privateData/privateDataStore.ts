@@ -33,6 +33,7 @@ import {
 import { sha256 } from '#base/sha256.ts';
 import { PrivateDataError } from '#fabric/privateData/privateDataError.ts';
 import { type Database, key, KeyReader, NOTHING, type Operation, openDatabase, rangeOf } from './privateDatabase.ts';
+import { compareWithBlock } from './recommit.ts';
 import { reconciledOperations } from './reconcile.ts';
 
 export interface PrivateDataOptions {
@@ -100,10 +101,11 @@ export class PrivateDataStore {
    * Call this after both stores are opened. Private data may be one block ahead, if the process was killed before it stored the block.
    * When that block arrives again, {@link commitWithBlock} keeps the stored data, and the state must be updated from `ofBlock`. If
    * private data is behind, the blocks in between had none.
+   * @param formerHeight of the block store before a reset or rollback, which keeps the private data
    * @throws PrivateDataError `wrong_number` if it is further ahead
    */
-  alignWith(blockHeight: number): void {
-    if (this.#height > blockHeight + 1) {
+  alignWith(blockHeight: number, formerHeight = 0): void {
+    if (this.#height > Math.max(blockHeight, formerHeight) + 1) {
       throw new PrivateDataError(
         'wrong_number',
         `the private data store has block ${this.#height - 1}, but the block store ends before block ${blockHeight}`,
@@ -164,6 +166,35 @@ export class PrivateDataStore {
         // Keeps the data that expires with this block, because recovery of its state after a crash needs it.
         await expireUpTo(this.#db, block - 1);
         await applyPurges(this.#db);
+      }
+    });
+  }
+
+  /**
+   * Takes the place of {@link commit} for a block below `height`. Keeps the stored data that the block refers to.
+   * @param expected all data that the block's valid transactions refer to
+   */
+  async recommit(
+    block: BlockView,
+    expected: readonly MissingPrivateData[],
+    purges: readonly PurgeMarker[],
+  ): Promise<void> {
+    await this.#next(async () => {
+      const { kept, removals } = await compareWithBlock(this.#db, block, (...purged) => this.wasPurged(...purged));
+      const has = new Set(kept.map(({ tx, namespace, collection }) => JSON.stringify([tx, namespace, collection])));
+      const missing = expected.filter(
+        ({ tx, namespace, collection }) => !has.has(JSON.stringify([tx, namespace, collection])),
+      );
+      const operations = [...removals, ...(await this.#missingOperations(block.number, missing))];
+      for (const marker of purgeOperations(block.number, purges)) {
+        // The marker of a later block stays.
+        const known = await this.#db.get(marker.key);
+        if (known === undefined || !purgedBy(known, { block: block.number + 1, tx: 0 })) {
+          operations.push(marker);
+        }
+      }
+      if (operations.length > 0) {
+        await writeBatch(this.#db, operations, { sync: true });
       }
     });
   }

@@ -13,4 +13,6 @@ export interface RemoteStateChannel {
 export interface RemoteState {
   /** @throws StateError */
   open(channel: RemoteStateChannel): Promise<StateDatabase>;
+  /** Deletes the state of a channel that is not open, unless it is another peer's. @throws StateError */
+  drop(channel: Pick<RemoteStateChannel, 'folder' | 'channelId'>): Promise<void>;
 }

@@ -55,12 +55,34 @@ export async function claimChannel(client: CouchClient, claim: Claim): Promise<C
     await dropDatabase(client, metadata);
   }
   const databases = await ChannelDatabases.create(client, channel, owner);
-  // They may contain private data that has expired since. Names of channels have no underscore, so these are not another channel's.
+  // They may contain private data that has expired since.
+  await dropNamespaces(client, channel, stored, existing);
+  return databases;
+}
+
+/** Deletes a channel's databases if they are this peer's. @throws CouchError */
+export async function dropChannel(client: CouchClient, channelId: string, owner: string): Promise<void> {
+  const channel = client.settings.databasePrefix + channelId;
+  const stored = await readChannel(client, channel);
+  if (stored?.owner === owner) {
+    await dropNamespaces(client, channel, stored, await listDatabases(client));
+    // Last, because it names the owner for a repetition.
+    await dropDatabase(client, metadataDatabase(channel));
+  }
+}
+
+async function dropNamespaces(
+  client: CouchClient,
+  channel: string,
+  stored: StoredChannel | null,
+  existing: readonly string[],
+): Promise<void> {
+  const metadata = metadataDatabase(channel);
   const listed = new Set(stored?.namespaces.map((namespace) => namespaceDatabase(channel, namespace)));
+  // Names of channels have no underscore, so these are not another channel's.
   for (const name of existing.filter((one) => one !== metadata && (one.startsWith(metadata) || listed.has(one)))) {
     await dropDatabase(client, name);
   }
-  return databases;
 }
 
 function isComplete(channel: string, { namespaces }: StoredChannel, existing: readonly string[]): boolean {

@@ -8,7 +8,7 @@ import { syncFolder } from '#base/durableFile.ts';
 import type { RemoteState, RemoteStateChannel } from '../remoteState.ts';
 import type { StateError } from '../stateError.ts';
 import type { ChannelDatabases } from './channelDatabases.ts';
-import { claimChannel } from './claimChannel.ts';
+import { claimChannel, dropChannel } from './claimChannel.ts';
 import { CouchClient, type CouchObserver } from './couchClient.ts';
 import { CouchError } from './couchError.ts';
 import type { CouchSettings } from '#node/settings/couchSettings.ts';
@@ -62,6 +62,12 @@ export class CouchDb implements RemoteState {
         this.#observer.onChannel?.(channel.channelId, error);
       }
       throw error;
+    }
+  }
+
+  async drop({ folder, channelId }: Pick<RemoteStateChannel, 'folder' | 'channelId'>): Promise<void> {
+    if (existsSync(join(folder, ID_FILE))) {
+      await dropChannel(this.#client, channelId, await peerId(folder));
     }
   }
 
