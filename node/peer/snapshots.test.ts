@@ -8,6 +8,9 @@ import { GrpcServer } from '#fabric/grpc/grpcServer.ts';
 import { authority, issue, setup } from '#test/kit/organization/authority.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { recordedChain, stateOf } from '#test/unit/commitBlocks.ts';
+import { Qscc } from '#node/endorser/system/qscc.ts';
+import { signedProposal } from '#test/kit/blocks/signedProposal.ts';
+import { callSystemChaincode } from '#test/kit/peer/callSystemChaincode.ts';
 import { AccessControl } from './accessControl.ts';
 import { snapshotService } from './snapshotService.ts';
 import { reached, joinedPeer } from '#test/kit/peer/joinedPeer.ts';
@@ -136,6 +139,30 @@ describe('snapshots', () => {
       message: 'snapshot already generated for block number 4',
     });
     expect(await test.pending()).toEqual([]);
+  });
+
+  it("hide earlier transactions from qscc, which says so in Fabric's words", async () => {
+    await using test = await rig(5);
+    await reached(await test.peer.channels.join(genesis), 4);
+    const made = test.next();
+    await test.generate(0);
+    await made;
+    await using other = await joinedPeer([]);
+    await other.channels.joinBySnapshot(join(test.peer.folder, 'snapshots', 'completed', channelId, '4'));
+    await other.channels.snapshotJoined();
+    const qscc = new Qscc({ channels: other.channels, access: { check: async () => {} } });
+    const txId = BlockView.fromBytes(blocks[4] as Uint8Array).envelopes[0]?.channelHeader.txId ?? '';
+    const sent = protos.SignedProposal.deserializeBinary(
+      signedProposal({ channelId, creator: admin, chaincode: 'qscc' }).bytes,
+    );
+    const { response } = await callSystemChaincode(qscc, {
+      args: ['GetTransactionByID', channelId, txId].map((text) => Buffer.from(text)),
+      channel: null,
+      signedProposal: { proposalBytes: sent.getProposalBytes_asU8(), signature: sent.getSignature_asU8() },
+    });
+    expect(response.message).toBe(
+      `Failed to get transaction with id ${txId}, error details for the TXID [${txId}] not available. Ledger bootstrapped from a snapshot. First available block = [5]`,
+    );
   });
 
   it('are refused with the reason that Fabric gives', async () => {

@@ -2,6 +2,7 @@ import { common } from '@hyperledger/fabric-protos';
 import { textOfError } from '#base/errorText.ts';
 import type { ChaincodeInvocation, ChaincodeResult, SystemChaincode } from '#node/chaincode/chaincodeSupport.ts';
 import type { BlockReader, TxLocation } from '#fabric/blockFiles/blockReader.ts';
+import { BlockStoreError } from '#fabric/blockFiles/blockStoreError.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import type { PeerChannels } from '#node/peer/peerChannel.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -134,7 +135,11 @@ async function transactionAt(blocks: BlockReader, txId: string, failed: string):
   try {
     location = await blocks.byTxId(txId);
   } catch (cause) {
-    throw new Refusal(`${failed}, error ${textOfError(cause)}`, { cause });
+    const reason =
+      cause instanceof BlockStoreError && cause.code === 'before_snapshot'
+        ? `details for the TXID [${txId}] not available. Ledger bootstrapped from a snapshot. First available block = [${blocks.firstBlock}]`
+        : textOfError(cause);
+    throw new Refusal(`${failed}, error ${reason}`, { cause });
   }
   if (location === null) {
     throw new Refusal(`${failed}, error no such transaction ID [${txId}] in index`);
