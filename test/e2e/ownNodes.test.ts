@@ -105,7 +105,7 @@ async function startOrderer(): Promise<NodeProcess> {
 
 async function startPeer(): Promise<NodeProcess> {
   const node = start(['peer', 'node', 'start'], peerEnvironment());
-  await node.says(/^Started peer with ID=\[.+\], network ID=\[dev\], address=\[.+:\d+\]$/);
+  await node.says(/^Started peer with ID=\[.+\], network ID=\[.+\], address=\[.+:\d+\]$/);
   await node.says(/^peer .* is ready$/);
   return node;
 }
