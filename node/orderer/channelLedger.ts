@@ -129,7 +129,8 @@ export class ChannelLedger {
   }
 }
 
-function usableBundle(block: BlockView, { channelId }: { readonly channelId: string }): ChannelBundle {
+/** @throws OrdererError `config_rejected` */
+export function usableBundle(block: BlockView, { channelId }: { readonly channelId: string }): ChannelBundle {
   const context = `error checking bundle for channel: ${channelId}`;
   let bundle: ChannelBundle;
   try {

@@ -3,6 +3,7 @@ import type { Signer } from '#fabric/crypto/sign.ts';
 import type { Clock } from '#base/clock.ts';
 import type { Method } from '#fabric/grpc/service.ts';
 import { BLOCK_STORE_DEFAULTS, type BlockStoreOptions } from '#node/ledger/blocks/blockStore.ts';
+import { SNAP_DIR } from '#node/settings/ordererKeys.ts';
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { Broadcast, type BroadcastModules, type BroadcastOptions } from './broadcast.ts';
 import type { Cluster } from './cluster/cluster.ts';
@@ -21,6 +22,7 @@ import { OrdererMetrics } from './ordererMetrics.ts';
 import { type ParticipationOptions, ParticipationServer } from './participation/participationServer.ts';
 import type { OrderingChainModules } from './orderingChain.ts';
 import { Registrar } from './registrar.ts';
+import { isGoFolder } from './replacement/goFolder.ts';
 
 export interface OrdererOptions {
   /** Fabric's `FileLedger.Location`. */
@@ -122,8 +124,8 @@ export class Orderer {
   }
 
   /**
-   * Opens all channels below the folder and starts them.
-   * @throws BlockStoreError if another process or program owns the folder; errors of the listener
+   * Opens all channels below the folder and starts them. It takes over the folders of a Go orderer first.
+   * @throws BlockStoreError if another process or program owns the folder; OrdererError; errors of the listener
    */
   static async open(
     options: Partial<OrdererOptions> & Pick<OrdererOptions, 'folder' | 'pendingFolder' | 'serverCertificate'>,
@@ -146,15 +148,25 @@ export class Orderer {
         ? []
         : [new KafkaConsensus(all, { openPartition, cluster, tracer, registry, log: modules.kafkaLog, clock })]),
     ];
+    const byName = new Map(consensusTypes.map((type) => [type.name, type]));
+    const { info = () => {} } = modules;
+    if (isGoFolder(all.folder)) {
+      const { replaceGoOrderer } = await import('./replacement/replaceGoOrderer.ts');
+      await replaceGoOrderer(
+        // Our snapshots are with the log only if `Consensus.SnapDir` has its default.
+        { ...all, walFolder: all.pendingFolder, goSnapshotFolder: all.snapshotFolder ?? SNAP_DIR },
+        { consensusTypes: byName, identity: signer.identity, info },
+      );
+    }
     const registrar = await Registrar.open(
       { folder: all.folder, blocks: all.blocks, checkExpiration: all.checkExpiration, now },
       {
         signer,
         tracer,
         metrics,
-        consensusTypes: new Map(consensusTypes.map((type) => [type.name, type])),
+        consensusTypes: byName,
         dialer: cluster.dialer,
-        info: modules.info ?? (() => {}),
+        info,
         warn: modules.warn ?? (() => {}),
         onConfig: modules.onConfig ?? (() => {}),
         beforeConfig: modules.beforeConfig,

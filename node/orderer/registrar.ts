@@ -385,7 +385,7 @@ function infoOf({ channelId, status: { relation, status }, height, failure, obst
   return { name: channelId, consensusRelation: relation, status, height, ...(reason === null ? {} : { reason }) };
 }
 
-async function channelsIn(folder: string): Promise<readonly string[]> {
+export async function channelsIn(folder: string): Promise<readonly string[]> {
   const chains = join(folder, 'chains');
   await mkdir(chains, { recursive: true });
   const entries = await readdir(chains, { withFileTypes: true });

@@ -12,6 +12,7 @@ import { NODE_RELEASE } from './nodeRelease.ts';
 import { GrpcCluster } from '#node/orderer/cluster/grpcCluster.ts';
 import { openOrderer } from '#node/orderer/openOrderer.ts';
 import type { Orderer, OrdererModules } from '#node/orderer/orderer.ts';
+import { refuseRunningGoOrderer } from '#node/orderer/replacement/goFolder.ts';
 import { watchCertificates } from './certificateExpiry.ts';
 import { ClientRoots } from './clientRoots.ts';
 import { ConsenterKey, onNewKey } from './consenterKeys.ts';
@@ -67,6 +68,8 @@ async function startParts(
   const { tls, admin, expirationChecks, maxReceiveBytes, maxSendBytes } = settings;
   const { listener, clientCertificate } = settings.cluster;
   checkCertificates(settings);
+  // Before the ports, which a running Go orderer holds too.
+  await refuseRunningGoOrderer(settings.ledgerPath);
   const context = await openNodeContext(
     settings,
     { serviceType: 'fabric-orderer', folder: settings.ledgerPath, verificationThreads: availableParallelism() },

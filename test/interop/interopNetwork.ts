@@ -25,6 +25,7 @@ export class InteropNetwork implements AsyncDisposable {
   readonly folder: NetworkFolder;
   readonly layout: Layout;
   readonly #makers: Readonly<Record<string, Maker>>;
+  readonly #replaced = new Map<string, Maker>();
   readonly mutualTls: boolean;
   readonly #peers: (host: string) => Environment;
   readonly #orderers: (host: string) => Environment;
@@ -95,7 +96,14 @@ export class InteropNetwork implements AsyncDisposable {
   }
 
   makerOf(host: string): Maker {
-    return this.#makers[host] ?? 'ours';
+    return this.#replaced.get(host) ?? this.#makers[host] ?? 'ours';
+  }
+
+  /** Stops a node if it runs, and starts the other maker's program with the same configuration and folders. */
+  async replaceNode(host: string, maker: Maker, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
+    await this.stopNode(host, signal);
+    this.#replaced.set(host, maker);
+    await this.startNode(host);
   }
 
   /** Starts a node; resolves when it answers. */

@@ -41,7 +41,7 @@ describe.each(releases)('a single consenter without a log of ours (%s)', { timeo
     await orderers.grows(FOUNDER, 3);
     await network.stopNode(FOUNDER);
     const acceptedByGo = orderers.accepted.get(FOUNDER)?.length;
-    // FTL does not write to a ledger folder of Go's, so it gets a copy of the block files. Consensus.WALDir stays.
+    // With only a copy of the block files, Go's log is not converted. Consensus.WALDir stays.
     const ledger = network.file('ledger');
     cpSync(join(network.folder.node(FOUNDER).data, 'chains'), join(ledger, 'chains'), { recursive: true });
     settings['ORDERER_FILELEDGER_LOCATION'] = ledger;

@@ -30,6 +30,6 @@ it("refuses the log of a Go BFT orderer in a cluster, and ignores that of Go's R
   writeFileSync(join(folder.path, '0000000000000000-0000000000000000.wal'), '');
   await checkGoLog(folder.path, false, warn);
   writeFileSync(join(folder.path, '0000000000000001.wal'), '');
-  await expect(checkGoLog(folder.path, false, warn)).rejects.toThrow(/Go BFT orderer .* move the \*\.wal files away/);
+  await expect(checkGoLog(folder.path, false, warn)).rejects.toThrow(/Go BFT orderer .* set FileLedger.Location/);
   expect(warn).not.toHaveBeenCalled();
 });

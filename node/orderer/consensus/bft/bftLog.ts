@@ -1,30 +1,27 @@
-import { existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
 import { OrdererError, textOfError } from '../../ordererError.ts';
+import { filesIn, GO_BFT_LOG, TAKE_OVER } from '../../replacement/goFiles.ts';
 import { SegmentedLog } from '../log/segmentedLog.ts';
 import type { SavedRecord } from './core/messages.ts';
 import { decodeMessage } from './core/wire.ts';
 
 /** The only kind of record: an encoded `smartbftprotos.Message`. */
 const MESSAGE = 0;
-/** The names of SmartBFT's write-ahead log. Those of Go's Raft have two numbers, and do not matter after a migration. */
-const GO_WAL_NAME = /^[\da-f]{16}\.wal$/u;
 
 /**
  * Go's log may hold a commit vote for a block that is not in the ledger. An orderer that forgets it can sign another block with that
- * number, and more than f of them can fork the chain. Only the operator can see that all orderers have written the last block.
+ * number, and more than f of them can fork the chain. A log of Go's Raft does not matter after a migration.
  *
  * @throws OrdererError `corrupt`; errors of the file system
  */
 export async function checkGoLog(folder: string, isAlone: boolean, warn: (message: string) => void): Promise<void> {
-  if (!existsSync(folder) || !(await readdir(folder)).some((name) => GO_WAL_NAME.test(name))) {
+  if ((await filesIn(folder, GO_BFT_LOG)).length === 0) {
     return;
   }
-  const goLog = `${folder} holds the write-ahead log of a Go BFT orderer (*.wal), which FTL cannot read`;
+  const goLog = `${folder} holds the write-ahead log of a Go BFT orderer (*.wal), but the ledger folder is not that orderer's`;
   if (!isAlone) {
     throw new OrdererError(
       'corrupt',
-      `${goLog}. Without its votes, this orderer could sign two blocks for one number. If the Go orderer stopped while the channel was idle and all its orderers had the same height, move the *.wal files away and restart. Otherwise start the Go orderer again, and stop it at such a time`,
+      `${goLog}. Without its votes, this orderer could sign two blocks for one number. ${TAKE_OVER}`,
     );
   }
   warn(`${goLog}. As the only consenter, this orderer continues after the last block of the ledger`);
@@ -72,6 +69,10 @@ export class BftLog {
       },
     );
     return { log: new BftLog(log, last), saved };
+  }
+
+  get files(): number {
+    return this.#log.files;
   }
 
   /** The records are durable when it resolves. After a failure the call can be repeated. @throws errors of the file system */

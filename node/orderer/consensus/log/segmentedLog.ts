@@ -104,6 +104,10 @@ export class SegmentedLog {
     return this.#segments.reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
+  get files(): number {
+    return this.#segments.length;
+  }
+
   /** The number of the oldest file. */
   get firstFile(): number {
     return (this.#segments[0] as Segment).number;

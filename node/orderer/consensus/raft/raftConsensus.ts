@@ -87,7 +87,7 @@ export class RaftConsensus implements ConsensusType {
     const { membership, raftIndex } = readBlockMetadata(support.consenterMetadata, checkedConsenters(bundle));
     const { id } = membership.members.find((one) => certificates.isServerOf(one)) as ClusterMember;
     const log = logOfChannel(this.#modules.log, channelId, id);
-    const folders = this.#foldersOf(channelId);
+    const folders = raftFolders(this.#options, channelId);
     // The block of a migration has no metadata of a consenter, like a genesis block.
     const isFirst = lastBlock.number === 0 || (isConfigBlock(lastBlock) && support.consenterMetadata.length === 0);
     const ledger = {
@@ -123,17 +123,20 @@ export class RaftConsensus implements ConsensusType {
   }
 
   async remove(channelId: string): Promise<void> {
-    for (const folder of Object.values(this.#foldersOf(channelId))) {
+    for (const folder of Object.values(raftFolders(this.#options, channelId))) {
       await rm(folder, { recursive: true, force: true });
     }
   }
+}
 
-  #foldersOf(channelId: string): { readonly walFolder: string; readonly snapshotFolder: string } {
-    const { walFolder, snapshotFolder } = this.#options;
-    const own = join(walFolder, channelId);
-    return {
-      walFolder: own,
-      snapshotFolder: snapshotFolder === null ? join(own, 'snapshots') : join(snapshotFolder, channelId),
-    };
-  }
+/** The folders of one channel. */
+export function raftFolders(
+  { walFolder, snapshotFolder }: Pick<RaftConsensusOptions, 'walFolder' | 'snapshotFolder'>,
+  channelId: string,
+): { readonly walFolder: string; readonly snapshotFolder: string } {
+  const own = join(walFolder, channelId);
+  return {
+    walFolder: own,
+    snapshotFolder: snapshotFolder === null ? join(own, 'snapshots') : join(snapshotFolder, channelId),
+  };
 }

@@ -99,7 +99,7 @@ describe('a channel without a write-ahead log', () => {
   it("is refused in a cluster if the folder holds Go's log", async () => {
     writeGoLog();
     await expect(restore({ lastBlock: blocks.genesis, consenterIds: [1, 2, 3] })).rejects.toThrow(
-      /write-ahead log of a Go orderer .* Start the Go orderer again, or remove this orderer/u,
+      /write-ahead log of a Go orderer .* set FileLedger.Location .* Or remove this orderer/u,
     );
   });
 

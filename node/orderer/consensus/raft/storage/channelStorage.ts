@@ -1,6 +1,6 @@
-import { readdir } from 'node:fs/promises';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { OrdererError } from '../../../ordererError.ts';
+import { filesIn, GO_RAFT_LOG, TAKE_OVER } from '../../../replacement/goFiles.ts';
 import { REPLACE_CONSENTER } from '../../replaceConsenter.ts';
 import { NO_NODE } from '../core/messages.ts';
 import type { Restored } from '../core/nodeTypes.ts';
@@ -21,8 +21,7 @@ export interface LedgerState {
   readonly isFirst?: boolean;
 }
 
-/** The names of etcd's write-ahead log: sequence and first index. */
-const GO_WAL_NAME = /^[\da-f]{16}-[\da-f]{16}\.wal$/u;
+type LastWritten = Pick<LedgerState, 'lastBlock' | 'raftIndex' | 'identity' | 'hasGrown'>;
 
 /**
  * Opens the storage of a channel, and decides what a missing write-ahead log means:
@@ -52,14 +51,14 @@ export async function openChannelStorage(
 }
 
 /** Blocks that came without a log were pulled. Their signature says nothing then, because orderers may share an identity. */
-function hasWrittenLastBlock({ lastBlock, identity, hasGrown }: LedgerState): boolean {
+function hasWrittenLastBlock({ lastBlock, identity, hasGrown }: LastWritten): boolean {
   return (
     !hasGrown && lastBlock.signatures.some(({ creator }) => creator !== null && Buffer.compare(creator, identity) === 0)
   );
 }
 
 /** An entry is synced before its block is written. An orderer that has forgotten it could elect a leader without it, which forks the chain. */
-function checkReachesLedger({ entries, snapshot }: Restored, folder: string, ledger: LedgerState): void {
+export function checkReachesLedger({ entries, snapshot }: Restored, folder: string, ledger: LastWritten): void {
   const last = entries.at(-1)?.index ?? snapshot?.index;
   if (last !== undefined && last < ledger.raftIndex && hasWrittenLastBlock(ledger)) {
     throw new OrdererError(
@@ -76,11 +75,11 @@ async function startLog(
   warn: (message: string) => void,
 ): Promise<Restored | null> {
   const { lastBlock, raftIndex, consenterIds } = ledger;
-  const hasGoLog = (await readdir(folder)).some((name) => GO_WAL_NAME.test(name));
-  const goLog = `${folder} holds the write-ahead log of a Go orderer (*.wal), which FTL cannot read`;
+  const hasGoLog = (await filesIn(folder, GO_RAFT_LOG)).length > 0;
+  const goLog = `${folder} holds the write-ahead log of a Go orderer (*.wal), but the ledger folder is not that orderer's`;
   if (consenterIds.length > 1) {
     if (hasGoLog) {
-      throw new OrdererError('corrupt', `${goLog}. Start the Go orderer again, or ${REPLACE_CONSENTER}`);
+      throw new OrdererError('corrupt', `${goLog}. ${TAKE_OVER}. Or ${REPLACE_CONSENTER}`);
     }
     if (ledger.isFirst === true) {
       return null;
