@@ -15,10 +15,6 @@ export interface FabricMetric {
 
 /** Why nodes do not export some of Fabric's metrics, by name prefix. */
 export const ABSENT: readonly (readonly [string, string])[] = [
-  [
-    'consensus_smartbft_',
-    "they are internals of Go's SmartBFT library. Trace records have views, phases and complaints",
-  ],
   ['endorser_chaincode_instantiation_failures', 'the lifecycle before 2.0 is not supported'],
 ];
 

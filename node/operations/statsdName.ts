@@ -3,6 +3,7 @@ const NAMESPACES: readonly (readonly [string, string])[] = [
   ['cluster_comm_', 'cluster.comm.'],
   ['consensus_BFT_', 'consensus.BFT.'],
   ['consensus_etcdraft_', 'consensus.etcdraft.'],
+  ['consensus_smartbft_', 'consensus.smartbft.'],
   ['gossip_comm_', 'gossip.comm.'],
   ['gossip_leader_election_', 'gossip.leader_election.'],
   ['gossip_membership_', 'gossip.membership.'],

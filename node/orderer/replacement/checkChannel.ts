@@ -140,10 +140,10 @@ async function checkBftLog(goFolder: string): Promise<WriteLog> {
     const records = (await readGoBftLog(goFolder)).map(encodeMessage);
     const { log } = await BftLog.open(folder);
     try {
- await log.save(records, true);
-} finally {
- await log.close();
-}
+      await log.save(records, true);
+    } finally {
+      await log.close();
+    }
   };
 }
 

@@ -62,15 +62,15 @@ async function ownRaftLog(go: GoOrdererCopy): Promise<Restored | null> {
   return restored;
 }
 
-  const remove = (pattern: string) => (go: GoOrdererCopy) =>
-    go.find(pattern).forEach((path) => rmSync(path, { recursive: true }));
+const remove = (pattern: string) => (go: GoOrdererCopy) =>
+  go.find(pattern).forEach((path) => rmSync(path, { recursive: true }));
 
-  async function recovered(go: GoOrdererCopy) {
-    await infoAfterStart(go);
-    const { log, saved } = await BftLog.open(go.walFolder);
-    await log.close();
-    return recover(saved);
-  }
+async function recovered(go: GoOrdererCopy) {
+  await infoAfterStart(go);
+  const { log, saved } = await BftLog.open(go.walFolder);
+  await log.close();
+  return recover(saved);
+}
 
 /** Overwrites bytes of a file. */
 function damage(path: string, offset: number, bytes: Uint8Array = Buffer.from('damage')): void {

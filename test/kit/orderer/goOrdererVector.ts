@@ -24,7 +24,7 @@ export function unpackGoOrderers(folder: string): Promise<void> {
   return unpack(vectorPath('stores/go-orderers.tar.gz'), folder);
 }
 
-    const hash = (path: string): string => createHash('sha256').update(readFileSync(path)).digest('hex');
+const hash = (path: string): string => createHash('sha256').update(readFileSync(path)).digest('hex');
 
 /** A copy of a recorded orderer's folders. Ours opens it without a network, and the test plays the other consenters. */
 export class GoOrdererCopy implements Disposable {

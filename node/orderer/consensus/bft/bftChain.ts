@@ -65,6 +65,7 @@ export class BftChain {
       last: ledger.last,
       saved,
       now: this.#now,
+      poolObserver: context.metrics.protocol.pool,
     });
     const pooled = (requestId: string) => this.#node.pooled(requestId);
     const verifier = new Verifier(support, pooled, context.log);
@@ -101,6 +102,7 @@ export class BftChain {
   start(): void {
     const { metrics, support, records } = this.#context;
     metrics.committedBlock.set(support.height - 1);
+    metrics.protocol.show(() => ({ status: this.status, nodes: this.#ledger.config.nodes, logFiles: this.#wal.files }));
     this.#configure();
     records.watchConsenters((id) => this.#link.sendConsensus(id, QUESTION));
     this.#input(() => {});
@@ -121,6 +123,7 @@ export class BftChain {
     this.intake.close();
     this.#link.close();
     this.#context.metrics.isLeader.set(0);
+    this.#context.metrics.protocol.show(null);
     await this.#draining;
     await this.#recalling;
     await this.#tasks.close();
@@ -227,6 +230,7 @@ export class BftChain {
     const { id, records, log, metrics, support } = this.#context;
     records.event(event);
     logEvent(this.#context, event, this.#node);
+    metrics.protocol.event(event, this.#context.clock.now());
     if (event.type === 'leaderChanged') {
       metrics.leaderId.set(event.leader);
       metrics.isLeader.set(event.leader === id ? 1 : 0);

@@ -52,6 +52,24 @@ describe('a BFT consenter', () => {
     for (const name of ['cluster_size', 'committed_block_number', 'is_leader', 'leader_id']) {
       expect(metrics).toContain(`consensus_BFT_${name}{channel="mychannel"} 1`);
     }
+    const smartBft = Array.from(metrics.matchAll(/^consensus_smartbft_(\S+?),?channel="mychannel"\} (\S+)$/gmu));
+    expect(Object.fromEntries(smartBft.map(([, name, value]) => [name, Number(value)]))).toMatchObject({
+      'pool_count_of_elements{': 0,
+      'pool_count_of_elements_all{': 2,
+      'pool_count_of_fail_add_request{reason="MAX_BYTES"': 1,
+      'pool_count_of_fail_add_request{reason="SEMAPHORE_ACQUIRE_FAIL"': 0,
+      'pool_latency_of_elements_count{': 3,
+      'node_id_in_blacklist{blackid="1"': 0,
+      'view_count_batch_all{': 1,
+      'view_count_txs_all{': 2,
+      'view_count_txs_in_batch{': 2,
+      'view_decisions{': 1,
+      'view_latency_batch_processing_count{': 2,
+      'view_latency_batch_save_count{': 2,
+      'view_leader_id{': 1,
+      'view_proposal_sequence{': 2,
+      'wal_count_of_files{': 1,
+    });
   });
 
   it("logs its view and each step of a block in Go's words, the steps only at the level debug", async () => {

@@ -90,6 +90,7 @@ export class BftLedger {
     }
     await this.#writes.run(`write block ${block.number}`, () => support.appendSigned(block));
     await this.#writes.run(`sync block ${block.number}`, () => support.flush());
+    this.#context.metrics.protocol.delivered(block.data.length, (performance.now() - started) / 1000);
     this.#appended(block, started);
   }
 

@@ -1,9 +1,10 @@
 import { Gauge, type Registry } from 'prom-client';
+import { type SmartBftMetrics, smartBftMetrics } from './smartBftMetrics.ts';
 
 type Level = { set(value: number): void };
 
 /** The series of one channel. */
-export type BftMetrics = Readonly<Record<keyof typeof GAUGES, Level>>;
+export type BftMetrics = Readonly<Record<keyof typeof GAUGES, Level>> & { readonly protocol: SmartBftMetrics };
 
 const GAUGES = {
   clusterSize: ['BFT_cluster_size', 'Number of nodes in this channel.'],
@@ -18,6 +19,10 @@ export function bftMetrics(registry: Registry): (channel: string) => BftMetrics 
     ([key, [name, help]]) =>
       [key, new Gauge({ name: `consensus_${name}`, help, labelNames: ['channel'], registers: [registry] })] as const,
   );
+  const protocolOf = smartBftMetrics(registry);
   return (channel) =>
-    Object.fromEntries(gauges.map(([key, gauge]) => [key, gauge.labels(channel) as Level])) as BftMetrics;
+    ({
+      ...Object.fromEntries(gauges.map(([key, gauge]) => [key, gauge.labels(channel) as Level])),
+      protocol: protocolOf(channel),
+    }) as BftMetrics;
 }

@@ -62,6 +62,7 @@ export class Intake {
     }
     const timer = clock.after(SUBMIT_TIMEOUT_MS, () => {
       this.#waiting.delete(waiting);
+      this.#context.metrics.protocol.refused('full');
       waiting.reject(refusal('timeout submitting to request pool'));
     });
     const waiting: Waiting = { ...Promise.withResolvers<void>(), request, from, timer };
@@ -132,6 +133,9 @@ export class Intake {
   #answer({ bytes }: BftRequest, result: Exclude<SubmitResult, 'full'>): Promise<void> {
     if (result === 'accepted') {
       return Promise.resolve();
+    }
+    if (result === 'tooLarge') {
+      this.#context.metrics.protocol.refused(result);
     }
     const reason =
       result === 'tooLarge'

@@ -41,7 +41,7 @@ export class BftNode<R extends Request = Request> implements BftMachine<R> {
   constructor(start: BftStart) {
     const state = new NodeState<R>(start);
     this.#state = state;
-    this.#pool = new RequestPool(state);
+    this.#pool = new RequestPool(state, start.poolObserver);
     this.#votes = new VoteBuffer(state);
     this.#assistance = new Assistance(state);
     this.#sync = new Synchronizer(state, {

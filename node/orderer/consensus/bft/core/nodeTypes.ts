@@ -40,6 +40,15 @@ export interface BftStart {
   /** The write-ahead log, oldest first. Superseded records may be included. */
   readonly saved: readonly SavedRecord[];
   readonly now: number;
+  readonly poolObserver?: PoolObserver;
+}
+
+/** For metrics. These happen for each request, so they are not events, which would cost an object each. */
+export interface PoolObserver {
+  added(): void;
+  removed(waitedMs: number): void;
+  /** A request has reached the complain timeout. */
+  overdue(): void;
 }
 
 /** A verified envelope. The caller may add fields, and gets the same object back. */

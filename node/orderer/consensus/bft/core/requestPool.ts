@@ -1,7 +1,7 @@
 import { maxPoolBytes, maxProposalBytes } from './limits.ts';
 import { NO_NODE } from './messages.ts';
 import type { NodeState } from './nodeState.ts';
-import type { Request, SubmitResult } from './nodeTypes.ts';
+import type { PoolObserver, Request, SubmitResult } from './nodeTypes.ts';
 import { OrderedIds } from './orderedIds.ts';
 
 export interface Pooled<R extends Request> {
@@ -19,6 +19,7 @@ export interface Pooled<R extends Request> {
 /** The requests that are in no block yet, with their timers. */
 export class RequestPool<R extends Request> {
   readonly #state: NodeState<R>;
+  readonly #observer: PoolObserver | undefined;
   readonly #entries = new Map<string, Pooled<R>>();
   readonly #usage = new Map<number, { count: number; bytes: number }>();
   // A request passes these stages in order. Each set is sorted by the time of entry, so a tick looks only at its head.
@@ -33,8 +34,9 @@ export class RequestPool<R extends Request> {
   #revalidating = false;
   #newestOrdered = Number.NEGATIVE_INFINITY;
 
-  constructor(state: NodeState<R>) {
+  constructor(state: NodeState<R>, observer?: PoolObserver) {
     this.#state = state;
+    this.#observer = observer;
   }
 
   get count(): number {
@@ -91,6 +93,7 @@ export class RequestPool<R extends Request> {
     if (request.verificationSequence !== config.verificationSequence) {
       this.#stale = true;
     }
+    this.#observer?.added();
     return 'accepted';
   }
 
@@ -182,6 +185,7 @@ export class RequestPool<R extends Request> {
     }
     for (const entry of this.#expired(this.#forwardedTwice, options.requestComplainTimeout / 2)) {
       this.#move(entry, this.#overdue);
+      this.#observer?.overdue();
     }
     for (const entry of this.#expired(this.#overdue, options.requestAutoRemoveTimeout)) {
       this.#drop(entry, 'timeout');
@@ -254,6 +258,7 @@ export class RequestPool<R extends Request> {
   }
 
   #remove(entry: Pooled<R>): void {
+    this.#observer?.removed(this.#state.now - entry.arrivedAt);
     this.#entries.delete(entry.request.id);
     entry.stage.delete(entry);
     this.#bytes -= entry.bytes;
