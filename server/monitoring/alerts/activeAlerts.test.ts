@@ -49,6 +49,19 @@ test('merges an incident only with the rule alert for the same fault and node', 
   ]);
 });
 
+test.each(['node_down', 'disk_full', 'state_database_unavailable'] as const)(
+  'takes the lag of a peer for a part of its incident %s, but not the lag of another peer',
+  async (kind) => {
+    const rules = ['FtlPeerBehind', 'FtlPeerStuck', 'FtlPeerBehindInTraces'].flatMap((alertname) =>
+      ['peer0.org1', 'peer1.org1'].map((node) => ofRule({ alertname, node, msp: 'Org1MSP' })),
+    );
+    const { alerts } = await alertsOf(rules, [sampleIncident({ kind })]);
+    expect(alerts.map(({ incident }) => incident)).toEqual(
+      rules.map(({ node }) => (node === 'peer0.org1' ? DOWN.id : undefined)),
+    );
+  },
+);
+
 test('takes only the silenced flag from Alertmanager’s copies of incident alerts', async () => {
   const repeated = [DOWN.id, 'ended'].map((incident) => ofRule({ alertname: 'FtlIncident', incident }, true));
   const { alerts } = await alertsOf(repeated, [DOWN]);

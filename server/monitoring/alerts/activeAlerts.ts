@@ -23,15 +23,19 @@ const NODE_FAULTS: readonly IncidentKind[] = [
   'node_not_starting',
   'quorum_lost',
 ];
+const COMMIT_FAULTS: readonly IncidentKind[] = ['state_database_unavailable', 'disk_full', 'channel_stopped'];
+/** A peer that is away or cannot commit falls behind, so its lag is not a further fault. */
+const LAG_FAULTS: readonly IncidentKind[] = ['peer_behind', ...NODE_FAULTS, ...COMMIT_FAULTS];
 
 /** The rules that report the same fault as an incident, by what both must have in common. */
 const SAME_FAULT = new Map<string, readonly ['node' | 'channel', readonly IncidentKind[]]>([
   ['FtlPeerDown', ['node', NODE_FAULTS]],
   ['FtlOrdererDown', ['node', NODE_FAULTS]],
-  ['FtlPeerBehind', ['node', ['peer_behind']]],
-  ['FtlPeerStuck', ['node', ['peer_behind']]],
-  ['FtlPeerBehindInTraces', ['node', ['peer_behind', ...NODE_FAULTS]]],
-  ['FtlNodeUnhealthy', ['node', ['state_database_unavailable', 'disk_full', 'channel_stopped']]],
+  ['FtlPeerBehind', ['node', LAG_FAULTS]],
+  ['FtlPeerStuck', ['node', LAG_FAULTS]],
+  ['FtlPeerBehindInTraces', ['node', LAG_FAULTS]],
+  ['FtlPeerSilentInGossip', ['node', NODE_FAULTS]],
+  ['FtlNodeUnhealthy', ['node', COMMIT_FAULTS]],
   ['FtlDiskFull', ['node', ['disk_full']]],
   ['FtlCertificateExpires7d', ['node', ['certificate_expired']]],
   ['FtlChaincodeDoesNotStart', ['channel', ['chaincode_unavailable']]],
