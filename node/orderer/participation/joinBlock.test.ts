@@ -47,6 +47,7 @@ function withoutGroup(name: string): Uint8Array {
 it.each<readonly [what: string, bytes: Uint8Array, message: string]>([
   ['nothing wrong', genesis.bytes, 'none'],
   ['no block', Uint8Array.of(255), 'cannot unmarshal file part config-block into a block'],
+  ['no bytes', new Uint8Array(0), 'invalid join block: block is not a config block'],
   ['no transaction', changed({ data: [] }), 'invalid join block: block is not a config block'],
   ['no configuration', changed({ data: [network.transaction()] }), 'invalid join block: block is not a config block'],
   ['no header', changed({ data: [Uint8Array.of(0x0a, 0)] }), 'invalid join block: block is not a config block'],

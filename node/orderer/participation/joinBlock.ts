@@ -17,6 +17,10 @@ export function readJoinBlock(bytes: Uint8Array): { readonly channelId: string; 
   try {
     block = BlockView.fromBytes(bytes);
   } catch (cause) {
+    // Go decodes a block without a header, such as an empty file.
+    if (cause instanceof ProtoError && cause.code === 'missing') {
+      throw bad('invalid join block: block is not a config block', cause);
+    }
     throw bad(`cannot unmarshal file part config-block into a block: ${messageOf(cause)}`, cause);
   }
   return { channelId: channelOf(block), block };
