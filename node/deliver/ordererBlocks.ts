@@ -14,6 +14,9 @@ const EVENTS: Readonly<Record<ProviderEvent['kind'], string>> = {
   refreshed: 'orderer endpoints changed',
 };
 
+/** In the words of Go's peer. */
+const KEEPS_TRYING = 'peer is a static leader, ignoring peer.deliveryclient.reconnectTotalTimeThreshold';
+
 /**
  * Pulls blocks from the ordering service, as configured in `peer.deliveryclient`.
  * @param giveUp called after too long without a block of a channel. Returns whether the source should end
@@ -31,7 +34,13 @@ export function ordererBlocks(
       signer,
       tracer,
       connect: (endpoint) => connectToNode(endpoint, settings),
-      giveUp: () => giveUp(chain.channelId),
+      giveUp: () => {
+        const ends = giveUp(chain.channelId);
+        if (!ends) {
+          log.warn({ channel: chain.channelId }, KEEPS_TRYING);
+        }
+        return ends;
+      },
       onEvent: (event) =>
         log[event.kind === 'censored' ? 'warn' : 'info']({ channel: chain.channelId, ...event }, EVENTS[event.kind]),
     });

@@ -11,6 +11,7 @@ import type { GossipMethod } from '#trace/record/record.ts';
 import { Background } from './background.ts';
 import { GossipChannel, type GossipChannelModules } from './channel/gossipChannel.ts';
 import type { SignedGossip } from './connections/connections.ts';
+import type { GossipEvent } from './gossipEvents.ts';
 import { LeaderElection } from './leaderElection.ts';
 import type { GossipMessage, InstalledChaincode, PkiId } from './message/gossipMessage.ts';
 import type { ConnectedPeer, Recipient } from './messenger.ts';
@@ -51,10 +52,7 @@ export interface ChannelGossipModules
   };
   readonly onConfig: (chain: GossipChain) => void;
   readonly onProblem: (what: string, detail: Readonly<Record<string, unknown>>) => void;
-  readonly onMembers: (
-    channelId: string,
-    change: { readonly online: readonly string[]; readonly offline: readonly string[] },
-  ) => void;
+  readonly onEvent: (event: GossipEvent) => void;
 }
 
 /** All that gossip does for one channel of this peer: members, blocks, state transfer and the organisation's leader. */
@@ -214,11 +212,14 @@ export class ChannelGossip {
   }
 
   #lead(leads: boolean, stage: 'elected' | 'static' | 'resigned'): void {
-    const { tracer, metrics, chain } = this.#modules;
+    const { tracer, metrics, chain, onEvent } = this.#modules;
     this.#leads = leads;
     this.blocks.leads = leads;
     metrics.leads(chain.channelId, leads);
     tracer.leaderGossip(chain.channelId, stage);
+    if (stage !== 'static') {
+      onEvent({ kind: stage, channel: chain.channelId });
+    }
   }
 
   #received(block: BlockView, sender: ConnectedPeer, way: GossipMethod): void {
@@ -295,7 +296,7 @@ export class ChannelGossip {
   }
 
   #watchMembers(): void {
-    const { chain, members, identities, metrics, tracer, onMembers } = this.#modules;
+    const { chain, members, identities, metrics, tracer, onEvent } = this.#modules;
     const { channelId } = chain;
     const now = new Map<PkiId, Party>();
     const online: Party[] = [];
@@ -317,7 +318,7 @@ export class ChannelGossip {
       tracer.memberChange(channelId, 'offline', party);
     }
     if (online.length + offline.length > 0) {
-      onMembers(channelId, { online: online.map(addressOf), offline: offline.map(addressOf) });
+      onEvent({ kind: 'members', channel: channelId, online: online.map(addressOf), offline: offline.map(addressOf) });
     }
   }
 }

@@ -11,6 +11,9 @@ describe('a network of two organisations', () => {
     for (const organization of ['Org1', 'Org2']) {
       expect(network.of(organization).filter(({ leads }) => leads)).toHaveLength(1);
     }
+    for (const { log } of network.peers.filter(({ leads }) => leads)) {
+      expect(log).toContain(`Elected as a leader, starting delivery service for channel ${CHANNEL}`);
+    }
     await network.order(5);
     await network.clock.until(() => network.isComplete);
     expect(network.peers.flatMap(({ chain }) => chain.faults)).toEqual([]);

@@ -33,7 +33,7 @@ export interface GossipModules {
   readonly metrics: ConnectionCounters & ChannelGossipModules['metrics'];
   readonly chaincodes: ChannelGossipModules['chaincodes'];
   readonly privateData: ChannelGossipModules['privateData'];
-  readonly onMembers: ChannelGossipModules['onMembers'];
+  readonly onEvent: ChannelGossipModules['onEvent'];
   /** Something that an operator may want to know, such as a peer that cannot be reached. */
   readonly onProblem: (what: string, detail: Readonly<Record<string, unknown>>) => void;
 }
@@ -61,10 +61,15 @@ export class Gossip implements KnownPeers, GossipMessenger {
   constructor(settings: GossipSettings, modules: GossipModules) {
     this.#settings = settings;
     this.#modules = modules;
-    const { crypto, clock, random, onProblem } = modules;
+    const { crypto, clock, random, onEvent, onProblem } = modules;
     const { endpoint, externalEndpoint, alive, pull, connection, propagation } = settings;
     const onError = (error: unknown): void => onProblem('cannot exchange identities', { reason: textOfError(error) });
-    this.#identities = new IdentityStore({ crypto, clock, onRemoved: (pkiId) => this.#forget(pkiId) });
+    this.#identities = new IdentityStore({
+      crypto,
+      clock,
+      onRemoved: (pkiId) => this.#forget(pkiId),
+      onExpired: ({ pkiId, mspId }) => onEvent({ kind: 'expired', pkiId, mspId }),
+    });
     this.#connections = new Connections(
       { handshakeTimeoutMs: connection.timeoutMs, sendBuffer: connection.sendBuffer },
       {
@@ -99,6 +104,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
         crypto,
         clock,
         random,
+        onEvent,
         onProblem,
         identities: this.#identities,
         messages: new AliveMessages(

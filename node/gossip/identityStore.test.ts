@@ -15,13 +15,20 @@ describe('identities', () => {
   let clock: VirtualClock;
   let store: IdentityStore;
   let removed: string[];
+  let expired: string[];
   beforeEach(() => {
     clock = new VirtualClock();
     removed = [];
+    expired = [];
     trust.revoked.clear();
     trust.expiry.clear();
     const crypto = new TestCrypto(SELF, trust);
-    store = new IdentityStore({ crypto, clock, onRemoved: (pkiId) => removed.push(pkiId) });
+    store = new IdentityStore({
+      crypto,
+      clock,
+      onRemoved: (pkiId) => removed.push(pkiId),
+      onExpired: ({ pkiId }) => expired.push(pkiId),
+    });
   });
 
   const put = ({ pkiId, bytes }: KnownIdentity): string | null => store.put(pkiId, bytes);
@@ -60,7 +67,7 @@ describe('identities', () => {
     await store.verify(OTHER.pkiId, { data: Buffer.from('data'), signature: Buffer.from('wrong') });
     await clock.run(0.5 * HOUR);
     store.review();
-    expect(removed).toEqual([OTHER.pkiId]);
+    expect([removed, expired]).toEqual([[OTHER.pkiId], []]);
     expect(store.get(OTHER.pkiId)).toBe(null);
   });
 
@@ -84,7 +91,7 @@ describe('identities', () => {
     await clock.run(lifetime - 1);
     expect(removed).toEqual([]);
     await clock.run(1);
-    expect(removed).toEqual([OTHER.pkiId]);
+    expect([removed, expired]).toEqual([[OTHER.pkiId], [OTHER.pkiId]]);
     store.stop();
   });
 

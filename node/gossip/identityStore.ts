@@ -22,6 +22,8 @@ export interface IdentityStoreModules {
   readonly clock: Clock;
   /** The identity has expired, was revoked, or was not used for long: no more messages with this peer. */
   readonly onRemoved: (pkiId: PkiId) => void;
+  /** Called before `onRemoved` if the certificate has expired. */
+  readonly onExpired?: (identity: KnownIdentity) => void;
 }
 
 /** The identities of peers by PKI-ID, which is all that most messages contain. */
@@ -135,10 +137,14 @@ export class IdentityStore {
 
   /** Forgets identities that have expired, that no organisation accepts any more, or that were not used for long. */
   review(): void {
-    const { crypto, clock, onRemoved } = this.#modules;
+    const { crypto, clock, onRemoved, onExpired } = this.#modules;
     const now = clock.now();
     for (const [pkiId, { identity, usedAt }] of this.#entries) {
-      if (usedAt + USED_WITHIN_MS < now || this.#hasExpired(identity) || !accepts(crypto, identity)) {
+      const hasExpired = this.#hasExpired(identity);
+      if (hasExpired) {
+        onExpired?.(identity);
+      }
+      if (usedAt + USED_WITHIN_MS < now || hasExpired || !accepts(crypto, identity)) {
         this.#entries.delete(pkiId);
         this.#counts.set(identity.mspId, (this.#counts.get(identity.mspId) ?? 1) - 1);
         onRemoved(pkiId);

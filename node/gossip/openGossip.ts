@@ -10,6 +10,7 @@ import type { NodeContext } from '#node/start/nodeContext.ts';
 import { BACKGROUND_CLOCK } from '#base/clock.ts';
 import { GrpcNetwork, gossipService } from './connections/grpcNetwork.ts';
 import { Gossip } from './gossip.ts';
+import { gossipLog } from './gossipEvents.ts';
 import { privateDataForPeer, readPrivateData } from './privateData/blockPrivateData.ts';
 import { PeerCrypto } from './peerCrypto.ts';
 import { SYSTEM_RANDOM } from './random.ts';
@@ -78,7 +79,7 @@ export function openGossip(settings: PeerSettings, context: NodeContext, modules
       ),
       LIFECYCLE,
     ],
-    onMembers: (channel, change) => log.info({ channel, ...change }, 'members of the channel have changed'),
+    onEvent: gossipLog(operations.logs),
     onProblem: (what, detail) => {
       if (problems.isNew(what, detail)) {
         log.warn(detail, what);

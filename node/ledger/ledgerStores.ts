@@ -8,7 +8,7 @@ import { blockToLiveBy } from './blockCollections.ts';
 import { HistoryDatabase } from './history/historyDatabase.ts';
 import { LedgerError } from './ledgerError.ts';
 import { CollectionHistory } from './privateData/collectionHistory.ts';
-import { PrivateDataStore } from './privateData/privateDataStore.ts';
+import { type PrivateDataOptions, PrivateDataStore } from './privateData/privateDataStore.ts';
 import { type CheckpointOptions, CheckpointSchedule } from './state/checkpointSchedule.ts';
 import { LevelStateDatabase } from './state/levelStateDatabase.ts';
 import { MemoryStateDatabase } from './state/memoryStateDatabase.ts';
@@ -45,6 +45,7 @@ export interface StoreOptions {
   readonly blockFiles?: Partial<Pick<BlockStoreOptions, 'archive' | 'maxFileBytes'>> | undefined;
   /** Whether to keep the history of each key. Default true. */
   readonly history?: boolean;
+  readonly purging?: PrivateDataOptions;
 }
 
 /** The stores of a channel's ledger. */
@@ -90,7 +91,9 @@ export async function openStores(options: StoreOptions): Promise<LedgerStores> {
       }),
     );
     const collections = keep(await CollectionHistory.open(folder, channelId));
-    const privateData = keep(await PrivateDataStore.open(folder, channelId, blockToLiveBy(collections)));
+    const privateData = keep(
+      await PrivateDataStore.open(folder, channelId, blockToLiveBy(collections), options.purging),
+    );
     const state = keep(await openState(options, blocks));
     const history =
       options.history === false

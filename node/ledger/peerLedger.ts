@@ -225,6 +225,7 @@ export class PeerLedger implements AsyncDisposable {
       if (history !== null) {
         await runStep('history', () => history.commit(block, result.codes));
       }
+      await this.privateData.removePurged(block.number);
     } catch (error) {
       this.#failed = error;
       throw error;

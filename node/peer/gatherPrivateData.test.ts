@@ -4,7 +4,7 @@ import type { ExpectedPrivateData } from '#node/ledger/privateData/expectedPriva
 import type { TransientStore } from '#node/ledger/privateData/transientStore.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { endorsedData, rwsetOf } from '#test/unit/privateDataBlocks.ts';
-import { type GatherOptions, type PulledData, PrivateDataGatherer } from './gatherPrivateData.ts';
+import { type GatherOptions, type IncompleteBlock, type PulledData, PrivateDataGatherer } from './gatherPrivateData.ts';
 
 const BLOCK = { number: 10 } as BlockView;
 
@@ -21,6 +21,7 @@ const wanted = (key: string, more: Partial<ExpectedPrivateData> = {}): ExpectedP
 /** Other peers answer with these results in turn, the last one again and again. */
 function gathering(answers: readonly PulledData[], options: Partial<GatherOptions> = {}) {
   const pulls: string[][] = [];
+  const incomplete: IncompleteBlock[] = [];
   const stored = new Map<string, Uint8Array>();
   const store = {
     async *ofTransaction(txId: string) {
@@ -34,6 +35,7 @@ function gathering(answers: readonly PulledData[], options: Partial<GatherOption
     { pullRetryMs: 60_000, skipInvalidTransactions: false, ...options },
     {
       transientStore: store as TransientStore,
+      onIncomplete: (one) => incomplete.push(one),
       source: {
         measure: () => () => {},
         pull: async (_, all) => {
@@ -43,7 +45,7 @@ function gathering(answers: readonly PulledData[], options: Partial<GatherOption
       },
     },
   );
-  return { gatherer, pulls, stored };
+  return { gatherer, pulls, stored, incomplete };
 }
 
 /** How long it took, in seconds, and the keys that were found. */
@@ -69,6 +71,16 @@ afterEach(() => {
 });
 
 describe('private data of a block that other peers have', () => {
+  it('is reported as missing only for valid transactions, with the sources of what was found', async () => {
+    const { gatherer, stored, incomplete } = gathering(['unavailable']);
+    stored.set('a', endorsedData({ few: 'a' }));
+    await gather(gatherer, wanted('a'), wanted('c', { tx: 2, isValid: false }));
+    expect(incomplete).toEqual([]);
+    await gather(gatherer, wanted('a'), wanted('b', { tx: 1 }));
+    const found = { withBlock: 0, transient: 1, pulled: 0 };
+    expect(incomplete).toEqual([{ block: 10, missing: [wanted('b', { tx: 1 })], found }]);
+  });
+
   it('is asked for every second until it is there or the time is over', async () => {
     const soon = gathering(['not yet', 'not yet', { rwset: rwsetOf('a') }]);
     expect(await gather(soon.gatherer, wanted('a'))).toEqual({ seconds: 2, found: ['few'] });

@@ -41,22 +41,39 @@ export interface GatherOptions {
   readonly skipInvalidTransactions: boolean;
 }
 
+/** A block that will be committed without private data that this peer is eligible for. */
+export interface IncompleteBlock {
+  readonly block: number;
+  /** Of valid transactions. */
+  readonly missing: readonly ExpectedPrivateData[];
+  /** Numbers of the write sets that the peer has, by their source. */
+  readonly found: Readonly<Record<Origin, number>>;
+}
+
+type Origin = 'withBlock' | 'transient' | 'pulled';
+
+export interface GatherModules {
+  readonly transientStore: TransientStore;
+  /** Null if other peers are never asked. */
+  readonly source: PrivateDataSource | null;
+  readonly onIncomplete: (incomplete: IncompleteBlock) => void;
+}
+
 /** Collects the private data of a block before it is committed: from the block's source, from endorsers, and from other peers. */
 export class PrivateDataGatherer {
   readonly #options: GatherOptions;
   readonly #transientStore: TransientStore;
   readonly #source: PrivateDataSource | null;
+  readonly #onIncomplete: GatherModules['onIncomplete'];
   readonly #closing = new AbortController();
   /** Collections that have kept a block waiting without any other member being known. They do not do so again until there is one. */
   readonly #withoutPeers = new Set<string>();
 
-  constructor(
-    options: GatherOptions,
-    modules: { readonly transientStore: TransientStore; readonly source: PrivateDataSource | null },
-  ) {
+  constructor(options: GatherOptions, modules: GatherModules) {
     this.#options = options;
     this.#transientStore = modules.transientStore;
     this.#source = modules.source;
+    this.#onIncomplete = modules.onIncomplete;
   }
 
   /**
@@ -72,11 +89,15 @@ export class PrivateDataGatherer {
     const found = new FoundData(expected);
     const wantedOf = Map.groupBy(expected, ({ tx }) => tx);
     for (const { tx, collections } of given) {
-      found.take(wantedOf.get(tx) ?? [], collections);
+      found.take(wantedOf.get(tx) ?? [], collections, 'withBlock');
     }
     await this.#takeFromTransientStore(found);
     if (found.open.size > 0 && this.#source !== null && this.#options.pullRetryMs > 0) {
       await this.#pull(block, found, this.#source);
+    }
+    const missing = [...found.open].filter(({ isValid }) => isValid);
+    if (missing.length > 0) {
+      this.#onIncomplete({ block: block.number, missing, found: found.counts });
     }
     return found.all;
   }
@@ -89,7 +110,7 @@ export class PrivateDataGatherer {
   async #takeFromTransientStore(found: FoundData): Promise<void> {
     for (const [txId, wanted] of Map.groupBy(found.open, (want) => want.txId)) {
       for await (const { data } of this.#transientStore.ofTransaction(txId)) {
-        found.take(wanted, endorsedData(data));
+        found.take(wanted, endorsedData(data), 'transient');
         if (!wanted.some((want) => found.open.has(want))) {
           break;
         }
@@ -128,7 +149,7 @@ export class PrivateDataGatherer {
 
   #isWorthWaiting(want: ExpectedPrivateData, result: PulledData, found: FoundData): boolean {
     if (typeof result === 'object') {
-      found.put(want, result.rwset);
+      found.put(want, result.rwset, 'pulled');
       return false;
     }
     if (result === 'no peers') {
@@ -142,6 +163,7 @@ export class PrivateDataGatherer {
 
 /** The expected data of a block, as far as it was found. */
 class FoundData {
+  readonly counts: Record<Origin, number> = { withBlock: 0, transient: 0, pulled: 0 };
   readonly #open: Set<ExpectedPrivateData>;
   readonly #found = new Map<number, CollectionData[]>();
 
@@ -158,24 +180,25 @@ class FoundData {
   }
 
   /** Takes the data that matches the hash in the block. */
-  take(wanted: readonly ExpectedPrivateData[], data: readonly CollectionData[]): void {
+  take(wanted: readonly ExpectedPrivateData[], data: readonly CollectionData[], origin: Origin): void {
     for (const want of wanted.filter((one) => this.#open.has(one))) {
       const match = data.find(
         ({ namespace, collection, rwset }) =>
           namespace === want.namespace && collection === want.collection && isUsableRwset(rwset, want.hash),
       );
       if (match !== undefined) {
-        this.put(want, match.rwset);
+        this.put(want, match.rwset, origin);
       }
     }
   }
 
-  put(want: ExpectedPrivateData, rwset: Uint8Array): void {
+  put(want: ExpectedPrivateData, rwset: Uint8Array, origin: Origin): void {
     const { tx, namespace, collection } = want;
     const collections = this.#found.get(tx) ?? [];
     this.#found.set(tx, collections);
     collections.push({ namespace, collection, rwset });
     this.#open.delete(want);
+    this.counts[origin]++;
   }
 }
 

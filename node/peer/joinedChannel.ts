@@ -5,7 +5,6 @@ import type { ValidationPlugins } from '#node/commit/validationPlugins.ts';
 import { CommitError, type CommitErrorCode } from '#fabric/validation/commitError.ts';
 import type { BlockSource } from '#node/deliver/blockSource.ts';
 import { PeerLedger, type PeerLedgerOptions } from '#node/ledger/peerLedger.ts';
-import type { MissingPrivateData } from '#fabric/privateData/privateData.ts';
 import { TransientStore } from '#node/ledger/privateData/transientStore.ts';
 import { QueryExecutor } from '#node/ledger/simulator/queryExecutor.ts';
 import { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
@@ -18,7 +17,7 @@ import { recordedText } from '#base/errorText.ts';
 import { Waiters } from '#base/waiters.ts';
 import { BlockFeed } from './blockFeed.ts';
 import { collectionNames } from './collectionNames.ts';
-import type { GatherOptions, PrivateDataSource } from './gatherPrivateData.ts';
+import type { GatherOptions, IncompleteBlock, PrivateDataSource } from './gatherPrivateData.ts';
 import { PrivateDataCoordinator } from './privateDataCoordinator.ts';
 import type { LedgerFolders } from './ledgerFolders.ts';
 import type { PeerChannel } from './peerChannel.ts';
@@ -56,8 +55,8 @@ export interface JoinedChannelModules {
   readonly validationPlugins?: ValidationPlugins;
   /** Private data of other peers. Default: none. */
   readonly privateDataSource?: (channelId: string) => PrivateDataSource;
-  /** A block was committed without private data that this peer is eligible for. */
-  readonly onMissingPrivateData?: (channelId: string, block: number, missing: readonly MissingPrivateData[]) => void;
+  /** A block is about to be committed without private data that this peer is eligible for. */
+  readonly onMissingPrivateData?: (channelId: string, incomplete: IncompleteBlock) => void;
   /** The channel has stopped committing: its disk or databases failed, or it needs a capability that this node does not support. */
   readonly onFailure?: (channelId: string, error: unknown) => void;
   readonly onSnapshot?: (channelId: string, block: number, error: unknown) => void;
@@ -139,10 +138,8 @@ export class JoinedChannel implements PeerChannel {
           source: modules.privateDataSource?.(channelId) ?? null,
           mayCommit: () => requests.mayCommit(),
           committed: (block) => requests.committed(block),
-          onMissing: (block, missing) => {
-            modules.tracer.privateDataMissing(channelId, block, missing);
-            modules.onMissingPrivateData?.(channelId, block.number, missing);
-          },
+          onIncomplete: (incomplete) => modules.onMissingPrivateData?.(channelId, incomplete),
+          onMissing: (block, missing) => modules.tracer.privateDataMissing(channelId, block, missing),
         },
       );
       const queries = options.richQueries === true && ledger.state.indexes === undefined ? new PeerQueries() : null;

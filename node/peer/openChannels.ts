@@ -9,6 +9,7 @@ import { ChannelHealth } from './channelHealth.ts';
 import type { JoinedChannel, JoinedChannelModules } from './joinedChannel.ts';
 import { JoinedChannels } from './joinedChannels.ts';
 import { LedgerFolders } from './ledgerFolders.ts';
+import { logIncompleteBlock, purgeLog } from './privateDataLog.ts';
 
 export interface OpenChannelsModules {
   readonly metrics: PeerMetrics;
@@ -29,6 +30,7 @@ export async function openChannels(
   const { tracer, operations, shutdown } = context;
   const { localMspId: mspId, history, transientRetention, privateData: privateDataPull } = settings;
   const log = operations.logs.named('kvledger');
+  const privateDataLog = operations.logs.named('gossip.privdata');
   const folders = new LedgerFolders(settings.fileSystemPath, settings.snapshotsPath);
   folders.make();
   const archive =
@@ -82,6 +84,10 @@ export async function openChannels(
       history,
       transientRetention,
       privateDataPull,
+      purging: {
+        purgeInterval: settings.purging.interval,
+        audit: purgeLog(operations.logs.named('pvtdatastorage'), settings.purging.logsKeys),
+      },
     },
     {
       tracer,
@@ -100,10 +106,7 @@ export async function openChannels(
         health.failed(channel, error);
         log.error({ channel, err: error }, 'channel failed');
       },
-      onMissingPrivateData: (channel, block, missing) => {
-        const collections = [...new Set(missing.map(({ namespace, collection }) => `${namespace}/${collection}`))];
-        log.warn({ channel, block, collections }, 'committed without private data that no peer has sent in time');
-      },
+      onMissingPrivateData: (channel, incomplete) => logIncompleteBlock(privateDataLog, channel, incomplete),
       onSnapshot: (channel, block, error) =>
         error === null || error === undefined
           ? log.info({ channel, block }, 'snapshot created')

@@ -15,18 +15,19 @@ import { channelConfig, genesisEnvelope } from '#test/kit/channel/signedChannel.
 import { CHANNEL, org1, org2, orderers, put, transaction } from '#test/unit/commitNetwork.ts';
 import { defineCollections, endorsedData, hashed, type TestCollection, txIdOf } from '#test/unit/privateDataBlocks.ts';
 import { reached, joinedPeer } from '#test/kit/peer/joinedPeer.ts';
+import type { JoinedChannelsOptions } from './joinedChannels.ts';
 
 const OURS = '_implicit_org_Org1MSP';
 const THEIRS = '_implicit_org_Org2MSP';
 
-async function ownPeer(collections: readonly TestCollection[], transientRetention = 20_000) {
+async function ownPeer(collections: readonly TestCollection[], options: Partial<JoinedChannelsOptions> = {}) {
   const maker = new BlockMaker(orderers.node);
   const first = maker.next([genesisEnvelope(CHANNEL, channelConfig([org1, org2], orderers))]);
   const missing: (readonly [block: number, collections: readonly string[]])[] = [];
   const tracer: Partial<Tracer> = {
     privateDataMissing: (_, { number }, all) => missing.push([number, all.map(({ collection }) => collection)]),
   };
-  const peer = await joinedPeer([first, maker.next([defineCollections(collections)])], { transientRetention, tracer });
+  const peer = await joinedPeer([first, maker.next([defineCollections(collections)])], { ...options, tracer });
   const channel = await peer.channels.join(BlockView.fromBytes(first));
   await reached(channel, 1);
   return {
@@ -125,8 +126,38 @@ describe('private data of a block', () => {
     expect(await state.get(privateNamespace('basic', OURS), 'a')).toBeNull();
   });
 
+  it.for([
+    [1, 3],
+    [2, 4],
+  ] as const)(
+    'that block 3 purges are removed with a purgeInterval of %i once block %i is stored',
+    async ([purgeInterval, due]) => {
+      const audited: unknown[] = [];
+      const audit = {
+        removing: (_: string, { block }: { readonly block: number }, key: string) =>
+          audited.push({ key, block, height: own.channel.ledger.blocks.height }),
+        removed: (_: string, counts: object) => audited.push(counts),
+      };
+      await using own = await ownPeer([], { purging: { purgeInterval, audit } });
+      const envelope = transaction([{ namespace: 'basic', collections: [hashed(OURS, 'a')] }]);
+      await own.channel.transientStore.persist(txIdOf(envelope), 2, endorsedData({ [OURS]: 'a' }));
+      await own.block(envelope);
+      await own.block(transaction([{ namespace: 'basic', collections: [{ name: OURS, keys: [], purges: ['a'] }] }]));
+      await own.block(transaction([put('x')]));
+      await own.block(transaction([put('y')]));
+
+      expect(audited).toEqual([
+        { key: 'a', block: 2, height: due + 1 },
+        { keys: 1, records: 1 },
+      ]);
+      const { privateData, state } = own.channel.ledger;
+      expect(await privateData.keyOf('basic', OURS, hash('sha256', 'a', 'buffer'))).toBeNull();
+      expect(await state.get(privateNamespace('basic', OURS), 'a')).toBeNull();
+    },
+  );
+
   it('that were never committed are dropped after their time', async () => {
-    await using own = await ownPeer([], 3);
+    await using own = await ownPeer([], { transientRetention: 3 });
     await own.channel.transientStore.persist('never', 1, endorsedData({ [OURS]: 'a' }));
     for (let number = 2; number <= 6; number++) {
       await own.block(transaction([put(`key ${number}`)]));

@@ -12,10 +12,9 @@ import {
   missingPrivateData,
 } from '#node/ledger/privateData/expectedPrivateData.ts';
 import type { MissingPrivateData } from '#fabric/privateData/privateData.ts';
-import type { TransientStore } from '#node/ledger/privateData/transientStore.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
-import { type GatherOptions, PrivateDataGatherer, type PrivateDataSource } from './gatherPrivateData.ts';
+import { type GatherModules, type GatherOptions, PrivateDataGatherer } from './gatherPrivateData.ts';
 
 export interface PrivateDataCoordinatorOptions extends GatherOptions {
   /** The peer's own organisation. */
@@ -24,11 +23,8 @@ export interface PrivateDataCoordinatorOptions extends GatherOptions {
   readonly transientRetention: number;
 }
 
-export interface PrivateDataCoordinatorModules {
+export interface PrivateDataCoordinatorModules extends GatherModules {
   readonly ledger: PeerLedger;
-  readonly transientStore: TransientStore;
-  /** Null if other peers are never asked. */
-  readonly source: PrivateDataSource | null;
   /** Resolves when the next block may be written, because no block may be committed during a snapshot. */
   readonly mayCommit: () => Promise<void>;
   /** Called when the block is completely committed. */

@@ -228,7 +228,21 @@ export const CORE_KEYS: KeyTable = {
   ),
   'ledger.history.enableHistoryDatabase': used('switch', true),
   'ledger.pvtdataStore.deprioritizedDataReconcilerInterval': used('duration', '60m'),
-  'ledger.pvtdataStore.*': noEffect('structure', null, 'private data is purged with the block at which it expires'),
+  'ledger.pvtdataStore.purgeInterval': used(
+    'count',
+    100,
+    'blocks between two removals of expired and purged private data, which is hidden at once',
+  ),
+  'ledger.pvtdataStore.purgedKeyAuditLogging': used(
+    'switch',
+    true,
+    'logs the name of each private key that chaincode has purged',
+  ),
+  'ledger.pvtdataStore.*': noEffect(
+    'structure',
+    null,
+    'the peer chooses the size and pace of its writes of private data',
+  ),
   'ledger.snapshots.rootDir': used('path', null, 'default: `snapshots` below `peer.fileSystemPath`'),
   'operations.listenAddress': used('text', '127.0.0.1:9443'),
   'operations.tls.enabled': used('switch', false, '`/metrics` and `/logspec` then ask for a client certificate'),

@@ -57,6 +57,8 @@ export interface PeerSettings {
   readonly validatorPoolSize: number | null;
   readonly implicitCollections: { readonly requiredPeerCount: number; readonly maxPeerCount: number };
   readonly transientRetention: number;
+  /** The removal of expired and purged private data. The interval is in blocks. */
+  readonly purging: { readonly interval: number; readonly logsKeys: boolean };
   /** How private data is exchanged with other peers. */
   readonly privateData: {
     readonly pullRetryMs: number;
@@ -238,6 +240,10 @@ export function peerSettings(
       maxPeerCount: count('peer.gossip.pvtData.implicitCollectionDisseminationPolicy.maxPeerCount'),
     },
     transientRetention: count('peer.gossip.pvtData.transientstoreMaxBlockRetention'),
+    purging: {
+      interval: Math.max(1, count('ledger.pvtdataStore.purgeInterval')),
+      logsKeys: config.value('ledger.pvtdataStore.purgedKeyAuditLogging', 'switch'),
+    },
     privateData: {
       // The committer has already waited, and sends what it has got.
       pullRetryMs: role.name === 'endorser' ? 0 : duration('peer.gossip.pvtData.pullRetryThreshold'),

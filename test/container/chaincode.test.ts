@@ -152,7 +152,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
   it('asks external builders first', async () => {
     await using bed = await startBed({}, { runtime: { externalBuilders: [{ name: 'test', path: BUILDER }] } });
     await install(bed, 'test-failing', { fail: '' });
-    expect(await failureOf(bed)).toContain("external builder 'test' failed: build exited with 7");
+    expect(await failureOf(bed)).toContain("external builder 'test' failed: exit status 7 of bin/build");
   });
 
   it("leaves a Go peer's running container of the same name, and starts Node without the debugger's signal", async () => {

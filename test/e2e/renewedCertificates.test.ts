@@ -171,7 +171,8 @@ describe('renewed TLS certificates', () => {
     await expect
       .poll(() => peers.map((peer) => peer.channels.channel(CHANNEL)?.bundle.sequence), PATIENCE)
       .toEqual([1, 1]);
-    const hasMembers = (host: string) => nodes.lines(host, 'members of the channel have changed').length > 0;
+    const hasMembers = (host: string) =>
+      nodes.log.some((line) => line.host === host && line.message.startsWith('Membership view has changed'));
     await expect.poll(() => hosts.map(hasMembers), PATIENCE).toEqual([true, true]);
     await Promise.all(peers.map((peer) => peer.stop()));
   });

@@ -131,7 +131,7 @@ export class ChaincodeBuilds {
         await checkReachable(folder, this.#options.user);
         return javaProgram(folder, packageId, programs);
       default:
-        throw unknownType(one.metadata.type);
+        throw unknownType(one.metadata.type, { hasEngine: false });
     }
   }
 }

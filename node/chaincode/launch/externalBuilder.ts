@@ -128,7 +128,7 @@ export class ExternalBuilder {
     if (code !== 0) {
       throw new ChaincodeError(
         'build_failed',
-        `external builder '${this.name}' failed: ${name} exited with ${code}:\n${session.tail}`,
+        `external builder '${this.name}' failed: exit status ${code} of bin/${name}:\n${session.tail}`,
       );
     }
   }

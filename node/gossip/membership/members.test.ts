@@ -77,6 +77,7 @@ describe('members', () => {
     expect(idsOf((await ask(network, observer, first)).dead)).toEqual([pkiId]);
     await network.clock.run(480_000);
     expect((await ask(network, observer, first)).dead).toEqual([]);
+    expect(first.log).toContainEqual(expect.stringMatching(/^Removing member: Endpoint: silent/));
     network.stop();
   });
 
@@ -106,6 +107,11 @@ describe('members', () => {
     network.links.cut(() => true);
     await network.clock.run(1.5 * 3_600_000);
     expect([first.others, second.others]).toEqual([[], []]);
+    expect(second.log.filter((line) => line.includes(first.address))).toEqual([
+      `Membership view has changed. peers went online: [${first.address}]`,
+      `Membership view has changed. peers went offline: [${first.address}]`,
+      `Do not remove bootstrap or anchor peer endpoint ${first.address} from membership`,
+    ]);
     network.links.heal();
     await network.clock.run(60_000);
     expect([first.others.length, second.others.length]).toEqual([1, 1]);

@@ -2,6 +2,7 @@ import { Background } from '#node/gossip/background.ts';
 import { type Clock, sleep } from '#base/clock.ts';
 import type { SignedGossip } from '#node/gossip/connections/connections.ts';
 import type { GossipCrypto } from '#node/gossip/gossipCrypto.ts';
+import type { GossipEvent } from '#node/gossip/gossipEvents.ts';
 import type { IdentityStore } from '#node/gossip/identityStore.ts';
 import { encodeEnvelope } from '#node/gossip/message/gossipEnvelope.ts';
 import {
@@ -35,6 +36,8 @@ interface Entry {
   isAlive: boolean;
   /** Another peer has told that it is dead, and nothing else was heard of it. */
   isHearsay: boolean;
+  /** It would have been forgotten, but a configuration names it. */
+  isKept: boolean;
 }
 
 export interface MembersOptions {
@@ -66,6 +69,7 @@ export interface MembersModules {
   /** Whether the configuration of this peer or of a channel names the address. Such members are never forgotten. */
   readonly isConfigured: (endpoint: string) => boolean;
   readonly onUnanswered?: (recipient: Recipient, waitedMs: number) => void;
+  readonly onEvent: (event: GossipEvent) => void;
   readonly onProblem: (what: string, detail: Readonly<Record<string, unknown>>) => void;
 }
 
@@ -227,6 +231,7 @@ export class Members {
       seenAt: clock.now(),
       isAlive,
       isHearsay: !isAlive,
+      isKept: false,
     });
     return true;
   }
@@ -306,17 +311,29 @@ export class Members {
   }
 
   #expire(): void {
-    const { clock, isConfigured } = this.#modules;
+    const { clock } = this.#modules;
     const { aliveExpirationMs, expirationFactor } = this.#options;
-    for (const [pkiId, { member, seenAt }] of this.#entries) {
-      const age = clock.now() - seenAt;
+    for (const [pkiId, entry] of this.#entries) {
+      const age = clock.now() - entry.seenAt;
       if (age > aliveExpirationMs) {
         this.presumeDead(pkiId);
       }
-      const named = isConfigured(member.endpoint) || isConfigured(member.internalEndpoint);
-      if (age > aliveExpirationMs * expirationFactor && !named) {
-        this.forget(pkiId);
+      if (age > aliveExpirationMs * expirationFactor) {
+        this.#forgetUnlessConfigured(entry);
       }
+    }
+  }
+
+  #forgetUnlessConfigured(entry: Entry): void {
+    const { isConfigured, onEvent } = this.#modules;
+    const { pkiId, endpoint, internalEndpoint } = entry.member;
+    const configured = [endpoint, internalEndpoint].find((address) => isConfigured(address));
+    if (configured === undefined) {
+      this.forget(pkiId);
+      onEvent({ kind: 'forgotten', endpoint: endpoint || internalEndpoint });
+    } else if (!entry.isKept) {
+      entry.isKept = true;
+      onEvent({ kind: 'kept', endpoint: configured });
     }
   }
 

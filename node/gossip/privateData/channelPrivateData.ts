@@ -69,7 +69,10 @@ export class ChannelPrivateData implements PrivateDataSource {
             puller: this.#puller,
             metrics,
             onReconciled: (count) =>
-              log.info({ channel: channelId, collections: count }, 'fetched missing private data of older blocks'),
+              log.info(
+                { channel: channelId, collections: count },
+                `Reconciliation cycle finished successfully. reconciled ${count} private write sets`,
+              ),
             onError: (error) => log.warn({ channel: channelId, err: error }, 'failed to reconcile private data'),
           });
   }

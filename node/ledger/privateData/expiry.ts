@@ -61,8 +61,25 @@ function hashKeysOf(place: DataPlace, rwset: Uint8Array): readonly Uint8Array[] 
 
 const HASH_BYTES = 32;
 
+/** Purged keys, and the versions of them that were stored. */
+interface PurgeCounts {
+  readonly keys: number;
+  readonly records: number;
+}
+
+/** Learns what is removed because chaincode has purged it. */
+export interface PurgeAudit {
+  /** Called before each removal, so that a crash hides none. */
+  removing(channelId: string, place: DataPlace, key: string): void;
+  removed(channelId: string, counts: PurgeCounts): void;
+}
+
 /** Removes purged keys from the write sets that contain them. */
-export async function applyPurges(db: Database): Promise<void> {
+export async function applyPurges(
+  db: Database,
+  onRemove: (place: DataPlace, key: string) => void,
+): Promise<PurgeCounts> {
+  const counts = { keys: 0, records: 0 };
   for await (const [at, marker] of db.iterator(rangeOf(key('t')))) {
     const reader = new KeyReader(at);
     const [namespace, collection] = [reader.name(), reader.name()];
@@ -77,11 +94,15 @@ export async function applyPurges(db: Database): Promise<void> {
       if (purgedBy(marker, place)) {
         const rwset = await db.get(dataKey(place));
         const text = Buffer.from(name).toString();
+        onRemove(place, text);
+        counts.records++;
         // Writes each set immediately, because the next key may be in the same set and must not restore this one.
         const rest = rwset && keepWrites(decodeWrites(rwset), (write) => write.getKey() !== text);
         await db.batch([drop(found), ...(rest ? [{ type: 'put' as const, key: dataKey(place), value: rest }] : [])]);
       }
     }
     await db.del(at);
+    counts.keys++;
   }
+  return counts;
 }

@@ -153,6 +153,9 @@ describe('a purged key', () => {
         [],
         [purge],
       );
+      // The recovery of the state needs the name until the state has the block.
+      expect(await store.keyOf('assets', 'forever', sha256('a'))).toBe('a');
+      await store.removePurged(2);
       expect(await keysOf(store, 0)).toEqual([
         ['0 elsewhere', ['a']],
         ['0 forever', ['b']],

@@ -5,7 +5,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { BlockStore } from '../blocks/blockStore.ts';
 import { decodeNumbers } from '../blocks/indexEncoding.ts';
 import { writeBatch } from '../levelBatch.ts';
-import { expireUpTo, applyPurges } from './expiry.ts';
+import { applyPurges, expireUpTo, type PurgeAudit } from './expiry.ts';
 import { listMissing, makeEligible } from './missingData.ts';
 import type {
   BlockToLive,
@@ -39,6 +39,7 @@ import { reconciledOperations } from './reconcile.ts';
 export interface PrivateDataOptions {
   /** Number of blocks between two removals of expired and purged data (Fabric: `ledger.pvtdataStore.purgeInterval`). Default 100. */
   readonly purgeInterval: number;
+  readonly audit?: PurgeAudit;
 }
 
 /** Selects collections. Without a filter, all are returned. */
@@ -51,14 +52,14 @@ export type CollectionFilter = (namespace: string, collection: string) => boolea
 export class PrivateDataStore {
   readonly #db: Database;
   readonly #blockToLive: BlockToLive;
-  readonly #options: PrivateDataOptions;
+  readonly #options: PrivateDataOptions & { readonly channelId: string };
   #height: number;
   #isHeightStored = true;
   readonly lastSnapshotBlock: number | null;
   #queue: Promise<unknown> = Promise.resolve();
 
   private constructor(
-    options: PrivateDataOptions,
+    options: PrivateDataOptions & { readonly channelId: string },
     modules: { readonly db: Database; readonly blockToLive: BlockToLive },
     at: { readonly height: number; readonly lastSnapshotBlock: number | null },
   ) {
@@ -80,7 +81,7 @@ export class PrivateDataStore {
     const last = await db.get(LAST_BLOCK);
     const snapshot = await db.get(LAST_SNAPSHOT_BLOCK);
     const store = new PrivateDataStore(
-      { purgeInterval: 100, ...options },
+      { purgeInterval: 100, ...options, channelId },
       { db, blockToLive },
       {
         height: last === undefined ? 0 : (decodeNumbers(last)[0] as number) + 1,
@@ -165,7 +166,6 @@ export class PrivateDataStore {
       if (block % this.#options.purgeInterval === 0) {
         // Keeps the data that expires with this block, because recovery of its state after a crash needs it.
         await expireUpTo(this.#db, block - 1);
-        await applyPurges(this.#db);
       }
     });
   }
@@ -197,6 +197,23 @@ export class PrivateDataStore {
         await writeBatch(this.#db, operations, { sync: true });
       }
     });
+  }
+
+  /**
+   * Removes purged keys if that is due with this block. Call it once the state has the block, because the recovery of the state finds the
+   * names of purged keys only here.
+   */
+  async removePurged(block: number): Promise<void> {
+    const { purgeInterval, channelId, audit } = this.#options;
+    if (block % purgeInterval !== 0) {
+      return;
+    }
+    const counts = await this.#next(() =>
+      applyPurges(this.#db, (place, name) => audit?.removing(channelId, place, name)),
+    );
+    if (counts.keys > 0) {
+      audit?.removed(channelId, counts);
+    }
   }
 
   /**

@@ -22,6 +22,7 @@ export interface NamespaceWrites {
   readonly collections?: readonly {
     readonly name: string;
     readonly keys: readonly string[];
+    readonly purges?: readonly string[];
     /** Keys whose metadata are written. */
     readonly metadataOf?: readonly string[];
     /** The endorsement policy that those keys get. */
@@ -66,12 +67,19 @@ export function readWriteSet(namespaces: readonly NamespaceWrites[]): Uint8Array
     const one = new ledger.rwset.NsReadWriteSet();
     one.setNamespace(namespace);
     one.setRwset(kv.serializeBinary());
-    for (const { name, keys, metadataOf = [], policy, privateHash } of collections) {
+    for (const { name, keys, purges = [], metadataOf = [], policy, privateHash } of collections) {
       const hashed = new kvrwset.HashedRWSet();
       for (const key of keys) {
         const write = new kvrwset.KVWriteHash();
         write.setKeyHash(createHash('sha256').update(key).digest());
         write.setValueHash(createHash('sha256').update(`value of ${key}`).digest());
+        hashed.addHashedWrites(write);
+      }
+      for (const key of purges) {
+        const write = new kvrwset.KVWriteHash();
+        write.setKeyHash(createHash('sha256').update(key).digest());
+        write.setIsDelete(true);
+        write.setIsPurge(true);
         hashed.addHashedWrites(write);
       }
       for (const key of metadataOf) {

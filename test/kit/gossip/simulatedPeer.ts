@@ -1,5 +1,6 @@
 import type { GossipSettings } from '#node/settings/gossipSettings.ts';
 import { Gossip } from '#node/gossip/gossip.ts';
+import { gossipLog } from '#node/gossip/gossipEvents.ts';
 import type { KnownIdentity } from '#node/gossip/gossipCrypto.ts';
 import type { InstalledChaincode } from '#node/gossip/message/gossipMessage.ts';
 import type { Random } from '#node/gossip/random.ts';
@@ -25,6 +26,7 @@ export class SimulatedPeer {
   readonly chain: TestChain;
   /** What an operator would read. */
   readonly problems: string[] = [];
+  readonly log: string[] = [];
   readonly counts = { sent: 0, received: 0, overflowed: 0 };
   readonly settings: GossipSettings;
   tracer: Tracer = NO_TRACER;
@@ -64,6 +66,7 @@ export class SimulatedPeer {
     const ending = new AbortController();
     this.#ending = ending;
     const { counts } = this;
+    const write = (_: object, message: string): void => void this.log.push(message);
     this.gossip = new Gossip(this.settings, {
       crypto: new TestCrypto(this.identity, trust),
       network: links.from(this.address),
@@ -82,7 +85,7 @@ export class SimulatedPeer {
       },
       chaincodes: () => this.chaincodes(),
       privateData: { forPeer: async () => [], read: () => [] },
-      onMembers: () => {},
+      onEvent: gossipLog({ named: () => ({ debug: write, info: write, warn: write, error: write }) }),
       onProblem: (what, detail) => void this.problems.push(`${what} ${JSON.stringify(detail)}`),
     });
     this.#stopListening = links.listen(this.address, (link) => void this.gossip.accept(link));

@@ -175,6 +175,10 @@ export class GossipingPeers implements AsyncDisposable {
     this.#peers.delete(name);
   }
 
+  stopOrderer(): Promise<void> {
+    return this.#orderer.stop();
+  }
+
   /** Has the orderer make this many blocks. Their transactions lack endorsements, which does not matter for their way. */
   async order(blocks: number): Promise<void> {
     const organization = this.#organizations.find(({ peers }) => peers.length > 0) as OrganizationLayout;

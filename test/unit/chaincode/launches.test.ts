@@ -215,7 +215,7 @@ describe('external builders', () => {
     await writeFile(join(path, 'fail'), '');
     await bed.install({ label: 'ext', type: 'test-failing', path });
     expect((await bed.invoke('get', ['a'])).message).toContain(
-      "error building chaincode: external builder 'test' failed: build exited with 7:\nthis package is not to be built",
+      "error building chaincode: external builder 'test' failed: exit status 7 of bin/build:\nthis package is not to be built",
     );
   });
 

@@ -52,3 +52,24 @@ describe('an organisation with an elected leader', () => {
     await until(() => heights(network).every((reached) => reached === height));
   });
 });
+
+describe('a static leader', () => {
+  it('warns and keeps trying when no orderer has answered for reconnectTotalTimeThreshold', async () => {
+    const lines: string[] = [];
+    const write = (_: object, message: string): void => void lines.push(message);
+    const settings = {
+      CORE_PEER_GOSSIP_ORGLEADER: 'true',
+      CORE_PEER_DELIVERYCLIENT_RECONNECTTOTALTIMETHRESHOLD: '1ms',
+      CORE_PEER_DELIVERYCLIENT_CONNTIMEOUT: '100ms',
+    };
+    await using network = await GossipingPeers.start([1], settings, {
+      debug: write,
+      info: write,
+      warn: write,
+      error: write,
+    });
+    await network.stopOrderer();
+    const warning = 'peer is a static leader, ignoring peer.deliveryclient.reconnectTotalTimeThreshold';
+    await expect.poll(() => lines.filter((line) => line === warning).length).toBeGreaterThan(1);
+  });
+});
