@@ -48,7 +48,7 @@ it('leaves the gossip defaults unchanged when gossip is off', () => {
   const [peer] = peerSections('gossip: false');
   expect(peer.gossip).not.toHaveProperty('useLeaderElection');
   expect(peer.gossip).not.toHaveProperty('orgLeader');
-  expect(peer.deliveryclient).not.toHaveProperty('blockGossipEnabled');
+  expect(peer.deliveryclient).toMatchObject({ blockGossipEnabled: false });
 });
 
 const withPeers = (peers: string): string =>

@@ -70,7 +70,7 @@ export function coreYaml(
         ...(gossip ? GOSSIP : {}),
         ...(peer.role === 'committer' ? { useLeaderElection: false, orgLeader: true } : {}),
       },
-      deliveryclient: { ...DELIVERY, ...(gossip && peer.role === undefined ? { blockGossipEnabled: true } : {}) },
+      deliveryclient: { ...DELIVERY, blockGossipEnabled: gossip && peer.role === undefined },
       ...(chaincodes.some(({ sample }) => sample === 'fabcoin') && {
         handlers: { validators: { [FABCOIN_PLUGIN]: { library: from(pluginIn(folder.fabcoinPlugin)) } } },
       }),

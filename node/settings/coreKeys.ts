@@ -105,8 +105,8 @@ export const CORE_KEYS: KeyTable = {
   'peer.client.connTimeout': noEffect('duration', '3s', 'a setting of the peer command, not of the node'),
   'peer.deliveryclient.blockGossipEnabled': used(
     'switch',
-    false,
-    'whether blocks from the orderers are passed on to other peers',
+    null,
+    'whether blocks from the orderers are passed on to other peers. Default: `true` as in Go if `core.yaml` lacks the key, and the sample\'s `false` without a file',
   ),
   'peer.deliveryclient.reconnectTotalTimeThreshold': used('duration', '3600s'),
   'peer.deliveryclient.connTimeout': used('duration', '3s'),

@@ -255,6 +255,12 @@ ftl: { tracing: { file: records.ndjson, maxFileSize: 1 MB } }
     });
   });
 
+  it('passes blocks on if core.yaml lacks blockGossipEnabled, as Go does, but not without a file', () => {
+    const spreads = (yaml: string | null) => peerSettings(core(yaml), {}).gossip.spreadBlocks;
+    const files = [null, 'peer: { id: old }', 'peer: { deliveryclient: { blockGossipEnabled: false } }'];
+    expect(files.map(spreads)).toEqual([false, true, false]);
+  });
+
   it('reads the operations and metrics settings of core.yaml and orderer.yaml', () => {
     for (const name of ['ops.crt', 'ops.key', 'ops-ca.crt']) {
       writeFileSync(join(folder, name), name);
