@@ -106,7 +106,7 @@ export const CORE_KEYS: KeyTable = {
   'peer.deliveryclient.blockGossipEnabled': used(
     'switch',
     null,
-    'whether blocks from the orderers are passed on to other peers. Default: `true` as in Go if `core.yaml` lacks the key, and the sample\'s `false` without a file',
+    "whether blocks from the orderers are passed on to other peers. Default: `true` as in Go if `core.yaml` lacks the key, and the sample's `false` without a file",
   ),
   'peer.deliveryclient.reconnectTotalTimeThreshold': used('duration', '3600s'),
   'peer.deliveryclient.connTimeout': used('duration', '3s'),

@@ -256,9 +256,8 @@ ftl: { tracing: { file: records.ndjson, maxFileSize: 1 MB } }
   });
 
   it('passes blocks on if core.yaml lacks blockGossipEnabled, as Go does, but not without a file', () => {
-    const spreads = (yaml: string | null) => peerSettings(core(yaml), {}).gossip.spreadBlocks;
     const files = [null, 'peer: { id: old }', 'peer: { deliveryclient: { blockGossipEnabled: false } }'];
-    expect(files.map(spreads)).toEqual([false, true, false]);
+    expect(files.map((yaml) => peerSettings(core(yaml), {}).gossip.spreadBlocks)).toEqual([false, true, false]);
   });
 
   it('reads the operations and metrics settings of core.yaml and orderer.yaml', () => {

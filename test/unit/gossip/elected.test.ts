@@ -58,6 +58,7 @@ describe('a static leader', () => {
     const lines: string[] = [];
     const write = (_: object, message: string): void => void lines.push(message);
     const settings = {
+      CORE_PEER_GOSSIP_USELEADERELECTION: 'false',
       CORE_PEER_GOSSIP_ORGLEADER: 'true',
       CORE_PEER_DELIVERYCLIENT_RECONNECTTOTALTIMETHRESHOLD: '1ms',
       CORE_PEER_DELIVERYCLIENT_CONNTIMEOUT: '100ms',
