@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { textOfError } from '#base/errorText.ts';
+import { ownFolder } from '#node/settings/peerFolder.ts';
 import type { PeerSettings } from '#node/settings/peerSettings.ts';
 import { ProposalChaincodeCaller } from '#node/endorser/chaincodeCaller.ts';
 import { Cscc } from '#node/endorser/system/cscc.ts';
@@ -51,7 +52,8 @@ export async function openChaincode(
   const { localMspId: mspId, fileSystemPath } = settings;
   const store = await DiskPackageStore.open({ folder: join(fileSystemPath, 'lifecycle', 'chaincodes') });
   const { environment } = settings;
-  const buildsFolder = join(fileSystemPath, 'externalbuilder', 'builds');
+  // A Go peer refuses to run chaincode whose build names a builder of FTL.
+  const buildsFolder = join(ownFolder(fileSystemPath), 'externalbuilder', 'builds');
   const log = operations.logs.named('chaincode');
   const containers =
     settings.containers === null

@@ -1,8 +1,11 @@
+import { sha256 } from '#base/sha256.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
-import { addExpiredUpdates, type ExpiringBlock, hashesWritten } from './mvcc/expiredUpdates.ts';
+import { addExpiredUpdates, type ExpiringBlock, hashesWritten, type WrittenHash } from './mvcc/expiredUpdates.ts';
 import type { MvccResult } from './mvcc/mvcc.ts';
+import type { PrivateWriteSet } from './mvcc/privateUpdates.ts';
 import type { LedgerStores } from './ledgerStores.ts';
 import type { CollectionConfigInfo } from './privateData/collectionHistory.ts';
+import { decodeWrites } from './privateData/privateDataEntries.ts';
 import { hashedKeyBytes } from './state/namespaces.ts';
 import type { StateReader } from './state/stateDatabase.ts';
 
@@ -92,7 +95,9 @@ export function expirySource({ blocks, privateData, state }: LedgerStores): Expi
     async expiring(number) {
       const privateWriteSets = await privateData.evenExpired(number);
       if (number < blocks.firstBlock) {
-        return { number, hashes: await privateData.snapshotHashesOfBlock(number), privateWriteSets };
+        // The store drops the snapshot's hashes of data that it has received since.
+        const hashes = [...(await privateData.snapshotHashesOfBlock(number)), ...hashesOfKeys(privateWriteSets)];
+        return { number, hashes, privateWriteSets };
       }
       const archived = await blocks.archivedFileOf(number);
       if (archived !== null) {
@@ -108,4 +113,14 @@ export function expirySource({ blocks, privateData, state }: LedgerStores): Expi
       return { number, hashes, privateWriteSets };
     },
   };
+}
+
+function hashesOfKeys(sets: readonly PrivateWriteSet[]): readonly WrittenHash[] {
+  return sets
+    .flatMap(({ collections }) => collections)
+    .flatMap(({ namespace, collection, rwset }) =>
+      decodeWrites(rwset)
+        .getWritesList()
+        .map((write) => ({ namespace, collection, keyHash: sha256(write.getKey()) })),
+    );
 }

@@ -4,7 +4,7 @@ import { isEligible } from '#fabric/definitions/collectionMembers.ts';
 import { blockToLiveBy } from '#node/ledger/blockCollections.ts';
 import { LEDGER_FOLDERS, type StoreOptions } from '#node/ledger/ledgerStores.ts';
 import type { CollectionHistory } from '#node/ledger/privateData/collectionHistory.ts';
-import { joinFromSnapshot } from '#node/ledger/snapshots/joinFromSnapshot.ts';
+import { loadSnapshot, readSnapshot, type SnapshotContent } from '#node/ledger/snapshots/joinFromSnapshot.ts';
 import { LevelStateDatabase } from '#node/ledger/state/levelStateDatabase.ts';
 import { MemoryStateDatabase } from '#node/ledger/state/memoryStateDatabase.ts';
 import { writeStateCheckpoint } from '#node/ledger/state/stateCheckpoint.ts';
@@ -12,11 +12,12 @@ import { writeStateCheckpoint } from '#node/ledger/state/stateCheckpoint.ts';
 /**
  * Creates a channel's ledger from a snapshot. Private data for which this organisation is eligible counts as missing until it comes from
  * other peers.
+ * @param snapshot its folder, or its content
  * @param ledgers folder of all ledgers
  * @throws SnapshotError, BlockStoreError, StateError, PrivateDataError
  */
 export async function createLedgerFromSnapshot(
-  snapshot: string,
+  snapshot: string | SnapshotContent,
   ledgers: string,
   channelId: string,
   options: { readonly mspId: string; readonly state: NonNullable<StoreOptions['state']> },
@@ -33,8 +34,8 @@ export async function createLedgerFromSnapshot(
         ? new MemoryStateDatabase()
         : await LevelStateDatabase.open(path);
   try {
-    await joinFromSnapshot(
-      snapshot,
+    await loadSnapshot(
+      typeof snapshot === 'string' ? (await readSnapshot(snapshot)).content : snapshot,
       { blocks: join(ledgers, LEDGER_FOLDERS.blocks), privateData: ledgers },
       { state, blockToLive: blockToLiveBy, eligible: (history) => eligibleBy(history, options.mspId) },
     );
@@ -46,7 +47,18 @@ export async function createLedgerFromSnapshot(
   }
 }
 
-function eligibleBy(history: CollectionHistory, mspId: string) {
-  return (namespace: string, collection: string, block: number): Promise<boolean> =>
-    isEligible(mspId, collection, () => history.collectionBefore(block, namespace, collection));
+/** An organisation is eligible for the data of a block if it was a member of the collection then, or has become one since. */
+export function eligibleBy(history: CollectionHistory, mspId: string) {
+  return async (namespace: string, collection: string, block: number): Promise<boolean> => {
+    for (let before = Number.MAX_SAFE_INTEGER; ; ) {
+      if (await isEligible(mspId, collection, () => history.collectionBefore(before, namespace, collection))) {
+        return true;
+      }
+      const defined = await history.before(before, namespace);
+      if (defined === null || defined.block < block) {
+        return false;
+      }
+      before = defined.block;
+    }
+  };
 }

@@ -7,6 +7,7 @@ import { checkedChannelId } from '#fabric/blockFiles/channelId.ts';
 import { LEDGER_FOLDERS } from '#node/ledger/ledgerStores.ts';
 import { channelsIn } from '#node/ledger/peerLedger.ts';
 import { makeFolder } from '#base/makeFolder.ts';
+import { ownFolder } from '#node/settings/peerFolder.ts';
 
 /** Lists ledgers that are being created. */
 const UNDER_CONSTRUCTION = 'ftlUnderConstruction';
@@ -15,16 +16,17 @@ const PAUSED = 'ftlPaused';
 
 /** Where a peer keeps its channels, below `peer.fileSystemPath`, as a Go peer lays it out. */
 export class LedgerFolders {
+  /** `peer.fileSystemPath`, or the folder in it that FTL uses beside a Go peer. */
   readonly root: string;
   /** For `PeerLedger.open`. */
   readonly ledgers: string;
   /** Folder of finished snapshots, `ledger.snapshots.rootDir`. */
   readonly snapshots: string;
 
-  constructor(root: string, snapshots: string | null = null) {
-    this.root = root;
-    this.ledgers = join(root, 'ledgersData');
-    this.snapshots = snapshots ?? join(root, 'snapshots');
+  constructor(fileSystemPath: string, snapshots: string | null = null) {
+    this.root = ownFolder(fileSystemPath);
+    this.ledgers = join(this.root, 'ledgersData');
+    this.snapshots = snapshots ?? join(fileSystemPath, 'snapshots');
   }
 
   /**

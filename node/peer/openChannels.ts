@@ -10,10 +10,13 @@ import type { JoinedChannel, JoinedChannelModules } from './joinedChannel.ts';
 import { JoinedChannels } from './joinedChannels.ts';
 import { LedgerFolders } from './ledgerFolders.ts';
 import { logIncompleteBlock, purgeLog } from './privateDataLog.ts';
+import type { Takeover } from './takeover/takeover.ts';
 
 export interface OpenChannelsModules {
   readonly metrics: PeerMetrics;
   readonly state: NonNullable<StoreOptions['state']>;
+  /** Null unless a Go peer has used the folder. */
+  readonly takeover: Takeover | null;
   readonly validationPlugins: ValidationPlugins;
   readonly sources: BlockSources;
   readonly privateDataSource?: JoinedChannelModules['privateDataSource'];
@@ -25,7 +28,7 @@ export interface OpenChannelsModules {
 export async function openChannels(
   settings: PeerSettings,
   context: NodeContext,
-  { metrics, state, validationPlugins, sources, privateDataSource, onConfig }: OpenChannelsModules,
+  { metrics, state, takeover, validationPlugins, sources, privateDataSource, onConfig }: OpenChannelsModules,
 ): Promise<JoinedChannels> {
   const { tracer, operations, shutdown } = context;
   const { localMspId: mspId, history, transientRetention, privateData: privateDataPull } = settings;
@@ -73,15 +76,12 @@ export async function openChannels(
         ? log.warn({ channel, err: result.error }, 'failed to write state checkpoint, retrying')
         : log.info({ channel, ...result }, 'state checkpoint written'),
   };
+  const ledgers = { folders, mspId, state, checkpoints, blockFiles: archive?.blockFiles, history };
+  await takeover?.run(ledgers);
   const channels: JoinedChannels = await JoinedChannels.open(
     {
-      folders,
-      mspId,
-      state,
-      checkpoints,
+      ...ledgers,
       richQueries: settings.richQueries,
-      blockFiles: archive?.blockFiles,
-      history,
       transientRetention,
       privateDataPull,
       purging: {

@@ -51,6 +51,15 @@ export class SnapshotRequests {
     return requests;
   }
 
+  /** Adds requests to the file of a channel that is not open. Those before `lastBlock` can no longer be met. */
+  static async merge(file: string, blocks: readonly number[], lastBlock: number): Promise<void> {
+    const all = new Set([...(await readPending(file)), ...blocks]);
+    await writePending(
+      file,
+      [...all].filter((block) => block >= lastBlock),
+    );
+  }
+
   /** Block numbers, ascending. */
   pending(): readonly number[] {
     return [...this.#pending].toSorted((a, b) => a - b);
@@ -78,7 +87,7 @@ export class SnapshotRequests {
       if (this.#pending.has(wanted)) {
         throw refused(`duplicate snapshot request for block number ${wanted}`);
       }
-      await this.#write([...this.#pending, wanted]);
+      await writePending(this.#options.file, [...this.#pending, wanted]);
       this.#pending.add(wanted);
       if (!this.#committing) {
         this.#makeIfDue(this.#lastBlock);
@@ -147,7 +156,10 @@ export class SnapshotRequests {
   }
 
   async #drop(block: number): Promise<void> {
-    await this.#write([...this.#pending].filter((one) => one !== block));
+    await writePending(
+      this.#options.file,
+      [...this.#pending].filter((one) => one !== block),
+    );
     this.#pending.delete(block);
   }
 
@@ -162,12 +174,6 @@ export class SnapshotRequests {
     );
   }
 
-  async #write(blocks: readonly number[]): Promise<void> {
-    const { file } = this.#options;
-    await mkdir(dirname(file), { recursive: true });
-    await replaceFile(file, JSON.stringify(blocks));
-  }
-
   #next<T>(change: () => Promise<T>): Promise<T> {
     const done = this.#queue.then(change);
     this.#queue = done.catch(() => undefined);
@@ -177,6 +183,11 @@ export class SnapshotRequests {
 
 function refused(message: string): PeerChannelError {
   return new PeerChannelError('snapshot_request', message);
+}
+
+async function writePending(file: string, blocks: readonly number[]): Promise<void> {
+  await mkdir(dirname(file), { recursive: true });
+  await replaceFile(file, JSON.stringify(blocks));
 }
 
 async function readPending(file: string): Promise<readonly number[]> {

@@ -6,6 +6,7 @@ import { type ContainerSettings, containerSettings } from './containerSettings.t
 import { type CouchSettings, couchSettings } from './couchSettings.ts';
 import type { FabricConfig } from './fabricConfig.ts';
 import { FabricConfigError } from './fabricConfigError.ts';
+import { isBesideGo } from './peerFolder.ts';
 import { type GossipSettings, gossipSettings, withoutBlocks } from './gossipSettings.ts';
 import { type OperationsSettings, operationsSettings } from './operationsSettings.ts';
 import { type RoleSettings, roleSettings } from './roleSettings.ts';
@@ -350,7 +351,13 @@ function oneOf<T extends string>(config: FabricConfig, key: string, allowed: rea
 
 function stateDatabase(config: FabricConfig): PeerSettings['state'] {
   const kind = oneOf(config, 'ledger.state.stateDatabase', ['goleveldb', 'memory', 'CouchDB']);
-  return kind === 'CouchDB' ? couchSettings(config) : kind === 'memory' ? 'memory' : 'leveldb';
+  if (kind !== 'CouchDB') {
+    return kind === 'memory' ? 'memory' : 'leveldb';
+  }
+  const settings = couchSettings(config);
+  // Without a prefix, the names are those of the Go peer's databases.
+  const needsPrefix = settings.databasePrefix === '' && isBesideGo(config.value('peer.fileSystemPath', 'path'));
+  return needsPrefix ? { ...settings, databasePrefix: 'ftl+' } : settings;
 }
 
 function addressOverrides(config: FabricConfig): readonly AddressOverride[] {

@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { Registry } from 'prom-client';
 import type { PeerSettings } from '#node/settings/peerSettings.ts';
 import { openChaincode } from '#node/chaincode/openChaincode.ts';
 import { openDeliver } from '#node/deliver/openDeliver.ts';
@@ -12,6 +13,8 @@ import { openGossip } from '#node/gossip/openGossip.ts';
 import { openPrivateData } from '#node/gossip/privateData/openPrivateData.ts';
 import type { GrpcServer } from '#fabric/grpc/grpcServer.ts';
 import { checkKeyPair, checkServerTls } from '#fabric/grpc/tlsMaterial.ts';
+import { LoggerLevels } from '#node/operations/loggerLevels.ts';
+import { LogMetrics, NodeLogs } from '#node/operations/nodeLogs.ts';
 import { peerMetrics } from '#node/operations/nodeMetrics.ts';
 import type { NodeOperations } from '#node/operations/nodeOperations.ts';
 import { AccessControl } from '#node/peer/accessControl.ts';
@@ -19,6 +22,8 @@ import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
 import { claimLedgers } from '#node/peer/maintenance/claimLedgers.ts';
 import { openChannels } from '#node/peer/openChannels.ts';
 import { snapshotService } from '#node/peer/snapshotService.ts';
+import type { Takeover } from '#node/peer/takeover/takeover.ts';
+import { hasGoLedgers } from '#node/settings/peerFolder.ts';
 import { openRole } from '#node/roles/openRole.ts';
 import { reachable } from '#base/address.ts';
 import { watchCertificates } from './certificateExpiry.ts';
@@ -65,6 +70,7 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
   checkTls(configured);
   const renewal = new TlsRenewal();
   const settings = withRenewal(configured, renewal);
+  const takeover = await prepareTakeover(settings, modules, shutdown);
   const verificationThreads = settings.validatorPoolSize ?? availableParallelism();
   const context = await openNodeContext(
     settings,
@@ -95,6 +101,7 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
   const channels = await openChannels(settings, context, {
     metrics,
     state,
+    takeover,
     validationPlugins: await loadValidationPlugins(settings.validationPlugins, process.cwd()),
     sources: (chain) => role.sources(chain),
     privateDataSource: (channelId) => privateData.source(channelId),
@@ -169,6 +176,23 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
     `peer ${settings.id} is ready`,
   );
   return { channels, operations, server };
+}
+
+/** Comes before anything that writes to the folder, because it may refuse the folder. */
+async function prepareTakeover(
+  { fileSystemPath }: PeerSettings,
+  { log: sink, levels = new LoggerLevels(''), interrupted }: NodeModules,
+  shutdown: Shutdown,
+): Promise<Takeover | null> {
+  if (!hasGoLedgers(fileSystemPath)) {
+    return null;
+  }
+  const { Takeover } = await import('#node/peer/takeover/takeover.ts');
+  // The operations service, which counts log entries, has not started yet.
+  const log = new NodeLogs({ sink, levels, metrics: new LogMetrics(new Registry()) }).named('kvledger');
+  const takeover = await Takeover.prepare(fileSystemPath, log, interrupted);
+  shutdown.add(() => takeover[Symbol.asyncDispose]());
+  return takeover;
 }
 
 function checkTls({ tls, clientTls }: PeerSettings): void {

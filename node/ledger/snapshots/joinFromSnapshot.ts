@@ -1,6 +1,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
+import type { BootstrapInfo } from '#fabric/blockFiles/bootstrapInfo.ts';
 import { checkedChannelId } from '#fabric/blockFiles/channelId.ts';
 import { BlockStore } from '../blocks/blockStore.ts';
 import { CollectionHistory } from '../privateData/collectionHistory.ts';
@@ -39,6 +40,20 @@ export interface JoinFolders {
   readonly privateData: string;
 }
 
+/** What a ledger without its first blocks begins with. */
+export interface SnapshotContent {
+  readonly channelId: string;
+  readonly metadataFiles: { readonly signable: Uint8Array; readonly additional: Uint8Array };
+  readonly boot: BootstrapInfo;
+  readonly collections: AsyncIterable<readonly [key: Uint8Array, value: Uint8Array]>;
+  readonly hashes: AsyncIterable<SnapshotHash>;
+  /** Without private data. */
+  readonly state: AsyncIterable<VersionedEntry>;
+  /** The last block that the state includes. If it is after the snapshot, the caller stores the blocks in between. */
+  readonly stateBlock: number;
+  readonly txIds: AsyncIterable<string>;
+}
+
 /**
  * Creates a channel's ledger from a snapshot (of FTL, or of a Go peer with LevelDB or CouchDB): transaction IDs, state, hashes of private
  * state (whose data then counts as missing) and the collection history. The channel exists once this resolves. After an earlier crash,
@@ -54,21 +69,53 @@ export async function joinFromSnapshot(
   folders: JoinFolders,
   modules: JoinModules,
 ): Promise<SnapshotMetadata> {
+  const { metadata, content } = await readSnapshot(folder);
+  await loadSnapshot(content, folders, modules);
+  return metadata;
+}
+
+/** Verifies a snapshot's files. Their content is read when it is used. @throws SnapshotError */
+export async function readSnapshot(
+  folder: string,
+): Promise<{ readonly metadata: SnapshotMetadata; readonly content: SnapshotContent }> {
   const metadata = await verifySnapshot(folder);
-  const channelId = metadata.channel_name;
   const lastBlock = metadata.last_block_number;
   const has = (names: readonly [string, string]) => names[0] in metadata.snapshot_files_raw_hashes;
+  const { collections, privateHashes, txIds } = SNAPSHOT_FILES;
+  const content = {
+    channelId: metadata.channel_name,
+    metadataFiles: {
+      signable: await readFile(join(folder, SIGNABLE_FILE)),
+      additional: await readFile(join(folder, ADDITIONAL_FILE)),
+    },
+    boot: {
+      lastBlock,
+      lastHash: new Uint8Array(Buffer.from(metadata.last_block_hash, 'hex')),
+      previousHash: new Uint8Array(Buffer.from(metadata.previous_block_hash, 'hex')),
+    },
+    collections: has(collections) ? readPairs(folder) : none<never>(),
+    hashes: has(privateHashes) ? snapshotHashesOf(readStateRecords(folder, privateHashes)) : none<never>(),
+    state: readState(folder, has),
+    stateBlock: lastBlock,
+    txIds: has(txIds) ? readTxIds(folder) : none<never>(),
+  };
+  return { metadata, content };
+}
 
+/** Fills the stores of a new ledger. @throws as {@link joinFromSnapshot} */
+export async function loadSnapshot(
+  content: SnapshotContent,
+  folders: JoinFolders,
+  modules: JoinModules,
+): Promise<void> {
+  const { channelId, boot } = content;
   const history = await CollectionHistory.open(folders.privateData, channelId);
   try {
     if (!(await history.isEmpty())) {
       throw new SnapshotError('exists', `${folders.privateData} already contains collections of channel ${channelId}`);
     }
-    if (has(SNAPSHOT_FILES.collections)) {
-      await history.load(readPairs(folder));
-    }
-    const hashes = has(SNAPSHOT_FILES.privateHashes) ? readHashes(folder) : none<SnapshotHash>();
-    await loadSnapshotHashes(folders.privateData, channelId, lastBlock, hashes, {
+    await history.load(content.collections);
+    await loadSnapshotHashes(folders.privateData, channelId, boot.lastBlock, content.hashes, {
       blockToLive: modules.blockToLive(history),
       eligible: modules.eligible(history),
     });
@@ -76,20 +123,10 @@ export async function joinFromSnapshot(
     await history.close();
   }
   // As in Fabric, the savepoint has the highest transaction number, because no transaction of that block is applied again.
-  await modules.state.load(readState(folder, has), { block: lastBlock, tx: Number.MAX_SAFE_INTEGER });
-  await rememberJoin(folders.privateData, channelId, folder);
+  await modules.state.load(content.state, { block: content.stateBlock, tx: Number.MAX_SAFE_INTEGER });
+  await rememberJoin(folders.privateData, content);
   // Written last, because the channel does not exist without it.
-  await BlockStore.createFromSnapshot(
-    folders.blocks,
-    channelId,
-    {
-      lastBlock,
-      lastHash: new Uint8Array(Buffer.from(metadata.last_block_hash, 'hex')),
-      previousHash: new Uint8Array(Buffer.from(metadata.previous_block_hash, 'hex')),
-    },
-    has(SNAPSHOT_FILES.txIds) ? readTxIds(folder) : none<string>(),
-  );
-  return metadata;
+  await BlockStore.createFromSnapshot(folders.blocks, channelId, boot, content.txIds);
 }
 
 /** The metadata of the snapshot that a channel was joined from, or null if it began with block 0. @throws SnapshotError `malformed` */
@@ -108,12 +145,11 @@ function joinFolder(privateDataFolder: string, channelId: string): string {
   return join(privateDataFolder, 'joinedFrom', checkedChannelId(channelId));
 }
 
-async function rememberJoin(privateDataFolder: string, channelId: string, snapshot: string): Promise<void> {
+async function rememberJoin(privateDataFolder: string, { channelId, metadataFiles }: SnapshotContent): Promise<void> {
   const to = joinFolder(privateDataFolder, channelId);
   await mkdir(to, { recursive: true });
-  for (const name of [SIGNABLE_FILE, ADDITIONAL_FILE]) {
-    await writeFile(join(to, name), await readFile(join(snapshot, name)), { flush: true });
-  }
+  await writeFile(join(to, SIGNABLE_FILE), metadataFiles.signable, { flush: true });
+  await writeFile(join(to, ADDITIONAL_FILE), metadataFiles.additional, { flush: true });
   await syncFolder(to);
 }
 
@@ -130,11 +166,9 @@ async function* readState(
   }
 }
 
-async function* readHashes(folder: string): AsyncGenerator<SnapshotHash> {
-  for await (const { namespace: derived, key, value, version } of readStateRecords(
-    folder,
-    SNAPSHOT_FILES.privateHashes,
-  )) {
+/** @param entries of the namespaces of hashes @throws SnapshotError `malformed` */
+export async function* snapshotHashesOf(entries: AsyncIterable<VersionedEntry>): AsyncGenerator<SnapshotHash> {
+  for await (const { namespace: derived, key, value, version } of entries) {
     const parts = collectionOf(derived);
     if (parts === null) {
       throw new SnapshotError('malformed', `${derived} is not a namespace of private data hashes`);

@@ -1,0 +1,64 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { CORE_KEYS } from '#node/settings/coreKeys.ts';
+import { FabricConfig } from '#node/settings/fabricConfig.ts';
+import { peerSettings } from '#node/settings/peerSettings.ts';
+import { CHANNEL, GoPeerFolder, LATE_CONTENTS } from '#test/kit/peer/goPeerFolder.ts';
+import { LocalNodes } from '#test/kit/processes/localNodes.ts';
+import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
+
+const HOST = 'peer0.org1.example.com';
+const base = temporaryFolder();
+let nodes: LocalNodes;
+
+beforeAll(async () => {
+  const ports = { port: 0, operationsPort: 0 };
+  nodes = await LocalNodes.create(join(base.path, 'network'), {
+    organizations: [
+      { name: 'Orderer', domain: 'example.com', orderers: [{ name: 'orderer', adminPort: 0, ...ports }] },
+      { name: 'Org1', peers: [{ chaincodePort: 0, ...ports }] },
+    ],
+    chaincodes: [],
+  });
+});
+afterAll(async () => {
+  await nodes.stop();
+  base.remove();
+});
+
+it("a peer takes over a Go peer's folder at its first start, and does not open a paused channel", async () => {
+  using folder = await GoPeerFolder.of('late');
+  // An open channel would call the orderer of the recording.
+  await folder.edit('channels', `s${CHANNEL}`, Uint8Array.of(8, 1));
+  for (const _ of ['first start', 'second start']) {
+    const peer = await nodes.startPeer(HOST, { CORE_PEER_FILESYSTEMPATH: folder.root });
+    expect(peer.channels.list()).toEqual([]);
+    await peer.stop();
+  }
+  expect(nodes.lines(HOST, 'taking over the ledgers of a Go peer')).toHaveLength(1);
+  expect(await folder.contents()).toEqual(LATE_CONTENTS);
+  expect(existsSync(join(folder.root, 'externalbuilder'))).toBe(false);
+});
+
+it("a peer that refuses a Go peer's folder writes nothing to it", async () => {
+  using folder = await GoPeerFolder.of('late');
+  await folder.edit('channels', 'f', null);
+  const before = folder.files();
+  await expect(nodes.startPeer(HOST, { CORE_PEER_FILESYSTEMPATH: folder.root })).rejects.toThrow('Fabric 1.x');
+  expect(folder.files()).toEqual(before);
+});
+
+const stateWith = (more: object) => {
+  const workingFolder = nodes.folder.node(HOST).folder;
+  const environment = { CORE_LEDGER_STATE_STATEDATABASE: 'CouchDB', ...more };
+  return peerSettings(FabricConfig.load({ name: 'core', keys: CORE_KEYS, environment, workingFolder }), {}).state;
+};
+
+it("a peer in a Go peer's folder never uses the names of Go's databases in CouchDB", async () => {
+  using folder = await GoPeerFolder.of('early');
+  const besideGo = { CORE_PEER_FILESYSTEMPATH: folder.root };
+  expect([{}, besideGo, { ...besideGo, CORE_FTL_COUCHDB_DATABASEPREFIX: 'own' }].map(stateWith)).toMatchObject(
+    ['', 'ftl+', 'own+'].map((databasePrefix) => ({ databasePrefix })),
+  );
+});
