@@ -102,7 +102,7 @@ function checkPolicy(policy: string, bundle: ChannelBundle): void {
 function requireKnown(policy: common.SignaturePolicyEnvelope, { channelId, mspManager }: ChannelBundle): void {
   for (const principal of policy.getIdentitiesList()) {
     const mspId = msp.MSPRole.deserializeBinary(principal.getPrincipal_asU8()).getMspIdentifier();
-    if (mspManager.msp(mspId) === null) {
+    if (!mspManager.has(mspId)) {
       throw new Error(`channel ${channelId} has no organisation with MSP ID ${mspId}`);
     }
   }

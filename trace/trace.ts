@@ -198,7 +198,7 @@ const TraceHead = z.object({
 
 /** The trace of a transaction, as returned by the API and `ftl trace --json`. Times in ISO 8601 and UTC, durations in microseconds. */
 export const Trace = TraceHead.extend({
-  /** Present if the creator used an anonymous credential (Idemix). `creator` is then null. FTL does not verify the credential. */
+  /** Present if the creator used an anonymous credential (Idemix). `creator` is then null. The tracer does not verify the credential. */
   anonymousCreator: AnonymousMember.optional(),
   stages: Stages,
   participants: z.array(Identity),

@@ -29,7 +29,7 @@ interface Known {
 /** @param block a configuration block */
 export function configurationOf(block: BlockView): Configuration {
   try {
-    return ChannelBundle.fromBlock(block);
+    return ChannelBundle.fromBlock(block, { skipsIdemix: true });
   } catch (error) {
     if (!(error instanceof ChannelError)) {
       throw error;

@@ -203,7 +203,7 @@ export class ChannelBlocks {
 
   #bundleOf(block: BlockView): ChannelBundle | null {
     try {
-      return ChannelBundle.fromBlock(block);
+      return ChannelBundle.fromBlock(block, { skipsIdemix: true });
     } catch (error) {
       if (!(error instanceof ChannelError)) {
         throw error;
@@ -227,15 +227,11 @@ export class ChannelBlocks {
       if (!(error instanceof ChannelError)) {
         throw error;
       }
-      // The last check, which concerns only nodes.
-      if (error.code === 'unsupported_msp') {
-        return true;
-      }
       if (error.code === 'policy_not_satisfied' && before.bundle.mspManager.idemixMspIds.length > 0) {
         this.#report.add(
           'missing',
           'unreadable_configuration',
-          `FTL cannot confirm that the organisations approved configuration block ${block.number} of ${this.channel}. The signatures that it can check are not enough, and it cannot check anonymous credentials (Idemix).`,
+          `FTL cannot confirm that the organisations approved configuration block ${block.number} of ${this.channel}. The signatures that it checks are not enough, and it does not check anonymous credentials (Idemix) in evidence.`,
         );
       } else if (error.code !== 'unsupported_capability') {
         this.#report.fail(

@@ -57,7 +57,7 @@ export function exporterAuthority(
 /** None if FTL does not support the configuration. */
 function trustedConfigurationIn(block: BlockView): VouchingConfiguration[] {
   try {
-    return [{ bundle: ChannelBundle.fromBlock(block), restOn: () => {} }];
+    return [{ bundle: ChannelBundle.fromBlock(block, { skipsIdemix: true }), restOn: () => {} }];
   } catch (error) {
     if (error instanceof ChannelError) {
       return [];

@@ -61,7 +61,7 @@ export async function checkSignatures(
     const code = validationCodeName(result.code);
     return { configuration, kind: 'invalid', code, reason: result.reason ?? code };
   }
-  const identity = bundle.mspManager.deserializeIdentity(envelope.signatureHeader.creator);
+  const identity = bundle.mspManager.certifiedIdentity(envelope.signatureHeader.creator);
   const creator = signerOf(identity, bundle, trust);
   if (creator === null) {
     return { configuration, kind: 'unreadable', reason: `no root CA of its organisation issued ${identity.label}` };

@@ -132,7 +132,8 @@ function reportSignatures(
   if (signatures.kind === 'anonymous') {
     const { msp, role, unit } = signatures.claimed;
     const creator = `an anonymous member of ${msp} with role ${role} and unit ${JSON.stringify(unit)}`;
-    const limit = 'FTL cannot check anonymous credentials (Idemix), and nothing shows which member it is.';
+    const limit =
+      'FTL does not check anonymous credentials (Idemix) in evidence, and nothing shows which member it is.';
     report.addTo(
       'missing',
       'anonymous_creator',

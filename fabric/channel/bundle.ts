@@ -12,6 +12,7 @@ import { type Config, type ConfigGroup, decodeConfig } from './configGroup.ts';
 import { type ConfigEnvelope, decodeConfigEnvelope, reading } from './configUpdate.ts';
 import { ConfigValidator } from './configValidator.ts';
 import type { OrdererSection } from './ordererSection.ts';
+import type { MspOptions } from './organizations.ts';
 import { readSections } from './sections.ts';
 
 /**
@@ -37,8 +38,16 @@ export class ChannelBundle {
   /** `host:port` of the whole channel; empty from V3_0 on, because organisations list their own endpoints there. */
   readonly ordererAddresses: readonly string[];
   readonly validator: ConfigValidator;
+  readonly #options: MspOptions;
 
-  private constructor(channelId: string, config: Config, sections: ChannelSections, policies: PolicyManager) {
+  private constructor(
+    channelId: string,
+    config: Config,
+    sections: ChannelSections,
+    policies: PolicyManager,
+    options: MspOptions,
+  ) {
+    this.#options = options;
     this.channelId = channelId;
     this.config = config;
     this.mspManager = sections.mspManager;
@@ -58,15 +67,15 @@ export class ChannelBundle {
    * Does not check whether the required capabilities are supported: see `requireSupported`.
    * @throws ChannelError
    */
-  static fromConfig(channelId: string, config: Config): ChannelBundle {
+  static fromConfig(channelId: string, config: Config, options: MspOptions = {}): ChannelBundle {
     if (config.channelGroup === null) {
       throw new ChannelError('missing', null, 'the configuration has no channel group');
     }
     const { channelGroup } = config;
     return reading(() => {
-      const sections = readSections(channelGroup);
+      const sections = readSections(channelGroup, options);
       const policies = policiesOf(channelGroup, sections.mspManager);
-      return new ChannelBundle(channelId, config, sections, policies);
+      return new ChannelBundle(channelId, config, sections, policies, options);
     });
   }
 
@@ -79,16 +88,16 @@ export class ChannelBundle {
   }
 
   /** @param bytes a serialised `common.ConfigEnvelope` @throws ChannelError */
-  static fromConfigEnvelope(channelId: string, bytes: Uint8Array): ChannelBundle {
+  static fromConfigEnvelope(channelId: string, bytes: Uint8Array, options?: MspOptions): ChannelBundle {
     const { config } = decodeConfigEnvelope(bytes);
     if (config === null) {
       throw new ChannelError('missing', null, 'the envelope has no configuration');
     }
-    return ChannelBundle.fromConfig(channelId, config);
+    return ChannelBundle.fromConfig(channelId, config, options);
   }
 
   /** @param envelope of type CONFIG, which names the channel @throws ChannelError */
-  static fromEnvelope(envelope: EnvelopeView): ChannelBundle {
+  static fromEnvelope(envelope: EnvelopeView, options?: MspOptions): ChannelBundle {
     const { channel, type, typeName } = reading(() => envelope.channelHeader);
     if (type !== common.HeaderType.CONFIG) {
       throw new ChannelError('wrong_type', null, `an envelope of type ${typeName} is not a configuration`);
@@ -96,16 +105,17 @@ export class ChannelBundle {
     return ChannelBundle.fromConfigEnvelope(
       channel,
       reading(() => envelope.payload.data),
+      options,
     );
   }
 
   /** @param block a configuration block @throws ChannelError */
-  static fromBlock(block: BlockView): ChannelBundle {
+  static fromBlock(block: BlockView, options?: MspOptions): ChannelBundle {
     const [envelope] = block.envelopes;
     if (envelope === undefined) {
       throw new ChannelError('missing', null, `block ${block.number} is empty`);
     }
-    return ChannelBundle.fromEnvelope(envelope);
+    return ChannelBundle.fromEnvelope(envelope, options);
   }
 
   /** Increases by one with each update. */
@@ -131,23 +141,9 @@ export class ChannelBundle {
   /**
    * A node must stop at a capability that it does not support. A peer must support the capabilities of the channel and of the application,
    * and an orderer those of the channel and of the orderer section.
-   *
-   * It must also stop at an Idemix MSP. It would find that MSP's valid signatures invalid, and its ledger would diverge from Go's nodes.
-   * @throws ChannelError `unsupported_capability`; `missing` if a peer's channel has no application section; last `unsupported_msp`
+   * @throws ChannelError `unsupported_capability`; `missing` if a peer's channel has no application section
    */
   requireSupported(node: 'peer' | 'orderer'): void {
-    this.#requireCapabilities(node);
-    const [mspId] = this.mspManager.idemixMspIds;
-    if (mspId !== undefined) {
-      throw new ChannelError(
-        'unsupported_msp',
-        null,
-        `channel ${this.channelId} has the Idemix MSP ${mspId}, and FTL's ${node} cannot verify anonymous credentials. Use Go Fabric's ${node} for this channel`,
-      );
-    }
-  }
-
-  #requireCapabilities(node: 'peer' | 'orderer'): void {
     if (node === 'orderer') {
       this.orderer?.capabilities.requireSupported();
     }
@@ -178,7 +174,7 @@ export class ChannelBundle {
   async apply(envelope: Uint8Array | ConfigEnvelope): Promise<ChannelBundle> {
     const decoded = envelope instanceof Uint8Array ? decodeConfigEnvelope(envelope) : envelope;
     await this.validator.validate(decoded);
-    const next = ChannelBundle.fromConfig(this.channelId, decoded.config as Config);
+    const next = ChannelBundle.fromConfig(this.channelId, decoded.config as Config, this.#options);
     this.validateTransition(next);
     next.requireSupported('peer');
     return next;

@@ -49,10 +49,11 @@ export class ConfigValidator {
   /**
    * The configuration that results from an update.
    * @param envelope a serialised `common.Envelope` of type CONFIG_UPDATE
+   * @param isRequest see `SignedData`
    * @throws ChannelError
    */
-  async proposeConfigUpdate(envelope: Uint8Array): Promise<ConfigEnvelope> {
-    const channelGroup = await this.#authorize(updateOfEnvelope(envelope));
+  async proposeConfigUpdate(envelope: Uint8Array, isRequest = false): Promise<ConfigEnvelope> {
+    const channelGroup = await this.#authorize(updateOfEnvelope(envelope), isRequest);
     const config = { sequence: this.sequence + 1, channelGroup, unknown: new Uint8Array(0) };
     return { config, lastUpdate: envelope };
   }
@@ -74,7 +75,7 @@ export class ConfigValidator {
     }
   }
 
-  async #authorize(envelope: ConfigUpdateEnvelope): Promise<ConfigGroup> {
+  async #authorize(envelope: ConfigUpdateEnvelope, isRequest = false): Promise<ConfigGroup> {
     const update = decodeConfigUpdate(envelope.configUpdate);
     if (update.channelId !== this.channelId) {
       const named = update.channelId.slice(0, 256);
@@ -91,7 +92,10 @@ export class ConfigValidator {
     this.#checkReadSet(readSet);
     const writeSet = elementsOf(update.writeSet);
     const changes = changesOf(readSet, writeSet);
-    await this.#checkChanges(changes, signedDataOf(envelope));
+    await this.#checkChanges(
+      changes,
+      signedDataOf(envelope).map(({ data, identity, signature }) => ({ data, identity, signature, isRequest })),
+    );
     const proposed = new Map([...this.#elements, ...changes]);
     for (const path of writeSet.keys()) {
       if (!proposed.has(path)) {

@@ -1,5 +1,6 @@
 import type { msp } from '@hyperledger/fabric-protos';
 import { sameBytes } from '#base/bytes.ts';
+import { IdemixMsp } from '#fabric/idemix/idemixMsp.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
 import { idemixMspId, readMspConfig } from '#fabric/msp/mspDefinition.ts';
 import { MspManager } from '#fabric/msp/mspManager.ts';
@@ -30,13 +31,21 @@ export interface OrdererOrganization extends Organization {
   readonly endpoints: readonly string[];
 }
 
+export interface MspOptions {
+  /** For the tracer, which states nothing about anonymous credentials: Idemix MSPs are not set up, and their signatures do not count. */
+  readonly skipsIdemix?: boolean;
+}
+
 /** Collects the MSPs of a configuration while its organisations are read. */
 export class MspCollector {
   readonly #version: MspVersion;
-  /** `msp` is null for Idemix. */
-  readonly #msps = new Map<string, { readonly config: Uint8Array; readonly msp: X509Msp | null }>();
+  readonly #skipsIdemix: boolean;
+  readonly #configs = new Map<string, msp.MSPConfig>();
+  readonly #certified: X509Msp[] = [];
+  readonly #idemix = new Map<string, IdemixMsp | null>();
 
-  constructor(version: MspVersion) {
+  constructor(version: MspVersion, { skipsIdemix = false }: MspOptions = {}) {
+    this.#skipsIdemix = skipsIdemix;
     this.#version = version;
   }
 
@@ -51,16 +60,19 @@ export class MspCollector {
       throw new ChannelError('bad_msp', element, 'the organisation has no MSP');
     }
     const bytes = config.getConfig_asU8();
-    let one: X509Msp | null;
     let mspId: string;
     try {
       const found = idemixMspId(config) ?? readMspConfig(config);
       mspId = typeof found === 'string' ? found : found.mspId;
-      const before = this.#msps.get(mspId);
-      if (before !== undefined && sameBytes(before.config, bytes) && (before.msp === null) === (found === mspId)) {
+      const before = this.#configs.get(mspId);
+      if (before?.getType() === config.getType() && sameBytes(before.getConfig_asU8(), bytes)) {
         return mspId;
       }
-      one = typeof found === 'string' ? null : new X509Msp(found, this.#version);
+      if (typeof found === 'string') {
+        this.#idemix.set(mspId, this.#skipsIdemix ? null : new IdemixMsp(bytes, this.#version));
+      } else {
+        this.#certified.push(new X509Msp(found, this.#version));
+      }
     } catch (cause) {
       throw cause instanceof MspError || cause instanceof ProtoError
         ? new ChannelError('bad_msp', element, cause.message, { cause })
@@ -69,19 +81,15 @@ export class MspCollector {
     if (mspId === '') {
       throw new ChannelError('bad_msp', element, 'the MSP has no ID');
     }
-    if (this.#msps.has(mspId)) {
+    if (this.#configs.has(mspId)) {
       throw new ChannelError('bad_msp', element, `MSP ${mspId} has two different definitions`);
     }
-    this.#msps.set(mspId, { config: bytes, msp: one });
+    this.#configs.set(mspId, config);
     return mspId;
   }
 
   manager(): MspManager {
-    const all = [...this.#msps];
-    return new MspManager(
-      all.flatMap(([, { msp: one }]) => one ?? []),
-      all.flatMap(([mspId, { msp: one }]) => (one === null ? mspId : [])),
-    );
+    return new MspManager(this.#certified, this.#idemix);
   }
 }
 

@@ -7,6 +7,7 @@ import { OrdererSection } from './ordererSection.ts';
 import {
   type ApplicationOrganization,
   MspCollector,
+  type MspOptions,
   type Organization,
   readApplicationOrganization,
   readConsortiumOrganization,
@@ -45,7 +46,7 @@ export interface ChannelSections {
 const ROOT = '/Channel';
 
 /** @throws ChannelError */
-export function readSections(root: ConfigGroup): ChannelSections {
+export function readSections(root: ConfigGroup, options?: MspOptions): ChannelSections {
   requireOrdererCapabilitiesFirst(root);
   const values = readValues(root, ROOT, CHANNEL_VALUES);
   const capabilities = new ChannelCapabilities(values.Capabilities ?? []);
@@ -76,7 +77,7 @@ export function readSections(root: ConfigGroup): ChannelSections {
       'global OrdererAddresses are not allowed with V3_0 capability, use org specific addresses only',
     );
   }
-  const msps = new MspCollector(capabilities.mspVersion);
+  const msps = new MspCollector(capabilities.mspVersion, options);
   let application: ApplicationSection | null = null;
   let orderer: OrdererSection | null = null;
   let consortiums: ConsortiumsSection | null = null;

@@ -212,7 +212,7 @@ const DER_NULL = Uint8Array.of(0x05, 0x00);
  * Parses a key as Go does (`x509.parsePublicKey`): uncompressed points on its four curves, RSA with NULL parameters, Ed25519 without
  * parameters. Returns null for an unknown algorithm, which Go accepts without parsing the key.
  */
-function importKey(spki: Uint8Array): KeyObject | null {
+export function importKey(spki: Uint8Array): KeyObject | null {
   const parts = new DerReader(spki).sequence();
   const algorithm = parts.sequence();
   const oid = algorithm.oid();

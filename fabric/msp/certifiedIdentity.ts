@@ -1,3 +1,4 @@
+import type { KeyObject } from 'node:crypto';
 import type { Certificate } from '#fabric/crypto/certificate.ts';
 import type { SignatureDigest } from '../crypto/hash.ts';
 import type { MspError } from './mspError.ts';
@@ -9,6 +10,14 @@ import type { CertifiedUnit, OrganizationalUnits } from './organizationalUnits.t
 export interface CertifiedIdentity extends MspIdentity {
   readonly msp: CertificateMsp;
   readonly certificate: Certificate;
+  /** Common name of the certificate; null if the subject has none. */
+  readonly commonName: string | null;
+  /** DER, with the signature in low-S form. */
+  readonly der: Uint8Array;
+  readonly publicKey: KeyObject;
+  /** The holder's ID in gossip, lower-case hex. */
+  readonly pkiId: string;
+  readonly expiresAt: Date;
   /** Organisational units with the certificate's chain; empty if there is no chain. */
   readonly units: readonly CertifiedUnit[];
 }

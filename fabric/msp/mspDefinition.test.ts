@@ -63,7 +63,7 @@ describe('the definition of an MSP', () => {
   });
 
   it.each([
-    [1, 'Idemix MSPs are not supported'],
+    [1, 'expected an MSP with X.509 certificates, not Idemix'],
     [2, 'unknown MSP type 2'],
   ])('of type %i is refused', (type, message) => {
     const config = new msp.MSPConfig();

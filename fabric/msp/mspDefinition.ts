@@ -54,7 +54,7 @@ export function idemixMspId(config: msp.MSPConfig): string | null {
 export function readMspConfig(config: msp.MSPConfig): MspDefinition {
   const type = config.getType();
   if (type === IDEMIX) {
-    throw new MspError('unsupported_type', null, 'Idemix MSPs are not supported. Use an MSP with X.509 certificates');
+    throw new MspError('unsupported_type', null, 'expected an MSP with X.509 certificates, not Idemix');
   }
   if (type !== FABRIC) {
     throw new MspError('unsupported_type', null, `unknown MSP type ${type}`);

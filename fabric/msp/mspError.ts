@@ -5,10 +5,10 @@ import { CodedError } from '#base/codedError.ts';
  *
  * Identities: `malformed` (bytes that are not an identity), `unknown_msp` (the channel does not have this MSP), `bad_pem`,
  * `bad_certificate`, `unsupported_key` (an algorithm that the MSP's version does not accept), `untrusted` (no chain to a root, or an
- * invalid one), `ambiguous_chain` (more than one), `ca_as_identity`, `revoked`, `wrong_unit` (organisational units or node roles),
+ * invalid chain or credential), `ambiguous_chain` (more than one), `ca_as_identity`, `revoked`, `wrong_unit` (organisational units or node roles),
  * `expired` (only if a time was given, because Fabric accepts expired certificates in committed transactions).
  *
- * Configuration: `unsupported_type` (idemix), `bad_config`, `bad_crl`, `bad_folder`, `conflicting_definition` (two different definitions of
+ * Configuration: `unsupported_type` (also Idemix where it is not accepted), `bad_config`, `bad_crl`, `bad_folder`, `conflicting_definition` (two different definitions of
  * one MSP).
  */
 export type MspErrorCode =

@@ -1,4 +1,6 @@
 import type { msp } from '@hyperledger/fabric-protos';
+import type { IdemixIdentity } from '#fabric/idemix/idemixIdentity.ts';
+import type { IdemixMsp } from '#fabric/idemix/idemixMsp.ts';
 import type { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { readMspConfig } from './mspDefinition.ts';
 import { MspError } from './mspError.ts';
@@ -11,16 +13,16 @@ import { X509Msp } from './x509Msp.ts';
 /** The MSPs of one channel, by ID. Immutable: a new configuration gets a new manager. */
 export class MspManager implements IdentityDeserializer {
   readonly #msps: ReadonlyMap<string, X509Msp>;
-  /** IDs of the channel's Idemix MSPs, whose identities FTL cannot check. No node runs such a channel, but its other signatures can be checked. */
-  readonly idemixMspIds: readonly string[];
+  readonly #idemix: ReadonlyMap<string, IdemixMsp | null>;
 
-  constructor(msps: Iterable<X509Msp>, idemixMspIds: readonly string[] = []) {
-    this.idemixMspIds = idemixMspIds;
+  /** @param idemix by ID; null for an MSP whose identities are refused unchecked */
+  constructor(msps: Iterable<X509Msp>, idemix: ReadonlyMap<string, IdemixMsp | null> = new Map()) {
+    this.#idemix = idemix;
     this.#msps = new Map(Array.from(msps, (one) => [one.mspId, one]));
   }
 
   /**
-   * An organisation may be in a channel's Application and Orderer group at once, but only with the same definition.
+   * For MSPs with certificates. An organisation may be in a channel's Application and Orderer group at once, but only with the same definition.
    * @param options.version from the channel's capabilities (`mspVersionOf`); the newest by default
    * @throws MspError
    */
@@ -39,11 +41,21 @@ export class MspManager implements IdentityDeserializer {
     return new MspManager(Array.from(seen.values(), (one) => one.msp));
   }
 
+  /** Those with certificates. */
   get msps(): readonly X509Msp[] {
     return [...this.#msps.values()];
   }
 
-  /** Null if the channel does not have this MSP. */
+  get idemixMspIds(): readonly string[] {
+    return [...this.#idemix.keys()];
+  }
+
+  /** Whether the channel has this MSP, of either kind. */
+  has(mspId: string): boolean {
+    return this.#msps.has(mspId) || this.#idemix.has(mspId);
+  }
+
+  /** Null if the channel has no MSP with certificates of this ID. */
   msp(mspId: string): X509Msp | null {
     return this.#msps.get(mspId) ?? null;
   }
@@ -52,18 +64,24 @@ export class MspManager implements IdentityDeserializer {
    * @param bytes a serialised `msp.SerializedIdentity`
    * @throws MspError
    */
-  deserializeIdentity(bytes: Uint8Array): X509Identity {
+  deserializeIdentity(bytes: Uint8Array): X509Identity | IdemixIdentity {
     return this.identityOf(serializedIdentity(bytes));
   }
 
   /** Like `deserializeIdentity`, for a decoded identity. @throws MspError */
-  identityOf(view: IdentityView): X509Identity {
-    const owner = this.#msps.get(view.mspId);
-    if (owner === undefined) {
-      throw this.idemixMspIds.includes(view.mspId)
-        ? new MspError('unsupported_type', view.mspId, 'FTL cannot check anonymous credentials (Idemix)')
-        : new MspError('unknown_msp', view.mspId, 'not defined on the channel');
-    }
-    return owner.identityOf(view);
+  identityOf(view: IdentityView): X509Identity | IdemixIdentity {
+    return (this.#msps.get(view.mspId) ?? this.#idemix.get(view.mspId) ?? this.#refuse(view)).identityOf(view);
+  }
+
+  /** Like `deserializeIdentity`, where only a certificate will do, as for a node. @throws MspError */
+  certifiedIdentity(bytes: Uint8Array): X509Identity {
+    const view = serializedIdentity(bytes);
+    return (this.#msps.get(view.mspId) ?? this.#refuse(view)).identityOf(view);
+  }
+
+  #refuse({ mspId }: IdentityView): never {
+    throw this.#idemix.has(mspId)
+      ? new MspError('unsupported_type', mspId, 'anonymous credentials (Idemix) are not checked here')
+      : new MspError('unknown_msp', mspId, 'not defined on the channel');
   }
 }

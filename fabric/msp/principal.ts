@@ -3,7 +3,7 @@ import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
 import type { CertifiedIdentity } from './certifiedIdentity.ts';
 import { MspError } from './mspError.ts';
-import { isAtLeast } from './mspVersion.ts';
+import { isAtLeast, type MspVersion } from './mspVersion.ts';
 import type { NodeKind } from './organizationalUnits.ts';
 
 const Kind = msp.MSPPrincipal.Classification;
@@ -26,9 +26,26 @@ export function principalKey(principal: msp.MSPPrincipal): string {
  * @throws ProtoError beyond FTL's own limits
  */
 export function denialReason(identity: CertifiedIdentity, principal: msp.MSPPrincipal): string | null {
+  return firstDenial(identity.msp, principal, (part) => partDenialReason(identity, part));
+}
+
+interface Owner {
+  readonly mspId: string;
+  readonly version: MspVersion;
+}
+
+/**
+ * Asks for each part of a combined principal, or for any other principal itself. What cannot be decoded is not satisfied.
+ * @throws ProtoError beyond FTL's own limits
+ */
+export function firstDenial(
+  owner: Owner,
+  principal: msp.MSPPrincipal,
+  reasonOf: (part: msp.MSPPrincipal) => string | null,
+): string | null {
   try {
-    for (const part of flatten(identity, principal)) {
-      const reason = partDenialReason(identity, part);
+    for (const part of flatten(owner, principal)) {
+      const reason = reasonOf(part);
       if (reason !== null) {
         return reason;
       }
@@ -43,15 +60,15 @@ export function denialReason(identity: CertifiedIdentity, principal: msp.MSPPrin
 }
 
 /** The parts of a combined principal, in order; any other principal itself. */
-function flatten(identity: CertifiedIdentity, principal: msp.MSPPrincipal): readonly msp.MSPPrincipal[] {
+function flatten(owner: Owner, principal: msp.MSPPrincipal): readonly msp.MSPPrincipal[] {
   const parts: msp.MSPPrincipal[] = [];
   const collect = (one: msp.MSPPrincipal, depth: number): void => {
     if (one.getPrincipalClassification() !== Kind.COMBINED) {
       parts.push(one);
       return;
     }
-    if (!isAtLeast(identity.msp.version, '1.3')) {
-      throw new MspError('malformed', identity.mspId, 'combined principals need channel capability V1_3');
+    if (!isAtLeast(owner.version, '1.3')) {
+      throw new MspError('malformed', owner.mspId, 'combined principals need channel capability V1_3');
     }
     const list = decodeMessage(
       msp.CombinedPrincipal,
@@ -59,7 +76,7 @@ function flatten(identity: CertifiedIdentity, principal: msp.MSPPrincipal): read
       'common.CombinedPrincipal',
     ).getPrincipalsList();
     if (list.length === 0) {
-      throw new MspError('malformed', identity.mspId, 'the combined principal is empty');
+      throw new MspError('malformed', owner.mspId, 'the combined principal is empty');
     }
     if (depth >= MAX_DEPTH || parts.length + list.length > MAX_COMBINED) {
       throw new ProtoError(
@@ -164,6 +181,7 @@ function anonymityDenialReason(identity: CertifiedIdentity, bytes: Uint8Array): 
     : `unknown anonymity type ${type}`;
 }
 
-function otherMsp(identity: CertifiedIdentity, wanted: string): string {
-  return `a member of MSP ${identity.mspId}, not of ${wanted}`;
+/** Null if the identity belongs to the wanted MSP. */
+export function otherMsp({ mspId }: { readonly mspId: string }, wanted: string): string | null {
+  return mspId === wanted ? null : `a member of MSP ${mspId}, not of ${wanted}`;
 }

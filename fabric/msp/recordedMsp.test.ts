@@ -127,8 +127,8 @@ describe('channels of real networks', () => {
     const block = BlockView.fromBytes(vendoredBlocks(version).blocks.at(5)?.bytes as Uint8Array);
     for (const envelope of block.envelopes) {
       const bytes = envelope.signatureHeader.creator;
-      const identity = msps.deserializeIdentity(bytes);
-      expect(msps.deserializeIdentity(Uint8Array.from(bytes))).toBe(identity);
+      const identity = msps.certifiedIdentity(bytes);
+      expect(msps.certifiedIdentity(Uint8Array.from(bytes))).toBe(identity);
       expect(identity.pkiId).toBe(IdentityView.fromBytes(bytes).pkiId);
       expect(identity.id).toBe(identity.certificate.fingerprint);
       expect(identity.label).toBe(`${identity.mspId}/${identity.commonName}`);

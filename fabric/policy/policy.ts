@@ -6,6 +6,8 @@ export interface SignedData {
   /** A serialised `msp.SerializedIdentity`. */
   readonly identity: Uint8Array;
   readonly signature: Uint8Array;
+  /** A client's request, which may be refused under load: see `MspIdentity.verify`. */
+  readonly isRequest?: boolean;
 }
 
 /** A principal, in the policy language (`Org1MSP.peer`), and the identity that satisfies it. */

@@ -24,16 +24,21 @@ export async function validIdentities(
   const rejected: RejectedSignature[] = [];
   for (let index = 0; index < signed.length; index++) {
     const signer = signerOf[index] as Signer | MspError;
-    const { data, signature } = signed[index] as SignedData;
     if (signer instanceof MspError) {
       rejected.push({ index, reason: signer.message });
-    } else if (signer.counts) {
-      rejected.push({ index, reason: `${signer.identity.label} signed more than once` });
-    } else if (await (index === signer.first ? signer.isFirstValid : signer.identity.verify(data, signature))) {
+      continue;
+    }
+    const { identity: bytes, data, signature, isRequest } = signed[index] as SignedData;
+    const isFirst = index === signer.first;
+    // A pseudonym may come again with another proof or role. The identity that counts is the one with the valid signature.
+    const identity = isFirst ? signer.identity : msps.deserializeIdentity(bytes);
+    if (signer.counts) {
+      rejected.push({ index, reason: `${identity.label} signed more than once` });
+    } else if (await (isFirst ? signer.isFirstValid : identity.verify(data, signature, isRequest))) {
       signer.counts = true;
-      identities.push(signer.identity);
+      identities.push(identity);
     } else {
-      rejected.push({ index, reason: `the signature of ${signer.identity.label} is not valid` });
+      rejected.push({ index, reason: `the signature of ${identity.label} is not valid` });
     }
   }
   return { identities, rejected };
@@ -55,7 +60,11 @@ class Signers {
   #names: Map<string, Signer> | null = null;
 
   /** Starts to verify the signature if it is the first one of its identity. */
-  add({ identity: bytes, data, signature }: SignedData, index: number, msps: IdentityDeserializer): Signer | MspError {
+  add(
+    { identity: bytes, data, signature, isRequest }: SignedData,
+    index: number,
+    msps: IdentityDeserializer,
+  ): Signer | MspError {
     let identity: MspIdentity;
     try {
       identity = msps.deserializeIdentity(bytes);
@@ -69,7 +78,7 @@ class Signers {
     if (known !== undefined) {
       return known;
     }
-    const added = { identity, first: index, isFirstValid: identity.verify(data, signature), counts: false };
+    const added = { identity, first: index, isFirstValid: identity.verify(data, signature, isRequest), counts: false };
     this.all.push(added);
     if (this.all.length > Signers.few) {
       this.#names ??= new Map();

@@ -11,16 +11,22 @@ export interface DisclosedAttributes {
 /** By `MSPRoleType`. The proof treats any other value as a member. */
 const ROLES = ['member', 'admin', 'client', 'peer'] as const;
 
-/** Reads an `msp.SerializedIdemixIdentity`, without checking its proof. Null for other bytes. */
+/** Does not check the proof. @throws ProtoError */
+export function readIdemixIdentity(idBytes: Uint8Array): {
+  readonly message: msp.SerializedIdemixIdentity;
+  readonly disclosed: DisclosedAttributes;
+} {
+  const message = decodeMessage(msp.SerializedIdemixIdentity, idBytes, 'msp.SerializedIdemixIdentity');
+  const role = decodeMessage(msp.MSPRole, message.getRole_asU8(), 'common.MSPRole').getRole();
+  const unit = decodeMessage(msp.OrganizationUnit, message.getOu_asU8(), 'common.OrganizationUnit');
+  return { message, disclosed: { role: ROLES[role as 0] ?? 'member', unit: unit.getOrganizationalUnitIdentifier() } };
+}
+
+/** Null for bytes that do not have the form of an `msp.SerializedIdemixIdentity`. */
 export function disclosedAttributes(idBytes: Uint8Array): DisclosedAttributes | null {
   try {
-    const identity = decodeMessage(msp.SerializedIdemixIdentity, idBytes, 'msp.SerializedIdemixIdentity');
-    if (identity.getNymX_asU8().length === 0 || identity.getProof_asU8().length === 0) {
-      return null;
-    }
-    const role = decodeMessage(msp.MSPRole, identity.getRole_asU8(), 'common.MSPRole').getRole();
-    const unit = decodeMessage(msp.OrganizationUnit, identity.getOu_asU8(), 'common.OrganizationUnit');
-    return { role: ROLES[role as 0] ?? 'member', unit: unit.getOrganizationalUnitIdentifier() };
+    const { message, disclosed } = readIdemixIdentity(idBytes);
+    return message.getNymX_asU8().length === 0 || message.getProof_asU8().length === 0 ? null : disclosed;
   } catch (error) {
     if (error instanceof ProtoError) {
       return null;

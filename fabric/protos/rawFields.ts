@@ -28,6 +28,17 @@ export const WIRE = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const;
  */
 export function rawFields(bytes: Uint8Array, what: string): readonly RawField[] {
   const fields: RawField[] = [];
+  for (const field of eachRawField(bytes, what)) {
+    if (fields.length === MAX_FIELDS) {
+      throw new ProtoError('too_large', what, `more than ${MAX_FIELDS} fields`);
+    }
+    fields.push(field);
+  }
+  return fields;
+}
+
+/** Like `rawFields`, one at a time and therefore without a limit. @throws ProtoError */
+export function* eachRawField(bytes: Uint8Array, what: string): Generator<RawField, void> {
   const cursor = { at: 0 };
   const varint = (): number => {
     const tenth = cursor.at + 9;
@@ -73,9 +84,6 @@ export function rawFields(bytes: Uint8Array, what: string): readonly RawField[] 
     }
   };
   while (cursor.at < bytes.length) {
-    if (fields.length === MAX_FIELDS) {
-      throw new ProtoError('too_large', what, `more than ${MAX_FIELDS} fields`);
-    }
     const start = cursor.at;
     const tag = varint();
     const field = tag >>> 3;
@@ -100,7 +108,6 @@ export function rawFields(bytes: Uint8Array, what: string): readonly RawField[] 
     } else {
       throw new ProtoError('malformed', what, `field ${field} has wire type ${wire}`);
     }
-    fields.push({ field, wire, bytes: content, value, raw: bytes.subarray(start, cursor.at) });
+    yield { field, wire, bytes: content, value, raw: bytes.subarray(start, cursor.at) };
   }
-  return fields;
 }

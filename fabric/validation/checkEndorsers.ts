@@ -20,8 +20,8 @@ export function endorsersOf(identities: readonly MspIdentity[]): CheckedEndorser
 
 function keyOf(identities: readonly MspIdentity[]): string {
   let key = '';
-  for (const { mspId, id } of identities) {
-    key += `${mspId}/${id}\n`;
+  for (const { mspId, id, credential } of identities) {
+    key += `${mspId}/${credential?.digest ?? id}\n`;
   }
   return key;
 }

@@ -111,6 +111,9 @@ async function checkCreator(envelope: EnvelopeView, channel: string, bundle: Cha
   let creator: MspIdentity;
   try {
     creator = bundle.mspManager.deserializeIdentity(envelope.signatureHeader.creator);
+    if (creator.credential !== undefined) {
+      await creator.credential.check();
+    }
     creator.validate();
   } catch (error) {
     if (error instanceof MspError) {

@@ -134,7 +134,7 @@ export function blockSignatureProblem(block: BlockView, bundle: ChannelBundle): 
 
 function identityIn(bytes: Uint8Array, { mspManager }: ChannelBundle): X509Identity | null {
   try {
-    return mspManager.deserializeIdentity(bytes);
+    return mspManager.certifiedIdentity(bytes);
   } catch (error) {
     if (error instanceof MspError) {
       return null;

@@ -1,7 +1,6 @@
 import { common } from '@hyperledger/fabric-protos';
 import { textOfError } from '#base/errorText.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { ChannelError } from '#fabric/channel/channelError.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
 import type { CheckedTransaction } from '#fabric/validation/checkSignatures.ts';
 import { Code } from '#fabric/validation/validationResult.ts';
@@ -10,7 +9,7 @@ import { Code } from '#fabric/validation/validationResult.ts';
  * The configuration that results from a block's configuration transactions; null if it has none. Orderers put each one into a block of its
  * own, after they checked that it is allowed. A peer that rejects it must stop committing (Fabric halts the channel too).
  *
- * @throws CommitError `config_rejected`; `unsupported_capability` for an Idemix MSP
+ * @throws CommitError `config_rejected`
  */
 export async function applyConfigurations(
   block: number,
@@ -25,9 +24,6 @@ export async function applyConfigurations(
     try {
       current = await (current ?? bundle).apply(envelope.payload.data);
     } catch (cause) {
-      if (cause instanceof ChannelError && cause.code === 'unsupported_msp') {
-        throw new CommitError('unsupported_capability', block, cause.message, { cause });
-      }
       throw new CommitError('config_rejected', block, `invalid configuration update: ${textOfError(cause)}`, { cause });
     }
   }

@@ -2,6 +2,7 @@ import pLimit from 'p-limit';
 import { textOfError } from '#base/errorText.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { verifySignature } from '#fabric/crypto/verify.ts';
+import { X509Identity } from '#fabric/msp/x509Identity.ts';
 import type { StateReader } from '#node/ledger/state/stateDatabase.ts';
 import type { CheckedTransaction } from '#fabric/validation/checkSignatures.ts';
 import { CommitError } from '#fabric/validation/commitError.ts';
@@ -79,7 +80,7 @@ function callsOf(
       txId,
       envelope,
       view: envelope.transaction.action.readWriteSet.namespace(namespace),
-      endorsers: endorsers.identities,
+      endorsers: endorsers.identities.filter((identity) => identity instanceof X509Identity),
       parameter: rules.policy,
       evaluatePolicy: (policy) => evaluator.evaluate(policy, endorsers),
       verifySignature,

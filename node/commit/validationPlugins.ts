@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { StateReader } from '#node/ledger/state/stateDatabase.ts';
-import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
+import type { X509Identity } from '#fabric/msp/x509Identity.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { NamespaceView } from '#fabric/protos/readWriteSetView.ts';
 
@@ -16,8 +16,8 @@ export interface ValidationContext {
   readonly envelope: EnvelopeView;
   /** Reads and writes in this namespace; null if there are none. */
   readonly view: NamespaceView | null;
-  /** Endorsers with valid signatures, without duplicates. */
-  readonly endorsers: readonly MspIdentity[];
+  /** Endorsers with valid signatures, without duplicates. Anonymous ones (Idemix) count only in `evaluatePolicy`. */
+  readonly endorsers: readonly X509Identity[];
   /** The definition's validation parameter. The plugin defines its meaning. */
   readonly parameter: Uint8Array;
   /**

@@ -1,6 +1,7 @@
 import { common } from '@hyperledger/fabric-protos';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { isMember } from '#fabric/definitions/collectionMembers.ts';
+import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { GrpcService, Method } from '#fabric/grpc/service.ts';
 import type { CollectionHistory } from '#node/ledger/privateData/collectionHistory.ts';
 import type { CollectionData, TxPrivateData } from '#fabric/privateData/privateData.ts';
@@ -38,7 +39,10 @@ export function peerDeliver(service: DeliverService, modules: PeerDeliverModules
   const authorize =
     (resource: string): Authorize =>
     (chain, signed) =>
-      modules.access.check(resource, chain, signed).then(() => null, recordedText);
+      modules.access.check(resource, chain, signed).then(
+        () => null,
+        (error: unknown) => (error instanceof RpcError ? Promise.reject(error) : recordedText(error)),
+      );
   const method = (delivery: Delivery): Method => ({
     kind: 'stream',
     handle: (requests, context) => service.handle(delivery, requests, context),

@@ -39,7 +39,8 @@ export class SessionAccess {
     if (bundle === this.#asked) {
       return null;
     }
-    const reason = await this.#authorize(this.#chain, this.#signed);
+    // Load can refuse a new session, but does not end one.
+    const reason = await this.#authorize(this.#chain, { ...this.#signed, isRequest: this.#asked === null });
     if (reason === null) {
       this.#asked = bundle;
     }
@@ -47,7 +48,7 @@ export class SessionAccess {
   }
 }
 
-/** An identity without a certificate never expires here, because the policy rejects it. */
+/** An identity without a certificate never expires here, because it is anonymous or the policy rejects it. */
 function expiry(identity: Uint8Array): number {
   const certificate = identityOf(identity)?.certificate;
   return certificate == null ? Number.POSITIVE_INFINITY : certificate.x509.validToDate.getTime();

@@ -12,12 +12,16 @@ export function channelOverview({
   orderer,
   config,
   ordererAddresses,
+  mspManager,
 }: ChannelBundle): ChannelOverview | null {
   if (application === null || orderer === null) {
     return null;
   }
   const msps = new Map<string, Uint8Array>();
-  const sections = { Orderer: orderer.organizations, Application: application.organizations };
+  // Clients would fail to decode an Idemix MSP.
+  const isCertified = ({ mspId }: { readonly mspId: string }) => mspManager.msp(mspId) !== null;
+  const ordering = orderer.organizations.filter(isCertified);
+  const sections = { Orderer: ordering, Application: application.organizations.filter(isCertified) };
   for (const [section, organizations] of Object.entries(sections)) {
     const groups = config.channelGroup?.groups.get(section)?.groups;
     for (const { name, mspId } of organizations) {
@@ -27,11 +31,11 @@ export function channelOverview({
       }
     }
   }
-  const haveOwn = orderer.organizations.some(({ endpoints }) => endpoints.length > 0);
+  const haveOwn = ordering.some(({ endpoints }) => endpoints.length > 0);
   return {
     msps,
     orderers: new Map(
-      orderer.organizations.map(({ mspId, endpoints }) => [
+      ordering.map(({ mspId, endpoints }) => [
         mspId,
         (haveOwn ? endpoints : ordererAddresses).flatMap((endpoint) => endpointOf(endpoint) ?? []),
       ]),

@@ -64,12 +64,15 @@ async function checkCreator(proposal: UnpackedProposal, msps: IdentityDeserializ
   }
   // The message does not reveal whether the certificate or the signature is invalid.
   const message = `access denied: channel [${channelId}] creator org [${identity.mspId}]`;
+  if (identity.credential !== undefined) {
+    await identity.credential.check(true);
+  }
   try {
     identity.validate();
   } catch (cause) {
     throw mspRefusal(message, cause);
   }
-  if (!(await identity.verify(proposal.bytes, proposal.signature))) {
+  if (!(await identity.verify(proposal.bytes, proposal.signature, true))) {
     throw new EndorserError('access_denied', message, { cause: new Error("the signature is not the creator's") });
   }
   return identity;

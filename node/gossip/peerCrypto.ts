@@ -3,7 +3,7 @@ import { CommitError } from '#fabric/validation/commitError.ts';
 import { verifyBlockSignatures, verifyChain } from '#fabric/validation/verifyBlock.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
-import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
+import type { X509Identity } from '#fabric/msp/x509Identity.ts';
 import type { X509Msp } from '#fabric/msp/x509Msp.ts';
 import type { SignedData } from '#fabric/policy/policy.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -44,7 +44,7 @@ export class PeerCrypto implements GossipCrypto {
     let reason: unknown = null;
     for (const bundle of this.#bundles()) {
       try {
-        return valid(bundle.mspManager.deserializeIdentity(bytes), bytes);
+        return valid(bundle.mspManager.certifiedIdentity(bytes), bytes);
       } catch (error) {
         reason = error;
       }
@@ -71,7 +71,7 @@ export class PeerCrypto implements GossipCrypto {
 
   isValidIn(channelId: string, identity: Uint8Array): boolean {
     try {
-      const found = this.#modules.channels.channel(channelId)?.bundle.mspManager.deserializeIdentity(identity);
+      const found = this.#modules.channels.channel(channelId)?.bundle.mspManager.certifiedIdentity(identity);
       found?.validate();
       return found !== undefined;
     } catch (error) {
@@ -108,7 +108,7 @@ export class PeerCrypto implements GossipCrypto {
    * Null if the channels decide: for another organisation, and for a CA of this one that the local MSP does not list, as during a rotation.
    * @throws MspError if the local MSP refuses the identity for another reason, such as its revocation
    */
-  #localIdentity(bytes: Uint8Array): MspIdentity | null {
+  #localIdentity(bytes: Uint8Array): X509Identity | null {
     const { localMsp } = this.#modules;
     if (IdentityView.fromBytes(bytes).mspId !== localMsp.mspId) {
       return null;
@@ -136,12 +136,12 @@ export class PeerCrypto implements GossipCrypto {
   }
 }
 
-function known({ pkiId, mspId, expiresAt }: MspIdentity, bytes: Uint8Array): KnownIdentity {
+function known({ pkiId, mspId, expiresAt }: X509Identity, bytes: Uint8Array): KnownIdentity {
   return { pkiId, mspId, expiresAt, bytes };
 }
 
 /** @throws MspError */
-function valid(identity: MspIdentity, bytes: Uint8Array): KnownIdentity {
+function valid(identity: X509Identity, bytes: Uint8Array): KnownIdentity {
   identity.validate();
   return known(identity, bytes);
 }

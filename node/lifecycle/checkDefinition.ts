@@ -143,7 +143,7 @@ function checkMember(collection: string, principal: msp.MSPPrincipal, msps: MspM
 }
 
 function checkOrganization(collection: string, mspId: string, msps: MspManager): void {
-  if (msps.msp(mspId) === null) {
+  if (!msps.has(mspId)) {
     refuse(`collection-name: ${collection} -- collection member '${mspId}' is not part of the channel`);
   }
 }

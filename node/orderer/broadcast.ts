@@ -173,11 +173,11 @@ export class Broadcast {
       case 'config_update': {
         // Only a consenter that has validated the update may order it. One that is replaced meanwhile refuses.
         const { consenter } = chain;
-        const config = await processor.processConfigUpdate(envelope);
+        const config = await processor.processConfigUpdate(envelope, { isRequest: true });
         return { chain, submit: () => consenter.configure(config.envelope, config.sequence) };
       }
       default: {
-        const sequence = await processor.processNormal(envelope);
+        const sequence = await processor.processNormal(envelope, true);
         return { chain, submit: () => chain.consenter.order(envelope, sequence) };
       }
     }

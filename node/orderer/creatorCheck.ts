@@ -14,8 +14,8 @@ interface KnownCreator {
   readonly expiresAt: number;
   /** Null if no MSP of the channel knows the creator. */
   readonly identity: MspIdentity | null;
-  /** Why the policy does not allow the creator to write; null if it does. */
-  readonly refusal: string | null;
+  /** Why the policy does not allow the creator to write; null if it does. Set after its first valid signature. */
+  refusal?: string | null;
 }
 
 /**
@@ -41,8 +41,11 @@ export class CreatorCheck {
     this.#checkExpiration = options.checkExpiration && bundle.orderer?.capabilities.expirationCheck === true;
   }
 
-  /** @throws OrdererError `expired`, `permission_denied`, `malformed` */
-  async check(envelope: EnvelopeView, now: number): Promise<void> {
+  /**
+   * @param isRequest the message comes from a client, and not from consensus
+   * @throws OrdererError `expired`, `permission_denied`, `malformed`; RpcError RESOURCE_EXHAUSTED for a request
+   */
+  async check(envelope: EnvelopeView, now: number, isRequest = false): Promise<void> {
     const creator = this.#creatorOf(envelope);
     if (this.#checkExpiration && creator !== null && now >= creator.expiresAt) {
       throw new OrdererError('expired', 'broadcast client identity expired');
@@ -50,11 +53,15 @@ export class CreatorCheck {
     if (this.#policy === null) {
       throw new OrdererError('malformed', `could not find policy ${this.#policyPath}`);
     }
-    const holds =
-      creator !== null &&
-      creator.identity !== null &&
-      (await creator.identity.verify(envelope.payloadBytes, envelope.signature));
-    const refusal = holds ? creator.refusal : this.#policy.evaluateIdentities([]).refusal;
+    let refusal: string | null;
+    if (creator?.identity && (await creator.identity.verify(envelope.payloadBytes, envelope.signature, isRequest))) {
+      if (creator.refusal === undefined) {
+        creator.refusal = this.#policy.evaluateIdentities([creator.identity]).refusal;
+      }
+      ({ refusal } = creator);
+    } else {
+      ({ refusal } = this.#policy.evaluateIdentities([]));
+    }
     if (refusal !== null) {
       throw new OrdererError('permission_denied', `${refusal}: permission denied`);
     }
@@ -94,11 +101,10 @@ export class CreatorCheck {
   #know(view: IdentityView): KnownCreator {
     const expiresAt = view.certificate?.x509.validToDate.getTime() ?? Number.POSITIVE_INFINITY;
     try {
-      const identity = this.#bundle.mspManager.identityOf(view);
-      return { expiresAt, identity, refusal: this.#policy?.evaluateIdentities([identity]).refusal ?? null };
+      return { expiresAt, identity: this.#bundle.mspManager.identityOf(view) };
     } catch (error) {
       if (error instanceof MspError) {
-        return { expiresAt, identity: null, refusal: null };
+        return { expiresAt, identity: null };
       }
       throw error;
     }

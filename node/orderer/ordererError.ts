@@ -1,5 +1,6 @@
 import { common } from '@hyperledger/fabric-protos';
 import { CodedError } from '#base/codedError.ts';
+import { RpcError } from '#fabric/grpc/rpcError.ts';
 
 export { recordedText, textOfError } from '#base/errorText.ts';
 
@@ -54,6 +55,9 @@ const STATUS: Partial<Record<OrdererErrorCode, number>> = {
 
 /** `common.Status` that a Broadcast client receives (Fabric, `broadcast.ClassifyError`). */
 export function broadcastStatus(error: unknown): number {
+  if (error instanceof RpcError && error.status === 'RESOURCE_EXHAUSTED') {
+    return common.Status.SERVICE_UNAVAILABLE;
+  }
   return error instanceof OrdererError
     ? (STATUS[error.code] ?? common.Status.BAD_REQUEST)
     : common.Status.INTERNAL_SERVER_ERROR;

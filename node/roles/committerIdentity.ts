@@ -1,14 +1,14 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { serializedIdentity } from '#fabric/channel/ordererSection.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
-import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
+import type { X509Identity } from '#fabric/msp/x509Identity.ts';
 import type { X509Msp } from '#fabric/msp/x509Msp.ts';
 import { RoleError } from './roleError.ts';
 
 interface Configured {
   /** A serialised `msp.SerializedIdentity`. */
   readonly bytes: Uint8Array;
-  readonly identity: MspIdentity;
+  readonly identity: X509Identity;
 }
 
 /** The identities that an endorser accepts as its committer: more than one while a certificate is renewed. */

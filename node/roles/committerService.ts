@@ -58,7 +58,9 @@ async function denialReason({ bundle }: Chain, signed: SignedData, mspId: string
   if (identityOf(signed.identity)?.mspId !== mspId) {
     return `a committer serves only its own organisation, ${mspId}`;
   }
-  const { satisfied, reason } = await bundle.policies.policyOrReject(READERS).evaluate([signed]);
+  const { satisfied, reason } = await bundle.policies
+    .policyOrReject(READERS)
+    .evaluate([{ ...signed, isRequest: true }]);
   return satisfied ? null : reason;
 }
 

@@ -217,12 +217,12 @@ async function runBound(folder: string): Promise<Figures> {
     const { mspManager } = bundle as ChannelBundle;
     for (const envelope of view.number === 1 ? [] : view.envelopes) {
       const { creator } = envelope.signatureHeader;
-      const key = mspManager.deserializeIdentity(creator).publicKey;
+      const key = mspManager.certifiedIdentity(creator).publicKey;
       requests.push({ key, message: envelope.payloadBytes, signature: envelope.signature });
       const { action } = envelope.transaction;
       for (const { endorser, signature } of action.endorsements) {
         const message = Buffer.concat([action.proposalResponsePayloadBytes, endorser]);
-        requests.push({ key: mspManager.deserializeIdentity(endorser).publicKey, message, signature });
+        requests.push({ key: mspManager.certifiedIdentity(endorser).publicKey, message, signature });
       }
     }
   }

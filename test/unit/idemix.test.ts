@@ -1,12 +1,15 @@
+import { common } from '@hyperledger/fabric-protos';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ledgerBlocks } from '#collector/blocks/ledgerFile.ts';
 import { verifyEvidence } from '#evidence/verify/verifyEvidence.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { checkTransaction } from '#fabric/validation/checkSignatures.ts';
 import { Code } from '#fabric/validation/validationResult.ts';
-import { checkJoinBlock } from '#node/orderer/joinCheck.ts';
+import { channelOverview } from '#node/discovery/channelOverview.ts';
+import { CreatorCheck } from '#node/orderer/creatorCheck.ts';
+import { checkUsable } from '#node/orderer/messageProcessor.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
-import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
+import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { traceSeenBy } from '#store/visible/hideTrace.ts';
 import { summarise } from '#trace/assemble/summarise.ts';
 import { isAct } from '#trace/behaviour/acts.ts';
@@ -14,13 +17,15 @@ import { starterOf } from '#trace/organizationOf.ts';
 import type { Trace } from '#trace/trace.ts';
 import { drawTrace } from '#app/cli/traceDrawing.ts';
 import { evidenceOfBlocks, type RecordedEvidence } from '../kit/evidence/recordedEvidence.ts';
-import { joinedPeer } from '../kit/peer/joinedPeer.ts';
+import { ordererCopy } from '../kit/blocks/changedBlock.ts';
+import { flipped, withValue } from '../kit/idemix/changes.ts';
+import { joinedPeer, reached } from '../kit/peer/joinedPeer.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
-import { until } from '../kit/until.ts';
 
 /** `test/vectors/README.md` says what each block contains. */
 
+const { TRANSACTIONS_FILTER, COMMIT_HASH } = common.BlockMetadataIndex;
 const CHANNEL = 'mychannel';
 const MEMBER = { msp: 'AnonMSP', role: 'member', unit: 'org1.department1' };
 const folder = temporaryFolder();
@@ -86,25 +91,40 @@ describe('transactions of Idemix clients', () => {
   });
 });
 
+const results = (one: BlockView | null | undefined) =>
+  [TRANSACTIONS_FILTER, COMMIT_HASH].map((at) => Buffer.from(one?.metadata[at] ?? []).toString('hex'));
+
 describe('a channel with an Idemix MSP', () => {
-  it("is stopped by FTL's peer before the block that adds the MSP, also after a restart", async () => {
-    await using peer = await joinedPeer(blocks.map(({ bytes }) => bytes));
+  it("is committed by FTL's peer with Go's validation codes and commit hashes, also after a restart", async () => {
+    await using peer = await joinedPeer(blocks.slice(0, 8).map(({ bytes }) => ordererCopy(bytes)));
     await peer.channels.join(block(0));
-    for (const channels of [() => peer.channels, () => peer.restart()]) {
-      const channel = (await channels()).channel(CHANNEL);
-      await until(() => channel?.failure !== null);
-      expect(channel?.failure).toBe(
-        "block 5: channel mychannel has the Idemix MSP AnonMSP, and FTL's peer cannot verify anonymous credentials. Use Go Fabric's peer for this channel",
-      );
-      expect(channel?.ledger.height).toBe(5);
-    }
+    await reached(peer.channels.channel(CHANNEL), 7);
+    const channel = (await peer.restart()).channel(CHANNEL);
+    peer.sources.get(CHANNEL)?.add(...blocks.slice(8).map(({ bytes }) => ordererCopy(bytes)));
+    await reached(channel, 10);
+    const stored = await Promise.all(
+      blocks.slice(1).map(async ({ number }) => channel?.ledger.blocks.byNumber(number)),
+    );
+    expect(stored.map(results)).toEqual(blocks.slice(1).map(results));
   });
 
-  it("is refused by FTL's orderer", () => {
-    expect(() => checkJoinBlock(block(5), new Map())).toThrow("has the Idemix MSP AnonMSP, and FTL's orderer cannot");
+  it("is joined by FTL's orderer, which accepts the members' transactions and refuses forged ones", async () => {
+    const bundle = ChannelBundle.fromBlock(block(5));
+    checkUsable(bundle, 'join');
+    const creators = new CreatorCheck(bundle, { checkExpiration: true });
+    await creators.check(envelope(6), Date.now(), true);
+    const forged = EnvelopeView.fromBytes(withValue(envelope(6).bytes, '2', flipped));
+    await expect(creators.check(forged, Date.now(), true)).rejects.toMatchObject({ code: 'permission_denied' });
   });
 
-  it('is the only kind that stops: elsewhere an Idemix creator is invalid, as in Go', async () => {
+  it('is described to clients of discovery without that MSP', () => {
+    const overview = channelOverview(ChannelBundle.fromBlock(block(5)));
+    expect([...(overview?.msps.keys() ?? [])]).toEqual([
+      ...(channelOverview(ChannelBundle.fromBlock(block(0)))?.msps.keys() ?? []),
+    ]);
+  });
+
+  it('is the only kind that accepts its members: elsewhere an Idemix creator is invalid, as in Go', async () => {
     const { result } = await checkTransaction(envelope(6), ChannelBundle.fromBlock(block(0)));
     expect(result.code).toBe(Code.BAD_CREATOR_SIGNATURE);
   });

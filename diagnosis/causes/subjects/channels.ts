@@ -138,17 +138,19 @@ export const CHANNELS: Subject = {
       ],
     },
     idemix_unsupported: {
-      patterns: [/has the Idemix MSP (?<msp>[\w.-]+), and FTL's/],
-      example:
-        "block 5: channel mychannel has the Idemix MSP AnonMSP, and FTL's peer cannot verify anonymous credentials. Use Go Fabric's peer for this channel",
-      title: ['FTL’s nodes do not run channels with Idemix', 'FTL 的节点不支持使用 Idemix 的通道'],
+      patterns: [
+        /Fabric accepts an Idemix MSP only with a channel capability/,
+        /Invalid \*IdemixNewOpts\. Version not recognized/,
+      ],
+      example: 'creating the MSP manager failed: Invalid *IdemixNewOpts. Version not recognized [4]',
+      title: ['The channel’s capability does not allow an Idemix MSP', '通道的能力不允许使用 Idemix MSP'],
       cause: [
-        'The channel has the Idemix MSP {msp}. The node cannot verify its signatures, so it stops the channel before it could decide differently from Go’s nodes.',
-        '通道包含 Idemix MSP {msp}。节点无法验证其签名，因此停止该通道，以免得出与 Go 节点不同的结果。',
+        'Fabric sets up an Idemix MSP only under the channel capabilities `V1_1` to `V2_0`. With `V3_0`, which BFT needs, the configuration is invalid.',
+        'Fabric 只在通道能力为 `V1_1` 至 `V2_0` 时才建立 Idemix MSP。使用 BFT 所需的 `V3_0` 时，该配置无效。',
       ],
       remedy: [
-        'Use Go Fabric’s peers and orderers for this channel. The node’s other channels are not affected.',
-        '请对此通道使用 Go Fabric 的节点和排序节点。该节点的其他通道不受影响。',
+        'Keep the channel capability at `V2_0`, or remove the Idemix organisation from the channel first.',
+        '请将通道能力保持为 `V2_0`，或先从通道中移除该 Idemix 组织。',
       ],
     },
     orderer_endpoints_invalid: {

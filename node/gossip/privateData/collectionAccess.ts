@@ -35,7 +35,7 @@ export class CollectionAccess {
   async collection(namespace: string, collection: string): Promise<CollectionConfig | null> {
     const owner = implicitOwner(collection);
     if (owner !== null) {
-      return this.#bundle.mspManager.msp(owner) === null ? null : implicitCollectionConfig(owner);
+      return this.#bundle.mspManager.has(owner) ? implicitCollectionConfig(owner) : null;
     }
     try {
       return (await this.#definitions.find(namespace))?.collections.byName.get(collection) ?? null;

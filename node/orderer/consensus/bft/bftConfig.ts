@@ -110,7 +110,7 @@ function checkConsenters({ mspManager }: ChannelBundle, consenters: readonly Con
       throw rejected(`consenter ID ${id} is ${id === 0 ? 'not permitted' : 'used twice'}. Give each its own ID from 1`);
     }
     ids.add(id);
-    if ((mspManager.msp(mspId) ?? null) === null) {
+    if (!mspManager.has(mspId)) {
       throw rejected(`consenter ${id}: no MSP found for MSP with ID of ${mspId}`);
     }
     const certificates = { identity, client_tls_cert: clientTlsCert, server_tls_cert: serverTlsCert };

@@ -1,0 +1,186 @@
+import { hash } from 'node:crypto';
+import { msp } from '@hyperledger/fabric-protos';
+import { sameBytes } from '#base/bytes.ts';
+import { MspError } from '#fabric/msp/mspError.ts';
+import type { AnonymousCredential, MspIdentity } from '#fabric/msp/mspIdentity.ts';
+import { isAtLeast, type MspVersion } from '#fabric/msp/mspVersion.ts';
+import { firstDenial, otherMsp } from '#fabric/msp/principal.ts';
+import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
+import { type DisclosedAttributes, readIdemixIdentity } from '#fabric/protos/idemixIdentity.ts';
+import { isOwnLimit, ProtoError } from '#fabric/protos/protoError.ts';
+import { WireWriter } from '#fabric/protos/wireWriter.ts';
+import { ROLE, UNIT } from './messages.ts';
+import { bytesOf, isOnCurve, NUMBER_BYTES, numberOf } from './parameters.ts';
+import { proofQueue } from './proofThreads.ts';
+import { ROLE_ATTRIBUTE } from './roles.ts';
+import { decode, encode } from './schemaMessage.ts';
+
+const Kind = msp.MSPPrincipal.Classification;
+const Role = msp.MSPRole.MSPRoleType;
+const Anonymity = msp.MSPIdentityAnonymity.MSPIdentityAnonymityType;
+
+/** The parts of an MSP that its members' identities need. */
+export interface IdemixIssuer {
+  readonly mspId: string;
+  readonly version: MspVersion;
+  readonly issuerKey: Uint8Array;
+}
+
+/** A pseudonym, with the proof that the issuer certified the disclosed role and unit. */
+export class IdemixIdentity implements MspIdentity {
+  readonly mspId: string;
+  readonly idBytes: Uint8Array;
+  /** The pseudonym in hex. Like Go, policies count pseudonyms, and one member can have many. */
+  readonly id: string;
+  readonly credential: AnonymousCredential;
+  readonly #issuer: IdemixIssuer;
+  readonly #message: msp.SerializedIdemixIdentity;
+  readonly #disclosed: DisclosedAttributes;
+  readonly #nym: Buffer;
+  /** Undefined until the proof was verified. */
+  #invalidReason: string | null | undefined;
+  #checking: Promise<void> | null = null;
+
+  /** @throws MspError `malformed`; ProtoError beyond FTL's own limits */
+  constructor(issuer: IdemixIssuer, idBytes: Uint8Array) {
+    this.#issuer = issuer;
+    this.mspId = issuer.mspId;
+    this.idBytes = idBytes;
+    try {
+      ({ message: this.#message, disclosed: this.#disclosed } = readIdemixIdentity(idBytes));
+      this.#nym = pseudonymOf(this.#message);
+    } catch (cause) {
+      throw cause instanceof ProtoError && !isOwnLimit(cause)
+        ? new MspError('malformed', this.mspId, cause.message, { cause })
+        : cause;
+    }
+    this.id = this.#nym.toString('hex');
+    this.credential = { digest: hash('sha256', idBytes, 'hex'), check: (isRequest) => this.#check(isRequest ?? false) };
+  }
+
+  get organizationalUnits(): readonly string[] {
+    return [this.#disclosed.unit];
+  }
+
+  get label(): string {
+    return `${this.mspId}/anonymous ${this.#disclosed.role}`;
+  }
+
+  /** Credentials do not expire, and Go has no revocation. */
+  validate(): void {
+    const reason = this.#invalidReason === undefined ? 'the credential has not been verified' : this.#invalidReason;
+    if (reason !== null) {
+      throw new MspError('untrusted', this.mspId, reason);
+    }
+  }
+
+  verify(message: Uint8Array, signature: Uint8Array, isRequest = false): Promise<boolean> {
+    const verified = (async () => {
+      const job = { issuerKey: this.#issuer.issuerKey, nym: this.#nym, message, signature };
+      if ((await proofQueue.verify(job, isRequest)) !== null) {
+        return false;
+      }
+      await this.#check(isRequest);
+      return true;
+    })();
+    // Callers start many verifications and wait for one after the other, so they leave at the first that is refused.
+    verified.catch(() => {});
+    return verified;
+  }
+
+  satisfies(principal: msp.MSPPrincipal): string | null {
+    return firstDenial({ mspId: this.mspId, version: this.#issuer.version }, principal, (part) => {
+      this.validate();
+      return this.#denialReason(part);
+    });
+  }
+
+  /** A block's check does not join that of a request, which may be refused or wait behind others. */
+  async #check(isRequest: boolean): Promise<void> {
+    if (this.#invalidReason !== undefined) {
+      return;
+    }
+    if (isRequest) {
+      return this.#checking ?? this.#verifyProof(true);
+    }
+    this.#checking ??= this.#verifyProof(false).finally(() => {
+      this.#checking = null;
+    });
+    return this.#checking;
+  }
+
+  async #verifyProof(isRequest: boolean): Promise<void> {
+    const { unit, role } = this.#disclosed;
+    const claim = { proof: this.#message.getProof_asU8(), unit, role: ROLE_ATTRIBUTE[role] };
+    this.#invalidReason = await proofQueue.verify({ issuerKey: this.#issuer.issuerKey, ...claim }, isRequest);
+  }
+
+  #denialReason(principal: msp.MSPPrincipal): string | null {
+    const bytes = principal.getPrincipal_asU8();
+    const kind: number = principal.getPrincipalClassification();
+    switch (kind) {
+      case Kind.ROLE: {
+        const wanted = decodeMessage(msp.MSPRole, bytes, 'common.MSPRole');
+        return otherMsp(this, wanted.getMspIdentifier()) ?? this.#roleDenialReason(wanted.getRole());
+      }
+      case Kind.ORGANIZATION_UNIT: {
+        // Unlike for a certificate, the certifiers do not count.
+        const wanted = decodeMessage(msp.OrganizationUnit, bytes, 'common.OrganizationUnit');
+        const unit = wanted.getOrganizationalUnitIdentifier();
+        const reason = unit === this.#disclosed.unit ? null : `the credential does not have the OU "${unit}"`;
+        return otherMsp(this, wanted.getMspIdentifier()) ?? reason;
+      }
+      case Kind.IDENTITY:
+        return sameBytes(bytes, this.#serialized()) ? null : 'a different identity';
+      case Kind.ANONYMITY: {
+        if (!isAtLeast(this.#issuer.version, '1.3')) {
+          return 'anonymity principals need channel capability V1_3';
+        }
+        const wanted = decodeMessage(msp.MSPIdentityAnonymity, bytes, 'common.MSPIdentityAnonymity');
+        return wanted.getAnonymityType() === Anonymity.ANONYMOUS ? null : 'the identity is anonymous';
+      }
+      default:
+        return `unknown principal type ${kind}`;
+    }
+  }
+
+  #roleDenialReason(role: number): string | null {
+    switch (role) {
+      case Role.MEMBER:
+        return null;
+      case Role.ADMIN:
+        return this.#disclosed.role === 'admin' ? null : 'user is not an admin';
+      case Role.CLIENT:
+        return isAtLeast(this.#issuer.version, '1.3') ? null : 'the client role needs channel capability V1_3';
+      default:
+        return 'an anonymous identity can only be a member, an admin or a client';
+    }
+  }
+
+  /** The identity as Go writes it again, which is what a principal must equal. */
+  #serialized(): Uint8Array {
+    const idBytes = new WireWriter()
+      .bytes(1, this.#nym.subarray(0, NUMBER_BYTES))
+      .bytes(2, this.#nym.subarray(NUMBER_BYTES))
+      .bytes(3, encode(UNIT, decode(UNIT, this.#message.getOu_asU8(), 'common.OrganizationUnit')))
+      .bytes(4, encode(ROLE, decode(ROLE, this.#message.getRole_asU8(), 'common.MSPRole')))
+      .bytes(5, this.#message.getProof_asU8());
+    return new WireWriter().string(1, this.mspId).bytes(2, idBytes.finish()).finish();
+  }
+}
+
+const INFINITY = Buffer.concat([bytesOf(0n), bytesOf(1n)]);
+
+/**
+ * Both coordinates. Go joins the two fields and splits them in the middle. If one byte is missing, 3.x tries again with a leading 4.
+ * @throws ProtoError
+ */
+function pseudonymOf(message: msp.SerializedIdemixIdentity): Buffer {
+  const [x, y] = [message.getNymX_asU8(), message.getNymY_asU8()];
+  const missing = 2 * NUMBER_BYTES - x.length - y.length;
+  if (x.length === 0 || y.length === 0 || (missing !== 0 && missing !== 1)) {
+    throw new ProtoError('malformed', 'msp.SerializedIdemixIdentity', 'the pseudonym is invalid');
+  }
+  const nym = Buffer.concat([Buffer.alloc(missing, 4), x, y]);
+  return isOnCurve(numberOf(nym.subarray(0, NUMBER_BYTES)), numberOf(nym.subarray(NUMBER_BYTES))) ? nym : INFINITY;
+}

@@ -1,0 +1,103 @@
+import { hash } from 'node:crypto';
+import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { LRUCache } from 'lru-cache';
+import { BoundedMap } from '#base/boundedMap.ts';
+import { importKey } from '#fabric/crypto/certificate.ts';
+import { CryptoError } from '#fabric/crypto/cryptoError.ts';
+import { DerReader } from '#fabric/crypto/der.ts';
+import { isEcdsa, keyKind } from '#fabric/crypto/keys.ts';
+import { decodePem } from '#fabric/crypto/pem.ts';
+import { MspError } from '#fabric/msp/mspError.ts';
+import type { MspVersion } from '#fabric/msp/mspVersion.ts';
+import type { IdentityView } from '#fabric/protos/serializedIdentity.ts';
+import { IdemixIdentity, type IdemixIssuer } from './idemixIdentity.ts';
+import { MSP_CONFIG } from './messages.ts';
+import { decode, type Message } from './schemaMessage.ts';
+import type * as Setup from './setupProblem.ts';
+
+/** Go verifies an identity's proof again for each principal. The verdict cannot change, so it is kept with the identity. */
+const IDENTITIES = 2_000;
+/** Larger identities, which do not occur in practice, are not cached. */
+const IDENTITY_BYTES = 4 * 1024;
+
+/** By digest of the MSP's configuration, because each update of a channel sets up all its MSPs again. */
+const setups = new BoundedMap<string, string | null>(100);
+
+/** A membership service provider (MSP) whose members have anonymous credentials (IBM/idemix, `Idemixmsp`). It only verifies. */
+export class IdemixMsp implements IdemixIssuer {
+  readonly mspId: string;
+  readonly version: MspVersion;
+  readonly issuerKey: Uint8Array;
+  readonly #identities = new LRUCache<string, IdemixIdentity>({ max: IDENTITIES });
+
+  /**
+   * Sets up the MSP with all of Fabric's checks.
+   * @param bytes a serialised `msp.IdemixMSPConfig`
+   * @throws MspError, ProtoError
+   */
+  constructor(bytes: Uint8Array, version: MspVersion) {
+    const config = decode(MSP_CONFIG, bytes, 'msp.IdemixMSPConfig');
+    this.mspId = config.name;
+    this.version = version;
+    this.issuerKey = new Uint8Array(config.issuerKey);
+    if (version === '1.0' || version === '3.0') {
+      throw new MspError(
+        'unsupported_type',
+        this.mspId,
+        'Fabric accepts an Idemix MSP only with a channel capability from V1_1 to V2_0',
+      );
+    }
+    const digest = hash('sha256', bytes, 'base64');
+    if (!setups.has(digest)) {
+      setups.set(digest, revocationKeyProblem(config.revocationKey) ?? issuerProblem(config));
+    }
+    const problem = setups.get(digest) ?? null;
+    if (problem !== null) {
+      throw new MspError('bad_config', this.mspId, problem);
+    }
+  }
+
+  /** @throws MspError */
+  identityOf({ idBytes }: IdentityView): IdemixIdentity {
+    if (idBytes.length > IDENTITY_BYTES) {
+      return new IdemixIdentity(this, idBytes);
+    }
+    const key = Buffer.from(idBytes.buffer, idBytes.byteOffset, idBytes.byteLength).toString('latin1');
+    let identity = this.#identities.get(key);
+    if (identity === undefined) {
+      // Copies the bytes, because a view would keep the whole block in memory.
+      identity = new IdemixIdentity(this, new Uint8Array(idBytes));
+      this.#identities.set(key, identity);
+    }
+    return identity;
+  }
+}
+
+/**
+ * The only arithmetic on the calling thread, once for each key: a configuration is read synchronously, and only administrators can bring a
+ * new one. The library is loaded here, so that networks without Idemix never load it.
+ */
+function issuerProblem({ issuerKey, signer }: Message<typeof MSP_CONFIG>): string | null {
+  const file = fileURLToPath(new URL('./setupProblem.ts', import.meta.url));
+  return (createRequire(import.meta.url)(file) as typeof Setup).setupProblem(issuerKey, signer);
+}
+
+/** Go requires the key, but verifies nothing with it. */
+function revocationKeyProblem(pem: Uint8Array): string | null {
+  const problem = 'the revocation public key is not an ECDSA key in PEM';
+  const block = decodePem(pem);
+  if (block === null) {
+    return problem;
+  }
+  try {
+    const reader = new DerReader(block.bytes);
+    const key = importKey(reader.next().raw);
+    return reader.done && key !== null && isEcdsa(keyKind(key)) ? null : problem;
+  } catch (error) {
+    if (error instanceof CryptoError) {
+      return `${problem}: ${error.message}`;
+    }
+    throw error;
+  }
+}

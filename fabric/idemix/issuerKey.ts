@@ -1,0 +1,33 @@
+import type { G1Point, G2Point } from './curve.ts';
+import { hashToScalar, readG1, readG2 } from './encoding.ts';
+import { ISSUER_KEY } from './messages.ts';
+import { bytesOf } from './parameters.ts';
+import { decode, encode, type Message } from './schemaMessage.ts';
+
+/** An issuer's public key, with the names of Camenisch, Drijvers and Lehmann (eprint 2016/663). */
+export interface IssuerKey {
+  readonly message: Message<typeof ISSUER_KEY>;
+  /** Base for a member's secret key. */
+  readonly hSk: G1Point;
+  /** Base for randomness. */
+  readonly hRand: G1Point;
+  /** Bases for unit, role, enrollment ID and revocation handle. */
+  readonly hAttrs: readonly G1Point[];
+  readonly w: G2Point;
+  /** Computed from the other fields. The hash that the key states is ignored. */
+  readonly hash: Uint8Array;
+}
+
+/** Does not check the key's proof: see `setupProblem`. @throws ProtoError */
+export function readIssuerKey(bytes: Uint8Array): IssuerKey {
+  const what = 'issuer public key';
+  const message = decode(ISSUER_KEY, bytes, what);
+  return {
+    message,
+    hSk: readG1(message.hSk, what),
+    hRand: readG1(message.hRand, what),
+    hAttrs: message.hAttrs.map((point) => readG1(point, what)),
+    w: readG2(message.w, what),
+    hash: bytesOf(hashToScalar(encode(ISSUER_KEY, { ...message, hash: new Uint8Array(0) }))),
+  };
+}

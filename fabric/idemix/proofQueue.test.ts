@@ -1,0 +1,57 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { type ProofJob, ProofQueue } from './proofQueue.ts';
+
+const NOTHING = new Uint8Array(0);
+const job = (unit: string): ProofJob => ({ issuerKey: NOTHING, proof: NOTHING, role: 1, unit });
+
+/** Its threads answer with the job's name, and fail at the name `crash`. */
+function queueOf(maxThreads: number) {
+  const seen = { started: 0, stopped: 0, jobs: [] as string[] };
+  const queue = new ProofQueue({ maxThreads, maxRequests: 3, idleMs: 1000 }, () => {
+    seen.started++;
+    return {
+      run: async (one) => {
+        const name = 'unit' in one ? one.unit : '';
+        seen.jobs.push(name);
+        return name === 'crash' ? Promise.reject(new Error('out of memory')) : name;
+      },
+      stop: () => void seen.stopped++,
+    };
+  });
+  return { queue, seen };
+}
+
+afterEach(() => void vi.useRealTimers());
+
+describe('ProofQueue', () => {
+  it('refuses requests beyond its bound, but never the proofs of a block, and lets both take turns', async () => {
+    const { queue, seen } = queueOf(1);
+    const requests = ['r1', 'r2', 'r3', 'r4', 'r5'].map((name) => queue.verify(job(name), true));
+    const ofBlock = ['b1', 'b2', 'b3', 'b4', 'b5'].map((name) => queue.verify(job(name), false));
+    await expect(requests.pop()).rejects.toMatchObject({ status: 'RESOURCE_EXHAUSTED' });
+    expect(await Promise.all([...requests, ...ofBlock])).toHaveLength(9);
+    expect(seen.jobs.join(' ')).toBe('r1 b1 r2 b2 r3 b3 r4 b4 b5');
+    expect(await queue.verify(job('r6'), true)).toBe('r6');
+  });
+
+  it('starts threads as jobs need them, and stops idle ones', async () => {
+    vi.useFakeTimers();
+    const { queue, seen } = queueOf(2);
+    expect(seen.started).toBe(0);
+    await queue.verify(job('a'), false);
+    await queue.verify(job('b'), false);
+    expect(seen.started).toBe(1);
+    await Promise.all(['c', 'd', 'e'].map((name) => queue.verify(job(name), false)));
+    expect(seen).toMatchObject({ started: 2, stopped: 0 });
+    vi.advanceTimersByTime(1000);
+    expect(seen.stopped).toBe(2);
+  });
+
+  it('gives no verdict for a job whose thread fails, and continues on a new thread', async () => {
+    const { queue, seen } = queueOf(1);
+    const [crashed, next] = [queue.verify(job('crash'), false), queue.verify(job('next'), false)];
+    await expect(crashed).rejects.toThrow('the thread that verifies Idemix signatures failed');
+    expect(await next).toBe('next');
+    expect(seen).toMatchObject({ started: 2, stopped: 1 });
+  });
+});

@@ -1,0 +1,131 @@
+import { common } from '@hyperledger/fabric-protos';
+import { describe, expect, it } from 'vitest';
+import { ChannelBundle } from '#fabric/channel/bundle.ts';
+import { createProposal } from '#fabric/client/proposal.ts';
+import type { Signer } from '#fabric/crypto/sign.ts';
+import { parsePolicy } from '#fabric/policy/policyDsl.ts';
+import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
+import { checkTransaction } from '#fabric/validation/checkSignatures.ts';
+import { Code } from '#fabric/validation/validationResult.ts';
+import { checkProposal } from '#node/endorser/checkProposal.ts';
+import type { UnpackedProposal } from '#node/endorser/unpackProposal.ts';
+import { CreatorCheck } from '#node/orderer/creatorCheck.ts';
+import { broadcastStatus } from '#node/orderer/ordererError.ts';
+import { OwnChannel, type Tree } from '#test/kit/channel/ownChannel.ts';
+import { borrowedSigner } from '#test/kit/idemix/borrowedSigner.ts';
+import { field, flipped, withValue } from '#test/kit/idemix/changes.ts';
+import { MATERIAL } from '#test/kit/idemix/material.ts';
+import { anonymousOrganization, CREATORS, endorsedWrite, ENDORSERS, POLICIES } from '#test/kit/idemix/transactions.ts';
+import { PolicyEvaluator } from './policyEvaluator.ts';
+
+/** `test/interop/idemix.test.ts` checks that Go's nodes give the results that are expected here. */
+
+const channel = new OwnChannel(({ channel_group: root }: Tree) => {
+  root.values.Capabilities.value.capabilities = { V2_0: {} };
+  root.groups.Application.groups.AnonMSP = anonymousOrganization();
+});
+const { bundle } = channel;
+
+describe('an Idemix creator', () => {
+  it.each(Object.entries(CREATORS))(
+    'gets the same result in a block and a proposal: %s',
+    async (_, [signer, isValid]) => {
+      const { envelope } = await endorsedWrite('assets', signer, []);
+      const { result } = await checkTransaction(EnvelopeView.fromBytes(envelope), bundle);
+      expect(result.code).toBe(isValid ? Code.VALID : Code.BAD_CREATOR_SIGNATURE);
+      const nonce = new Uint8Array(24);
+      const proposal = createProposal({ channelId: 'mychannel', chaincode: 'assets', args: [], nonce }, signer);
+      const signed = {
+        type: 3,
+        epoch: 0,
+        nonce,
+        creator: signer.identity,
+        signature: await signer.sign(proposal.bytes),
+      };
+      const checked = checkProposal({ ...proposal, ...signed } as unknown as UnpackedProposal, bundle.mspManager);
+      expect(await checked.catch((error: unknown) => error)).toMatchObject(
+        isValid ? { identity: { mspId: 'AnonMSP' } } : { code: 'access_denied' },
+      );
+    },
+  );
+
+  it('is refused until its credential was checked, and where a node needs a certificate', () => {
+    const { identity } = borrowedSigner();
+    expect(() => bundle.mspManager.deserializeIdentity(identity).validate()).toThrow('has not been verified');
+    expect(() => bundle.mspManager.certifiedIdentity(identity)).toThrow('not checked here');
+  });
+});
+
+const envelopeOf = async (signer: Signer) =>
+  EnvelopeView.fromBytes((await endorsedWrite('assets', signer, [])).envelope);
+
+describe('a flood of forged Idemix requests', () => {
+  it('gets further anonymous requests refused for a retry, but no certificate and no transaction of a block', async () => {
+    const [anonymous, certified] = [await envelopeOf(borrowedSigner()), await envelopeOf(channel.org1User)];
+    const forger = bundle.mspManager.deserializeIdentity(borrowedSigner().identity);
+    const creators = new CreatorCheck(bundle, { checkExpiration: false });
+    const garbage = Uint8Array.of(0xff);
+    const flood = Array.from({ length: 1100 }, () => forger.verify(garbage, garbage, true));
+    const [refused, accepted, validated] = await Promise.all([
+      creators.check(anonymous, 0, true).catch(broadcastStatus),
+      creators.check(certified, 0, true).then(() => 'accepted'),
+      checkTransaction(anonymous, bundle),
+      Promise.allSettled(flood),
+    ]);
+    expect([refused, accepted, validated.result.code]).toEqual([
+      common.Status.SERVICE_UNAVAILABLE,
+      'accepted',
+      Code.VALID,
+    ]);
+  });
+});
+
+describe('Idemix endorsers', () => {
+  const evaluator = new PolicyEvaluator(bundle);
+
+  it.each(Object.entries(ENDORSERS))('count as in Go: %s', async (_, [chaincode, signers, isSatisfied]) => {
+    const { envelope } = await endorsedWrite(chaincode, channel.org1User, signers);
+    const { endorsers } = await checkTransaction(EnvelopeView.fromBytes(envelope), bundle);
+    const policy = field(1, parsePolicy(POLICIES[chaincode]).serializeBinary());
+    expect(evaluator.evaluate(policy, endorsers as NonNullable<typeof endorsers>) === null).toBe(isSatisfied);
+  });
+});
+
+const openReaders = ({ groups }: Tree) => {
+  const { policies } = groups.Application.groups.AnonMSP;
+  policies.Readers = policies.Writers;
+};
+
+const forged = ({ groups }: Tree) => {
+  groups.Application.groups.AnonMSP = anonymousOrganization(withValue(MATERIAL.issuerKey, '9', flipped));
+};
+
+describe('a configuration update', () => {
+  const admin = borrowedSigner(MATERIAL.admin.idBytes);
+
+  it("of an Idemix organisation needs its administrator's signature", async () => {
+    expect((await channel.change(openReaders, [admin])).sequence).toBe(bundle.sequence + 1);
+    await expect(channel.change(openReaders, [borrowedSigner()])).rejects.toMatchObject({
+      code: 'policy_not_satisfied',
+    });
+  });
+
+  it('is refused with an invalid issuer key', async () => {
+    await expect(channel.change(forged, [admin])).rejects.toThrow('the proof in the issuer public key is invalid');
+  });
+
+  it('to V3_0 is refused while the channel has an Idemix MSP', async () => {
+    const upgraded = channel.change(({ values }: Tree) => {
+      values.Capabilities.value.capabilities = { V3_0: {} };
+    });
+    await expect(upgraded).rejects.toThrow('only with a channel capability from V1_1 to V2_0');
+  });
+
+  it("does not count an anonymous signature for the tracer's bundle", async () => {
+    const skipping = ChannelBundle.fromConfig('mychannel', bundle.config, { skipsIdemix: true });
+    const envelope = await channel.envelope(channel.updateTo(openReaders), [admin]);
+    await expect(skipping.validator.proposeConfigUpdate(envelope)).rejects.toMatchObject({
+      code: 'policy_not_satisfied',
+    });
+  });
+});
