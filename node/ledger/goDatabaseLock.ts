@@ -20,7 +20,8 @@ export async function lockGoDatabase(folder: string): Promise<AsyncDisposable | 
   const lockFlags = platform === 'linux' || platform === 'win32' ? 0 : O_EXLOCK | constants.O_NONBLOCK;
   let file: FileHandle;
   try {
-    file = await open(path, constants.O_RDWR | lockFlags);
+    // NFS locks only files that are open for writing, and other file systems also those of a read-only folder.
+    file = await open(path, constants.O_RDWR | lockFlags).catch(() => open(path, constants.O_RDONLY | lockFlags));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') {

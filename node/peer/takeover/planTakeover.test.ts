@@ -141,10 +141,9 @@ describe("Go's lock", () => {
     expect(lockAsGo()).toBe(0);
   });
 
-  it('is left with a warning where the program flock is missing', async () => {
+  it('stops the takeover where the program flock is missing, because Go\'s peer might be running', async () => {
     using folder = await GoPeerFolder.of('early');
     vi.stubEnv('PATH', folder.root);
-    await using _ = await folder.prepare();
-    expect(folder.log).toContainEqual(expect.objectContaining({ message: expect.stringContaining('stays stopped') }));
+    await expect(folder.prepare()).rejects.toThrow('without the program flock');
   });
 });

@@ -44,7 +44,7 @@ export class Takeover implements AsyncDisposable {
     const modules = { log, signal: stopping.signal };
     const folder = new GoFolder(fileSystemPath);
     await using resources = new AsyncDisposableStack();
-    resources.use(await lockGoFolder(folder, log));
+    resources.use(await lockGoFolder(folder));
     let pending: Pending | null = null;
     if (await isTakeoverPending(fileSystemPath)) {
       log.info({ folder: fileSystemPath }, 'taking over the ledgers of a Go peer');
