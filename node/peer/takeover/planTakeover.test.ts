@@ -141,7 +141,7 @@ describe("Go's lock", () => {
     expect(lockAsGo()).toBe(0);
   });
 
-  it('stops the takeover where the program flock is missing, because Go\'s peer might be running', async () => {
+  it("stops the takeover where the program flock is missing, because Go's peer might be running", async () => {
     using folder = await GoPeerFolder.of('early');
     vi.stubEnv('PATH', folder.root);
     await expect(folder.prepare()).rejects.toThrow('without the program flock');
