@@ -77,6 +77,8 @@ function dial({ address }: GrpcServer, more: Partial<ConnectOptions>): Promise<b
   );
 }
 
+const as = (own: Issued) => ({ clientCertificate: pem(own) });
+
 describe.each([
   ['calls', async (server: GrpcServer, more: Partial<ConnectOptions>) => (await call(server, more)) !== 'refused'],
   ['streams', dial],
@@ -115,7 +117,6 @@ describe.each([
 
 describe('a gRPC server with a time shift', () => {
   const mutual = { requireClientCertificate: true, timeShiftMs: SHIFT_MS };
-  const as = (own: Issued) => ({ clientCertificate: pem(own) });
 
   it('authenticates a client that is valid now or was at the shifted time, and needs the shift for the latter', async () => {
     const [server, plain] = [await serve(valid, mutual), await serve(valid, { ...mutual, timeShiftMs: 0 })];

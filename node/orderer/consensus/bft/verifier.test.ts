@@ -71,6 +71,9 @@ const propose = (block: BlockView, lastConfig = 0, sequence = 0): Proposal => ({
   ...proposalOfBlock(block, viewMetadata(0), lastConfig, sequence),
 });
 
+const listOf = (all: readonly Uint8Array[]) =>
+  all.reduce((list, one) => list.element(1, one), new WireWriter()).finish();
+
 describe("blocks of Go's BFT orderers", () => {
   it('verify as proposals, with their commit signatures, and are assembled and written to the byte', async () => {
     let [previous, bundle] = [recorded(0), ChannelBundle.fromBlock(recorded(0))];
@@ -158,8 +161,6 @@ describe('the verifier of a BFT consenter', () => {
   it('accepts a proposal without the deprecated slot of the last configuration, but not with a wrong one', async () => {
     const proposal = propose(blockOf([good]));
     const { data, metadata } = blockOfProposal(proposal);
-    const listOf = (all: readonly Uint8Array[]) =>
-      all.reduce((list, one) => list.element(1, one), new WireWriter()).finish();
     const withSlot = (slot: Uint8Array): Proposal => ({
       ...proposal,
       payload: encodeProposalPayload({ data: listOf(data), metadata: listOf(metadata.with(1, slot)) }),
