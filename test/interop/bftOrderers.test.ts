@@ -94,7 +94,7 @@ describe.each(bft.cases)('a peer with four Go BFT orderers (%s)', bft.options, (
 
   /** Port of the orderer whose blocks our peer takes. */
   function subscribedTo(): number {
-    const told = [...network.log(OURS).matchAll(/"kind":"subscribed","address":"127[.]0[.]0[.]1:(\d+)"/g)];
+    const told = [...network.log(OURS).matchAll(/kind=subscribed address=127[.]0[.]0[.]1:(\d+)/g)];
     return Number(told.at(-1)?.[1]);
   }
 

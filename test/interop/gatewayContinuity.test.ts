@@ -85,7 +85,7 @@ describe.each(await GoTools.all())("FTL's peers with three Go Raft orderers ($re
   }, 120_000);
 
   function subscribedTo(): OrdererLayout | undefined {
-    const told = [...network.log(PEERS[0]).matchAll(/"kind":"subscribed","address":"127[.]0[.]0[.]1:(\d+)"/g)];
+    const told = [...network.log(PEERS[0]).matchAll(/kind=subscribed address=127[.]0[.]0[.]1:(\d+)/g)];
     return network.ordering.orderers.find(({ port }) => port === Number(told.at(-1)?.[1]));
   }
 });
