@@ -1,14 +1,27 @@
 import { LOG_MARK } from '#trace/record/logMark.ts';
-import { numberedHead, withoutColour } from './fabricLog/consoleLine.ts';
+import { consoleHead, locateConsole, withoutColour } from './fabricLog/consoleLine.ts';
 
 const IN_TEXT = ` ${LOG_MARK.key}=${LOG_MARK.value}`;
 const IN_JSON = `,"${LOG_MARK.key}":"${LOG_MARK.value}"}`;
-const FUNCTION = /^[^[]*\[[^\]]*\] (\S+) -> /;
+const AS_WORD = new RegExp(`\\b${LOG_MARK.value}\\b`);
+/** As JSON, possibly escaped by a wrapper, or on a terminal. */
+const DEFAULT_FORMAT =
+  /\{\\*"level\\*":\d\d,\\*"time\\*":\\*"[\d:.TZ-]+\\*",\\*"logger\\*":|(?<![\dT])\d\d:\d\d:\d\dZ (?:debug|info |warn |error) \[/;
 
 /** Whether the line ends like a log entry of FTL's nodes in one of Fabric's formats. */
 export function hasOwnMark(line: string): boolean {
   const text = line.trimEnd();
   return text.endsWith(IN_TEXT) || text.endsWith(IN_JSON);
+}
+
+/** Whether the line looks like an entry of FTL's nodes in any format. Some have Go's words, but their events are in records. */
+export function mayBeOwnEntry(line: string): boolean {
+  return hasOwnMark(line) || DEFAULT_FORMAT.test(withoutColour(line));
+}
+
+/** Whether the parts of an entry outside its message name FTL. No request's text gets there. */
+export function namesFtl(outsideMessage: string): boolean {
+  return AS_WORD.test(withoutColour(outsideMessage));
 }
 
 /** Whether one of FTL's nodes logged this entry. Such an entry is kept as a log line, and never becomes a record. */
@@ -17,6 +30,7 @@ export function isOwnEntry(line: string): boolean {
     return false;
   }
   // A request's text may end a console entry of Go Fabric, which it must not hide.
-  const caller = numberedHead(line) === undefined ? undefined : FUNCTION.exec(withoutColour(line))?.[1];
-  return caller === undefined || caller === LOG_MARK.value;
+  const head = consoleHead(line);
+  const located = head === -1 ? undefined : locateConsole(line, head);
+  return located === undefined || 'code' in located || namesFtl(line.slice(0, located.arrow));
 }

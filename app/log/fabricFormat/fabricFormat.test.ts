@@ -48,7 +48,7 @@ describe('FABRIC_LOGGING_FORMAT', () => {
     const { log, lines } = loggerIn('%{id} %{module} %{level}');
     log.debug('a');
     log.error('b');
-    expect(lines).toEqual(['1 nodeCmd DEBUG program=ftl', '2 nodeCmd ERROR program=ftl']);
+    expect(lines).toEqual(['1 ftl.nodeCmd DEBUG program=ftl', '2 ftl.nodeCmd ERROR program=ftl']);
   });
 
   it('adds the stack to an error in JSON', () => {
@@ -140,9 +140,30 @@ describe("the collector, with a node's log between its records", () => {
     });
   });
 
-  it("reads a Go node's entry although a request's text ends it with FTL's mark", () => {
-    const line = '2026-11-21 01:24:48.082 UTC 0001 PANI [kvledger] commit -> cannot read x';
-    expect(decode([`${line} program=ftl`]).records).toHaveLength(decode([line]).records.length);
-    expect(decode([line]).records).not.toEqual([]);
+  describe.each([
+    DEFAULT,
+    '%{time:2006-01-02 15:04:05.000 MST} [%{module}] %{shortfunc} -> %{level:.4s} %{id:03x} %{message}',
+    '%{time:2006-01-02 15:04:05.000 MST} %{level:.4s} [%{module}] -> %{message}',
+    '%{level} %{time} %{module} %{shortfunc}: %{message}',
+    '%{level} %{time} %{module}: %{message}',
+  ])('after the entries of a Go node in the format %s', (format) => {
+    const next = committed.replace('block [3]', 'block [4]');
+    const ofOurs = (logger: string, message: string): string => {
+      const { log, lines } = loggerIn(format);
+      log.warn({ logger }, message);
+      return lines[0]!;
+    };
+    const ofGo = (logger: string, message: string): string =>
+      ofOurs(logger, message).replace(' program=ftl', '').replace('ftl.', '').replace('ftl', 'commit');
+    const count = (line: string): number => decode([ofGo('kvledger', committed), line]).records.length;
+
+    it("reads Go's entry although a request's text ends it with FTL's mark", () => {
+      expect(count(ofGo('kvledger', next))).toBeGreaterThan(count(''));
+      expect(count(`${ofGo('kvledger', next)} program=ftl`)).toBe(count(ofGo('kvledger', next)));
+    });
+
+    it("makes no record of an entry of FTL's node with the same words", () => {
+      expect(count(ofOurs('kvledger', next))).toBe(count(''));
+    });
   });
 });

@@ -41,8 +41,11 @@ const VERB = new RegExp(`%\\{(${Object.keys(VERBS).join('|')})(?::([^}\\n]*))?\\
  */
 export function compileFormatString(format: string): Part {
   const parts: Part[] = [];
+  const verbs = [...format.matchAll(VERB)];
+  // The collector tells an entry from Go's by this name, because a request's text can imitate the last field.
+  const prefix = verbs.some(({ 1: verb }) => verb === 'shortfunc') ? '' : `${LOG_MARK.value}.`;
   let done = 0;
-  for (const { 0: whole, 1: verb = '', 2: option = '', index } of format.matchAll(VERB)) {
+  for (const { 0: whole, 1: verb = '', 2: option = '', index } of verbs) {
     const part = VERBS[verb]!(option);
     if (part === null) {
       throw new LogFormatError(`FABRIC_LOGGING_FORMAT has an invalid ${verb} option: ${whole}`);
@@ -52,7 +55,10 @@ export function compileFormatString(format: string): Part {
     done = index + whole.length;
   }
   const rest = format.slice(done);
-  return (entry) => `${parts.map((part) => part(entry)).join('')}${rest} ${withoutEntries(logfmt(entry.fields))}`;
+  return (entry) => {
+    const named = { ...entry, logger: `${prefix}${entry.logger}` };
+    return `${parts.map((part) => part(named)).join('')}${rest} ${withoutEntries(logfmt(entry.fields))}`;
+  };
 }
 
 function text(read: Part): (option: string) => Part | null {

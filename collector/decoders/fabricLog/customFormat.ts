@@ -1,5 +1,6 @@
+import { LOG_MARK } from '#trace/record/logMark.ts';
 import type { DeadLetter } from '../decoder.ts';
-import { hasOwnMark } from '../ownEntry.ts';
+import { mayBeOwnEntry, namesFtl } from '../ownEntry.ts';
 import { isLevel, levelName, withoutColour } from './consoleLine.ts';
 import { SUBJECT_RULES } from './rules/table.ts';
 import { findTime } from './writtenTime.ts';
@@ -13,9 +14,6 @@ import { findTime } from './writtenTime.ts';
 const MAX_SAMPLE = 4000;
 /** Maximum length of the text before the message, and after it. */
 const MAX_HEAD = 300;
-/** An entry of FTL's nodes as JSON, possibly escaped by a wrapper, or on a terminal. Some have Go's words, but their events are in records. */
-const OWN_DEFAULT_FORMAT =
-  /\{\\*"level\\*":\d\d,\\*"time\\*":\\*"[\d:.TZ-]+\\*",\\*"logger\\*":|(?<![\dT])\d\d:\d\d:\d\dZ (?:debug|info |warn |error) \[/;
 
 interface KnownMessage {
   readonly at: number;
@@ -40,11 +38,11 @@ export class CustomFormat {
    * Detects the format of a line with a known message. Returns a dead letter if the format lacks required parts; undefined for other lines.
    */
   static learn(line: string): CustomFormat | DeadLetter | undefined {
-    if (line.length > MAX_SAMPLE || hasOwnMark(line)) {
+    if (line.length > MAX_SAMPLE || mayBeOwnEntry(line)) {
       return undefined;
     }
     const text = withoutColour(line);
-    const known = OWN_DEFAULT_FORMAT.test(text) ? undefined : findMessage(text);
+    const known = findMessage(text);
     if (known === undefined) {
       return undefined;
     }
@@ -67,7 +65,8 @@ export class CustomFormat {
 
   /** Converts the line to the default format; undefined if it is not an entry. */
   rewrite(line: string): string | undefined {
-    const groups = this.#pattern.exec(withoutColour(line))?.groups;
+    const text = withoutColour(line);
+    const groups = this.#pattern.exec(text)?.groups;
     if (groups === undefined) {
       return undefined;
     }
@@ -76,7 +75,11 @@ export class CustomFormat {
       return undefined;
     }
     const { level = '', module = '', message = '', fields = '' } = groups;
-    return `${time.text}${level === '' ? '' : ` ${levelName(level)}`} [${module}] -> ${message}${fields}`;
+    // FTL's node may continue the log of the Go node that it replaced.
+    const caller = namesFtl(text.slice(0, text.length - fields.length).replace(message, ''))
+      ? ` ${LOG_MARK.value}`
+      : '';
+    return `${time.text}${level === '' ? '' : ` ${levelName(level)}`} [${module}]${caller} -> ${message}${fields}`;
   }
 }
 
