@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
-import { decodePem } from '#fabric/crypto/pem.ts';
+import { pemBlocks } from '#fabric/crypto/pem.ts';
 import { dialectOf, FABRIC_X_REFUSED } from '#fabric/protos/blockDialect.ts';
 import { BlockView, MAX_BLOCK_BYTES } from '#fabric/protos/blockView.ts';
 import { certificateDetails } from '#fabric/protos/certificateDetails.ts';
@@ -98,7 +98,7 @@ function contentOf(file: string): Buffer {
 
 function certificatesIn(bytes: Uint8Array): Certificate[] {
   const found: Certificate[] = [];
-  for (let block = decodePem(bytes); block !== null; block = decodePem(block.rest)) {
+  for (const block of pemBlocks(bytes)) {
     if (certificateDetails(block.bytes).key === 'SM2') {
       throw new EvidenceError(
         'bad_trust',

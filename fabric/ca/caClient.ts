@@ -2,7 +2,7 @@ import type { KeyObject } from 'node:crypto';
 import * as z from 'zod';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { signingRequest } from '#fabric/crypto/certificateBuilder.ts';
-import { decodePem, encodePem } from '#fabric/crypto/pem.ts';
+import { encodePem, pemBlocks } from '#fabric/crypto/pem.ts';
 import { RevocationList } from '#fabric/crypto/revocationList.ts';
 import type { Signer } from '#fabric/crypto/sign.ts';
 import { textOfError } from '#base/errorText.ts';
@@ -128,14 +128,8 @@ export class CaClient {
     const { Cert, ServerInfo } = await caRequest(this.address, endpoint, { content, authorization }, Enrolled);
     return this.#checked(() => {
       const certificate = Certificate.fromPem(Buffer.from(Cert, 'base64'));
-      const authorities: Certificate[] = [];
-      for (
-        let block = decodePem(Buffer.from(ServerInfo.CAChain, 'base64'));
-        block !== null;
-        block = decodePem(block.rest)
-      ) {
-        authorities.push(Certificate.fromDer(block.bytes));
-      }
+      const chain = pemBlocks(Buffer.from(ServerInfo.CAChain, 'base64'));
+      const authorities = Array.from(chain, ({ bytes }) => Certificate.fromDer(bytes));
       if (!certificate.matchesKey(key)) {
         throw new Error('the certificate is for another key');
       }

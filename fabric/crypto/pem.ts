@@ -35,6 +35,13 @@ export function decodePem(data: Uint8Array): PemBlock | null {
   }
 }
 
+/** All well-formed blocks of a text. */
+export function* pemBlocks(data: Uint8Array): Generator<PemBlock> {
+  for (let block = decodePem(data); block !== null; block = decodePem(block.rest)) {
+    yield block;
+  }
+}
+
 function decodeBlock(
   text: string,
   start: number,

@@ -1,11 +1,10 @@
 import type { DetailedPeerCertificate, Server, TLSSocket } from 'node:tls';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { OID } from '#fabric/crypto/certificateExtensions.ts';
+import { pemBlocks } from '#fabric/crypto/pem.ts';
 import { CertificatePool, findChains } from '#fabric/msp/certificateChain.ts';
 
 type Pem = string | Uint8Array;
-
-const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g;
 
 /**
  * Fabric's `TLSHandshakeTimeShift`: whether a certificate that OpenSSL has refused for its expiry was valid some time ago. Node cannot set
@@ -73,9 +72,7 @@ function shownChain(socket: TLSSocket): readonly Certificate[] {
 }
 
 function certificatesIn(pem: Pem): readonly Certificate[] {
-  const blocks =
-    Buffer.from(pem as string)
-      .toString()
-      .match(PEM_CERTIFICATE) ?? [];
-  return blocks.map((block) => Certificate.fromPem(Buffer.from(block)));
+  return [...pemBlocks(Buffer.from(pem as string))]
+    .filter(({ type }) => type === 'CERTIFICATE')
+    .map(({ bytes }) => Certificate.fromDer(bytes));
 }

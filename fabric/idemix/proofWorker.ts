@@ -25,6 +25,5 @@ function keyOf(bytes: Uint8Array): IssuerKey {
 
 parentPort?.on('message', (job: ProofJob) => {
   const key = keyOf(job.issuerKey);
-  // oxlint-disable-next-line unicorn/require-post-message-target-origin
   parentPort?.postMessage('proof' in job ? credentialProblem(key, job) : signatureProblem(key, job));
 });
