@@ -52,7 +52,7 @@ const identify: GrpcService = {
 };
 
 async function serve(own: Issued, more: Partial<ServerTls> = {}): Promise<GrpcServer> {
-  const tls = { ...pem(own), clientRoots: [authority.certificatePem], timeShiftMs: 0, ...more };
+  const tls = { ...pem(own), clientRoots: [authority.certificatePem], mayBeExpired: true, ...more };
   const server = await GrpcServer.listen({ address: '127.0.0.1:0', tls }, [identify]);
   open.push(() => server.stop(0));
   return server;

@@ -16,7 +16,9 @@ export interface Renewable {
 
 /** For an orderer, which must run with expired certificates until its channels have replaced them. */
 export interface ExpiryTolerance {
-  /** If it is set, the server starts with an expired certificate. Above 0, it also accepts clients that were valid so many milliseconds ago. */
+  /** Whether the server starts although its own certificate has expired. */
+  readonly mayBeExpired?: boolean | undefined;
+  /** The server also accepts clients that were valid so many milliseconds ago. */
   readonly timeShiftMs?: number | undefined;
 }
 
@@ -37,9 +39,12 @@ export interface ServerTls extends Renewable, ExpiryTolerance {
  * @param what name of the certificate in error messages
  * @throws GrpcServerError `bad_certificate`, `bad_key`, `key_mismatch`, `expired_certificate`
  */
-export function checkServerTls({ certificate, key, clientRoots = [], timeShiftMs }: ServerTls, what = 'TLS'): void {
+export function checkServerTls(
+  { certificate, key, clientRoots = [], mayBeExpired = false }: ServerTls,
+  what = 'TLS',
+): void {
   const parsed = checkKeyPair(certificate, key, what);
-  if (timeShiftMs === undefined && parsed.validToDate < new Date()) {
+  if (!mayBeExpired && parsed.validToDate < new Date()) {
     throw new GrpcServerError(
       'expired_certificate',
       `${named(parsed, what)} expired at ${parsed.validToDate.toISOString()}, so clients would reject it. Issue a new one`,

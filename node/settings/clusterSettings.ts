@@ -41,7 +41,16 @@ export function clusterSettings(config: FabricConfig, general: TlsSettings | nul
   const listener =
     address === null
       ? null
-      : { address, tls: { ...keyPair(config, 'Server'), clientRoots: rootCas, clientAuthRequired: true, timeShiftMs } };
+      : {
+          address,
+          tls: {
+            ...keyPair(config, 'Server'),
+            clientRoots: rootCas,
+            clientAuthRequired: true,
+            mayBeExpired: true,
+            timeShiftMs,
+          },
+        };
   const hasOwn = ['ClientCertificate', 'ClientPrivateKey'].some(
     (key) => config.get(`${SECTION}.${key}`, 'path') !== null,
   );

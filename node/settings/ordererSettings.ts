@@ -82,6 +82,7 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
         ...keyPairSettings(config, 'General.TLS.Certificate', 'General.TLS.PrivateKey'),
         clientRoots: flag('General.TLS.ClientAuthRequired') ? config.readAll('General.TLS.ClientRootCAs') : [],
         clientAuthRequired: flag('General.TLS.ClientAuthRequired'),
+        mayBeExpired: true,
         timeShiftMs: duration('General.TLS.TLSHandshakeTimeShift'),
       }
     : null;
@@ -122,7 +123,7 @@ export function ordererSettings(config: FabricConfig): OrdererSettings {
     maxRequestBodySize: config.value('ChannelParticipation.MaxRequestBodySize', 'size'),
     tracing: tracingSettings(config),
     // As on the other listeners, an expired certificate does not prevent the start.
-    operations: { ...operations, tls: operations.tls && { ...operations.tls, timeShiftMs: 0 } },
+    operations: { ...operations, tls: operations.tls && { ...operations.tls, mayBeExpired: true } },
   };
 }
 
@@ -169,6 +170,7 @@ function admin(config: FabricConfig): NonNullable<OrdererSettings['admin']> {
           ...keyPairSettings(config, 'Admin.TLS.Certificate', 'Admin.TLS.PrivateKey'),
           clientRoots: config.readAll('Admin.TLS.ClientRootCAs'),
           clientAuthRequired: true,
+          mayBeExpired: true,
           timeShiftMs: config.value('Admin.TLS.TLSHandshakeTimeShift', 'duration'),
         }
       : null,

@@ -50,7 +50,7 @@ class TestNode {
   }
 
   async listen(): Promise<void> {
-    const tls = { certificate: this.tls.certificatePem, key: this.tls.keyPem, timeShiftMs: 0 };
+    const tls = { certificate: this.tls.certificatePem, key: this.tls.keyPem, mayBeExpired: true };
     this.#server = await GrpcServer.listen({ address: `${HOST}:${this.#port}`, tls }, this.cluster.services);
     this.#port = this.#server.port;
   }
