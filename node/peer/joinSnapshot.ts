@@ -4,7 +4,7 @@ import { isEligible } from '#fabric/definitions/collectionMembers.ts';
 import { blockToLiveBy } from '#node/ledger/blockCollections.ts';
 import { LEDGER_FOLDERS, type StoreOptions } from '#node/ledger/ledgerStores.ts';
 import type { CollectionHistory } from '#node/ledger/privateData/collectionHistory.ts';
-import { loadSnapshot, readSnapshot, type SnapshotContent } from '#node/ledger/snapshots/joinFromSnapshot.ts';
+import { loadSnapshot, type SnapshotContent } from '#node/ledger/snapshots/joinFromSnapshot.ts';
 import { LevelStateDatabase } from '#node/ledger/state/levelStateDatabase.ts';
 import { MemoryStateDatabase } from '#node/ledger/state/memoryStateDatabase.ts';
 import { writeStateCheckpoint } from '#node/ledger/state/stateCheckpoint.ts';
@@ -12,12 +12,11 @@ import { writeStateCheckpoint } from '#node/ledger/state/stateCheckpoint.ts';
 /**
  * Creates a channel's ledger from a snapshot. Private data for which this organisation is eligible counts as missing until it comes from
  * other peers.
- * @param snapshot its folder, or its content
  * @param ledgers folder of all ledgers
  * @throws SnapshotError, BlockStoreError, StateError, PrivateDataError
  */
 export async function createLedgerFromSnapshot(
-  snapshot: string | SnapshotContent,
+  snapshot: SnapshotContent,
   ledgers: string,
   channelId: string,
   options: { readonly mspId: string; readonly state: NonNullable<StoreOptions['state']> },
@@ -35,7 +34,7 @@ export async function createLedgerFromSnapshot(
         : await LevelStateDatabase.open(path);
   try {
     await loadSnapshot(
-      typeof snapshot === 'string' ? (await readSnapshot(snapshot)).content : snapshot,
+      snapshot,
       { blocks: join(ledgers, LEDGER_FOLDERS.blocks), privateData: ledgers },
       { state, blockToLive: blockToLiveBy, eligible: (history) => eligibleBy(history, options.mspId) },
     );

@@ -8,6 +8,7 @@ import type { Chains } from '#node/deliver/chain.ts';
 import { ArchiveError } from '#node/ledger/archive/objectStore.ts';
 import { CHANNEL_ID } from '#fabric/blockFiles/channelId.ts';
 import type { RecoveryProgress } from '#node/ledger/ledgerRecovery.ts';
+import { readSnapshot } from '#node/ledger/snapshots/joinFromSnapshot.ts';
 import { SnapshotError } from '#node/ledger/snapshots/snapshotError.ts';
 import { verifySnapshot } from '#node/ledger/snapshots/snapshotMetadata.ts';
 import { StateError } from '#node/ledger/state/stateError.ts';
@@ -132,7 +133,8 @@ export class JoinedChannels implements PeerChannels, Chains {
       const done = this.#reserve(channelId, 'error while creating ledger id', () =>
         this.#options.folders.construct(channelId, async () => {
           const { folders, mspId, state = 'leveldb' } = this.#options;
-          await createLedgerFromSnapshot(folder, folders.ledgers, channelId, { mspId, state });
+          const { content } = await readSnapshot(folder);
+          await createLedgerFromSnapshot(content, folders.ledgers, channelId, { mspId, state });
           return this.#open(channelId, null);
         }),
       );

@@ -5,6 +5,7 @@ import { BlockStore } from '#node/ledger/blocks/blockStore.ts';
 import { PrivateDataStore } from '#node/ledger/privateData/privateDataStore.ts';
 import { TransientStore } from '#node/ledger/privateData/transientStore.ts';
 import { CHANNEL, GoPeerFolder, goSnapshot, LATE_CONTENTS } from '#test/kit/peer/goPeerFolder.ts';
+import { readSnapshot } from '#node/ledger/snapshots/joinFromSnapshot.ts';
 import { createLedgerFromSnapshot } from '../joinSnapshot.ts';
 import { GoLedgers } from './goLedgers.ts';
 import { isTakeoverPending, refusePendingTakeover } from './takeoverRecord.ts';
@@ -99,7 +100,8 @@ describe("the takeover of a Go peer's folder", () => {
 
     using folder = await GoPeerFolder.of('early');
     folder.folders.make();
-    await createLedgerFromSnapshot(snapshot, folder.folders.ledgers, CHANNEL, { mspId: 'Org1MSP', state: 'leveldb' });
+    const { content } = await readSnapshot(snapshot);
+    await createLedgerFromSnapshot(content, folder.folders.ledgers, CHANNEL, { mspId: 'Org1MSP', state: 'leveldb' });
     await folder.takeOver();
     expect((await folder.contents()).state).toContain('brief expired: four');
     await folder.runGo('late');
