@@ -1,5 +1,5 @@
 import { CORE_KEYS } from '#node/settings/coreKeys.ts';
-import type { KeyTable } from '#node/settings/keySpec.ts';
+import type { KeySpec, KeyTable } from '#node/settings/keySpec.ts';
 import { ORDERER_KEYS } from '#node/settings/ordererKeys.ts';
 
 /** Generates `docs/reference/node-configuration.md` from the tables that the nodes use. */
@@ -9,7 +9,7 @@ export function nodeConfigurationPage(): string {
 
 \`ftl peer node start\` reads \`core.yaml\`, \`ftl orderer start\` reads \`orderer.yaml\`, in the folder \`FABRIC_CFG_PATH\`, the working folder, or \`/etc/hyperledger/fabric\`. Environment variables override the file: \`CORE_PEER_LISTENADDRESS\` sets \`peer.listenAddress\`. The case of names does not matter. A node warns about unknown keys.
 
-Keys mean the same as in Fabric, and have the defaults of Fabric 3.1's sample files. If a key is missing in the file, Go Fabric uses other defaults for \`chaincode.startuptimeout\` (5 s), \`ledger.state.totalQueryLimit\` (10,000) and \`peer.limits.concurrency\` (no limit). The sample's \`vm.endpoint\`, and its \`Memory\` and \`LogConfig\` for containers, are not defaults. Keys below \`ftl\` exist only here.
+Keys mean the same as in Fabric, and have the defaults of Fabric 3.1's sample files. A *file for Go* is a \`core.yaml\` with the section \`chaincode.system\`, which only Go's peer needs. In it, two keys have Go's built-in defaults. If a key is missing in the file, Go Fabric uses other defaults for \`chaincode.startuptimeout\` (5 s), \`ledger.state.totalQueryLimit\` (10,000) and \`peer.limits.concurrency\` (no limit). The sample's \`vm.endpoint\`, and its \`Memory\` and \`LogConfig\` for containers, are not defaults. Keys below \`ftl\` exist only here.
 
 ## core.yaml
 
@@ -39,8 +39,7 @@ function table(keys: KeyTable): string {
   const used = entries
     .filter(([, { state }]) => state === 'used')
     .map(
-      ([key, { kind, fallback, note }]) =>
-        `| \`${key}\` | ${TYPES[kind] ?? kind} | ${shown(fallback)} | ${note ?? ''} |`,
+      ([key, spec]) => `| \`${key}\` | ${TYPES[spec.kind] ?? spec.kind} | ${defaultOf(spec)} | ${spec.note ?? ''} |`,
     );
   const refused = entries
     .filter(([, { state }]) => state === 'refused')
@@ -76,6 +75,9 @@ const TYPES: Readonly<Record<string, string>> = {
   paths: 'list of paths',
   structure: 'object',
 };
+
+const defaultOf = ({ fallback, goFallback }: KeySpec): string =>
+  goFallback === undefined ? shown(fallback) : `${shown(fallback)}, in a file for Go ${shown(goFallback)}`;
 
 const shown = (fallback: unknown): string =>
   fallback === null || fallback === undefined ? '' : `\`${JSON.stringify(fallback)}\``;

@@ -31,7 +31,10 @@ export const CORE_KEYS: KeyTable = {
   'peer.keepalive.client.timeout': used('duration', '20s'),
   'peer.keepalive.deliveryClient.interval': used('duration', '60s'),
   'peer.keepalive.deliveryClient.timeout': used('duration', '20s'),
-  'peer.gossip.pvtData.pullRetryThreshold': used('duration', '60s', '0 leaves missing private data to reconciliation'),
+  'peer.gossip.pvtData.pullRetryThreshold': {
+    ...used('duration', '60s', '0 leaves missing private data to reconciliation'),
+    goFallback: '0s',
+  },
   'peer.gossip.pvtData.transientstoreMaxBlockRetention': used('count', 20_000),
   'peer.gossip.pvtData.pushAckTimeout': used('duration', '3s'),
   'peer.gossip.pvtData.btlPullMargin': used('count', 10),
@@ -103,11 +106,10 @@ export const CORE_KEYS: KeyTable = {
   'peer.localMspId': used('text', 'SampleOrg'),
   'peer.localMspType': refused('text', 'bccsp', 'identities are X.509 certificates'),
   'peer.client.connTimeout': noEffect('duration', '3s', 'a setting of the peer command, not of the node'),
-  'peer.deliveryclient.blockGossipEnabled': used(
-    'switch',
-    null,
-    "whether blocks from the orderers are passed on to other peers. Default: `true` as in Go if `core.yaml` lacks the key, and the sample's `false` without a file",
-  ),
+  'peer.deliveryclient.blockGossipEnabled': {
+    ...used('switch', false, 'whether blocks from the orderers are passed on to other peers'),
+    goFallback: true,
+  },
   'peer.deliveryclient.reconnectTotalTimeThreshold': used('duration', '3600s'),
   'peer.deliveryclient.connTimeout': used('duration', '3s'),
   'peer.deliveryclient.reConnectBackoffThreshold': used('duration', '3600s'),

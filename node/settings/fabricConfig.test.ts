@@ -255,9 +255,16 @@ ftl: { tracing: { file: records.ndjson, maxFileSize: 1 MB } }
     });
   });
 
-  it('passes blocks on if core.yaml lacks blockGossipEnabled, as Go does, but not without a file', () => {
-    const files = [null, 'peer: { id: old }', 'peer: { deliveryclient: { blockGossipEnabled: false } }'];
-    expect(files.map((yaml) => peerSettings(core(yaml), {}).gossip.spreadBlocks)).toEqual([false, true, false]);
+  const FOR_GO = 'chaincode: { system: { _lifecycle: enable, cscc: enable, qscc: enable } }';
+  const BOTH_KEYS =
+    'peer: { deliveryclient: { blockGossipEnabled: false }, gossip: { pvtData: { pullRetryThreshold: 7s } } }';
+  it.for([
+    ["the sample's defaults without a file", null, false, 60_000],
+    ["the sample's defaults in the short file of a local network", 'peer: { id: local }', false, 60_000],
+    ["Go's built-in defaults in a file for Go", FOR_GO, true, 0],
+    ['the values of a file for Go that has them', `${FOR_GO}\n${BOTH_KEYS}`, false, 7000],
+  ] as const)('passes blocks on and pulls private data by %s', ([, yaml, spreadBlocks, pullRetryMs]) => {
+    expect(peerSettings(core(yaml), {})).toMatchObject({ gossip: { spreadBlocks }, privateData: { pullRetryMs } });
   });
 
   it('reads the operations and metrics settings of core.yaml and orderer.yaml', () => {

@@ -18,6 +18,8 @@ export interface FabricConfigOptions {
 /** The configuration folder of Fabric's packages. */
 const OFFICIAL_FOLDER = '/etc/hyperledger/fabric';
 const ACCEPT_IGNORED = 'ftl.acceptIgnored';
+/** Go's peer joins no channel without this section. Files for FTL's peer, such as those of local networks, do not need it. */
+const REQUIRED_BY_GO = 'chaincode.system';
 
 /**
  * A node's configuration. Environment variables override Fabric's YAML file, which overrides Fabric's defaults. As in Fabric, names of keys
@@ -34,6 +36,7 @@ export class FabricConfig {
   readonly #keys: KeyTable;
   readonly #folder: string;
   readonly #prefix: string;
+  readonly #isWrittenForGo: boolean;
 
   /** @throws FabricConfigError `no_folder`, `unreadable`, `bad_value`, `refused` */
   static load(options: FabricConfigOptions): FabricConfig {
@@ -56,6 +59,7 @@ export class FabricConfig {
     } else {
       this.#readFile(found.file, names, values, warnings);
     }
+    this.#isWrittenForGo = values.has(REQUIRED_BY_GO);
     for (const [variable, text] of Object.entries(environment)) {
       // Ignore empty variables, as viper and the orderer do.
       if (variable.startsWith(`${this.#prefix}_`) && text !== undefined && text !== '') {
@@ -91,7 +95,8 @@ export class FabricConfig {
       throw new TypeError(`${key} is not a key of kind ${_kind}`);
     }
     const given = this.#values.get(key);
-    const value = given === undefined || given === null || given === '' ? spec.fallback : given;
+    const fallback = this.#isWrittenForGo ? (spec.goFallback ?? spec.fallback) : spec.fallback;
+    const value = given === undefined || given === null || given === '' ? fallback : given;
     return value === null || value === undefined ? null : (readValue(spec.kind, value, this.#folder) as KindValues[K]);
   }
 

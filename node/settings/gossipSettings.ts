@@ -78,8 +78,7 @@ export function gossipSettings(config: FabricConfig, peerAddress: string): Gossi
     externalEndpoint: config.get('peer.gossip.externalEndpoint', 'text') ?? '',
     bootstrap: config.value('peer.gossip.bootstrap', 'texts'),
     leader: elected ? 'elected' : isStatic ? 'static' : 'none',
-    // Files of older releases lack the key, and their followers depend on the leader's blocks.
-    spreadBlocks: config.get('peer.deliveryclient.blockGossipEnabled', 'switch') ?? config.file !== null,
+    spreadBlocks: config.value('peer.deliveryclient.blockGossipEnabled', 'switch'),
     membershipTrackerMs: duration('membershipTrackerInterval'),
     blocks: count('maxBlockCountToStore'),
     propagation: {
