@@ -1,6 +1,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { constants } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -42,7 +43,7 @@ describe('SIGUSR1', needs('posix'), () => {
   it.for([
     ['peer', ['peer', 'node', 'start']],
     ['orderer', ['orderer', 'start']],
-  ] as const)('makes a starting %s log a dump without its environment', async ([kind, command]) => {
+  ] as const)('makes a starting %s log a dump without its environment, and each signal as Go does', async ([kind, command]) => {
     const network = new NetworkFolder(join(folder.path, kind));
     const organizations = [
       { name: 'Orderer', domain: 'example.com', orderers: [{ port: 0, adminPort: 0, operationsPort: 0 }] },
@@ -59,15 +60,23 @@ describe('SIGUSR1', needs('posix'), () => {
       child.kill('SIGKILL');
       await exited;
     });
-    let answer = '';
-    for await (answer of createInterface(child.stderr)) {
-      if (answer.includes('loaded configuration')) {
+    const answers: string[] = [];
+    for await (const line of createInterface(child.stderr)) {
+      if (line.includes('loaded configuration')) {
         child.kill('SIGUSR1');
-      } else if (/Debugger|inspector|diagnostic dump/.test(answer)) {
+      } else if (/Debugger|inspector|Received signal|diagnostic dump/.test(line) && answers.push(line) === 3) {
         break;
       }
+      if (/Debugger|inspector|diagnostic dump/.test(line)) {
+        child.kill('SIGTERM');
+      }
     }
-    expect(answer).toContain('diagnostic dump');
+    expect(answers).toEqual([
+      expect.stringContaining(`Received signal: ${constants.signals.SIGUSR1} (user defined signal 1)`),
+      expect.stringContaining('diagnostic dump instead of a Go routines report'),
+      expect.stringContaining('Received signal: 15 (terminated)'),
+    ]);
+    const answer = answers[1]!;
     expect(JSON.parse(answer)).toMatchObject({ dump: { pid: child.pid, memoryBytes: { rss: expect.any(Number) } } });
     expect(answer).not.toContain('planted');
   });

@@ -1,6 +1,7 @@
 import { Command } from 'commander';
 import { ordererSettings } from '#node/settings/ordererSettings.ts';
 import type { OrdererWrappers } from '#node/start/ordererNode.ts';
+import { logStopSignals } from '../nodes/nodeSignals.ts';
 import { loadNode, runUntilInterrupted, startHelp } from '../nodes/runNode.ts';
 import { versionCommand } from '../nodes/versionCommand.ts';
 import { waitForInterrupt } from '../waitForInterrupt.ts';
@@ -21,6 +22,7 @@ export function ordererCommand(): Command {
 export async function runOrderer(wrappers: OrdererWrappers = {}): Promise<void> {
   const interrupted = waitForInterrupt();
   const { config, log, modules } = loadNode('orderer');
+  logStopSignals(log);
   const settings = ordererSettings(config);
   const { OrdererNode } = await import('#node/start/ordererNode.ts');
   await runUntilInterrupted(await OrdererNode.start(settings, { ...modules, ...wrappers }), interrupted, log);

@@ -3,6 +3,7 @@ import { Command, InvalidArgumentError } from 'commander';
 import { peerSettings } from '#node/settings/peerSettings.ts';
 import { ENDORSER_HEAP_FLAG } from '#bin/startFlags.js';
 import { maintenanceCommands } from '../nodes/maintenanceCommands.ts';
+import { logStopSignals } from '../nodes/nodeSignals.ts';
 import { loadNode, runUntilInterrupted, startHelp } from '../nodes/runNode.ts';
 import { versionCommand } from '../nodes/versionCommand.ts';
 import { waitForInterrupt } from '../waitForInterrupt.ts';
@@ -24,6 +25,7 @@ export function peerCommand(): Command {
         'core',
         peerChaincodedev === true ? { CORE_CHAINCODE_MODE: 'dev' } : {},
       );
+      logStopSignals(log);
       const settings = peerSettings(config, process.env);
       if (settings.role.name === 'endorser') {
         setFlagsFromString(ENDORSER_HEAP_FLAG);

@@ -3,12 +3,11 @@ import { FabricConfig } from '#node/settings/fabricConfig.ts';
 import { ORDERER_KEYS } from '#node/settings/ordererKeys.ts';
 import { followCuts } from '#localnet/chaos/connectionCuts.ts';
 import { rotateOwnLog } from '#localnet/logRotation.ts';
-import { diagnosticDump } from '#node/start/diagnosticDump.ts';
 import type { NodeLog } from '#node/start/nodeContext.ts';
 import { LoggerLevels } from '#node/operations/loggerLevels.ts';
 import { fabricFormat } from '#app/log/fabricFormat/fabricFormat.ts';
 import { createLogger, lostLogLines, setLogFormat } from '#app/log/logger.ts';
-import { onUserSignal } from '#bin/debuggerGuard.js';
+import { dumpOnUserSignal } from './nodeSignals.ts';
 
 /** By the name of the configuration file. */
 const PROGRAMS = {
@@ -52,7 +51,7 @@ export function loadNode(name: ConfigName, overrides: Readonly<Record<string, st
   const levels = new LoggerLevels(process.env['FABRIC_LOGGING_SPEC'] ?? '');
   // Levels are set per logger and can change while the node runs, so the destination accepts all of them.
   const sink = createLogger('debug');
-  onUserSignal(() => sink.info({ dump: diagnosticDump() }, 'diagnostic dump'));
+  dumpOnUserSignal(sink);
   const log: NodeLog = levels.enabled('nodeCmd', 'info') ? sink : createLogger('warn');
   const environment = { ...process.env, ...overrides };
   const config = FabricConfig.load({ name, keys, environment, workingFolder: process.cwd() });

@@ -1,0 +1,27 @@
+import { constants } from 'node:os';
+import { diagnosticDump } from '#node/start/diagnosticDump.ts';
+import type { NodeLog } from '#node/start/nodeContext.ts';
+import { onUserSignal } from '#bin/debuggerGuard.js';
+
+/** As Go names them. */
+const DESCRIPTIONS = { SIGINT: 'interrupt', SIGTERM: 'terminated', SIGUSR1: 'user defined signal 1' } as const;
+
+/** Scripts for Go's nodes wait for this line. */
+function logReceived(signal: keyof typeof DESCRIPTIONS, log: NodeLog): void {
+  log.info({}, `Received signal: ${constants.signals[signal]} (${DESCRIPTIONS[signal]})`);
+}
+
+/** The message names what a Go node logs here, so that a search for that finds the dump. */
+export function dumpOnUserSignal(log: NodeLog): void {
+  onUserSignal(() => {
+    logReceived('SIGUSR1', log);
+    log.info({ dump: diagnosticDump() }, 'diagnostic dump instead of a Go routines report');
+  });
+}
+
+/** Only beside `waitForInterrupt`, because a signal with a listener no longer ends the process. */
+export function logStopSignals(log: NodeLog): void {
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+    process.on(signal, () => logReceived(signal, log));
+  }
+}
