@@ -1,4 +1,4 @@
-const KNOWN = /failed to submit request: request already (?:exists|processed)$/;
+const KNOWN = /failed to submit request: request already (exists|processed)$/;
 
 /**
  * Whether a BFT orderer's `SERVICE_UNAVAILABLE` says that it has the transaction from another orderer, in its pool or in a block.
@@ -6,4 +6,9 @@ const KNOWN = /failed to submit request: request already (?:exists|processed)$/;
  */
 export function isKnownRequest(text: string): boolean {
   return KNOWN.test(text);
+}
+
+/** Like `isKnownRequest`, but only for a transaction that is in a block. */
+export function isOrderedRequest(text: string): boolean {
+  return KNOWN.exec(text)?.[1] === 'processed';
 }

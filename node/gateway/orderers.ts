@@ -1,6 +1,6 @@
 import { common, orderer } from '@hyperledger/fabric-protos';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
-import { isKnownRequest } from '#fabric/client/knownRequest.ts';
+import { isKnownRequest, isOrderedRequest } from '#fabric/client/knownRequest.ts';
 import { configuredOrderers, type EndpointOverrides } from '#node/deliver/ordererEndpoints.ts';
 import { statusName } from '#fabric/client/deliverResponse.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
@@ -15,7 +15,11 @@ const RETRY_MS = 30_000;
 
 /** What an orderer made of a transaction. */
 export type BroadcastAnswer =
-  | { readonly isAccepted: true }
+  | {
+      readonly isAccepted: true;
+      /** The response of a BFT orderer that has the transaction in a block already. */
+      readonly alreadyOrdered?: string;
+    }
   | {
       readonly isAccepted: false;
       /** A `common.Status`; null if the orderer did not respond. */
@@ -82,9 +86,12 @@ export class GatewayOrderers {
 
 function judge(response: orderer.BroadcastResponse): BroadcastAnswer {
   const [status, info] = [response.getStatus(), response.getInfo()];
-  if (status === common.Status.SUCCESS || (status === common.Status.SERVICE_UNAVAILABLE && isKnownRequest(info))) {
+  if (status === common.Status.SUCCESS) {
     return { isAccepted: true };
   }
   const message = `received unsuccessful response from orderer: status=${statusName(status)}, info=${info}`;
+  if (status === common.Status.SERVICE_UNAVAILABLE && isKnownRequest(info)) {
+    return isOrderedRequest(info) ? { isAccepted: true, alreadyOrdered: message } : { isAccepted: true };
+  }
   return { isAccepted: false, status, message };
 }

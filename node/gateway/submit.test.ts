@@ -1,5 +1,6 @@
 import { common, gateway } from '@hyperledger/fabric-protos';
 import { describe, expect, it } from 'vitest';
+import type { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { CallContext } from '#fabric/grpc/service.ts';
 import { NO_TRACER } from '#node/tracing/tracer.ts';
 import type { GatewayModules } from './gatewayModules.ts';
@@ -9,6 +10,7 @@ import { submit } from './submit.ts';
 
 const accept: BroadcastAnswer = { isAccepted: true };
 const refuse: BroadcastAnswer = { isAccepted: false, status: 503, message: 'no leader' };
+const ordered: BroadcastAnswer = { isAccepted: true, alreadyOrdered: 'request already processed' };
 const log = { debug() {}, info() {}, warn() {}, error() {} };
 
 /** Submits to a BFT channel whose orderers answer like this. */
@@ -55,6 +57,16 @@ describe('submitting to BFT orderers', () => {
       message: expect.stringMatching(/^insufficient number of orderers/),
       statusDetails: expect.any(Uint8Array),
     });
+  });
+
+  it('succeeds if a block has overtaken the calls to all orderers but one', async () => {
+    await expect(submitBft(answers(ordered, ordered, ordered, accept))).resolves.toBeDefined();
+  });
+
+  it('fails as Go does for a transaction that was ordered before, and says so first', async () => {
+    const error = await submitBft(answers(refuse, ordered, ordered, ordered)).catch((one: unknown) => one);
+    expect(error).toMatchObject({ status: 'UNAVAILABLE', message: expect.stringMatching(/^insufficient number/) });
+    expect(Buffer.from((error as RpcError).statusDetails!).toString()).toMatch(/already processed.*no leader/s);
   });
 
   it('ends with the call', async () => {

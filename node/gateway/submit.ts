@@ -92,21 +92,31 @@ class Submission {
     throw this.#gaveUp(gatewayError('UNAVAILABLE', 'no orderers could successfully process transaction', failures));
   }
 
-  /** @throws RpcError if too few orderers accept the transaction */
+  /**
+   * An orderer that has already ordered the transaction counts, because a block can overtake this call. If no orderer takes it as new, the
+   * client has repeated it, and gets Go's error.
+   * @throws RpcError if too few orderers accept the transaction
+   */
   async toQuorum(orderers: readonly GatewayOrderer[]): Promise<void> {
     const quorum = bftQuorum(orderers.length);
     const failures: NodeFailure[] = [];
+    const repeats: NodeFailure[] = [];
     let accepted = 0;
+    const hasQuorum = (): boolean => accepted > 0 && accepted + repeats.length >= quorum;
     const { promise: done, resolve } = Promise.withResolvers<void>();
     const send = async (orderer: GatewayOrderer): Promise<void> => {
       // The other orderers get the transaction even if the client has its answer.
       const answer = await this.#send(orderer, NEVER);
-      if (answer.isAccepted) {
+      const node = { address: orderer.shownAddress, mspId: orderer.mspId };
+      if (!answer.isAccepted) {
+        failures.push({ ...node, message: answer.message });
+      } else if (answer.alreadyOrdered === undefined) {
         accepted++;
       } else {
-        failures.push({ address: orderer.shownAddress, mspId: orderer.mspId, message: answer.message });
+        repeats.push({ ...node, message: answer.alreadyOrdered });
       }
-      if (accepted >= quorum || failures.length > orderers.length - quorum) {
+      const isLast = accepted + repeats.length + failures.length === orderers.length;
+      if (hasQuorum() || failures.length > orderers.length - quorum || isLast) {
         resolve();
       }
     };
@@ -123,13 +133,13 @@ class Submission {
     } finally {
       this.#signal.removeEventListener('abort', stop);
     }
-    if (accepted >= quorum) {
+    if (hasQuorum()) {
       return;
     }
     this.#throwIfOver();
     const message =
       'insufficient number of orderers could successfully process transaction to satisfy quorum requirement';
-    throw this.#gaveUp(gatewayError('UNAVAILABLE', message, [...failures]));
+    throw this.#gaveUp(gatewayError('UNAVAILABLE', message, [...repeats, ...failures]));
   }
 
   async #send(orderer: GatewayOrderer, signal: AbortSignal): Promise<BroadcastAnswer> {
