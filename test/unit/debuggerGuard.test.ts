@@ -43,43 +43,46 @@ describe('SIGUSR1', needs('posix'), () => {
   it.for([
     ['peer', ['peer', 'node', 'start']],
     ['orderer', ['orderer', 'start']],
-  ] as const)('makes a starting %s log a dump without its environment, and each signal as Go does', async ([kind, command]) => {
-    const network = new NetworkFolder(join(folder.path, kind));
-    const organizations = [
-      { name: 'Orderer', domain: 'example.com', orderers: [{ port: 0, adminPort: 0, operationsPort: 0 }] },
-      { name: 'Org1', peers: [{ port: 0, chaincodePort: 0, operationsPort: 0 }] },
-    ];
-    const layout = await createNetwork(network.path, JSON.stringify({ organizations, chaincodes: [] }));
-    const [node] = layout.organizations.flatMap((one) => one[`${kind}s`].map(({ host }) => host));
-    const child = spawn(process.execPath, [fileURLToPath(inBin('ftl.js')), ...command], {
-      env: { ...process.env, FABRIC_CFG_PATH: network.node(node!).folder, PASSWORD: 'planted' },
-      stdio: ['ignore', 'ignore', 'pipe'],
-    });
-    const exited = once(child, 'exit');
-    onTestFinished(async () => {
-      child.kill('SIGKILL');
-      await exited;
-    });
-    const answers: string[] = [];
-    for await (const line of createInterface(child.stderr)) {
-      if (line.includes('loaded configuration')) {
-        child.kill('SIGUSR1');
-      } else if (/Debugger|inspector|Received signal|diagnostic dump/.test(line) && answers.push(line) === 3) {
-        break;
+  ] as const)(
+    'makes a starting %s log a dump without its environment, and each signal as Go does',
+    async ([kind, command]) => {
+      const network = new NetworkFolder(join(folder.path, kind));
+      const organizations = [
+        { name: 'Orderer', domain: 'example.com', orderers: [{ port: 0, adminPort: 0, operationsPort: 0 }] },
+        { name: 'Org1', peers: [{ port: 0, chaincodePort: 0, operationsPort: 0 }] },
+      ];
+      const layout = await createNetwork(network.path, JSON.stringify({ organizations, chaincodes: [] }));
+      const [node] = layout.organizations.flatMap((one) => one[`${kind}s`].map(({ host }) => host));
+      const child = spawn(process.execPath, [fileURLToPath(inBin('ftl.js')), ...command], {
+        env: { ...process.env, FABRIC_CFG_PATH: network.node(node!).folder, PASSWORD: 'planted' },
+        stdio: ['ignore', 'ignore', 'pipe'],
+      });
+      const exited = once(child, 'exit');
+      onTestFinished(async () => {
+        child.kill('SIGKILL');
+        await exited;
+      });
+      const answers: string[] = [];
+      for await (const line of createInterface(child.stderr)) {
+        if (line.includes('loaded configuration')) {
+          child.kill('SIGUSR1');
+        } else if (/Debugger|inspector|Received signal|diagnostic dump/.test(line) && answers.push(line) === 3) {
+          break;
+        }
+        if (/Debugger|inspector|diagnostic dump/.test(line)) {
+          child.kill('SIGTERM');
+        }
       }
-      if (/Debugger|inspector|diagnostic dump/.test(line)) {
-        child.kill('SIGTERM');
-      }
-    }
-    expect(answers).toEqual([
-      expect.stringContaining(`Received signal: ${constants.signals.SIGUSR1} (user defined signal 1)`),
-      expect.stringContaining('diagnostic dump instead of a Go routines report'),
-      expect.stringContaining('Received signal: 15 (terminated)'),
-    ]);
-    const answer = answers[1]!;
-    expect(JSON.parse(answer)).toMatchObject({ dump: { pid: child.pid, memoryBytes: { rss: expect.any(Number) } } });
-    expect(answer).not.toContain('planted');
-  });
+      expect(answers).toEqual([
+        expect.stringContaining(`Received signal: ${constants.signals.SIGUSR1} (user defined signal 1)`),
+        expect.stringContaining('diagnostic dump instead of a Go routines report'),
+        expect.stringContaining('Received signal: 15 (terminated)'),
+      ]);
+      const answer = answers[1]!;
+      expect(JSON.parse(answer)).toMatchObject({ dump: { pid: child.pid, memoryBytes: { rss: expect.any(Number) } } });
+      expect(answer).not.toContain('planted');
+    },
+  );
 
   it('reaches the process that the launcher has started under another Node', async () => {
     const script = join(folder.path, 'launcher.mjs');
