@@ -159,7 +159,13 @@ export class Orderer {
       );
     }
     const registrar = await Registrar.open(
-      { folder: all.folder, blocks: all.blocks, checkExpiration: all.checkExpiration, now },
+      {
+        folder: all.folder,
+        walFolder: all.pendingFolder,
+        blocks: all.blocks,
+        checkExpiration: all.checkExpiration,
+        now,
+      },
       {
         signer,
         tracer,

@@ -5,7 +5,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
 import { ChainSupport } from './chainSupport.ts';
 import type { ChannelLedger } from './channelLedger.ts';
-import type { ConsensusType, Consenter, ConsenterStatus } from './consensus/consenter.ts';
+import type { ConsensusType, Consenter, ConsenterStatus, StopReason } from './consensus/consenter.ts';
 import { InactiveConsenter } from './consensus/inactiveConsenter.ts';
 import type { PullerModules } from './follower/blockPuller.ts';
 import { Follower } from './follower/follower.ts';
@@ -149,15 +149,15 @@ export class OrderingChain implements Chain, Participant {
   }
 
   /** Stops gracefully. Calling it again is not an error. */
-  close(): Promise<void> {
-    this.#closing ??= this.#close();
+  close(reason?: StopReason): Promise<void> {
+    this.#closing ??= this.#close(reason);
     return this.#closing;
   }
 
-  async #close(): Promise<void> {
+  async #close(reason?: StopReason): Promise<void> {
     await this.#changing;
     try {
-      await this.#consenter.handOver();
+      await this.#consenter.handOver(reason);
       await this.#consenter.halt();
     } finally {
       this.#modules.onConfig();

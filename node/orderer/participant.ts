@@ -1,6 +1,6 @@
 import { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
 import type { Tracer } from '#node/tracing/tracer.ts';
-import type { ConsenterStatus } from './consensus/consenter.ts';
+import type { ConsenterStatus, StopReason } from './consensus/consenter.ts';
 import { REPLACE_CONSENTER } from './consensus/replaceConsenter.ts';
 import type { OrdererMetrics } from './ordererMetrics.ts';
 
@@ -17,7 +17,7 @@ export interface Participant {
   /** Whether a consenter runs, which writes the records of its own failures. */
   readonly hasConsenter?: boolean;
   start(): void;
-  close(): Promise<void>;
+  close(reason?: StopReason): Promise<void>;
 }
 
 export interface ReporterModules {

@@ -1,9 +1,8 @@
-import { mkdir, readdir, rm } from 'node:fs/promises';
+import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
 import type { Chains } from '#node/deliver/chain.ts';
-import { BlockStore } from '#node/ledger/blocks/blockStore.ts';
-import { channelFolder } from '#fabric/blockFiles/channelId.ts';
+import type { BlockStore } from '#node/ledger/blocks/blockStore.ts';
 import { BlockStoreError } from '#fabric/blockFiles/blockStoreError.ts';
 import { CHANNEL_ID } from '#fabric/blockFiles/channelId.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
@@ -14,14 +13,17 @@ import { BFT } from './consensus/bft/bftConfig.ts';
 import type { ChannelStatus, ConsensusRelation, ConsenterStatus } from './consensus/consenter.ts';
 import { type Join, Onboarding } from './follower/onboarding.ts';
 import { checkJoinBlock } from './joinCheck.ts';
+import { LedgerFolder } from './ledgerFolder.ts';
 import { OrdererError, textOfError } from './ordererError.ts';
 import { OrderingChain, type OrderingChainModules, type OrderingChainOptions } from './orderingChain.ts';
 import { type Participant, type ReporterModules, StatusReporter, unopenedChannel } from './participant.ts';
 import { PendingOperations } from './pendingOperations.ts';
 
 export interface RegistrarOptions extends OrderingChainOptions {
-  /** Fabric's `FileLedger.Location`: `chains/CHANNEL`, `index/CHANNEL` and `pendingops` lie below it. */
+  /** Fabric's `FileLedger.Location`: `chains/CHANNEL`, `ftlIndex/CHANNEL` and `pendingops` lie below it. */
   readonly folder: string;
+  /** `Consensus.WALDir`. */
+  readonly walFolder: string;
 }
 
 export type RegistrarModules = Omit<OrderingChainModules, 'reporter' | 'followed'> & ReporterModules;
@@ -41,6 +43,7 @@ export interface ChannelInfo {
 export class Registrar implements Chains {
   readonly #options: RegistrarOptions;
   readonly #modules: RegistrarModules & OrderingChainModules;
+  readonly #folder: LedgerFolder;
   readonly #joins: PendingOperations;
   readonly #removals: PendingOperations;
   readonly #channels = new Map<string, Participant>();
@@ -54,10 +57,12 @@ export class Registrar implements Chains {
   private constructor(
     options: RegistrarOptions,
     modules: RegistrarModules,
+    folder: LedgerFolder,
     operations: Readonly<Record<'joins' | 'removals' | 'followed', PendingOperations>>,
   ) {
     this.#options = options;
     this.#modules = { ...modules, followed: operations.followed, reporter: new StatusReporter(modules) };
+    this.#folder = folder;
     this.#joins = operations.joins;
     this.#removals = operations.removals;
   }
@@ -67,10 +72,11 @@ export class Registrar implements Chains {
    * @throws BlockStoreError if the folder belongs to another process or program; no channel is open then
    */
   static async open(options: RegistrarOptions, modules: RegistrarModules): Promise<Registrar> {
+    const folder = await LedgerFolder.claim(options.folder, options.walFolder);
     const joins = await PendingOperations.open(options.folder, 'join');
     const removals = await PendingOperations.open(options.folder, 'remove');
     const followed = await PendingOperations.open(options.folder, 'follow');
-    const registrar = new Registrar(options, modules, { joins, removals, followed });
+    const registrar = new Registrar(options, modules, folder, { joins, removals, followed });
     try {
       for (const channelId of await removals.list()) {
         await registrar.#removeNow(channelId, null);
@@ -82,7 +88,8 @@ export class Registrar implements Chains {
         }
       }
     } catch (error) {
-      await registrar.close();
+      // The folder stays claimed, because another orderer may be running on it.
+      await registrar.#closeChannels();
       throw error;
     }
     modules.info(
@@ -214,6 +221,11 @@ export class Registrar implements Chains {
 
   /** Stops all channels. Accepted messages are in blocks, or on disk for the next start. */
   async close(): Promise<void> {
+    await this.#closeChannels();
+    await this.#folder.release();
+  }
+
+  async #closeChannels(): Promise<void> {
     this.#closed = true;
     await this.#changes;
     await Promise.all(this.#background.values());
@@ -275,7 +287,7 @@ export class Registrar implements Chains {
 
   /** Opens a channel's blocks, and closes them again if `use` fails. */
   async #withStore<T>(channelId: string, use: (store: BlockStore) => Promise<T>): Promise<T> {
-    const store = await BlockStore.open(this.#options.folder, channelId, this.#options.blocks);
+    const store = await this.#folder.openBlocks(channelId, this.#options.blocks);
     try {
       return await use(store);
     } catch (error) {
@@ -327,7 +339,7 @@ export class Registrar implements Chains {
   async #removeNow(channelId: string, chain: Participant | null): Promise<void> {
     const relation = this.#leaving.get(channelId)?.relation ?? 'consenter';
     try {
-      await chain?.close();
+      await chain?.close('removal');
       this.#modules.reporter.forget(channelId);
       await this.#deleteFiles(channelId);
       this.#leaving.delete(channelId);
@@ -340,12 +352,10 @@ export class Registrar implements Chains {
   }
 
   async #deleteFiles(channelId: string): Promise<void> {
-    const { folder } = this.#options;
     for (const type of this.#modules.consensusTypes.values()) {
       await type.remove(channelId);
     }
-    await rm(join(folder, 'index', channelId), { recursive: true, force: true });
-    await rm(channelFolder(folder, channelId), { recursive: true, force: true });
+    await this.#folder.deleteBlocks(channelId);
     await this.#modules.followed.remove(channelId);
     await this.#joins.remove(channelId);
     await this.#removals.remove(channelId);

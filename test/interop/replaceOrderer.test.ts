@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
@@ -32,11 +32,9 @@ async function ordersAccepted(orderers: LoadedOrderers, from: ReadonlyMap<string
   });
 }
 
-/** Starts Go on the folders that ours has taken over, also after someone has deleted the index, and then ours again. */
+/** Starts Go on the folders that ours has taken over, and then ours again, which finds Go's new index. */
 async function expectGoLockedOut(network: InteropNetwork, host: string, inLog: RegExp): Promise<void> {
-  await expect(network.replaceNode(host, 'go')).rejects.toThrow('Error opening leveldb');
-  rmSync(join(network.folder.node(host).data, 'index'), { recursive: true });
-  await expect(network.startNode(host)).rejects.toThrow(/ended with/u);
+  await expect(network.replaceNode(host, 'go')).rejects.toThrow(/ended with/u);
   expect(network.log(host)).toMatch(inLog);
   await replaceOrderer(network, host);
 }

@@ -38,6 +38,8 @@ export interface BlockStoreOptions {
   readonly indexesTxIds: boolean;
   /** Reads files that were dropped from the disk. Default: none. */
   readonly archive?: ArchiveReader;
+  /** The folder of this channel's index. Default `folder/index/CHANNEL`. */
+  readonly indexFolder?: string;
 }
 
 export const BLOCK_STORE_DEFAULTS: BlockStoreOptions = {
@@ -90,7 +92,7 @@ export class BlockStore extends StoredBlocks {
     await refuseForeign(folder);
     makeFolder(blocks);
     const files = new BlockFiles(blocks, options.archive);
-    const index = await LevelBlockIndex.open(join(folder, 'index', channelId));
+    const index = await LevelBlockIndex.open(options.indexFolder ?? join(folder, 'index', channelId));
     try {
       const boot = await readBootstrapInfo(blocks);
       const recovery = await recover(files, index, boot);

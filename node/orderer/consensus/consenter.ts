@@ -3,6 +3,9 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { ConfigCheck, ProcessedMessage } from '../messageProcessor.ts';
 
+/** Whether the orderer stops, or only gives up this channel. Default `shutdown`. */
+export type StopReason = 'shutdown' | 'removal';
+
 /** The orderer's role in a channel's consensus (Fabric, `orderer/common/types`). */
 export type ConsensusRelation = 'consenter' | 'follower' | 'config-tracker' | 'other';
 export type ChannelStatus = 'active' | 'onboarding' | 'inactive' | 'failed';
@@ -47,9 +50,9 @@ export interface Consenter {
   start(): void;
   /**
    * The first step of a graceful stop, while the node's services still run: a leader hands its leadership over. It resolves within a bounded
-   * time and never rejects. `halt` follows.
+   * time and never rejects. `halt` follows. As in Fabric, the removal of a channel starts no election: it may be removed everywhere.
    */
-  handOver(): Promise<void>;
+  handOver(reason?: StopReason): Promise<void>;
   /** Accepts no more messages, orders or keeps those that were accepted, and stops. Calling it again is not an error. */
   halt(): Promise<void>;
 }

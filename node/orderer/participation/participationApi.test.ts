@@ -145,7 +145,7 @@ describe('osnadmin', () => {
     });
     expect(await broadcast(orderer, [network.transaction()])).toMatchObject([{ info: 'channel does not exist' }]);
     expect(readdirSync(join(folder.path, 'ledger', 'chains'))).toEqual(['other']);
-    expect(readdirSync(join(folder.path, 'ledger', 'index'))).toEqual(['other']);
+    expect(readdirSync(join(folder.path, 'ledger', 'ftlIndex'))).toEqual(['other']);
     expect(readdirSync(join(folder.path, 'pending'))).toEqual(['other']);
     expect((await joinBy(network.genesis().bytes)).status).toBe(201);
   });

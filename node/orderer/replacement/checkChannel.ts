@@ -17,6 +17,7 @@ import { raftFolders } from '../consensus/raft/raftConsensus.ts';
 import { checkReachesLedger } from '../consensus/raft/storage/channelStorage.ts';
 import { RaftStorage } from '../consensus/raft/storage/raftStorage.ts';
 import { checkJoinBlock } from '../joinCheck.ts';
+import { ownIndexFolder } from '../ledgerFolder.ts';
 import { consensusOf } from '../orderingChain.ts';
 import { OrdererError } from '../ordererError.ts';
 import { readGoBftLog } from './goBftLog.ts';
@@ -75,6 +76,10 @@ export async function checkChannel(
     checkJoinBlock(BlockView.fromBytes(joinBlock), modules.consensusTypes);
   }
   if (!existsSync(channelFolder(options.folder, channelId))) {
+    return unchanged;
+  }
+  // One of Go's tools has indexed our ledger. The block store checks whatever was appended.
+  if (existsSync(ownIndexFolder(options.folder, channelId)) && (await handOver.isDone())) {
     return unchanged;
   }
   const store = await ReadOnlyBlockStore.open(options.folder, channelId, { cacheBytes: 0 });

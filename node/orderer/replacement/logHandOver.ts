@@ -1,20 +1,13 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { readdir, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
 import { OrdererError } from '../ordererError.ts';
+import { fenceOutGo, RAFT_FENCE } from './goFence.ts';
 import { filesIn, GO_BFT_LOG, GO_RAFT_LOG } from './goFiles.ts';
 
-/**
- * Folders with the names of the last possible file of each of Go's logs. Go cannot open them, and unlike a bad file it cannot repair them,
- * so it stops before it sends anything. Both are always made, because a channel may migrate.
- */
-const BFT_FENCE = 'ffffffffffffffff.wal';
-const RAFT_FENCE = 'ffffffffffffffff-0000000000000000.wal';
 const STAGING = 'replacement.tmp';
 const OWN_LOG = /^\d{16}\.(?:raft|bft)log$/u;
-const NOTE =
-  "FTL has replaced this Go orderer, and has voted since. This folder keeps Go's orderer from starting with votes that are out of date, which could fork the channel. Do not remove it. The *.wal files in it are not needed.\n";
 
 /** Writes our log for the channel, as one file or none, into an empty folder. */
 export type WriteLog = (folder: string) => Promise<void>;
@@ -63,11 +56,7 @@ export class LogHandOver {
   /** Locks Go out, and puts the prepared log into force. */
   async commit(): Promise<void> {
     const staging = join(this.folder, STAGING);
-    for (const fence of [BFT_FENCE, RAFT_FENCE]) {
-      await mkdir(join(this.folder, fence), { recursive: true });
-      await writeFile(join(this.folder, fence, 'README'), NOTE);
-    }
-    await this.#sync();
+    await fenceOutGo(this.folder);
     for (const name of existsSync(staging) ? await readdir(staging) : []) {
       await rename(join(staging, name), join(this.folder, name));
     }

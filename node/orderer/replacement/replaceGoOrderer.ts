@@ -22,7 +22,7 @@ export async function replaceGoOrderer(options: ReplacementOptions, modules: Rep
   if (!isGoFolder(folder)) {
     return;
   }
-  modules.info(`${folder} belongs to a Go orderer: checking its channels`);
+  modules.info(`${folder} has the index of a Go orderer or tool: checking its channels`);
   const channels = await checkChannels(options, modules);
   for (const { handOver, writeLog } of channels) {
     await handOver.prepare(writeLog ?? (() => Promise.resolve()));
@@ -38,7 +38,7 @@ export async function replaceGoOrderer(options: ReplacementOptions, modules: Rep
   await deleteGoIndex(join(folder, 'index'));
   const names = channels.map(({ channelId }) => channelId).join(', ') || 'none';
   modules.info(
-    `replaced the Go orderer, which can no longer start here. Indexing the blocks of its channels: ${names}`,
+    `replaced the Go orderer or its index, and Go's orderer can no longer vote here. Indexing new blocks of the channels: ${names}`,
   );
 }
 

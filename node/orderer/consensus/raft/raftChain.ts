@@ -3,6 +3,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import { lastConfigOf } from '../../blockWriter.ts';
 import type { ChannelCluster, Cluster, ClusterMember, StreamKind } from '../../cluster/cluster.ts';
 import { textOfError } from '../../ordererError.ts';
+import type { StopReason } from '../consenter.ts';
 import { Payloads } from '../payloads/payloads.ts';
 import type { PayloadStore } from '../payloads/payloadStore.ts';
 import type { AcceptedMessages } from './accepted/acceptedMessages.ts';
@@ -216,8 +217,8 @@ export class RaftChain {
     }
   }
 
-  /** Passes on what this orderer has accepted. A leader puts what it holds into blocks, and hands the leadership over. */
-  async handOver(): Promise<void> {
+  /** Passes on what this orderer has accepted. A leader puts what it holds into blocks, and at a shutdown hands the leadership over. */
+  async handOver(reason?: StopReason): Promise<void> {
     const { until } = this.#context;
     const { accepted } = this.#modules;
     await accepted.flush();
@@ -240,7 +241,7 @@ export class RaftChain {
     do {
       applied = this.#applier.index;
     } while (!(await until(isDone, HAND_OVER_MS)) && isAlone() && this.#applier.index > applied);
-    if (this.#duties.proposer !== null) {
+    if (this.#duties.proposer !== null && reason !== 'removal') {
       await this.#duties.transfer();
     }
     await this.router.forwarded(HAND_OVER_MS);

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { ClusterNode } from '#test/kit/orderer/clusterNode.ts';
-import { allBlocks, broadcast } from '#test/kit/orderer/openOrderer.ts';
+import { allBlocks, broadcast, txIdsOf } from '#test/kit/orderer/openOrderer.ts';
 import { OrdererCluster } from '#test/kit/orderer/ordererCluster.ts';
 import { raftMetric, TickedCluster } from '#test/kit/orderer/tickedCluster.ts';
 import { until } from '#test/kit/until.ts';
@@ -81,6 +81,18 @@ describe('a Raft cluster of three', () => {
     await ticked.elect(a);
     await a.stop();
     expect((await elected([b, c])).name).toBe(c.name);
+  });
+
+  it('orders what the leader holds when its channel is removed, and starts no election', async () => {
+    await using ticked = await three({ maxMessageCount: 2, batchTimeout: '1h' });
+    const [a, b, c] = ticked.nodes;
+    const pending = await ticked.cluster.send(a, 1);
+    await a.orderer.registrar.remove('mychannel');
+    await until(() => a.orderer.registrar.list().length === 0);
+    expect(await leaderOf([b, c])).toBeUndefined();
+    await until(() => b.chain.height === 2 && c.chain.height === 2);
+    expect(txIdsOf(await allBlocks(b.orderer))).toEqual(expect.arrayContaining(pending));
+    expect(ticked.log.filter((line) => line.startsWith('Transferring leadership'))).toEqual([]);
   });
 
   it('passes on an envelope that a Go orderer submits to a follower, and drops one that its sender has kept', async () => {

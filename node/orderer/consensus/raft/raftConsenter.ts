@@ -2,7 +2,7 @@ import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import { ConsenterEvents } from '#node/tracing/consenterEvents.ts';
 import { OrdererError, textOfError } from '../../ordererError.ts';
-import type { Consenter, ConsenterStatus } from '../consenter.ts';
+import type { Consenter, ConsenterStatus, StopReason } from '../consenter.ts';
 import { AcceptedMessages } from './accepted/acceptedMessages.ts';
 import type { AcceptedOptions } from './accepted/acceptedTypes.ts';
 import type { ChainContext } from './chainContext.ts';
@@ -121,8 +121,9 @@ export class RaftConsenter implements Consenter {
     this.#chain.start();
   }
 
-  handOver(): Promise<void> {
-    this.#handingOver ??= this.#chain?.handOver().catch((error: unknown) => this.#fail(error)) ?? Promise.resolve();
+  handOver(reason?: StopReason): Promise<void> {
+    this.#handingOver ??=
+      this.#chain?.handOver(reason).catch((error: unknown) => this.#fail(error)) ?? Promise.resolve();
     this.#modules.accepted.release();
     return this.#handingOver;
   }
