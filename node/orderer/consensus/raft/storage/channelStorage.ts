@@ -38,7 +38,7 @@ export async function openChannelStorage(
   ledger: LedgerState,
   warn: (message: string) => void,
 ): Promise<OpenedStorage> {
-  const { storage, restored } = await RaftStorage.open(options);
+  const { storage, restored } = await RaftStorage.open(options, warn);
   try {
     if (restored !== null && ledger.consenterIds.length > 1) {
       checkReachesLedger(restored, options.walFolder, ledger);

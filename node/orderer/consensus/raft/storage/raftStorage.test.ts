@@ -108,15 +108,38 @@ describe('the Raft storage', () => {
     await storage.close();
   });
 
-  it('keeps the vote and the later entries, and deletes the older files, at a snapshot of its own', async () => {
+  it('keeps the vote and the later entries, and deletes what precedes its last four snapshots', async () => {
     await save(...largeSaves(8));
     const { storage } = await RaftStorage.open(options);
-    await Promise.all([3, 6, 5].map((index) => storage.saveSnapshot(snapshotAt(index))));
+    await Promise.all([1, 2, 3, 4, 6, 5].map((index) => storage.saveSnapshot(snapshotAt(index))));
     await storage.close();
-    expect(logFiles()).toHaveLength(3);
-    expect(readdirSync(options.snapshotFolder)).toEqual(['0000000000000006.snapshot']);
+    expect(logFiles()).toHaveLength(8);
+    expect(
+      readdirSync(options.snapshotFolder)
+        .toSorted()
+        .map((name) => Number.parseInt(name, 10)),
+    ).toEqual([2, 3, 4, 6]);
     const later = entries(1, 8, 1, 4000).slice(6);
     expect(await restore()).toEqual({ hardState: hard(1, 8, 2), snapshot: snapshotAt(6), entries: later });
+  });
+
+  it('starts from an earlier snapshot if the later ones are damaged or missing, until the next one', async () => {
+    await save(...largeSaves(8));
+    const first = await RaftStorage.open(options);
+    await Promise.all([2, 4, 6].map((index) => first.storage.saveSnapshot(snapshotAt(index))));
+    await first.storage.close();
+    change(join(options.snapshotFolder, '0000000000000006.snapshot'), (bytes) => bytes.fill(9, bytes.length - 1));
+    rmSync(join(options.snapshotFolder, '0000000000000004.snapshot'));
+    const warn = vi.fn<(message: string) => void>();
+    const { storage, restored } = await RaftStorage.open(options, warn);
+    const all = entries(1, 8, 1, 4000);
+    expect(restored).toEqual({ hardState: hard(1, 8, 2), snapshot: snapshotAt(2), entries: all.slice(2) });
+    expect(warn.mock.calls).toEqual([[expect.stringContaining('snapshot 6 is missing or damaged')]]);
+    await storage.saveSnapshot(snapshotAt(5));
+    expect(await restore()).toEqual(restored);
+    await storage.saveSnapshot(snapshotAt(7));
+    await storage.close();
+    expect(await restore()).toEqual({ hardState: hard(1, 8, 2), snapshot: snapshotAt(7), entries: all.slice(7) });
   });
 
   it('discards all entries, also later ones, at a snapshot from the leader', async () => {

@@ -4,7 +4,7 @@ import { type Entry, type HardState, NO_DATA, NO_NODE, type Snapshot } from '../
 import type { Ready, Restored } from '../core/nodeTypes.ts';
 import { type LogRecord, packNumbers, unpackNumbers } from '../../log/logRecords.ts';
 import { SegmentedLog } from '../../log/segmentedLog.ts';
-import { MissingSnapshotError, SnapshotFiles } from './snapshotFiles.ts';
+import { LostSnapshotError, SnapshotFiles } from './snapshotFiles.ts';
 
 export interface RaftStorageOptions {
   /** The channel's folder below `Consensus.WALDir`. */
@@ -31,9 +31,12 @@ const OWN_SNAPSHOT = 3;
 /** Index and term of a snapshot from the leader. No entry remains. */
 const RECEIVED_SNAPSHOT = 4;
 
+/** As in Fabric. The log is kept from the oldest on, so that each can stand in for a later one. */
+const KEPT_SNAPSHOTS = 4;
+
 const REMEDY = `If the channel has other consenters, ${REPLACE_CONSENTER}. If this is the only one, move the channel's *.raftlog files away and restart: the log is then rebuilt from the ledger`;
 
-/** What Raft keeps on disk for one channel: the write-ahead log and the latest snapshot. Calls run one after the other. */
+/** What Raft keeps on disk for one channel: the write-ahead log and the latest snapshots. Calls run one after the other. */
 export class RaftStorage {
   readonly #log: SegmentedLog;
   readonly #snapshots: SnapshotFiles;
@@ -41,29 +44,38 @@ export class RaftStorage {
   #snapshotIndex: number;
   #tail: Promise<unknown> = Promise.resolve();
 
-  private constructor(log: SegmentedLog, snapshots: SnapshotFiles, restored: Restored | null) {
+  private constructor(log: SegmentedLog, snapshots: SnapshotFiles, restored: Restored | null, snapshotIndex: number) {
     this.#log = log;
     this.#snapshots = snapshots;
     this.#hardState = restored?.hardState ?? null;
-    this.#snapshotIndex = restored?.snapshot?.index ?? 0;
+    this.#snapshotIndex = snapshotIndex;
   }
 
   /** @throws OrdererError `corrupt`; errors of the file system */
-  static async open(options: RaftStorageOptions): Promise<OpenedStorage> {
-    try {
-      return await RaftStorage.#open(options, new Replay());
-    } catch (error) {
-      if (!(error instanceof MissingSnapshotError)) {
-        throw error;
+  static async open(options: RaftStorageOptions, warn: (message: string) => void = () => {}): Promise<OpenedStorage> {
+    let lost: LostSnapshotError | null = null;
+    for (let before = Infinity; ; ) {
+      try {
+        const opened = await RaftStorage.#open(options, new Replay(before), lost);
+        if (lost !== null) {
+          warn(`Raft snapshot ${lost.index} is missing or damaged. Starting from the log before it`);
+        }
+        return opened;
+      } catch (error) {
+        // The log still has the entries since each kept snapshot, and at first all entries.
+        if (!(error instanceof LostSnapshotError) || error.index >= before) {
+          throw lost ?? error;
+        }
+        lost ??= error;
+        before = error.index;
       }
-      // Files are deleted whole, so the log may still have every entry that the snapshot replaced.
-      return RaftStorage.#open(options, new Replay(OWN_SNAPSHOT)).catch(() => Promise.reject(error));
     }
   }
 
   static async #open(
     { walFolder, snapshotFolder, segmentBytes }: RaftStorageOptions,
     replay: Replay,
+    lost: LostSnapshotError | null,
   ): Promise<OpenedStorage> {
     const snapshots = new SnapshotFiles(snapshotFolder);
     const log = await SegmentedLog.open(
@@ -83,7 +95,9 @@ export class RaftStorage {
       const { marker } = replay;
       const snapshot = marker === null ? null : await snapshots.read(marker.index, marker.term, REMEDY);
       const restored = replay.finish(snapshot, walFolder);
-      return { storage: new RaftStorage(log, snapshots, restored), restored };
+      // A snapshot below the lost one would follow it in the log, and leave a gap.
+      const snapshotIndex = lost?.index ?? snapshot?.index ?? 0;
+      return { storage: new RaftStorage(log, snapshots, restored, snapshotIndex), restored };
     } catch (error) {
       await log.close();
       throw error;
@@ -150,7 +164,14 @@ export class RaftStorage {
     this.#hardState = hardState;
     this.#snapshotIndex = index;
     // The next snapshot deletes what cannot be deleted now.
-    await Promise.allSettled([this.#log.deleteUpTo(index), this.#snapshots.deleteAllExcept(index)]);
+    await this.#prune(index, kind).catch(() => {});
+  }
+
+  async #prune(index: number, kind: number): Promise<void> {
+    // No entries lead from an earlier snapshot to one from the leader.
+    const oldest = await this.#snapshots.keepLast(kind === OWN_SNAPSHOT ? KEPT_SNAPSHOTS : 1, index);
+    // The record that names an earlier snapshot follows its entry, so that entry's file stays.
+    await this.#log.deleteUpTo(oldest < index ? oldest - 1 : index);
   }
 }
 
@@ -167,15 +188,15 @@ class Replay {
   marker: { readonly index: number; readonly term: number } | null = null;
   #hardState: HardState | null = null;
   #entries: Entry[] = [];
-  readonly #skipped: number | undefined;
+  readonly #before: number;
 
-  /** @param skipped a kind of record that does not count */
-  constructor(skipped?: number) {
-    this.#skipped = skipped;
+  /** @param before the index from which this node's own snapshots do not count */
+  constructor(before: number) {
+    this.#before = before;
   }
 
   add({ kind, position: index, epoch: term, data }: LogRecord): void {
-    if (kind === this.#skipped) {
+    if (kind === OWN_SNAPSHOT && index >= this.#before) {
       return;
     }
     if (kind === HARD_STATE) {

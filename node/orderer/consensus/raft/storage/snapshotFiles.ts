@@ -11,7 +11,15 @@ const SUFFIX = '.snapshot';
 const VOTERS = 0;
 const DATA = 1;
 
-export class MissingSnapshotError extends OrdererError {}
+/** A snapshot file is missing or damaged. */
+export class LostSnapshotError extends OrdererError {
+  readonly index: number;
+
+  constructor(index: number, message: string) {
+    super('corrupt', message);
+    this.index = index;
+  }
+}
 
 /**
  * The snapshots of a channel, each in a file that is named after its index. A file counts only once the write-ahead log names it, so an
@@ -48,21 +56,23 @@ export class SnapshotFiles {
         throw cause;
       }
       const message = `the write-ahead log needs the snapshot ${path}, which is missing. Check Consensus.SnapDir. ${remedy}`;
-      throw new MissingSnapshotError('corrupt', message);
+      throw new LostSnapshotError(index, message);
     });
     const [voters, data] = decodeRecords(bytes).records;
     if (voters?.kind !== VOTERS || data?.kind !== DATA || data.position !== index || data.epoch !== term) {
-      throw new OrdererError('corrupt', `the snapshot ${path} is corrupt. ${remedy}`);
+      throw new LostSnapshotError(index, `the snapshot ${path} is corrupt. ${remedy}`);
     }
     return { index, term, voters: unpackNumbers(voters.data), data: new Uint8Array(data.data) };
   }
 
-  async deleteAllExcept(index: number): Promise<void> {
-    for (const name of await readdir(this.#folder)) {
-      if (name.endsWith(SUFFIX) && name !== numberedName(index, SUFFIX)) {
-        await rm(join(this.#folder, name), { force: true });
-      }
+  /** Deletes all but the last `count` snapshots up to an index. @returns the index of the oldest that remains */
+  async keepLast(count: number, upTo: number): Promise<number> {
+    const names = (await readdir(this.#folder)).filter((name) => name.endsWith(SUFFIX)).toSorted();
+    const kept = names.filter((name) => Number.parseInt(name, 10) <= upTo).slice(-count);
+    for (const name of names.filter((one) => !kept.includes(one))) {
+      await rm(join(this.#folder, name), { force: true });
     }
+    return kept[0] === undefined ? upTo : Number.parseInt(kept[0], 10);
   }
 
   #pathOf(index: number): string {
