@@ -26,7 +26,10 @@ const NO_CONSENTERS = 'bft consenters are missing. List them in consenter_mappin
 export function checkedBftConfig(bundle: ChannelBundle): BftConfig {
   const section = bundle.orderer as OrdererSection;
   if (!bundle.isBft) {
-    throw rejected('consensus type BFT needs the channel capability V3_0');
+    // Go accepts this. But without the capability nobody verifies a BFT signature, not even that of the block that would enable it.
+    throw rejected(
+      'consensus type BFT needs the channel capability V3_0. Enable it first, or peers could verify no later block',
+    );
   }
   if (section.capabilities.orderById) {
     throw rejected('a BFT channel cannot order by ID. Remove that capability from the Orderer section');

@@ -1,8 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { common } from '@hyperledger/fabric-protos';
 import { Registry } from 'prom-client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
+import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { VirtualClock } from '#test/kit/gossip/virtualClock.ts';
 import { chainLines } from '#test/kit/orderer/chainLines.ts';
 import { blockOf, broadcast, chainOf, openOrderer, txIdsOf } from '#test/kit/orderer/openOrderer.ts';
@@ -90,6 +92,24 @@ describe('a BFT consenter', () => {
       'Deciding on seq 3 channel=mychannel node=1',
       expect.stringContaining('writing block 3 with 1 transactions'),
     ]);
+  });
+
+  it('accepts a message of a type that no block may hold as Go does, warns once, and orders the next ones', async () => {
+    const bftLog = chainLines();
+    await start({ maxMessageCount: 1 }, { bftLog });
+    const { payload } = EnvelopeView.fromBytes(network.transaction());
+    const channelHeader = new WireWriter().number(1, common.HeaderType.MESSAGE).bytes(4, Buffer.from('mychannel'));
+    const signed = new WireWriter()
+      .message(1, (header) => header.bytes(1, channelHeader.finish()).bytes(2, payload.header!.signatureHeader))
+      .finish();
+    const message = new WireWriter()
+      .bytes(1, signed)
+      .bytes(2, await network.org1.client.sign(signed))
+      .finish();
+    const next = network.transaction();
+    expect(await broadcast(orderer, [message, message, next])).toEqual([SUCCESS, SUCCESS, SUCCESS]);
+    expect(txIdsOf([await blockOf(orderer, 1)])).toEqual([EnvelopeView.fromBytes(next).channelHeader.txId]);
+    expect(bftLog.lines.filter((line) => line.includes('type MESSAGE is not allowed'))).toHaveLength(1);
   });
 
   it('reports each refusal of Broadcast with its reason', async () => {

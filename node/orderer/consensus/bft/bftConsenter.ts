@@ -8,13 +8,15 @@ import { validateBftUpdate } from './bftConfig.ts';
 import type { BftContext } from './bftContext.ts';
 import { stopped } from './intake.ts';
 import { requestOf } from './requests.ts';
-import { checkType } from './verifier.ts';
+import { typeRefusal } from './verifier.ts';
 
 export type BftConsenterContext = Omit<BftContext, 'signal' | 'changed' | 'fail'>;
 
 /** How long a graceful stop waits for the pool's requests to be in blocks. */
 const HAND_OVER_MS = 2000;
 const POLL_MS = 10;
+const WARN_INTERVAL_MS = 10_000;
+const MAX_RECORDED_ID = 256;
 
 /** The consenter of one channel as the orderer sees it: what it accepts, its health, and its start and stop. `BftChain` does the work. */
 export class BftConsenter implements Consenter {
@@ -30,6 +32,7 @@ export class BftConsenter implements Consenter {
   #halting: Promise<void> | null = null;
   #closing: Promise<void> | undefined;
   #isStopped = false;
+  #warnedAt = -Infinity;
 
   constructor(context: BftConsenterContext, modules: BftChainModules) {
     const { signal } = this.#stop;
@@ -51,8 +54,12 @@ export class BftConsenter implements Consenter {
   /** The request is then in this orderer's memory only. It is safe once a quorum has accepted it. */
   async order(envelope: EnvelopeView, sequence: number): Promise<void> {
     const chain = this.#accepting();
-    checkType(envelope);
-    await chain.intake.submit(requestOf(envelope, sequence));
+    const refusal = typeRefusal(envelope);
+    if (refusal === null) {
+      await chain.intake.submit(requestOf(envelope, sequence));
+    } else {
+      this.#discard(envelope, refusal);
+    }
   }
 
   configure(envelope: EnvelopeView, sequence: number): Promise<void> {
@@ -101,6 +108,16 @@ export class BftConsenter implements Consenter {
       throw stopped();
     }
     return chain;
+  }
+
+  /** Go accepts such a message too, and never orders it. There it stays in the pool, and costs a leader that proposes it the view. */
+  #discard({ channelHeader }: EnvelopeView, reason: string): void {
+    const { clock, log, records } = this.#context;
+    records.dropped(channelHeader.txId.slice(0, MAX_RECORDED_ID), reason);
+    if (clock.now() - this.#warnedAt >= WARN_INTERVAL_MS) {
+      this.#warnedAt = clock.now();
+      log.warn(`Discarding an accepted request: ${reason}`);
+    }
   }
 
   async #emptyPool(): Promise<void> {

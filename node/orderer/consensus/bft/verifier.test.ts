@@ -169,6 +169,14 @@ describe('the verifier of a BFT consenter', () => {
     await expect(verifier.proposal(withSlot(Uint8Array.of(1)))).rejects.toThrow("block's metadata");
   });
 
+  it('refuses an empty slot of the last configuration if that is not block 0, as Go does', async () => {
+    const config = await configFrom(await network.update(bundle, { ...channel, maxMessageCount: 3 }));
+    const proposal = propose(blockOf([config.bytes]));
+    const { data, metadata } = blockOfProposal(proposal);
+    const payload = encodeProposalPayload({ data: listOf(data), metadata: listOf(metadata.with(1, new Uint8Array())) });
+    await expect(verifier.proposal({ ...proposal, payload })).rejects.toThrow("block's metadata");
+  });
+
   it('does not verify a request of the pool again, unless its bytes differ', async () => {
     const request = requestOf(EnvelopeView.fromBytes(good), 0);
     const pooling = verifierAfter(genesis, bundle, [request]);

@@ -2,7 +2,7 @@ import { common } from '@hyperledger/fabric-protos';
 import { sameBytes } from '#base/bytes.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { type Config, encodeConfig } from '#fabric/channel/configGroup.ts';
-import { envelopeNotWellFormed } from '#fabric/validation/envelopeForm.ts';
+import { envelopeNotWellFormed, isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import { verifyChain } from '#fabric/validation/verifyBlock.ts';
 import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
@@ -63,9 +63,10 @@ export class Verifier {
     verifyChain(block, { height, hash: lastBlock.hash }, channelId);
     this.#intact.add(block);
     const slots = proposedSlots(block, proposal.metadata, lastConfigOf(lastBlock));
-    // Nothing reads the deprecated slot of the last configuration, and Go's consenters accept a proposal without it.
+    // Go's consenters read an empty slot of the last configuration as block 0.
+    const mayBeEmpty = lastConfigOf(lastBlock) === 0 && !isConfigBlock(block);
     const fits = (slot: Uint8Array, at: number): boolean =>
-      sameBytes(slot, slots[at]!) || (at === common.BlockMetadataIndex.LAST_CONFIG && slot.length === 0);
+      sameBytes(slot, slots[at]!) || (at === common.BlockMetadataIndex.LAST_CONFIG && slot.length === 0 && mayBeEmpty);
     if (block.metadata.length !== slots.length || !block.metadata.every(fits)) {
       throw invalid("the block's metadata does not match the proposal's view and the last configuration block");
     }
@@ -141,7 +142,10 @@ export class Verifier {
     if (channel !== channelId) {
       throw invalid(`request is for channel ${channel.slice(0, 256)} but expected channel ${channelId}`);
     }
-    checkType(envelope);
+    const refusal = typeRefusal(envelope);
+    if (refusal !== null) {
+      throw new OrdererError('unsupported_type', refusal);
+    }
     // Without expiry and maintenance mode: a request that Broadcast accepted just before either must not turn its leader into a suspect.
     if (this.#creators?.bundle !== bundle) {
       const check = new CreatorCheck(bundle, { checkExpiration: false, ignoresMaintenance: true });
@@ -173,14 +177,11 @@ export class Verifier {
   }
 }
 
-/** @throws OrdererError `unsupported_type` for what the consenters refuse in a block */
-export function checkType({ channelHeader: { type, typeName } }: EnvelopeView): void {
-  if (type !== common.HeaderType.ENDORSER_TRANSACTION && type !== common.HeaderType.CONFIG) {
-    throw new OrdererError(
-      'unsupported_type',
-      `transaction of type ${typeName} is not allowed to be included in blocks`,
-    );
-  }
+/** Why the consenters refuse an envelope's type in a block; null if they accept it. */
+export function typeRefusal({ channelHeader: { type, typeName } }: EnvelopeView): string | null {
+  return type === common.HeaderType.ENDORSER_TRANSACTION || type === common.HeaderType.CONFIG
+    ? null
+    : `transaction of type ${typeName} is not allowed to be included in blocks`;
 }
 
 function invalid(reason: string): OrdererError {
