@@ -18,6 +18,8 @@ export class PrivateLoad implements AsyncDisposable {
   readonly #stopping = new AbortController();
   readonly #running: Promise<unknown>;
   #lastError: unknown = null;
+  #isPaused = false;
+  #inFlight = 0;
 
   constructor(network: InteropNetwork, hosts: readonly string[], stack: AsyncDisposableStack) {
     this.#running = Promise.all(
@@ -37,6 +39,17 @@ export class PrivateLoad implements AsyncDisposable {
     );
   }
 
+  /** Runs a step while no transaction is in progress. */
+  async withoutLoad(step: () => Promise<void>): Promise<void> {
+    this.#isPaused = true;
+    try {
+      await until('no transaction is in progress', async () => this.#inFlight === 0);
+      await step();
+    } finally {
+      this.#isPaused = false;
+    }
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stopping.abort();
     await this.#running;
@@ -44,21 +57,29 @@ export class PrivateLoad implements AsyncDisposable {
 
   async #run(host: string, contract: Contract): Promise<void> {
     for (let number = 0; !this.#stopping.signal.aborted; number++) {
-      const [collection, key] = [number % 3 === 0 ? 'brief' : 'shared', `${host}-${number}`];
-      try {
-        const proposal = contract.newProposal('putPrivate', {
-          arguments: [collection, key],
-          transientData: { value: key },
-        });
-        const commit = await (await proposal.endorse(limit())).submit(limit());
-        this.accepted.push({ txId: commit.getTransactionId(), collection, key });
-        if ((await commit.getStatus(limit())).successful) {
-          this.#committed.set(host, (this.#committed.get(host) ?? 0) + 1);
-        }
-      } catch (error) {
-        this.#lastError = error;
+      if (!this.#isPaused) {
+        await this.#put(host, contract, number % 3 === 0 ? 'brief' : 'shared', `${host}-${number}`);
       }
       await delay(PAUSE_MS);
+    }
+  }
+
+  async #put(host: string, contract: Contract, collection: string, key: string): Promise<void> {
+    this.#inFlight++;
+    try {
+      const proposal = contract.newProposal('putPrivate', {
+        arguments: [collection, key],
+        transientData: { value: key },
+      });
+      const commit = await (await proposal.endorse(limit())).submit(limit());
+      this.accepted.push({ txId: commit.getTransactionId(), collection, key });
+      if ((await commit.getStatus(limit())).successful) {
+        this.#committed.set(host, (this.#committed.get(host) ?? 0) + 1);
+      }
+    } catch (error) {
+      this.#lastError = error;
+    } finally {
+      this.#inFlight--;
     }
   }
 }

@@ -9,6 +9,18 @@ import { until } from './until.ts';
 /** Twice the blocks that a leader sends without an acknowledgement, which a frozen follower finds in its socket. */
 const BEHIND_BLOCKS = 10;
 
+/** Waits until exactly one of these orderers leads. */
+export async function raftLeader({ ordering }: InteropNetwork, among: readonly string[]): Promise<string> {
+  const orderers = ordering.orderers.filter(({ host }) => among.includes(host));
+  let leaders: string[] = [];
+  await until(`one of ${among.join(', ')} leads`, async () => {
+    const answers = await Promise.all(orderers.map((orderer) => isRaftLeader(orderer, CHANNEL)));
+    leaders = orderers.filter((_, index) => answers[index]).map(({ host }) => host);
+    return leaders.length === 1;
+  });
+  return leaders[0] as string;
+}
+
 export class RaftOrderers extends LoadedOrderers {
   constructor(network: InteropNetwork, members: readonly string[]) {
     super(network, members, { receivers: 'one', pauseMs: 50 });
@@ -19,15 +31,8 @@ export class RaftOrderers extends LoadedOrderers {
     return (await raftMetric(this.layout(host), name, CHANNEL)) ?? 0;
   }
 
-  /** Waits until exactly one of these orderers leads. */
-  async leader(among = this.members): Promise<string> {
-    let leaders: string[] = [];
-    await until(`one of ${among.join(', ')} leads`, async () => {
-      const answers = await Promise.all(among.map((host) => isRaftLeader(this.layout(host), CHANNEL)));
-      leaders = among.filter((_, index) => answers[index]);
-      return leaders.length === 1;
-    });
-    return leaders[0] as string;
+  leader(among = this.members): Promise<string> {
+    return raftLeader(this.network, among);
   }
 
   /** Makes one of three members the leader. The third falls behind, so only this one can win when the leader freezes. */

@@ -10,16 +10,18 @@ import { CouchDbServer } from '../kit/couchdb/couchDbServer.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { chainInfo, deploy, invoke, joinOrderer, joinPeers, query, reaches } from './channel.ts';
 import { GoTools } from './goTools.ts';
-import { CHANNEL, type Maker } from './interopLayout.ts';
+import { CHANNEL, type Maker, ordererHosts } from './interopLayout.ts';
 import { InteropNetwork } from './interopNetwork.ts';
 import { PrivateLoad } from './privateLoad.ts';
+import { raftLeader } from './raftOrderers.ts';
+import { replaceOrderer } from './replaceOrderer.ts';
 import { serveChaincode } from './serviceChaincode.ts';
 
 const CONTRACT = fileURLToPath(new URL('../chaincode/contract', import.meta.url));
 const PEERS = ['peer0.org1.example.com', 'peer1.org1.example.com', 'peer0.org2.example.com'] as const;
 /** The only peer of its organisation. Its state is in CouchDB. */
 const ALONE = PEERS[2];
-const ORDERER = 'orderer.example.com';
+const ORDERERS = ordererHosts(3);
 const OWN_COLLECTION = '_implicit_org_Org2MSP';
 
 const QUICK = {
@@ -42,15 +44,12 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
   'a Go network with private data, under load (%s)',
   (_, tools) => {
     const stack = new AsyncDisposableStack();
-    const makers: Record<string, Maker> = Object.fromEntries([ORDERER, ...PEERS].map((host) => [host, 'go']));
     let network: InteropNetwork;
     let load: PrivateLoad;
 
     /** Resolves when the new peer has endorsed and committed transactions of the load. */
     async function replace(host: string, maker: Maker, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
-      await network.stopNode(host, signal);
-      makers[host] = maker;
-      await network.startNode(host);
+      await network.replaceNode(host, maker, signal);
       await load.commitsThrough(host, 3);
     }
 
@@ -77,8 +76,15 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
     beforeAll(async () => {
       const couchDb = stack.use(await CouchDbServer.start());
       const peers = (host: string) => ({ ...QUICK, ...(host === ALONE ? couchDb.environment(null) : {}) });
-      const organizations = { Org1: 2, Org2: 1 };
-      network = stack.use(await InteropNetwork.start(tools, { material: 'ours', organizations, nodes: makers, peers }));
+      network = stack.use(
+        await InteropNetwork.start(tools, {
+          material: 'ours',
+          organizations: { Org1: 2, Org2: 1 },
+          orderers: ORDERERS.length,
+          nodes: Object.fromEntries([...ORDERERS, ...PEERS].map((host) => [host, 'go'])),
+          peers,
+        }),
+      );
       await joinOrderer(network);
       await joinPeers(network, ...PEERS);
       const chaincode = await serveChaincode(network, stack, { name: 'vault', folder: CONTRACT });
@@ -96,13 +102,30 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
       expect([status, stderr]).toEqual([1, expect.stringContaining('another peer is running in')]);
     });
 
-    it.each([
-      [PEERS[0], 'SIGTERM'],
-      [PEERS[1], 'SIGKILL'],
-      [ALONE, 'SIGTERM'],
-    ] as const)('takes over %s after a %s', async (host, signal) => {
-      await replace(host, 'ours', signal);
-      expect(network.log(host)).toContain('takeover complete');
+    // In turns, so that the peers of each maker use the orderers of each.
+    describe.each([
+      [PEERS[0], ORDERERS[0] as string, 'SIGTERM'],
+      [PEERS[1], ORDERERS[1] as string, 'SIGKILL'],
+      [ALONE, ORDERERS[2] as string, 'SIGTERM'],
+    ] as const)('%s and %s, after a %s', (peer, orderer, signal) => {
+      it('takes over the peer', async () => {
+        await replace(peer, 'ours', signal);
+        expect(network.log(peer)).toContain('takeover complete');
+      });
+
+      it('replaces the orderer', async () => {
+        // What Go has only in memory ends with its process, whatever starts next.
+        await load.withoutLoad(async () => {
+          await network.stopNode(orderer, signal);
+          await raftLeader(
+            network,
+            ORDERERS.filter((one) => one !== orderer),
+          );
+        });
+        await replaceOrderer(network, orderer);
+        await load.commitsThrough(peer, 3);
+        expect(network.log(orderer)).toContain('replaced the Go orderer');
+      });
     });
 
     it('keeps private data that no other peer has', async () => {
@@ -135,7 +158,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
 
     it('has committed every accepted transaction, with equal commit hashes in all ledgers', async () => {
       await load[Symbol.asyncDispose]();
-      // The orderer keeps the order, so this is the last transaction.
+      // The orderers keep the order, so this is the last transaction.
       await putOwn('last');
       const { height } = await chainInfo(network.peerOf(ALONE));
       await Promise.all(PEERS.map((host) => reaches(network.peerOf(host), height)));
@@ -147,6 +170,11 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
         const other = (await readLedger(folder)).hashes;
         expect(other.length).toBeGreaterThan(10);
         expect(other).toEqual(hashes.slice(0, other.length));
+      }
+      // Only peers have commit hashes.
+      const blockHashes = hashes.map((both) => both.replace(/ .*/u, ' '));
+      for (const host of ORDERERS) {
+        await expect.poll(async () => (await readLedger(network.folder.node(host).data)).hashes).toEqual(blockHashes);
       }
     });
 
