@@ -78,6 +78,9 @@ export async function openChannels(
   };
   const ledgers = { folders, mspId, state, checkpoints, blockFiles: archive?.blockFiles, history };
   await takeover?.run(ledgers);
+  for (const channel of await folders.paused()) {
+    log.info({ channel }, 'channel is paused. `ftl peer node resume` resumes it');
+  }
   const channels: JoinedChannels = await JoinedChannels.open(
     {
       ...ledgers,

@@ -74,7 +74,8 @@ function isScalar(value: unknown): value is string | number | boolean {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
 }
 
-function readSwitch(text: string): boolean | null {
+/** Like Go's `strconv.ParseBool`, and false if empty. @returns null for any other text */
+export function readSwitch(text: string): boolean | null {
   return TRUE.has(text) ? true : FALSE.has(text) ? false : null;
 }
 

@@ -19,7 +19,9 @@ import { peerMetrics } from '#node/operations/nodeMetrics.ts';
 import type { NodeOperations } from '#node/operations/nodeOperations.ts';
 import { AccessControl } from '#node/peer/accessControl.ts';
 import type { JoinedChannels } from '#node/peer/joinedChannels.ts';
+import { LedgerFolders } from '#node/peer/ledgerFolders.ts';
 import { claimLedgers } from '#node/peer/maintenance/claimLedgers.ts';
+import { RebuildGate } from '#node/peer/maintenance/rebuildGate.ts';
 import { openChannels } from '#node/peer/openChannels.ts';
 import { snapshotService } from '#node/peer/snapshotService.ts';
 import type { Takeover } from '#node/peer/takeover/takeover.ts';
@@ -97,7 +99,7 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
           interrupted: modules.interrupted,
           onLost: (channelId, error) => reopen?.(channelId, error),
         });
-  const rebuildGate = await claimLedgers(settings, state, context);
+  await claimLedgers(settings, state, context);
   const channels = await openChannels(settings, context, {
     metrics,
     state,
@@ -108,6 +110,11 @@ async function startParts(configured: PeerSettings, modules: NodeModules, shutdo
     onConfig: () => clientRoots.refresh(),
   });
   reopen = (channelId, error) => channels.reopen(channelId, error);
+  // Not earlier, because a takeover pauses and resumes channels.
+  const rebuildGate = await RebuildGate.open(
+    new LedgerFolders(settings.fileSystemPath),
+    operations.logs.named('kvledger'),
+  );
   channels.forEachOpen((channel) => rebuildGate.watch(channel));
 
   const chaincode = await openChaincode(settings, context, { channels, access, metrics: metrics.chaincode });

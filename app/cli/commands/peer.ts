@@ -1,6 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { Command, InvalidArgumentError } from 'commander';
 import { peerSettings } from '#node/settings/peerSettings.ts';
+import { readSwitch } from '#node/settings/values.ts';
 import { ENDORSER_HEAP_FLAG } from '#bin/startFlags.js';
 import { maintenanceCommands } from '../nodes/maintenanceCommands.ts';
 import { logStopSignals } from '../nodes/nodeSignals.ts';
@@ -42,8 +43,9 @@ export function peerCommand(): Command {
 
 /** Go's switches also take a value, as in `--peer-chaincodedev=true`. */
 function parseSwitch(value: string): boolean {
-  if (!/^(?:[01tf]|true|false)$/i.test(value)) {
+  const isOn = readSwitch(value);
+  if (isOn === null) {
     throw new InvalidArgumentError('Use true or false.');
   }
-  return /^[1t]/i.test(value);
+  return isOn;
 }

@@ -5,6 +5,8 @@ import { channelFolder } from '#fabric/blockFiles/channelId.ts';
 import { ReadOnlyBlockStore } from '#fabric/blockFiles/goLedger.ts';
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
+import { findDamage } from '#node/ledger/blocks/blockDamage.ts';
+import { blockProgress } from '#node/ledger/blocks/blockProgress.ts';
 import { consenterMetadataOf, lastConfigOf } from '../blockWriter.ts';
 import { usableBundle } from '../channelLedger.ts';
 import { BFT } from '../consensus/bft/bftConfig.ts';
@@ -57,8 +59,6 @@ interface Ledger {
   readonly lastBlock: BlockView;
   readonly bundle: ChannelBundle;
 }
-
-const PROGRESS_MS = 5000;
 
 /**
  * Reads all that a Go orderer has of a channel, and writes nothing.
@@ -116,19 +116,15 @@ export async function checkChannel(
 
 /** @returns the last block */
 async function checkBlocks(store: ReadOnlyBlockStore, { info }: ReplacementModules): Promise<BlockView | null> {
-  let last: BlockView | null = null;
-  let reportAt = performance.now() + PROGRESS_MS;
-  for await (const block of store.iterate()) {
-    if (!block.dataHashMatches || (last !== null && !sameBytes(block.previousHash, last.hash))) {
-      throw new OrdererError('corrupt', `block ${block.number} does not match its hashes`);
-    }
-    if (performance.now() >= reportAt) {
-      info(`channel ${store.channelId}: checked ${block.number} of ${store.height} blocks`);
-      reportAt = performance.now() + PROGRESS_MS;
-    }
-    last = block;
+  const { channelId, firstBlock: from, height } = store;
+  const reached = blockProgress({ from, height }, ({ block }) =>
+    info(`channel ${channelId}: checked ${block} of ${height} blocks`),
+  );
+  const damage = await findDamage(store, { reached });
+  if (damage !== null) {
+    throw new OrdererError('corrupt', damage.reason);
   }
-  return last;
+  return height === 0 ? null : store.byNumber(height - 1);
 }
 
 function isConsenter(bundle: ChannelBundle, { consensusTypes }: ReplacementModules): boolean {

@@ -122,7 +122,7 @@ describe("the start on a Go orderer's folders", () => {
     ['a Raft log with a bad length', 'raft-leader', (go) => damage(go.path(RAFT_WAL), 16), 'corrupt from byte 16 on'],
     ['a shortened Raft log', 'raft-leader', (go) => truncateSync(go.path(RAFT_WAL), 2000), 'ends before the snapshot'],
     ['a damaged BFT log', 'bft-proposed', (go) => damage(go.path(BFT_WAL), 200), 'is corrupt from byte 16 on'],
-    ['a damaged block', 'follower', (go) => damage(go.path(BLOCKS), 3000), 'block 0 does not match its hashes'],
+    ['a damaged block', 'follower', (go) => damage(go.path(BLOCKS), 3000), 'block 0 does not match its data hash'],
     ['a missing Raft log', 'raft-leader', remove('etcdraft/wal/*'), 'Set Consensus.WALDir'],
     ['a missing BFT log', 'bft-proposed', remove('etcdraft/wal/*'), 'Set Consensus.WALDir'],
     ["a peer's ledger", 'follower', remove('pendingops'), 'belongs to a Go peer'],

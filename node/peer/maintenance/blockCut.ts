@@ -18,6 +18,8 @@ export type BlockCut = z.infer<typeof BlockCut>;
 export class ChannelFiles implements AsyncDisposable {
   readonly #files: BlockFiles;
   readonly #count: number;
+  /** Where the blocks of each scanned file end. */
+  readonly #ends = new Map<number, readonly number[]>();
 
   private constructor(files: BlockFiles, count: number) {
     this.#files = files;
@@ -95,7 +97,10 @@ export class ChannelFiles implements AsyncDisposable {
   }
 
   async #endsIn(file: number): Promise<readonly number[]> {
-    return Array.fromAsync(scanFile(this.#files, file, 0), ({ place }) => endOf(place));
+    const ends =
+      this.#ends.get(file) ?? (await Array.fromAsync(scanFile(this.#files, file, 0), ({ place }) => endOf(place)));
+    this.#ends.set(file, ends);
+    return ends;
   }
 }
 

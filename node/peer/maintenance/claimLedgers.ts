@@ -4,7 +4,6 @@ import type { NodeContext } from '#node/start/nodeContext.ts';
 import { LedgerFolders } from '../ledgerFolders.ts';
 import { lockLedgers } from './ledgerLock.ts';
 import { completePlan } from './plan.ts';
-import { RebuildGate } from './rebuildGate.ts';
 import { dropRemoteState } from './remoteState.ts';
 
 /**
@@ -15,7 +14,7 @@ export async function claimLedgers(
   settings: PeerSettings,
   state: StoreOptions['state'],
   { operations, shutdown }: NodeContext,
-): Promise<RebuildGate> {
+): Promise<void> {
   const log = operations.logs.named('kvledger');
   const folders = new LedgerFolders(settings.fileSystemPath, settings.snapshotsPath);
   const lock = await lockLedgers(folders);
@@ -29,8 +28,4 @@ export async function claimLedgers(
         log.warn({ channel, err: error }, "failed to delete the channel's databases in CouchDB. Delete them manually"),
       ),
   });
-  for (const channel of await folders.paused()) {
-    log.info({ channel }, 'channel is paused. `ftl peer node resume` resumes it');
-  }
-  return RebuildGate.open(folders, log);
 }

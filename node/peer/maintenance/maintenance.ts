@@ -4,7 +4,7 @@ import { readBootstrapInfo } from '#fabric/blockFiles/bootstrapInfo.ts';
 import { LevelBlockIndex } from '#node/ledger/blocks/levelBlockIndex.ts';
 import { LEDGER_FOLDERS } from '#node/ledger/ledgerStores.ts';
 import type { LedgerFolders } from '../ledgerFolders.ts';
-import { ChannelFiles } from './blockCut.ts';
+import { type BlockCut, ChannelFiles } from './blockCut.ts';
 import { inUse, lockLedgers } from './ledgerLock.ts';
 import { MaintenanceError } from './maintenanceError.ts';
 import { completePlan, type PlanModules, runPlan, type Step } from './plan.ts';
@@ -73,7 +73,7 @@ async function change(
       if (channels.length === 0) {
         log.warn({ folder: folders.ledgers }, 'the peer has no channel. Check peer.fileSystemPath');
       }
-      return run(await Array.fromAsync(channels, (channelId) => rebuild(channelId, isReset ? 0 : null, modules)));
+      return run(await Array.fromAsync(channels, (channelId) => rebuild(channelId, isReset, modules)));
     }
     case 'upgrade-dbs':
       // Each release opens the databases of the earlier ones.
@@ -90,13 +90,20 @@ async function rollback(channelId: string, block: number, modules: MaintenanceMo
       `target block number [${block}] should be less than the biggest block number [${last}]`,
     );
   }
-  return await rebuild(channelId, block, modules);
+  return await rebuildStep(channelId, files, await files.cutAfter(block), modules);
 }
 
-/** @param lastBlock the last one to keep; null for all */
-async function rebuild(channelId: string, lastBlock: number | null, modules: MaintenanceModules): Promise<Step> {
+async function rebuild(channelId: string, isReset: boolean, modules: MaintenanceModules): Promise<Step> {
   await using files = await ChannelFiles.open(modules.folders.blockFiles(channelId));
-  const cut = lastBlock === null ? undefined : await files.cutAfter(lastBlock);
+  return await rebuildStep(channelId, files, isReset ? await files.cutAfter(0) : undefined, modules);
+}
+
+async function rebuildStep(
+  channelId: string,
+  files: ChannelFiles,
+  cut: BlockCut | undefined,
+  modules: MaintenanceModules,
+): Promise<Step> {
   if (!modules.hasArchive) {
     await files.requireOnDisk(cut?.file);
   }
@@ -115,7 +122,7 @@ async function refuseSnapshots(refusal: string, channels: readonly string[], fol
   }
 }
 
-/** `ftl ledger` and peers of earlier releases hold only the locks of their channels. A damaged index is no obstacle. */
+/** `ftl ledger` and peers of earlier releases hold only the locks of their channels. Other errors are ignored, because a command may be the remedy for a damaged index. */
 async function refuseOpenLedgers(folders: LedgerFolders): Promise<void> {
   for (const channelId of await folders.channels()) {
     try {

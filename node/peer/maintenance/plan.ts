@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { getSystemErrorMessage } from 'node:util';
@@ -39,6 +40,9 @@ export interface PlanModules {
 }
 
 const pathOf = ({ ledgers }: LedgerFolders): string => join(ledgers, 'ftlMaintenance.json');
+
+/** Whether a command was interrupted, so that {@link completePlan} will change the ledgers. */
+export const hasPendingPlan = (folders: LedgerFolders): boolean => existsSync(pathOf(folders));
 
 /** The caller holds the lock. @throws MaintenanceError `incomplete` */
 export async function runPlan(command: string, steps: readonly Step[], modules: PlanModules): Promise<void> {

@@ -1,6 +1,7 @@
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { raiseFormerHeight } from '#node/ledger/blocks/formerHeight.ts';
 import { CORE_KEYS } from '#node/settings/coreKeys.ts';
 import { FabricConfig } from '#node/settings/fabricConfig.ts';
 import { peerSettings } from '#node/settings/peerSettings.ts';
@@ -30,7 +31,7 @@ afterAll(async () => {
 it("a peer takes over a Go peer's folder at its first start, and does not open a paused channel", async () => {
   using folder = await GoPeerFolder.of('late');
   // An open channel would call the orderer of the recording.
-  await folder.edit('channels', `s${CHANNEL}`, Uint8Array.of(8, 1));
+  await folder.pauseInGo();
   for (const _ of ['first start', 'second start']) {
     const peer = await nodes.startPeer(HOST, { CORE_PEER_FILESYSTEMPATH: folder.root });
     expect(peer.channels.list()).toEqual([]);
@@ -39,6 +40,29 @@ it("a peer takes over a Go peer's folder at its first start, and does not open a
   expect(nodes.lines(HOST, 'taking over the ledgers of a Go peer')).toHaveLength(1);
   expect(await folder.contents()).toEqual(LATE_CONTENTS);
   expect(existsSync(join(folder.root, 'externalbuilder'))).toBe(false);
+});
+
+it('a peer does not wait for the former height of a channel that Go has paused since the rollback', async () => {
+  using folder = await GoPeerFolder.of('early');
+  await folder.takeOver();
+  await raiseFormerHeight(folder.folders.blockFiles(CHANNEL), 19);
+  await folder.pauseInGo();
+  await (await nodes.startPeer(HOST, { CORE_PEER_FILESYSTEMPATH: folder.root })).stop();
+  expect(nodes.lines(HOST, 'Ledger rebuild: proposals are refused until the channel has its former height')).toEqual(
+    [],
+  );
+});
+
+it('a peer completes an interrupted unjoin, and then takes the channel from the Go peer that has run since', async () => {
+  using folder = await GoPeerFolder.of('fromSnapshot');
+  await folder.takeOver();
+  const { folders } = folder;
+  const plan = { format: 1, command: `unjoin -c ${CHANNEL}`, steps: [{ action: 'remove', channelId: CHANNEL }] };
+  writeFileSync(join(folders.ledgers, 'ftlMaintenance.json'), JSON.stringify(plan));
+  rmSync(join(folders.blockFiles(CHANNEL), 'blockfile_000000'));
+  await folder.pauseInGo();
+  await (await nodes.startPeer(HOST, { CORE_PEER_FILESYSTEMPATH: folder.root })).stop();
+  expect((await folder.contents()).snapshot).toEqual(LATE_CONTENTS.snapshot);
 });
 
 it("a peer that refuses a Go peer's folder writes nothing to it", async () => {

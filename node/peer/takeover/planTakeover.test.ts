@@ -65,7 +65,13 @@ const REFUSALS: readonly Refusal[] = [
     what: 'a ledger that was rolled back below its private data',
     cause: ({ blockFile }) => truncateSync(blockFile, 73_958),
     code: 'incomplete',
-    says: /up to block 18, but blocks only up to 14.*Run the Go peer until it has caught up/,
+    says: /had at least 18 blocks of channel mychannel, but has only 15.*Run the Go peer until it has caught up/,
+  },
+  {
+    what: 'a ledger that was rolled back by one block',
+    cause: ({ blockFile }) => writeFileSync(join(blockFile, '..', '__preResetHeight'), '20'),
+    code: 'incomplete',
+    says: /had at least 20 blocks of channel mychannel, but has only 19/,
   },
   {
     what: 'a channel from a snapshot whose state is in CouchDB',

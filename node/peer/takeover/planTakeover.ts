@@ -1,14 +1,13 @@
 import { existsSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import { textOfError } from '#base/errorText.ts';
 import { BlockStoreError } from '#fabric/blockFiles/blockStoreError.ts';
 import { channelFolder } from '#fabric/blockFiles/channelId.ts';
 import { ReadOnlyBlockStore } from '#fabric/blockFiles/goLedger.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
+import { findDamage } from '#node/ledger/blocks/blockDamage.ts';
+import { readFormerHeight } from '#node/ledger/blocks/formerHeight.ts';
 import { storedCodes } from '#node/ledger/blockUpdates.ts';
-import { LedgerError } from '#node/ledger/ledgerError.ts';
 import { LEDGER_FOLDERS } from '#node/ledger/ledgerStores.ts';
 import type { LedgerFolders } from '../ledgerFolders.ts';
 import { folderBytes } from './goFolder.ts';
@@ -61,7 +60,7 @@ export async function planTakeover(
       modules.log.warn({ channel: channelId, status }, 'skipping a channel that the Go peer removes at its next start');
     }
   }
-  await checkSpace(go.folder.root, plans);
+  await checkSpace(go.folder.root, folders.root, plans);
   return plans;
 }
 
@@ -118,17 +117,17 @@ async function planChannel(
   const own = ownBlocks === null ? null : await open(ownBlocks);
   const from = own?.height ?? blocks.firstBlock;
 
-  let { height } = blocks;
-  const reached = progressOf(modules, "checking the Go peer's blocks", { channel: channelId, from, height });
-  for (let number = Math.max(from, blocks.firstBlock); number < height; number++) {
-    reached(number);
-    const damage = await damageOf(blocks, number);
-    if (damage !== null && number < height - 1) {
-      throw damaged(`block ${number} ${damage}`);
-    }
-    // A power cut can leave a last block with the right length and wrong bytes. The orderers deliver it again.
-    height = damage === null ? height : number;
+  const reached = progressOf(modules, "checking the Go peer's blocks", {
+    channel: channelId,
+    from,
+    height: blocks.height,
+  });
+  const damage = await findDamage(blocks, { from, reached, read: storedCodes });
+  // A power cut can leave a last block with the right length and wrong bytes. The orderers deliver it again.
+  if (damage !== null && damage.block < blocks.height - 1) {
+    throw damaged(damage.reason);
   }
+  const height = damage?.block ?? blocks.height;
   if (height === 0) {
     throw damaged('it has no blocks');
   }
@@ -138,31 +137,15 @@ async function planChannel(
     await checkSnapshotState(channel, go, blocks.firstBlock, height);
   }
   // Go stores a block's private data before the block. That data is also in its transient store.
-  const privateHeight = await go.privateDataHeight(channelId);
-  if (privateHeight > Math.max(height, from) + 1) {
+  const formerHeight = Math.max((await go.privateDataHeight(channelId)) - 1, await readFormerHeight(folder));
+  if (formerHeight > Math.max(height, from)) {
     throw new TakeoverError(
       'incomplete',
-      `the Go peer has private data of channel ${channelId} up to block ${privateHeight - 1}, but blocks only up to ${height - 1}, as after a reset or a rollback. Run the Go peer until it has caught up`,
+      `the Go peer had at least ${formerHeight} blocks of channel ${channelId}, but has only ${height}, as after a reset or a rollback. Run the Go peer until it has caught up`,
     );
   }
   const share = Math.max(0, height - from) / Math.max(1, height - blocks.firstBlock);
   return { ...channel, isNew: own === null, from, height, bytes: share * (await folderBytes(folder)) };
-}
-
-async function damageOf(blocks: ReadOnlyBlockStore, number: number): Promise<string | null> {
-  if (blocks.chainBreaks.includes(number)) {
-    return 'does not follow the block before';
-  }
-  try {
-    const block = (await blocks.byNumber(number)) as BlockView;
-    storedCodes(block);
-    return block.dataHashMatches ? null : 'does not match its data hash';
-  } catch (error) {
-    if (error instanceof BlockStoreError || error instanceof ProtoError || error instanceof LedgerError) {
-      return `is unreadable (${textOfError(error)})`;
-    }
-    throw error;
-  }
 }
 
 /** Hash and commit hash of the last common block cover all blocks before it, with their validation codes. */
@@ -223,13 +206,13 @@ async function databaseShare({ folder }: GoLedgers): Promise<number> {
   return blocks === 0 ? 0 : (await folderBytes(folder.path('ledgers'))) / blocks - 1;
 }
 
-async function checkSpace(root: string, plans: readonly ChannelPlan[]): Promise<void> {
+async function checkSpace(root: string, own: string, plans: readonly ChannelPlan[]): Promise<void> {
   const needed = plans.reduce((sum, { bytes }) => sum + bytes, 0);
-  const { bavail, bsize } = await statfs(existsSync(join(root, 'ftl')) ? join(root, 'ftl') : root);
+  const { bavail, bsize } = await statfs(existsSync(own) ? own : root);
   if (needed > bavail * bsize) {
     throw new TakeoverError(
       'no_space',
-      `FTL's copy of the Go peer's ledgers needs about ${Math.ceil(needed / MIB)} MiB, but ${Math.floor((bavail * bsize) / MIB)} MiB are free. Enlarge the disk, or mount another one at ${join(root, 'ftl')}`,
+      `FTL's copy of the Go peer's ledgers needs about ${Math.ceil(needed / MIB)} MiB, but ${Math.floor((bavail * bsize) / MIB)} MiB are free. Enlarge the disk, or mount another one at ${own}`,
     );
   }
 }

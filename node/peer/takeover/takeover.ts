@@ -1,5 +1,6 @@
 import type { LogSink } from '#base/logSink.ts';
 import { LedgerFolders } from '../ledgerFolders.ts';
+import { hasPendingPlan } from '../maintenance/plan.ts';
 import { GoFolder } from './goFolder.ts';
 import { GoLedgers } from './goLedgers.ts';
 import { lockGoFolder } from './goLock.ts';
@@ -12,7 +13,8 @@ import { isTakeoverPending, readTakeoverRecord, writeTakeoverRecord } from './ta
 interface Pending {
   readonly go: GoLedgers;
   readonly fingerprint: string;
-  readonly plans: readonly ChannelPlan[];
+  /** Null if an interrupted `peer node` command has yet to change FTL's ledgers. They are checked after that. */
+  readonly plans: readonly ChannelPlan[] | null;
 }
 
 /**
@@ -50,21 +52,23 @@ export class Takeover implements AsyncDisposable {
       log.info({ folder: fileSystemPath }, 'taking over the ledgers of a Go peer');
       const fingerprint = await folder.fingerprint();
       const go = resources.use(await GoLedgers.open(folder));
-      pending = { go, fingerprint, plans: await planTakeover(go, new LedgerFolders(fileSystemPath), modules) };
+      const folders = new LedgerFolders(fileSystemPath);
+      pending = { go, fingerprint, plans: hasPendingPlan(folders) ? null : await planTakeover(go, folders, modules) };
     }
     return new Takeover(resources.move(), pending, modules);
   }
 
-  /** Copies what FTL's ledgers lack. Call it before they are opened. @throws TakeoverError, errors of the stores */
+  /** Copies what FTL's ledgers lack. Call it after an interrupted command is complete, and before they are opened. @throws TakeoverError, errors of the stores */
   async run(options: TakeoverOptions): Promise<void> {
     if (this.#pending === null) {
       return;
     }
-    const { fingerprint, plans } = this.#pending;
+    const { fingerprint } = this.#pending;
     await using go = this.#pending.go;
     const { root } = go.folder;
     const { folders } = options;
     const { log } = this.#modules;
+    const plans = this.#pending.plans ?? (await planTakeover(go, folders, this.#modules));
     await folders.removePartial();
     for (const plan of plans) {
       await takeOverChannel(plan, go, options, this.#modules);
@@ -84,6 +88,8 @@ export class Takeover implements AsyncDisposable {
     if ((await go.folder.fingerprint()) !== fingerprint) {
       throw new TakeoverError('running', `the Go peer's files in ${root} changed during the takeover. Stop it first`);
     }
+    // Its scratch folder has private data, and after the record no start would remove it.
+    await go[Symbol.asyncDispose]();
     await writeTakeoverRecord(root, { fingerprint, channels });
     log.info(
       { folder: folders.root },

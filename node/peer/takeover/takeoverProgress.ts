@@ -1,7 +1,6 @@
 import type { LogSink } from '#base/logSink.ts';
+import { blockProgress, REPORT_MS } from '#node/ledger/blocks/blockProgress.ts';
 import { throwIfStopped } from './takeoverError.ts';
-
-const REPORT_MS = 5000;
 
 export interface TakeoverModules {
   readonly log: LogSink;
@@ -10,7 +9,7 @@ export interface TakeoverModules {
 }
 
 /**
- * Logs the start of a step over the blocks from `from` to below `height`, and its progress every few seconds.
+ * Logs the progress of a step over the blocks from `from` to below `height`.
  * @returns the function to call before each block. It throws TakeoverError `interrupted`
  */
 export function progressOf(
@@ -18,17 +17,10 @@ export function progressOf(
   step: string,
   { channel, from, height }: { readonly channel: string; readonly from: number; readonly height: number },
 ): (block: number) => void {
-  const startedAt = performance.now();
-  let reportedAt = -Infinity;
+  const reached = blockProgress({ from, height }, (progress) => log.info({ channel, ...progress }, step));
   return (block) => {
     throwIfStopped(signal);
-    const now = performance.now();
-    if (now - reportedAt >= REPORT_MS) {
-      reportedAt = now;
-      const done = block - from;
-      const secondsLeft = done === 0 ? undefined : Math.ceil((((now - startedAt) / done) * (height - block)) / 1000);
-      log.info({ channel, block, height, percent: Math.floor((100 * done) / (height - from)), secondsLeft }, step);
-    }
+    reached(block);
   };
 }
 

@@ -73,10 +73,22 @@ export class GoPeerFolder implements Disposable {
 
   /** Sets a key in one of Go's databases, or deletes it. */
   async edit(part: GoPart, key: string, value: Uint8Array | string | null): Promise<void> {
-    const db = new ClassicLevel<Buffer, Buffer>(this.go.path(part), { keyEncoding: 'buffer', valueEncoding: 'buffer' });
+    const db = this.#database(part);
     const at = Buffer.from(key, 'latin1');
     await (value === null ? db.del(at) : db.put(at, Buffer.from(value)));
     await db.close();
+  }
+
+  /** Appends the status to the channel's entry, which keeps its snapshot. */
+  async pauseInGo(): Promise<void> {
+    const db = this.#database('channels');
+    const key = Buffer.from(`s${CHANNEL}`);
+    await db.put(key, Buffer.concat([(await db.get(key)) as Buffer, Uint8Array.of(8, 1)]));
+    await db.close();
+  }
+
+  #database(part: GoPart): ClassicLevel<Buffer, Buffer> {
+    return new ClassicLevel(this.go.path(part), { keyEncoding: 'buffer', valueEncoding: 'buffer' });
   }
 
   prepare(interrupted?: Promise<void>): Promise<Takeover> {
