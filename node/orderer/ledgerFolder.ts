@@ -36,7 +36,7 @@ export class LedgerFolder {
 
   /** @throws BlockStoreError `foreign_folder`; errors of the file system */
   static async claim(folder: string, walFolder: string): Promise<LedgerFolder> {
-    await refuseForeign(folder);
+    refuseForeign(folder);
     const index = join(folder, GO_INDEX);
     await mkdir(index, { recursive: true });
     await writeFile(join(index, IN_USE), '');

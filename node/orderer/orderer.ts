@@ -3,6 +3,7 @@ import type { Signer } from '#fabric/crypto/sign.ts';
 import type { Clock } from '#base/clock.ts';
 import type { Method } from '#fabric/grpc/service.ts';
 import { BLOCK_STORE_DEFAULTS, type BlockStoreOptions } from '#node/ledger/blocks/blockStore.ts';
+import { hasGoIndex } from '#node/ledger/blocks/goIndex.ts';
 import { SNAP_DIR } from '#node/settings/ordererKeys.ts';
 import { NO_TRACER, type Tracer } from '#node/tracing/tracer.ts';
 import { Broadcast, type BroadcastModules, type BroadcastOptions } from './broadcast.ts';
@@ -22,7 +23,6 @@ import { OrdererMetrics } from './ordererMetrics.ts';
 import { type ParticipationOptions, ParticipationServer } from './participation/participationServer.ts';
 import type { OrderingChainModules } from './orderingChain.ts';
 import { Registrar } from './registrar.ts';
-import { isGoFolder } from './replacement/goFolder.ts';
 
 export interface OrdererOptions {
   /** Fabric's `FileLedger.Location`. */
@@ -150,7 +150,7 @@ export class Orderer {
     ];
     const byName = new Map(consensusTypes.map((type) => [type.name, type]));
     const { info = () => {} } = modules;
-    if (isGoFolder(all.folder)) {
+    if (hasGoIndex(all.folder)) {
       const { replaceGoOrderer } = await import('./replacement/replaceGoOrderer.ts');
       await replaceGoOrderer(
         // Our snapshots are with the log only if `Consensus.SnapDir` has its default.

@@ -1,5 +1,3 @@
-import { constants } from 'node:fs';
-import { access } from 'node:fs/promises';
 import { join } from 'node:path';
 import { BlockView } from '#fabric/protos/blockView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
@@ -13,6 +11,7 @@ import { BlockStoreError } from '#fabric/blockFiles/blockStoreError.ts';
 import { type BootstrapInfo, readBootstrapInfo, writeBootstrapInfo } from '#fabric/blockFiles/bootstrapInfo.ts';
 import { channelFolder } from '#fabric/blockFiles/channelId.ts';
 import { indexedBlock } from '#fabric/blockFiles/indexedBlock.ts';
+import { hasGoIndex } from './goIndex.ts';
 import { LevelBlockIndex } from './levelBlockIndex.ts';
 import { type ChainTip, DEFAULT_CACHE_BYTES, StoredBlocks } from '#fabric/blockFiles/storedBlocks.ts';
 
@@ -89,7 +88,7 @@ export class BlockStore extends StoredBlocks {
    */
   static async open(folder: string, channelId: string, options: Partial<BlockStoreOptions> = {}): Promise<BlockStore> {
     const blocks = channelFolder(folder, channelId);
-    await refuseForeign(folder);
+    refuseForeign(folder);
     makeFolder(blocks);
     const files = new BlockFiles(blocks, options.archive);
     const index = await LevelBlockIndex.open(options.indexFolder ?? join(folder, 'index', channelId));
@@ -116,7 +115,7 @@ export class BlockStore extends StoredBlocks {
     txIds: AsyncIterable<string>,
   ): Promise<void> {
     const blocks = channelFolder(folder, channelId);
-    await refuseForeign(folder);
+    refuseForeign(folder);
     makeFolder(blocks);
     const index = await LevelBlockIndex.open(join(folder, 'index', channelId));
     try {
@@ -314,12 +313,9 @@ function viewOf(block: BlockView | Uint8Array): BlockView {
   }
 }
 
-/** A Go peer keeps the indexes of all channels in one LevelDB at this path. FTL must not write to its folder. */
-export async function refuseForeign(folder: string): Promise<void> {
-  try {
-    await access(join(folder, 'index', 'CURRENT'), constants.F_OK);
-  } catch {
-    return;
+/** FTL must not write to the folder of a Go peer. @throws BlockStoreError `foreign_folder` */
+export function refuseForeign(folder: string): void {
+  if (hasGoIndex(folder)) {
+    throw new BlockStoreError('foreign_folder', `${folder} belongs to a Go peer and is read-only`);
   }
-  throw new BlockStoreError('foreign_folder', `${folder} belongs to a Go peer and is read-only`);
 }

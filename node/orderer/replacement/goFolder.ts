@@ -1,12 +1,7 @@
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { hasGoIndex } from '#node/ledger/blocks/goIndex.ts';
 import { lockGoDatabase } from '#node/ledger/goDatabaseLock.ts';
 import { OrdererError } from '../ordererError.ts';
-
-/** Go keeps one index for all channels, where we keep a folder for each. @param folder `FileLedger.Location` */
-export function isGoFolder(folder: string): boolean {
-  return existsSync(join(folder, 'index', 'CURRENT'));
-}
 
 /** Keeps Go's orderer from starting until it is disposed. @throws OrdererError `unavailable` if it runs */
 export async function lockGoFolder(folder: string): Promise<AsyncDisposable> {
@@ -22,7 +17,7 @@ export async function lockGoFolder(folder: string): Promise<AsyncDisposable> {
 
 /** @throws OrdererError `unavailable` */
 export async function refuseRunningGoOrderer(folder: string): Promise<void> {
-  if (isGoFolder(folder)) {
+  if (hasGoIndex(folder)) {
     await (await lockGoFolder(folder))[Symbol.asyncDispose]();
   }
 }

@@ -2,12 +2,13 @@ import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
+import { hasGoIndex } from '#node/ledger/blocks/goIndex.ts';
 import { OrdererError, textOfError } from '../ordererError.ts';
 import { PendingOperations } from '../pendingOperations.ts';
 import { channelsIn } from '../registrar.ts';
 import { type CheckedChannel, checkChannel, type ReplacementModules, type ReplacementOptions } from './checkChannel.ts';
 import { filesIn } from './goFiles.ts';
-import { isGoFolder, lockGoFolder } from './goFolder.ts';
+import { lockGoFolder } from './goFolder.ts';
 
 /**
  * Turns the folders of a stopped Go orderer into ours, in place. The block files and pending operations have the same format, the index is
@@ -19,7 +20,7 @@ export async function replaceGoOrderer(options: ReplacementOptions, modules: Rep
   const { folder } = options;
   await using held = new AsyncDisposableStack();
   held.use(await lockGoFolder(folder));
-  if (!isGoFolder(folder)) {
+  if (!hasGoIndex(folder)) {
     return;
   }
   modules.info(`${folder} has the index of a Go orderer or tool: checking its channels`);

@@ -11,7 +11,7 @@ import { MaintenanceError } from './maintenanceError.ts';
  * @throws MaintenanceError `in_use`, BlockStoreError `foreign_folder`, file system errors
  */
 export async function lockLedgers(folders: LedgerFolders): Promise<AsyncDisposable> {
-  await refuseForeign(join(folders.ledgers, LEDGER_FOLDERS.blocks));
+  refuseForeign(join(folders.ledgers, LEDGER_FOLDERS.blocks));
   folders.make();
   const db = new ClassicLevel(join(folders.ledgers, 'ftlLock'));
   try {
