@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
-import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
+import { rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
+import { makeFolder } from '#base/makeFolder.ts';
 import { BlockStoreError } from '#fabric/blockFiles/blockStoreError.ts';
 import { channelFolder } from '#fabric/blockFiles/channelId.ts';
 import { BlockStore, type BlockStoreOptions, refuseForeign } from '#node/ledger/blocks/blockStore.ts';
@@ -38,7 +39,7 @@ export class LedgerFolder {
   static async claim(folder: string, walFolder: string): Promise<LedgerFolder> {
     refuseForeign(folder);
     const index = join(folder, GO_INDEX);
-    await mkdir(index, { recursive: true });
+    makeFolder(index);
     await writeFile(join(index, IN_USE), '');
     await syncFolder(index);
     await syncFolder(folder);
@@ -100,7 +101,7 @@ async function moveIndex(from: string, to: string): Promise<void> {
     await refuseOpenIndex(to);
     await rm(to, { recursive: true });
   }
-  await mkdir(dirname(to), { recursive: true });
+  makeFolder(dirname(to));
   await rename(from, to);
 }
 

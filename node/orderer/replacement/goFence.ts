@@ -1,6 +1,7 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncFolder } from '#base/durableFile.ts';
+import { makeFolder } from '#base/makeFolder.ts';
 
 /**
  * Folders with the names of the last possible file of each of Go's logs. Go cannot open them, and unlike a bad file it cannot repair them,
@@ -15,7 +16,7 @@ const NOTE =
 /** Keeps Go's orderer from voting in a channel. @param folder the channel's folder in `Consensus.WALDir` */
 export async function fenceOutGo(folder: string): Promise<void> {
   for (const fence of [BFT_FENCE, RAFT_FENCE]) {
-    await mkdir(join(folder, fence), { recursive: true });
+    makeFolder(join(folder, fence));
     await writeFile(join(folder, fence, 'README'), NOTE);
   }
   await syncFolder(folder);
