@@ -39,7 +39,9 @@ export async function joinCopies(
       `The blocks of channel ${channel} have no validation codes. ${remedy}`,
     );
   }
-  for (const { ledger } of orderers) {
+  const newest = Math.max(...copies.map(({ ledger }) => ledger.newest));
+  const first = Math.min(...copies.map(({ ledger }) => ledger.first));
+  for (const { ledger } of orderers.filter((copy) => copy.ledger.first < first || copy.ledger.newest > newest)) {
     warn(`${ledger.name}: blocks of channel ${channel} without validation codes are left out. ${remedy}`);
   }
   for (const [index, copy] of copies.entries()) {
@@ -51,8 +53,6 @@ export async function joinCopies(
       }
     }
   }
-  const newest = Math.max(...copies.map(({ ledger }) => ledger.newest));
-  const first = Math.min(...copies.map(({ ledger }) => ledger.first));
   return {
     channel,
     first,

@@ -21,7 +21,13 @@ export async function openLedgers(
   }
   // A damaged file is read several times.
   const warned = new Set<string>();
-  const request = { ...asked, warn: (text: string) => void (warned.has(text) || (warned.add(text), asked.warn(text))) };
+  const warn = (text: string) => {
+    if (!warned.has(text)) {
+      warned.add(text);
+      asked.warn(text);
+    }
+  };
+  const request = { ...asked, warn };
   await using resources = new AsyncDisposableStack();
   const copies = [...(await fileCopies(options.blocks, request)), ...(await nodeCopies(options, request, resources))];
   const byChannel = Map.groupBy(copies, ({ ledger }) => ledger.channel);
