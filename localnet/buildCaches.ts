@@ -8,7 +8,7 @@ const CACHES = { npm_config_cache: 'npm', GOCACHE: 'go-build', GOMODCACHE: 'go-m
 const JAVA_HOMES = { MAVEN_USER_HOME: 'maven', GRADLE_USER_HOME: 'gradle' };
 
 /** Environment variables for shared caches of the build tools, so that the peers download and compile the same chaincode only once. */
-export function cacheVariables(folder: NetworkFolder): Readonly<Record<string, string>> {
+export function cacheVariables(folder: Pick<NetworkFolder, 'buildCaches'>): Readonly<Record<string, string>> {
   const homes = Object.entries(JAVA_HOMES).filter(([name]) => (process.env[name] ?? '') === '');
   return Object.fromEntries(
     [...Object.entries(CACHES), ...homes].map(([name, cache]) => [name, join(resolve(folder.buildCaches), cache)]),
@@ -16,7 +16,7 @@ export function cacheVariables(folder: NetworkFolder): Readonly<Record<string, s
 }
 
 /** The caches belong to the user that builds chaincode. */
-export function makeCaches(folder: NetworkFolder): void {
+export function makeCaches(folder: Pick<NetworkFolder, 'buildCaches'>): void {
   const { user } = CHAINCODE_DEFAULTS;
   for (const path of Object.values(cacheVariables(folder))) {
     mkdirSync(path, { recursive: true });

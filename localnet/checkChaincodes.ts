@@ -52,7 +52,8 @@ export function checkChaincodes(
   }
 }
 
-function checkFolder({ path, run }: ChaincodeLayout): void {
+/** @throws Error if the folder is not a chaincode that can run that way */
+export function checkFolder({ path, run }: Pick<ChaincodeLayout, 'path' | 'run'>): void {
   if (path === null) {
     return;
   }

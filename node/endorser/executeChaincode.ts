@@ -16,7 +16,7 @@ import { namedFunction } from './namedFunction.ts';
 import { SYSTEM_VERSION, type SystemChaincodes } from './systemChaincodes.ts';
 
 /** Key in a chaincode's namespace that holds the initialised version. The keys of chaincode never start like this. */
-const INITIALIZED_KEY = '\u0000\u{10ffff}initialized';
+export const INITIALIZED_KEY = '\u0000\u{10ffff}initialized';
 
 /** A requested run of a chaincode, by a proposal or by another chaincode. */
 export interface Execution {

@@ -1,7 +1,7 @@
 import type { SystemChaincode } from '#node/chaincode/chaincodeSupport.ts';
 
 /** Names of a Go peer's system chaincodes, enabled or not. Users' chaincodes cannot have these names. */
-const BUILT_IN: ReadonlySet<string> = new Set(['_lifecycle', 'cscc', 'lscc', 'qscc']);
+export const BUILT_IN: ReadonlySet<string> = new Set(['_lifecycle', 'cscc', 'lscc', 'qscc']);
 
 /** Version of system chaincodes in endorsements, the same on every peer (Fabric, `scc.SysCCVersion`). */
 export const SYSTEM_VERSION = 'syscc';

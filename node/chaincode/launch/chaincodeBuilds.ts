@@ -33,7 +33,7 @@ export interface BuildOptions {
 }
 
 export interface BuildModules {
-  readonly packages: PackageStore;
+  readonly packages: Pick<PackageStore, 'load'>;
   /** Null if chaincode runs as processes. */
   readonly containers: ChaincodeContainers | null;
   readonly log: ChaincodeLog;

@@ -10,12 +10,11 @@ import type { ShimTransport } from '../shim/shimTransport.ts';
 import { unlessAborted } from '../unlessAborted.ts';
 import type { ChaincodeBuilds } from './chaincodeBuilds.ts';
 import type { ChaincodeCertificates } from './chaincodeCertificates.ts';
-import type { Launchable, RunningChaincode } from './launchable.ts';
+import type { Launchable, PeerConnection, RunningChaincode } from './launchable.ts';
 import type { ServiceAddress } from './serviceConnection.ts';
 
-export interface StarterOptions {
+export interface StarterOptions extends Pick<PeerConnection, 'mspId' | 'variables'> {
   readonly peerAddress: () => string;
-  readonly mspId: string;
 }
 
 export interface StarterModules {
@@ -26,6 +25,8 @@ export interface StarterModules {
   /** Serves a chaincode on this stream. It may register under this ID only. */
   readonly accept: (transport: ShimTransport, packageId: string) => ShimStream;
   readonly log: ChaincodeLog;
+  /** Gets each line that a program prints. Default: the log. */
+  readonly onOutput?: (line: string) => void;
 }
 
 /** A chaincode that was started: its connection, its process or its container. */
@@ -149,12 +150,12 @@ export class ChaincodeStarter {
     launchable: Launchable & { kind: 'program' },
     signal: AbortSignal,
   ): Promise<ChaincodeLaunch> {
-    const { certificates, log } = this.#modules;
-    const { mspId, peerAddress } = this.#options;
+    const { certificates, log, onOutput = (line) => log.info({ chaincode: packageId }, line) } = this.#modules;
+    const { mspId, peerAddress, variables } = this.#options;
     const issued = certificates?.client(packageId) ?? null;
     const tls = certificates === null || issued === null ? null : { client: issued.pair, root: certificates.root };
     const session = await launchable
-      .start({ address: peerAddress(), tls, mspId }, (line) => log.info({ chaincode: packageId }, line), signal)
+      .start({ address: peerAddress(), tls, mspId, variables }, onOutput, signal)
       .catch((cause: unknown) => {
         issued?.revoke();
         throw new ChaincodeError('launch_failed', `error starting container: ${textOfError(cause)}`, { cause });

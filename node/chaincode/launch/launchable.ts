@@ -8,6 +8,8 @@ export interface PeerConnection {
   /** Null: the listener has no TLS. */
   readonly tls: { readonly client: KeyPair; readonly root: string } | null;
   readonly mspId: string;
+  /** Further variables for a process. Its command's own take precedence. */
+  readonly variables?: Readonly<Record<string, string>> | undefined;
 }
 
 /** The process or the container of a chaincode. */

@@ -27,8 +27,8 @@ export function programIn(
     kind: 'program',
     async start(connection, onLine) {
       const { variables, ...command } = await commandFor(connection);
-      const options = { ...command, environment: { ...runEnvironment(environment), ...variables }, user, onLine };
-      return startProgram(build, options, packageId, connection);
+      const all = { ...runEnvironment(environment), ...connection.variables, ...variables };
+      return startProgram(build, { ...command, environment: all, user, onLine }, packageId, connection);
     },
   };
 }

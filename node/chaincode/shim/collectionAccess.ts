@@ -1,8 +1,8 @@
-import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import type { CollectionConfig } from '#fabric/definitions/collectionConfig.ts';
 import { CollectionConfigPackage } from '#fabric/definitions/collectionConfigPackage.ts';
 import { isMember } from '#fabric/definitions/collectionMembers.ts';
 import { DEFINITION_FIELDS, fieldKey, metadataKey, NAMESPACES } from '#fabric/definitions/definitionState.ts';
+import type { MspManager } from '#fabric/msp/mspManager.ts';
 import type { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
 import type { SignedData } from '#fabric/policy/policy.ts';
 import { implicitOwner, LIFECYCLE_NAMESPACE } from '#fabric/protos/lifecycleView.ts';
@@ -31,7 +31,7 @@ export async function collectionPermission(
   invocation: ChaincodeInvocation,
   simulator: TxSimulator,
   collection: string,
-  bundle: ChannelBundle,
+  mspManager: MspManager,
 ): Promise<CollectionPermission> {
   const config = await findCollection(invocation.name, collection, simulator);
   if (config === 'implicit') {
@@ -43,7 +43,7 @@ export async function collectionPermission(
   }
   const { memberOnlyRead, memberOnlyWrite } = config;
   const isOpen = !memberOnlyRead && !memberOnlyWrite;
-  if (isOpen || (await isMember(config, signedDataOf(invocation.signedProposal), bundle.mspManager))) {
+  if (isOpen || (await isMember(config, signedDataOf(invocation.signedProposal), mspManager))) {
     return EVERYTHING;
   }
   return { read: !memberOnlyRead, write: !memberOnlyWrite };

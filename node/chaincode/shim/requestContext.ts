@@ -1,4 +1,4 @@
-import type { ChannelBundle } from '#fabric/channel/bundle.ts';
+import type { MspManager } from '#fabric/msp/mspManager.ts';
 import type { BlockSource } from '#node/ledger/history/keyHistory.ts';
 import type { TxSimulator } from '#node/ledger/simulator/txSimulator.ts';
 import { ChaincodeError } from '../chaincodeError.ts';
@@ -9,11 +9,19 @@ import type { TransactionContext } from './transactionContext.ts';
 
 export const NO_CONTEXT = 'no ledger context';
 
+/** The part of a channel's configuration that requests need. */
+interface RequestBundle {
+  readonly application: {
+    readonly capabilities: { readonly keyLevelEndorsement: boolean; readonly purgePvtData: boolean };
+  } | null;
+  readonly mspManager: MspManager;
+}
+
 /** The channels, as requests need them. `PeerChannels` implements it. */
 export interface ChaincodeChannels {
   channel(
     channelId: string,
-  ): { readonly bundle: ChannelBundle; readonly ledger: { readonly blocks: BlockSource } } | null;
+  ): { readonly bundle: RequestBundle; readonly ledger: { readonly blocks: BlockSource } } | null;
 }
 
 export interface RequestModules {
@@ -59,7 +67,7 @@ export async function checkPrivateAccess(
       context.invocation,
       context.simulator(NO_CONTEXT),
       collection,
-      bundleOf(context, channels),
+      bundleOf(context, channels).mspManager,
     );
     context.permissions.set(collection, permission);
   }
@@ -77,7 +85,7 @@ export function checkNotInit(context: TransactionContext): void {
   }
 }
 
-export function bundleOf(context: TransactionContext, channels: ChaincodeChannels): ChannelBundle {
+export function bundleOf(context: TransactionContext, channels: ChaincodeChannels): RequestBundle {
   const channel = channels.channel(context.invocation.channelId);
   if (channel === null) {
     throw new ChaincodeError('protocol', `application config does not exist for ${context.invocation.channelId}`);

@@ -33,6 +33,8 @@ export interface ShimStreamOptions extends BatchOptions {
 
 export interface ShimStreamModules extends RequestModules {
   readonly metrics: ChaincodeMetrics;
+  /** By message type. Default: those of a peer. */
+  readonly requests?: ReadonlyMap<number, Request>;
   /** Registers the chaincode under the ID that it sent. @throws ChaincodeError if it is not expected */
   readonly register: (packageId: string, stream: ShimStream) => void;
   /** The chaincode accepts transactions from now on. */
@@ -239,7 +241,7 @@ export class ShimStream {
         this.#complete(message);
         return null;
       }
-      const request = REQUESTS.get(type);
+      const request = (this.#modules.requests ?? REQUESTS).get(type);
       if (request !== undefined) {
         return this.#answer(message, request);
       }

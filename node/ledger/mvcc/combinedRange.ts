@@ -12,7 +12,7 @@ export interface PresentKey {
  * updates. `includeEnd` adds the end key itself as the last one (core/ledger/kvledger/txmgmt/validation/combined_iterator.go).
  */
 export async function* combinedRange(
-  state: StateReader,
+  state: Pick<StateReader, 'get' | 'range'>,
   updates: StateUpdates,
   namespace: string,
   start: string,

@@ -14,7 +14,7 @@ import { combinedRange, type PresentKey } from './combinedRange.ts';
 export async function rangeQueryConflict(
   namespace: string,
   query: RangeQueryView,
-  state: StateReader,
+  state: Pick<StateReader, 'get' | 'range'>,
   updates: StateUpdates,
 ): Promise<string | null> {
   // If the caller stopped early, the end key is the last key that it read, which then belongs to the range.

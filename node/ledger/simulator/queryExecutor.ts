@@ -10,12 +10,18 @@ import { RichQueryIterator } from './richQueryIterator.ts';
 import { SimulationError } from './simulationError.ts';
 import { RangeIterator, type StateIterator } from './stateIterator.ts';
 
+/** What a simulation uses of a snapshot. */
+export type SimulatedState = Omit<StateSnapshot, 'getVersions' | 'page' | typeof Symbol.asyncDispose>;
+
 /** Returns the names of a chaincode's collections, including implicit ones, or null if it has none. */
-export type CollectionNames = (namespace: string, state: StateReader) => Promise<ReadonlySet<string> | null>;
+export type CollectionNames = (
+  namespace: string,
+  state: Pick<StateReader, 'get' | 'getMany'>,
+) => Promise<ReadonlySet<string> | null>;
 
 export interface QueryModules {
   /** Closed by `done()`. */
-  readonly state: StateSnapshot;
+  readonly state: SimulatedState;
   /** Null accepts every collection name (for callers within the peer). */
   readonly collections: CollectionNames | null;
   /** For a state that does not answer rich queries itself. */
@@ -40,7 +46,7 @@ export interface ReadRecorder {
  */
 export class QueryExecutor implements AsyncDisposable {
   readonly txId: string;
-  protected readonly state: StateSnapshot;
+  protected readonly state: SimulatedState;
   protected readonly iterators: RangeIterator[] = [];
   /** Collections whose values (not only hashes) were read, by namespace. */
   readonly privateReads = new Map<string, Set<string>>();

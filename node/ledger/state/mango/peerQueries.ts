@@ -33,7 +33,7 @@ export class PeerQueries implements QueryIndexes {
     }
   }
 
-  on(state: StateReader): RichQueries {
+  on(state: Pick<StateReader, 'range'>): RichQueries {
     return {
       database: 'peer',
       maxPageSize: PAGE_SIZE,
