@@ -17,6 +17,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   traces: async () => (await import('./commands/traces.ts')).tracesCommand(),
   key: async () => (await import('./commands/key.ts')).keyCommand(),
   explain: async () => (await import('./commands/explain.ts')).explainCommand(),
+  replay: async () => (await import('./commands/replay.ts')).replayCommand(),
   import: async () => (await import('./commands/import.ts')).importCommand(),
   store: async () => (await import('./commands/store.ts')).storeCommand(),
   user: async () => (await import('./commands/user.ts')).userCommand(),

@@ -13,6 +13,7 @@ import { ledgerCommand } from '#app/cli/commands/ledger.ts';
 import { networkCommand } from '#app/cli/commands/network.ts';
 import { ordererCommand } from '#app/cli/commands/orderer.ts';
 import { peerCommand } from '#app/cli/commands/peer.ts';
+import { replayCommand } from '#app/cli/commands/replay.ts';
 import { reportCommand } from '#app/cli/commands/report.ts';
 import { silenceCommand } from '#app/cli/commands/silence.ts';
 import { collectCommand, serveCommand, startCommand } from '#app/cli/commands/start.ts';
@@ -28,6 +29,7 @@ const COMMANDS = [
   completionCommand,
   doctorCommand,
   evidenceCommand,
+  replayCommand,
   explainCommand,
   fabcoinCommand,
   identityCommand,

@@ -1,0 +1,138 @@
+import { Command, InvalidArgumentError, Option } from 'commander';
+import type { OptionKey } from '#app/config/options.ts';
+import { LEDGER_OPTIONS } from '#app/replay/ledgers/ledgerOptions.ts';
+import { ReplayError } from '#app/replay/replayError.ts';
+import { CommandFailure } from '../commandFailure.ts';
+import { addOptions, optionsOf } from '../commandOptions.ts';
+import { interruptible } from '../localnet/interruptible.ts';
+import { requireLongPrefix } from '../lookUpTrace.ts';
+import { moment } from '../moment.ts';
+import { secondsFrom } from '../numberArguments.ts';
+
+const OPTIONS: readonly OptionKey[] = [...LEDGER_OPTIONS, 'contentsMask', 'contentsLimit'];
+/** The longest time of a timer, 24 days. */
+const NO_LIMIT_MS = 2 ** 31 - 1;
+/** Because 1 means that a transaction differs. */
+const FAILED = 2;
+const INTERRUPTED = 130;
+
+interface Flags {
+  readonly path?: string;
+  readonly address?: string;
+  readonly with?: readonly (readonly [name: string, place: string])[];
+  readonly channel?: string;
+  readonly since?: number;
+  readonly tx?: string;
+  readonly wait?: true;
+  readonly twice?: true;
+  readonly timeout: number;
+  readonly json?: true;
+  readonly quiet?: true;
+}
+
+export function replayCommand(): Command {
+  const command: Command = new Command('replay')
+    .description('Run past transactions against a chaincode, and compare the results with their blocks')
+    .argument('<chaincode>', 'its name in the channel')
+    .option('--path <folder>', 'build and start the chaincode in this folder: Node, Go or Java')
+    .addOption(
+      new Option(
+        '--address <host:port>',
+        'reach a chaincode that runs as a service; for TLS, its connection.json',
+      ).conflicts('path'),
+    )
+    .option('--with <name=place>', 'a chaincode that it calls, with its folder or address; may be repeated', withPlace)
+    .option('--channel <name>', 'only this channel')
+    .addOption(
+      new Option('--since <time>', 'only transactions from this time on, such as 7d or 2026-11-01')
+        .argParser(seconds)
+        .conflicts('tx'),
+    )
+    .option('--tx <txid>', 'one transaction with all its steps; at least the first 8 characters of its ID')
+    .addOption(
+      new Option('--wait', 'with --tx: no time limit, and a pause to attach a debugger').conflicts([
+        'timeout',
+        'twice',
+      ]),
+    )
+    .option('--twice', 'run each transaction twice, to find functions that are not deterministic')
+    .option('--timeout <seconds>', 'time limit of one transaction', secondsFrom(0.1, 86_400), 30)
+    .option('--json', 'print one object a line: {txId, function, result, …}')
+    .option('--quiet', 'no progress');
+  addOptions(command, OPTIONS)
+    .addHelpText(
+      'after',
+      `
+Examples:
+  ftl replay basic --blocks ledger/ --path ./chaincode
+  ftl replay basic --deliver peers.yaml --address 127.0.0.1:9999 --since 7d
+  ftl replay basic --docker --path ./chaincode --tx be8ab01d --wait
+
+Each transaction runs against the state that it read. Nothing is sent to the network. What blocks cannot give is skipped.
+
+Exit status: 0 if no transaction differs, 1 if one does, 2 if the replay could not be completed.`,
+    )
+    .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : FAILED))
+    .action(async (chaincode: string) => {
+      const flags = command.opts<Flags>();
+      const { path, address, tx } = flags;
+      const place = path === undefined ? (address === undefined ? null : { address }) : { path };
+      if (place === null) {
+        command.error('error: name the code to run, with --path FOLDER or --address HOST:PORT');
+      }
+      if (tx !== undefined) {
+        requireLongPrefix(command, tx);
+      } else if (flags.wait) {
+        command.error('error: --wait needs --tx');
+      }
+      if (flags.with?.some(([name]) => name === chaincode)) {
+        command.error(`error: --with names other chaincodes than ${chaincode}`);
+      }
+      const [{ runReplay }, { placeOf }] = await Promise.all([
+        import('#app/replay/runReplay.ts'),
+        import('#app/replay/givenChaincode.ts'),
+      ]);
+      try {
+        const request = {
+          chaincode,
+          places: new Map([
+            [chaincode, place],
+            ...(flags.with ?? []).map(([name, text]) => [name, placeOf(text)] as const),
+          ]),
+          channel: flags.channel,
+          since: flags.since ?? -Infinity,
+          txId: tx?.trim().toLowerCase(),
+          timeoutMs: flags.wait ? NO_LIMIT_MS : flags.timeout * 1000,
+          isDebugged: flags.wait === true,
+          isTwice: flags.twice === true,
+          isJson: flags.json === true,
+          isQuiet: flags.quiet === true,
+        };
+        const { options } = optionsOf(command, OPTIONS);
+        process.exitCode = await interruptible((signal) =>
+          runReplay(request, options, signal).catch((error: unknown) => {
+            throw signal.aborted ? new ReplayError('interrupted', 'interrupted, so the replay is incomplete') : error;
+          }),
+        );
+      } catch (error) {
+        throw new CommandFailure(error instanceof ReplayError && error.code === 'interrupted' ? INTERRUPTED : FAILED, error);
+      }
+    });
+  return command;
+}
+
+function withPlace(text: string, earlier: Flags['with'] = []): Flags['with'] {
+  const [, name, place] = /^([\w-]+)=(.+)$/s.exec(text) ?? [];
+  if (name === undefined || place === undefined) {
+    throw new InvalidArgumentError('Must be NAME=FOLDER or NAME=HOST:PORT.');
+  }
+  return [...earlier, [name, place]];
+}
+
+function seconds(text: string): number {
+  const time = moment(text, 'start');
+  if (!/^\d{4}-\d\d-\d\d/.test(time) || Number.isNaN(Date.parse(time))) {
+    throw new InvalidArgumentError('Must be a time such as 30min, 12h, 7d, 2026-11-01 or 2026-11-01T08:00.');
+  }
+  return Math.floor(Date.parse(time) / 1000);
+}

@@ -1,0 +1,100 @@
+import { sleep } from '#base/clock.ts';
+import { type Mismatch, mismatches } from './outcome.ts';
+import type { PastTransaction } from './pastTransaction.ts';
+import type { RunQueue } from './runQueue.ts';
+import type { Run, Variant } from './runTransaction.ts';
+import { NotInBlocks } from './skipReasons.ts';
+import { transientEntries } from './transientProbe.ts';
+
+export interface JudgeOptions {
+  readonly isTwice: boolean;
+  readonly hasSteps: boolean;
+  /** In a debugger, each further run would stop at the same breakpoints. */
+  readonly isDebugged: boolean;
+  readonly transientNames: readonly string[] | null;
+}
+
+export interface Judgement {
+  /** Null if it did not run. */
+  readonly run: Run | null;
+  /** If it is set, the lists are empty. */
+  readonly skip: NotInBlocks | null;
+  /** From the block to the run. */
+  readonly changes: readonly Mismatch[];
+  /** From the first run to the second. */
+  readonly varying: readonly Mismatch[];
+}
+
+/** Chance must not pass for the effect of an input. */
+const CONFIRMATIONS = 4;
+/** A clock that is read in seconds must have moved. */
+const NEXT_SECOND_MS = 1100;
+
+export const skipped = (skip: NotInBlocks, run: Run | null = null): Judgement => ({
+  run,
+  skip,
+  changes: [],
+  varying: [],
+});
+
+/** Compares a transaction's run with its block. A difference counts only if nothing that the blocks lack explains it. */
+export async function judge(past: PastTransaction, queue: RunQueue, options: JudgeOptions): Promise<Judgement> {
+  const { hasSteps, isDebugged, transientNames } = options;
+  if (past.hasPrivateData) {
+    return skipped(new NotInBlocks('private_data'));
+  }
+  let variant: Variant = { hasSteps };
+  let run = await queue.run(past, variant);
+  if (run.unknown !== null) {
+    return skipped(run.unknown, run);
+  }
+  let changes = mismatches(past.outcome, run.outcome);
+
+  const changedBy = async (input: Variant) =>
+    isDebugged || run.crash?.hasExited === false
+      ? null
+      : runWith(input, run, (more) => queue.run(past, { ...variant, ...more }));
+
+  // Blocks do not say which state database the endorsers had.
+  const onCouchDb =
+    changes.length > 0 && run.state.hasServed && run.crash === null ? await changedBy({ isCouchDb: true }) : null;
+  if (onCouchDb?.unknown === null && mismatches(past.outcome, onCouchDb.outcome).length < changes.length) {
+    [run, variant, changes] = [onCouchDb, { ...variant, isCouchDb: true }, mismatches(past.outcome, onCouchDb.outcome)];
+  }
+  if (changes.length > 0) {
+    if (run.guess !== null) {
+      return skipped(new NotInBlocks(run.guess), run);
+    }
+    const { failure } = run.outcome;
+    if (
+      transientNames !== null &&
+      (/transient/i.test(failure ?? '') ||
+        (await changedBy({ transient: transientEntries(transientNames, failure) })) !== null)
+    ) {
+      return skipped(new NotInBlocks('transient_data'), run);
+    }
+  }
+  if (!options.isTwice || run.crash !== null) {
+    return { run, skip: null, changes, varying: [] };
+  }
+  await sleep(changes.length > 0 ? NEXT_SECOND_MS : 0);
+  const second = await queue.run(past, { ...variant, isSecond: true, hasSteps: false });
+  return { run, skip: null, changes, varying: second.unknown === null ? mismatches(run.outcome, second.outcome) : [] };
+}
+
+/** The run with another input, if that changes the outcome. */
+async function runWith(input: Variant, first: Run, run: (input: Variant) => Promise<Run>): Promise<Run | null> {
+  for (let round = 1; ; round++) {
+    const changed = await run(input);
+    if (mismatches(first.outcome, changed.outcome).length === 0) {
+      return null;
+    }
+    const control = await run({});
+    if (control.unknown === null && mismatches(first.outcome, control.outcome).length > 0) {
+      return null;
+    }
+    if (round === CONFIRMATIONS) {
+      return changed;
+    }
+  }
+}

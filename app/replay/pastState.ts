@@ -1,0 +1,195 @@
+import type { KeyModification } from '#node/ledger/history/keyHistory.ts';
+import { rangeQueryConflict } from '#node/ledger/mvcc/rangeQueryCheck.ts';
+import type { SimulatedState } from '#node/ledger/simulator/queryExecutor.ts';
+import { encodeDocument } from '#node/ledger/state/couch/documents.ts';
+import type { Height } from '#node/ledger/state/height.ts';
+import { PeerQueries } from '#node/ledger/state/mango/peerQueries.ts';
+import type { RichQueries } from '#node/ledger/state/richQueries.ts';
+import type { StateKey, VersionedEntry } from '#node/ledger/state/stateDatabase.ts';
+import { StateUpdates } from '#node/ledger/state/stateUpdates.ts';
+import { type Change, heightOf, positionOf } from './keyVersions.ts';
+import type { PastTransaction } from './pastTransaction.ts';
+import { NotInBlocks } from './skipReasons.ts';
+
+/** How many changes of its ranges may lie between the endorsement of an invalid transaction and its block. */
+const MAX_STEPS_BACK = 200;
+/** A rich query has no index here. */
+const MAX_SCANNED_KEYS = 20_000;
+
+/**
+ * The state that a transaction's endorsers saw. A key that they read has the version in the block, and all others are as they were when
+ * the ranges last had the block's results. Its methods throw NotInBlocks.
+ */
+export class PastState implements SimulatedState {
+  readonly height = null;
+  readonly bookmarksEndOfRange: boolean;
+  /** Whether it has returned a value, which another state database may spell differently. */
+  hasServed = false;
+  readonly #past: PastTransaction;
+  readonly #isCouchDb: boolean;
+  readonly #read = new Map<string, Height | null>();
+  #before: number;
+  #hasRanges = true;
+
+  private constructor(past: PastTransaction, isCouchDb: boolean) {
+    this.#past = past;
+    this.#before = past.position;
+    this.#isCouchDb = this.bookmarksEndOfRange = isCouchDb;
+    for (const [namespace, { reads }] of past.outcome.accesses) {
+      reads.forEach(({ key, version }) => this.#read.set(`${namespace}\0${key}`, version));
+    }
+  }
+
+  /** @param isCouchDb a peer with CouchDB returns JSON with sorted names and without spaces */
+  static async of(past: PastTransaction, isCouchDb: boolean): Promise<PastState> {
+    const state = new PastState(past, isCouchDb);
+    // Validation has compared the ranges of a valid transaction with the state before it.
+    if (!past.isValid || past.completeFrom > 0) {
+      state.#hasRanges = await state.#findRanges();
+    }
+    return state;
+  }
+
+  /** Whether the block has the key's version. */
+  wasRead(namespace: string, key: string): boolean {
+    return this.#read.has(`${namespace}\0${key}`);
+  }
+
+  async get(namespace: string, key: string): Promise<VersionedEntry | null> {
+    const version = this.#read.get(`${namespace}\0${key}`);
+    if (version === null) {
+      return null;
+    }
+    const position = version && positionOf(version);
+    const entry = this.#entry(namespace, key, position === undefined ? this.#before : position + 1, position);
+    const isKnown =
+      position === undefined
+        ? entry !== null || this.#past.completeFrom === 0
+        : entry !== null && positionOf(entry.version) === position;
+    if (!isKnown) {
+      throw new NotInBlocks('missing_state', key);
+    }
+    return entry;
+  }
+
+  getMany(keys: readonly StateKey[]): Promise<(VersionedEntry | null)[]> {
+    return Promise.all(keys.map(({ namespace, key }) => this.get(namespace, key)));
+  }
+
+  async *range(namespace: string, start: string, end: string): AsyncGenerator<VersionedEntry, void> {
+    const { outcome, completeFrom } = this.#past;
+    const isRecorded = outcome.accesses.get(namespace)?.rangeQueries.some(({ startKey }) => startKey === start);
+    if (!this.#hasRanges || (completeFrom > 0 && isRecorded !== true)) {
+      throw new NotInBlocks('missing_state');
+    }
+    yield* this.#entries(namespace, start, end);
+  }
+
+  get queries(): RichQueries {
+    const entries = this.#entries.bind(this);
+    return new PeerQueries().on({
+      async *range(namespace, start, end) {
+        let scanned = 0;
+        for await (const entry of entries(namespace, start, end)) {
+          if (++scanned > MAX_SCANNED_KEYS) {
+            throw new NotInBlocks('rich_query');
+          }
+          yield entry;
+        }
+      },
+    });
+  }
+
+  async *history(namespace: string, key: string): AsyncGenerator<KeyModification, void> {
+    if (this.#past.completeFrom > 0) {
+      throw new NotInBlocks('missing_state', key);
+    }
+    const version = this.#read.get(`${namespace}\0${key}`);
+    yield* this.#past.versions.history(namespace, key, version ? positionOf(version) + 1 : this.#before);
+  }
+
+  /** Only an endorsement plan needs the metadata of written keys. */
+  mayHaveMetadata(): boolean {
+    return false;
+  }
+
+  async close(): Promise<void> {}
+
+  async *#entries(namespace: string, start: string, end: string): AsyncGenerator<VersionedEntry, void> {
+    for (const key of this.#past.versions.keys(namespace, start, end)) {
+      const entry = this.#entry(namespace, key, this.#before);
+      if (entry !== null) {
+        yield entry;
+      }
+    }
+  }
+
+  /** Value and metadata throw only when they are used, because after a snapshot one may be known without the other. */
+  #entry(namespace: string, key: string, before: number, readAt?: number): VersionedEntry | null {
+    const { versions, completeFrom } = this.#past;
+    const [value, metadata] = [versions.value(namespace, key, before), versions.metadata(namespace, key, before)];
+    const position = Math.max(value?.position ?? -1, metadata?.position ?? -1);
+    if (position < 0 || (value?.bytes === null && value.position === position)) {
+      return null;
+    }
+    const known = (change: Change | undefined): Uint8Array | null => {
+      const at = change?.position ?? 0;
+      if (at < completeFrom && at !== readAt) {
+        throw new NotInBlocks('missing_state', key);
+      }
+      return change?.bytes ?? null;
+    };
+    const version = heightOf(position);
+    const served = (): Uint8Array => {
+      const bytes = known(value) ?? new Uint8Array(0);
+      const json = this.#isCouchDb ? encodeDocument({ value: bytes, metadata: null, version }).json : null;
+      this.hasServed = true;
+      return json === null ? bytes : Buffer.from(json);
+    };
+    return {
+      namespace,
+      key,
+      version,
+      get value() {
+        return served();
+      },
+      get metadata() {
+        return known(metadata);
+      },
+    };
+  }
+
+  /** Goes back until all ranges have the results that the block has. */
+  async #findRanges(): Promise<boolean> {
+    const { versions, outcome } = this.#past;
+    const ranges = [...outcome.accesses].flatMap(([namespace, { rangeQueries }]) =>
+      rangeQueries.map((query) => ({ namespace, query })),
+    );
+    const state = {
+      get: async (namespace: string, key: string) => {
+        const entry = this.#entry(namespace, key, this.#before);
+        return entry && { value: new Uint8Array(0), metadata: null, version: entry.version };
+      },
+      range: this.#entries.bind(this),
+    };
+    let steps = 0;
+    for (let at = 0; at < ranges.length; ) {
+      const { namespace, query } = ranges[at]!;
+      // A range that was closed before its first result says nothing.
+      const isEmpty = !query.exhausted && query.endKey === '';
+      if (isEmpty || (await rangeQueryConflict(namespace, query, state, new StateUpdates())) === null) {
+        at++;
+        continue;
+      }
+      const change = versions.lastChange(namespace, query.startKey, query.endKey, this.#before);
+      if (change < 0 || ++steps > MAX_STEPS_BACK) {
+        this.#before = this.#past.position;
+        return false;
+      }
+      // Endorsers see whole blocks.
+      this.#before = positionOf({ block: heightOf(change).block, tx: 0 });
+      at = 0;
+    }
+    return true;
+  }
+}

@@ -1,0 +1,33 @@
+import { terminalText } from '#base/terminalText.ts';
+import { progressBar } from '../cli/progressBar.ts';
+import type { ReplayLedger } from './ledgers/openLedgers.ts';
+import type { Summary } from './summary.ts';
+
+const LINE_MS = 10_000;
+
+export interface Progress extends Disposable {
+  at(ledger: ReplayLedger, block: number): void;
+}
+
+/** A line on standard error, in the place of the bar. */
+export function tell(text: string): void {
+  process.stderr.write(`${process.stderr.isTTY ? '\r\u001b[K' : ''}${terminalText(text)}\n`);
+}
+
+/** A bar on a terminal. Elsewhere, as in CI, a line every ten seconds. */
+export async function showProgress(summary: Summary, isQuiet: boolean): Promise<Progress> {
+  const bar = await progressBar<{ phase: string; text: string }>(isQuiet, '{text}');
+  let place = '';
+  const text = (): string => `${place}, ${summary.total} replayed, ${summary.counts.differs} differ`;
+  const timer = isQuiet || process.stderr.isTTY ? undefined : setInterval(() => tell(text()), LINE_MS).unref();
+  return {
+    at({ channel, first, newest }, block) {
+      place = `${terminalText(channel)}: block ${block} of ${newest}`;
+      bar.update(block - first, newest - first, { phase: channel, text: text() });
+    },
+    [Symbol.dispose]() {
+      clearInterval(timer);
+      bar.stop();
+    },
+  };
+}

@@ -1,0 +1,124 @@
+import { common } from '@hyperledger/fabric-protos';
+import type { ContentsSettings } from '#collector/contents/contentsSettings.ts';
+import { validationCodeName, VALID } from '#fabric/protos/enumNames.ts';
+import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
+import { ProtoError } from '#fabric/protos/protoError.ts';
+import { storedCodes } from '#node/ledger/blockUpdates.ts';
+import { type Judgement, skipped } from './judge.ts';
+import { KeyVersions, positionOf } from './keyVersions.ts';
+import type { ReplayLedger } from './ledgers/openLedgers.ts';
+import { type PastTransaction, pastTransaction } from './pastTransaction.ts';
+import { type ReplayResult, resultOf } from './result.ts';
+import { NotInBlocks } from './skipReasons.ts';
+
+export interface Selection {
+  readonly chaincode: string;
+  /** In seconds, by the client's clock. */
+  readonly since: number;
+  /** The start of one transaction's ID. */
+  readonly txId: string | undefined;
+}
+
+export interface ReplayModules {
+  /** Names all given chaincodes. */
+  readonly settings: ContentsSettings;
+  readonly judge: (past: PastTransaction) => Promise<Judgement>;
+  readonly onBlock: (number: number) => void;
+  /** Called for each transaction, also for those that are not replayed. */
+  readonly onCall: (chaincode: string, txId: string) => void;
+  readonly signal: AbortSignal;
+}
+
+/** Transactions that run or wait, while results come in the ledger's order. */
+const MAX_PENDING = 500;
+const MAX_PENDING_BYTES = 64 * 1024 * 1024;
+
+/** Reads a channel from its first block, because each transaction may read what any earlier one wrote. */
+export async function* replayLedger(
+  ledger: ReplayLedger,
+  selection: Selection,
+  modules: ReplayModules,
+): AsyncGenerator<ReplayResult, void> {
+  const { settings, signal } = modules;
+  using versions = new KeyVersions(settings.chaincodes);
+  const pending: { readonly bytes: number; readonly result: Promise<ReplayResult> }[] = [];
+  let bytes = 0;
+
+  async function replay(envelope: EnvelopeView, block: number, tx: number, code: number): Promise<ReplayResult> {
+    const place = {
+      versions,
+      position: positionOf({ block, tx }),
+      completeFrom: versions.completeFrom,
+      isValid: code === VALID,
+    };
+    const past = orNull(() => pastTransaction(envelope, selection.chaincode, place));
+    const action = past?.envelope.transaction.action;
+    const heading = {
+      txId: envelope.channelHeader.txId,
+      function: action?.functionName ?? '',
+      channel: ledger.channel,
+      block,
+      code: validationCodeName(code),
+      version: action?.chaincode.version ?? '',
+    };
+    return resultOf(
+      heading,
+      past,
+      past === null ? skipped(new NotInBlocks('malformed')) : await modules.judge(past),
+      settings,
+    );
+  }
+
+  for await (const block of ledger.blocks(signal)) {
+    versions.begin(block);
+    const codes = block.number === 0 ? [] : storedCodes(block);
+    for (const [tx, code] of codes.entries()) {
+      const envelope = block.envelopes[tx]!;
+      const called = orNull(() => calledBy(envelope));
+      if (called === null) {
+        continue;
+      }
+      const { txId, timestamp } = envelope.channelHeader;
+      modules.onCall(called, txId);
+      const isSelected = (timestamp?.seconds ?? 0) >= selection.since && txId.startsWith(selection.txId ?? '');
+      if (called === selection.chaincode && isSelected) {
+        // A copy, which does not keep the whole block in memory.
+        const result = replay(EnvelopeView.fromBytes(new Uint8Array(envelope.bytes)), block.number, tx, code);
+        if (selection.txId !== undefined) {
+          yield await result;
+          return;
+        }
+        result.catch(() => {});
+        pending.push({ bytes: envelope.bytes.length, result });
+        bytes += envelope.bytes.length;
+      }
+      if (code === VALID) {
+        versions.add(envelope, positionOf({ block: block.number, tx }));
+      }
+      while (pending.length > MAX_PENDING || bytes > MAX_PENDING_BYTES) {
+        const first = pending.shift()!;
+        bytes -= first.bytes;
+        yield await first.result;
+      }
+    }
+    modules.onBlock(block.number);
+  }
+  for (const { result } of pending) {
+    yield await result;
+  }
+}
+
+const calledBy = (envelope: EnvelopeView): string | null =>
+  envelope.channelHeader.type === common.HeaderType.ENDORSER_TRANSACTION ? (envelope.headerChaincode ?? '') : null;
+
+/** An invalid transaction may have any bytes. */
+function orNull<T>(decode: () => T): T | null {
+  try {
+    return decode();
+  } catch (error) {
+    if (error instanceof ProtoError) {
+      return null;
+    }
+    throw error;
+  }
+}

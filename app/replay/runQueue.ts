@@ -1,0 +1,84 @@
+import { dropOldest } from '#base/boundedMap.ts';
+import type { ChaincodeHost } from './chaincodeHost.ts';
+import type { PastTransaction } from './pastTransaction.ts';
+import { type Run, type RunLimits, runTransaction, type Variant } from './runTransaction.ts';
+
+const MAX_RUNNING = 32;
+/** After this time, a transaction runs again alone, with the whole timeout. */
+const SHARED_TIMEOUT_MS = 5000;
+const MAX_FUNCTIONS = 1000;
+
+interface Job extends PromiseWithResolvers<Run> {
+  readonly past: PastTransaction;
+  readonly variant: Variant;
+  readonly isAlone: boolean;
+}
+
+/**
+ * Runs many transactions at a time. A crash or an endless loop fails them all, so each of them then runs again alone, and only the one that
+ * fails again has caused it.
+ */
+export class RunQueue {
+  readonly #host: ChaincodeHost;
+  readonly #limits: RunLimits;
+  readonly #waiting: Job[] = [];
+  readonly #functions = new Set<string | null>();
+  #running = 0;
+  #isAlone = false;
+  #needsReset = false;
+
+  constructor(host: ChaincodeHost, limits: RunLimits) {
+    this.#host = host;
+    this.#limits = limits;
+  }
+
+  run(past: PastTransaction, variant: Variant = {}): Promise<Run> {
+    // A service may not come back after a crash. Most crashes show at a function's first call, which therefore runs alone.
+    const name = past.envelope.transaction.action.functionName;
+    const isAlone = !this.#functions.has(name) || variant.hasSteps === true;
+    dropOldest(this.#functions.add(name), MAX_FUNCTIONS);
+    const job = { past, variant, isAlone, ...Promise.withResolvers<Run>() };
+    this.#waiting.push(job);
+    this.#startNext();
+    return job.promise;
+  }
+
+  #startNext(): void {
+    for (let job = this.#waiting[0]; job !== undefined; job = this.#waiting[0]) {
+      if (this.#isAlone || this.#running >= (job.isAlone ? 1 : MAX_RUNNING)) {
+        return;
+      }
+      this.#waiting.shift();
+      this.#running++;
+      this.#isAlone = job.isAlone;
+      this.#execute(job)
+        .catch(job.reject)
+        .finally(() => {
+          this.#running--;
+          this.#isAlone = false;
+          this.#startNext();
+        });
+    }
+  }
+
+  async #execute(job: Job): Promise<void> {
+    const { past, variant, isAlone } = job;
+    const { signal, timeoutMs } = this.#limits;
+    signal.throwIfAborted();
+    if (isAlone && this.#needsReset) {
+      this.#needsReset = false;
+      await this.#host.reset();
+    }
+    const limits = { signal, timeoutMs: isAlone ? timeoutMs : Math.min(timeoutMs, SHARED_TIMEOUT_MS) };
+    const run = await runTransaction(past, variant, this.#host, limits);
+    if (run.crash !== null && !isAlone) {
+      this.#needsReset = true;
+      this.#waiting.unshift({ ...job, isAlone: true });
+      return;
+    }
+    if (run.crash !== null) {
+      await this.#host.reset();
+    }
+    job.resolve(run);
+  }
+}

@@ -1,0 +1,140 @@
+import { setMaxListeners } from 'node:events';
+import { createInterface } from 'node:readline/promises';
+import { promisify } from 'node:util';
+import type { Options } from '#app/config/options.ts';
+import { terminalJson, terminalText } from '#base/terminalText.ts';
+import { ContentsSettings } from '#collector/contents/contentsSettings.ts';
+import { ChaincodeHost } from './chaincodeHost.ts';
+import { type ChaincodePlace, packChaincode } from './givenChaincode.ts';
+import { judge } from './judge.ts';
+import { openLedgers } from './ledgers/openLedgers.ts';
+import type { PastTransaction } from './pastTransaction.ts';
+import { showProgress, tell } from './progress.ts';
+import { ReplayError } from './replayError.ts';
+import { replayLedger, type Selection } from './replayLedger.ts';
+import type { ReplayResult } from './result.ts';
+import { transactionLines } from './resultText.ts';
+import { RunQueue } from './runQueue.ts';
+import { Summary } from './summary.ts';
+import { transientNames } from './transientProbe.ts';
+
+export interface ReplayRequest extends Selection {
+  /** By name, with the replayed one. */
+  readonly places: ReadonlyMap<string, ChaincodePlace>;
+  readonly channel: string | undefined;
+  readonly timeoutMs: number;
+  readonly isDebugged: boolean;
+  readonly isTwice: boolean;
+  readonly isJson: boolean;
+  readonly isQuiet: boolean;
+}
+
+const MAX_LISTED_CHAINCODES = 20;
+
+const write = promisify<string, void>(process.stdout.write.bind(process.stdout));
+const print = (lines: readonly string[]): Promise<void> => write(`${lines.map(terminalText).join('\n')}\n`);
+
+/**
+ * Replays and prints. After an interruption or an error, it prints the summary of what it has.
+ * @returns the exit status
+ * @throws ReplayError, errors of the sources, and the signal's reason
+ */
+export async function runReplay(request: ReplayRequest, options: Options, signal: AbortSignal): Promise<number> {
+  const summary = new Summary();
+  let isComplete = true;
+  try {
+    for await (const result of results(request, options, summary, signal)) {
+      summary.add(result);
+      isComplete &&= result.reason !== 'unreachable';
+      if (request.isJson) {
+        await write(`${terminalJson(result)}\n`);
+      } else if (request.txId !== undefined) {
+        await print(transactionLines(result));
+      }
+    }
+  } finally {
+    if (!request.isJson && request.txId === undefined && summary.total > 0) {
+      await print(summary.lines());
+    }
+  }
+  if (summary.total === 0) {
+    tell(`${request.chaincode} has no transactions in this time range.`);
+  }
+  return summary.counts.differs > 0 ? 1 : isComplete ? 0 : 2;
+}
+
+async function* results(
+  request: ReplayRequest,
+  options: Options,
+  summary: Summary,
+  interrupted: AbortSignal,
+): AsyncGenerator<ReplayResult, void> {
+  const { chaincode, channel, txId, places, isDebugged, isTwice, isQuiet } = request;
+  const ended = new AbortController();
+  const signal = AbortSignal.any([interrupted, ended.signal]);
+  // Each running transaction listens.
+  setMaxListeners(0, signal);
+  const given = await Promise.all(Array.from(places, ([name, place]) => packChaincode(name, place)));
+  const judging = { isTwice, isDebugged, hasSteps: txId !== undefined, transientNames: await transientNames(given) };
+  const settings = new ContentsSettings({
+    chaincodes: [...places.keys()],
+    masks: options.contentsMask,
+    maxValueBytes: options.contentsLimit,
+  });
+  await using sources = await openLedgers(options, { channel, signal, warn: tell });
+  await using host = new ChaincodeHost(given, { isDebugged, signal, tell: isQuiet ? () => {} : tell });
+  const queue = new RunQueue(host, { timeoutMs: request.timeoutMs, signal });
+  // One transaction, and lines of JSON, are printed while the bar would be shown.
+  using progress = await showProgress(
+    summary,
+    isQuiet || (request.isJson && txId === undefined && process.stdout.isTTY),
+  );
+  const called = new Set<string>();
+  let callerOfId: string | undefined;
+
+  function onCall(name: string, id: string): void {
+    callerOfId ??= txId !== undefined && id.startsWith(txId) ? name : undefined;
+    if (called.size < MAX_LISTED_CHAINCODES || name === chaincode) {
+      called.add(name);
+    }
+  }
+
+  async function judged(past: PastTransaction) {
+    if (txId !== undefined) {
+      progress[Symbol.dispose]();
+    }
+    if (isDebugged && process.stdin.isTTY && !past.hasPrivateData && !given[0]!.isService) {
+      await host.instance(chaincode, past.endorsers, false);
+      await untilEnter(signal);
+    }
+    return judge(past, queue, judging);
+  }
+
+  try {
+    for (const ledger of sources.ledgers) {
+      const onBlock = (block: number): void => progress.at(ledger, block);
+      yield* replayLedger(ledger, request, { settings, signal, onCall, onBlock, judge: judged });
+      if (txId !== undefined && summary.total > 0) {
+        return;
+      }
+    }
+  } finally {
+    ended.abort();
+  }
+  if (txId !== undefined) {
+    const why =
+      callerOfId === undefined
+        ? 'is not in these blocks. Queries and rejected transactions are in no block'
+        : `called ${callerOfId}. Replay that chaincode, and add --with ${chaincode}=FOLDER if it calls this one`;
+    throw new ReplayError('not_found', `transaction ${txId} ${why}`);
+  }
+  if (!called.has(chaincode)) {
+    const others = called.size === 0 ? '' : `. They have transactions of ${[...called].toSorted().join(', ')}`;
+    throw new ReplayError('not_found', `these blocks have no transaction of ${chaincode}${others}`);
+  }
+}
+
+async function untilEnter(signal: AbortSignal): Promise<void> {
+  using input = createInterface({ input: process.stdin, output: process.stderr, terminal: false });
+  await input.question('Attach your debugger, and press Enter to run the transaction.\n', { signal });
+}
