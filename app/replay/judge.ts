@@ -66,12 +66,16 @@ export async function judge(past: PastTransaction, queue: RunQueue, options: Jud
       return skipped(new NotInBlocks(run.guess), run);
     }
     const { failure } = run.outcome;
-    if (
-      transientNames !== null &&
-      (/transient/i.test(failure ?? '') ||
-        (await changedBy({ transient: transientEntries(transientNames, failure) })) !== null)
-    ) {
-      return skipped(new NotInBlocks('transient_data'), run);
+    if (transientNames !== null) {
+      const probe = /transient/i.test(failure ?? '')
+        ? run
+        : await changedBy({ transient: transientEntries(transientNames, failure) });
+      if (probe !== null) {
+        return skipped(
+          probe.unknown?.reason === 'unreachable' ? probe.unknown : new NotInBlocks('transient_data'),
+          run,
+        );
+      }
     }
   }
   if (!options.isTwice || run.crash !== null) {
