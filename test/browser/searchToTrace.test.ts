@@ -240,6 +240,21 @@ test('links from an MVCC conflict to the winning transaction', async () => {
   expect(complaints).toEqual([]);
 });
 
+test('offers a replay command to copy, which fits a narrow screen', async () => {
+  const { channel, chaincode, txId } = await richTrace();
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto(new URL(`trace/${channel}/${txId}`, ftl.url).href);
+  const offer = page.getByRole('region', { name: 'Replay' });
+  await offer.getByRole('button', { name: 'Copy' }).click();
+  await offer.getByText('Copied').waitFor();
+  expect(await page.evaluate('navigator.clipboard.readText()')).toBe(
+    `ftl replay ${chaincode} --channel ${channel} --tx ${txId} --blocks LEDGER --path ./chaincode`,
+  );
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(() => offer.boundingBox().then((box) => box!.x + box!.width)).toBeLessThanOrEqual(390);
+  expect(complaints).toEqual([]);
+});
+
 test('compares two transactions side by side', async () => {
   const trace = await richTrace();
   await page.goto(`${ftl.url.replace(/\/$/, '')}/trace/${trace.txId}`);

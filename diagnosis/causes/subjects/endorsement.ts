@@ -1,3 +1,4 @@
+import { REPLAY_TWICE } from '#trace/texts/replayAdvice.ts';
 import type { Subject } from '../entry.ts';
 
 export const ENDORSEMENT: Subject = {
@@ -66,8 +67,8 @@ export const ENDORSEMENT: Subject = {
         '背书节点读到了某个键的不同版本，因为其中一个尚未提交最新区块。或者链码不是确定性的，或在各节点上不同。',
       ],
       remedy: [
-        'Try again. If it always fails, remove clocks, random numbers and the order of maps from the chaincode’s results. The gateway peer logs the difference under `gateway.responsechecker`.',
-        '请重试。若总是失败，请使链码的结果不依赖时钟、随机数和映射的顺序。网关节点会在 `gateway.responsechecker` 下记录差异。',
+        `Try again. If it always fails, remove clocks, random numbers and the order of maps from the chaincode’s results. The gateway peer logs the difference under \`gateway.responsechecker\`. ${REPLAY_TWICE.en}`,
+        `请重试。若总是失败，请使链码的结果不依赖时钟、随机数和映射的顺序。网关节点会在 \`gateway.responsechecker\` 下记录差异。${REPLAY_TWICE.zh}`,
       ],
     },
     endorsement_failed: {

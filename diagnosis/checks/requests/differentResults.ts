@@ -1,4 +1,5 @@
 import { mspIdOf } from '#trace/organizationOf.ts';
+import { REPLAY_TWICE } from '#trace/texts/replayAdvice.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { type Disagreement, disagreementsOf } from '../../signals/disagreements.ts';
 import { isWithin, runsOf } from '../../signals/time.ts';
@@ -15,8 +16,8 @@ const TEXTS = defineTexts('incident.results', {
     '各背书节点读取了相同版本的键，却对同一提案返回了不同的结果，且差异并非只来自某一个组织。',
   ],
   randomRemedy: [
-    'The traces show which values differ. Remove clocks, random numbers, iteration over maps and calls of other systems from the code that computes them.',
-    '追踪记录会显示哪些值不同。请从计算这些值的代码中去除时钟、随机数、对 map 的遍历以及对其他系统的调用。',
+    `The traces show which values differ. Remove clocks, random numbers, iteration over maps and calls of other systems from the code that computes them. ${REPLAY_TWICE.en}`,
+    `追踪记录会显示哪些值不同。请从计算这些值的代码中去除时钟、随机数、对 map 的遍历以及对其他系统的调用。${REPLAY_TWICE.zh}`,
   ],
   odd: [
     'The results of {chaincode} on {nodes} differ from the others',
@@ -49,8 +50,8 @@ const TEXTS = defineTexts('incident.results', {
     '在同一节点上对同一提案执行两次即可判断：确定性的链码会给出相同的结果。',
   ],
   compare: [
-    'Compare the chaincode’s packages or images, and check its code for clocks and random numbers.',
-    '请比较链码的包或镜像，并检查其代码是否使用了时钟和随机数。',
+    `Compare the chaincode’s packages or images, and check its code for clocks and random numbers. ${REPLAY_TWICE.en}`,
+    `请比较链码的包或镜像，并检查其代码是否使用了时钟和随机数。${REPLAY_TWICE.zh}`,
   ],
 });
 

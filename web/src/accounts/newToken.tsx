@@ -1,7 +1,7 @@
 import { Button } from 'antd';
 import type { Token } from '../shared/api/types.ts';
 import { BASE_PATH } from '../shared/model/basePath.ts';
-import { CopyBlock } from './copyBlock.tsx';
+import { CopyBlock } from '../shared/parts/copyBlock.tsx';
 import { tokenExamples } from './model/tokenExamples.ts';
 import { accountTexts } from './texts.ts';
 

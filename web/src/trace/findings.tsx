@@ -14,6 +14,7 @@ import { shortTxId } from '../shared/model/names.ts';
 import { isHidden } from '../shared/model/hidden.ts';
 import { gravestFirst, severityWord } from '../shared/model/outcome.ts';
 import { KeyLink } from '../shared/parts/keyLink.tsx';
+import { withCode } from '../shared/parts/withCode.tsx';
 import { keysNamed } from './model/keysNamed.ts';
 import { transactionsIn } from './model/transactionsIn.ts';
 import { traceTexts } from './texts.ts';
@@ -86,7 +87,7 @@ function FindingDetails({ finding, message: { text, lang }, trace }: DetailsProp
           <p lang={lang}>
             <WithLinks text={text} channel={channel} />
           </p>
-          <p>{CHINESE_EXPLANATIONS[code]}</p>
+          <p>{withCode(CHINESE_EXPLANATIONS[code])}</p>
         </>
       )}
       {keysNamed(finding, trace).map(({ namespace, key }) => (

@@ -18,6 +18,7 @@ import { Findings } from './findings.tsx';
 import { selectedEdge } from './model/selection.ts';
 import { namesOf } from './model/sentences.ts';
 import { PolicyView } from './policyView.tsx';
+import { ReplayOffer } from './replayOffer.tsx';
 import { SentenceList } from './sentenceList.tsx';
 import { StepControls } from './steps/stepControls.tsx';
 import { useSteps } from './steps/useSteps.ts';
@@ -139,6 +140,7 @@ export function TraceView({ trace }: { readonly trace: Trace }) {
               <NodeEvents events={trace.events} names={namesOf(trace)} />
             </section>
           )}
+          <ReplayOffer trace={trace} />
         </div>
       </div>
     </div>

@@ -1,11 +1,11 @@
+import { REPLAY_TWICE } from '#trace/texts/replayAdvice.ts';
 import type { Finding } from '../api/types.ts';
 
 /** The catalogue's explanations, for readers to whom the English message of a finding may not be enough. */
 export const CHINESE_EXPLANATIONS: Readonly<Record<Finding['code'], string>> = {
   endorsement_failed:
     '背书节点返回了错误：链码或访问控制拒绝了提案，或者该节点无法运行链码。如果其他节点已为交易背书，并且交易已在区块中，则这只是警告。',
-  endorsements_differ:
-    '对于同一提案，背书节点返回了不同的结果。常见原因：某个节点落后或运行不同版本的链码，或者链码不是确定性的（时间、随机数、map 的遍历顺序）。',
+  endorsements_differ: `对于同一提案，背书节点返回了不同的结果。常见原因：某个节点落后或运行不同版本的链码，或者链码不是确定性的（时间、随机数、map 的遍历顺序）。${REPLAY_TWICE.zh}`,
   policy_failed:
     '交易在区块中，但其背书不满足链码、私有数据集合或键的背书策略，或者链码的验证插件拒绝了它。节点将其标记为无效，因此它没有更改状态。',
   mvcc_conflict:

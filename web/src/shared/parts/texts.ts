@@ -3,6 +3,9 @@ import { defineTexts } from '../i18n/defineTexts.ts';
 export const partsTexts = defineTexts('parts', {
   en: {
     tryAgain: 'Try again',
+    copy: 'Copy',
+    copied: 'Copied',
+    selected: 'Press Ctrl+C to copy it',
     outcomeHint: '{{label}}. {{plain}}',
     nodeHint: '{{id}}: health, metrics, alerts',
 
@@ -42,6 +45,9 @@ export const partsTexts = defineTexts('parts', {
   },
   zh: {
     tryAgain: '重试',
+    copy: '复制',
+    copied: '已复制',
+    selected: '请按 Ctrl+C 复制',
     outcomeHint: '{{label}}。{{plain}}',
     nodeHint: '{{id}}：健康状况、指标、告警',
 

@@ -3,6 +3,7 @@ import { CHINESE_EXPLANATIONS } from '../../shared/model/findingExplanations.ts'
 import { serverText } from '../../shared/model/serverText.ts';
 import { findingTitle } from '../../shared/model/findingTitles.ts';
 import { severityWord } from '../../shared/model/outcome.ts';
+import { withCode } from '../../shared/parts/withCode.tsx';
 
 /** A finding in the report of a transaction. Below a message in English only, its code is explained in Chinese. */
 export function ReportedFinding({ finding }: { readonly finding: Finding }) {
@@ -14,7 +15,7 @@ export function ReportedFinding({ finding }: { readonly finding: Finding }) {
       {lang !== undefined && (
         <>
           <p lang={lang}>{text}</p>
-          <p>{CHINESE_EXPLANATIONS[code]}</p>
+          <p>{withCode(CHINESE_EXPLANATIONS[code])}</p>
         </>
       )}
     </li>

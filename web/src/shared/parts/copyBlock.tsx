@@ -1,10 +1,17 @@
 import { Button } from 'antd';
-import { useRef, useState } from 'react';
-import { accountTexts } from './texts.ts';
+import { type ReactNode, useRef, useState } from 'react';
+import { partsTexts } from './texts.ts';
+
+interface Props {
+  readonly label: string;
+  readonly value: string;
+  /** The value with markup. */
+  readonly children?: ReactNode;
+}
 
 /** A text to copy. Browsers have a clipboard for pages only over HTTPS and on this machine; elsewhere, the text is selected. */
-export function CopyBlock({ label, value }: { readonly label: string; readonly value: string }) {
-  const text = accountTexts.useText();
+export function CopyBlock({ label, value, children }: Props) {
+  const text = partsTexts.useText();
   const block = useRef<HTMLPreElement>(null);
   const [state, setState] = useState<'copy' | 'copied' | 'selected'>('copy');
   const select = () => {
@@ -31,7 +38,7 @@ export function CopyBlock({ label, value }: { readonly label: string; readonly v
         </Button>
         <output>{state === 'copy' ? '' : text(state)}</output>
       </div>
-      <pre ref={block}>{value}</pre>
+      <pre ref={block}>{children ?? value}</pre>
     </div>
   );
 }
