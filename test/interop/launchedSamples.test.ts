@@ -1,8 +1,5 @@
-import { execFile } from 'node:child_process';
-import { hash } from 'node:crypto';
-import { appendFileSync, chmodSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { NetworkConnections } from '#localnet/connections.ts';
 import { createNetwork } from '#localnet/createNetwork.ts';
@@ -13,12 +10,11 @@ import { connect } from '#fabric/grpc/grpcClient.ts';
 import { startChaincodeEngine } from '../kit/container/chaincodeEngine.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { JAVA_TOOL_OPTIONS } from '../kit/processes/javaChaincode.ts';
-import { cached, cacheFolder } from '../kit/processes/javaPrograms.ts';
 import { needs, requireProgram } from '../kit/setup/needs.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
+import { makeGradleHome } from './gradleHome.ts';
 
 const sample = (path: string): string => join(process.env['FABRIC_SAMPLES'] ?? '', path);
-const run = promisify(execFile);
 
 interface SampleNetwork extends AsyncDisposable {
   /** Submits a transaction, and returns the chaincode's result. */
@@ -67,31 +63,6 @@ async function startNetwork(
     },
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
-}
-
-/** Maven Central has all that the sample needs, so Gradle asks neither its plugin portal nor JitPack. */
-const ONLY_CENTRAL = `beforeSettings { it.pluginManagement.repositories { mavenCentral() } }
-allprojects { afterEvaluate { repositories.removeIf { it.name != 'MavenRepo' } } }
-`;
-
-/** Creates a `GRADLE_USER_HOME` that builds a project offline. Gradle fills the cache now if it is missing. */
-async function makeGradleHome(home: string, project: string): Promise<void> {
-  const gradle = requireProgram('gradle');
-  const key = hash('sha256', readFileSync(join(project, 'build.gradle'))).slice(0, 12);
-  const filled = await cached(join(cacheFolder(), `gradle-${key}`), async (work) => {
-    const [copy, made] = [join(work, 'project'), join(work, 'home')];
-    cpSync(project, copy, { recursive: true });
-    mkdirSync(join(made, 'init.d'), { recursive: true });
-    writeFileSync(join(made, 'init.d/central.gradle'), ONLY_CENTRAL);
-    const env = { ...process.env, JAVA_TOOL_OPTIONS, GRADLE_USER_HOME: made };
-    await run(gradle, ['--no-daemon', 'shadowJar'], { cwd: copy, env });
-    return made;
-  });
-  cpSync(filled, home, { recursive: true });
-  writeFileSync(join(home, 'init.d/offline.gradle'), 'startParameter.offline = true\n');
-  if (process.getuid?.() === 0) {
-    await run('chown', ['-R', '65534:65534', home]);
-  }
 }
 
 it("builds the samples' Java asset-transfer with Gradle and runs it", {

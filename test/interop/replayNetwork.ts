@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ProposalRequest } from '#fabric/client/proposal.ts';
+import { fileURLToPath } from 'node:url';
 import { endorse } from '#fabric/client/endorse.ts';
-import { createProposal, signProposal } from '#fabric/client/proposal.ts';
+import { createProposal, type ProposalRequest, signProposal } from '#fabric/client/proposal.ts';
 import { assembleTransaction } from '#fabric/client/transaction.ts';
 import { connect } from '#fabric/grpc/grpcClient.ts';
 import { NetworkConnections } from '#localnet/connections.ts';
@@ -28,10 +28,15 @@ export interface Service {
   readonly environment?: Environment;
 }
 
+export const OWN_CHAINCODE: Service = {
+  command: [process.execPath, 'index.js'],
+  folder: fileURLToPath(new URL('../kit/replay/chaincode', import.meta.url)),
+};
+
 /** Runs it until the stack's end. */
 export async function serve(service: Service, port: number, id: string, stack: AsyncDisposableStack): Promise<void> {
   const [program, ...args] = service.command;
-  const own = { CHAINCODE_SERVER_ADDRESS: `127.0.0.1:${port}`, CORE_CHAINCODE_ID_NAME: id, CHAINCODE_ID: id };
+  const own = { CHAINCODE_SERVER_ADDRESS: `127.0.0.1:${port}`, CORE_CHAINCODE_ID_NAME: id };
   const env = { PATH: process.env['PATH'], ...own, ...service.environment };
   const child = spawn(program, args, { cwd: service.folder, env, stdio: 'ignore' });
   const ended = once(child, 'exit');

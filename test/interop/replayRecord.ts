@@ -6,15 +6,11 @@ import { gzipSync } from 'node:zlib';
 import { CouchDbServer } from '#test/kit/couchdb/couchDbServer.ts';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import { GoTools } from './goTools.ts';
-import { ReplayNetwork, type Service } from './replayNetwork.ts';
+import { OWN_CHAINCODE, ReplayNetwork, type Service } from './replayNetwork.ts';
 
 const VECTORS = fileURLToPath(new URL('../vectors/replay', import.meta.url));
-const SERVICE: Service = {
-  command: [process.execPath, 'index.js'],
-  folder: fileURLToPath(new URL('../kit/replay/chaincode', import.meta.url)),
-  // Both peers share the service, and only Org2 endorses the function that reads this.
-  environment: { CORE_PEER_LOCALMSPID: 'Org2MSP' },
-};
+/** Both peers share the service, and only Org2 endorses the function that reads the MSP ID. */
+const SERVICE: Service = { ...OWN_CHAINCODE, environment: { CORE_PEER_LOCALMSPID: 'Org2MSP' } };
 const tools = (await GoTools.all())[0] as GoTools;
 
 function save(network: ReplayNetwork, name: string): void {
