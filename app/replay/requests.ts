@@ -30,6 +30,8 @@ export interface RunContext {
   readonly state: PastState;
   /** Null if they are not wanted. */
   readonly steps: Step[] | null;
+  /** It has made-up transient data. Its private writes are dropped, because they explain no difference in public data. */
+  readonly isProbe: boolean;
   /** The first request that had no answer. */
   unknown: NotInBlocks | null;
   /** Set if an answer was a guess. An outcome that equals the block's confirms it, and another one proves nothing. */
@@ -121,6 +123,9 @@ function requestOf(type: number, { name, read, returns, answer = REQUESTS.get(ty
     run.steps?.push(step);
     run.guess ??= guess ?? null;
     try {
+      if (collection !== '' && run.isProbe && (type === Type.PUT_STATE || type === Type.DEL_STATE)) {
+        return new Uint8Array(0);
+      }
       if (collection !== '') {
         throw new NotInBlocks('private_data', collection);
       }

@@ -112,7 +112,7 @@ export async function runTransaction(
     }
   }
 
-  const run: RunContext = { state, steps, unknown: null, guess: null, call };
+  const run: RunContext = { state, steps, isProbe: variant.transient !== undefined, unknown: null, guess: null, call };
   const result = await call(past.chaincode, past.input).catch((error: unknown) => {
     run.unknown ??= error instanceof NotInBlocks ? error : null;
     return (error as Error).message.replace(FAILURE, '');

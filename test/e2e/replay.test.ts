@@ -126,6 +126,8 @@ describe('ftl replay with changed code', () => {
       ['await readAsset(stub, id);\n    await stub.deleteState(id);', 'await stub.deleteState(id);'],
       ["'MEMBER'", "'PEER'"],
       ["[tag, id]), '1')", "[tag, id]), '1');\n stub.setEvent('Tagged', Buffer.from(id))"],
+      // Optional private data must not hide the new event.
+      ['Tag(stub, tag, id) {', "$& if (stub.getTransient().has('value')) await functions.PutPrivate(stub, id, tag);"],
       ['return total;', "return total + '0';"],
       ['await put(stub, key, stub.getMspID());', "throw new Error('not allowed');"],
     );
