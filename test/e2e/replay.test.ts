@@ -167,10 +167,10 @@ describe('ftl replay with changed code', () => {
   });
 });
 
-describe('ftl replay --tx', () => {
-  const transfer = (...args: readonly string[]) =>
-    onLedger('--path', changed(LOWER_CASE), '--tx', idIn(12).slice(0, 8), ...args);
+const transfer = (...args: readonly string[]) =>
+  onLedger('--path', changed(LOWER_CASE), '--tx', idIn(12).slice(0, 8), ...args);
 
+describe('ftl replay --tx', () => {
   it("shows each call to the ledger, with the chaincode's output, and with --wait its debug port", async () => {
     const { status, stdout, stderr } = await transfer('--wait');
     expect(stdout.split('\n').filter((line) => !line.startsWith('  |'))).toEqual([
@@ -199,21 +199,21 @@ describe('ftl replay --tx', () => {
   });
 });
 
-describe('ftl replay --address', () => {
-  async function serve(path: string): Promise<string> {
-    const [port = 0] = await freePorts(1);
-    const address = `127.0.0.1:${port}`;
-    const env = {
-      CHAINCODE_SERVER_ADDRESS: address,
-      CORE_CHAINCODE_ID_NAME: 'any:id',
-      NODE_PATH: join(import.meta.dirname, '../../node_modules'),
-    };
-    const child = spawn(process.execPath, [join(path, 'index.js')], { env, stdio: 'ignore' });
-    onTestFinished(() => void child.kill('SIGKILL'));
-    await expect.poll(() => accepts(port).then(() => true)).toBe(true);
-    return address;
-  }
+async function serve(path: string): Promise<string> {
+  const [port = 0] = await freePorts(1);
+  const address = `127.0.0.1:${port}`;
+  const env = {
+    CHAINCODE_SERVER_ADDRESS: address,
+    CORE_CHAINCODE_ID_NAME: 'any:id',
+    NODE_PATH: join(import.meta.dirname, '../../node_modules'),
+  };
+  const child = spawn(process.execPath, [join(path, 'index.js')], { env, stdio: 'ignore' });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  await expect.poll(() => accepts(port).then(() => true)).toBe(true);
+  return address;
+}
 
+describe('ftl replay --address', () => {
   it('reaches a service under any ID, and skips the rest when a crash has ended it', async () => {
     const address = await serve(changed(['await put(stub, key, stub.getMspID());', 'process.exit(1);']));
     const { status, others } = await resultsOf(onLedger('--address', address, '--json'));
