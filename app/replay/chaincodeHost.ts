@@ -1,6 +1,7 @@
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { sleep } from '#base/clock.ts';
 import { textOfError } from '#base/errorText.ts';
 import { orAborted } from '#base/race.ts';
@@ -31,6 +32,8 @@ const DEBUG_PORTS = {
   NODE_OPTIONS: '--inspect=127.0.0.1:0',
   JAVA_TOOL_OPTIONS: '-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0',
 };
+/** What Node's shim says about each start and each call. */
+const SHIM_INFO = /^\S+ info \[c-api:(?:lib|contracts-spi)\//;
 
 export interface HostOptions {
   readonly isDebugged: boolean;
@@ -121,7 +124,9 @@ export class ChaincodeHost implements AsyncDisposable {
       } catch (cause) {
         signal.throwIfAborted();
         if (!hasRun || !isService) {
-          throw new ReplayError('bad_chaincode', `cannot run chaincode ${name}: ${textOfError(cause)}`, { cause });
+          throw new ReplayError('bad_chaincode', `cannot run chaincode ${name}: ${startFailure(cause, isService)}`, {
+            cause,
+          });
         }
         if (performance.now() > until) {
           throw new NotInBlocks('unreachable', name);
@@ -142,11 +147,14 @@ export class ChaincodeHost implements AsyncDisposable {
       );
     }
     const ready = new Promise<ShimStream>((resolve) => (this.#onReady = resolve));
-    const onOutput = (line: string): void => {
+    const onOutput = (coloured: string): void => {
+      const line = stripVTControlCharacters(coloured);
       if (isDebugged && /^(?:Debugger listening|Listening for transport)/.test(line)) {
         tell(line);
       }
-      this.onOutput?.(name, line);
+      if (!SHIM_INFO.test(line)) {
+        this.onOutput?.(name, line);
+      }
     };
     const info = (fields: object): void => {
       if (isDebugged && 'pid' in fields) {
@@ -176,6 +184,14 @@ export class ChaincodeHost implements AsyncDisposable {
       ready: (_, stream) => this.#onReady(stream),
     });
   }
+}
+
+/** Without the peer's words about packages and containers. */
+function startFailure(error: unknown, isService: boolean): string {
+  const text = stripVTControlCharacters(textOfError(error));
+  return isService
+    ? `${text.replace(/^connection to \S+ (?:failed: .*?grpc connection to \S+ |terminated:? ?)/, '')}. Start the chaincode as a service at this address`
+    : text.replace(/^container exited/, 'it exited');
 }
 
 /** Downloads and compiled packages stay for the next replay. Root's home is closed to the user that builds. */

@@ -46,7 +46,7 @@ export function differencesOf({ before, after, ...place }: Mismatch, show: Show)
     (fields !== null
       ? 'has the same fields in another order or spelling'
       : old && now
-        ? changeOf(old.text, now.text, old.form !== 'text' || now.form !== 'text')
+        ? changeOf(old.text, now.text, ![old, now].every(({ form, cut }) => form === 'text' && !cut))
         : now === null
           ? 'is now deleted'
           : 'is no longer deleted');

@@ -4,14 +4,16 @@ import type { PastTransaction } from './pastTransaction.ts';
 import type { RunQueue } from './runQueue.ts';
 import type { Run, Variant } from './runTransaction.ts';
 import { NotInBlocks } from './skipReasons.ts';
-import { transientEntries } from './transientProbe.ts';
+import type { TransientProbe } from './transientProbe.ts';
 
 export interface JudgeOptions {
   readonly isTwice: boolean;
   readonly hasSteps: boolean;
+  /** Functions that the user has left out. */
+  readonly skip: ReadonlySet<string | null>;
   /** In a debugger, each further run would stop at the same breakpoints. */
   readonly isDebugged: boolean;
-  readonly transientNames: readonly string[] | null;
+  readonly transient: TransientProbe | null;
 }
 
 export interface Judgement {
@@ -39,7 +41,10 @@ export const skipped = (skip: NotInBlocks, run: Run | null = null): Judgement =>
 
 /** Compares a transaction's run with its block. A difference counts only if nothing that the blocks lack explains it. */
 export async function judge(past: PastTransaction, queue: RunQueue, options: JudgeOptions): Promise<Judgement> {
-  const { hasSteps, isDebugged, transientNames } = options;
+  const { hasSteps, isDebugged, transient } = options;
+  if (options.skip.has(past.envelope.transaction.action.functionName)) {
+    return skipped(new NotInBlocks('excluded'));
+  }
   if (past.hasPrivateData) {
     return skipped(new NotInBlocks('private_data'));
   }
@@ -57,7 +62,9 @@ export async function judge(past: PastTransaction, queue: RunQueue, options: Jud
 
   // Blocks do not say which state database the endorsers had.
   const onCouchDb =
-    changes.length > 0 && run.state.hasServed && run.crash === null ? await changedBy({ isCouchDb: true }) : null;
+    changes.length > 0 && run.state.served.length > 0 && run.crash === null
+      ? await changedBy({ isCouchDb: true })
+      : null;
   if (onCouchDb?.unknown === null && mismatches(past.outcome, onCouchDb.outcome).length < changes.length) {
     [run, variant, changes] = [onCouchDb, { ...variant, isCouchDb: true }, mismatches(past.outcome, onCouchDb.outcome)];
   }
@@ -66,10 +73,10 @@ export async function judge(past: PastTransaction, queue: RunQueue, options: Jud
       return skipped(new NotInBlocks(run.guess), run);
     }
     const { failure } = run.outcome;
-    if (transientNames !== null) {
-      const probe = /transient/i.test(failure ?? '')
+    if (transient !== null) {
+      const probe = transient.isEvident(past, failure)
         ? run
-        : await changedBy({ transient: transientEntries(transientNames, failure) });
+        : await changedBy({ transient: transient.entries(past, failure) });
       if (probe !== null) {
         return skipped(
           probe.unknown?.reason === 'unreachable' ? probe.unknown : new NotInBlocks('transient_data'),
@@ -82,8 +89,13 @@ export async function judge(past: PastTransaction, queue: RunQueue, options: Jud
     return { run, skip: null, changes, varying: [] };
   }
   await sleep(changes.length > 0 ? NEXT_SECOND_MS : 0);
-  const second = await queue.run(past, { ...variant, isSecond: true, hasSteps: false });
-  return { run, skip: null, changes, varying: second.unknown === null ? mismatches(run.outcome, second.outcome) : [] };
+  const again = async (): Promise<Mismatch[]> => {
+    const { outcome, unknown } = await queue.run(past, { ...variant, isSecond: true, hasSteps: false });
+    return unknown === null ? mismatches(run.outcome, outcome) : [];
+  };
+  // Two processes that have seen the same calls would agree on what they keep in memory.
+  const [second, third] = [await again(), await again()];
+  return { run, skip: null, changes, varying: second.length > 0 ? second : third };
 }
 
 /** The run with another input, if that changes the outcome. */

@@ -23,8 +23,8 @@ const MAX_SCANNED_KEYS = 20_000;
 export class PastState implements SimulatedState {
   readonly height = null;
   readonly bookmarksEndOfRange: boolean;
-  /** Whether it has returned a value, which another state database may spell differently. */
-  hasServed = false;
+  /** The values that it has returned. */
+  readonly served: Uint8Array[] = [];
   readonly #past: PastTransaction;
   readonly #isCouchDb: boolean;
   readonly #read = new Map<string, Height | null>();
@@ -50,9 +50,9 @@ export class PastState implements SimulatedState {
     return state;
   }
 
-  /** Whether the block has the key's version. */
-  wasRead(namespace: string, key: string): boolean {
-    return this.#read.has(`${namespace}\0${key}`);
+  /** Whether the block has the key's version. Of a key that did not exist, it does not say since when. */
+  hasVersion(namespace: string, key: string): boolean {
+    return Boolean(this.#read.get(`${namespace}\0${key}`));
   }
 
   async get(namespace: string, key: string): Promise<VersionedEntry | null> {
@@ -143,7 +143,7 @@ export class PastState implements SimulatedState {
     const served = (): Uint8Array => {
       const bytes = known(value) ?? new Uint8Array(0);
       const json = this.#isCouchDb ? encodeDocument({ value: bytes, metadata: null, version }).json : null;
-      this.hasServed = true;
+      this.served.push(bytes);
       return json === null ? bytes : Buffer.from(json);
     };
     return {

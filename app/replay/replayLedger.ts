@@ -23,10 +23,17 @@ export interface ReplayModules {
   /** Names all given chaincodes. */
   readonly settings: ContentsSettings;
   readonly judge: (past: PastTransaction) => Promise<Judgement>;
+  /** The block up to which all is done. */
   readonly onBlock: (number: number) => void;
   /** Called for each transaction, also for those that are not replayed. */
   readonly onCall: (chaincode: string, txId: string) => void;
   readonly signal: AbortSignal;
+}
+
+interface Pending {
+  readonly bytes: number;
+  readonly result: Promise<ReplayResult>;
+  isDone: boolean;
 }
 
 /** Transactions that run or wait, while results come in the ledger's order. */
@@ -41,7 +48,7 @@ export async function* replayLedger(
 ): AsyncGenerator<ReplayResult, void> {
   const { settings, signal } = modules;
   using versions = new KeyVersions(settings.chaincodes);
-  const pending: { readonly bytes: number; readonly result: Promise<ReplayResult> }[] = [];
+  const pending: Pending[] = [];
   let bytes = 0;
 
   async function replay(envelope: EnvelopeView, block: number, tx: number, code: number): Promise<ReplayResult> {
@@ -69,6 +76,17 @@ export async function* replayLedger(
     );
   }
 
+  /** The results that are done, and further ones until no more than `left` are pending. */
+  async function* due(left: number): AsyncGenerator<ReplayResult, void> {
+    for (let first = pending[0]; first && (first.isDone || pending.length > left || bytes > MAX_PENDING_BYTES); first = pending[0]) {
+      pending.shift();
+      bytes -= first.bytes;
+      const result = await first.result;
+      yield result;
+      modules.onBlock(result.block);
+    }
+  }
+
   for await (const block of ledger.blocks(signal)) {
     versions.begin(block);
     const codes = block.number === 0 ? [] : storedCodes(block);
@@ -88,24 +106,24 @@ export async function* replayLedger(
           yield await result;
           return;
         }
-        result.catch(() => {});
-        pending.push({ bytes: envelope.bytes.length, result });
+        const entry = { bytes: envelope.bytes.length, result, isDone: false };
+        const done = (): void => void (entry.isDone = true);
+        result.then(done, done);
+        pending.push(entry);
         bytes += envelope.bytes.length;
       }
       if (code === VALID) {
         versions.add(envelope, positionOf({ block: block.number, tx }));
       }
-      while (pending.length > MAX_PENDING || bytes > MAX_PENDING_BYTES) {
-        const first = pending.shift()!;
-        bytes -= first.bytes;
-        yield await first.result;
+      if (pending.length > 0) {
+        yield* due(MAX_PENDING);
       }
     }
-    modules.onBlock(block.number);
+    if (pending.length === 0) {
+      modules.onBlock(block.number);
+    }
   }
-  for (const { result } of pending) {
-    yield await result;
-  }
+  yield* due(0);
 }
 
 const calledBy = (envelope: EnvelopeView): string | null =>

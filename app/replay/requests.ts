@@ -75,7 +75,7 @@ function readQuery(payload: Uint8Array): Asked {
 
 function readHistory(payload: Uint8Array, { name, run }: ReplayedInvocation): Asked {
   const key = peer.GetHistoryForKey.deserializeBinary(payload).getKey();
-  return { key, guess: run.state.wasRead(name, key) ? undefined : 'history' };
+  return { key, guess: run.state.hasVersion(name, key) ? undefined : 'history' };
 }
 
 const answerHistory: Request = async (payload, context, { totalQueryLimit }) => {

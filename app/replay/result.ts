@@ -72,7 +72,7 @@ export function resultOf(
   const others = [...changes, ...varying].flatMap(({ after }) => after ?? []);
   const show = masked(
     past,
-    [...args, ...bytesOf(past.outcome), ...bytesOf(outcome), ...stepValues, ...others],
+    [...args, ...bytesOf(past.outcome), ...bytesOf(outcome), ...run.state.served, ...stepValues, ...others],
     settings,
   );
   const line = (bytes: Uint8Array): string => valueLine(cutValue(show(bytes), settings.maxValueBytes));

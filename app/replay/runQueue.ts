@@ -4,7 +4,7 @@ import type { PastTransaction } from './pastTransaction.ts';
 import { type Run, type RunLimits, runTransaction, type Variant } from './runTransaction.ts';
 
 const MAX_RUNNING = 32;
-/** After this time, a transaction runs again alone, with the whole timeout. */
+/** After this time, a transaction runs again in a new process, with the whole timeout. */
 const SHARED_TIMEOUT_MS = 5000;
 const MAX_FUNCTIONS = 1000;
 
@@ -12,11 +12,13 @@ interface Job extends PromiseWithResolvers<Run> {
   readonly past: PastTransaction;
   readonly variant: Variant;
   readonly isAlone: boolean;
+  /** Counts if its service does not come back. */
+  readonly crashedAlone?: Run | undefined;
 }
 
 /**
- * Runs many transactions at a time. A crash or an endless loop fails them all, so each of them then runs again alone, and only the one that
- * fails again has caused it.
+ * Runs many transactions at a time. A crash or an endless loop fails them all, and may even follow the answer of the one that caused it.
+ * So a crash counts only if it happens to the first and only transaction of a new process.
  */
 export class RunQueue {
   readonly #host: ChaincodeHost;
@@ -25,7 +27,8 @@ export class RunQueue {
   readonly #functions = new Set<string | null>();
   #running = 0;
   #isAlone = false;
-  #needsReset = false;
+  /** Of the chaincodes' processes and connections. */
+  #state: 'new' | 'used' | 'crashed' = 'new';
 
   constructor(host: ChaincodeHost, limits: RunLimits) {
     this.#host = host;
@@ -65,20 +68,26 @@ export class RunQueue {
     const { past, variant, isAlone } = job;
     const { signal, timeoutMs } = this.#limits;
     signal.throwIfAborted();
-    if (isAlone && this.#needsReset) {
-      this.#needsReset = false;
-      await this.#host.reset();
+    if (isAlone && this.#state === 'crashed') {
+      await this.#reset();
     }
-    const limits = { signal, timeoutMs: isAlone ? timeoutMs : Math.min(timeoutMs, SHARED_TIMEOUT_MS) };
+    const isFinal = isAlone && this.#state === 'new';
+    this.#state = this.#state === 'new' ? 'used' : this.#state;
+    const limits = { signal, timeoutMs: isFinal ? timeoutMs : Math.min(timeoutMs, SHARED_TIMEOUT_MS) };
     const run = await runTransaction(past, variant, this.#host, limits);
-    if (run.crash !== null && !isAlone) {
-      this.#needsReset = true;
-      this.#waiting.unshift({ ...job, isAlone: true });
+    if (run.crash !== null && !isFinal) {
+      this.#state = 'crashed';
+      this.#waiting.unshift({ ...job, isAlone: true, crashedAlone: isAlone ? run : undefined });
       return;
     }
     if (run.crash !== null) {
-      await this.#host.reset();
+      await this.#reset();
     }
-    job.resolve(run);
+    job.resolve(run.unknown?.reason === 'unreachable' ? (job.crashedAlone ?? run) : run);
+  }
+
+  async #reset(): Promise<void> {
+    await this.#host.reset();
+    this.#state = 'new';
   }
 }

@@ -16,12 +16,13 @@ import type { ReplayResult } from './result.ts';
 import { transactionLines } from './resultText.ts';
 import { RunQueue } from './runQueue.ts';
 import { Summary } from './summary.ts';
-import { transientNames } from './transientProbe.ts';
+import { TransientProbe } from './transientProbe.ts';
 
 export interface ReplayRequest extends Selection {
   /** By name, with the replayed one. */
   readonly places: ReadonlyMap<string, ChaincodePlace>;
   readonly channel: string | undefined;
+  readonly skip: readonly string[];
   readonly timeoutMs: number;
   readonly isDebugged: boolean;
   readonly isTwice: boolean;
@@ -57,6 +58,9 @@ export async function runReplay(request: ReplayRequest, options: Options, signal
       await print(summary.lines());
     }
   }
+  if (!isComplete) {
+    tell('The replay is incomplete, because a service did not come back. Run it so that it restarts, or use --path.');
+  }
   if (summary.total === 0) {
     tell(`${request.chaincode} has no transactions in this time range.`);
   }
@@ -75,7 +79,7 @@ async function* results(
   // Each running transaction listens.
   setMaxListeners(0, signal);
   const given = await Promise.all(Array.from(places, ([name, place]) => packChaincode(name, place)));
-  const judging = { isTwice, isDebugged, hasSteps: txId !== undefined, transientNames: await transientNames(given) };
+  const judging = { isTwice, isDebugged, skip: new Set(request.skip), hasSteps: txId !== undefined, transient: await TransientProbe.of(given) };
   const settings = new ContentsSettings({
     chaincodes: [...places.keys()],
     masks: options.contentsMask,

@@ -139,5 +139,8 @@ function crashText({ code, message }: ChaincodeError, exit: ChaincodeExit | null
   if (exit !== null) {
     return `exited with ${exit.status}`;
   }
-  return code === 'timeout' ? `did not answer within ${timeoutMs / 1000} s` : `lost its connection (${message})`;
+  if (code === 'timeout') {
+    return `did not answer within ${timeoutMs / 1000} s`;
+  }
+  return code === 'stream_ended' ? 'closed its connection' : `failed: ${message}`;
 }

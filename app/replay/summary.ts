@@ -2,6 +2,7 @@ import { getOrMake } from '#base/getOrMake.ts';
 import { type Difference, OTHERWISE } from './differences.ts';
 import type { ReplayResult } from './result.ts';
 import { allDifferences, example, headline, placeText, skipText, VARIES } from './resultText.ts';
+import { AFTER_DIFFERENCE } from './skipReasons.ts';
 
 type Counts = Record<ReplayResult['result'], number>;
 
@@ -30,6 +31,7 @@ const sum = ({ same, differs, skipped }: Counts): number => same + differs + ski
 export class Summary {
   readonly counts = noCounts();
   readonly #functions = new Map<string, OfFunction>();
+  #unexplained = 0;
 
   get total(): number {
     return sum(this.counts);
@@ -45,6 +47,7 @@ export class Summary {
     }));
     counts[result.result]++;
     this.counts[result.result]++;
+    this.#unexplained += Number(AFTER_DIFFERENCE.has(result.reason));
     if (result.result === 'skipped') {
       skips.set(skipText(result), (skips.get(skipText(result)) ?? 0) + 1);
     }
@@ -72,6 +75,11 @@ export class Summary {
       ...functions.flatMap(([name, one]) => functionLines(name, one)),
       '',
       `${this.total} ${this.total === 1 ? 'transaction' : 'transactions'}: ${same} same, ${differs} ${verb(differs)}, ${skipped} skipped.`,
+      ...(this.#unexplained > 0
+        ? [
+            `${this.#unexplained} of the skipped gave another result. Missing input can explain that, and so can a change.`,
+          ]
+        : []),
       ...(differs > 0 ? ['Add --tx ID to see the steps of one.'] : []),
     ];
   }

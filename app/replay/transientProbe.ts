@@ -2,44 +2,83 @@ import { WireWriter } from '#fabric/protos/wireWriter.ts';
 import { parsePackage } from '#node/chaincode/packages/chaincodePackage.ts';
 import { readTar } from '#node/chaincode/packages/tarArchive.ts';
 import type { GivenChaincode } from './givenChaincode.ts';
-
-/**
- * A block does not say whether its proposal had transient data, and a chaincode reads them without asking the peer. So the replay offers
- * some under each name that the chaincode may use, and looks whether that changes the outcome.
- */
+import type { PastTransaction } from './pastTransaction.ts';
 
 const SOURCE = /\.(?:[cm]?js|ts|go|java|kt)$/;
-const LIBRARY = /(?:^|\/)vendor\//;
+const LIBRARY = /(?:^|\/)(?:vendor|tests?)\/|[._](?:test|spec)\./;
+/** The calls of all shims that return what a block lacks of a proposal. */
+const READS_PROPOSAL = /[gG]et(?:Transient|SignedProposal)\(/;
+/** The head of a function, a method or an arrow function, up to its brace. */
+const DEFINITION = /\b(\w+)\s*(?:[:=]\s*(?:async\s*)?(?:function\s*)?)?\([^(){};]{0,1000}\)[^{};=]{0,200}(?:=>\s*)?\{/g;
 const QUOTED = /(?<=["'`])[\w.:-]{1,64}(?=["'`])/g;
 const WORD = /[\w-]{1,64}/g;
 const MAX_NAMES = 5000;
 /** JSON, and as long as a key of AES. */
 const VALUE = Buffer.from('{"replay":"transient data here"}');
 
-/** The short strings in the sources. Null if all sources are there, and none mentions transient data. */
-export async function transientNames(given: readonly GivenChaincode[]): Promise<readonly string[] | null> {
-  const names = new Set<string>();
-  let mayUse = false;
-  for (const { bytes } of given) {
-    let hasSource = false;
-    for await (const file of readTar((await parsePackage(bytes)).code)) {
-      if (SOURCE.test(file.name) && !LIBRARY.test(file.name)) {
-        const text = Buffer.from(file.bytes).toString();
-        hasSource = true;
-        mayUse ||= /transient/i.test(text);
-        text.match(QUOTED)?.forEach((name) => names.add(name));
+/**
+ * A block does not say whether its proposal had transient data, and a chaincode reads them without asking the peer. So the replay looks
+ * into the function's source, and otherwise offers data under each name that the chaincode may use, to see whether the outcome changes.
+ */
+export class TransientProbe {
+  readonly #names = new Set<string>();
+  /** In lower case, because Go's contracts accept both. */
+  readonly #readers = new Set<string>();
+
+  /** Null if all sources are there, and none reads transient data. */
+  static async of(given: readonly GivenChaincode[]): Promise<TransientProbe | null> {
+    const probe = new TransientProbe();
+    let mayRead = false;
+    for (const { bytes } of given) {
+      let hasSource = false;
+      for await (const file of readTar((await parsePackage(bytes)).code)) {
+        if (SOURCE.test(file.name) && !LIBRARY.test(file.name)) {
+          const text = Buffer.from(file.bytes).toString();
+          hasSource = true;
+          mayRead ||= /transient|SignedProposal/i.test(text);
+          probe.#add(text);
+        }
+      }
+      mayRead ||= !hasSource;
+    }
+    return mayRead ? probe : null;
+  }
+
+  /** Whether the called function itself reads them, or its error says so. */
+  isEvident({ envelope }: PastTransaction, failure: string | null): boolean {
+    const name = envelope.transaction.action.functionName?.split(':').at(-1) ?? '';
+    return this.#readers.has(name.toLowerCase()) || /transient/i.test(failure ?? '');
+  }
+
+  /** Serialised for the proposal. @param failure an error often names what is missing */
+  entries({ input }: PastTransaction, failure: string | null): Uint8Array {
+    const args = input.args
+      .filter(({ length }) => length > 0 && length <= 256)
+      .map((one) => Buffer.from(one).toString());
+    const writer = new WireWriter(1024);
+    for (const name of new Set(
+      ['replay', ...args, ...(failure?.match(WORD) ?? []), ...this.#names].slice(0, MAX_NAMES),
+    )) {
+      writer.message(2, (entry) => entry.string(1, name).bytes(2, VALUE));
+    }
+    return writer.finish();
+  }
+
+  #add(text: string): void {
+    text.match(QUOTED)?.forEach((name) => this.#names.add(name));
+    for (const { 0: head, 1: name, index } of READS_PROPOSAL.test(text) ? text.matchAll(DEFINITION) : []) {
+      if (READS_PROPOSAL.test(bodyAt(text, index + head.length))) {
+        this.#readers.add(name!.toLowerCase());
       }
     }
-    mayUse ||= !hasSource;
   }
-  return mayUse ? [...names].slice(0, MAX_NAMES) : null;
 }
 
-/** @param failure an error often names what is missing */
-export function transientEntries(names: readonly string[], failure: string | null): Uint8Array {
-  const writer = new WireWriter(1024);
-  for (const name of new Set(['replay', ...(failure?.match(WORD)?.slice(0, MAX_NAMES) ?? []), ...names])) {
-    writer.message(2, (entry) => entry.string(1, name).bytes(2, VALUE));
+/** Up to the closing brace. Braces in strings and comments nearly always come in pairs. */
+function bodyAt(text: string, start: number): string {
+  let end = start;
+  for (let depth = 1; depth > 0 && end < text.length; end++) {
+    depth += text[end] === '{' ? 1 : text[end] === '}' ? -1 : 0;
   }
-  return writer.finish();
+  return text.slice(start, end);
 }

@@ -68,6 +68,23 @@ const ALWAYS_SKIPPED = [
 ];
 const LOWER_CASE = ['{ ...asset, Owner: owner }', '{ ...asset, Owner: owner.toLowerCase() }'] as const;
 
+const transfer = (...args: readonly string[]) =>
+  onLedger('--path', changed(LOWER_CASE), '--tx', idIn(12).slice(0, 8), ...args);
+
+async function serve(path: string): Promise<string> {
+  const [port = 0] = await freePorts(1);
+  const address = `127.0.0.1:${port}`;
+  const env = {
+    CHAINCODE_SERVER_ADDRESS: address,
+    CORE_CHAINCODE_ID_NAME: 'any:id',
+    NODE_PATH: join(import.meta.dirname, '../../node_modules'),
+  };
+  const child = spawn(process.execPath, [join(path, 'index.js')], { env, stdio: 'ignore' });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  await expect.poll(() => accepts(port).then(() => true)).toBe(true);
+  return address;
+}
+
 describe('ftl replay with the code that wrote the ledger', () => {
   it('reproduces all transactions, also invalid ones, and names the field that is not deterministic', async () => {
     const { status, results, others } = await resultsOf(
@@ -82,9 +99,9 @@ describe('ftl replay with the code that wrote the ledger', () => {
     expect(status).toBe(1);
   });
 
-  it('reproduces an initialisation, and exits with 0', async () => {
-    const { status, stdout } = await ftl('other', '--blocks', LEDGER, '--path', CHAINCODE);
-    expect(stdout).toContain('3 transactions: 3 same, 0 differ, 0 skipped.');
+  it('reproduces an initialisation, leaves out a function, and exits with 0', async () => {
+    const { status, stdout } = await ftl('other', '--blocks', LEDGER, '--path', CHAINCODE, '--skip', 'Create');
+    expect(stdout).toContain('3 transactions: 2 same, 0 differ, 1 skipped.');
     expect(status).toBe(0);
   });
 
@@ -119,6 +136,12 @@ describe('ftl replay with the code that wrote the ledger', () => {
 });
 
 describe('ftl replay with changed code', () => {
+  it('finds with --twice what a process keeps in memory, although its first run equals the block', async () => {
+    const path = changed(['Size: 5', 'Size: (globalThis.size = (globalThis.size ?? 4) + 1)']);
+    const { stdout } = await onLedger('--path', path, '--tx', idIn(9), '--twice');
+    expect(stdout).toContain('`Size` is not deterministic in a write  a1: 5 → 6');
+  });
+
   it('finds each change in exactly the calls that it concerns, and groups them by function and field', async () => {
     const path = changed(
       LOWER_CASE,
@@ -126,8 +149,6 @@ describe('ftl replay with changed code', () => {
       ['await readAsset(stub, id);\n    await stub.deleteState(id);', 'await stub.deleteState(id);'],
       ["'MEMBER'", "'PEER'"],
       ["[tag, id]), '1')", "[tag, id]), '1');\n stub.setEvent('Tagged', Buffer.from(id))"],
-      // Optional private data must not hide the new event.
-      ['Tag(stub, tag, id) {', "$& if (stub.getTransient().has('value')) await functions.PutPrivate(stub, id, tag);"],
       ['return total;', "return total + '0';"],
       ['await put(stub, key, stub.getMspID());', "throw new Error('not allowed');"],
     );
@@ -148,11 +169,19 @@ describe('ftl replay with changed code', () => {
     expect(status).toBe(1);
   });
 
-  it('fails only the transaction that crashes or hangs, and continues', async () => {
-    const path = changed([
-      'console.log(`transferring',
-      "if (owner === 'Kim') process.exit(3);\n while (owner === 'Quin');\n console.log(`transferring",
-    ]);
+  it('fails only the transactions that crash or hang by themselves, and skips one that needs a certain transient value', async () => {
+    const path = changed(
+      [
+        'console.log(`transferring',
+        "if (owner === 'Kim') process.exit(3);\n while (owner === 'Quin');\n console.log(`transferring",
+      ],
+      ['async Delete(stub, id) {', 'async Delete(stub, id) {\n functions.Read = () => process.exit(4);'],
+      ["throw new Error('the value is missing');", "throw new Error('denied');"],
+      [
+        "const value = stub.getTransient().get('value');",
+        "const value = String(stub.getTransient().get('value')) === 'passed' ? 'passed' : undefined;",
+      ],
+    );
     const { results, others } = await resultsOf(onLedger('--path', path, '--timeout', '3', '--json'));
     expect(others).toEqual([
       '37 Call other_chaincode',
@@ -166,9 +195,6 @@ describe('ftl replay with changed code', () => {
     ).toMatchObject([{ after: 'assets exited with 3' }, { after: 'assets did not answer within 3 s' }]);
   });
 });
-
-const transfer = (...args: readonly string[]) =>
-  onLedger('--path', changed(LOWER_CASE), '--tx', idIn(12).slice(0, 8), ...args);
 
 describe('ftl replay --tx', () => {
   it("shows each call to the ledger, with the chaincode's output, and with --wait its debug port", async () => {
@@ -186,6 +212,7 @@ describe('ftl replay --tx', () => {
       '',
     ]);
     expect(stdout).toContain('  | transferring a1 to Dora\n');
+    expect(stdout).not.toMatch(/c-api|\| 0x/);
     expect(stderr).toMatch(/Debugger listening on ws:\/\/127\.0\.0\.1:\d+/);
     expect(status).toBe(1);
   });
@@ -199,19 +226,17 @@ describe('ftl replay --tx', () => {
   });
 });
 
-async function serve(path: string): Promise<string> {
-  const [port = 0] = await freePorts(1);
-  const address = `127.0.0.1:${port}`;
-  const env = {
-    CHAINCODE_SERVER_ADDRESS: address,
-    CORE_CHAINCODE_ID_NAME: 'any:id',
-    NODE_PATH: join(import.meta.dirname, '../../node_modules'),
-  };
-  const child = spawn(process.execPath, [join(path, 'index.js')], { env, stdio: 'ignore' });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  await expect.poll(() => accepts(port).then(() => true)).toBe(true);
-  return address;
-}
+describe('ftl replay with masks', () => {
+  it('hides the copy of a masked value that a transaction has only read', async () => {
+    const path = changed(
+      ['{ ...asset, Owner: owner }', '{ ...asset, Owner: owner, Log: `from ${asset.Owner}` }'],
+      ['return asset.Owner;', ''],
+    );
+    const { stdout } = await onLedger('--path', path, '--contents-mask', 'Owner');
+    expect(stdout).toContain('`Log` is new');
+    expect(stdout).not.toMatch(/\bAnn\b/);
+  });
+});
 
 describe('ftl replay --address', () => {
   it('reaches a service under any ID, and skips the rest when a crash has ended it', async () => {

@@ -2,6 +2,7 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import type { OptionKey } from '#app/config/options.ts';
 import { LEDGER_OPTIONS } from '#app/replay/ledgers/ledgerOptions.ts';
 import { ReplayError } from '#app/replay/replayError.ts';
+import { codeOf } from '#collector/errors.ts';
 import { CommandFailure } from '../commandFailure.ts';
 import { addOptions, optionsOf } from '../commandOptions.ts';
 import { interruptible } from '../localnet/interruptible.ts';
@@ -22,6 +23,7 @@ interface Flags {
   readonly with?: readonly (readonly [name: string, place: string])[];
   readonly channel?: string;
   readonly since?: number;
+  readonly skip?: readonly string[];
   readonly tx?: string;
   readonly wait?: true;
   readonly twice?: true;
@@ -48,6 +50,7 @@ export function replayCommand(): Command {
         .argParser(seconds)
         .conflicts('tx'),
     )
+    .option('--skip <function>', 'do not run this function; may be repeated', (name: string, earlier: string[] = []) => [...earlier, name])
     .option('--tx <txid>', 'one transaction with all its steps; at least the first 8 characters of its ID')
     .addOption(
       new Option('--wait', 'with --tx: no time limit, and a pause to attach a debugger').conflicts([
@@ -101,6 +104,7 @@ Exit status: 0 if no transaction differs, 1 if one does, 2 if the replay could n
           ]),
           channel: flags.channel,
           since: flags.since ?? -Infinity,
+          skip: flags.skip ?? [],
           txId: tx?.trim().toLowerCase(),
           timeoutMs: flags.wait ? NO_LIMIT_MS : flags.timeout * 1000,
           isDebugged: flags.wait === true,
@@ -111,11 +115,15 @@ Exit status: 0 if no transaction differs, 1 if one does, 2 if the replay could n
         const { options } = optionsOf(command, OPTIONS);
         process.exitCode = await interruptible((signal) =>
           runReplay(request, options, signal).catch((error: unknown) => {
-            throw signal.aborted ? new ReplayError('interrupted', 'interrupted, so the replay is incomplete') : error;
+            const isStopped = signal.aborted || codeOf(error) === 'EPIPE';
+            throw isStopped ? new ReplayError('interrupted', 'interrupted, so the replay is incomplete') : error;
           }),
         );
       } catch (error) {
-        throw new CommandFailure(error instanceof ReplayError && error.code === 'interrupted' ? INTERRUPTED : FAILED, error);
+        throw new CommandFailure(
+          error instanceof ReplayError && error.code === 'interrupted' ? INTERRUPTED : FAILED,
+          error,
+        );
       }
     });
   return command;
