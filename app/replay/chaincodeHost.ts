@@ -32,11 +32,15 @@ const DEBUG_PORTS = {
   NODE_OPTIONS: '--inspect=127.0.0.1:0',
   JAVA_TOOL_OPTIONS: '-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0',
 };
+/** At the default level, shims log each call. */
+const QUIET = { CORE_CHAINCODE_LOGGING_LEVEL: 'WARNING' };
 /** What Node's shim says about each start and each call. */
 const SHIM_INFO = /^\S+ info \[c-api:(?:lib|contracts-spi)\//;
 
 export interface HostOptions {
   readonly isDebugged: boolean;
+  /** Whether anybody reads the output. */
+  readonly hasSteps: boolean;
   readonly signal: AbortSignal;
   readonly tell: (text: string) => void;
 }
@@ -64,8 +68,11 @@ export class ChaincodeHost implements AsyncDisposable {
   constructor(given: readonly GivenChaincode[], options: HostOptions) {
     this.#given = new Map(given.map((one) => [one.name, one]));
     this.#options = options;
-    // Chaincode does not run as root.
-    chmodSync(this.#folder, 0o755);
+    // Chaincode does not run as root, and must be able to read its build.
+    if (CHAINCODE_DEFAULTS.user !== null) {
+      chmodSync(this.#folder, 0o755);
+      process.umask(0o022);
+    }
     const environment = { ...(given.every(({ isService }) => isService) ? {} : buildCaches()), ...process.env };
     const load = async (id: string) => given.find(({ packageId }) => packageId === id)!.bytes;
     this.#builds = new ChaincodeBuilds(
@@ -136,7 +143,7 @@ export class ChaincodeHost implements AsyncDisposable {
   }
 
   async #launch({ name, packageId, isService }: GivenChaincode, mspId: string): Promise<Instance> {
-    const { signal, tell, isDebugged } = this.#options;
+    const { signal, tell, isDebugged, hasSteps } = this.#options;
     const certificates = this.#certificates;
     const accept = (transport: ShimTransport) => this.#accept(transport);
     if (!isService) {
@@ -161,8 +168,9 @@ export class ChaincodeHost implements AsyncDisposable {
         tell(`${name} is process ${String(fields.pid)}, with a copy of its code below ${this.#folder}`);
       }
     };
+    const variables = { ...(isDebugged && DEBUG_PORTS), ...(!hasSteps && QUIET) };
     const launch = await new ChaincodeStarter(
-      { mspId, peerAddress: () => this.#listener!.address, variables: isDebugged ? DEBUG_PORTS : undefined },
+      { mspId, peerAddress: () => this.#listener!.address, variables },
       { builds: this.#builds, certificates, connect: connectForStreams, accept, log: { ...NO_LOG, info }, onOutput },
     ).begin(packageId, signal);
     const timeout = AbortSignal.timeout(REGISTER_MS[isService ? 'service' : 'program']);

@@ -6,24 +6,29 @@ import type { Summary } from './summary.ts';
 const LINE_MS = 10_000;
 
 export interface Progress extends Disposable {
-  at(ledger: ReplayLedger, block: number): void;
+  readonly at: (ledger: ReplayLedger, block: number) => void;
+  /** Prints a line in the place of the bar, which then continues below it. */
+  readonly tell: (text: string) => void;
 }
 
-/** A line on standard error, in the place of the bar. */
-export function tell(text: string): void {
-  process.stderr.write(`${process.stderr.isTTY ? '\r\u001b[K' : ''}${terminalText(text)}\n`);
-}
+export const tell = (text: string): void => void process.stderr.write(`${terminalText(text)}\n`);
 
 /** A bar on a terminal. Elsewhere, as in CI, a line every ten seconds. */
 export async function showProgress(summary: Summary, isQuiet: boolean): Promise<Progress> {
   const bar = await progressBar<{ phase: string; text: string }>(isQuiet, '{text}');
-  let place = '';
+  let place = 'starting';
+  let lines = 0;
   const text = (): string => `${place}, ${summary.total} replayed, ${summary.counts.differs} differ`;
   const timer = isQuiet || process.stderr.isTTY ? undefined : setInterval(() => tell(text()), LINE_MS).unref();
   return {
     at({ channel, first, newest }, block) {
       place = `${terminalText(channel)}: block ${block} of ${newest}`;
-      bar.update(block - first, newest - first, { phase: channel, text: text() });
+      bar.update(block - first, newest - first, { phase: `${channel} ${lines}`, text: text() });
+    },
+    tell(line) {
+      bar.stop();
+      lines++;
+      tell(line);
     },
     [Symbol.dispose]() {
       clearInterval(timer);

@@ -78,7 +78,11 @@ export async function* replayLedger(
 
   /** The results that are done, and further ones until no more than `left` are pending. */
   async function* due(left: number): AsyncGenerator<ReplayResult, void> {
-    for (let first = pending[0]; first && (first.isDone || pending.length > left || bytes > MAX_PENDING_BYTES); first = pending[0]) {
+    for (
+      let first = pending[0];
+      first && (first.isDone || pending.length > left || bytes > MAX_PENDING_BYTES);
+      first = pending[0]
+    ) {
       pending.shift();
       bytes -= first.bytes;
       const result = await first.result;
@@ -107,8 +111,8 @@ export async function* replayLedger(
           return;
         }
         const entry = { bytes: envelope.bytes.length, result, isDone: false };
-        const done = (): void => void (entry.isDone = true);
-        result.then(done, done);
+        // Its error is thrown when it is due.
+        result.finally(() => (entry.isDone = true)).catch(() => {});
         pending.push(entry);
         bytes += envelope.bytes.length;
       }

@@ -109,12 +109,14 @@ const plain: Show = (bytes) => contentValue(bytes, MAX_VALUE_BYTES);
 /** @param all a mask also hides the copies of a value in the others */
 function masked(past: PastTransaction, all: readonly Uint8Array[], settings: ContentsSettings): Show {
   const { accesses } = past.outcome;
-  const paths = settings.maskedPaths([...settings.chaincodes, ...accesses.keys()]);
+  const involved = [...settings.chaincodes, ...accesses.keys()];
+  const paths = settings.maskedPaths(involved);
   if (paths.length === 0) {
     return plain;
   }
   const values = new Map(all.map((bytes) => [idOf(bytes), plain(bytes)]));
   const keys = [...accesses.values()].flatMap(({ reads, writes }) => [...reads, ...writes].map(({ key }) => key));
   const masking = new Masking(paths, [...values.values()], keys);
+  settings.noteMatches(involved, (path) => masking.hasField(path));
   return (bytes) => masking.apply(values.get(idOf(bytes)) ?? plain(bytes));
 }

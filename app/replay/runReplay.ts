@@ -79,20 +79,35 @@ async function* results(
   // Each running transaction listens.
   setMaxListeners(0, signal);
   const given = await Promise.all(Array.from(places, ([name, place]) => packChaincode(name, place)));
-  const judging = { isTwice, isDebugged, skip: new Set(request.skip), hasSteps: txId !== undefined, transient: await TransientProbe.of(given) };
-  const settings = new ContentsSettings({
-    chaincodes: [...places.keys()],
-    masks: options.contentsMask,
-    maxValueBytes: options.contentsLimit,
-  });
-  await using sources = await openLedgers(options, { channel, signal, warn: tell });
-  await using host = new ChaincodeHost(given, { isDebugged, signal, tell: isQuiet ? () => {} : tell });
-  const queue = new RunQueue(host, { timeoutMs: request.timeoutMs, signal });
-  // One transaction, and lines of JSON, are printed while the bar would be shown.
+  const judging = {
+    isTwice,
+    isDebugged,
+    skip: new Set(request.skip),
+    hasSteps: txId !== undefined,
+    transient: await TransientProbe.of(given),
+  };
+  /** Null until values have been shown. */
+  let unmatched = null as readonly string[] | null;
+  const settings = new ContentsSettings(
+    {
+      chaincodes: [...places.keys()],
+      masks: options.contentsMask,
+      maxValueBytes: options.contentsLimit,
+    },
+    { observe: (matches) => (unmatched = (unmatched ?? options.contentsMask).filter((mask) => !matches(mask))) },
+  );
+  // Lines of JSON would tear the bar.
   using progress = await showProgress(
     summary,
     isQuiet || (request.isJson && txId === undefined && process.stdout.isTTY),
   );
+  await using sources = await openLedgers(options, { channel, signal, warn: progress.tell });
+  await using host = new ChaincodeHost(given, {
+    ...judging,
+    signal,
+    tell: isQuiet && !isDebugged ? () => {} : progress.tell,
+  });
+  const queue = new RunQueue(host, { timeoutMs: request.timeoutMs, signal });
   const called = new Set<string>();
   let callerOfId: string | undefined;
 
@@ -124,6 +139,9 @@ async function* results(
     }
   } finally {
     ended.abort();
+    unmatched?.forEach((mask) =>
+      progress.tell(`The mask ${mask} has matched no field. If it is misspelt, the field is shown.`),
+    );
   }
   if (txId !== undefined) {
     const why =

@@ -227,12 +227,13 @@ describe('ftl replay --tx', () => {
 });
 
 describe('ftl replay with masks', () => {
-  it('hides the copy of a masked value that a transaction has only read', async () => {
+  it('hides the copy of a masked value that a transaction has only read, and warns of a mask that matches nothing', async () => {
     const path = changed(
       ['{ ...asset, Owner: owner }', '{ ...asset, Owner: owner, Log: `from ${asset.Owner}` }'],
       ['return asset.Owner;', ''],
     );
-    const { stdout } = await onLedger('--path', path, '--contents-mask', 'Owner');
+    const { stdout, stderr } = await onLedger('--path', path, '--contents-mask', 'Owner,Ownr');
+    expect(stderr.match(/The mask \w+ has matched no field/g)).toEqual(['The mask Ownr has matched no field']);
     expect(stdout).toContain('`Log` is new');
     expect(stdout).not.toMatch(/\bAnn\b/);
   });

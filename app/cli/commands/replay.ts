@@ -1,4 +1,5 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { networksOf } from '#app/config/networks.ts';
 import type { OptionKey } from '#app/config/options.ts';
 import { LEDGER_OPTIONS } from '#app/replay/ledgers/ledgerOptions.ts';
 import { ReplayError } from '#app/replay/replayError.ts';
@@ -50,7 +51,11 @@ export function replayCommand(): Command {
         .argParser(seconds)
         .conflicts('tx'),
     )
-    .option('--skip <function>', 'do not run this function; may be repeated', (name: string, earlier: string[] = []) => [...earlier, name])
+    .option(
+      '--skip <function>',
+      'do not run this function; may be repeated',
+      (name: string, earlier: string[] | undefined) => [...(earlier ?? []), name],
+    )
     .option('--tx <txid>', 'one transaction with all its steps; at least the first 8 characters of its ID')
     .addOption(
       new Option('--wait', 'with --tx: no time limit, and a pause to attach a debugger').conflicts([
@@ -112,7 +117,10 @@ Exit status: 0 if no transaction differs, 1 if one does, 2 if the replay could n
           isJson: flags.json === true,
           isQuiet: flags.quiet === true,
         };
-        const { options } = optionsOf(command, OPTIONS);
+        const loaded = optionsOf(command, OPTIONS);
+        // The blocks may be of any network of the configuration.
+        const masks = [loaded, ...networksOf(loaded).named].flatMap((one) => one.options.contentsMask);
+        const options = { ...loaded.options, contentsMask: [...new Set(masks)] };
         process.exitCode = await interruptible((signal) =>
           runReplay(request, options, signal).catch((error: unknown) => {
             const isStopped = signal.aborted || codeOf(error) === 'EPIPE';

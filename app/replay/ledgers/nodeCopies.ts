@@ -16,6 +16,8 @@ import { type LedgerCopy, LedgerError, type LedgerRequest } from './ledgerCopy.t
 const DELIVERED_BYTES = 2 * 2 ** 20;
 /** More, because an engine sends a file of 64 MiB from its start for each piece. */
 const COPIED_BYTES = 16 * 2 ** 20;
+/** A frozen node accepts the connection, and must not hold up the others. */
+const OPEN_MS = 20_000;
 
 /** The copies behind the Deliver services of nodes. */
 export function deliveredCopies(
@@ -23,8 +25,11 @@ export function deliveredCopies(
   request: LedgerRequest,
   resources: AsyncDisposableStack,
 ): Promise<LedgerCopy[]> {
-  const { signal } = request;
   return fromEach(targets.flatMap(alternativesOf), request, async function* (target) {
+    const late = new AbortController();
+    const signal = AbortSignal.any([request.signal, late.signal]);
+    const timer = setTimeout(() => late.abort(new Error(`${target.address} did not answer within ${OPEN_MS / 1000} s`)), OPEN_MS);
+    resources.defer(() => clearTimeout(timer));
     const connection = resources.use(new BlockConnection(target));
     const expected = request.channel === undefined ? (target.expectedChannels ?? []) : [request.channel];
     // The identity may read blocks without the right to list channels.
