@@ -148,6 +148,12 @@ describe('ftl replay with changed code', () => {
       ['Size: 5', "Size: id === 'a2' ? 7 : 5"],
       ['await readAsset(stub, id);\n    await stub.deleteState(id);', 'await stub.deleteState(id);'],
       ["'MEMBER'", "'PEER'"],
+      // Optional private data in a helper must not hide the new event.
+      [
+        'const functions = {',
+        "const keep = (stub, id) => stub.getTransient().has('value') && stub.putPrivateData('secrets', id, Buffer.from(id));\n$&",
+      ],
+      ['Tag(stub, tag, id) {', '$& await keep(stub, id);'],
       ["[tag, id]), '1')", "[tag, id]), '1');\n stub.setEvent('Tagged', Buffer.from(id))"],
       ['return total;', "return total + '0';"],
       ['await put(stub, key, stub.getMspID());', "throw new Error('not allowed');"],

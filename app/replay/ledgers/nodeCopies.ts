@@ -28,7 +28,10 @@ export function deliveredCopies(
   return fromEach(targets.flatMap(alternativesOf), request, async function* (target) {
     const late = new AbortController();
     const signal = AbortSignal.any([request.signal, late.signal]);
-    const timer = setTimeout(() => late.abort(new Error(`${target.address} did not answer within ${OPEN_MS / 1000} s`)), OPEN_MS);
+    const timer = setTimeout(
+      () => late.abort(new Error(`${target.address} did not answer within ${OPEN_MS / 1000} s`)),
+      OPEN_MS,
+    );
     resources.defer(() => clearTimeout(timer));
     const connection = resources.use(new BlockConnection(target));
     const expected = request.channel === undefined ? (target.expectedChannels ?? []) : [request.channel];
