@@ -25,6 +25,15 @@ export interface Step {
   error?: string;
 }
 
+/** A chaincode in an endless loop must not fill the memory. */
+const MAX_STEPS = 10_000;
+
+export function addStep(steps: Step[] | null, step: Step): void {
+  if (steps !== null && steps.length <= MAX_STEPS) {
+    steps.push(steps.length < MAX_STEPS ? step : { chaincode: step.chaincode, call: 'further steps are left out' });
+  }
+}
+
 /** One run of a transaction, as its requests see it. */
 export interface RunContext {
   readonly state: PastState;
@@ -120,7 +129,7 @@ function requestOf(type: number, { name, read, returns, answer = REQUESTS.get(ty
     const { collection = '', guess, ...asked } = read(payload, invocation);
     // The key and the value of private data are secret.
     const step: Step = { chaincode: invocation.name, call: name, ...(collection === '' && asked) };
-    run.steps?.push(step);
+    addStep(run.steps, step);
     run.guess ??= guess ?? null;
     try {
       if (collection !== '' && run.isProbe && (type === Type.PUT_STATE || type === Type.DEL_STATE)) {

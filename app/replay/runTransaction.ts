@@ -12,7 +12,7 @@ import type { ChaincodeHost } from './chaincodeHost.ts';
 import type { Outcome } from './outcome.ts';
 import { PastState } from './pastState.ts';
 import { accessesOf, type PastTransaction, proposalOf } from './pastTransaction.ts';
-import type { ReplayedInvocation, RunContext, Step } from './requests.ts';
+import { addStep, type ReplayedInvocation, type RunContext, type Step } from './requests.ts';
 import { NotInBlocks } from './skipReasons.ts';
 
 /** What differs from the plain run of a transaction. */
@@ -83,7 +83,7 @@ export async function runTransaction(
         throw error;
       });
     if (steps !== null) {
-      host.onOutput = (chaincode, line) => steps.push({ chaincode, call: 'output', value: Buffer.from(line) });
+      host.onOutput = (chaincode, line) => addStep(steps, { chaincode, call: 'output', value: Buffer.from(line) });
     }
     const invocation: ReplayedInvocation = {
       ...shared,

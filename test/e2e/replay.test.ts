@@ -105,6 +105,19 @@ describe('ftl replay with the code that wrote the ledger', () => {
     expect(status).toBe(0);
   });
 
+  it('starts a contract that has no start script, as a local network does', async () => {
+    const path = join(folder.path, 'contract');
+    mkdirSync(path);
+    writeFileSync(join(path, 'package.json'), '{ "main": "index.js" }');
+    const put = 'async Put({ stub }, key, value) { await stub.putState(key, Buffer.from(value)); }';
+    writeFileSync(
+      join(path, 'index.js'),
+      `exports.contracts = [class Assets extends require('fabric-contract-api').Contract { ${put} }];`,
+    );
+    const { results } = await resultsOf(onLedger('--path', path, '--tx', idIn(43), '--json'));
+    expect(results).toMatchObject([{ function: 'Put', result: 'same' }]);
+  });
+
   it("reproduces what CouchDB's spelling of JSON and its rich queries gave, and skips a changed query", async () => {
     const path = changed(['stub.getQueryResult(query)', `stub.getQueryResult(query.replace('Nobody', 'Ann'))`]);
     const couchDb = vectorPath('replay', 'couchdb.blockfile.gz');

@@ -2,6 +2,8 @@ import { randomUUID } from 'node:crypto';
 import type { Contract } from '@hyperledger/fabric-gateway';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { IncidentList } from '#server/incidents/schemas.ts';
+import { SAMPLE_FOLDER } from '#localnet/nodeProcesses.ts';
+import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { DockerEngine } from '../kit/container/dockerEngine.ts';
 import { dockerPlatformCompliance } from '../kit/container/platform.compliance.ts';
 import { type ServingFtl, spawnServing } from '../kit/processes/servingFtl.ts';
@@ -84,6 +86,24 @@ describe.each(cases)(
       await network.createChannel('second');
       await expectTraced(await transact(network.contract('second')));
       await expect.poll(servers[0]!.ftl.printed).toContain('Reading the blocks of second.');
+    });
+
+    it.each(['ftl', 'remoteFtl'] as const)("replays one transaction from a peer's container (%s)", async (name) => {
+      const [txId = ''] = Object.keys(first);
+      const args = [
+        'replay',
+        'basic',
+        '--docker',
+        '--path',
+        SAMPLE_FOLDER,
+        '--tx',
+        txId.slice(0, 8),
+        '--wait',
+        '--json',
+      ];
+      const { status, stdout, stderr } = await runFtl(args, engine[name]);
+      expect([status, stderr]).toEqual([0, expect.stringContaining('Debugger listening')]);
+      expect(JSON.parse(stdout)).toMatchObject({ txId, function: 'CreateAsset', result: 'same' });
     });
 
     it('resumes after a restart of the engine', async () => {
