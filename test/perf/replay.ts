@@ -85,4 +85,6 @@ for (const ledger of await writeLedgers(tools)) {
   );
 }
 const [small, large] = peaks as [number, number];
-console.log(`memory at ten times the ledger: ${(100 * (large / small - 1)).toFixed(0)} % more (goal: below 50 %)`);
+console.log(
+  `growth of memory at ten times the ledger: ${(100 * (large / small - 1)).toFixed(0)} % (goal: below +50 %)`,
+);
