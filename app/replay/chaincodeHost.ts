@@ -147,9 +147,8 @@ export class ChaincodeHost implements AsyncDisposable {
     const certificates = this.#certificates;
     const accept = (transport: ShimTransport) => this.#accept(transport);
     if (!isService) {
-      const tls = { ...certificates.server(['localhost', '127.0.0.1']), clientRoots: [certificates.root] };
       this.#listener ??= await GrpcServer.listen(
-        { address: '127.0.0.1:0', tls: { ...tls, requireClientCertificate: true } },
+        { address: '127.0.0.1:0', tls: certificates.listenerTls(['localhost', '127.0.0.1']) },
         [chaincodeListener({ accept, packageIdOf: (hash) => certificates.packageIdOf(hash) })],
       );
     }

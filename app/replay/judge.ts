@@ -65,8 +65,11 @@ export async function judge(past: PastTransaction, queue: RunQueue, options: Jud
     changes.length > 0 && run.state.served.length > 0 && run.crash === null
       ? await changedBy({ isCouchDb: true })
       : null;
-  if (onCouchDb?.unknown === null && mismatches(past.outcome, onCouchDb.outcome).length < changes.length) {
-    [run, variant, changes] = [onCouchDb, { ...variant, isCouchDb: true }, mismatches(past.outcome, onCouchDb.outcome)];
+  if (onCouchDb?.unknown === null) {
+    const remaining = mismatches(past.outcome, onCouchDb.outcome);
+    if (remaining.length < changes.length) {
+      [run, variant, changes] = [onCouchDb, { ...variant, isCouchDb: true }, remaining];
+    }
   }
   if (changes.length > 0) {
     if (run.guess !== null) {

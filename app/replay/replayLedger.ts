@@ -2,7 +2,7 @@ import { common } from '@hyperledger/fabric-protos';
 import type { ContentsSettings } from '#collector/contents/contentsSettings.ts';
 import { validationCodeName, VALID } from '#fabric/protos/enumNames.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
-import { ProtoError } from '#fabric/protos/protoError.ts';
+import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import { storedCodes } from '#node/ledger/blockUpdates.ts';
 import { type Judgement, skipped } from './judge.ts';
 import { KeyVersions, positionOf } from './keyVersions.ts';
@@ -58,7 +58,7 @@ export async function* replayLedger(
       completeFrom: versions.completeFrom,
       isValid: code === VALID,
     };
-    const past = orNull(() => pastTransaction(envelope, selection.chaincode, place));
+    const past = decodedOrNull(() => pastTransaction(envelope, selection.chaincode, place));
     const action = past?.envelope.transaction.action;
     const heading = {
       txId: envelope.channelHeader.txId,
@@ -96,7 +96,8 @@ export async function* replayLedger(
     const codes = block.number === 0 ? [] : storedCodes(block);
     for (const [tx, code] of codes.entries()) {
       const envelope = block.envelopes[tx]!;
-      const called = orNull(() => calledBy(envelope));
+      // An invalid transaction may have any bytes.
+      const called = decodedOrNull(() => calledBy(envelope));
       if (called === null) {
         continue;
       }
@@ -132,15 +133,3 @@ export async function* replayLedger(
 
 const calledBy = (envelope: EnvelopeView): string | null =>
   envelope.channelHeader.type === common.HeaderType.ENDORSER_TRANSACTION ? (envelope.headerChaincode ?? '') : null;
-
-/** An invalid transaction may have any bytes. */
-function orNull<T>(decode: () => T): T | null {
-  try {
-    return decode();
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return null;
-    }
-    throw error;
-  }
-}

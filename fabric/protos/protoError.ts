@@ -38,3 +38,15 @@ export class ProtoError extends CodedError<ProtoErrorCode> {
 export function isOwnLimit(error: unknown): boolean {
   return error instanceof ProtoError && (error.code === 'too_deep' || error.code === 'too_large');
 }
+
+/** @returns null if the bytes are malformed */
+export function decodedOrNull<T>(decode: () => T): T | null {
+  try {
+    return decode();
+  } catch (error) {
+    if (error instanceof ProtoError) {
+      return null;
+    }
+    throw error;
+  }
+}

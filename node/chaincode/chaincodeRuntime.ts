@@ -147,10 +147,7 @@ export class ChaincodeRuntime implements ChaincodeSupport {
    * @param names host names and addresses under which chaincode reaches it
    */
   listenerTls(names: readonly string[]): ServerTls | null {
-    const certificates = this.#certificates;
-    return certificates === null
-      ? null
-      : { ...certificates.server(names), clientRoots: [certificates.root], requireClientCertificate: true };
+    return this.#certificates?.listenerTls(names) ?? null;
   }
 
   async execute(invocation: ChaincodeInvocation): Promise<ChaincodeResult> {

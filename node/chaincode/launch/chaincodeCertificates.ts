@@ -7,6 +7,7 @@ import {
   memberExtensions,
   subjectAltNameExtension,
 } from '#fabric/crypto/certificateBuilder.ts';
+import type { ServerTls } from '#fabric/grpc/tlsMaterial.ts';
 
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
 const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
@@ -55,6 +56,11 @@ export class ChaincodeCertificates {
       extendedKeyUsageExtension([SERVER_AUTH]),
       subjectAltNameExtension([...new Set([...names, LISTENER_NAME])]),
     ]).pair;
+  }
+
+  /** TLS settings of a listener that accepts only chaincode with a certificate of these. @param names as for `server` */
+  listenerTls(names: readonly string[]): ServerTls {
+    return { ...this.server(names), clientRoots: [this.root], requireClientCertificate: true };
   }
 
   /** Issues the certificate of one launch. */

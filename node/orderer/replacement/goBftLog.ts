@@ -1,12 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
+import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import type { Commit, PrePrepare, SavedRecord, ViewChange } from '../consensus/bft/core/messages.ts';
 import { decodeMessage, decodeViewMetadata } from '../consensus/bft/core/wire.ts';
 import { bool, bytes, Reader, Schema, uint64 } from '../consensus/bft/core/wireSchema.ts';
 import { OrdererError } from '../ordererError.ts';
 import { crc32c } from './crc32c.ts';
-import { checkConsecutive, corruptAt, decodedOrNull, filesIn, GO_BFT_LOG, isZero } from './goFiles.ts';
+import { checkConsecutive, corruptAt, filesIn, GO_BFT_LOG, isZero } from './goFiles.ts';
 
 interface WalRecord {
   readonly type: number;

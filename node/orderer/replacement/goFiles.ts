@@ -1,5 +1,4 @@
 import { readdir } from 'node:fs/promises';
-import { ProtoError } from '#fabric/protos/protoError.ts';
 import { OrdererError } from '../ordererError.ts';
 
 /** The names of the write-ahead logs' files. etcd's have a sequence number and the first index, SmartBFT's only the former. */
@@ -35,18 +34,6 @@ export function checkConsecutive(folder: string, names: readonly string[]): void
 
 export function corruptAt(path: string, offset: number): OrdererError {
   return new OrdererError('corrupt', `${path} is corrupt from byte ${offset} on`);
-}
-
-/** @returns null if the bytes are malformed */
-export function decodedOrNull<T>(decode: () => T): T | null {
-  try {
-    return decode();
-  } catch (error) {
-    if (error instanceof ProtoError) {
-      return null;
-    }
-    throw error;
-  }
 }
 
 export function isZero(bytes: Uint8Array): boolean {

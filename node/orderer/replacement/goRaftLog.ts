@@ -1,12 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { decodedOrNull } from '#fabric/protos/protoError.ts';
 import { bytes, Schema, uint64 } from '../consensus/bft/core/wireSchema.ts';
 import type { Entry, HardState, Snapshot } from '../consensus/raft/core/messages.ts';
 import type { Restored } from '../consensus/raft/core/nodeTypes.ts';
 import { decodeEntry, decodeHardState, decodeSnapshot } from '../consensus/raft/core/wire.ts';
 import { OrdererError } from '../ordererError.ts';
 import { crc32c } from './crc32c.ts';
-import { checkConsecutive, corruptAt, decodedOrNull, filesIn, GO_RAFT_LOG, isZero } from './goFiles.ts';
+import { checkConsecutive, corruptAt, filesIn, GO_RAFT_LOG, isZero } from './goFiles.ts';
 
 interface WalRecord {
   readonly type: number;
