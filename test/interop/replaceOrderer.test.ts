@@ -32,8 +32,10 @@ async function ordersAccepted(orderers: LoadedOrderers, from: ReadonlyMap<string
   });
 }
 
-/** Starts Go on the folders that ours has taken over, and then ours again, which finds Go's new index. */
+/** Starts Go on the folders that ours has taken over, after a kill and after a graceful stop, and then ours, which finds Go's new index. */
 async function expectGoLockedOut(network: InteropNetwork, host: string, inLog: RegExp): Promise<void> {
+  await expect(network.replaceNode(host, 'go', 'SIGKILL')).rejects.toThrow('Error opening leveldb');
+  await replaceOrderer(network, host);
   await expect(network.replaceNode(host, 'go')).rejects.toThrow(/ended with/u);
   expect(network.log(host)).toMatch(inLog);
   await replaceOrderer(network, host);
