@@ -1,4 +1,5 @@
 import { common } from '@hyperledger/fabric-protos';
+import { isConfiguration } from '#collector/blocks/blockContent.ts';
 import type { ContentsSettings } from '#collector/contents/contentsSettings.ts';
 import { validationCodeName, VALID } from '#fabric/protos/enumNames.ts';
 import { EnvelopeView } from '#fabric/protos/envelopeView.ts';
@@ -93,7 +94,8 @@ export async function* replayLedger(
 
   for await (const block of ledger.blocks(signal)) {
     versions.begin(block);
-    const codes = block.number === 0 ? [] : storedCodes(block);
+    // A configuration block may be an orderer's, without a code.
+    const codes = block.envelopes.every(isConfiguration) ? [] : storedCodes(block);
     for (const [tx, code] of codes.entries()) {
       const envelope = block.envelopes[tx]!;
       // An invalid transaction may have any bytes.
