@@ -133,7 +133,7 @@ describe('a revocation list in a configuration', () => {
         readFileSync(new URL(`../../test/vectors/fabric-incidents/blocks/trade_${number}.block`, import.meta.url)),
       ),
     );
-    const revoked = certificatesOf(all, new Map(), buildNetwork(all).revocations()).filter((one) => one.revoked);
+    const revoked = certificatesOf(all, new Map(), buildNetwork(all)).filter((one) => one.revoked);
     expect(revoked).toMatchObject([
       {
         identity: 'Org1MSP/User2@org1.example.com',

@@ -4,8 +4,7 @@ import type { FoundNode } from '#trace/checkpoints/inventory.ts';
 export interface ContainerNode extends Pick<FoundNode, 'kind' | 'name' | 'msp'> {
   /** Of its enrolment certificate, if that can be read. */
   readonly commonName?: string | undefined;
-  /** In place of `commonName`, if another node has that too. */
-  readonly sharedName?: string | undefined;
+  readonly fingerprint?: string | undefined;
   /** At which other nodes reach it. */
   readonly address?: string | undefined;
   /** The address of a peer's CouchDB. */
@@ -36,12 +35,3 @@ export interface PeerLedger {
 }
 
 export const CHAINS = 'ledgersData/chains/chains';
-
-/** Nodes that were enrolled under one ID, as in the manual of bevel-operator-fabric, have the same common name. */
-export function withoutSharedName(node: ContainerNode, all: readonly ContainerNode[]): ContainerNode {
-  const { name, msp, commonName } = node;
-  const isShared = all.some(
-    (one) => one.msp === msp && one.name !== name && (one.commonName ?? one.sharedName) === commonName,
-  );
-  return isShared ? { ...node, commonName: undefined, sharedName: commonName } : node;
-}

@@ -12,7 +12,6 @@ import {
   retryDelay,
 } from './containerContext.ts';
 import { containerKind } from './containerKind.ts';
-import { withoutSharedName } from './containerNode.ts';
 import { Failure } from './failure.ts';
 import { FollowedContainer } from './followedContainer.ts';
 import type { Container, Platform } from './platform.ts';
@@ -218,12 +217,12 @@ export class ContainerSource implements Source {
     );
     // Settings that the stop has cut off would give wrong names.
     this.#stop.signal.throwIfAborted();
-    const all = [...this.#all, ...recognised].flatMap(({ nodes }) => nodes);
     // Nodes first, because services are known by their peers.
     for (const { container, nodes } of recognised.filter((one) => one.nodes.some(isFabricNode))) {
-      const distinct = nodes.map((node) => withoutSharedName(node, all));
-      this.#followed.set(container.id, new FollowedContainer(container, distinct, context));
+      this.#followed.set(container.id, new FollowedContainer(container, nodes, context));
     }
+    const all = this.#all.flatMap(({ nodes }) => nodes);
+    this.#all.forEach(({ writers }) => writers.compareNames(all));
     const peers = this.#all.flatMap((one) => one.peers);
     for (const one of this.#all.filter(({ hasFabricNodes }) => !hasFabricNodes)) {
       one.served = servedPeer(one.container, one.nodes[0]!.kind, peers) ?? one.served;

@@ -8,7 +8,9 @@ import { contentId } from '../pipeline/recordId.ts';
 import type { ContainerNode } from './containerNode.ts';
 
 /** What the nodes call themselves in the log, by the names that their settings gave them. */
-export const Writers = z.array(z.tuple([z.string(), z.object({ name: z.string(), msp: z.string().optional() })]));
+export const Writers = z.array(
+  z.tuple([z.string(), z.object({ name: z.string(), msp: z.string().optional(), fingerprint: z.string().optional() })]),
+);
 type Writers = z.infer<typeof Writers>;
 
 /**
@@ -18,6 +20,8 @@ type Writers = z.infer<typeof Writers>;
 export class LogWriters {
   readonly #nodes: readonly ContainerNode[];
   readonly #writers: Map<string, Writers[number][1]>;
+  /** Nodes whose common name another node has had too. */
+  readonly #sharing = new Set<ContainerNode>();
 
   constructor(nodes: readonly ContainerNode[], writers: Writers = []) {
     this.#nodes = nodes;
@@ -28,9 +32,23 @@ export class LogWriters {
     return [...this.#writers];
   }
 
+  /** Nodes that were enrolled under one ID, as in the manual of bevel-operator-fabric, have the same common name. */
+  compareNames(all: readonly ContainerNode[]): void {
+    for (const node of this.#nodes) {
+      if (
+        all.some(
+          ({ msp, name, commonName }) => msp === node.msp && name !== node.name && commonName === node.commonName,
+        )
+      ) {
+        this.#sharing.add(node);
+      }
+    }
+  }
+
   identityOf(node: ContainerNode): Pick<FoundNode, 'id' | 'name' | 'msp' | 'kind'> {
     const { name = node.name, msp = node.msp } = this.#writers.get(node.name) ?? {};
-    return { id: msp === null ? name : identityId(msp, node.commonName ?? name), name, msp, kind: node.kind };
+    const label = this.#sharing.has(node) ? name : (node.commonName ?? name);
+    return { id: msp === null ? name : identityId(msp, label), name, msp, kind: node.kind };
   }
 
   /** Returns a record with what the container knows of the writer, if that is new. */
@@ -44,18 +62,24 @@ export class LogWriters {
     const { sender, seq } = record.ftl;
     const known = this.#writers.get(node.name);
     const msp = known?.msp ?? (sender?.name === name ? sender.msp : undefined);
-    if (known?.name === name && known.msp === msp) {
+    const { kind, address, commonName, fingerprint } = node;
+    if (known?.name === name && known.msp === msp && known.fingerprint === fingerprint) {
       return undefined;
     }
-    this.#writers.set(node.name, { name, msp });
-    const { id, msp: mspId } = this.identityOf(node);
+    this.#writers.set(node.name, { name, msp, fingerprint });
+    const { msp: mspId } = this.identityOf(node);
     // FTL's own nodes number their records, and write their whole identity.
     if (mspId === null || seq !== undefined) {
       return undefined;
     }
-    const { kind, address, commonName } = node;
     const identity = identityRecord(
-      { kind, name, msp: mspId, ...(commonName !== undefined && { id }), ...(address !== undefined && { address }) },
+      {
+        kind,
+        name,
+        msp: mspId,
+        ...(commonName !== undefined && { id: identityId(mspId, commonName), fingerprint }),
+        ...(address !== undefined && { address }),
+      },
       record['@timestamp'],
     );
     // A network that is created again has the same names, and needs a record of its own.

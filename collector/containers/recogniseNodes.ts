@@ -1,4 +1,5 @@
-import { X509Certificate } from 'node:crypto';
+import { hash, X509Certificate } from 'node:crypto';
+import { Certificate } from '#fabric/crypto/certificate.ts';
 import { isReachable } from '../decoders/fabricLog/record.ts';
 import { ordererName, peerName } from '../decoders/fabricLog/rules/startup.ts';
 import { readTexts } from './containerFiles.ts';
@@ -42,7 +43,7 @@ async function peerIn(platform: Platform, container: Container): Promise<Contain
     kind: 'peer',
     name: peerName(text('peer.id'), msp, address) ?? ownerOf(container),
     msp: msp ?? null,
-    commonName: await commonNameIn(platform, container, mspFolder),
+    ...(await certificateIn(platform, container, mspFolder)),
     address: address !== undefined && isReachable(address) ? address : undefined,
     couchDb: text('ledger.state.couchDBConfig.couchDBAddress'),
     operations: operationsOf(settings, 9443),
@@ -62,7 +63,7 @@ async function ordererIn(platform: Platform, container: Container): Promise<Cont
     kind: 'orderer',
     name: ordererName((key) => text(`General.${key}`)) ?? ownerOf(container),
     msp: text('General.LocalMSPID') ?? null,
-    commonName: await commonNameIn(platform, container, path('General.LocalMSPDir', 'msp')),
+    ...(await certificateIn(platform, container, path('General.LocalMSPDir', 'msp'))),
     operations: operationsOf(settings, 8443),
   };
 }
@@ -79,11 +80,26 @@ const portOf = (address: string | undefined, fallback: number): number =>
 /** In Kubernetes, the container itself is just called `peer`. */
 const ownerOf = ({ workload }: Container): string => workload.split('/').at(-2) ?? workload;
 
-async function commonNameIn(platform: Platform, container: Container, mspFolder: string): Promise<string | undefined> {
+async function certificateIn(
+  platform: Platform,
+  container: Container,
+  mspFolder: string,
+): Promise<Pick<ContainerNode, 'commonName' | 'fingerprint'>> {
   try {
     const [pem = ''] = await readTexts(platform, container, `${mspFolder}/signcerts`);
-    return [new X509Certificate(pem).toLegacyObject().subject.CN].flat().at(-1);
+    const x509 = new X509Certificate(pem);
+    return { commonName: [x509.toLegacyObject().subject.CN].flat().at(-1), fingerprint: fingerprintOf(x509) };
   } catch {
-    return undefined;
+    return {};
+  }
+}
+
+/** As in blocks, where the CA's signature has the low-S form. A CA nearly always uses the curve of its certificates. */
+function fingerprintOf({ raw }: X509Certificate): string {
+  try {
+    const certificate = Certificate.fromDer(raw);
+    return certificate.withLowS(certificate).fingerprint;
+  } catch {
+    return hash('sha256', raw, 'hex');
   }
 }

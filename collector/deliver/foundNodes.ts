@@ -1,8 +1,11 @@
 import { compareText } from '#base/compareText.ts';
 import type { FoundNode } from '#trace/checkpoints/inventory.ts';
 import { identityId } from '#trace/record/identity.ts';
+import { hostName } from '#trace/topology/address.ts';
+import { isGeneric } from '#trace/topology/sharedNames.ts';
 import { type DeliverFault, textOfFault } from './explain.ts';
 import type { NodeWatch } from './nodeWatch.ts';
+import type { ChannelPeer } from './peerQueries.ts';
 import { DELIVER_TEXTS } from './texts.ts';
 
 interface ChannelStatus {
@@ -11,9 +14,18 @@ interface ChannelStatus {
   readonly fault: DeliverFault | null;
 }
 
+/** Peers that were enrolled under one ID differ only in their addresses. */
+function withOwnName(peer: ChannelPeer, all: readonly ChannelPeer[]): ChannelPeer {
+  const { msp, name, address } = peer;
+  const namesakes = all.filter((one) => one.msp === msp && one.name === name && ![address, ''].includes(one.address));
+  const host = namesakes.some((one) => hostName(one.address) === hostName(address)) ? null : hostName(address);
+  return isGeneric(name) && address !== '' && namesakes.length > 0 ? { ...peer, name: host ?? address } : peer;
+}
+
 /** The watched nodes, then the peers that only discovery names. */
 export function foundNodes(watches: readonly NodeWatch[], statuses: readonly ChannelStatus[]): FoundNode[] {
-  const peers = watches.flatMap((watch) => [...watch.peers.values()].flat());
+  const members = watches.flatMap((watch) => [...watch.peers.values()].flat());
+  const peers = members.map((peer) => withOwnName(peer, members));
   const nodes = new Map<string, FoundNode>();
   for (const watch of watches) {
     const { address, serverName, node, service, operations } = watch.target;

@@ -46,8 +46,8 @@ export function certificateChanges(certificates: readonly Certificate[]): Networ
 }
 
 /** CAs have no identity ID. Their subject distinguishes them. */
-const holderOf = ({ msp, use, role, name, subject }: Certificate) =>
-  JSON.stringify([msp, use, role === 'ca', role === 'ca' ? subject : (name ?? subject)]);
+const holderOf = ({ msp, use, role, name, subject, identity }: Certificate) =>
+  JSON.stringify([msp, use, role === 'ca', role === 'ca' ? subject : (identity ?? name ?? subject)]);
 
 interface Change {
   readonly severity: Severity;
@@ -95,7 +95,7 @@ const validDaysAfter = (previous: Certificate, next: Certificate) =>
 
 function findingOf({ severity, previous, next }: Change, times: number): NetworkFinding {
   const { msp, name, use, seenAt, fingerprint, role } = next;
-  const id = identityId(msp, name ?? next.subject);
+  const id = next.identity ?? identityId(msp, name ?? next.subject);
   return {
     id: networkFindingId('certificate_changed', msp, use, fingerprint),
     code: 'certificate_changed',

@@ -51,11 +51,14 @@ export const CONSENTER_EXPIRES: CatalogueEntry = {
 
 type Consenter = NonNullable<ChannelConfig['consenters']>[number];
 
-const ownerOf = ({ address, msp, name }: Consenter) => ({
-  subject: name ?? address,
-  organizations: msp === undefined ? [] : [msp],
-  identities: msp === undefined || name === undefined ? [] : [identityId(msp, name)],
-});
+function ownerOf({ address, msp, name }: Consenter, all: readonly Consenter[]) {
+  const isNamed = name !== undefined && all.filter((one) => one.name === name && one.msp === msp).length === 1;
+  return {
+    subject: isNamed ? name : address,
+    organizations: msp === undefined ? [] : [msp],
+    identities: msp !== undefined && isNamed ? [identityId(msp, name)] : [],
+  };
+}
 
 export function consenterCertificates({ channel, history, now }: ChannelEvidence): NetworkFinding[] {
   const config = history.configs.at(-1);
@@ -73,7 +76,7 @@ export function consenterCertificates({ channel, history, now }: ChannelEvidence
           : TEXTS.lacksHost({ channel, address, names: enumerate(names) });
       findings.push(
         checkFinding('consenter_wrong_name', channel, {
-          ...ownerOf(consenter),
+          ...ownerOf(consenter, consenters),
           severity: consenters.length > 1 ? 'warning' : 'info',
           sentences: [what, TEXTS.reissue(), basisOf(config)],
           key: [address],
@@ -86,7 +89,7 @@ export function consenterCertificates({ channel, history, now }: ChannelEvidence
       const what = TEXTS[end < now ? 'expired' : 'expires']({ channel, address, day: dayOf(notAfter) });
       findings.push(
         checkFinding('consenter_expires', channel, {
-          ...ownerOf(consenter),
+          ...ownerOf(consenter, consenters),
           severity: 'warning',
           sentences: [what, TEXTS.renew(), basisOf(config)],
           key: [address, notAfter],

@@ -1,3 +1,4 @@
+import { isUnknownNode } from '#trace/record/identity.ts';
 import { commitsOfMost } from '#trace/topology/commitsOfMost.ts';
 import type { BlockWork } from './blockWork.ts';
 import type { NodeNames } from './nodeNames.ts';
@@ -94,7 +95,9 @@ export function channelBlocks(
               steps.flatMap(({ by, at, commitHash: hash }) => (hash ? [{ peer: names.of(by), at, hash }] : [])),
               lastWorkOf,
             ),
-            signers: signers.map((signer) => names.of({ kind: 'orderer', ...signer })),
+            signers: signers
+              .map((signer) => names.of({ kind: 'orderer', ...signer }))
+              .filter((id) => !isUnknownNode(id)),
           },
         ],
   );

@@ -1,6 +1,7 @@
 import { memoised } from '#base/memoised.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { CONTAINER_EXITS, type ContainerEvent, runsNode } from '#trace/record/containerEvent.ts';
+import { isUnknownNode } from '#trace/record/identity.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { between, firstAfter, isWithin, type Period, runsBy, SECOND } from './time.ts';
 import type { Timeline } from './timeline.ts';
@@ -42,7 +43,22 @@ export const mayRun = ({ workload }: ContainerSignal, chaincode: string | null):
   chaincode === null || workload.toLowerCase().includes(chaincode.toLowerCase());
 
 /** A container's settings may name a node differently from its certificate. */
-export function nodeOfContainer(network: Network, { node, role }: Pick<ContainerEvent, 'node' | 'role'>): string {
+export function nodeOfContainer(
+  network: Network,
+  container: Pick<ContainerEvent, 'node' | 'role' | 'workload'>,
+): string {
+  const id = namedNode(network, container);
+  return isUnknownNode(id) ? (nodesByWorkload(network).get(container.workload) ?? id) : id;
+}
+
+/** The collector names a container by its common name until it finds another one with the same name. */
+const nodesByWorkload = memoised((network: Network) => {
+  const events = network.factsAt('container.event').flatMap(({ record }) => record.ftl.container ?? []);
+  const named = events.map((one) => [one.workload, namedNode(network, one)] as const);
+  return new Map(named.filter(([, id]) => !isUnknownNode(id)));
+});
+
+function namedNode(network: Network, { node, role }: Pick<ContainerEvent, 'node' | 'role'>): string {
   const [msp, name] = [mspIdOf(node), node.slice(node.indexOf('/') + 1)];
   return network.resolve({ kind: role === 'orderer' ? role : 'peer', name, ...(msp !== null && { msp }) }).id;
 }

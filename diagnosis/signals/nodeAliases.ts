@@ -84,8 +84,8 @@ function* consenters(network: Network, known: ReadonlySet<string>): Generator<Al
         .filter((one) => one.by === by)
         .map((one): Alias => [who, one.who]),
     );
-  yield* pairs.filter(([seat, { name }]) =>
-    pairs.every(([other, who]) => (idOf(other) === idOf(seat)) === (who.name === name)),
+  yield* pairs.filter(([seat, node]) =>
+    pairs.every(([other, who]) => (idOf(other) === idOf(seat)) === (idOf(who) === idOf(node))),
   );
   for (const { who, read } of numbered) {
     const dialled = named.findLast((one) => one.who.address === read.dialled);
@@ -98,7 +98,7 @@ function* consenters(network: Network, known: ReadonlySet<string>): Generator<Al
     if (name !== undefined) {
       yield [
         { kind: 'orderer', address },
-        { kind: 'orderer', name, msp },
+        { kind: 'orderer', name, msp, address },
       ];
     }
   }

@@ -122,8 +122,8 @@ export const listCertificates = jsonOperation({
 });
 
 /** TLS certificates have the name of their node. */
-function holderOf({ role, msp, name }: Certificates[number]): string | null {
-  return role === 'ca' || name === null ? null : identityId(msp, name);
+function holderOf({ role, msp, name, identity }: Certificates[number]): string | null {
+  return role === 'ca' || name === null ? null : (identity ?? identityId(msp, name));
 }
 
 /** Without this, a misspelt name would read as "nothing expires". */

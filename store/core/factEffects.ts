@@ -2,6 +2,7 @@ import { crc32 } from 'node:zlib';
 import { getOrMake } from '#base/getOrMake.ts';
 import { consenterHandle, type SummaryKind } from '#trace/assemble/dependence.ts';
 import { type Heights, LOGGED, type Premise, premisesOf, type Step } from '#trace/assemble/premises.ts';
+import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { Network } from '#trace/topology/network.ts';
 import { normalId } from './normalId.ts';
 
@@ -31,7 +32,7 @@ export interface NetworkState {
 /** A collision only has a few more summaries computed again. */
 export const handleKey = (handle: string): number => crc32(handle);
 
-const ALL_TIME = { what: 'times', first: 0, until: Number.MAX_SAFE_INTEGER } as const;
+export const ALL_TIME = { what: 'times', first: 0, until: Number.MAX_SAFE_INTEGER } as const;
 /** Per channel and kind of summary. Each effect costs a search. */
 const MAX_RANGES = 20;
 
@@ -73,9 +74,12 @@ function effectOf({ channel, of }: Premise, [from, to]: Range): FactEffect {
 
 /** An identity has no period: what is learnt about a node holds for all records that name it. */
 function effectsOfIdentities(before: Network, after: Network): FactEffect[] {
-  const certified = new Map(before.nodes.flatMap(({ id, kind, fingerprint }) => (fingerprint ? [[id, kind]] : [])));
+  const isOther = (certificate: PartialIdentity) => {
+    const [was, is] = [before.resolve(certificate), after.resolve(certificate)];
+    return was.id !== is.id || (was.kind !== is.kind && before.nodes.some((one) => one === was && one.fingerprint));
+  };
   // Blocks name nodes by their certificates, so nothing else about a node changes the summaries that have no handles.
-  if (after.nodes.some(({ id, kind }) => (certified.get(id) ?? kind) !== kind)) {
+  if (after.certified.some(isOther)) {
     return [ALL_TIME];
   }
   const [old, current] = [meaningsOf(before), meaningsOf(after)];

@@ -2,7 +2,7 @@ import { ignoreRefusal, StoreError } from '../errors.ts';
 import { highestRevision } from './changes.ts';
 import type { Cluster } from './cluster.ts';
 import type { FollowerDocument } from './documents.ts';
-import { markFormerResolutions } from './formerResolution.ts';
+import { markFormerResolutions, markSharedNames } from './formerResolution.ts';
 import { FOLLOWER_ID, nextBehind, SCHEMA_VERSION } from './indices.ts';
 import { BLOCK_MAPPING, CONTENTS_MAPPING, recordMapping, SUMMARY_MAPPING, templatesOf } from './mappings.ts';
 import { writeMarks } from './marks.ts';
@@ -56,6 +56,9 @@ export async function prepare(cluster: Cluster, options: PrepareOptions): Promis
   const isWhole = version !== undefined && lack.aliases.length === 0 && lack.indices.length === 0;
   if (isWhole && !options.readOnly && follower!.prefixLengths.length > 0) {
     await markFormerResolutions(cluster);
+  }
+  if (isWhole && !options.readOnly) {
+    await markSharedNames(cluster);
   }
   if (isWhole && isOlder && version >= SAME_SUMMARIES_SINCE && options.mustUpgrade !== true) {
     return create(cluster, found, lack).catch(ignoreRefusal);

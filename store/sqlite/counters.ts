@@ -5,6 +5,7 @@ import type { Database } from './database.ts';
  * come from an earlier version of the schema and lack rows in `key_use`. It is 0 once all of them have these rows. `hold`: the microseconds for
  * which refresh postponed shortened IDs at the time `heldAt` (dirty.ts). `unswept`: records that retention has deleted since it last
  * looked for unused edges. `sweeping`: the key of the next summary that it reads for that. `untimed`: see formerResolution.ts.
+ * `sharedNames`: 1 once the summaries no longer take nodes with the same common name for one.
  */
 export type Counter =
   | 'records'
@@ -17,7 +18,8 @@ export type Counter =
   | 'heldAt'
   | 'unswept'
   | 'sweeping'
-  | 'untimed';
+  | 'untimed'
+  | 'sharedNames';
 
 export function readCounter(db: Database, counter: Counter): number {
   return db.number('SELECT value FROM meta WHERE name = ?', counter);

@@ -37,6 +37,9 @@ export function refreshChunk(
     const change = db.read(() => parts.facts.pendingChange());
     parts.write(() => parts.facts.apply(change));
   }
+  if (db.read(() => parts.facts.needsRepair)) {
+    parts.write(() => parts.facts.repair());
+  }
   if (isAnyStale(db)) {
     parts.write(() => expandStale(parts, dirty.hasRoom));
   }

@@ -3,14 +3,16 @@ import { isFabricNode } from './foundNodes.ts';
 import type { Inventory } from './inventory.ts';
 
 /**
- * Gives the nodes of pods the IDs that they have in traces. Their certificates are in Secrets, so the collector often knows only their
- * settings, and the records tell which certificate belongs to which name. Pods that would get the same ID keep their own.
+ * Gives the nodes of containers the IDs that they have in traces. Certificates may be unreadable Secrets or share a name, so the records
+ * tell which certificate belongs to which node. Containers that would get the same ID keep their own.
  */
 export async function withTracedIds<T extends Inventory>(
   inventories: readonly T[],
   store: Pick<WholeReader, 'network'>,
 ): Promise<readonly T[]> {
-  const pods = inventories.flatMap(({ source, nodes }) => (source === 'kubernetes' ? nodes.filter(isFabricNode) : []));
+  const pods = inventories.flatMap(({ source, nodes }) =>
+    source === 'kubernetes' || source === 'docker' ? nodes.filter(isFabricNode) : [],
+  );
   if (pods.length === 0) {
     return inventories;
   }

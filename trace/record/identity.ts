@@ -54,6 +54,12 @@ export function identityId(msp: string, commonName: string): string {
   return `${msp}/${commonName}`;
 }
 
+/** Stands for a node of which only a name is known that other nodes may have too. Certificates tell several such participants apart. */
+export const unknownName = (kind: ParticipantKind, fingerprint?: string): string =>
+  `unknown ${kind} ${fingerprint?.slice(0, 8) ?? ''}`.trimEnd();
+
+export const isUnknownNode = (id: string): boolean => /(?:^|\/)unknown (?:peer|orderer)(?: [\da-f]{8})?$/.test(id);
+
 /** Undefined unless the participant has an anonymous credential. */
 export function anonymousMember(identity: PartialIdentity | undefined): AnonymousMember | undefined {
   return identity?.msp === undefined || identity.idemix_role === undefined

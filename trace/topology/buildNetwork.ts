@@ -12,7 +12,8 @@ import { NodeDirectory } from './nodeDirectory.ts';
 import { nodeEventsOf } from './nodeEventsOf.ts';
 import { type Revocation, revocationsOf } from './revocations.ts';
 import { streamBreaksOf } from './streamBreaks.ts';
-import { factsOf, groupFacts } from './nodeGroups.ts';
+import { identifyNodes } from './identifyNodes.ts';
+import { factsOf } from './nodeGroups.ts';
 import { Folds } from './folds.ts';
 import { UsedIdentities } from './usedIdentities.ts';
 import { memberChangesIn, refusedSignersIn, type Resolve, subscriptionsIn } from './channelLists.ts';
@@ -42,7 +43,8 @@ function networkOf(
   mayResume: (used: UsedIdentities) => boolean,
 ): Network {
   const addressed = folds.firsts('addresses', sorted, ({ record }) => record.ftl.sender?.address);
-  const nodes = new NodeDirectory(groupFacts(factsOf(sorted, folds)), addressed);
+  const configs = folds.list('configs', sorted, (next) => next.flatMap(({ record }) => record.ftl.config ?? []));
+  const nodes = new NodeDirectory(identifyNodes(factsOf(sorted, folds), configs), addressed);
   const used = new UsedIdentities(nodes);
   if (!mayResume(used)) {
     folds.forget();
@@ -61,6 +63,8 @@ function networkOf(
   const network: Network = {
     resolve: (partial) => nodes.resolve(partial),
     nodes: nodes.nodes,
+    hasSharedNames: nodes.hasSharedNames,
+    certified: nodes.certified,
     handles: () => nodes.handles(),
     channels: [...channels.keys()],
     consenters: (channel) => channels.get(channel)?.consenters ?? new Map(),

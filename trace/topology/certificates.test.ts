@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredRecord } from '../record/record.ts';
 import type { SeenCertificate } from '../record/recordedNetwork.ts';
+import { buildNetwork } from './buildNetwork.ts';
 import { certificatesOf } from './certificates.ts';
 
 const seen = (at: string, fingerprint: string, more: Partial<SeenCertificate> = {}): StoredRecord => ({
@@ -26,7 +27,7 @@ const seen = (at: string, fingerprint: string, more: Partial<SeenCertificate> = 
     },
   },
 });
-const list = (records: readonly StoredRecord[]) => certificatesOf(records, new Map(), []);
+const list = (records: readonly StoredRecord[]) => certificatesOf(records, new Map(), buildNetwork([]));
 
 describe('certificatesOf', () => {
   it('joins records of one certificate, with its most specific role and earliest time', () => {

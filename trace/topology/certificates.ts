@@ -2,6 +2,7 @@ import { compareText } from '#base/compareText.ts';
 import { identityId } from '../record/identity.ts';
 import type { StoredRecord } from '../record/record.ts';
 import type { SeenCertificate } from '../record/recordedNetwork.ts';
+import type { Network } from './network.ts';
 import { isRevokedBy, type Revocation } from './revocations.ts';
 
 /** A certificate that blocks contain. */
@@ -37,7 +38,7 @@ export interface Certificate {
 export function certificatesOf(
   records: readonly StoredRecord[],
   lastUsed: ReadonlyMap<string, string>,
-  revocations: readonly Revocation[],
+  network: Network,
 ): readonly Certificate[] {
   const byCertificate = new Map<string, SeenAt>();
   for (const { record } of records) {
@@ -50,6 +51,8 @@ export function certificatesOf(
     }
   }
   const all = [...byCertificate.values()];
+  const owners = new Map(all.map(({ certificate }) => [certificate, ownerOf(certificate, network)]));
+  const holderOf = (one: SeenCertificate) => [one.msp, one.use, one.role, one.subject, owners.get(one)].join('\0');
   const holders = Map.groupBy(all, ({ certificate }) => holderOf(certificate));
   const issued = new Map<string, number>();
   for (const { certificate } of all) {
@@ -58,11 +61,11 @@ export function certificatesOf(
       issued.set(issuer, (issued.get(issuer) ?? 0) + 1);
     }
   }
-  const bySerial = Map.groupBy(revocations, ({ serial }) => serial);
+  const bySerial = Map.groupBy(network.revocations(), ({ serial }) => serial);
   return all
     .map(({ certificate, at }): Certificate => {
       const { fingerprint, msp, name, role, use, subject, issuer, serial, units, key } = certificate;
-      const identity = use === 'identity' && role !== 'ca' && name !== undefined ? identityId(msp, name) : null;
+      const identity = use === 'identity' ? owners.get(certificate)! : null;
       const newer = (holders.get(holderOf(certificate)) ?? [])
         .filter((other) => other.certificate.not_before > certificate.not_before && other.at > at)
         .toSorted((a, b) => compareText(b.certificate.not_before, a.certificate.not_before))[0];
@@ -119,5 +122,13 @@ function better(a: SeenAt, b: SeenAt): SeenAt {
   return { certificate: first.certificate, at: first.at < second.at ? first.at : second.at };
 }
 
-const holderOf = ({ msp, use, subject, role }: SeenCertificate) => [msp, use, role, subject].join('\0');
+/** The ID of the participant; null for a CA. Nodes may share a name, so it does not show that one certificate replaces another. */
+function ownerOf({ msp, name, role, fingerprint }: SeenCertificate, network: Network): string | null {
+  if (role === 'ca' || name === undefined) {
+    return null;
+  }
+  const id = identityId(msp, name);
+  return role === 'peer' || role === 'orderer' ? network.resolve({ id, kind: role, fingerprint }).id : id;
+}
+
 const authorityOf = ({ msp, use }: SeenCertificate, name: string) => [msp, use, name].join('\0');

@@ -53,6 +53,10 @@ export interface Network {
   /** Resolves the canonical identity. For an unknown participant, creates one from the given data. */
   resolve(partial: PartialIdentity): Identity;
   readonly nodes: readonly NetworkNode[];
+  /** Whether a common name does not tell which node is meant. */
+  readonly hasSharedNames: boolean;
+  /** The nodes as blocks name them: one entry for each certificate. */
+  readonly certified: readonly PartialIdentity[];
   /** What `resolve` finds under each handle (`handlesOf`), as far as summaries depend on it. The texts only serve to be compared. */
   handles(): ReadonlyMap<string, string>;
   /** The channels that facts name. */

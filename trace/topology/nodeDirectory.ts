@@ -2,18 +2,31 @@ import { countUntil } from '#base/countUntil.ts';
 import { sharedLength } from '#base/sharedLength.ts';
 import { compareText } from '#base/compareText.ts';
 import { BoundedMap } from '#base/boundedMap.ts';
-import type { Identity, PartialIdentity, ParticipantKind } from '../record/identity.ts';
+import {
+  type Identity,
+  identityId,
+  type PartialIdentity,
+  type ParticipantKind,
+  unknownName,
+} from '../record/identity.ts';
 import type { StoredRecord } from '../record/record.ts';
 import { hostName, normaliseAddress, overrideOf } from './address.ts';
 import type { AddressTime } from './summaries.ts';
 import type { NetworkNode } from './network.ts';
-import { isShortFor, type Group } from './nodeGroups.ts';
+import type { IdentifiedNodes } from './identifyNodes.ts';
+import { bareName, isShortFor, type Group, mspOf } from './nodeGroups.ts';
+import type { SharedNames } from './sharedNames.ts';
 
 const KINDS_BY_NAME: readonly ParticipantKind[] = ['peer', 'orderer'];
 
 /** Looks up nodes by name, address, PKI-ID and fingerprint. */
 export class NodeDirectory {
   readonly nodes: readonly NetworkNode[];
+  readonly hasSharedNames: boolean;
+  readonly certified: readonly PartialIdentity[];
+  readonly #shared: SharedNames;
+  readonly #unassigned: ReadonlySet<string>;
+  readonly #logs: ReadonlySet<string | undefined>;
   readonly #byId = new Map<string, NetworkNode>();
   readonly #byFingerprint = new Map<string, NetworkNode>();
   readonly #byPkiId = new Map<string, NetworkNode>();
@@ -28,13 +41,19 @@ export class NodeDirectory {
   /** The channel's address of an orderer by the address that overrides it; null if that serves several, like a load balancer. */
   readonly #overridden = new Map<string, string | null>();
 
-  constructor(groups: readonly Group[], records: readonly StoredRecord[]) {
+  constructor({ groups, shared, unassigned, certified }: IdentifiedNodes, records: readonly StoredRecord[]) {
+    this.#logs = new Set(groups.flatMap(({ selves }) => [...selves]));
+    this.#shared = shared;
+    this.#unassigned = unassigned;
+    this.certified = certified;
+    this.hasSharedNames = shared.names.length + unassigned.size > 0;
     for (const { to, from } of records.flatMap(({ record }) => overrideOf(record.ftl.sender?.address) ?? [])) {
       this.#overridden.set(to, this.#overridden.has(to) && this.#overridden.get(to) !== from ? null : from);
     }
     const addressTimes = new Map<string, string>();
-    for (const group of groups) {
-      const node = nodeOf(group);
+    const nodes = groups.map(nodeOf);
+    for (const [at, group] of groups.entries()) {
+      const node = withOwnId(nodes[at]!, nodes);
       if (this.#byId.has(node.id)) {
         continue;
       }
@@ -70,7 +89,8 @@ export class NodeDirectory {
   resolve(partial: PartialIdentity): Identity {
     let identity = this.#resolved.get(partial);
     if (identity === undefined) {
-      identity = this.#behindOverride(partial) ?? this.#find(partial) ?? unknownIdentity(partial);
+      identity =
+        this.#withoutName(partial) ?? this.#behindOverride(partial) ?? this.#find(partial) ?? unknownIdentity(partial);
       if (Object.isFrozen(partial)) {
         this.#resolved.set(partial, identity);
       }
@@ -94,11 +114,29 @@ export class NodeDirectory {
     for (const index of [this.#byFingerprint, this.#byPkiId, this.#bySeat, this.#byAddress]) {
       index.forEach((node, handle) => add(handle, essenceOf(node)));
     }
+    [...this.#shared.names, ...this.#unassigned].forEach((handle) => add(handle, 'ambiguous'));
     for (const [to, from] of this.#overridden) {
       const behind = from === null ? [] : handlesOf({ address: from }).map((handle) => meanings.get(handle));
       add(normaliseAddress(to) ?? to, `override of ${from} ${behind.join()}`);
     }
     return meanings;
+  }
+
+  /** Resolves a participant whose name does not tell which node it is; undefined for all others. */
+  #withoutName(partial: PartialIdentity): Identity | undefined {
+    const { id, name, ...rest } = partial;
+    const { fingerprint, address } = rest;
+    const shared = this.#shared.of(partial);
+    if (shared === undefined && !this.#unassigned.has(fingerprint ?? '')) {
+      return undefined;
+    }
+    const own = { ...rest, kind: rest.kind ?? shared?.kind ?? 'peer', msp: rest.msp ?? mspOf(id) };
+    // A log may have the shared name too, but others name its node with a certificate or an address.
+    const isLog = this.#logs.has(name ?? shared?.name) && (fingerprint ?? address) === undefined;
+    const node = this.#find(isLog ? partial : own);
+    // A caller's address has an IP address and an ephemeral port.
+    const hasHost = address !== undefined && hostName(address) !== null;
+    return node ?? unknownIdentity(hasHost ? own : { ...own, name: unknownName(own.kind, fingerprint) });
   }
 
   /** An override leads to a known orderer, or to a proxy or the new address of the orderer that the channel names. */
@@ -115,7 +153,12 @@ export class NodeDirectory {
   #find(partial: PartialIdentity): Identity | undefined {
     const { id, fingerprint, pki_id: pkiId, name, address, seat } = partial;
     if (id !== undefined) {
-      return this.#byId.get(id);
+      // Until its certificate is known, a node has an ID that is made of the name of its log.
+      const former = { kind: partial.kind, msp: mspOf(id) };
+      return (
+        this.#byId.get(id) ??
+        (fingerprint === undefined && former.kind && former.msp ? this.#named(withoutMsp(id), former) : undefined)
+      );
     }
     if (seat !== undefined) {
       return this.#bySeat.get(seat);
@@ -199,7 +242,7 @@ const essenceOf = ({ id, kind, msp, fingerprint, addresses }: NetworkNode): stri
 export function handlesOf(partial: PartialIdentity): string[] {
   const { id, seat, fingerprint, pki_id: pkiId, name, address } = partial;
   if (id !== undefined) {
-    return [withoutMsp(id)];
+    return [withoutMsp(id), fingerprint, pkiId].filter((one) => one !== undefined);
   }
   const addresses = address === undefined ? [] : Object.values(overrideOf(address) ?? { address });
   const places = addresses.flatMap((one) => {
@@ -209,6 +252,13 @@ export function handlesOf(partial: PartialIdentity): string[] {
   return [withoutMsp(unknownIdentity(partial).id), seat, fingerprint, pkiId, name, ...places].filter(
     (one) => one != null,
   );
+}
+
+/** Nodes without names may differ only in their ports. */
+function withOwnId(node: NetworkNode, all: readonly NetworkNode[]): NetworkNode {
+  const { id, msp, names, address } = node;
+  const isTaken = names.length === 0 && address !== undefined && all.some((one) => one !== node && one.id === id);
+  return isTaken ? { ...node, id: msp === null ? address : identityId(msp, address) } : node;
 }
 
 function fitsNode(node: Identity, partial: PartialIdentity): boolean {
@@ -300,11 +350,8 @@ export function unknownIdentity(partial: PartialIdentity): Identity {
 function fallbackId(partial: PartialIdentity, kind: ParticipantKind): string {
   const { msp, name, address, pki_id: pkiId, fingerprint, seat } = partial;
   const normal = address === undefined ? null : (normaliseAddress(address) ?? address);
-  // `peer.id` may end with the MSP ID, which is already the prefix of the identity ID.
-  const bare =
-    name !== undefined && msp !== undefined && name.endsWith(`@${msp}`) ? name.slice(0, -msp.length - 1) : name;
   const handle =
-    bare ??
+    (name === undefined ? undefined : bareName(name, msp)) ??
     (normal === null ? undefined : (hostName(normal) ?? normal)) ??
     (pkiId === undefined ? undefined : `pki-id ${pkiId.slice(0, 16)}`) ??
     (fingerprint === undefined ? undefined : `certificate ${fingerprint.slice(0, 16)}`) ??

@@ -19,6 +19,10 @@ export interface Fact {
   readonly pkiId: string | undefined;
   /** Consenter number, `channel/number`. Orderers log it instead of a certificate. */
   readonly seat: string | undefined;
+  /** The consenter's address in the configuration, normalised. */
+  readonly listedAt: string | undefined;
+  /** The shared name that was taken from `id` and `name`. */
+  readonly label?: string;
   /** The stream's name, if the record is about the node that wrote it. */
   readonly self: string | undefined;
   /** The stream's name, if it reports a problem with this node and is therefore another one. */
@@ -67,6 +71,8 @@ function factsIn({ id: recordId, record }: StoredRecord, selfKind: ParticipantKi
   const listens = LISTEN_ADDRESS_POINTS.has(ftl.point);
   const nodeName = record['service.node.name'];
   const starts = ftl.point === 'node.start' ? [record['@timestamp']] : [];
+  // FTL's own reports repeat the ID that it gave the node at that time, which need not be that of a certificate.
+  const isOwnReport = ftl.point === 'node.event' && nodeName === undefined;
   const add = (who: PartialIdentity | undefined, fallbackKind?: ParticipantKind, seat?: string) => {
     if (!who || who.kind === 'client' || who.kind === 'chaincode' || overrideOf(who.address) !== null) {
       return;
@@ -82,7 +88,7 @@ function factsIn({ id: recordId, record }: StoredRecord, selfKind: ParticipantKi
     facts.push({
       time: record['@timestamp'],
       recordId,
-      id: who.id,
+      id: isOwnReport && name !== undefined ? undefined : who.id,
       kind: who.kind ?? (self === undefined ? fallbackKind : selfKind),
       msp,
       name,
@@ -90,6 +96,7 @@ function factsIn({ id: recordId, record }: StoredRecord, selfKind: ParticipantKi
       fingerprint: who.fingerprint,
       pkiId: who.pki_id,
       seat,
+      listedAt: ftl.config && who.address !== undefined ? (normaliseAddress(who.address) ?? undefined) : undefined,
       self,
       reporter: ftl.point === 'node.event' && who === ftl.receiver ? nodeName : undefined,
       starts,
@@ -97,9 +104,9 @@ function factsIn({ id: recordId, record }: StoredRecord, selfKind: ParticipantKi
   };
   add(ftl.sender, undefined, ownSeat(ftl));
   add(ftl.receiver);
-  for (const { node, name, msp } of ftl.config?.consenters ?? []) {
+  for (const { node, name, msp, address } of ftl.config?.consenters ?? []) {
     if (name !== undefined && ftl.channel !== undefined) {
-      add({ kind: 'orderer', name, ...(msp !== undefined && { msp }) }, 'orderer', `${ftl.channel}/${node}`);
+      add({ kind: 'orderer', name, address, ...(msp !== undefined && { msp }) }, 'orderer', `${ftl.channel}/${node}`);
     }
   }
   for (const endorser of ftl.endorsers ?? []) {
@@ -122,8 +129,12 @@ function ownSeat({ point, channel, consensus }: StoredRecord['record']['ftl']): 
   return channel === undefined || consensus?.node === undefined ? undefined : `${channel}/${consensus.node}`;
 }
 
-const mspOf = (id: string | undefined) => (id?.includes('/') ? id.slice(0, id.indexOf('/')) : undefined);
-const nameOf = (id: string | undefined) => (id?.includes('/') ? id.slice(id.indexOf('/') + 1) : undefined);
+export const mspOf = (id: string | undefined) => (id?.includes('/') ? id.slice(0, id.indexOf('/')) : undefined);
+export const nameOf = (id: string | undefined) => (id?.includes('/') ? id.slice(id.indexOf('/') + 1) : undefined);
+
+/** `peer.id` may end with the MSP ID, which is already the prefix of the identity ID. */
+export const bareName = (name: string, msp: string | undefined): string =>
+  msp !== undefined && name.endsWith(`@${msp}`) ? name.slice(0, -msp.length - 1) : name;
 
 /** The first and the last of the facts with the same content. */
 type Distinct = ReadonlyMap<string, readonly Fact[]>;
@@ -142,9 +153,9 @@ const inOrder = (a: Fact, b: Fact): number =>
   compareText(a.time, b.time) || compareText(a.recordId, b.recordId) || compareText(keyOf(a), keyOf(b));
 
 const keyOf = memoised((fact: Fact): string => {
-  const { id, kind, msp, name, address, fingerprint, pkiId, seat, self, reporter } = fact;
+  const { id, kind, msp, name, address, fingerprint, pkiId, seat, listedAt, self, reporter } = fact;
   return JSON.stringify(
-    [id, kind, msp, name, address, fingerprint, pkiId, seat, self, reporter].map((part) => part ?? null),
+    [id, kind, msp, name, address, fingerprint, pkiId, seat, listedAt, self, reporter].map((part) => part ?? null),
   );
 });
 
@@ -213,7 +224,10 @@ export function groupFacts(facts: readonly Fact[]): Group[] {
   );
   joinBy((fact) => fact.fingerprint, sameCertificate);
   joinBy((fact) => fact.pkiId, sameCertificate);
-  joinBy((fact) => (fact.name === undefined || fact.msp === undefined ? undefined : `${fact.msp}/${fact.name}`), fits);
+  joinBy(
+    ({ msp, name }) => (name === undefined || msp === undefined ? undefined : `${msp}/${bareName(name, msp)}`),
+    fits,
+  );
   joinNames(facts, groups, find, union);
   joinBy((fact) => fact.seat, fits);
   joinShortNames(groups, find, union);

@@ -49,7 +49,7 @@ export const NETWORK_RULES: Rules<Pick<WholeReader, Questions>> = {
   *certificates(rows) {
     const records = yield* load(rows.certificates());
     const lastUsed = records.length === 0 ? new Map<string, string>() : yield* load(rows.lastUsed());
-    return certificatesOf(records, lastUsed, (yield* load(rows.network())).revocations());
+    return certificatesOf(records, lastUsed, yield* load(rows.network()));
   },
 };
 

@@ -96,7 +96,7 @@ function OrderingService({ configuration }: { readonly configuration: Configurat
           <ul>
             {consenters.map(({ address, name, msp }) => (
               <li key={address}>
-                {name === null ? (
+                {name === null || consenters.filter((one) => one.name === name && one.msp === msp).length > 1 ? (
                   userText(address)
                 ) : (
                   <>
