@@ -65,10 +65,11 @@ spec:
             - { name: FTL_INBOX, value: 'true' }
             - { name: FTL_DEAD_LETTERS, value: /data/dead-letters.ndjson }
             - { name: FTL_LOG_LEVEL, value: info }
-          # A backlog leaves FTL ready. Only a process that does not respond at all is restarted. /sign-in is a page without data.
-          startupProbe: { httpGet: { path: /sign-in, port: http }, periodSeconds: 5, failureThreshold: 60 }
-          readinessProbe: { httpGet: { path: /readyz, port: http }, periodSeconds: 10, timeoutSeconds: 5 }
-          livenessProbe: { httpGet: { path: /sign-in, port: http }, periodSeconds: 15, timeoutSeconds: 5, failureThreshold: 4 }
+          # A restart cannot help a busy FTL, so only ten minutes without an answer cause one. The first start of a release may take an
+          # hour to migrate a large store. There is no second pod, so a slow or lagging FTL stays ready.
+          startupProbe: { httpGet: { path: /livez, port: http }, periodSeconds: 5, timeoutSeconds: 30, failureThreshold: 720 }
+          readinessProbe: { httpGet: { path: /readyz, port: http }, periodSeconds: 10, timeoutSeconds: 30, failureThreshold: 6 }
+          livenessProbe: { httpGet: { path: /livez, port: http }, periodSeconds: 30, timeoutSeconds: 30, failureThreshold: 20 }
           resources: { requests: { cpu: 250m, memory: 512Mi }, limits: { memory: 1Gi } }
           securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
           volumeMounts:

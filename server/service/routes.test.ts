@@ -154,6 +154,16 @@ describe('/readyz', () => {
   });
 });
 
+describe('/livez', () => {
+  it('returns 200 without a store and without the files of the page', async () => {
+    const server = await testServer();
+    await server.store.close();
+    const answer = await server.get('/livez');
+    expect([answer.status, await answer.json()]).toEqual([200, { status: 'OK' }]);
+    await server.close();
+  });
+});
+
 describe('/version', () => {
   it('returns the product and record format versions', async () => {
     const server = await testServer();

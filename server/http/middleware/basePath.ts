@@ -1,7 +1,7 @@
 import type { RequestHandler } from 'express';
 
 /** First parts of the server's own paths. A base path that begins with one cannot be told from them. */
-const OWN = /^\/(api|assets|healthz|metrics|networks|readyz|sign-in|version)(\/|$)/i;
+const OWN = /^\/(api|assets|healthz|livez|metrics|networks|readyz|sign-in|version)(\/|$)/i;
 
 /** The path below which browsers reach this server, without a slash at the end: `/ftl` of `https://example.com/ftl/`. Empty at the root. */
 export function basePathOf(publicUrl: string | undefined): string {

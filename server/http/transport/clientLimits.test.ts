@@ -25,6 +25,11 @@ it('rate-limits one client without affecting others', async () => {
   expect((await from('192.0.2.2')).status).toBe(200);
 });
 
+it('does not rate-limit the liveness probe, which can share its address with other clients', async () => {
+  const answers = await Promise.all(Array.from({ length: 60 }, () => from('192.0.2.3', '/livez')));
+  expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200]));
+});
+
 it('does not rate-limit requests from loopback', async () => {
   const answers = await Promise.all(Array.from({ length: 60 }, () => server.get('/version')));
   expect(answers.every(({ status }) => status === 200)).toBe(true);

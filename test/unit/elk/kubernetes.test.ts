@@ -191,6 +191,20 @@ describe('the manifests for Kubernetes', () => {
     },
   );
 
+  it.each(['kubernetes/ftl.yaml', '../deploy/helm/ftl/templates/statefulset.yaml'])(
+    'lets a slow FTL start and live in %s',
+    (file) => {
+      const probe = (kind: string) => {
+        const line = new RegExp(`${kind}Probe: .*`).exec(read(file))?.[0] ?? '';
+        const setting = (name: string) => new RegExp(`${name}: ([^, ]+)`).exec(line)?.[1];
+        const minutes = (Number(setting('periodSeconds')) * Number(setting('failureThreshold'))) / 60;
+        return { path: setting('path'), timeout: setting('timeoutSeconds'), minutes };
+      };
+      expect(probe('startup')).toEqual({ path: '/livez', timeout: '30', minutes: 60 });
+      expect(probe('liveness')).toEqual({ path: '/livez', timeout: '30', minutes: 10 });
+    },
+  );
+
   it('has no liveness probe that depends on another service', () => {
     for (const { name, container } of containers) {
       const command = JSON.stringify(container['livenessProbe'] ?? {});
