@@ -1,8 +1,10 @@
 import { Command } from 'commander';
+import { chartValues } from '#app/config/chartValues.ts';
 import { ConfigError } from '#app/config/loadOptions.ts';
 import { CommandFailure } from './commandFailure.ts';
 import { handleOutputErrors } from './outputErrors.ts';
 import { terminalLines } from '#base/terminalText.ts';
+import { nameOptions, withOptionNames } from '#trace/texts/optionNames.ts';
 import { FTL_VERSION } from '#app/version.ts';
 
 const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
@@ -33,6 +35,9 @@ const COMMANDS: Readonly<Record<string, () => Promise<Command>>> = {
   completion: async () => (await import('./commands/completion.ts')).completionCommand(),
 };
 
+/** Their advice is about the settings of the running FTL. That of other commands is about the flags that the user has just typed. */
+const ABOUT_THE_SERVICE = new Set(['start', 'status', 'incidents', 'report', 'trace', 'traces', 'key']);
+
 /** Loading all commands takes longer than running most of them. Help, suggestions and completion need them all. */
 function loadCommands(name = ''): Promise<Command[]> {
   if (name === '--version' || name === '-V') {
@@ -53,6 +58,7 @@ export async function main(argv: readonly string[]): Promise<number> {
       '\nTo get started, run `ftl start`. It runs a network on this machine and traces it. `ftl COMMAND --help` shows examples.',
     );
   handleOutputErrors(program);
+  nameOptions(ABOUT_THE_SERVICE.has(argv[0] ?? '') ? chartValues() : undefined);
   for (const command of await loadCommands(argv[0])) {
     program.addCommand(command);
   }
@@ -61,7 +67,8 @@ export async function main(argv: readonly string[]): Promise<number> {
     return Number(process.exitCode ?? 0);
   } catch (error) {
     const failure = error instanceof CommandFailure ? error : new CommandFailure(1, error);
-    process.stderr.write(`ftl: ${terminalLines(await explain(failure.cause))}\n`);
+    const message = await explain(failure.cause);
+    process.stderr.write(`ftl: ${terminalLines(argv[0] === 'start' ? withOptionNames(message) : message)}\n`);
     return failure.exitStatus;
   }
 }

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { chartValueOf, chartValues } from './chartValues.ts';
 import { environmentName, flagName, OPTIONS, type OptionKey, type Options, type OptionSpec } from './options.ts';
 import { parseSettings } from './parseSettings.ts';
 import { readText } from '#base/readText.ts';
@@ -141,7 +142,8 @@ function firstSet(
     return { value: text, where: name };
   }
   if (key in file) {
-    return { value: file[key], where: `${key} in ${path}`, isFromFile: true };
+    const where = chartValues(sources.environment) === undefined ? `${key} in ${path}` : chartValueOf(key);
+    return { value: file[key], where, isFromFile: true };
   }
   return undefined;
 }

@@ -1,6 +1,7 @@
 import { writeSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import { type Logger, pino } from 'pino';
+import { withOptionNames } from '#trace/texts/optionNames.ts';
 import { LogDestination } from './logDestination.ts';
 import { formatLogLine } from './logLine.ts';
 
@@ -23,7 +24,8 @@ export function setLogFormat(convert: (line: string) => string): void {
  * terminal.
  */
 export function createLogger(level: string): Logger {
-  return pino({ level, base: null, timestamp: pino.stdTimeFunctions.isoTime }, standardError);
+  const serializers = { msg: (message: unknown) => (typeof message === 'string' ? withOptionNames(message) : message) };
+  return pino({ level, base: null, timestamp: pino.stdTimeFunctions.isoTime, serializers }, standardError);
 }
 
 /** The number of lost log lines since the start. */

@@ -2,6 +2,8 @@ import { parentPort } from 'node:worker_threads';
 import { type Level, pino } from 'pino';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { nameOptions } from '#trace/texts/optionNames.ts';
+import { chartValues } from '../config/chartValues.ts';
 import { type CollectorPlan, startRun } from '../collecting/collectorRun.ts';
 import type { StoreAccess } from '../store/configuredStore.ts';
 import { type CopiedError, copyError, emit, serve } from './thread.ts';
@@ -11,6 +13,8 @@ export type CollectorEvent =
   | { readonly appended: true }
   | { readonly failure: CopiedError | null }
   | { readonly log: { readonly level: Level; readonly msg: string } };
+
+nameOptions(chartValues());
 
 const port = parentPort!;
 const stores = new Map<number, TraceStore>();

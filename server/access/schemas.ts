@@ -55,6 +55,10 @@ export const Session = z.object({
     .describe('How the client signed in; null if it did not'),
   hasPassword: z.boolean().describe('Whether this is an account of FTL, with a password that can be changed here'),
   expiresAt: z.iso.datetime().nullable(),
+  optionNames: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe('If the Helm chart runs FTL: the value that replaces each flag'),
   signIn: z.object({
     isRequired: z.boolean().describe('Whether clients have to sign in'),
     isOpenToOthers: z

@@ -5,8 +5,11 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { chartValueOf } from '#app/config/chartValues.ts';
+import { OPTIONS, type OptionKey } from '#app/config/options.ts';
 import { loadOptions } from '#app/config/loadOptions.ts';
 import { CHART, renderChart } from '#test/kit/kubernetes/renderChart.ts';
+import { runFtl } from '#test/kit/processes/ftlProcess.ts';
 import { listOf, mapOf, read, textOf, type Yaml, type YamlMap } from '../unit/elk/elkFiles.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -54,6 +57,15 @@ describe('the Helm chart', () => {
     expect(schema.safeParse(values).success).toBe(false);
   });
 
+  it('has each value that messages name instead of a flag', () => {
+    const values = parse(readFileSync(join(CHART, 'values.yaml'), 'utf8')) as YamlMap;
+    const isValue = (key: OptionKey, path = chartValueOf(key).split('.')) =>
+      path[0] === 'config'
+        ? schema.safeParse({ ...values, config: { [key]: '' } }).success
+        : path.reduce<Yaml | undefined>((map, part) => mapOf(map)[part], values) !== undefined;
+    expect((Object.keys(OPTIONS) as OptionKey[]).filter((key) => !isValue(key))).toEqual([]);
+  });
+
   it('has the same version as package.json', () => {
     const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { readonly version: string };
     expect(parse(readFileSync(join(CHART, 'Chart.yaml'), 'utf8'))).toMatchObject({ version, appVersion: version });
@@ -83,6 +95,16 @@ describe('the Helm chart, rendered', () => {
     return loadOptions({ flags: {}, environment: Object.fromEntries([...ofImage, ...ofPod]), configFile: file })
       .options;
   }
+
+  it('makes FTL name the value of the chart that is invalid', () => {
+    expect(() => optionsIn(renderChart({ config: { logLevel: 'loud' } }))).toThrow(/^config\.logLevel is "loud"/);
+  });
+
+  it('makes FTL name values when it refuses to start', async () => {
+    const environment = { FTL_FROM_CHART: 'true', FTL_LOGS: 'none.log', FTL_INBOX: 'true', FTL_PORT: '0' };
+    const { stderr } = await runFtl(['start', '--no-open'], { cwd: folder, environment });
+    expect(stderr).toContain('config.inbox=true needs a store in Elasticsearch');
+  });
 
   it('runs FTL with SQLite on a volume by default', () => {
     const objects = renderChart({});

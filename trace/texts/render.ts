@@ -1,6 +1,7 @@
 import { formatDuration } from '#base/duration.ts';
 import { nameOf, quote, timeOf } from '../findings/wording.ts';
 import { fill, join, type Words } from './fill.ts';
+import { withOptionNames } from './optionNames.ts';
 import { AND, joined, LIST_COMMA } from './phrases.ts';
 import { templateOf } from './templates.ts';
 import type { Bilingual, Text, TextValue } from './text.ts';
@@ -10,7 +11,8 @@ const BETWEEN_SENTENCES: Bilingual = { en: ' ', zh: '' };
 /** The text in both languages. */
 export function render({ id, values }: Text): Bilingual {
   const [en, zh] = templateOf(id) ?? [id, id];
-  return fill({ en, zh }, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, shown(value)])));
+  const template = { en: withOptionNames(en), zh: withOptionNames(zh) };
+  return fill(template, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, shown(value)])));
 }
 
 export const english = (text: Text): string => render(text).en;

@@ -1,4 +1,5 @@
 import type { Request } from 'express';
+import { optionNames } from '#trace/texts/optionNames.ts';
 import { z } from 'zod';
 import { isLoopback } from '#base/address.ts';
 import { mayReadRawLogs, type Principal, VISITOR } from '../../http/principal.ts';
@@ -182,6 +183,7 @@ function sessionOf(
     via: signedIn?.via ?? null,
     hasPassword: signedIn !== null && signedIn.account !== null,
     expiresAt: isoTimeOrNull(signedIn?.expires ?? null),
+    ...(optionNames() && { optionNames: optionNames() }),
     signIn: {
       isRequired,
       isOpenToOthers: !isRequired && !isLoopback(options.host ?? '127.0.0.1'),

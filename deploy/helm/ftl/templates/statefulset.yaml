@@ -52,6 +52,8 @@ spec:
             {{- end }}
           env:
             - { name: FTL_CONFIG, value: /etc/ftl/ftl.yaml }
+            # Messages then name this chart's values instead of flags.
+            - { name: FTL_FROM_CHART, value: 'true' }
             # The image sets this variable, and the environment overrides the file.
             - { name: FTL_SIGN_IN, value: {{ (include "ftl.config" . | fromYaml).signIn | quote }} }
             {{- if and .Values.otlp.enabled .Values.otlp.tokenSecret }}
@@ -71,10 +73,11 @@ spec:
             {{- with .Values.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
-          # A backlog leaves FTL ready. Only a process that does not respond at all is restarted. /sign-in is a page without data.
-          startupProbe: { httpGet: { path: /sign-in, port: http, scheme: {{ include "ftl.scheme" . }} }, periodSeconds: 5, failureThreshold: 60 }
-          readinessProbe: { httpGet: { path: /readyz, port: http, scheme: {{ include "ftl.scheme" . }} }, periodSeconds: 10, timeoutSeconds: 5 }
-          livenessProbe: { httpGet: { path: /sign-in, port: http, scheme: {{ include "ftl.scheme" . }} }, periodSeconds: 15, timeoutSeconds: 5, failureThreshold: 4 }
+          # A restart cannot help a busy FTL, so only ten minutes without an answer cause one. The first start of a release may take an
+          # hour to migrate a large store. There is no second pod, so a slow or lagging FTL stays ready.
+          startupProbe: { httpGet: { path: /livez, port: http, scheme: {{ include "ftl.scheme" . }} }, periodSeconds: 5, timeoutSeconds: 30, failureThreshold: 720 }
+          readinessProbe: { httpGet: { path: /readyz, port: http, scheme: {{ include "ftl.scheme" . }} }, periodSeconds: 10, timeoutSeconds: 30, failureThreshold: 6 }
+          livenessProbe: { httpGet: { path: /livez, port: http, scheme: {{ include "ftl.scheme" . }} }, periodSeconds: 30, timeoutSeconds: 30, failureThreshold: 20 }
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }

@@ -1,4 +1,5 @@
 import './contents.css';
+import { withOptionNames } from '#trace/texts/optionNames.ts';
 import { contentsTexts } from './texts.ts';
 
 interface Props {
@@ -14,6 +15,8 @@ export function ContentsHint({ reason, chaincode }: Props) {
   contentsTexts.useText();
   const name = CHAINCODE_NAME.test(chaincode ?? '') ? chaincode : 'NAME';
   return (
-    <p className="muted contents-hint">{contentsTexts.rich(reason, { flag: <code>{`--contents ${name}`}</code> })}</p>
+    <p className="muted contents-hint">
+      {contentsTexts.rich(reason, { flag: <code>{`${withOptionNames('--contents')} ${name}`}</code> })}
+    </p>
   );
 }

@@ -1,7 +1,8 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterEach, expect, test } from 'vitest';
-import { defineTexts } from './defineTexts.ts';
+import { nameOptions } from '#trace/texts/optionNames.ts';
+import { adoptOptionNames, defineTexts } from './defineTexts.ts';
 import { i18n } from './i18n.ts';
 
 afterEach(async () => {
@@ -17,6 +18,18 @@ test('texts follow the language and the count, and show values as they are', asy
   expect(text('blocks', { count: 2, name: '$t(x) {{count}} $&' })).toBe('2 blocks of $t(x) {{count}} $&');
   await i18n.changeLanguage('zh');
   expect(text('blocks', { count: 1, name: 'a' })).toBe('a 的 1 个区块');
+});
+
+test('texts name options as the server does, whenever they were defined, and values stay as they are', () => {
+  const texts = { en: { add: 'Add {{name}} to --operations.' }, zh: { add: '请将 {{name}} 加入 --operations。' } };
+  const earlier = defineTexts('earlier', texts);
+  adoptOptionNames({ '--operations': 'config.operations' });
+  const shown = [earlier, defineTexts('later', texts)].map(({ text }) => text('add', { name: '--operations' }));
+  // Other tests share these texts.
+  nameOptions(undefined);
+  adoptOptionNames({});
+  nameOptions(undefined);
+  expect(new Set(shown)).toEqual(new Set(['Add --operations to config.operations.']));
 });
 
 test('elements stand where the text names them, and values are never elements', () => {

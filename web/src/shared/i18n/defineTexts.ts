@@ -1,5 +1,6 @@
 import { createElement, type ReactElement } from 'react';
 import { Trans, useTranslation } from 'react-i18next';
+import { nameOptions, type OptionNames, optionNames, withOptionNames } from '#trace/texts/optionNames.ts';
 import { i18n } from './i18n.ts';
 
 /** `blocks_one` and `blocks_other` are two forms of `blocks`, chosen by `count`. */
@@ -21,6 +22,25 @@ export type RichText<Key> = (
   elements: Readonly<Record<string, ReactElement>>,
   values?: Values,
 ) => ReactElement;
+
+type Bundles = Readonly<Record<string, Readonly<Record<string, string>>>>;
+const DEFINED = new Map<string, Bundles>();
+
+function register(name: string, bundles: Bundles): void {
+  for (const [language, texts] of Object.entries(bundles)) {
+    const named = Object.entries(texts).map(([key, text]) => [key, withOptionNames(text)]);
+    i18n.addResourceBundle(language, name, Object.fromEntries(named));
+  }
+}
+
+/** Makes all texts name options as the server does, and draws them again. */
+export function adoptOptionNames(names: OptionNames | undefined): void {
+  if (names !== undefined && optionNames() === undefined) {
+    nameOptions(names);
+    DEFINED.forEach((bundles, name) => register(name, bundles));
+    void i18n.changeLanguage(i18n.language);
+  }
+}
 
 /**
  * Texts of a part of the page in all languages, with `{{name}}` for values. A missing translation is a type error.
@@ -44,8 +64,8 @@ export function defineTexts<const English extends Readonly<Record<string, string
   readonly text: Text<KeyOf<English>>;
   readonly rich: RichText<KeyOf<English>>;
 } {
-  i18n.addResourceBundle('en', name, texts.en);
-  i18n.addResourceBundle('zh', name, texts.zh);
+  DEFINED.set(name, texts);
+  register(name, texts);
   return {
     useText: () => useTranslation(name, { i18n }).t as unknown as Text<KeyOf<English>>,
     text: (key, values) => i18n.t(key as string, { ns: name, ...values }),

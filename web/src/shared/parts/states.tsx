@@ -1,6 +1,7 @@
 import { Button, Empty, Skeleton } from 'antd';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import { withOptionNames } from '#trace/texts/optionNames.ts';
 import { type ApiError, tracePath } from '../api/client.ts';
 import { useStatus } from '../api/incidents.ts';
 import { shortTxId } from '../model/names.ts';
@@ -138,7 +139,7 @@ ftl start --logs '/var/log/fabric/*.log'`;
 export function ConnectCommands() {
   return (
     <pre>
-      <code>{COLLECT}</code>
+      <code>{withOptionNames(COLLECT)}</code>
     </pre>
   );
 }

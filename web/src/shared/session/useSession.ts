@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type ApiError, getJson, paths } from '../api/client.ts';
 import type { Session } from '../api/types.ts';
 import { serverQueries } from '../fleet/useNetworks.ts';
+import { adoptOptionNames } from '../i18n/defineTexts.ts';
 import { networkLimits } from './limitWords.ts';
 import { tellOtherTabs } from './otherTabs.ts';
 
@@ -12,7 +13,11 @@ export function useSession() {
   return useQuery<Session, ApiError>(
     {
       queryKey: KEY,
-      queryFn: ({ signal }) => getJson<Session>(paths.session(), signal),
+      async queryFn({ signal }) {
+        const session = await getJson<Session>(paths.session(), signal);
+        adoptOptionNames(session.optionNames);
+        return session;
+      },
       staleTime: Infinity,
       gcTime: Infinity,
       // Somebody may have signed in elsewhere, for example at an OpenID provider in another tab.

@@ -1,0 +1,48 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { TEXTS } from '#collector/containers/texts.ts';
+import { KUBERNETES_TEXTS } from '#collector/kubernetes/texts.ts';
+import { testServer } from '#test/kit/server/runningServer.ts';
+import { nameOptions, withOptionNames } from '#trace/texts/optionNames.ts';
+import { english, render } from '#trace/texts/render.ts';
+import { chartValues } from './chartValues.ts';
+
+const FROM_CHART = { FTL_FROM_CHART: 'true' };
+
+beforeEach(() => nameOptions(chartValues(FROM_CHART)));
+afterEach(() => nameOptions(undefined));
+
+it('names the values of the chart in both languages', () => {
+  expect(render(TEXTS.noIdentityForPod())).toEqual({
+    en: 'Its ledger files are out of reach. Add config.profile and config.wallet, or config.useSecrets=true and config.useNodeKeys=true.',
+    zh: '无法访问其账本文件。请加上 config.profile 和 config.wallet，或加上 config.useSecrets=true 和 config.useNodeKeys=true。',
+  });
+});
+
+it('names flags without the chart', () => {
+  nameOptions(chartValues({}));
+  expect(english(TEXTS.noIdentityForPod())).toContain('--use-secrets and --use-node-keys');
+});
+
+it('changes neither the values of a text nor the flags of a quoted command', () => {
+  expect(english(KUBERNETES_TEXTS.failed({ resource: 'pods', reason: 'no --wallet', namespace: 'a' }))).toBe(
+    'Kubernetes cannot serve pods (no --wallet): check `kubectl describe pods --namespace a`.',
+  );
+});
+
+it.each([
+  ['Pass one of `kubectl get ns` to --namespace.', 'Pass one of `kubectl get ns` to kubernetes.namespace.'],
+  ['List them: <code>ftl start --operations FILE</code>.', 'List them: <code>config.operations=FILE</code>.'],
+  ['Start FTL with `--raw-logs on`.', 'Start FTL with `config.rawLogs=on`.'],
+  ['See `--docker` or `--kubernetes`.', 'See `config.docker=true` or `kubernetes.enabled=true`.'],
+  ['Give --wallet on one peer --operations-ca.', 'Give config.wallet on one peer config.operationsCa.'],
+  ['Run `ftl replay --blocks LEDGER`, or add --twice.', 'Run `ftl replay --blocks LEDGER`, or add --twice.'],
+])('rewrites %s', (message, expected) => {
+  expect(withOptionNames(message)).toBe(expected);
+});
+
+it('tells the page the values', async () => {
+  const server = await testServer();
+  const session = await (await server.get('/api/v1/session')).json();
+  await server.stop();
+  expect(session).toMatchObject({ optionNames: { '--wallet': 'config.wallet' } });
+});
