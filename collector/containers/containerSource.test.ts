@@ -155,3 +155,95 @@ it('keeps a read mark for each engine, which stands still while the engine is un
   await rig.start();
   await rig.until(() => readMarks().length === 2);
 });
+
+const sightings = () =>
+  [...rig.store.records.values()].flatMap(({ record: { ftl } }) =>
+    ftl.container?.event === 'unobserved' ? `${ftl.container.workload} ${ftl.stage}` : [],
+  );
+
+describe('a platform that stalls', () => {
+  const readUntil = async () => {
+    readMarks().forEach(([key]) => rig.store.saved.delete(key));
+    await rig.until(() => readMarks().length > 0);
+    return joinReadMarks([readMarks()[0]![1]])!.until / 1000;
+  };
+
+  it('leaves only the nodes of that kubelet unobserved, and stops the time once all are', async () => {
+    const platform = Object.assign(connect(rig, 'kubernetes'), { forwardsPorts: true });
+    let now = Date.UTC(2026, 1, 1);
+    rig.modules = { platform, clock: () => now };
+    const peer = platform.add({ ...PEER, machine: 'a' });
+    platform.add({ name: 'peer1', machine: 'b', env: { ...PEER.env, CORE_PEER_ID: 'peer1.org1.example.com' } });
+    platform.write(peer, ownLines(0, 2));
+    await (await rig.start()).untilCaughtUp();
+    platform.stall('a');
+    platform.write(peer, ownLines(2, 4));
+    await rig.until(() => sightings().length > 0);
+    expect(inventory()?.nodes.map(({ isCut, lacks }) => [isCut, lacks.log?.id])).toEqual([
+      [true, 'containers.failed'],
+      [undefined, undefined],
+    ]);
+    now += 5000;
+    expect(await readUntil()).toBeGreaterThan(now - 1000);
+    platform.stall('b');
+    await rig.until(() => sightings().length > 1);
+    now += 5000;
+    expect(await readUntil()).toBeLessThanOrEqual(now - 5000);
+    platform.stall('a', false);
+    await rig.until(() => sightings().length > 2);
+    expect(sightings()).toEqual(['peer0 began', 'peer1 began', 'peer0 ended']);
+    expect(linesIn(rig)).toEqual(range(0, 4));
+  });
+
+  it.each([
+    ['docker', {}, true],
+    ['kubernetes', { machine: 'a' }, undefined],
+  ] as const)('on %s cuts the route to the ports only if it leads through what stalls', async (kind, where, isCut) => {
+    const platform = connect(rig, kind);
+    const { container } = platform.add({ ...PEER, ...where });
+    await (await rig.start()).untilCaughtUp();
+    platform.stall(container.machine);
+    await rig.until(() => sightings().length > 0);
+    expect(inventory()?.nodes[0]?.isCut).toBe(isCut);
+  });
+
+  it('does not count the pod of a lost machine once another pod runs its node', async () => {
+    const platform = connect(rig, 'kubernetes');
+    platform.add({ ...PEER, machine: 'a' });
+    await (await rig.start()).untilCaughtUp();
+    platform.stall('a');
+    await rig.until(() => sightings().length > 0);
+    platform.add({ ...PEER, name: 'replacement', machine: 'b' });
+    await expect.poll(sightings).toEqual(['peer0 began', 'peer0 ended']);
+  });
+});
+
+describe('a pod in a crash loop', () => {
+  /** While it waits for its next start, the kubelet serves the log of its last run also as the previous one. */
+  async function crashed(...restarts: readonly number[]) {
+    const platform = connect(rig, 'kubernetes');
+    const peer = platform.add(PEER);
+    const crash = (count: number, line: number, startedAt = Date.UTC(2026, 0, 1, 0, count)) => {
+      const time = new Date(startedAt + 200).toISOString().replace('Z', '000000Z');
+      peer.log = peer.previous = [{ time, text: ownLines(line, line + 1).trim() }];
+      peer.container = { ...peer.container, restarts: count, run: { startedAt, exit: null } };
+      platform.kill(peer);
+    };
+    crash(0, 0);
+    await (await rig.start()).untilCaughtUp();
+    for (const [index, count] of restarts.entries()) {
+      crash(count, index + 1);
+      await untilLines(index + 2);
+      await rig.collector.untilCaughtUp();
+    }
+    return problems();
+  }
+
+  it('has no gap in its log if FTL has read each run', async () => {
+    expect(await crashed(1, 2, 3)).toEqual([]);
+  });
+
+  it('has a gap that names the crash loop if FTL has missed a run', async () => {
+    expect(await crashed(1, 3)).toEqual([expect.stringMatching(/^peer0 restarted .* crash loop/)]);
+  });
+});

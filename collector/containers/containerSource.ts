@@ -1,4 +1,5 @@
 import { sleep } from '#base/clock.ts';
+import { getOrMake } from '#base/getOrMake.ts';
 import { isFabricNode } from '#trace/checkpoints/foundNodes.ts';
 import type { Inventory } from '#trace/checkpoints/inventory.ts';
 import type { FileLag } from '../metrics.ts';
@@ -14,6 +15,7 @@ import {
 import { containerKind } from './containerKind.ts';
 import { Failure } from './failure.ts';
 import { FollowedContainer } from './followedContainer.ts';
+import { Machine } from './machine.ts';
 import type { Container, Platform } from './platform.ts';
 import { recogniseNodes } from './recogniseNodes.ts';
 import { mentionsFabric, servedPeer } from './services.ts';
@@ -30,6 +32,7 @@ export class ContainerSource implements Source {
   readonly #failure: Failure;
   readonly #followed = new Map<string, FollowedContainer>();
   readonly #leaving = new Map<FollowedContainer, Promise<unknown>>();
+  readonly #machines = new Map<Container['machine'], Machine>();
   readonly #stop = new AbortController();
   #context: ContainerContext | undefined;
   #blocks: ContainerBlocks | undefined;
@@ -71,6 +74,7 @@ export class ContainerSource implements Source {
   async #stopReaders(): Promise<void> {
     clearTimeout(this.#signalTimer);
     this.#signals?.stop();
+    this.#machines.forEach((machine) => machine.stop());
     const logs = [...this.#all, ...this.#leaving.keys()].map((one) => one.stop());
     await Promise.all([...logs, ...this.#leaving.values(), this.#blocks?.stop()]);
   }
@@ -84,7 +88,7 @@ export class ContainerSource implements Source {
   }
 
   get hasLiveBlocks(): boolean {
-    return this.#blocks?.hasLiveBlocks === true;
+    return this.#blocks?.hasLiveBlocks === true && !this.#isPartlyBlind;
   }
 
   get scope(): string {
@@ -98,10 +102,14 @@ export class ContainerSource implements Source {
     return !this.#isUpdating && this.#leaving.size === 0 && [...this.#all, this.#blocks].every((one) => one?.caughtUp);
   }
 
-  /** It stands still while the platform is unreachable, so that the silence is not taken for that of the nodes. */
+  /**
+   * It stands still while the platform delivers no log at all, so that the silence is not taken for that of the nodes. If it delivers some,
+   * records tell which nodes are unobserved.
+   */
   get readUntil(): number | null | undefined {
-    if (this.#isWatching && !this.#isUpdating) {
-      this.#lastRead = earliestRead(this.#nodeLogs, this.#modules.clock()) ?? this.#lastRead;
+    if (this.#isWatching && !this.#isUpdating && !this.#machines.values().some(({ isInDoubt }) => isInDoubt)) {
+      this.#lastRead =
+        earliestRead(this.#nodeLogs, this.#isPartlyBlind ? null : this.#modules.clock()) ?? this.#lastRead;
     }
     // A platform that has never been read must not hold back the other sources.
     const isUnused =
@@ -116,7 +124,7 @@ export class ContainerSource implements Source {
     const now = this.#modules.clock();
     const startedAt = this.#context?.startedAt ?? now;
     return this.#nodeLogs
-      .filter(({ failure }) => failure.count === 0)
+      .filter(({ failure, blindSince }) => failure.count === 0 && blindSince === null)
       .map(({ readUntil }) => ({
         bytes: 0,
         seconds: Math.max(0, now - this.#options.pollMs - Math.max(readUntil ?? 0, startedAt)) / 1000,
@@ -133,12 +141,10 @@ export class ContainerSource implements Source {
     const isEmpty = this.#nodeLogs.length === 0;
     const problem = this.#failure.text ?? (isEmpty ? TEXTS[this.#kind]({ name }) : undefined);
     const withBlocks = this.#blocks?.describer() ?? ((_node, found) => found);
-    // The silence of a forwarded port would be taken for that of its node.
-    const cut = this.#context?.platform.forwardsPorts === true ? this.#failure.text : undefined;
     // Of two containers of one node, the running or the newer one counts.
     const nodes = this.#all
       .toSorted((a, b) => Number(a.isRunning) - Number(b.isRunning) || startOf(a) - startOf(b))
-      .flatMap((one) => one.nodes.map((node) => withBlocks(node, one.found(node, cut))));
+      .flatMap((one) => one.nodes.map((node) => withBlocks(node, one.found(node, this.#outageOf(one.container)))));
     const distinct = new Map(nodes.map((node) => [`${node.id} ${node.name}`, node]));
     return [
       {
@@ -150,6 +156,20 @@ export class ContainerSource implements Source {
         ),
       },
     ];
+  }
+
+  /** Without the watch, an address may be that of a replaced container. Inside a cluster, the route to a pod does not need its kubelet. */
+  #outageOf({ machine }: Container) {
+    const { problem, isInDoubt } = this.#machines.get(machine) ?? {};
+    const isDirect = machine !== undefined && this.#context?.platform.forwardsPorts !== true;
+    return {
+      log: isInDoubt === true ? undefined : problem,
+      ports: this.#failure.text ?? (isDirect ? undefined : problem),
+    };
+  }
+
+  get #isPartlyBlind(): boolean {
+    return this.#nodeLogs.some(({ blindSince }) => blindSince !== null);
   }
 
   get #all(): FollowedContainer[] {
@@ -238,17 +258,37 @@ export class ContainerSource implements Source {
       containers.flatMap((one) => this.#followed.get(one.id)?.update(one, !this.#isWatching && !added.has(one)) ?? []),
     );
     (this.#blocks ??= new ContainerBlocks(context)).setPeers(peers);
-    this.#signal((this.#signals ??= new ContainerSignals(context.platform, context)));
+    const signals = (this.#signals ??= new ContainerSignals(context.platform, context));
+    this.#updateMachines(context, () => this.#signal(signals));
+    this.#signal(signals);
+  }
+
+  #updateMachines(context: ContainerContext, onPing: () => void): void {
+    const running = this.#all.toSorted((a, b) => Number(a.isRunning) - Number(b.isRunning));
+    const containers = new Map(running.map(({ container }) => [container.machine, container]));
+    for (const [name, machine] of this.#machines) {
+      if (!containers.has(name)) {
+        machine.stop();
+        this.#machines.delete(name);
+      }
+    }
+    for (const [name, container] of containers) {
+      getOrMake(this.#machines, name, () => new Machine(container, context, onPing)).container = container;
+    }
   }
 
   #signal(signals: ContainerSignals): void {
+    this.#all.forEach(({ log, container }) =>
+      log.noteMachine(this.#machines.get(container.machine)?.awaySince ?? null),
+    );
     const identified = this.#all.filter((one) => (one.served?.host ?? one).isIdentified);
     signals.update(
-      identified.flatMap(({ container, nodes, writers, served }) =>
+      identified.flatMap(({ container, nodes, writers, served, log }) =>
         nodes.map((node) => ({
           container,
           id: writers.identityOf(node).id,
           kind: node.kind,
+          blindSince: isFabricNode(node) ? log.blindSince : null,
           peer: served?.host.writers.identityOf(served.node).id,
         })),
       ),

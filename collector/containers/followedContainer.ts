@@ -114,16 +114,22 @@ export class FollowedContainer {
     }
   }
 
-  /** @param cut why its ports are out of reach for now */
-  found(node: ContainerNode, cut?: Text): FoundNode {
+  /** @param outage why its log, and why its ports are out of reach for now */
+  found(node: ContainerNode, outage: Partial<Record<'log' | 'ports', Text | undefined>> = {}): FoundNode {
     const { name, image } = this.container;
-    const { url, lack }: Operations = cut && node.operations ? { lack: cut } : (this.#operations.get(node) ?? {});
+    const { url, lack: own }: Operations = this.#operations.get(node) ?? {};
+    const tunnel = node.operations && this.#context.platform.tunnelOf?.(this.container, node.operations.port);
+    // No tunnel leads into a pod that has ended.
+    const cut = node.operations && (outage.ports ?? (this.isRunning ? tunnel?.problem : undefined));
+    const lack = cut ?? own;
     const format = this.#isDecodable === false ? TEXTS.badFormat() : undefined;
-    const log = this.#sink === null ? TEXTS.notKept() : (this.log.failure.text ?? format);
+    const log = this.#sink === null ? TEXTS.notKept() : (outage.log ?? this.log.failure.text ?? format);
     return {
       ...this.writers.identityOf(node),
       container: { name, image, isRunning: this.isRunning },
       ...(url !== undefined && { operations: url }),
+      ...(tunnel && { forwardedTo: tunnel.to }),
+      ...(cut && { isCut: true }),
       channels: [],
       lacks: { ...(log && { log }), ...(lack && { metrics: lack }) },
     };

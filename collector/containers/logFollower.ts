@@ -4,7 +4,7 @@ import type { Text } from '#trace/texts/text.ts';
 import { type ContainerContext, retryDelay } from './containerContext.ts';
 import { Failure } from './failure.ts';
 import { advance, linesAfter, type LogPosition, reachesBack } from './logPosition.ts';
-import type { Container, LogLine } from './platform.ts';
+import type { Container, LogLine, Run } from './platform.ts';
 import { TEXTS } from './texts.ts';
 
 /** Takes each line of a container once. The follower's position already covers the line. */
@@ -21,6 +21,13 @@ const FIRST_LINE_POLLS = 20;
 const MAX_FAILURES = 6;
 /** The log of a crashed run may be gone for good. */
 const PREVIOUS_RETRIES = 2;
+/** Kubernetes cuts the times of runs to seconds. */
+const ROUNDING_MS = 1000;
+/** A log that begins later than this after its process has lost its first lines. */
+const FIRST_LINE_MS = 10_000;
+
+const hasExitedBefore = (run: Run | null, { time }: LogLine): boolean =>
+  (run?.exit?.at ?? Infinity) + ROUNDING_MS <= Date.parse(time);
 
 /** Follows the log of one container through restarts and lost connections. */
 export class LogFollower {
@@ -31,7 +38,12 @@ export class LogFollower {
   readonly #context: ContainerContext;
   #container: Container;
   #changed = new AbortController();
+  #request = new AbortController();
   #isRemoved = false;
+  #isAway = false;
+  #blindSince: number | null = null;
+  /** The number of restarts of the last run whose log was read after its exit. */
+  #drainedRun: number | undefined;
   #isAtEnd = false;
   #hasCaughtUp = false;
   #readUntil: number | null = null;
@@ -55,9 +67,19 @@ export class LogFollower {
     return (this.#hasCaughtUp ||= this.caughtUp);
   }
 
+  /** Since when the platform has not delivered the log. It lasts until FTL has read what it missed. */
+  get blindSince(): number | null {
+    if (this.position !== null && this.failure.count > MAX_FAILURES) {
+      this.#blindSince ??= this.#context.clock();
+    } else if (!this.#isAway && this.failure.count === 0 && this.caughtUp) {
+      this.#blindSince = null;
+    }
+    return this.#blindSince;
+  }
+
   /** See `Source.readUntil`. */
   get readUntil(): number | null | undefined {
-    if (this.failure.count > (this.position === null ? 0 : MAX_FAILURES)) {
+    if (this.blindSince !== null || (this.position === null && this.failure.count > 0)) {
       return undefined;
     }
     return this.#isAtEnd ? this.#context.clock() - this.#context.options.pollMs : this.#readUntil;
@@ -72,6 +94,19 @@ export class LogFollower {
     }
   }
 
+  /** @param awaySince see `Machine.awaySince` */
+  noteMachine(awaySince: number | null): void {
+    if (this.#isAway && awaySince === null) {
+      // The open request may be dead, and only a new one tells when the log has been read.
+      this.#leaveEnd();
+      this.#requestedAt = this.#context.clock();
+      this.#changed.abort();
+      this.#request.abort();
+    }
+    this.#isAway = awaySince !== null;
+    this.#blindSince ??= awaySince;
+  }
+
   /** The open request is read to its end, because it has the last lines. */
   remove(): void {
     this.#isRemoved = true;
@@ -83,10 +118,15 @@ export class LogFollower {
     for (let retry = 0; !this.#isRemoved; retry++) {
       this.#changed = new AbortController();
       const changed = this.#changed.signal;
-      const [{ run }, before] = [this.#container, this.position];
+      this.#request = new AbortController();
+      const [{ run, restarts }, before] = [this.#container, this.position];
       try {
         if (run !== null) {
-          await this.#read(sink, signal);
+          await this.#read(sink, AbortSignal.any([signal, this.#request.signal]));
+          this.#request.signal.throwIfAborted();
+        }
+        if (run?.exit) {
+          this.#drainedRun = restarts;
         }
         // A log may end although the container counts as running. With nothing new, it was not cut short.
         if (this.position === before) {
@@ -169,10 +209,32 @@ export class LogFollower {
     if (position === null || position.count === 0 || reachesBack(first, position)) {
       return;
     }
-    const { name } = this.#container;
-    this.gap = TEXTS.gap({ container: name, from: { time: position.time }, to: { time: first.time } });
+    const { name, restarts, run } = this.#container;
+    const isOfRestart = this.#beginsRun(first, position);
+    // The watch may not have told of the next run yet.
+    if (isOfRestart && this.#drainedRun === restarts - Number(!hasExitedBefore(run, first))) {
+      return;
+    }
+    this.gap = TEXTS[isOfRestart ? 'restartGap' : 'gap']({
+      container: name,
+      from: { time: position.time },
+      to: { time: first.time },
+    });
     this.#context.metrics.missedFiles.inc();
     this.#context.deadLetters.add({ origin: { file: name }, code: 'log_gap', reason: english(this.gap), line: '' });
+  }
+
+  /** Whether a log begins with this line because it is that of a later process, and not because it was rotated. */
+  #beginsRun(first: LogLine, position: LogPosition): boolean {
+    const { run, previousRun, restarts } = this.#container;
+    const isItsStart = (one: Run | null) =>
+      one !== null &&
+      one.startedAt + ROUNDING_MS > Date.parse(position.time) &&
+      Date.parse(first.time) - one.startedAt < FIRST_LINE_MS;
+    return (
+      this.#context.platform.hasLogPerRun &&
+      (hasExitedBefore(run, first) || (restarts > 0 && [previousRun, run].some(isItsStart)))
+    );
   }
 
   async #take(lines: readonly LogLine[], sink: LogSink, signal: AbortSignal): Promise<void> {

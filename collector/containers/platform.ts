@@ -13,6 +13,8 @@ export interface Container {
   readonly labels: Readonly<Record<string, string>>;
   /** A variable of its environment. A function, so that no log or store can get the passwords among them. */
   readonly variable: (name: string) => string | undefined;
+  /** The Kubernetes node that runs it. */
+  readonly machine?: string;
   readonly restarts: number;
   /** Only Docker pauses containers. */
   readonly isPaused?: boolean;
@@ -26,6 +28,8 @@ export interface Container {
 /** One process of a container. Times are milliseconds since 1970. */
 export interface Run {
   readonly startedAt: number;
+  /** When the platform was told to stop it, as by a rollout, a drain or `docker stop`. */
+  readonly stopRequestedAt?: number;
   /** Null while it runs. */
   readonly exit: {
     readonly at: number;
@@ -84,8 +88,15 @@ export interface Platform {
   watch(signal: AbortSignal): AsyncIterable<readonly Container[]>;
   /** Follows a log. It ends with the process or the connection, and may end at a rotation. */
   logs(container: Container, request: LogRequest): AsyncIterable<readonly LogLine[]>;
+  /** Resolves if the engine or the kubelet of the container responds, whatever the container does. */
+  ping(container: Container, signal: AbortSignal): Promise<void>;
   /** `HOST:PORT` at which FTL reaches a port of the container. */
   addressOf(container: Container, port: number): Promise<string>;
+  /** If that address is a forwarded port: `POD:PORT`, and why the last connection did not get there. */
+  tunnelOf?(
+    container: Container,
+    port: number,
+  ): { readonly to: string; readonly problem: Text | undefined } | undefined;
   usage(container: Container): Promise<Usage | null>;
   /** Where a mounted path is on FTL's own machine; null if it cannot be read there. */
   localPath?(container: Container, path: string): Promise<string | null>;

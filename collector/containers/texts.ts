@@ -10,6 +10,18 @@ export const TEXTS = defineTexts('containers', {
     'No pod in {name} is a peer or an orderer. Start the network, or choose its namespace with --namespace.',
     '{name} 中没有 Peer 节点或排序节点的 Pod。请启动网络，或用 --namespace 选择其命名空间。',
   ],
+  engineHangs: [
+    'The engine at {name} does not respond, so FTL cannot see its containers. Check it with `docker info`.',
+    '{name} 上的引擎没有响应，因此 FTL 无法观察其容器。请用 `docker info` 检查。',
+  ],
+  kubeletHangs: [
+    'Kubernetes does not answer requests for the pods on {machine}, so FTL cannot see them. Check the API server and the kubelet with `kubectl describe node {machine}`.',
+    'Kubernetes 未响应针对 {machine} 上各 Pod 的请求，因此 FTL 无法观察它们。请用 `kubectl describe node {machine}` 检查 API 服务器和 kubelet。',
+  ],
+  restartGap: [
+    '{container} restarted before FTL had read its log, as happens in a crash loop. Kubernetes drops the logs of earlier runs, so lines between {from} and {to} may be missing. Check its restarts with `kubectl describe pod`.',
+    '{container} 在 FTL 读完其日志之前已重启，崩溃循环中会出现这种情况。Kubernetes 会丢弃较早运行的日志，因此 {from} 至 {to} 之间的日志行可能缺失。请用 `kubectl describe pod` 查看其重启情况。',
+  ],
   gap: [
     'The log of {container} was rotated before FTL had read it, so lines between {from} and {to} may be missing. Raise the size at which logs are rotated.',
     '{container} 的日志在 FTL 读取之前已被轮转，{from} 至 {to} 之间的日志行可能缺失。请调大日志轮转的大小。',

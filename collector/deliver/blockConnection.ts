@@ -20,12 +20,12 @@ export class BlockConnection implements Disposable {
   /** @throws DeliverFault */
   constructor(target: DeliverTarget, keyPair = new ClientKeyPair(target)) {
     this.#target = target;
-    const { tlsRoots, serverName, address } = target;
+    const { tlsRoots, serverName, address, via } = target;
     try {
       this.#signer = typeof target.msp === 'string' ? readSigner(target.msp, target.mspId) : target.msp;
       const clientCertificate = keyPair.read();
       this.#client = connect({
-        address,
+        address: via ?? address,
         tlsRoots: tlsRoots === undefined ? null : readMaterial(tlsRoots, 'tlsRoots'),
         ...(serverName === undefined ? {} : { serverName }),
         ...(clientCertificate === undefined ? {} : { clientCertificate }),

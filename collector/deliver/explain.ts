@@ -37,6 +37,9 @@ export class DeliverFault extends CodedError<DeliverFaultCode> {
 /** The gRPC library adds it. With it, each retry would be reported as a new fault. */
 const TIME_OF_ATTEMPT = / \(\d{4}-[\d-]+T[\d:.]+Z\)/;
 
+const reasonOf = (error: unknown, { address, via = address }: DeliverTarget): string =>
+  textOfError(error).replace(TIME_OF_ATTEMPT, '').split(via).join(address);
+
 /**
  * Explains an error and its remedy to the operator.
  * @param channel null if the error does not concern a channel
@@ -47,7 +50,7 @@ export function explain(error: unknown, target: DeliverTarget, channel: string |
   }
   const isRefusal = error instanceof ClientError && error.code === 'not_endorsed';
   const cause = error instanceof ClientError && error.cause instanceof RpcError ? error.cause : error;
-  const reason = textOfError(cause).replace(TIME_OF_ATTEMPT, '');
+  const reason = reasonOf(cause, target);
   if (isRefusal || (cause instanceof RpcError && /access denied/.test(reason))) {
     return faultOf('no_access', channelsRefused(target));
   }
@@ -99,7 +102,7 @@ function told(error: unknown, target: DeliverTarget, channel: string): readonly 
   if (error instanceof RpcError) {
     return broken(error, target);
   }
-  return ['bad_material', `${target.address}: ${textOfError(error)}`];
+  return ['bad_material', `${target.address}: ${reasonOf(error, target)}`];
 }
 
 function answered(error: DeliverError, target: DeliverTarget, channel: string): readonly [DeliverFaultCode, string] {
@@ -123,13 +126,13 @@ function answered(error: DeliverError, target: DeliverTarget, channel: string): 
     case 'SERVICE_UNAVAILABLE':
       return ['unavailable', `${address} cannot serve channel ${channel} at the moment`];
     default:
-      return ['no_answer', error.message];
+      return ['no_answer', reasonOf(error, target)];
   }
 }
 
 function broken(error: RpcError, target: DeliverTarget): readonly [DeliverFaultCode, string] {
   const { address, tlsRoots, serverName, service } = target;
-  const message = error.message.replace(TIME_OF_ATTEMPT, '');
+  const message = reasonOf(error, target);
   if (/altnames|Hostname\/IP does not match/i.test(message)) {
     const name = serverName ?? address.replace(/:\d+$/, '');
     return [

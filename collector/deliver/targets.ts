@@ -10,6 +10,8 @@ export type Material = string | Uint8Array;
 
 export interface Endpoint {
   readonly address: string;
+  /** The local end of a tunnel to `address`. FTL dials it, and shows it nowhere. */
+  readonly via?: string | undefined;
   readonly tlsRoots?: Material | undefined;
   readonly serverName?: string | undefined;
   /** Which node this is. Its position is kept under this name, so that its address may change. */

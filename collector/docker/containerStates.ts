@@ -54,8 +54,10 @@ export class ContainerStates {
     const ofEvent = latest !== null && latest.startedAt <= at ? latest : null;
     if (action === 'start' && (ofEvent !== null || run?.exit !== null)) {
       run = { startedAt: ofEvent?.startedAt ?? at, exit: null };
+    } else if (action === 'stopping' && run?.exit === null) {
+      run = { stopRequestedAt: at, ...run };
     } else if (action === 'die') {
-      run = ofEvent ?? run;
+      run = ofEvent && ofEvent.startedAt === run?.startedAt ? { ...run, ...ofEvent } : (ofEvent ?? run);
       const exit = run?.exit;
       const isOom = lackedMemory || exit?.reason === 'out_of_memory';
       run &&= { ...run, exit: exitOf(exit?.at ?? at, exitCode ?? exit?.code ?? null, isOom) };

@@ -18,17 +18,20 @@ async function watch(environment: NodeJS.ProcessEnv) {
   return Array.fromAsync(platform.watch(new AbortController().signal)).finally(() => void platform.close());
 }
 
-const event = (Action: string, second: number, exitCode?: string) =>
-  `${JSON.stringify({ Action, timeNano: second * 1e9, Actor: { ID: 'a', Attributes: { exitCode } } })}\n`;
+const event = (Action: string, second: number, exitCode?: string, signal?: string) =>
+  `${JSON.stringify({ Action, timeNano: second * 1e9, Actor: { ID: 'a', Attributes: { exitCode, signal } } })}\n`;
 
 /** An engine whose container is already in its third run when the events of the first arrive. */
 const lateEngine: RequestListener = ({ url = '' }, response) => {
   const State = { Status: 'running', StartedAt: new Date(6000).toISOString() };
   const events = [
     event('start', 1),
+    event('kill', 2, undefined, '9'),
     event('die', 2, '137'),
     event('oom', 2),
     event('start', 3),
+    event('kill', 3.5, undefined, '15'),
+    event('kill', 4, undefined, '9'),
     event('die', 4, '137'),
     event('start', 7),
   ];
@@ -40,7 +43,7 @@ const lateEngine: RequestListener = ({ url = '' }, response) => {
   response.end(answers[url.split('?')[0]!]);
 };
 
-it('takes the exits that an inspection misses from the events, over mutual TLS', async () => {
+it('takes the requests to stop and the exits that an inspection misses from the events, over mutual TLS', async () => {
   using folder = temporaryFolder();
   const { ca, server: own, client } = tlsMaterial();
   await using server = createTlsServer({ ...own, ca, requestCert: true }, lateEngine);
@@ -58,7 +61,8 @@ it('takes the exits that an inspection misses from the events, over mutual TLS',
     { startedAt: 1000, exit: null },
     { startedAt: 1000, exit: { at: 2000, code: 137, reason: 'out_of_memory' } },
     { startedAt: 3000, exit: null },
-    { startedAt: 3000, exit: { at: 4000, code: 137, reason: 'exited' } },
+    { startedAt: 3000, stopRequestedAt: 3500, exit: null },
+    { startedAt: 3000, stopRequestedAt: 3500, exit: { at: 4000, code: 137, reason: 'exited' } },
     { startedAt: 6000, exit: null },
   ]);
 });

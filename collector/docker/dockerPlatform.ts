@@ -93,6 +93,10 @@ class DockerPlatform implements Platform {
     }
   }
 
+  async ping(_container: Container, signal: AbortSignal): Promise<void> {
+    await this.#engine.ask('/_ping', { signal }, (response) => response.toArray());
+  }
+
   addressOf({ id, name }: Container, port: number): Promise<string> {
     const inspection = this.#states.inspectionOf(id);
     const address =

@@ -12,10 +12,12 @@ import { type Inspection, KILLED } from './inspection.ts';
 /** Without the frequent events of health checks. Podman's filter needs `died` and `remove`. */
 const FILTERS = {
   type: ['container'],
-  event: ['create', 'start', 'pause', 'unpause', 'oom', 'die', 'died', 'destroy', 'remove', 'rename', 'update'],
+  event: ['create', 'start', 'pause', 'unpause', 'kill', 'oom', 'die', 'died', 'destroy', 'remove', 'rename', 'update'],
 };
 /** A list reveals a dead connection, and changes whose event the engine has dropped. */
 const LIST_INTERVAL_MS = 30_000;
+/** `docker stop` and `docker restart` begin with one of these signals. `docker kill` does not. */
+const STOP_SIGNALS = new Set(['15', 'SIGTERM', '2', 'SIGINT']);
 /** How long before and after `die` the event `oom` of the same kill can be. */
 const [OOM_BEFORE_MS, OOM_AFTER_MS] = [10_000, 200];
 const KEPT_OOMS = 100;
@@ -25,12 +27,15 @@ const Event = z
   .object({
     Action: z.string(),
     timeNano: z.number(),
-    Actor: z.object({ ID: z.string(), Attributes: z.object({ exitCode: z.coerce.number().optional() }).nullish() }),
+    Actor: z.object({
+      ID: z.string(),
+      Attributes: z.object({ exitCode: z.coerce.number().optional(), signal: z.string().optional() }).nullish(),
+    }),
   })
   .transform(
     ({ Action, Actor, timeNano }): ContainerEvent => ({
       id: Actor.ID,
-      action: Action,
+      action: Action === 'kill' && STOP_SIGNALS.has(Actor.Attributes?.signal ?? '') ? 'stopping' : Action,
       at: Math.floor(timeNano / 1e6),
       exitCode: Actor.Attributes?.exitCode ?? null,
     }),
@@ -81,7 +86,7 @@ export async function* watchContainers(
       const event = Event.safeParse(tryParseJson(line)).data;
       if (event?.action === 'oom') {
         ooms = [...ooms.slice(-KEPT_OOMS), event];
-      } else if (event !== undefined && queue.writable) {
+      } else if (event !== undefined && event.action !== 'kill' && queue.writable) {
         queue.write(event);
       }
     })

@@ -2,9 +2,13 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { Writable } from 'node:stream';
 import { PortForward } from '@kubernetes/client-node';
+import type { Text } from '#trace/texts/text.ts';
 import { ANSWER_MS, type ApiClient, type ApiProblem, hasStatus } from './apiClient.ts';
+import { KUBERNETES_TEXTS } from './texts.ts';
 
 const RESOURCE = 'pods/portforward';
+/** A slower tunnel leaves the node too little of a probe's time. */
+const SLOW_MS = 2000;
 
 /** The part of the client's WebSocket that is used. */
 interface Tunnel {
@@ -14,6 +18,9 @@ interface Tunnel {
 
 /** A port on 127.0.0.1 that leads to a port of a pod, as with `kubectl port-forward`. */
 export class ForwardedPort {
+  readonly to: string;
+  /** Why the last connection did not reach the pod in time. A tunnel opens even if the pod's process is frozen or gone. */
+  problem: Text | undefined;
   readonly #api: ApiClient;
   readonly #pod: string;
   readonly #port: number;
@@ -27,6 +34,7 @@ export class ForwardedPort {
     this.#api = api;
     this.#pod = pod;
     this.#port = port;
+    this.to = `${pod}:${port}`;
   }
 
   address(): Promise<string> {
@@ -75,6 +83,9 @@ export class ForwardedPort {
     });
     // Neither the client's upgrade nor a request for blocks has a time limit.
     const opening = setTimeout(() => socket.destroy(), ANSWER_MS).unref();
+    const broken = KUBERNETES_TEXTS.noTunnel({ pod: this.#pod, port: String(this.#port) });
+    const slowAt = performance.now() + SLOW_MS;
+    const slow = setTimeout(() => (this.problem = broken), SLOW_MS).unref();
     try {
       const { config, namespace } = this.#api;
       const tunnel = (await new PortForward(config).portForward(
@@ -86,6 +97,8 @@ export class ForwardedPort {
         socket,
       )) as Tunnel;
       clearTimeout(opening);
+      clearTimeout(slow);
+      this.problem = performance.now() < slowAt ? undefined : broken;
       tunnel.on('close', () => socket.end());
       await closed;
       tunnel.terminate();
@@ -95,7 +108,9 @@ export class ForwardedPort {
       if (status !== undefined) {
         this.#refusal = this.#api.problem({ verb: 'create', resource: RESOURCE }, Number(status), '');
       }
+      this.problem = this.#refusal?.text ?? broken;
     } finally {
+      clearTimeout(slow);
       socket.destroy();
       this.#sockets.delete(socket);
     }

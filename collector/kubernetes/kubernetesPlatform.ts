@@ -10,7 +10,7 @@ import { ForwardedPort } from './forwardedPort.ts';
 import { type ConfigLocation, locateConfig } from './kubeconfig.ts';
 import { containerId, podContainer } from './podContainer.ts';
 import { PodData } from './podData.ts';
-import { podLog, type Silence } from './podLog.ts';
+import { pingLog, podLog, type Silence } from './podLog.ts';
 import { PodUsage } from './podUsage.ts';
 import { KUBERNETES_TEXTS } from './texts.ts';
 import { watchPods } from './watchPods.ts';
@@ -97,6 +97,18 @@ class KubernetesPlatform implements Platform {
         }
       }
     }
+  }
+
+  /** The API server passes a request for a log on to the kubelet, which asks the container runtime. It needs no further right. */
+  async ping({ id }: Container, signal: AbortSignal): Promise<void> {
+    const known = this.#known.get(id);
+    if (known) {
+      await pingLog(this.#api, { pod: known.podName, container: known.spec.name }, signal);
+    }
+  }
+
+  tunnelOf({ id }: Container, port: number): ForwardedPort | undefined {
+    return this.#known.get(id)?.ports.get(port);
   }
 
   async addressOf({ id, name }: Container, port: number): Promise<string> {

@@ -23,11 +23,23 @@ export function podContainer(
     image: spec.image ?? '',
     command: [...(spec.command ?? []), ...(spec.args ?? [])],
     labels: pod.metadata?.labels ?? {},
+    machine: pod.spec?.nodeName ?? '',
     restarts: status?.restartCount ?? 0,
     memoryLimitBytes: parseQuantity(spec.resources?.limits?.['memory']),
-    run: run && hasEnded ? ended(run, pod) : run,
+    run: run && withStopRequest(hasEnded ? ended(run, pod) : run, pod, known),
     previousRun: run === last ? null : last,
   };
+}
+
+/** A rollout, a scale-down and a drain all delete the pod. Its timestamp is the end of the grace period, and moves with the last deletion. */
+function withStopRequest(run: Run, { metadata }: V1Pod, known: Run | null): Run {
+  const deadline = timeOf(metadata?.deletionTimestamp) ?? Infinity;
+  const at = Math.min(
+    deadline - (metadata?.deletionGracePeriodSeconds ?? 0) * 1000,
+    known?.stopRequestedAt ?? Infinity,
+  );
+  // A run that had crashed before was not stopped.
+  return at < Infinity && at <= (run.exit?.at ?? at) ? { ...run, stopRequestedAt: at } : run;
 }
 
 /** The Deployment. Pods of a StatefulSet keep their names. */

@@ -1,5 +1,5 @@
 import type { LogLine, LogRequest } from '../containers/platform.ts';
-import type { ApiClient } from './apiClient.ts';
+import { type ApiClient, hasStatus } from './apiClient.ts';
 import { streamLines } from './streamLines.ts';
 
 /** How long a log may be silent before FTL connects again. */
@@ -21,6 +21,21 @@ export function parseLogLine(line: string): LogLine | null {
   }
   const utc = zone === 'Z' ? seconds : new Date(`${seconds}${zone}`).toISOString().slice(0, 19);
   return { time: `${utc}.${fraction.padEnd(9, '0')}Z`, text: line.slice(stamp.length) };
+}
+
+/** Asks for no lines. A refusal or a missing container is an answer too. */
+export async function pingLog(
+  api: ApiClient,
+  { pod, container }: { readonly pod: string; readonly container: string },
+  signal: AbortSignal,
+): Promise<void> {
+  const request = { ...RIGHT, path: `/pods/${pod}/log`, query: { container, tailLines: '0' }, signal };
+  await Array.fromAsync(api.stream(request, () => SILENCE.afterLinesMs)).catch((error: unknown) => {
+    if (!hasStatus(error, 400, 403, 404)) {
+      throw error;
+    }
+  });
+  signal.throwIfAborted();
 }
 
 export async function* podLog(

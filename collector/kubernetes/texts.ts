@@ -41,6 +41,10 @@ export const KUBERNETES_TEXTS = defineTexts('kubernetes', {
     'Kubernetes cannot serve {resource} ({reason}): check `kubectl describe pods --namespace {namespace}`.',
     'Kubernetes 无法提供 {resource}（{reason}）：请查看 `kubectl describe pods --namespace {namespace}`。',
   ],
+  noTunnel: [
+    'Kubernetes does not forward port {port} of {pod} in time, so FTL cannot ask that node. Check it with `kubectl port-forward {pod} :{port}`.',
+    'Kubernetes 未能及时转发 {pod} 的端口 {port}，因此 FTL 无法询问该节点。请用 `kubectl port-forward {pod} :{port}` 检查。',
+  ],
   noAddress: [
     '{container} has no address: check that its pod is running.',
     '{container} 没有地址：请检查其 Pod 是否在运行。',

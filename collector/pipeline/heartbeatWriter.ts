@@ -27,7 +27,7 @@ export class HeartbeatWriter implements CheckpointSource {
     if (until === null) {
       return null;
     }
-    const beat: Heartbeat = { since: this.#options.since, until };
+    const beat: Heartbeat = { since: this.#options.since, until, at: this.#options.clock() };
     return [HEARTBEAT_PREFIX + this.#options.id, JSON.stringify(beat)];
   }
 }

@@ -2,6 +2,7 @@ import type { Check } from './check.ts';
 import { containerExit, imageChange, tearDown } from './containers/exits.ts';
 import { containerPause } from './containers/pauses.ts';
 import { cpuThrottling, nearLimit } from './containers/pressures.ts';
+import { unobservedNodes } from './containers/unobserved.ts';
 import { overload } from './latency/overload.ts';
 import { raisedBatchTimeout } from './latency/raisedBatchTimeout.ts';
 import { slowChaincode } from './latency/slowChaincode.ts';
@@ -80,4 +81,5 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   cpuThrottling,
   nearLimit,
   tearDown,
+  unobservedNodes,
 };

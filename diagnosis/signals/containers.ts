@@ -1,9 +1,11 @@
 import { memoised } from '#base/memoised.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
-import { CONTAINER_EXITS, type ContainerEvent, runsNode } from '#trace/record/containerEvent.ts';
+import { CONTAINER_EXITS, type ContainerEvent, PRESSURES, runsNode } from '#trace/record/containerEvent.ts';
 import { isUnknownNode } from '#trace/record/identity.ts';
 import type { Network } from '#trace/topology/network.ts';
-import { between, firstAfter, isWithin, type Period, runsBy, SECOND } from './time.ts';
+import { causeOf } from './causeOf.ts';
+import type { Report } from './reports.ts';
+import { between, endOf, firstAfter, isWithin, MINUTE, type Period, runsBy, SECOND } from './time.ts';
 import type { Timeline } from './timeline.ts';
 
 export interface ContainerSignal
@@ -23,8 +25,17 @@ export interface ContainerSignal
 
 /** Its period is the time until the next start. */
 export interface Exit extends ContainerSignal, Period {
-  /** `killed`: by SIGKILL, which also ends a stop that takes too long. */
+  /** `orderly`: it was told to stop, even if it then took so long that it was killed. `killed`: by SIGKILL, without a known request. */
   readonly manner: 'orderly' | 'killed' | 'failed' | 'unknown';
+  /** When the platform was told to stop it. */
+  readonly requestedAt: number | undefined;
+}
+
+/** The time in which a container was stopping, and kept its replacement from starting. */
+interface Handover extends Period {
+  readonly request: ContainerSignal;
+  /** The replacement's reports of the lock. */
+  readonly refusals: readonly Report[];
 }
 
 /** Success, SIGINT, SIGTERM and SIGKILL. */
@@ -37,6 +48,9 @@ const MANNERS: Readonly<Record<number, Exit['manner']>> = {
 /** Kubernetes cuts its times to seconds, and waits 30 s for a process to stop. */
 const ROUNDING_MS = 2 * SECOND;
 const GRACE_MS = 35 * SECOND;
+/** A process that has ignored a signal for longer ends for another reason. */
+const MAX_STOP_MS = 15 * MINUTE;
+const EVALUATION_MS = 10 * SECOND;
 
 /** A container is named after the label of its package, which usually contains the chaincode's name. */
 export const mayRun = ({ workload }: ContainerSignal, chaincode: string | null): boolean =>
@@ -76,17 +90,23 @@ export const containersOf = memoised((timeline: Timeline) => {
     const slot = `${node} ${role === 'chaincode' ? workload : role}`;
     return [{ ...container, node, slot, at, record: id, stage, message, startedAt: at - duration_us / 1000 }];
   });
+  const allEnds = all.filter(({ event }) => CONTAINER_EXITS.some((one) => one === event));
+  const requests = all.filter(({ event }) => event === 'stopping');
+  const handovers = requests.flatMap((request) => handoverOf(timeline, request, allEnds));
+  const { lockedOut = [], ends = [] } = Object.groupBy(allEnds, (exit) =>
+    handovers.some((one) => isLockedOut(exit, one)) ? 'lockedOut' : 'ends',
+  );
   const starts = Map.groupBy(
-    all.filter(({ event }) => event === 'started'),
+    all.filter((one) => one.event === 'started' && !lockedOut.some((exit) => isSameRun(exit, one))),
     ({ slot }) => slot,
   );
-  const ends = all.filter(({ event }) => CONTAINER_EXITS.some((one) => one === event));
   // The reason may be reported after the exit.
   const exits = runsBy(ends, ['slot', 'startedAt'], () => false).map((same): Exit => {
     const exit = same.find(({ event }) => event !== 'exited') ?? same[0]!;
     const next = firstAfter(starts.get(exit.slot) ?? [], exit.startedAt);
     const to = backAt(timeline, exit, next?.at);
-    return Object.assign({ from: exit.at, to, manner: mannerOf(timeline, exit) }, exit);
+    const requestedAt = requests.find((one) => isSameRun(one, exit) && exit.at - one.at < MAX_STOP_MS)?.at;
+    return Object.assign({ from: exit.at, to, requestedAt, manner: mannerOf(timeline, exit, requestedAt) }, exit);
   });
   const upgrades = [...starts.values()].flatMap((own) => {
     const images = runsBy(
@@ -105,12 +125,32 @@ export const containersOf = memoised((timeline: Timeline) => {
     .map((run) =>
       Object.assign({ from: run[0]!.at, to: run.find(({ stage }) => stage === 'ended')?.at ?? null }, run[0]!),
     );
-  const pressures = periods.filter(({ event }) => event !== 'paused');
+  const pressures = periods.filter(({ event }) => PRESSURES.some((one) => one === event));
+  const unobserved = periods.filter(({ event }) => event === 'unobserved');
   const pauses = periods
     .filter(({ event }) => event === 'paused')
     .map((pause) => Object.assign(pause, { to: backAt(timeline, pause, pause.to) }));
-  return { starts, exits, upgrades, pressures, pauses };
+  return { starts, exits, upgrades, pressures, pauses, unobserved, handovers };
 });
+
+const isSameRun = (a: ContainerSignal, b: ContainerSignal): boolean => a.slot === b.slot && a.startedAt === b.startedAt;
+
+/** Kubernetes starts the replacement of a deleted pod at once. It fails on the ledger's lock until the old process has gone. */
+function handoverOf({ reports }: Timeline, request: ContainerSignal, ends: readonly ContainerSignal[]): Handover | [] {
+  const from = request.at;
+  const to = Math.min(ends.find((one) => isSameRun(one, request))?.at ?? Infinity, from + MAX_STOP_MS) + ROUNDING_MS;
+  const refusals = between(reports, from, to).filter(
+    ({ node, message }) => node === request.node && causeOf(message)?.id === 'ledger_locked',
+  );
+  return refusals.length === 0 ? [] : { request, from, to, refusals };
+}
+
+const isLockedOut = (exit: ContainerSignal, handover: Handover): boolean =>
+  exit.event === 'exited' &&
+  exit.slot === handover.request.slot &&
+  !isSameRun(exit, handover.request) &&
+  isWithin(exit.startedAt, handover) &&
+  isWithin(exit.at, handover, 0, ROUNDING_MS);
 
 /** A block also shows a return that FTL has missed. */
 function backAt(timeline: Timeline, { node, role, at }: ContainerSignal, reported?: number | null): number | null {
@@ -119,15 +159,24 @@ function backAt(timeline: Timeline, { node, role, at }: ContainerSignal, reporte
   return back === Infinity ? null : Math.max(back, at);
 }
 
-function mannerOf({ reports }: Timeline, exit: ContainerSignal): Exit['manner'] {
+function mannerOf({ reports }: Timeline, exit: ContainerSignal, requestedAt: number | undefined): Exit['manner'] {
   if (exit.event !== 'exited') {
     return 'failed';
   }
   const wasAsked = between(reports, Math.max(exit.startedAt, exit.at - GRACE_MS), exit.at + ROUNDING_MS).some(
     ({ node, kind }) => node === exit.node && kind === 'stopped',
   );
-  return wasAsked ? 'orderly' : exit.exit_code === undefined ? 'unknown' : (MANNERS[exit.exit_code] ?? 'failed');
+  return wasAsked || requestedAt !== undefined
+    ? 'orderly'
+    : exit.exit_code === undefined
+      ? 'unknown'
+      : (MANNERS[exit.exit_code] ?? 'failed');
 }
+
+/** Until when FTL has the log of a node. The lines that it had missed take a moment to be evaluated. */
+export const observedUntil = (timeline: Timeline, node: string): number =>
+  containersOf(timeline).unobserved.find((one) => one.node === node && timeline.at < endOf(one) + EVALUATION_MS)
+    ?.from ?? timeline.at;
 
 /** The exit of a node's own container with which an outage began. */
 export const exitAt = (timeline: Timeline, node: string, at: number): Exit | undefined =>

@@ -11,6 +11,8 @@ export interface VerdictEvidence {
   readonly report: Pick<IncidentReport, 'at' | 'isLive' | 'incidents' | 'failedChecks'>;
   /** The time until which a collector has read the logs; null if none ever ran. */
   readonly readUntil: string | null;
+  /** Whether a collector runs, even if it cannot read its sources. */
+  readonly isCollecting?: boolean;
   /** How far FTL itself is behind; null while it keeps up. */
   readonly lag: Lag | null;
   /** Whether FTL asks the operations services of the nodes, so that it can tell a silent node from a stopped one. */

@@ -51,11 +51,12 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
     lag,
     read,
   };
-  const stale = staleness(evidence, facts);
+  const blindSpot = current.find(isBlindSpot);
+  const stale = blindness(evidence, facts, blindSpot) ?? staleness(evidence, facts);
   const conclusion =
     about === 'nothing_read' && lag === null
       ? withoutRecords(evidence)
-      : conclude(facts, stale, explainedErrors(evidence, at, isWorking(facts)), current.find(isBlindSpot));
+      : conclude(facts, stale, explainedErrors(evidence, at, isWorking(facts)), blindSpot);
   const defect = report.failedChecks && TEXTS.failedChecks({ checks: [...report.failedChecks.keys()].join(', ') });
   const doubt = stale?.detail ?? (defect && TEXTS.incomplete());
   return {
@@ -93,6 +94,14 @@ const inMinutes = (ms: number) => ({ durationUs: Math.floor(ms / 60_000) * 60e6 
 interface Staleness {
   readonly headline: Text;
   readonly detail: Text;
+}
+
+/** A collector that runs and gets no log at all is neither stopped nor behind. */
+function blindness({ isCollecting, nodes }: VerdictEvidence, { about }: Facts, spot?: Incident): Staleness | null {
+  const isTotal = about !== 'now' || nodes.every(({ id, observed }) => !observed || spot?.nodes.includes(id));
+  return spot !== undefined && isCollecting === true && isTotal
+    ? { headline: spot.title, detail: paragraph(spot.cause, spot.remedy) }
+    : null;
 }
 
 /** Why the records do not tell the current state, although they should; null if they do. */

@@ -2,7 +2,7 @@ import { readMessage } from '../signals/readMessage.ts';
 import { readLag } from '#trace/lag.ts';
 import { compareLedgers } from '../ledgers/compareLedgers.ts';
 import { checkConfiguration } from '../configuration/checkConfiguration.ts';
-import { HEARTBEAT_PREFIX, readHeartbeats } from '#trace/checkpoints/heartbeats.ts';
+import { HEARTBEAT_PREFIX, readHeartbeats, STOPPED_AFTER_MS } from '#trace/checkpoints/heartbeats.ts';
 import { completenessOf } from '#trace/history/readCompleteness.ts';
 import { isLimited } from '#trace/reader.ts';
 import { type IncidentSource, shownIncidents } from '../incidents/shownIncidents.ts';
@@ -46,6 +46,7 @@ export async function readVerdict(store: IncidentSource, { isProbing = false } =
   return judgeNetwork({
     report,
     readUntil: beats.length === 0 ? null : new Date(Math.max(...beats)).toISOString(),
+    isCollecting: readHeartbeats(heartbeats.values()).some(({ at = 0 }) => Date.now() - at < STOPPED_AFTER_MS),
     lag,
     isProbing,
     nodes,

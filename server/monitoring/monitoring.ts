@@ -164,7 +164,7 @@ export class Monitoring {
 
   #ownAlerts({ ownAlerts = {} }: MonitoringOptions): OwnAlerts {
     return new OwnAlerts(ownAlerts, {
-      scraped: () => this.#scraper?.nodes ?? [],
+      scraped: () => this.#scraper?.nodes.filter(({ target }) => target.route?.problem === undefined) ?? [],
       states: this.states,
     });
   }

@@ -72,6 +72,18 @@ describe('the containers of a namespace', () => {
     await expect.poll(next).toEqual([]);
   });
 
+  it('tells when a pod was deleted, also after its process was killed', async () => {
+    const pod = await namespace.run(bevelOperator(PEER));
+    const next = watching(await open());
+    await next();
+    const before = Date.now() - 1000;
+    await pod.terminate();
+    const { stopRequestedAt } = (await next())[0].run!;
+    expect([stopRequestedAt! >= before, stopRequestedAt! <= Date.now()]).toEqual([true, true]);
+    await pod.crash(137, 'Error');
+    expect((await next())[0].run).toMatchObject({ exit: { code: 137 }, stopRequestedAt: expect.any(Number) });
+  });
+
   it("takes variables from Secrets only with useSecrets, and only for Fabric's containers", async () => {
     await namespace.run(bevel(PEER));
     const [without] = await watching(await open())();
@@ -179,6 +191,25 @@ it('forwards a port of a pod from outside the cluster, until the pod is deleted'
   await pod.delete();
   await expect.poll(next).toEqual([]);
   await expect(text(dial(address))).rejects.toThrow('ECONNREFUSED');
+});
+
+it("gets no answer to a ping and no tunnel while the kubelet is paused, and names the pod's port", async () => {
+  await namespace.run(bevel(PEER));
+  const platform = await open();
+  const [peer] = await watching(platform)();
+  const address = await platform.addressOf(peer, 9443);
+  const tunnel = platform.tunnelOf!(peer, 9443)!;
+  await platform.ping(peer, signal);
+  onTestFinished(() => cluster.kubelet.resume());
+  cluster.kubelet.pause();
+  const answer = text(dial(address));
+  await expect(platform.ping(peer, AbortSignal.timeout(500))).rejects.toThrow(/timeout/);
+  await expect.poll(() => tunnel.problem && english(tunnel.problem)).toContain('does not forward port 9443 of peer0');
+  cluster.kubelet.resume();
+  await answer;
+  // The pod refuses the connection, which is no fault of the tunnel.
+  await expect.poll(() => text(dial(address)).then(() => tunnel.problem)).toBeUndefined();
+  expect(tunnel.to).toBe(`${peer.name.split('/')[0]}:9443`);
 });
 
 describe('problems', () => {

@@ -6,6 +6,8 @@ const Heartbeat = z.object({
   since: z.number(),
   /** Milliseconds. It has read what was written before this time. */
   until: z.number(),
+  /** Milliseconds. When it was saved, which is much later if a source cannot be read. */
+  at: z.number().optional(),
 });
 export type Heartbeat = z.infer<typeof Heartbeat>;
 

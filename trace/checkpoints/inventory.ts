@@ -10,6 +10,10 @@ export interface FoundNode {
   readonly container?: { readonly name: string; readonly image: string; readonly isRunning: boolean };
   /** URL at which the collector reaches its operations service. */
   readonly operations?: string;
+  /** `POD:PORT`, if `operations` is a forwarded port. Users see this address. */
+  readonly forwardedTo?: string;
+  /** FTL's own route to `operations` is broken, so silence there says nothing about the node. `lacks.metrics` tells why. */
+  readonly isCut?: true;
   /** The channels whose blocks are read from it. */
   readonly channels: readonly string[];
   /** What FTL lacks of it, each with the step that adds it. */

@@ -7,8 +7,11 @@ export type Pressure = (typeof PRESSURES)[number];
 
 /** What Docker or Kubernetes knows of a container. It does not show that the node works. */
 export const ContainerEvent = z.looseObject({
-  /** `paused` has the `stage` `began` or `ended`. */
-  event: z.enum(['started', ...CONTAINER_EXITS, ...PRESSURES, 'paused']),
+  /**
+   * `stopping`: the platform was told to stop it. `unobserved`: the platform does not deliver its log. That and `paused` have the `stage`
+   * `began` or `ended`.
+   */
+  event: z.enum(['started', 'stopping', ...CONTAINER_EXITS, ...PRESSURES, 'paused', 'unobserved']),
   /** Identity ID of the node that it runs, or of the peer that it serves. */
   node: z.string(),
   role: z.enum(['peer', 'orderer', 'couchdb', 'chaincode']),

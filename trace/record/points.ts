@@ -317,7 +317,7 @@ export const POINTS = {
     writtenBy: 'collector',
     hop: '(none)',
     meaning:
-      'The container of a node, or of its CouchDB or chaincode, started, exited, is paused or is short of a resource (`container`). `duration_us` is how long it ran, and `error` the reason for an eviction.',
+      'The container of a node, or of its CouchDB or chaincode, started, was told to stop, exited, is paused, is short of a resource or is out of FTL’s sight (`container`). `duration_us` is how long it ran, and `error` the reason for an eviction.',
   },
   span: {
     scope: 'span',

@@ -102,7 +102,7 @@ export class ContainerBlocks {
       const isEmpty = hasLooked && !files.isUnreadable && !files.hasHadChannel;
       const reasons = [files.failure.text, pull?.lack].filter((text) => text !== undefined);
       const blocks = told
-        ? told.lacks.blocks
+        ? told.lacks.blocks && (found.isCut ? found.lacks.metrics : told.lacks.blocks)
         : reasons.length > 1
           ? paragraph(...reasons)
           : (reasons[0] ?? (isEmpty && DELIVER_TEXTS.noChannelYet({ address: found.name })));

@@ -46,13 +46,16 @@ export async function peerTarget(
     const keys = await files.required(`${ledger.mspFolder}/keystore`);
     return chooseSigner([{ label: name, mspId, certificate, keys: () => keys }], { mspId, label: name });
   };
+  const msp = await (wallet === '' ? fromNode() : fromWallet().catch(useNodeKeys ? fromNode : null));
+  const address = await platform.addressOf(host.container, ledger.port);
+  const tunnel = platform.tunnelOf?.(host.container, ledger.port);
   return {
     service: 'peer',
     from: 0,
     node: { name, msp: mspId },
     mspId,
-    msp: await (wallet === '' ? fromNode() : fromWallet().catch(useNodeKeys ? fromNode : null)),
-    address: await platform.addressOf(host.container, ledger.port),
+    msp,
+    ...(tunnel ? { address: tunnel.to, via: address } : { address }),
     operations,
     // Microfab's proxy finds the peer by this name.
     ...(node.operations?.authority !== undefined && { serverName: node.address }),

@@ -7,6 +7,8 @@ import type { Container, Run } from '../platform.ts';
 /** A container with the node that it runs or serves. */
 export interface Subject extends Pick<ContainerEvent, 'node' | 'role'> {
   readonly container: Container;
+  /** Since when the platform has not delivered its log. */
+  readonly blindSince?: number | null | undefined;
 }
 
 const MAX_MESSAGE = 500;
@@ -35,14 +37,25 @@ export function asRemoved({ container, ...subject }: Subject, at: number): Subje
   return { ...subject, container: { ...container, run } };
 }
 
-/** The starts and exits that the platform remembers. */
+/** The starts, requests to stop and exits that the platform remembers. */
 export function runRecords({ container, node, role }: Subject): StoredRecord[] {
   const { workload, image, memoryLimitBytes, previousRun, run } = container;
-  const recordsOf = ({ startedAt, exit }: Run, known: Pick<ContainerEvent, 'image'>): StoredRecord[] => {
+  const recordsOf = (
+    { startedAt, stopRequestedAt, exit }: Run,
+    known: Pick<ContainerEvent, 'image'>,
+  ): StoredRecord[] => {
     const common = { node, role, workload, ...known };
-    const start = containerRecord(startedAt, { event: 'started', ...common });
+    const records = [containerRecord(startedAt, { event: 'started', ...common })];
+    const add = (time: number, event: ContainerEvent, error?: string) => {
+      const at = Math.max(time, startedAt);
+      const duration_us = (Math.round(at) - Math.round(startedAt)) * 1000;
+      records.push(containerRecord(at, event, { duration_us, ...(error !== undefined && { error }) }, startedAt));
+    };
+    if (stopRequestedAt !== undefined) {
+      add(stopRequestedAt, { event: 'stopping', ...common });
+    }
     if (exit === null) {
-      return [start];
+      return records;
     }
     const end = {
       event: exit.reason,
@@ -51,10 +64,8 @@ export function runRecords({ container, node, role }: Subject): StoredRecord[] {
       ...(memoryLimitBytes !== null && { limit_bytes: memoryLimitBytes }),
     };
     // Other messages may be the end of the container's log.
-    const error = exit.reason === 'evicted' ? exit.message?.slice(0, MAX_MESSAGE) : undefined;
-    const at = Math.max(exit.at, startedAt);
-    const duration_us = (Math.round(at) - Math.round(startedAt)) * 1000;
-    return [start, containerRecord(at, end, { duration_us, ...(error !== undefined && { error }) }, startedAt)];
+    add(exit.at, end, exit.reason === 'evicted' ? exit.message?.slice(0, MAX_MESSAGE) : undefined);
+    return records;
   };
   // A pod's image can be replaced between two runs.
   return [

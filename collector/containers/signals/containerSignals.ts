@@ -14,11 +14,10 @@ import type { RecordPipeline } from '../../pipeline/recordPipeline.ts';
 import { CONTAINER_KEY_PREFIX } from '../containerContext.ts';
 import type { Container, Platform, Usage } from '../platform.ts';
 import { asRemoved, runRecords, type Subject } from './containerRecords.ts';
-import { Pauses } from './pauses.ts';
+import { Periods } from './periods.ts';
 import { Pressures, runOf } from './pressures.ts';
 
-export interface RecognisedContainer extends Pick<FoundNode, 'id' | 'kind'> {
-  readonly container: Container;
+export interface RecognisedContainer extends Pick<FoundNode, 'id' | 'kind'>, Pick<Subject, 'container' | 'blindSince'> {
   /** Of CouchDB and chaincode: the ID of the peer that it serves, if known. */
   readonly peer?: string | null | undefined;
 }
@@ -42,8 +41,8 @@ const MS_PER_CONTAINER = 500;
 export class ContainerSignals {
   readonly #platform: Sampled;
   readonly #modules: SignalModules;
-  readonly #pausesKey: string;
-  readonly #pauses: Pauses;
+  readonly #periodsKey: string;
+  readonly #periods: Periods;
   #running: readonly Subject[] = [];
   #recorded = new Set<string>();
   /** The last usage of each run. */
@@ -55,8 +54,8 @@ export class ContainerSignals {
   constructor(platform: Sampled, modules: SignalModules) {
     this.#platform = platform;
     this.#modules = modules;
-    this.#pausesKey = `${CONTAINER_KEY_PREFIX}pauses:${platform.name}`;
-    this.#pauses = new Pauses(modules.checkpoints.get(this.#pausesKey));
+    this.#periodsKey = `${CONTAINER_KEY_PREFIX}pauses:${platform.name}`;
+    this.#periods = new Periods(modules.checkpoints.get(this.#periodsKey));
   }
 
   /** Takes all recognised containers after each change. The first call starts the sampling. */
@@ -64,9 +63,9 @@ export class ContainerSignals {
     if (this.#isStopped) {
       return;
     }
-    const subjects = containers.flatMap(({ container, id, kind: role, peer }): Subject[] => {
+    const subjects = containers.flatMap(({ container, id, kind: role, peer, blindSince }): Subject[] => {
       const node = runsNode({ role }) ? id : peer;
-      return role === 'ca' || node == null ? [] : [{ container, node, role }];
+      return role === 'ca' || node == null ? [] : [{ container, node, role, blindSince }];
     });
     const listed = new Set(containers.map(({ container }) => container.id));
     // A service is also left out while its peer is unknown.
@@ -80,9 +79,9 @@ export class ContainerSignals {
     }
     this.#recorded = new Set(records.map(({ id }) => id));
     this.#running = subjects.filter(({ container }) => container.run?.exit === null);
-    const pauses = this.#pauses.observe(this.#running, this.#modules.clock());
-    if (pauses.length > 0) {
-      this.#modules.pipeline.addRecords(pauses, [this.#pausesKey, this.#pauses.checkpoint]);
+    const periods = this.#periods.observe(this.#running, this.#modules.clock());
+    if (periods.length > 0) {
+      this.#modules.pipeline.addRecords(periods, [this.#periodsKey, this.#periods.checkpoint]);
     }
     if (this.#timer === undefined) {
       this.#sampleIn(FIRST_SAMPLE_MS);

@@ -305,3 +305,82 @@ test.for([
   expect(await found(30 + seconds, ...parts)).toMatchObject(incidents);
   expect(await found(30 + seconds, ...parts, probed(32, [P01]))).toMatchObject(incidents);
 });
+
+describe('a stop that the platform was asked for, and that ends in a kill', () => {
+  const restarted = () =>
+    new Scenario()
+      .blocks(0, 120, { timeOf: (node, at) => (node === P01 && at >= 50 ? Math.max(at, 66) : at) })
+      .report(50.5, P11, 'peer_unreachable', REFUSED, P01)
+      .start(65, P01);
+  const planned = { kind: 'node_down', severity: 'warning', isOpen: false, cause: having(/on request.*SIGTERM/) };
+
+  test('is a warning, while the same kill without a request is an error', async () => {
+    const requested = new ContainerEvents(P01).stopping(20).exit(50, 137).start(64);
+    expect(await found(120, restarted(), requested)).toMatchObject([planned]);
+    expect(await found(120, restarted(), new ContainerEvents(P01).exit(50, 137).start(64))).toMatchObject([
+      { severity: 'error', cause: having(/code 137/) },
+    ]);
+  });
+
+  test('does not excuse a kill for lack of memory meanwhile', async () => {
+    expect(
+      await found(120, restarted(), new ContainerEvents(P01).stopping(20).outOfMemory(50).start(64)),
+    ).toMatchObject([{ severity: 'error', title: having(/exceeding 512 MiB/) }]);
+  });
+
+  describe('while the new pod fails on the lock of the ledger', () => {
+    const LOCKED = 'panic: Error opening leveldb: resource temporarily unavailable';
+    const failing = (scenario: Scenario, seconds: readonly number[]) => {
+      const pod = new ContainerEvents(P01);
+      for (const at of seconds) {
+        scenario.start(at + 0.3, P01).report(at + 0.5, P01, 'panic', LOCKED);
+        pod.start(at).exit(at + 1, 2);
+      }
+      return [scenario, pod] as const;
+    };
+
+    test('is no crash loop', async () => {
+      const old = new ContainerEvents(P01).stopping(20);
+      expect(await found(45, ...failing(working(45), [21, 23, 37]), old)).toEqual([]);
+      const [scenario, pod] = failing(restarted(), [21, 23, 37]);
+      expect(await found(120, scenario, pod.start(64), old.exit(50, 137))).toMatchObject([planned]);
+    });
+
+    test('is a fault if the lock outlasts the old pod', async () => {
+      const old = new ContainerEvents(P01).stopping(10).exit(19.5, 137);
+      expect(await found(90, ...failing(vanished(), [12, 30, 55, 85]), old)).toMatchObject([
+        { severity: 'error', isOpen: true, cause: having(/holds the lock/) },
+      ]);
+    });
+  });
+});
+
+describe('nodes whose logs the platform does not deliver', () => {
+  const blind = () => PEERS.map((node) => new ContainerEvents(node).unobserved(20));
+
+  test('are one blind spot, although the orderers go on', async () => {
+    expect(await found(90, without(...PEERS), ...blind())).toMatchObject([
+      { kind: 'blind_spot', severity: 'warning', isOpen: true, title: having(/FTL cannot see peer0/) },
+    ]);
+  });
+
+  test.for([
+    [40, []],
+    [80, [{ kind: 'blind_spot', isOpen: false }]],
+  ] as const)('are not blamed after their logs have arrived at second %i', async ([end, incidents]) => {
+    expect(await found(99, working(99), ...blind().map((one) => one.unobserved(end, 'ended')))).toMatchObject(
+      incidents,
+    );
+  });
+
+  test.for([
+    ['orderer', O3],
+    ['peer that a direct probe misses', P01],
+  ] as const)('do not hide a frozen %s', async ([, node]) => {
+    const probe = probed(21, [node], 'began', 'i/o timeout');
+    expect(await found(90, without(...PEERS, node), probe, ...blind())).toMatchObject([
+      { kind: 'node_frozen', title: expect.stringContaining(node.name) },
+      { kind: 'blind_spot' },
+    ]);
+  });
+});

@@ -13,6 +13,7 @@ import { AREAS, exitText, REMEDIES, seenOf, TEXTS, valuesOf } from './texts.ts';
 
 /** Kubernetes waits up to 5 minutes before a restart. */
 const RELAPSE_MS = 10 * MINUTE;
+const KILLED = 137;
 export const KINDS = {
   peer: 'node_down',
   orderer: 'node_down',
@@ -51,6 +52,7 @@ function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
       (count === 1 ? TEXTS.at : TEXTS.since)({ what: title, time: valuesOf(first).time }),
       message === undefined || isChaincode ? null : TEXTS.reason({ quote: { quote: message, by: node } }),
       manner === 'killed' ? TEXTS.killed() : null,
+      manner === 'orderly' && last.exit_code === KILLED ? TEXTS.overdue() : null,
     ),
     remedy: REMEDIES[event === 'out_of_memory' ? 'memory' : event === 'evicted' ? event : 'log'](),
     evidence: exits.map((exit) => seenOf(exit, exitText(exit))),

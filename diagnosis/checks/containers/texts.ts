@@ -1,6 +1,6 @@
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
-import type { ContainerSignal } from '../../signals/containers.ts';
+import type { ContainerSignal, Exit } from '../../signals/containers.ts';
 import { timeValue } from '../../signals/time.ts';
 import type { Seen } from '../hypothesis.ts';
 import { seenAt } from '../nodes/faultOf.ts';
@@ -13,6 +13,11 @@ export const TEXTS = defineTexts('incident.container', {
   out_of_memory: ['{who} was killed for lack of memory', '{who} 因内存不足被终止'],
   evicted: ['{who} was evicted', '{who} 被驱逐'],
   exited: ['{who} exited with code {code}', '{who} 以退出码 {code} 退出'],
+  stopped: ['{who} was stopped on request', '{who} 按请求被停止'],
+  overdue: [
+    'It did not exit in time, so the platform killed it. Check that SIGTERM reaches the process, as with `exec` in a shell script.',
+    '它未能及时退出，因此被平台强制终止。请检查 SIGTERM 能否到达该进程，例如在 shell 脚本中使用 `exec`。',
+  ],
   removed: ['{who} was stopped or removed', '{who} 被停止或删除'],
   paused: ['{who} is paused', '{who} 已被暂停'],
   wasPaused: ['{who} was paused', '{who} 曾被暂停'],
@@ -89,13 +94,16 @@ export function valuesOf({ node, role, limit_bytes = 0, share = 0, at }: Contain
   };
 }
 
-export function exitText(exit: ContainerSignal): Text {
+export function exitText(exit: Exit): Text {
   const { who, limit } = valuesOf(exit);
   if (exit.event === 'out_of_memory') {
     return exit.limit_bytes === undefined ? TEXTS.out_of_memory({ who }) : TEXTS.overLimit({ who, limit });
   }
   if (exit.event === 'evicted') {
     return TEXTS.evicted({ who });
+  }
+  if (exit.requestedAt !== undefined) {
+    return TEXTS.stopped({ who });
   }
   return exit.exit_code === undefined ? TEXTS.removed({ who }) : TEXTS.exited({ who, code: exit.exit_code });
 }

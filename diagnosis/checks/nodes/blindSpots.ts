@@ -1,5 +1,6 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
+import { containersOf } from '../../signals/containers.ts';
 import { between, groupsOf, overlaps, runsOf, timeValue } from '../../signals/time.ts';
 import type { NodeHistory, Timeline } from '../../signals/timeline.ts';
 import type { Check } from '../check.ts';
@@ -31,12 +32,13 @@ const TEXTS = defineTexts('incident.blindSpot', {
 export const blindSpots: Check = ({ timeline, outages }) =>
   timeline.nodes.flatMap((history) => {
     const { id } = history;
+    const known = [...outages, ...containersOf(timeline).unobserved.filter(({ to }) => to === null)];
     const gaps = [...lagsOf(timeline, history), ...unloggedBlocks(timeline, history)]
       .filter(({ isSilent }) => isSilent)
       .map((lag) => ({ lag, from: lag.first.at, to: lag.until }))
       // Imported blocks may reach beyond all logs.
       .filter(({ lag, from, to }) => (to ?? (lag.isProved ? timeline.at : lag.last.at)) - from >= NOTICE_MS)
-      .filter((gap) => !outages.some((outage) => outage.node === id && overlaps(outage, gap)));
+      .filter((gap) => !known.some((one) => one.node === id && overlaps(one, gap)));
     // Each of its channels shows the same gap.
     return groupsOf(gaps, overlaps).flatMap(([gap]) => {
       const { lag, from, to } = gap!;

@@ -1,5 +1,6 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { memoised } from '#base/memoised.ts';
+import { observedUntil } from '../../signals/containers.ts';
 import type { OrderedBlock } from '../../signals/channelBlocks.ts';
 import { consentersOf } from '../ordering/consenters.ts';
 import { between, lastUntil } from '../../signals/time.ts';
@@ -69,6 +70,7 @@ function lagsInChannel(timeline: Timeline, node: NodeHistory, channel: string): 
   const blocks = timeline.blocks(channel);
   const highest = blocks.findLast(({ times }) => times.has(id))!;
   const lastLife = node.life.at(-1)!.at;
+  const readUntil = Math.min(timeline.at, observedUntil(timeline, id));
   const lags: Lag[] = [];
   let lag = null as Lag | null;
   // A node that joins fetches the old blocks, and is not late with them.
@@ -86,7 +88,7 @@ function lagsInChannel(timeline: Timeline, node: NodeHistory, channel: string): 
       continue;
     }
     const isRemoved = kind === 'orderer' && consentersOf(timeline, channel).isRemovedAt(id, block.at);
-    if (!hasKeptUp || isRemoved || (at === undefined && timeline.at <= due)) {
+    if (!hasKeptUp || isRemoved || (at === undefined && readUntil <= due)) {
       continue;
     }
     const isMissing = block.number > highest.number && (lastLife > due || timeline.isFollowedAt(block.at));

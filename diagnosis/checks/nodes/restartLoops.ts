@@ -1,8 +1,10 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import { containersOf } from '../../signals/containers.ts';
 import {
   between,
   durationValue,
   firstAfter,
+  isWithin,
   lastUntil,
   laterEnd,
   overlaps,
@@ -41,12 +43,14 @@ export const restartLoops: Check = (signals) =>
     ),
   );
 
-/** Without its first start, and without those of the whole network. */
+/** Without its first start, those of the whole network, and those of a replacement that waits for the old pod. */
 function restartsOf(timeline: Timeline, { id, starts, life }: NodeHistory): Moment[] {
   const others = timeline.nodes.filter((one) => one.id !== id && one.life.length > 0);
   const isOfAll = (at: number) =>
     others.length > 0 && others.every((one) => between(one.starts, at - STALL_MS, at + STALL_MS).length > 0);
-  return starts.filter(({ at }) => lastUntil(life, at - BRIEF_MS) !== undefined && !isOfAll(at));
+  const isEarly = (at: number) =>
+    containersOf(timeline).handovers.some((one) => one.request.node === id && isWithin(at, one));
+  return starts.filter(({ at }) => lastUntil(life, at - BRIEF_MS) !== undefined && !isOfAll(at) && !isEarly(at));
 }
 
 function loopOf(

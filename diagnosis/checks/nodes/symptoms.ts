@@ -2,6 +2,7 @@ import type { NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { hasForeignText } from '../../causes/findCause.ts';
 import { causeOf } from '../../signals/causeOf.ts';
+import { containersOf } from '../../signals/containers.ts';
 import { type Seen, seenIn } from '../hypothesis.ts';
 import { type Failure, isOfLostProcess } from '../../signals/failures.ts';
 import type { Report } from '../../signals/reports.ts';
@@ -90,6 +91,7 @@ export function symptomsOf(timeline: Timeline, transactions: readonly ReadTransa
   const own = timeline.reports
     .filter((one) => !one.isEnd && (one.source === 'probe' || isOwnFailure(timeline, one)))
     .filter((one) => !isWaitAtStart(timeline, one) && !isRetirement(timeline, one))
+    .filter((one) => !containersOf(timeline).handovers.some(({ refusals }) => refusals.includes(one)))
     .map((report): Symptom => {
       const { at, node, source } = report;
       return { type: source === 'probe' ? 'probe' : 'own', at, node, report, seen: seenIn(report) };

@@ -6,6 +6,7 @@ import { tlsMaterial } from '#test/kit/organization/tlsMaterial.ts';
 import { foundPeer, inventoryCheckpoints, inventoryOf, STOPPED } from '#test/kit/server/inventories.ts';
 import { answers, standIn } from '#test/kit/server/standIn.ts';
 import type { FoundNode } from '#trace/checkpoints/inventory.ts';
+import { verbatim } from '#trace/texts/phrases.ts';
 import { english } from '#trace/texts/render.ts';
 import { buildNetwork } from '#trace/topology/buildNetwork.ts';
 import { DiscoveredTargets } from './discoveredTargets.ts';
@@ -50,6 +51,28 @@ it('monitors a discovered port from its first response until its container is re
   expect(await find()).toEqual({ probed: 0, scraped: 1 });
   await find();
   expect(await find()).toEqual({ probed: 0, scraped: 0 });
+});
+
+it('does not probe a port while its route is cut, and probes it afterwards even if it is silent', async () => {
+  let isDead = false;
+  await using service = await standIn((request, response) =>
+    isDead ? request.socket.destroy() : HEALTHY(request, response),
+  );
+  const find = discovering();
+  const node = foundPeer(1, { operations: service.url.origin });
+  await find(node);
+  isDead = true;
+  const cut: FoundNode = { ...node, isCut: true, lacks: { metrics: verbatim('no tunnel') } };
+  for (let round = 0; round < 5; round++) {
+    expect(await find(cut)).toEqual({ probed: 0, scraped: 1, lack: 'no tunnel' });
+  }
+  expect(await find(node)).toEqual({ probed: 1, scraped: 1 });
+});
+
+it("names the pod, and not the tunnel's port, if nothing responds there", async () => {
+  await using service = await standIn((request) => request.socket.destroy());
+  const { lack } = await discovering()(foundPeer(1, { operations: service.url.origin, forwardedTo: 'peer0-5d:9443' }));
+  expect(lack).toContain('has responded at peer0-5d:9443. If the node has started');
 });
 
 it('names the option for the CA of a discovered port with TLS', async () => {

@@ -2,7 +2,12 @@ import { hostname } from 'node:os';
 import { isLoopback } from '#base/address.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { FoundNode, Inventory } from '#trace/checkpoints/inventory.ts';
-import { INVENTORY_PREFIX, readInventories, type SavedInventory } from '#trace/checkpoints/savedInventories.ts';
+import {
+  CUT_NOTICE_MS,
+  INVENTORY_PREFIX,
+  readInventories,
+  type SavedInventory,
+} from '#trace/checkpoints/savedInventories.ts';
 import { withTracedIds } from '#trace/checkpoints/tracedIds.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
@@ -66,11 +71,16 @@ export class DiscoveredTargets {
     this.#stop.abort();
   }
 
+  /** Without those to which FTL's own route is broken. */
   targets(): NodeTarget[] {
+    return this.#reached().filter(({ route }) => route?.problem === undefined);
+  }
+
+  #reached(): NodeTarget[] {
     return [...this.#candidates.values()].filter(({ isReached }) => isReached).map(({ target }) => target);
   }
 
-  /** Also those that have just vanished, so that their samples outlast a collector's move to another thread. */
+  /** Also those that are cut off or have just vanished, so that their samples outlast that, and a collector's move to another thread. */
   recentTargets(): NodeTarget[] {
     return [...this.#recent.values()].map(({ target }) => target);
   }
@@ -106,7 +116,10 @@ export class DiscoveredTargets {
       this.#isReading = false;
     }
     this.#updateCandidates();
-    const due = [...this.#candidates.values()].filter(({ retryAt }) => retryAt <= this.#now());
+    // Only a new connection shows that a tunnel works again.
+    const due = [...this.#candidates.values()].filter(
+      ({ target, isReached, retryAt }) => retryAt <= this.#now() && (!isReached || target.route?.problem !== undefined),
+    );
     await Promise.all(due.map((candidate) => this.#contact(candidate)));
     this.#updateRecent();
   }
@@ -123,15 +136,24 @@ export class DiscoveredTargets {
 
   #updateCandidates(): void {
     const candidates = new Map<string, Candidate>();
-    for (const { nodes, collector } of this.#saved) {
+    for (const { nodes, collector, savedAt } of this.#saved) {
       for (const node of nodes) {
-        const candidate = candidates.get(node.id) ?? this.#candidateOf(node, collector.host);
+        const candidate = candidates.has(node.id) ? null : this.#candidateOf(node, collector.host);
         if (candidate !== null && candidates.size < MAX_TARGETS) {
           candidates.set(node.id, candidate);
+          this.#updateRoute(candidate.target, node, savedAt);
         }
       }
     }
     this.#candidates = candidates;
+  }
+
+  #updateRoute({ route }: NodeTarget, { isCut, lacks, container }: FoundNode, savedAt: number): void {
+    if (route !== undefined) {
+      route.problem = isCut && lacks.metrics;
+      route.brokenAt = isCut ? this.#now() : route.brokenAt;
+      route.intactUntil = container?.isRunning === true ? savedAt - CUT_NOTICE_MS : Infinity;
+    }
   }
 
   #candidateOf(node: FoundNode, collectorHost: string): Candidate | null {
@@ -147,18 +169,22 @@ export class DiscoveredTargets {
     if (collectorHost !== hostname() && isLoopback(target.url.hostname)) {
       return { target, isReached: false, lack: TEXTS.otherHost({ node: node.name }), retryAt: Infinity };
     }
-    return known?.target.url.href === target.url.href ? known : { target, isReached: false, lack: null, retryAt: 0 };
+    const route = node.container && { route: { problem: undefined, brokenAt: 0, intactUntil: 0 } };
+    return known?.target.url.href === target.url.href
+      ? known
+      : { target: { ...target, ...route }, isReached: false, lack: null, retryAt: 0 };
   }
 
   async #contact(candidate: Candidate): Promise<void> {
     candidate.retryAt = Infinity;
     const lack = await firstContact(candidate.target, this.#modules.client, this.#stop.signal);
-    Object.assign(candidate, { lack }, lack === null ? { isReached: true } : { retryAt: this.#now() + RETRY_MS });
+    const isReached = candidate.isReached || lack === null;
+    Object.assign(candidate, { isReached, lack: isReached ? null : lack, retryAt: this.#now() + RETRY_MS });
   }
 
   #updateRecent(): void {
     const now = this.#now();
-    for (const target of this.targets()) {
+    for (const target of this.#reached()) {
       this.#recent.set(target.id, { target, at: now });
     }
     for (const [id, { at }] of this.#recent) {

@@ -11,6 +11,11 @@ const TEXTS = defineTexts('firstContact', {
     'No operations service of {node} has responded at {address}. Let it listen on 0.0.0.0 ({variable}) and publish that port.',
     '{node} 的运维服务从未在 {address} 上响应。请让它监听 0.0.0.0（{variable}）并发布该端口。',
   ],
+  deadPodPort: [
+    'No operations service of {node} has responded at {address}. If the node has started, check that {variable} names that port.',
+    '{node} 的运维服务从未在 {address} 上响应。如果该节点已启动，请检查 {variable} 是否指定了该端口。',
+  ],
+  forwarded: ['the port that is forwarded to {address}', '转发到 {address} 的端口'],
   otherName: [
     'The certificate of the operations service of {node} is not valid for {address}. Pass an address that it names with --operations.',
     '{node} 的运维服务证书对 {address} 无效。请通过 --operations 传入证书中列出的地址。',
@@ -25,11 +30,19 @@ const VARIABLES = { peer: 'CORE_OPERATIONS_LISTENADDRESS', orderer: 'ORDERER_OPE
 const TLS_FAILURE = /CERT|SSL|TLS|SIGNATURE|EPROTO/;
 
 /** Null for other services than peers and orderers, and for nodes without an address. */
-export function targetOfFound({ id, name, msp, kind, operations = '' }: FoundNode): NodeTarget | null {
+export function targetOfFound({ id, name, msp, kind, operations = '', forwardedTo }: FoundNode): NodeTarget | null {
   const url = /^https?:/.test(operations) ? URL.parse(operations.replace(/\/?$/, '/')) : null;
   return url === null || (kind !== 'peer' && kind !== 'orderer')
     ? null
-    : { id, node: name, msp: msp ?? '', kind, url, isDiscovered: true };
+    : {
+        id,
+        node: name,
+        msp: msp ?? '',
+        kind,
+        url,
+        isDiscovered: true,
+        ...(forwardedTo !== undefined && { forwardedTo }),
+      };
 }
 
 /** Null if an operations service responds at a discovered address; otherwise the remedy. */
@@ -38,7 +51,7 @@ export async function firstContact(
   client: Pick<NodeClient, 'health' | 'version'>,
   signal?: AbortSignal,
 ): Promise<Text | null> {
-  const { node, kind, url } = target;
+  const { node, kind, url, forwardedTo } = target;
   try {
     // Old releases have no `/version`, and `/healthz` hangs while a peer's CouchDB does.
     await Promise.any([client.health(target, signal), client.version(target, signal)]);
@@ -50,10 +63,17 @@ export async function firstContact(
     }
     const code = (error?.cause as NodeJS.ErrnoException | undefined)?.code ?? '';
     if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
-      return TEXTS.otherName({ node, address: url.hostname });
+      return TEXTS.otherName({
+        node,
+        address: forwardedTo === undefined ? url.hostname : TEXTS.forwarded({ address: forwardedTo }),
+      });
     }
     return TLS_FAILURE.test(code)
       ? TEXTS.tls({ node })
-      : TEXTS.deadPort({ node, address: url.host, variable: VARIABLES[kind] });
+      : TEXTS[forwardedTo === undefined ? 'deadPort' : 'deadPodPort']({
+          node,
+          address: forwardedTo ?? url.host,
+          variable: VARIABLES[kind],
+        });
   }
 }

@@ -1,4 +1,14 @@
 import { withoutUrlPassword } from '#base/urlPassword.ts';
+import type { Text } from '#trace/texts/text.ts';
+
+/** What a collector knows of FTL's own route to a container. It changes with each inventory. Times are milliseconds since 1970. */
+export interface Route {
+  /** Why it is broken now. */
+  problem: Text | undefined;
+  /** It has been intact after this time, and is known to have been so until `intactUntil`. */
+  brokenAt: number;
+  intactUntil: number;
+}
 
 /** The operations service of a node (Fabric, `operations.listenAddress`). */
 export interface NodeTarget {
@@ -11,6 +21,9 @@ export interface NodeTarget {
   readonly url: URL;
   /** A source has found it, and no list names it. */
   readonly isDiscovered?: true;
+  /** `POD:PORT`, if `url` is a forwarded port. Users see this address. */
+  readonly forwardedTo?: string;
+  readonly route?: Route;
 }
 
 /** A group in Prometheus' file-based service discovery, with the labels `node`, `msp` and `kind`, and optionally `__scheme__` and `__metrics_path__`. */

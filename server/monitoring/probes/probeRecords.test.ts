@@ -17,6 +17,8 @@ class Rig {
   seconds = 0;
   isRunning = true;
   isReadOnly = false;
+  /** To the first orderer. */
+  readonly route = { problem: undefined, brokenAt: -Infinity, intactUntil: Infinity };
   readonly #starts = new Map<string, string[]>();
   #probes = this.#start();
 
@@ -28,7 +30,7 @@ class Rig {
   async probe(seconds: number, ...errors: readonly [string | null, string | null]): Promise<void> {
     for (const end = this.seconds + seconds; this.seconds < end; this.seconds += 2) {
       const at = START + this.seconds * 1000;
-      await this.#probes.add({ node: O1, event: 'not_answering', at, error: errors[0] });
+      await this.#probes.add({ node: { ...O1, route: this.route }, event: 'not_answering', at, error: errors[0] });
       await this.#probes.add({ node: O2, event: 'not_answering', at, error: errors[1] });
     }
   }
@@ -165,4 +167,17 @@ test('writes the record as soon as the store accepts it', async () => {
   rig.isReadOnly = false;
   await rig.probe(2, REFUSED, null);
   expect(rig.written).toEqual([`10 o1 began ${REFUSED}`]);
+});
+
+test("records misses only from a time for which the collector vouches for FTL's own route", async () => {
+  const rig = new Rig();
+  await rig.probe(4, null, null);
+  rig.route.intactUntil = START;
+  await rig.probe(10, 'timeout', null);
+  Object.assign(rig.route, { brokenAt: START + 19_000, intactUntil: START + 15_000 });
+  await rig.probe(10, 'timeout', null);
+  expect(rig.written).toEqual([]);
+  rig.route.intactUntil = START + 21_000;
+  await rig.probe(2, 'timeout', null);
+  expect(rig.written).toEqual(['20 o1 began timeout']);
 });

@@ -4,6 +4,7 @@ import { RECORD_VERSION, type StoredRecord } from '#trace/record/record.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import type { NodeRef } from '../metricsSource.ts';
+import type { NodeTarget } from '../nodes/nodeTarget.ts';
 
 /** Interval between records about a problem that lasts. */
 const REPEAT_MS = 60_000;
@@ -17,7 +18,7 @@ export type ProbedEvent = 'not_answering' | 'state_database_unreachable';
 
 /** What a probe found out. */
 export interface Probe {
-  readonly node: NodeRef;
+  readonly node: NodeRef & Pick<NodeTarget, 'route'>;
   readonly event: ProbedEvent;
   /** When it was sent, in milliseconds since 1970. */
   readonly at: number;
@@ -105,6 +106,12 @@ export class ProbeRecords {
   async #fails(probe: Probe, error: string, subject: Subject): Promise<void> {
     const now = this.#now();
     const { reported } = subject;
+    // A miss is the node's only if the collector vouches for FTL's own route at that time.
+    const { brokenAt = -Infinity, intactUntil = Infinity } =
+      (probe.event === 'not_answering' && probe.node.route) || {};
+    if (probe.at <= brokenAt) {
+      return;
+    }
     if (reported !== null) {
       if (now - reported.at >= REPEAT_MS || (probe.event === 'not_answering' && error !== reported.error)) {
         await this.#write(probe, 'lasts', now);
@@ -112,9 +119,10 @@ export class ProbeRecords {
       }
       return;
     }
-    const misses = { since: subject.misses?.since ?? probe.at, count: (subject.misses?.count ?? 0) + 1 };
+    const earlier = (subject.misses?.since ?? Infinity) > brokenAt ? subject.misses : null;
+    const misses = { since: earlier?.since ?? probe.at, count: (earlier?.count ?? 0) + 1 };
     subject.misses = misses;
-    if (misses.count < MIN_MISSES) {
+    if (misses.count < MIN_MISSES || misses.since > intactUntil) {
       return;
     }
     if (probe.event === 'not_answering' && (await this.#isExpectedSilence(subject))) {

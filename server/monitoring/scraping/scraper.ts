@@ -115,7 +115,8 @@ export class Scraper implements MetricsSource {
 
   #troubleOf({ id }: NodeRef): Trouble {
     const known = this.#nodes.get(id);
-    const failure = known?.failure ?? null;
+    const cut = known?.target.route?.problem;
+    const failure = cut === undefined ? (known?.failure ?? null) : messageOf(cut);
     if (failure !== null) {
       return troubleOf(failure);
     }
@@ -200,10 +201,11 @@ export class Scraper implements MetricsSource {
       if (!this.#targets.has(id)) {
         return;
       }
+      const since = Math.max(known?.failure?.since ?? this.#now(), target.route?.brokenAt ?? -Infinity);
       this.#nodes.set(id, {
         target,
         history,
-        failure: { since: known?.failure?.since ?? this.#now(), code, message, ...(translations && { translations }) },
+        failure: { since, code, message, ...(translations && { translations }) },
       });
     }
   }

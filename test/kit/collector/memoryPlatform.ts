@@ -44,6 +44,7 @@ export class MemoryPlatform implements Platform {
   #version = 0;
   #lines = 0;
   #outage: Error | null = null;
+  readonly #stalled = new Set<Container['machine']>();
 
   constructor(kind: Platform['kind'] = 'docker') {
     this.kind = kind;
@@ -90,7 +91,13 @@ export class MemoryPlatform implements Platform {
   restart(entry: Entry): void {
     this.kill(entry);
     const previousRun = entry.container.run!;
-    entry.container = { ...entry.container, previousRun, run: { startedAt: previousRun.startedAt + 2, exit: null } };
+    const restarts = entry.container.restarts + 1;
+    entry.container = {
+      ...entry.container,
+      restarts,
+      previousRun,
+      run: { startedAt: previousRun.startedAt + 2, exit: null },
+    };
     this.#lines += 2;
     if (this.hasLogPerRun) {
       [entry.previous, entry.log] = [entry.log, []];
@@ -101,6 +108,12 @@ export class MemoryPlatform implements Platform {
   fail(outage: Error | null): void {
     this.#outage = outage;
     this.#changed();
+  }
+
+  /** The logs of a machine's containers stay open and silent, and its pings fail. */
+  stall(machine: Container['machine'], isStalled = true): void {
+    this.#stalled[isStalled ? 'add' : 'delete'](machine);
+    this.#events.emit('change');
   }
 
   async *watch(signal: AbortSignal): AsyncGenerator<Container[]> {
@@ -114,12 +127,16 @@ export class MemoryPlatform implements Platform {
     }
   }
 
-  async *logs({ id }: Container, { since, previous, signal }: LogRequest): AsyncGenerator<LogLine[]> {
+  async *logs({ id, machine }: Container, { since, previous, signal }: LogRequest): AsyncGenerator<LogLine[]> {
     const entry = this.#entries.get(id);
     const log = (previous ? entry?.previous : entry?.log) ?? [];
     const run = entry?.container.run;
     // Both platforms begin at a whole second.
     for (let next = log.findLastIndex(({ time }) => time < (since ?? '').slice(0, 19)) + 1; this.#isOpen(signal); ) {
+      if (this.#stalled.has(machine)) {
+        await once(this.#events, 'change', { signal });
+        continue;
+      }
       const lines = log.slice(next, next + 100);
       next += lines.length;
       if (lines.length > 0) {
@@ -146,6 +163,8 @@ export class MemoryPlatform implements Platform {
     );
   }
 
+  ping = ({ machine }: Container) =>
+    this.#outage !== null || this.#stalled.has(machine) ? Promise.reject(new Error('timed out')) : Promise.resolve();
   addressOf = (_container: Container, port: number) => Promise.resolve(`127.0.0.1:${port}`);
   usage = () => Promise.resolve(null);
   close = () => Promise.resolve();

@@ -7,20 +7,28 @@ import { RunLog, StandInKubelet } from './standInKubelet.ts';
 const NODE = 'stand-in';
 const RBAC = 'rbac.authorization.k8s.io';
 
-/** A real API server, and one node with a stand-in for its kubelet. */
+/** A real API server, and nodes with stand-ins for their kubelets. */
 export class Cluster extends ControlPlane {
   readonly kubelet = new StandInKubelet(this.tls);
+  /** By the name of the node. */
+  readonly kubelets = new Map([[NODE, this.kubelet]]);
   #namespaces = 0;
 
   override async start(): Promise<void> {
     await super.start();
+    await this.addNode(NODE, this.kubelet);
+  }
+
+  async addNode(name: string, kubelet = new StandInKubelet(this.tls)): Promise<StandInKubelet> {
+    this.kubelets.set(name, kubelet);
     await this.send('POST', '/api/v1/nodes', {
-      metadata: { name: NODE },
+      metadata: { name },
       status: {
         addresses: [{ type: 'InternalIP', address: '127.0.0.1' }],
-        daemonEndpoints: { kubeletEndpoint: { Port: await this.kubelet.listen() } },
+        daemonEndpoints: { kubeletEndpoint: { Port: await kubelet.listen() } },
       },
     });
+    return kubelet;
   }
 
   async namespace(): Promise<Namespace> {
@@ -31,7 +39,7 @@ export class Cluster extends ControlPlane {
 
   override async [Symbol.asyncDispose](): Promise<void> {
     await super[Symbol.asyncDispose]();
-    this.kubelet[Symbol.dispose]();
+    this.kubelets.forEach((kubelet) => kubelet[Symbol.dispose]());
   }
 }
 
@@ -88,9 +96,9 @@ export class Namespace {
     return (await this.cluster.send<{ status: { allowed: boolean } }>('POST', path, { spec })).status.allowed;
   }
 
-  async run({ metadata, spec, objects }: PodShape): Promise<Pod> {
-    await this.create(...objects, { kind: 'Pod', metadata, spec: { ...spec, nodeName: NODE } });
-    const pod = new Pod(this, metadata.name, spec.containers);
+  async run({ metadata, spec, objects }: PodShape, nodeName = NODE): Promise<Pod> {
+    await this.create(...objects, { kind: 'Pod', metadata, spec: { ...spec, nodeName } });
+    const pod = new Pod(this, metadata.name, spec.containers, this.cluster.kubelets.get(nodeName)!);
     await pod.start();
     return pod;
   }
@@ -99,6 +107,7 @@ export class Namespace {
 /** Reports of a pod's first container what a kubelet would. The others keep running. */
 export class Pod {
   readonly #cluster: Cluster;
+  readonly #kubelet: StandInKubelet;
   readonly #key: string;
   readonly #path: string;
   readonly #containers: readonly V1Container[];
@@ -107,13 +116,14 @@ export class Pod {
   #startedAt = new Date(0);
   #lastState: V1ContainerState = {};
 
-  constructor(namespace: Namespace, name: string, containers: readonly V1Container[]) {
+  constructor(namespace: Namespace, name: string, containers: readonly V1Container[], kubelet: StandInKubelet) {
+    this.#kubelet = kubelet;
     this.#cluster = namespace.cluster;
     this.#key = `${namespace.name}/${name}`;
     this.#path = `${namespace.path}/pods/${name}`;
     this.#containers = containers;
     for (const [index, container] of containers.entries()) {
-      this.#cluster.kubelet.logs.set(`${this.#key}/${container.name}`, index === 0 ? this.#runs : [new RunLog()]);
+      this.#kubelet.logs.set(`${this.#key}/${container.name}`, index === 0 ? this.#runs : [new RunLog()]);
     }
   }
 
@@ -122,7 +132,7 @@ export class Pod {
   }
 
   listen(port: number, localPort: number): void {
-    this.#cluster.kubelet.ports.set(`${this.#key}:${port}`, localPort);
+    this.#kubelet.ports.set(`${this.#key}:${port}`, localPort);
   }
 
   start(): Promise<void> {
@@ -140,11 +150,16 @@ export class Pod {
 
   evict(message: string): Promise<void> {
     this.log.end();
-    this.#cluster.kubelet.logs.delete(`${this.#key}/${this.#containers[0]!.name}`);
+    this.#kubelet.logs.delete(`${this.#key}/${this.#containers[0]!.name}`);
     return this.#report(
       { terminated: { exitCode: 137, reason: 'ContainerStatusUnknown' } },
       { phase: 'Failed', reason: 'Evicted', message },
     );
+  }
+
+  /** The first step of a rollout, a scale-down or a drain. */
+  async terminate(): Promise<void> {
+    await this.#cluster.send('DELETE', `${this.#path}?gracePeriodSeconds=30`);
   }
 
   async delete(): Promise<void> {

@@ -42,6 +42,7 @@ export async function startOnCluster(
   };
   return {
     ...ftl,
+    address: url,
     folder,
     store,
     nodes: async () => (await inventories()).flatMap(({ nodes }) => nodes),

@@ -8,6 +8,7 @@ import { bevelOperator, fabricOperator } from './podShapes.ts';
 export async function livePods(
   namespace: Namespace,
   { folder, layout }: { readonly folder: NetworkFolder; readonly layout: Layout },
+  nodeOf: (host: string) => string | undefined = () => undefined,
 ): Promise<Disposable> {
   const outputs: { readonly pod: Pod; readonly file: string; lines: number }[] = [];
   for (const [index, organization] of layout.organizations.entries()) {
@@ -15,6 +16,7 @@ export async function livePods(
       const shape = index % 2 === 0 ? bevelOperator : fabricOperator;
       const pod = await namespace.run(
         shape({ host, mspId: organization.mspId, material: folder.organization(organization).node(host) }),
+        nodeOf(host),
       );
       pod.listen(host.startsWith('peer') ? 7051 : 7050, port);
       pod.listen(9443, operationsPort);

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import { createRequire } from 'node:module';
-import { type AddressInfo, connect } from 'node:net';
+import { type AddressInfo, connect, createServer as createRelay, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Issued } from '#fabric/crypto/issueCertificates.ts';
 
@@ -44,7 +44,7 @@ export class RunLog {
   serve(query: URLSearchParams, response: ServerResponse): void {
     const since = query.get('sinceTime')?.slice(0, 19) ?? '';
     response.flushHeaders();
-    response.write(this.#lines.filter((line) => line >= since).join(''));
+    response.write(query.get('tailLines') === '0' ? '' : this.#lines.filter((line) => line >= since).join(''));
     if (query.get('follow') === 'true' && this.#ending === null) {
       this.#followers.add(response);
       response.once('close', () => this.#followers.delete(response));
@@ -62,6 +62,9 @@ export class StandInKubelet implements Disposable {
   readonly ports = new Map<string, number>();
   readonly #server: Server;
   readonly #sockets = new Set<Duplex>();
+  readonly #relay = createRelay((socket) => this.#pass(socket));
+  /** What waits for the end of a pause. */
+  #held: (() => void)[] | null = null;
 
   constructor({ keyPem: key, certificatePem: cert }: Issued) {
     const server = createServer({ key, cert }, (request, response) => this.#serveLog(request, response));
@@ -74,12 +77,41 @@ export class StandInKubelet implements Disposable {
 
   async listen(): Promise<number> {
     await once(this.#server.listen(0, '127.0.0.1'), 'listening');
-    return (this.#server.address() as AddressInfo).port;
+    await once(this.#relay.listen(0, '127.0.0.1'), 'listening');
+    return (this.#relay.address() as AddressInfo).port;
+  }
+
+  /** As after SIGSTOP: connections are accepted and stay open, and no byte moves. */
+  pause(): void {
+    this.#held ??= [];
+  }
+
+  resume(): void {
+    const held = this.#held ?? [];
+    this.#held = null;
+    held.forEach((step) => step());
   }
 
   [Symbol.dispose](): void {
     this.#server.close();
+    this.#relay.close();
     this.#sockets.forEach((socket) => socket.destroy());
+  }
+
+  #pass(outer: Socket): void {
+    const inner = connect((this.#server.address() as AddressInfo).port, '127.0.0.1');
+    const run = (step: () => void) => (this.#held === null ? step() : void this.#held.push(step));
+    for (const [from, to] of [
+      [outer, inner],
+      [inner, outer],
+    ] as const) {
+      this.#sockets.add(from);
+      from
+        .setNoDelay()
+        .on('data', (data) => run(() => to.write(data)))
+        .on('error', () => from.destroy())
+        .on('close', () => run(() => to.end()));
+    }
   }
 
   #serveLog(request: IncomingMessage, response: ServerResponse): void {

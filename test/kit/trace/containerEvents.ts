@@ -31,6 +31,14 @@ export class ContainerEvents {
     return this.add(second, event, { exit_code: code, limit_bytes: 2 ** 29 }, { duration_us, error });
   }
 
+  stopping(second: number): this {
+    return this.add(second, 'stopping', {}, { duration_us: Math.round((second - this.#startedAt) * 1e6) });
+  }
+
+  unobserved(second: number, stage = 'began'): this {
+    return this.add(second, 'unobserved', {}, { stage });
+  }
+
   outOfMemory(second: number): this {
     return this.exit(second, 137, 'out_of_memory');
   }
