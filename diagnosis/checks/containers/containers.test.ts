@@ -322,6 +322,13 @@ describe('a stop that the platform was asked for, and that ends in a kill', () =
     ]);
   });
 
+  test('of two nodes at once is not taken for the failure of a host', async () => {
+    const timeOf = (node: ExampleNode, at: number) => ([P01, O3].includes(node) && at >= 50 ? Math.max(at, 66) : at);
+    const scenario = new Scenario().blocks(0, 120, { timeOf }).start(65, P01).start(65, O3);
+    const containers = [P01, O3].map((node) => new ContainerEvents(node).stopping(20).exit(50, 137).start(64));
+    expect(await found(120, scenario, probed(51, [P01, O3]), ...containers)).toMatchObject([planned, planned]);
+  });
+
   test('does not excuse a kill for lack of memory meanwhile', async () => {
     expect(
       await found(120, restarted(), new ContainerEvents(P01).stopping(20).outOfMemory(50).start(64)),

@@ -1,4 +1,5 @@
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import { exitAt } from '../../signals/containers.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import { absorb, type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
 import { isOfNode, type NodeHypothesis } from './nodeIncidents.ts';
@@ -73,8 +74,11 @@ export const hasVanished = (one: Hypothesis): one is NodeHypothesis =>
 
 /** Nodes that vanish together have one cause, unless one outlived the other, or one froze and the other died. */
 export function withCommonFailures(timeline: Timeline, hypotheses: readonly Hypothesis[]): Hypothesis[] {
+  // A rollout stops several nodes at once.
+  const isUnexplained = (one: Hypothesis): one is NodeHypothesis =>
+    hasVanished(one) && exitAt(timeline, one.outage.node, one.from)?.requestedAt === undefined;
   const groups = groupsOf(
-    hypotheses.filter(hasVanished).toSorted((a, b) => a.outage.from - b.outage.from),
+    hypotheses.filter(isUnexplained).toSorted((a, b) => a.outage.from - b.outage.from),
     (a, b) =>
       a.outage.node !== b.outage.node &&
       overlaps(a.outage, b.outage) &&
@@ -83,7 +87,7 @@ export function withCommonFailures(timeline: Timeline, hypotheses: readonly Hypo
       (a.kind === b.kind || [a.kind, b.kind].includes('node_unreachable')),
   );
   return [
-    ...hypotheses.filter((one) => !hasVanished(one)),
+    ...hypotheses.filter((one) => !isUnexplained(one)),
     ...groups.map((group) => (group.length === 1 ? group[0]! : commonFailure(group))),
   ];
 }

@@ -80,7 +80,11 @@ function down(known: Case): Diagnosis | null {
       isStillDown ? null : afterwards(known, outage.from),
       mayBeBack(known),
     ),
-    remedy: (isStillDown ? REMEDIES.start : stop === undefined ? REMEDIES.findWhy : REMEDIES.findSender)({ node }),
+    remedy: (isStillDown
+      ? REMEDIES.start
+      : (stop ?? exit?.requestedAt) === undefined
+        ? REMEDIES.findWhy
+        : REMEDIES.findSender)({ node }),
     relapses: Math.max(0, outage.starts.length - 1),
   };
 }
