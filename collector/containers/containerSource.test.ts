@@ -161,13 +161,13 @@ const sightings = () =>
     ftl.container?.event === 'unobserved' ? `${ftl.container.workload} ${ftl.stage}` : [],
   );
 
-describe('a platform that stalls', () => {
-  const readUntil = async () => {
-    readMarks().forEach(([key]) => rig.store.saved.delete(key));
-    await rig.until(() => readMarks().length > 0);
-    return joinReadMarks([readMarks()[0]![1]])!.until / 1000;
-  };
+const readUntil = async () => {
+  readMarks().forEach(([key]) => rig.store.saved.delete(key));
+  await rig.until(() => readMarks().length > 0);
+  return joinReadMarks([readMarks()[0]![1]])!.until / 1000;
+};
 
+describe('a platform that stalls', () => {
   it('leaves only the nodes of that kubelet unobserved, and stops the time once all are', async () => {
     const platform = Object.assign(connect(rig, 'kubernetes'), { forwardsPorts: true });
     let now = Date.UTC(2026, 1, 1);
@@ -218,27 +218,27 @@ describe('a platform that stalls', () => {
   });
 });
 
-describe('a pod in a crash loop', () => {
-  /** While it waits for its next start, the kubelet serves the log of its last run also as the previous one. */
-  async function crashed(...restarts: readonly number[]) {
-    const platform = connect(rig, 'kubernetes');
-    const peer = platform.add(PEER);
-    const crash = (count: number, line: number, startedAt = Date.UTC(2026, 0, 1, 0, count)) => {
-      const time = new Date(startedAt + 200).toISOString().replace('Z', '000000Z');
-      peer.log = peer.previous = [{ time, text: ownLines(line, line + 1).trim() }];
-      peer.container = { ...peer.container, restarts: count, run: { startedAt, exit: null } };
-      platform.kill(peer);
-    };
-    crash(0, 0);
-    await (await rig.start()).untilCaughtUp();
-    for (const [index, count] of restarts.entries()) {
-      crash(count, index + 1);
-      await untilLines(index + 2);
-      await rig.collector.untilCaughtUp();
-    }
-    return problems();
+/** While it waits for its next start, the kubelet serves the log of its last run also as the previous one. */
+async function crashed(...restarts: readonly number[]) {
+  const platform = connect(rig, 'kubernetes');
+  const peer = platform.add(PEER);
+  const crash = (count: number, line: number, startedAt = Date.UTC(2026, 0, 1, 0, count)) => {
+    const time = new Date(startedAt + 200).toISOString().replace('Z', '000000Z');
+    peer.log = peer.previous = [{ time, text: ownLines(line, line + 1).trim() }];
+    peer.container = { ...peer.container, restarts: count, run: { startedAt, exit: null } };
+    platform.kill(peer);
+  };
+  crash(0, 0);
+  await (await rig.start()).untilCaughtUp();
+  for (const [index, count] of restarts.entries()) {
+    crash(count, index + 1);
+    await untilLines(index + 2);
+    await rig.collector.untilCaughtUp();
   }
+  return problems();
+}
 
+describe('a pod in a crash loop', () => {
   it('has no gap in its log if FTL has read each run', async () => {
     expect(await crashed(1, 2, 3)).toEqual([]);
   });

@@ -15,7 +15,7 @@ const cluster = stack.use(new Cluster());
 beforeAll(() => cluster.start());
 afterAll(() => stack.disposeAsync());
 
-it("traces live nodes behind pods, pulls their blocks through forwarded ports, and keeps no Secret's content", async () => {
+it("traces live nodes behind pods, pulls their blocks through forwarded ports, blames none for a paused kubelet, and keeps no Secret's content", async () => {
   const network = stack.use(await LiveNetwork.start());
   const namespace = await cluster.namespace();
   stack.use(await livePods(namespace, network));
@@ -38,6 +38,17 @@ it("traces live nodes behind pods, pulls their blocks through forwarded ports, a
     .toBeGreaterThanOrEqual((await network.blocks()).length);
   const { operations } = (await ftl.nodes()).find(({ kind }) => kind === 'peer')!;
   expect(await (await fetch(`${operations}/metrics`)).text()).toContain('ledger_blockchain_height');
+
+  const answer = async (path: string) => (await fetch(`${ftl.address}/api/v1/${path}`)).text();
+  cluster.kubelet.pause();
+  const unseen = await network.submit(['put', 'unseen', 'value']);
+  await expect.poll(() => answer('status'), SLOWLY).toContain('Blind spot: FTL cannot see');
+  expect(await answer('sources')).toContain('kubectl describe node');
+  cluster.kubelet.resume();
+  await expect.poll(() => answer('status'), SLOWLY).not.toContain('FTL cannot see');
+  await expect.poll(ftl.traces, SLOWLY).toContainEqual(expect.objectContaining({ txId: unseen.txId, state: 'valid' }));
+  expect(await answer('incidents')).not.toMatch(/"kind":"(node_|peer_behind)/);
+  expect((await ftl.store.network()).events.filter(({ kind }) => kind === 'not_answering')).toEqual([]);
 
   const { status, stdout, stderr } = await ftl.end();
   expect(status).toBe(0);

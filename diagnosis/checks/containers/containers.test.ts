@@ -306,12 +306,17 @@ test.for([
   expect(await found(30 + seconds, ...parts, probed(32, [P01]))).toMatchObject(incidents);
 });
 
+const awayFrom50 =
+  (...nodes: ExampleNode[]) =>
+  (node: ExampleNode, at: number) =>
+    nodes.includes(node) && at >= 50 ? Math.max(at, 66) : at;
+const restarted = () =>
+  new Scenario()
+    .blocks(0, 120, { timeOf: awayFrom50(P01) })
+    .report(50.5, P11, 'peer_unreachable', REFUSED, P01)
+    .start(65, P01);
+
 describe('a stop that the platform was asked for, and that ends in a kill', () => {
-  const restarted = () =>
-    new Scenario()
-      .blocks(0, 120, { timeOf: (node, at) => (node === P01 && at >= 50 ? Math.max(at, 66) : at) })
-      .report(50.5, P11, 'peer_unreachable', REFUSED, P01)
-      .start(65, P01);
   const planned = { kind: 'node_down', severity: 'warning', isOpen: false, cause: having(/on request.*SIGTERM/) };
 
   test('is a warning, while the same kill without a request is an error', async () => {
@@ -323,8 +328,10 @@ describe('a stop that the platform was asked for, and that ends in a kill', () =
   });
 
   test('of two nodes at once is not taken for the failure of a host', async () => {
-    const timeOf = (node: ExampleNode, at: number) => ([P01, O3].includes(node) && at >= 50 ? Math.max(at, 66) : at);
-    const scenario = new Scenario().blocks(0, 120, { timeOf }).start(65, P01).start(65, O3);
+    const scenario = new Scenario()
+      .blocks(0, 120, { timeOf: awayFrom50(P01, O3) })
+      .start(65, P01)
+      .start(65, O3);
     const containers = [P01, O3].map((node) => new ContainerEvents(node).stopping(20).exit(50, 137).start(64));
     expect(await found(120, scenario, probed(51, [P01, O3]), ...containers)).toMatchObject([planned, planned]);
   });
@@ -362,9 +369,9 @@ describe('a stop that the platform was asked for, and that ends in a kill', () =
   });
 });
 
-describe('nodes whose logs the platform does not deliver', () => {
-  const blind = () => PEERS.map((node) => new ContainerEvents(node).unobserved(20));
+const blind = () => PEERS.map((node) => new ContainerEvents(node).unobserved(20));
 
+describe('nodes whose logs the platform does not deliver', () => {
   test('are one blind spot, although the orderers go on', async () => {
     expect(await found(90, without(...PEERS), ...blind())).toMatchObject([
       { kind: 'blind_spot', severity: 'warning', isOpen: true, title: having(/FTL cannot see peer0/) },
