@@ -11,6 +11,7 @@ import { cacheVariables, makeCaches } from '#localnet/buildCaches.ts';
 import { NO_LOG } from '#node/chaincode/chaincodeLog.ts';
 import { NO_CHAINCODE_METRICS } from '#node/chaincode/chaincodeMetrics.ts';
 import { CHAINCODE_DEFAULTS } from '#node/chaincode/chaincodeOptions.ts';
+import { keepFoldersPassable } from '#node/chaincode/launch/access.ts';
 import { ChaincodeBuilds } from '#node/chaincode/launch/chaincodeBuilds.ts';
 import { ChaincodeCertificates } from '#node/chaincode/launch/chaincodeCertificates.ts';
 import { type ChaincodeLaunch, ChaincodeStarter } from '#node/chaincode/launch/chaincodeStarter.ts';
@@ -69,9 +70,9 @@ export class ChaincodeHost implements AsyncDisposable {
     this.#given = new Map(given.map((one) => [one.name, one]));
     this.#options = options;
     // Chaincode does not run as root, and must be able to read its build.
+    keepFoldersPassable(CHAINCODE_DEFAULTS.user);
     if (CHAINCODE_DEFAULTS.user !== null) {
       chmodSync(this.#folder, 0o755);
-      process.umask(0o022);
     }
     const environment = { ...(given.every(({ isService }) => isService) ? {} : buildCaches()), ...process.env };
     const load = async (id: string) => given.find(({ packageId }) => packageId === id)!.bytes;

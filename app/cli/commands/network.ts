@@ -1,5 +1,7 @@
 import { Command, Option } from 'commander';
 import { SAMPLES } from '#localnet/samples.ts';
+import { CHAINCODE_DEFAULTS } from '#node/chaincode/chaincodeOptions.ts';
+import { keepFoldersPassable } from '#node/chaincode/launch/access.ts';
 import type { LayoutSource } from '../localnet/create.ts';
 import { wholeNumber } from '../commandOptions.ts';
 import { folderOption, jsonOption } from '../localnet/networkOptions.ts';
@@ -20,6 +22,7 @@ const sampleOption = (description: string): Option => new Option('--sample <name
 export function networkCommand(): Command {
   return new Command('network')
     .description('Create and run a local Fabric network, without containers or root')
+    .hook('preAction', () => keepFoldersPassable(CHAINCODE_DEFAULTS.user))
     .addCommand(createCommand())
     .addCommand(upCommand())
     .addCommand(downCommand())

@@ -1,5 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { Command, InvalidArgumentError } from 'commander';
+import { CHAINCODE_DEFAULTS } from '#node/chaincode/chaincodeOptions.ts';
+import { keepFoldersPassable } from '#node/chaincode/launch/access.ts';
 import { peerSettings } from '#node/settings/peerSettings.ts';
 import { readSwitch } from '#node/settings/values.ts';
 import { ENDORSER_HEAP_FLAG } from '#bin/startFlags.js';
@@ -28,6 +30,7 @@ export function peerCommand(): Command {
       );
       logStopSignals(log);
       const settings = peerSettings(config, process.env);
+      keepFoldersPassable(CHAINCODE_DEFAULTS.user);
       if (settings.role.name === 'endorser') {
         setFlagsFromString(ENDORSER_HEAP_FLAG);
       }

@@ -3,6 +3,7 @@ import {
   chmod,
   chown,
   lchown,
+  lstat,
   mkdir,
   mkdtemp,
   readdir,
@@ -115,6 +116,22 @@ async function ownAll(path: string, { uid, gid }: ProcessUser): Promise<void> {
   await lchown(path, uid, gid);
   for (const entry of await readdir(path, { withFileTypes: true, recursive: true })) {
     await lchown(join(entry.parentPath, entry.name), uid, gid);
+  }
+}
+
+/** Lets the chaincode's user read a build that was made under a strict umask. */
+export async function shareBuild(folder: string, user: ProcessUser | null): Promise<void> {
+  const info = join(folder, BUILD_INFO);
+  if ((await deniedBy(info, user, Access.Read)) !== info) {
+    return;
+  }
+  const paths = (await readdir(folder, { withFileTypes: true, recursive: true }))
+    .filter((entry) => !entry.isSymbolicLink())
+    .map((entry) => join(entry.parentPath, entry.name));
+  // The build's info comes last, so that an interrupted run is repeated.
+  for (const path of [...paths.filter((one) => one !== info), info]) {
+    const { mode } = await lstat(path);
+    await chmod(path, (mode & 0o777) | (mode & 0o100 ? 0o055 : 0o044));
   }
 }
 

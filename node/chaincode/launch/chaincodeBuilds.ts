@@ -5,7 +5,7 @@ import type { ChaincodeLog } from '../chaincodeLog.ts';
 import type { PackageStore } from '../chaincodeSupport.ts';
 import { type ChaincodePackage, parsePackage } from '../packages/chaincodePackage.ts';
 import { readTar } from '../packages/tarArchive.ts';
-import { buildFolderName, buildInto, builtBy, checkReachable, isOwnBuilder } from './buildFolder.ts';
+import { buildFolderName, buildInto, builtBy, checkReachable, isOwnBuilder, shareBuild } from './buildFolder.ts';
 import type { ProcessUser } from './childSession.ts';
 import type { ChaincodeContainers } from './container/chaincodeContainers.ts';
 import { unknownType } from './container/platforms.ts';
@@ -102,33 +102,38 @@ export class ChaincodeBuilds {
     if (containers !== null && type !== 'ccaas') {
       return containers.launchable(one, signal);
     }
-    const build = async (builder: string, make: (scratch: string) => Promise<true>): Promise<void> => {
-      log.info({ chaincode: packageId, type }, 'building chaincode');
-      await buildInto(folder, builder, make);
+    const { environment, user } = this.#options;
+    const programs = { environment, user, signal };
+    const build = async (builder: string, make: (scratch: string) => Promise<true>, isComplete = true) => {
+      if (made !== builder || !isComplete) {
+        log.info({ chaincode: packageId, type }, 'building chaincode');
+        await buildInto(folder, builder, async (scratch) => {
+          // Otherwise the build tool would fail to start, and seem to be missing.
+          await checkReachable(scratch, user);
+          return make(scratch);
+        });
+      }
+      await checkReachable(folder, user);
+      await shareBuild(folder, user);
     };
-    const programs = { environment: this.#options.environment, user: this.#options.user, signal };
     switch (type) {
       case 'ccaas':
         return { kind: 'service', service: parseConnection(await connectionOf(one), this.#options.serviceNames) };
       case 'node':
-        if (made !== NODE || !(await isNodeProjectComplete(folder))) {
-          await build(NODE, (scratch) => buildNodeProject(one.code, scratch, programs));
-        }
-        for (const path of [folder, ...(await nodeProjectNeeds(folder))]) {
-          await checkReachable(path, this.#options.user);
+        await build(
+          NODE,
+          (scratch) => buildNodeProject(one.code, scratch, programs),
+          await isNodeProjectComplete(folder),
+        );
+        for (const path of await nodeProjectNeeds(folder)) {
+          await checkReachable(path, user);
         }
         return nodeProgram(folder, packageId, programs);
       case 'golang':
-        if (made !== GOLANG) {
-          await build(GOLANG, (scratch) => buildGoProject(one.code, one.metadata.path, scratch, programs));
-        }
-        await checkReachable(folder, this.#options.user);
+        await build(GOLANG, (scratch) => buildGoProject(one.code, one.metadata.path, scratch, programs));
         return goProgram(folder, packageId, programs);
       case 'java':
-        if (made !== JAVA) {
-          await build(JAVA, (scratch) => buildJavaProject(one.code, scratch, programs));
-        }
-        await checkReachable(folder, this.#options.user);
+        await build(JAVA, (scratch) => buildJavaProject(one.code, scratch, programs));
         return javaProgram(folder, packageId, programs);
       default:
         throw unknownType(one.metadata.type, { hasEngine: false });

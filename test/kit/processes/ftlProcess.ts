@@ -18,12 +18,16 @@ export interface RunOptions {
   readonly environment?: Readonly<Record<string, string>>;
   /** Standard input; none unless given. */
   readonly input?: string;
+  /** In octal; this process's unless given. */
+  readonly umask?: string;
 }
 
 /** Starts the real `ftl` as a user would; the caller ends it. */
 export function spawnFtl(args: readonly string[], options: RunOptions = {}): ChildProcess {
-  const [program, ...own] = options.command === undefined ? [process.execPath, BIN] : [options.command];
-  const child = spawn(program, [...own, ...args], {
+  const command = options.command === undefined ? [process.execPath, BIN] : [options.command];
+  const shell = options.umask === undefined ? [] : ['/bin/sh', '-c', 'umask "$0" && exec "$@"', options.umask];
+  const [program, ...own] = [...shell, ...command];
+  const child = spawn(program!, [...own, ...args], {
     cwd: options.cwd,
     env: { ...withoutFtl(process.env), ...options.environment },
     stdio: [options.input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
