@@ -133,5 +133,5 @@ export async function* replayLedger(
   yield* due(0);
 }
 
-const calledBy = (envelope: EnvelopeView): string | null =>
+export const calledBy = (envelope: EnvelopeView): string | null =>
   envelope.channelHeader.type === common.HeaderType.ENDORSER_TRANSACTION ? (envelope.headerChaincode ?? '') : null;

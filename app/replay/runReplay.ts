@@ -12,6 +12,7 @@ import type { PastTransaction } from './pastTransaction.ts';
 import { showProgress, tell } from './progress.ts';
 import { ReplayError } from './replayError.ts';
 import { replayLedger, type Selection } from './replayLedger.ts';
+import { resolvePrefix } from './resolvePrefix.ts';
 import type { ReplayResult } from './result.ts';
 import { transactionLines } from './resultText.ts';
 import { RunQueue } from './runQueue.ts';
@@ -26,11 +27,13 @@ export interface ReplayRequest extends Selection {
   readonly timeoutMs: number;
   readonly isDebugged: boolean;
   readonly isTwice: boolean;
+  readonly isStrict: boolean;
   readonly isJson: boolean;
   readonly isQuiet: boolean;
 }
 
 const MAX_LISTED_CHAINCODES = 20;
+const EXIT = { same: 0, differs: 1, incomplete: 2, unproven: 3 };
 
 const write = promisify<string, void>(process.stdout.write.bind(process.stdout));
 const print = (lines: readonly string[]): Promise<void> => write(`${lines.map(terminalText).join('\n')}\n`);
@@ -43,10 +46,12 @@ const print = (lines: readonly string[]): Promise<void> => write(`${lines.map(te
 export async function runReplay(request: ReplayRequest, options: Options, signal: AbortSignal): Promise<number> {
   const summary = new Summary();
   let isComplete = true;
+  let unasked = 0;
   try {
     for await (const result of results(request, options, summary, signal)) {
       summary.add(result);
       isComplete &&= result.reason !== 'unreachable';
+      unasked += Number(result.result === 'skipped' && result.reason !== 'excluded');
       if (request.isJson) {
         await write(`${terminalJson(result)}\n`);
       } else if (request.txId !== undefined) {
@@ -64,7 +69,18 @@ export async function runReplay(request: ReplayRequest, options: Options, signal
   if (summary.total === 0) {
     tell(`${request.chaincode} has no transactions in this time range.`);
   }
-  return summary.counts.differs > 0 ? 1 : isComplete ? 0 : 2;
+  if (summary.counts.differs > 0 || !isComplete) {
+    return summary.counts.differs > 0 ? EXIT.differs : EXIT.incomplete;
+  }
+  if (request.isStrict && (unasked > 0 || summary.counts.same === 0)) {
+    tell(
+      unasked > 0
+        ? `--strict: ${unasked} of ${summary.total} were skipped and may hide a change. To accept that for a function, name it with --skip.`
+        : '--strict: no transaction was compared.',
+    );
+    return EXIT.unproven;
+  }
+  return EXIT.same;
 }
 
 async function* results(
@@ -130,9 +146,11 @@ async function* results(
   }
 
   try {
+    const wholeId = txId && (await resolvePrefix(sources.ledgers, { chaincode, txId }, signal, progress.at));
+    const selection = { ...request, txId: wholeId };
     for (const ledger of sources.ledgers) {
       const onBlock = (block: number): void => progress.at(ledger, block);
-      yield* replayLedger(ledger, request, { settings, signal, onCall, onBlock, judge: judged });
+      yield* replayLedger(ledger, selection, { settings, signal, onCall, onBlock, judge: judged });
       if (txId !== undefined && summary.total > 0) {
         return;
       }

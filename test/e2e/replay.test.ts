@@ -6,6 +6,7 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { ReplayResult } from '#app/replay/result.ts';
 import { ledgerBlocks } from '#collector/blocks/ledgerFile.ts';
 import { accepts, freePorts } from '#localnet/ports.ts';
+import { changedBlock, changedHeader } from '../kit/blocks/changedBlock.ts';
 import { finished, runFtl, spawnFtl } from '../kit/processes/ftlProcess.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
@@ -103,6 +104,22 @@ describe('ftl replay with the code that wrote the ledger', () => {
     const { status, stdout } = await ftl('other', '--blocks', LEDGER, '--path', CHAINCODE, '--skip', 'Create');
     expect(stdout).toContain('3 transactions: 2 same, 0 differ, 1 skipped.');
     expect(status).toBe(0);
+  });
+
+  it('builds under a umask that keeps other users out, and with --strict accepts the skips that were asked for', async () => {
+    const args = ['replay', 'other', '--blocks', LEDGER, '--path', CHAINCODE, '--skip', 'Create', '--strict'];
+    const { status, stdout } = await runFtl(args, { environment, cwd: folder.path, umask: '077' });
+    expect(stdout).toContain('3 transactions: 2 same, 0 differ, 1 skipped.');
+    expect(status).toBe(0);
+  });
+
+  it.each([
+    [['--tx', idIn(54)], '--strict: 1 of 1 were skipped and may hide a change'],
+    [['--since', '2200-01-01'], '--strict: no transaction was compared'],
+  ])('exits with 3 under --strict where nothing proves that the code is the same ($1)', async (args, message) => {
+    const { status, stderr } = await onLedger('--path', CHAINCODE, '--strict', ...args);
+    expect(stderr).toContain(message);
+    expect(status).toBe(3);
   });
 
   it('starts a contract that has no start script, as a local network does', async () => {
@@ -280,6 +297,24 @@ describe('ftl replay that cannot be completed', () => {
     const { status, stdout, stderr } = await ftl(...args, '--blocks', LEDGER);
     expect(stderr).toMatch(message);
     expect([status, stdout]).toEqual([2, '']);
+  });
+
+  it('lists the transactions that start with an ambiguous prefix, and runs none', async () => {
+    const blocks = join(folder.path, 'ambiguous');
+    mkdirSync(blocks);
+    const twin = idIn(12).slice(0, 8) + idIn(43).slice(8);
+    const renamed = (envelope: Uint8Array) => changedHeader(envelope, (header) => header.setTxId(twin));
+    for await (const { block } of ledgerBlocks(LEDGER)) {
+      if (block.number <= 43) {
+        const bytes = block.number < 43 ? block.bytes : changedBlock(block.bytes, { data: (all) => all.map(renamed) });
+        writeFileSync(join(blocks, `${block.number}.block`), bytes);
+      }
+    }
+    const replay = (txId: string) => ftl('assets', '--blocks', blocks, '--path', CHAINCODE, '--json', '--tx', txId);
+    const { status, stdout, stderr } = await replay(twin.slice(0, 8));
+    expect(stderr).toMatch(new RegExp(`matches 2 transactions.*${idIn(12)} \\(block 12 .*${twin} \\(block 43 `));
+    expect([status, stdout]).toEqual([2, '']);
+    expect((await resultsOf(replay(twin.slice(0, 12)))).results).toMatchObject([{ txId: twin }]);
   });
 
   it('ends its chaincode and removes the build when it is interrupted', async () => {

@@ -28,6 +28,7 @@ interface Flags {
   readonly tx?: string;
   readonly wait?: true;
   readonly twice?: true;
+  readonly strict?: true;
   readonly timeout: number;
   readonly json?: true;
   readonly quiet?: true;
@@ -64,6 +65,7 @@ export function replayCommand(): Command {
       ]),
     )
     .option('--twice', 'run each transaction twice, to find functions that are not deterministic')
+    .option('--strict', 'fail if a transaction is skipped other than by --skip, or if none is compared')
     .option('--timeout <seconds>', 'time limit of one transaction', secondsFrom(0.1, 86_400), 30)
     .option('--json', 'print one object a line: {txId, function, result, …}')
     .option('--quiet', 'no progress');
@@ -78,7 +80,8 @@ Examples:
 
 Each transaction runs against the state that it read. Nothing is sent to the network. What blocks cannot give is skipped.
 
-Exit status: 0 if no transaction differs, 1 if one does, 2 if the replay could not be completed.`,
+Exit status: 0 if no transaction differs, 1 if one does, 2 if the replay could not be completed.
+A change can hide in a skipped transaction, so use --strict in a pipeline: it exits with 3 where skips leave the result open.`,
     )
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : FAILED))
     .action(async (chaincode: string) => {
@@ -113,6 +116,7 @@ Exit status: 0 if no transaction differs, 1 if one does, 2 if the replay could n
           txId: tx?.trim().toLowerCase(),
           timeoutMs: flags.wait ? NO_LIMIT_MS : flags.timeout * 1000,
           isDebugged: flags.wait === true,
+          isStrict: flags.strict === true,
           isTwice: flags.twice === true,
           isJson: flags.json === true,
           isQuiet: flags.quiet === true,
