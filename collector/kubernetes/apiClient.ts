@@ -3,9 +3,12 @@ import https, { type RequestOptions } from 'node:https';
 import { json } from 'node:stream/consumers';
 import type { KubeConfig, V1Status } from '@kubernetes/client-node';
 import { connectionErrorText, textOfError } from '#base/errorText.ts';
+import { orAborted } from '#base/race.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { SourceProblem } from '../sourceProblem.ts';
-import { type ConfigLocation, loadConfig } from './kubeconfig.ts';
+import { ClusterAccess, loadConfig } from './clusterAccess.ts';
+import type { CredentialPlugin } from './credentialPlugin.ts';
+import type { ConfigLocation } from './kubeconfig.ts';
 import { KUBERNETES_TEXTS } from './texts.ts';
 
 export const ANSWER_MS = 30_000;
@@ -40,8 +43,8 @@ export const hasStatus = (error: unknown, ...statuses: readonly number[]): error
   error instanceof ApiProblem && statuses.includes(error.status);
 
 /**
- * Sends GET requests within one namespace, and nothing else. Credentials, TLS and proxies are the official client's. Its `Watch` and `Log`
- * are not used, because they cannot be cancelled while they connect.
+ * Sends GET requests within one namespace, and nothing else. The official client's `Watch` and `Log` are not used, because they cannot
+ * be cancelled while they connect.
  */
 export class ApiClient {
   readonly namespace: string;
@@ -64,10 +67,18 @@ export class ApiClient {
   /** Read again after a failure, so that a new token needs no restart. The context stays, whichever kubectl has been switched to. */
   get config(): KubeConfig {
     if (this.#hasFailed) {
+      const before = this.#plugin;
       this.#config = loadConfig(this.#location, this.#config.currentContext);
       this.#hasFailed = false;
+      if (this.#plugin !== before) {
+        before?.stop();
+      }
     }
     return this.#config;
+  }
+
+  get #plugin(): CredentialPlugin | undefined {
+    return this.#config instanceof ClusterAccess ? this.#config.plugin : undefined;
   }
 
   get refusals(): readonly Text[] {
@@ -107,8 +118,14 @@ export class ApiClient {
 
   problem({ verb, resource }: Right, status: number, message: string): ApiProblem {
     const { server, namespace } = this;
-    // Other refusals may last, and each reading of the kubeconfig runs its plugin again.
-    this.#hasFailed ||= status === 401 || (status === 403 && verb === 'list' && resource === 'pods');
+    // Other refusals may last, and must not run the credential plugin again and again.
+    if (status === 401 || (status === 403 && verb === 'list' && resource === 'pods')) {
+      this.#hasFailed = true;
+      this.#plugin?.forget();
+    }
+    if (status === 403 && message.includes('cannot impersonate')) {
+      return new ApiProblem(KUBERNETES_TEXTS.notImpersonated({ reason: { quote: message } }), status);
+    }
     if (status === 401) {
       return new ApiProblem(KUBERNETES_TEXTS.unauthorized({ server }), status);
     }
@@ -122,6 +139,7 @@ export class ApiClient {
 
   close(): void {
     this.#closed.abort();
+    this.#plugin?.stop();
   }
 
   async #open(request: ApiRequest): Promise<IncomingMessage> {
@@ -131,20 +149,27 @@ export class ApiClient {
     const url = new URL(`${base}/${group}/namespaces/${encodeURIComponent(this.namespace)}${path}`);
     url.search = new URLSearchParams(query).toString();
     const options: RequestOptions = { headers: { 'User-Agent': 'ftl' } };
-    await config.applyToHTTPSOptions(options).catch((error: unknown) => {
-      this.#hasFailed = true;
-      const quote = error instanceof SyntaxError ? 'its plugin prints no JSON' : textOfError(error).trim();
-      throw new SourceProblem(KUBERNETES_TEXTS.noCredentials({ server, reason: { quote } }));
-    });
     const signal = AbortSignal.any([this.#closed.signal, ...(request.signal ? [request.signal] : [])]);
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    // A request after the close must not start the credential plugin.
+    signal.throwIfAborted();
+    await orAborted(config.applyToHTTPSOptions(options), signal).catch((error: unknown) => {
+      signal.throwIfAborted();
+      this.#hasFailed = true;
+      const reason = { quote: textOfError(error) };
+      throw error instanceof SourceProblem
+        ? error
+        : new SourceProblem(KUBERNETES_TEXTS.noCredentials({ server, reason }));
+    });
+    const responding = new Promise<IncomingMessage>((resolve, reject) => {
       const sent = (url.protocol === 'http:' ? http : https).get(
         url,
         { ...options, signal, timeout: ANSWER_MS },
         resolve,
       );
       sent.on('error', reject).on('timeout', () => sent.destroy(new Error('timed out')));
-    }).catch((error: unknown) => {
+    });
+    // A request ignores its signal while it waits for a proxy.
+    const response = await orAborted(responding, signal).catch((error: unknown) => {
       signal.throwIfAborted();
       throw this.#unreachable(error);
     });
@@ -163,6 +188,10 @@ export class ApiClient {
 
   #unreachable(error: unknown): SourceProblem {
     this.#hasFailed = true;
-    return new SourceProblem(KUBERNETES_TEXTS.unreachable({ server: this.server, reason: connectionErrorText(error) }));
+    const facts = { server: this.server, reason: connectionErrorText(error) };
+    const proxy = URL.parse(this.#config.getCurrentCluster()?.proxyUrl ?? '')?.host;
+    return new SourceProblem(
+      proxy ? KUBERNETES_TEXTS.unreachableByProxy({ ...facts, proxy }) : KUBERNETES_TEXTS.unreachable(facts),
+    );
   }
 }

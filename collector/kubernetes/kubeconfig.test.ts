@@ -2,7 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
-import { loadConfig, locateConfig } from './kubeconfig.ts';
+import { loadConfig } from './clusterAccess.ts';
+import { locateConfig } from './kubeconfig.ts';
 
 const IN_POD = { KUBERNETES_SERVICE_HOST: '127.0.0.1' };
 const onlyToken = (path: string) => path.endsWith('/token');
@@ -36,6 +37,28 @@ describe('loadConfig', () => {
       "clusters: [{ name: c, cluster: { server: 'https://second.invalid' } }]\ncontexts: [{ name: x, context: { cluster: c } }]\ncurrent-context: x",
     );
     expect(config.getCurrentCluster()?.server).toBe('https://first.invalid');
+  });
+
+  it('passes over empty files and broken entries of other contexts', () => {
+    const config = load(
+      '',
+      '# nothing yet',
+      "clusters: null\ncurrent-context: ''",
+      `clusters: [{ name: old, cluster: {} }, { name: c, cluster: { server: 'https://first.invalid/k8s/clusters/c-1/' } }]
+contexts: [{ name: x, context: { cluster: c, namespace: '' } }]
+current-context: x`,
+    );
+    expect(config.getCurrentCluster()?.server).toBe('https://first.invalid/k8s/clusters/c-1');
+    expect(config.getContextObject('x')?.namespace).toBeUndefined();
+  });
+
+  it('names an invalid field of the selected user without its value', () => {
+    const selected = `clusters: [{ name: c, cluster: { server: 'https://first.invalid' } }]
+contexts: [{ name: x, context: { cluster: c, user: ann } }]
+current-context: x`;
+    expect(() => load(selected, 'users: [{ name: ann, user: { as-groups: hunter2 } }]')).toThrow(
+      /^(?!.*hunter2).*1, the field user ann: as-groups is missing or invalid/s,
+    );
   });
 
   it('refuses a file without a context, and a broken one without quoting it', () => {

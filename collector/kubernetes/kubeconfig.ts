@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { delimiter, join } from 'node:path';
-import { KubeConfig } from '@kubernetes/client-node';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { parse } from 'yaml';
+import * as z from 'zod';
+import { readText } from '#base/readText.ts';
 import { SourceProblem } from '../sourceProblem.ts';
 import { KUBERNETES_TEXTS } from './texts.ts';
 
@@ -31,33 +33,115 @@ export function locateConfig(
   return { root: '' };
 }
 
-export function loadConfig(location: ConfigLocation, context?: string): KubeConfig {
-  const config = new KubeConfig();
-  if ('root' in location) {
-    config.loadFromCluster(location.root);
-    return config;
-  }
-  // As in kubectl, the first file that has a name wins. The client's own merge refuses repeated names.
-  const parts = location.files.map(loadFile);
-  config.loadFromOptions({
-    clusters: parts.flatMap(({ clusters }) => clusters),
-    users: parts.flatMap(({ users }) => users),
-    contexts: parts.flatMap(({ contexts }) => contexts),
-    currentContext: context ?? parts.map(({ currentContext }) => currentContext).find(Boolean) ?? '',
-  });
-  if (!URL.canParse(config.getCurrentCluster()?.server ?? '')) {
-    throw new SourceProblem(KUBERNETES_TEXTS.noContext());
-  }
-  return config;
+const text = z.union([z.string(), z.number().transform(String)]);
+/** The files that kubectl writes have null or an empty string for what is not set. */
+const optional = <Value>(value: z.ZodType<Value>) =>
+  z.preprocess((given) => (given === null || given === '' ? undefined : given), value.optional());
+const setting = optional(text);
+
+/** The entries are checked when they are selected, so that a broken one does not affect the other contexts. */
+const entries = optional(z.array(z.looseObject({ name: setting })));
+const FILE = optional(z.object({ 'current-context': setting, clusters: entries, users: entries, contexts: entries }));
+
+/** The fields of the kubeconfig (v1) reference. Paths are relative to the folder of the file that has the entry. */
+function entrySchemas(folder: string) {
+  const path = optional(text.transform((given) => resolve(folder, given)));
+  return {
+    context: z.object({ cluster: text, user: setting, namespace: setting }),
+    cluster: z.object({
+      server: text,
+      'tls-server-name': setting,
+      'insecure-skip-tls-verify': optional(z.boolean()),
+      'certificate-authority': path,
+      'certificate-authority-data': setting,
+      'proxy-url': setting,
+      'disable-compression': optional(z.boolean()),
+      extensions: optional(z.array(z.object({ name: text, extension: z.unknown() }))),
+    }),
+    user: z.object({
+      'client-certificate': path,
+      'client-certificate-data': setting,
+      'client-key': path,
+      'client-key-data': setting,
+      token: setting,
+      tokenFile: path,
+      /** Only the JavaScript client knows this spelling. */
+      'token-file': path,
+      username: setting,
+      password: setting,
+      as: setting,
+      'as-uid': setting,
+      'as-groups': optional(z.array(text)),
+      'as-user-extra': optional(z.record(z.string(), z.array(text))),
+      'auth-provider': z.unknown().optional(),
+      exec: optional(
+        z.object({
+          apiVersion: setting,
+          // A bare name is looked up in PATH.
+          command: text.transform((given) => (/[\\/]/.test(given) ? resolve(folder, given) : given)),
+          args: optional(z.array(text)),
+          env: optional(z.array(z.object({ name: text, value: setting }))),
+          installHint: setting,
+          provideClusterInfo: optional(z.boolean()),
+          interactiveMode: setting,
+        }),
+      ),
+    }),
+  };
 }
 
-function loadFile(path: string): KubeConfig {
-  const config = new KubeConfig();
+type Schemas = ReturnType<typeof entrySchemas>;
+export type ClusterEntry = z.infer<Schemas['cluster']>;
+export type UserEntry = z.infer<Schemas['user']>;
+
+/** A context with the entries that it names. */
+export interface KubeContext {
+  readonly name: string;
+  readonly namespace: string | undefined;
+  readonly cluster: ClusterEntry;
+  readonly user: UserEntry;
+}
+
+/** Merges the files as kubectl does: the first one that has a name wins. The official client drops several fields when it reads them. */
+export function readContext(paths: readonly string[], chosen?: string): KubeContext {
+  const files = paths.map((path) => ({ path, ...checked(FILE, parseFile(path), path, '') }));
+  function find<Kind extends keyof Schemas>(kind: Kind, name: string | undefined) {
+    for (const file of files) {
+      const entry = file[`${kind as keyof Schemas}s`]?.find((one) => one.name === name);
+      if (entry !== undefined) {
+        const schema = entrySchemas(dirname(file.path))[kind];
+        return checked(schema, entry[kind] ?? {}, file.path, `${kind} ${name}: `);
+      }
+    }
+    return undefined;
+  }
+  const name = chosen ?? files.map((file) => file['current-context']).find(Boolean);
+  const context = name === undefined ? undefined : find('context', name);
+  const cluster = context && find('cluster', context.cluster);
+  if (name === undefined || context === undefined || cluster === undefined) {
+    throw new SourceProblem(KUBERNETES_TEXTS.noContext());
+  }
+  return { name, namespace: context.namespace, cluster, user: find('user', context.user) ?? {} };
+}
+
+function parseFile(path: string): unknown {
   try {
-    config.loadFromFile(path, { onInvalidEntry: 'filter' });
+    return parse(readText(path), { merge: true, uniqueKeys: false, logLevel: 'error' });
   } catch {
     // The parser's message quotes lines of the file, which may hold a token.
     throw new SourceProblem(KUBERNETES_TEXTS.badKubeconfig({ path }));
   }
-  return config;
+}
+
+function checked<Schema extends z.ZodType>(schema: Schema, value: unknown, path: string, entry: string) {
+  const result = schema.safeParse(value);
+  if (result.success) {
+    return result.data;
+  }
+  const field = result.error.issues[0]!.path.join('.');
+  throw new SourceProblem(
+    entry + field === ''
+      ? KUBERNETES_TEXTS.badKubeconfig({ path })
+      : KUBERNETES_TEXTS.badField({ path, field: { quote: entry + field } }),
+  );
 }

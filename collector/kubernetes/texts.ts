@@ -13,6 +13,30 @@ export const KUBERNETES_TEXTS = defineTexts('kubernetes', {
     'The kubeconfig {path} cannot be read: check it with `kubectl config view`.',
     '无法读取 kubeconfig {path}：请用 `kubectl config view` 检查。',
   ],
+  badField: [
+    'In the kubeconfig {path}, the field {field} is missing or invalid: check it with `kubectl config view`.',
+    'kubeconfig {path} 中的字段 {field} 缺失或无效：请用 `kubectl config view` 检查。',
+  ],
+  badAddress: [
+    '{setting} is not a URL: correct it, and percent-encode the signs in a password.',
+    '{setting} 不是 URL：请更正，并对密码中的符号进行百分号编码。',
+  ],
+  unreadableFile: [
+    'FTL cannot read a file that the kubeconfig names ({reason}): correct its path or its permissions.',
+    'FTL 无法读取 kubeconfig 指定的文件（{reason}）：请更正其路径或权限。',
+  ],
+  noPlugin: [
+    "The kubeconfig's credential plugin {command} cannot be started ({reason}): install it where FTL runs.",
+    '无法启动 kubeconfig 的凭据插件 {command}（{reason}）：请在运行 FTL 的机器上安装它。',
+  ],
+  silentPlugin: [
+    'The credential plugin {command} has not answered yet, and may be waiting for you to sign in: run `kubectl get pods` to see.',
+    '凭据插件 {command} 尚未响应，可能在等待你登录：请运行 `kubectl get pods` 查看。',
+  ],
+  waitingPlugin: [
+    'The credential plugin {command} has not answered yet. It says {output}. Do that while FTL runs, or sign in first with `kubectl get pods`.',
+    '凭据插件 {command} 尚未响应，其提示为 {output}。请在 FTL 运行期间照做，或先用 `kubectl get pods` 登录。',
+  ],
   noContext: [
     'The kubeconfig selects no cluster: choose one with `kubectl config use-context`.',
     'kubeconfig 未选择集群：请用 `kubectl config use-context` 选择。',
@@ -24,6 +48,14 @@ export const KUBERNETES_TEXTS = defineTexts('kubernetes', {
   unreachable: [
     'The API server {server} is unreachable ({reason}): check it with `kubectl cluster-info`.',
     '无法连接 API 服务器 {server}（{reason}）：请用 `kubectl cluster-info` 检查。',
+  ],
+  unreachableByProxy: [
+    'The API server {server} is unreachable through the proxy {proxy} ({reason}): check `proxy-url`, HTTPS_PROXY and NO_PROXY.',
+    '无法通过代理 {proxy} 连接 API 服务器 {server}（{reason}）：请检查 `proxy-url`、HTTPS_PROXY 和 NO_PROXY。',
+  ],
+  notImpersonated: [
+    'Kubernetes refuses the impersonation that the kubeconfig asks for ({reason}): correct its fields `as` and `as-groups`.',
+    'Kubernetes 拒绝了 kubeconfig 要求的身份模拟（{reason}）：请更正其 `as` 和 `as-groups` 字段。',
   ],
   unauthorized: [
     'The token or certificate for {server} has expired or is invalid: sign in to the cluster again.',

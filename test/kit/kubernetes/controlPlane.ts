@@ -15,7 +15,7 @@ import { temporaryFolder } from '../temporaryFolder.ts';
 export class ControlPlane implements AsyncDisposable {
   readonly folder = temporaryFolder();
   readonly authority = issueAuthority('cluster', 'FTL', new Date());
-  readonly tls = issueTls(this.authority, 'kubernetes', ['127.0.0.1'], new Date());
+  readonly tls = issueTls(this.authority, 'kubernetes', ['127.0.0.1', 'api.cluster.invalid'], new Date());
   readonly adminToken: string = randomUUID();
   port = 0;
   #etcd = '';
@@ -54,6 +54,7 @@ export class ControlPlane implements AsyncDisposable {
       `--tls-cert-file=${certificate}`,
       `--tls-private-key-file=${key}`,
       `--token-auth-file=${this.write('tokens.csv', `${this.adminToken},admin,admin,system:masters\n`)}`,
+      `--client-ca-file=${this.write('ca.crt', this.authority.certificatePem)}`,
       '--authorization-mode=RBAC',
       `--service-account-issuer=${this.url}`,
       `--service-account-key-file=${certificate}`,
