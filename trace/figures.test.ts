@@ -3,7 +3,7 @@ import { failedShare, figureOf, formatShare, searchOf, unassignedUs } from './fi
 
 test.each([
   ['total', 125, 'org:A'],
-  ['submitted', 105, '-state:query org:A'],
+  ['decided', 103, 'state:valid,failed org:A'],
   ['failed', 13, 'state:failed org:A'],
   ['open', 2, 'state:in_progress,unknown org:A'],
   ['lost', 3, 'state:lost org:A'],
@@ -23,6 +23,10 @@ test('shows a share as 0 % only for none, and as 100 % only for all', () => {
 
 test('leaves queries out of the share of failures, and gives none without a known outcome', () => {
   expect([failedShare({ valid: 3, lost: 1, query: 9 }), failedShare({ unknown: 4 })]).toEqual(['25 %', '–']);
+});
+
+test('does not count unknown outcomes as successes in the share of failures', () => {
+  expect(failedShare({ valid: 1, rejected: 1, unknown: 85, in_progress: 13 })).toBe('50 %');
 });
 
 test('assigns the time of unknown stages to the rest', () => {

@@ -5,16 +5,16 @@ import type { StateCounts } from './statistics.ts';
 /** The counts that join several states. Each state is a count too, such as `lost`. docs/reference/figures.md comes from here. */
 export const COUNTS = {
   total: { states: TX_STATES, filter: '', meaning: 'All transactions, including queries.' },
-  submitted: {
-    states: TX_STATES.filter((state) => state !== 'query'),
-    filter: '-state:query',
-    meaning: 'All except queries.',
+  decided: {
+    states: ['valid', ...FAILED_STATES],
+    filter: 'state:valid,failed',
+    meaning: 'Valid or failed. The API calls it `submitted`.',
   },
   failed: { states: FAILED_STATES, filter: 'state:failed', meaning: 'Invalid, rejected or lost.' },
   open: {
     states: ['in_progress', 'unknown'],
     filter: 'state:in_progress,unknown',
-    meaning: 'Without a known outcome. They may have failed too.',
+    meaning: 'Without a known outcome. They may have failed, or been queries that nobody submitted.',
   },
 } as const satisfies Record<string, { states: readonly TxState[]; filter: string; meaning: string }>;
 
@@ -54,10 +54,10 @@ export function formatShare(part: number, all = 1): string {
   return `${percent < 0.05 ? '<0.1' : percent.toFixed(1)} %`;
 }
 
-/** Failed of submitted. A dash without any known outcome, because 0 % would claim that nothing has failed. */
+/** Failed of those with a known outcome, because the others would count as successes. A dash if there are none. */
 export function failedShare(states: StateCounts): string {
-  const submitted = countOf('submitted', states);
-  return countOf('open', states) === submitted ? '–' : formatShare(countOf('failed', states), submitted);
+  const decided = countOf('decided', states);
+  return decided === 0 ? '–' : formatShare(countOf('failed', states), decided);
 }
 
 export const STAGES = ['endorse', 'order', 'deliver', 'commit'] as const;

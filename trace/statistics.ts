@@ -86,7 +86,7 @@ export interface Statistics {
 /** Transactions that have something in common. */
 export interface GroupFigures {
   readonly count: number;
-  /** Without queries. */
+  /** Valid or failed. A transaction with an unknown outcome may be a query that nobody submitted. */
   readonly submitted: number;
   /** Invalid, rejected or lost. */
   readonly failed: number;

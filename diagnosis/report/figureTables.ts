@@ -41,7 +41,7 @@ export function comparisonTable(report: PeriodReport): Content {
       [say('availability'), percent === null ? UNKNOWN : [tag('b', `${percent} %`), ofSeen]],
       [say('unavailable'), percent === null ? UNKNOWN : duration(unavailableMs)],
       [say('unseen'), duration(unseenMs)],
-      [say('submitted'), count('submitted')],
+      [say('decided'), count('decided')],
       [say('failedAll'), failed],
       // Blocks do not show what was lost.
       [say('ofThemLost'), percent === null && !period.states.lost ? UNKNOWN : count('lost')],
@@ -66,7 +66,7 @@ export function organizationTable(report: PeriodReport, organizations: PeriodRep
   return table(
     [
       [say('startedBy'), 25],
-      [say('transactions'), 22, 'number'],
+      [say('decided'), 22, 'number'],
       [say('failed'), 21, 'number'],
       [say('p95'), 16, 'number'],
       [say('ownIncidents'), 16, 'number'],
@@ -75,7 +75,7 @@ export function organizationTable(report: PeriodReport, organizations: PeriodRep
       const { count, failed, latency } = cellsOf(report, report.period, one);
       const isUnknown = one.msp === null || (one.incidents === 0 && report.period.availability.percent === null);
       const incidents = isUnknown ? UNKNOWN : formatCount(one.incidents);
-      return [lines(1, one.msp ?? say('unknown')), count('submitted'), failed, latency(one.p95Us), incidents];
+      return [lines(1, one.msp ?? say('unknown')), count('decided'), failed, latency(one.p95Us), incidents];
     }),
   );
 }

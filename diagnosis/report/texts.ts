@@ -25,7 +25,7 @@ export const TEXTS = defineTexts('periodReport', {
   stopped: ['Ordering stopped for {time}, and the target allows {allowed}.', '排序中断 {time}，目标允许 {allowed}。'],
   neverStopped: ['FTL saw no outage of ordering.', 'FTL 未观测到排序中断。'],
   unseenShare: ['Availability is unknown for {share} of the period.', '本期间有 {share} 的时间未能观测。'],
-  failedShare: ['{share} of the known transactions failed.', '已知交易中有 {share} 失败。'],
+  failedShare: ['{share} of the transactions with a known outcome failed.', '结果已知的交易中有 {share} 失败。'],
   someOpen: ['Open incidents: {count}.', '有 {count} 个故障尚未结束。'],
   sameSoFar: [
     'Ledgers agree, but not every peer is known to have the latest blocks.',
@@ -46,8 +46,7 @@ export const TEXTS = defineTexts('periodReport', {
   available: ['Available', '可用'],
   unavailable: ['Unavailable', '不可用'],
   unseen: ['Unseen', '未观测'],
-  submitted: ['Transactions, without queries', '交易（不含查询）'],
-  transactions: ['Transactions', '交易'],
+  decided: ['Transactions with a known outcome', '结果已知的交易'],
   failedAll: ['Failed: invalid, rejected or lost', '失败（无效、被拒绝或丢失）'],
   failed: ['Failed', '失败'],
   ofThemLost: ['Of these, lost', '其中丢失'],

@@ -5,7 +5,7 @@ import { AREAS, type Area } from '../incidents/kinds.ts';
 import { dayOf } from '../configuration/networkFinding.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { Text } from '#trace/texts/text.ts';
-import type { VerdictEvidence } from './evidence.ts';
+import type { Call, VerdictEvidence } from './evidence.ts';
 import { AREA_TEXTS as TEXTS } from './texts.ts';
 import { AFTERMATH_MS, CURRENT_MS, isInIncident } from './unrecognizedErrors.ts';
 import type { AreaVerdict, UnrecognizedError } from './verdict.ts';
@@ -207,29 +207,57 @@ function judgeLedgers(evidence: VerdictEvidence): Judged {
   );
 }
 
-function judgeChaincode({ calls, nodes, report }: VerdictEvidence): Judged {
+function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): Judged {
   // Blocks show only the calls that succeeded.
   if (!nodes.some(({ kind, observed }) => kind === 'peer' && observed)) {
     return unknown(TEXTS.noPeerLogs(), TEXTS.addPeerLogs());
   }
   // What failed in an incident says nothing about the time after it, or about the chaincode.
   const counted = calls.filter(
-    ({ at, hasFailed }) => !hasFailed || !isInIncident(Date.parse(at ?? ''), report.incidents),
+    ({ at, result }) => result === 'succeeded' || !isInIncident(Date.parse(at ?? ''), report.incidents),
   );
-  for (const [chaincode, own] of Map.groupBy(counted, (call) => call.chaincode)) {
-    const count = own.filter(({ hasFailed }) => hasFailed).length;
-    if (count >= MIN_CALLS && count > USUAL_FAILURES * own.length) {
+  const chaincodes = Array.from(
+    Map.groupBy(counted, (call) => call.chaincode),
+    ([chaincode, own]) => ({
+      chaincode,
+      own,
+      metrics: countOf(own, 'unknown') > 0 ? proposals?.byChaincode.get(chaincode) : undefined,
+    }),
+  );
+  for (const { chaincode, own, metrics } of chaincodes) {
+    const count = countOf(own, 'failed');
+    if (areTooMany(count, own.length)) {
       return unknown(TEXTS.callsFail({ count, total: own.length, chaincode }), TEXTS.callsFailHint());
     }
+    if (metrics !== undefined && areTooMany(metrics.failed, metrics.total)) {
+      const summary = TEXTS.proposalsFail({ count: metrics.failed, total: metrics.total, chaincode });
+      return unknown(summary, TEXTS.proposalsFailHint());
+    }
   }
-  const count = calls.filter(({ hasFailed }) => !hasFailed).length;
-  return count < MIN_CALLS
-    ? unknown(count === 0 ? TEXTS.noCalls() : TEXTS.fewCalls(), TEXTS.callOne())
-    : ok(
-        TEXTS.responded({ count, total: calls.length }),
-        counted.length < calls.length ? TEXTS.failedInIncident() : null,
-      );
+  const [count, open] = [countOf(calls, 'succeeded'), countOf(calls, 'unknown')];
+  const note = counted.length < calls.length ? TEXTS.failedInIncident() : null;
+  // Each call without a result may have failed.
+  const doubted = chaincodes.filter(({ own }) => areTooMany(own.length - countOf(own, 'succeeded'), own.length));
+  if (doubted.length === 0 && count >= MIN_CALLS) {
+    return ok((open === 0 ? TEXTS.responded : TEXTS.knownSuccesses)({ count, total: calls.length }), note);
+  }
+  // Each call is at least one proposal, so metrics with fewer have missed some.
+  const isCovered = ({ own, metrics }: (typeof chaincodes)[number]) =>
+    (metrics?.total ?? 0) >=
+    Math.max(MIN_CALLS, own.filter(({ at }) => Date.parse(at ?? '') >= proposals!.since).length);
+  if (proposals?.isOfAllPeers === true && doubted.length > 0 && doubted.every(isCovered)) {
+    const sum = (name: 'failed' | 'total') => chaincodes.reduce((all, { metrics }) => all + (metrics?.[name] ?? 0), 0);
+    return ok(TEXTS.proposalsEndorsed({ count: sum('total') - sum('failed'), total: sum('total') }), note);
+  }
+  return countOf(counted, 'unknown') > 0
+    ? unknown(TEXTS.resultsUnknown({ count: open, total: calls.length }), TEXTS.resultsUnknownHint())
+    : unknown(count === 0 ? TEXTS.noCalls() : TEXTS.fewCalls(), TEXTS.callOne());
 }
+
+const countOf = (calls: readonly Call[], result: Call['result']): number =>
+  calls.filter((call) => call.result === result).length;
+
+const areTooMany = (failed: number, total: number): boolean => failed >= MIN_CALLS && failed > USUAL_FAILURES * total;
 
 function judgeCertificates({ certificates, report }: VerdictEvidence): Judged {
   // The certificate of a user who has left may expire. If it is still used, that is an incident.

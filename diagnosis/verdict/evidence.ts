@@ -6,6 +6,25 @@ import type { NodeEvent } from '#trace/record/nodeEvents.ts';
 import type { LeaderTerm, NodeSummary } from '#trace/topology/summaries.ts';
 import type { Lag } from '#trace/lagSchema.ts';
 
+export interface Call {
+  readonly chaincode: string;
+  readonly at: string | null;
+  readonly result: 'succeeded' | 'failed' | 'unknown';
+}
+
+/** One of a peer's counters of proposals. */
+export interface ProposalCount {
+  readonly chaincode: string;
+  readonly isEndorsed: boolean;
+  /** Since the peer started. */
+  readonly total: number;
+  /** Since the time that was asked for, or since the oldest sample if that is later. */
+  readonly recent: number;
+}
+
+/** By the ID of the peer. A peer without metrics is absent. */
+export type ProposalCounts = ReadonlyMap<string, readonly ProposalCount[]>;
+
 /** All that a verdict is made from. */
 export interface VerdictEvidence {
   readonly report: Pick<IncidentReport, 'at' | 'isLive' | 'incidents' | 'failedChecks'>;
@@ -26,7 +45,14 @@ export interface VerdictEvidence {
   /** Whether there are no transactions, and `--since` has left out blocks. */
   readonly isAllLeftOut?: boolean;
   /** The latest calls of the applications' chaincodes. */
-  readonly calls: readonly { readonly chaincode: string; readonly at: string | null; readonly hasFailed: boolean }[];
+  readonly calls: readonly Call[];
+  /** What the peers' metrics counted in the time of these calls. Null without metrics, or if the calls have known results. */
+  readonly proposals: {
+    readonly byChaincode: ReadonlyMap<string, { readonly failed: number; readonly total: number }>;
+    /** The start of that time, in milliseconds. */
+    readonly since: number;
+    readonly isOfAllPeers: boolean;
+  } | null;
   /** The latest failed endorsement, if the peer itself could not serve the chaincode. */
   readonly lastFailure: Pick<NodeEvent, 'node' | 'to' | 'message'> | null;
 }

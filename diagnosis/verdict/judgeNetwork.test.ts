@@ -49,7 +49,7 @@ const ledger = (other: Partial<LedgerPeer> = {}, fields: Partial<LedgerCompariso
 });
 const live = (seconds: number) => ({ at: at(seconds), isLive: true, incidents: [] });
 const calls = (length: number, hasFailed = false, chaincode = 'basic') =>
-  Array.from({ length }, () => ({ chaincode, at: at(-40), hasFailed }));
+  Array.from({ length }, () => ({ chaincode, at: at(-40), result: hasFailed ? 'failed' : 'succeeded' }) as const);
 const HEALTHY: VerdictEvidence = {
   report: live(1),
   readUntil: at(1),
@@ -62,6 +62,7 @@ const HEALTHY: VerdictEvidence = {
   checks: [],
   hasTransactions: true,
   calls: calls(10),
+  proposals: null,
   lastFailure: null,
 };
 const IMPORTED = { report: { ...live(0), isLive: false }, readUntil: null };
@@ -294,6 +295,29 @@ test.for<[string, string, Partial<VerdictEvidence>]>([
   ['ok', 'failures in an ended incident', { calls: [...calls(10), ...calls(10, true)], report: ENDED }],
 ])('judges chaincode as %s after %s', ([state, , evidence]) => {
   expect(statesOf(evidence)).toContain(`chaincode ${state}`);
+});
+
+const unlogged = (length: number) => calls(length).map((call) => ({ ...call, result: 'unknown' }) as const);
+const counted = (failed: number, total: number, isOfAllPeers = true) => ({
+  calls: [...calls(1), ...unlogged(6)],
+  proposals: { byChaincode: new Map([['basic', { failed, total }]]), since: 0, isOfAllPeers },
+});
+const UNKNOWN_RESULTS = 'unknown: the result of 6 of the latest 7 calls is unknown';
+
+test.for<[string, Partial<VerdictEvidence>, string]>([
+  ['there are no metrics', { ...counted(0, 0), proposals: null }, UNKNOWN_RESULTS],
+  ['metrics count failures', counted(6, 7), 'unknown: 6 of the latest 7 proposals for basic failed'],
+  ['metrics count no failure', counted(0, 8), 'ok: the peers endorsed 8 of the latest 8 proposals'],
+  ['metrics have missed calls', counted(0, 4), UNKNOWN_RESULTS],
+  ['a peer has no metrics', counted(0, 8, false), UNKNOWN_RESULTS],
+  [
+    'they are few',
+    { calls: [...calls(40), ...unlogged(4)] },
+    'ok: 40 of the latest 44 calls are known to have succeeded',
+  ],
+])('judges calls without a logged response if %s', ([, evidence, expected]) => {
+  const { state, summary } = judgeNetwork({ ...HEALTHY, ...evidence }).areas.find(({ area }) => area === 'chaincode')!;
+  expect(`${state}: ${render(summary).en}`).toBe(expected);
 });
 
 test.for([

@@ -6,29 +6,21 @@ import { HEARTBEAT_PREFIX, readHeartbeats, STOPPED_AFTER_MS } from '#trace/check
 import { completenessOf } from '#trace/history/readCompleteness.ts';
 import { isLimited } from '#trace/reader.ts';
 import { type IncidentSource, shownIncidents } from '../incidents/shownIncidents.ts';
-import type { TraceSummary } from '#trace/trace.ts';
+import { type CountProposals, readCalls, readProposals } from './chaincodeCalls.ts';
 import type { VerdictEvidence } from './evidence.ts';
 import { judgeNetwork } from './judgeNetwork.ts';
 import type { Verdict } from './verdict.ts';
 
-/** They are part of the peer, so their responses say nothing about an application's chaincode. */
-const SYSTEM_CHAINCODES = ['_lifecycle', 'cscc', 'qscc', 'lscc'];
-/** Number of the latest transactions by which chaincodes are judged. */
-const LOOKED_AT = 50;
-
-function callOf({ chaincode, startedAt, stages, endorsers, findings }: TraceSummary): VerdictEvidence['calls'] {
-  const hasFailed = findings.some(
-    ({ code }) =>
-      code === 'endorsement_failed' ||
-      code === 'endorsements_differ' ||
-      (code === 'no_response' && stages.endorse === null),
-  );
-  const isKnown = hasFailed || stages.endorse !== null || endorsers.length > 0;
-  return chaincode !== null && isKnown ? [{ chaincode, at: startedAt, hasFailed }] : [];
+interface Monitored {
+  readonly isProbing?: boolean;
+  readonly countProposals?: CountProposals | undefined;
 }
 
 /** The verdict about what the store shows. */
-export async function readVerdict(store: IncidentSource, { isProbing = false } = {}): Promise<Verdict> {
+export async function readVerdict(
+  store: IncidentSource,
+  { isProbing = false, countProposals }: Monitored = {},
+): Promise<Verdict> {
   // Before the rest, so that FTL cannot catch up between reading old data and finding no lag.
   const lag = await (isLimited(store) ? store.lag() : readLag(store));
   const [report, heartbeats, nodes, leaders, ledgers, certificates, traces, calls, lastFailure] = await Promise.all([
@@ -39,7 +31,7 @@ export async function readVerdict(store: IncidentSource, { isProbing = false } =
     compareLedgers(store),
     store.certificates(),
     store.countTraces({}, 1),
-    store.traces({ not: { chaincode: SYSTEM_CHAINCODES }, limit: LOOKED_AT }),
+    readCalls(store),
     readLastFailure(store),
   ]);
   const beats = readHeartbeats(heartbeats.values()).map(({ until }) => until);
@@ -56,7 +48,8 @@ export async function readVerdict(store: IncidentSource, { isProbing = false } =
     checks: await checkConfiguration(store, report.at === null ? Date.now() : Date.parse(report.at)),
     hasTransactions: traces > 0,
     isAllLeftOut: traces === 0 && (await hasLeftOutBlocks(store)),
-    calls: calls.items.flatMap(callOf),
+    calls,
+    proposals: await readProposals({ calls, nodes, report }, countProposals),
     lastFailure,
   });
 }

@@ -129,6 +129,30 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
   noCalls: ['no recent successful call seen', '近期未见成功的调用'],
   callOne: ['The next calls will show whether a chaincode responds.', '后续调用将表明链码是否响应。'],
   responded: ['{count} of the latest {total} calls succeeded', '最近 {total} 次调用中有 {count} 次成功'],
+  knownSuccesses: [
+    '{count} of the latest {total} calls are known to have succeeded',
+    '最近 {total} 次调用中已知有 {count} 次成功',
+  ],
+  resultsUnknown: [
+    'the result of {count} of the latest {total} calls is unknown',
+    '最近 {total} 次调用中有 {count} 次结果未知',
+  ],
+  resultsUnknownHint: [
+    'Go peers do not log the response of a chaincode, so these calls may have been queries or may have failed. If FTL reads the peers’ metrics, its overview counts the failures.',
+    'Go 节点不记录链码的响应，因此这些调用可能是查询，也可能已失败。如果 FTL 读取节点的指标，其概览页会统计失败次数。',
+  ],
+  proposalsEndorsed: [
+    'the peers endorsed {count} of the latest {total} proposals',
+    '最近 {total} 个提案中，节点已为 {count} 个背书',
+  ],
+  proposalsFail: [
+    '{count} of the latest {total} proposals for {chaincode} failed',
+    '{chaincode} 最近 {total} 个提案中有 {count} 个失败',
+  ],
+  proposalsFailHint: [
+    'The peers’ metrics count them, once for each peer that was asked. Look for the errors in the output of the client or the chaincode.',
+    '该数字来自节点的指标，每个被请求的节点各计一次。请在客户端或链码的输出中查找错误。',
+  ],
   failedInIncident: ['Failures during an incident do not count here.', '故障期间的失败不计入此项。'],
   fewCalls: ['too few calls to tell', '调用太少，无法判断'],
   callsFail: [

@@ -33,7 +33,7 @@ export interface NetworkFigures {
   readonly completeness?: NonNullable<StatusJson['completeness']>;
   /** Transactions that started in the time range. */
   readonly transactions: number;
-  /** Without queries. */
+  /** Valid or failed. */
   readonly submitted: number;
   /** Invalid and rejected ones among them. */
   readonly failed: number;
@@ -82,7 +82,7 @@ export async function readFigures(
     },
     ...(status.completeness && { completeness: status.completeness }),
     transactions: Object.values(states).reduce((sum, count) => sum + count, 0),
-    submitted: countOf('submitted', states),
+    submitted: countOf('decided', states),
     failed: countOf('failed', states),
     unknown: states.unknown ?? 0,
     newestAt,

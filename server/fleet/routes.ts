@@ -31,7 +31,9 @@ const Figures = z.object({
     .optional()
     .describe('As in `/status`'),
   transactions: z.int(),
-  submitted: z.int().describe('Without queries. The share of failures refers to these'),
+  submitted: z
+    .int()
+    .describe('Valid or failed, so without queries and unknown outcomes. The share of failures refers to these'),
   failed: z.int(),
   unknown: z.int().describe('Transactions whose outcome is unknown'),
   newestAt: z.string().nullable(),

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import type { UserStore } from '#store/traceStore.ts';
+import type { CountProposals } from '#diagnosis/verdict/chaincodeCalls.ts';
 import { readVerdict } from '#diagnosis/verdict/readVerdict.ts';
 import { HEADLINES } from '#diagnosis/verdict/texts.ts';
 import type { Verdict } from '#diagnosis/verdict/verdict.ts';
@@ -11,6 +12,7 @@ import type { Status } from './schemas.ts';
 import type { Frozen } from '../http/operation.ts';
 import { ACKNOWLEDGEMENTS } from '../journal/acknowledgements.ts';
 import { Journal } from '../journal/journal.ts';
+import { type MetricsSource, type NodeRef, nodeRefsOf } from '../monitoring/metricsSource.ts';
 import type { MonitoringView } from '../monitoring/monitoring.ts';
 import { type Acknowledgements, inLanguages, summarizeIncident } from './describeIncident.ts';
 
@@ -40,16 +42,21 @@ export function describeVerdict(verdict: Verdict, acknowledgements: Acknowledgem
 export interface StatusSources {
   readonly store: UserStore;
   readonly journal?: Journal;
-  readonly monitoring?: Pick<MonitoringView, 'targets'>;
+  readonly monitoring?: Pick<MonitoringView, 'targets'> & { readonly source?: Pick<MetricsSource, 'proposals'> };
   readonly options?: { readonly demonstration?: Demonstration };
 }
 
 export async function readStatus(sources: StatusSources): Promise<StatusJson> {
   const { store, journal = new Journal(store), monitoring, options } = sources;
   const isProbing = (monitoring?.targets().length ?? 0) > 0;
+  const source = monitoring?.source;
+  // A target also has the address by which Prometheus may know the node.
+  const refOf = (node: NodeRef) => monitoring?.targets().find(({ id }) => id === node.id) ?? node;
+  const countProposals: CountProposals | undefined =
+    source && ((peers, since) => source.proposals(nodeRefsOf(peers).map(refOf), since));
   const completeness = await completenessOf(store);
   const [verdict, acknowledgements] = await Promise.all([
-    readVerdict(store, { isProbing }),
+    readVerdict(store, { isProbing, countProposals }),
     journal.state(ACKNOWLEDGEMENTS),
   ]);
   const isStarting = options?.demonstration?.phase() === 'starting' && verdict.state !== 'incident';

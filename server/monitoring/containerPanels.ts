@@ -53,6 +53,7 @@ type Store = Pick<WholeReader, 'checkpoints' | 'network'>;
 export const withContainerPanels = (source: MetricsSource, store: Store): MetricsSource => ({
   kind: source.kind,
   heights: (nodes) => source.heights(nodes),
+  proposals: (nodes, since) => source.proposals(nodes, since),
   close: () => source.close(),
   async range(node, query) {
     // Metrics are also served while the store is down.

@@ -1,3 +1,4 @@
+import type { ProposalCounts } from '#diagnosis/verdict/evidence.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { Heights } from './heights.ts';
@@ -55,5 +56,7 @@ export interface MetricsSource {
   range(node: NodeRef, query: RangeQuery): Promise<NodeMetrics>;
   /** Block heights of these nodes. Never rejects; a failure is in `problem` of each node. */
   heights(nodes: readonly NodeRef[]): Promise<Heights>;
+  /** The peers' counters of proposals. Never rejects. @param since in milliseconds */
+  proposals(nodes: readonly NodeRef[], since: number): Promise<ProposalCounts>;
   close(): Promise<void>;
 }

@@ -99,7 +99,7 @@ async function organizationsOf(store: UserStore, { diagnosis }: Basis, statistic
         incidents: incidents.filter((one) => msp !== null && isFaultOf(one, msp)).length,
       }),
     )
-    .toSorted((a, b) => countOf('submitted', b.states) - countOf('submitted', a.states));
+    .toSorted((a, b) => countOf('decided', b.states) - countOf('decided', a.states));
 }
 
 /** At any time of the period. */

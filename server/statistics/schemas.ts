@@ -43,7 +43,7 @@ const Latency = z.object({
 /** `failed`: invalid, rejected or lost transactions. */
 const GroupFigures = z.object({
   count: z.int(),
-  submitted: z.int().describe('Without queries'),
+  submitted: z.int().describe('Valid or failed, so without queries and unknown outcomes'),
   failed: z.int(),
   states: StateCounts,
   latency: Latency,

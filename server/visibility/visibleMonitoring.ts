@@ -65,6 +65,8 @@ export function visibleMonitoring(
       return { ...metrics, panels: metrics.panels.map(linesOf) };
     },
     heights: async (nodes) => heightsOf(await all.source.heights(nodes.filter(isOwnNode))),
+    // They include the calls on hidden channels and those of other organisations.
+    proposals: async (nodes, since) => (isBound(visibility) ? new Map() : all.source.proposals(nodes, since)),
     close: () => Promise.resolve(),
   };
 

@@ -21,6 +21,7 @@ export const endorsed = stored(T0, P01, {
   channel: CHANNEL,
   tx_id: TX_ID,
   status: 200,
+  read_only: false,
   receiver: self(P01),
 });
 export const accepted = stored(T0 + 1000, O1, {

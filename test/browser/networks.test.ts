@@ -158,14 +158,19 @@ test('flags networks with a lagging peer or expired certificates, and reports th
     await page.getByRole('row', { name: /^stuck.*1 peer behind/ }).waitFor();
     await page.getByRole('row', { name: /^expired.*unknown.*3 findings about the network/ }).waitFor();
     await page.goto(`${own}/networks/expired/reports/period?appendix=true`);
-    for (const name of [/without queries ≥ 1 /, /rejected or lost ≥ 0 /, /^Outcome unknown ≥ 1 /, /^Incidents 2 /]) {
+    for (const name of [
+      /^Transactions with a known outcome ≥ 0 /,
+      /rejected or lost ≥ 0 /,
+      /^Outcome unknown ≥ 1 /,
+      /^Incidents 2 /,
+    ]) {
       await page.getByRole('row', { name }).waitFor();
     }
     await page
       .getByRole('row', { name: /peer0-nordfracht reported .*The server TLS certificate has expired/ })
       .waitFor();
     await page.goto(`${own}/networks/expired/`);
-    await page.getByText('0 of 1 submitted, 1 unknown').waitFor();
+    await page.getByText('0 of 0 with a known outcome, 1 unknown').waitFor();
     expect(await page.getByRole('region', { name: 'Failed' }).locator('a.figure').textContent()).toBe('–');
   } finally {
     await troubled.end();

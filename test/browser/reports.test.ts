@@ -73,7 +73,7 @@ test('the report of an organisation has whole IDs in its appendix, names its lim
   const { page, complaints } = opened;
   const url = ftl.url.replace(/\/$/, '');
   await page.goto(`${url}/reports/period?from=2001-01-01&to=2001-01-02`);
-  await page.getByRole('row', { name: 'Transactions, without queries – –' }).waitFor();
+  await page.getByRole('row', { name: 'Transactions with a known outcome – –' }).waitFor();
   await page.getByRole('row', { name: '2 d Before the first collected log' }).waitFor();
   await page.goto(`${url}/organizations/Org2MSP`);
   await page.getByRole('link', { name: 'Report for an audit' }).click();

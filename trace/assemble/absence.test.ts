@@ -19,7 +19,13 @@ import type { AssembleContext } from './context.ts';
 
 const SECOND = 1_000_000;
 const tx = { channel: CHANNEL, tx_id: TX_ID, source: 'log' } as const;
-const endorsed = stored(T0, P01, { point: 'endorse.response', ...tx, status: 200, receiver: P01.full });
+const endorsed = stored(T0, P01, {
+  point: 'endorse.response',
+  ...tx,
+  status: 200,
+  read_only: false,
+  receiver: P01.full,
+});
 const acceptedBy = (orderer: ExampleNode) =>
   stored(T0, P01, {
     point: 'gateway.submit',

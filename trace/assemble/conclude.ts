@@ -6,6 +6,7 @@ import { completenessOf, readNeededFor } from './completeness.ts';
 import type { AssembleContext } from './context.ts';
 import { executionErrorsOf } from './endorseEdges.ts';
 import { dropsOf } from './forwards.ts';
+import { mayBeQuery } from './meantToBeOrdered.ts';
 import { ordererIds } from './networkIndex.ts';
 import { richQueriesOf } from './richQueries.ts';
 import { revokedCreatorOf } from './revokedCreator.ts';
@@ -98,6 +99,7 @@ export function conclude(draft: TraceDraft, steps: Steps, context: AssembleConte
     privateDataMissing: witnesses.privateDataMissing,
     uncheckedRecords: witnesses.uncheckedRecords,
     isAbsenceProved,
+    mayBeQuery: isAbsenceProved && mayBeQuery(evidence, endorsements),
     orderers: ordererIds(network),
     joinedLater: [...draft.late.joinedLater],
     beginnings: network.beginnings(channel),

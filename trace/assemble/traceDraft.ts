@@ -17,7 +17,7 @@ import { collectEvidence, type Evidence } from './evidence.ts';
 import { forwardEdges } from './forwards.ts';
 import { type GatewayOutcome, gatewayOutcomeOf } from './gatewayOutcome.ts';
 import { gatewayWaitOf } from './gatewayWait.ts';
-import { endsAtPeer } from './meantToBeOrdered.ts';
+import { endsAtPeer, isLifecycleQuery } from './meantToBeOrdered.ts';
 import { mergeParticipants, participantsOf } from './participants.ts';
 import { findOccurrences, firstCopy, type Occurrence } from './selectBlock.ts';
 import { type Span, timeStages, withoutDurations } from './stages.ts';
@@ -105,6 +105,7 @@ export function draftTrace(own: readonly StoredRecord[], blocks: BlockEvidence, 
   const isQuery =
     broadcasts.length === 0 &&
     (endsAtPeer(contents.chaincode, contents.function) === true ||
+      (contents.chaincode === '_lifecycle' && gateway.failure === null && isLifecycleQuery(evidence, endorsements)) ||
       (gateway.failure === null &&
         (gateway.isEvaluated || (endorsements.length > 0 && endorsements.every(({ evaluated }) => evaluated)))));
   return {

@@ -57,6 +57,8 @@ export interface TraceWithoutFindings extends Omit<BareTrace, 'findings'> {
   }[];
   /** The evidence proves that no block contains the transaction. */
   readonly isAbsenceProved: boolean;
+  /** It is in no block, and nothing shows that the client wanted it to be ordered. */
+  readonly mayBeQuery?: boolean;
   /** The orderers that can still hand it to a leader. */
   readonly keepers?: readonly string[];
   /** An orderer keeps it, and the channel has gone on without it. */

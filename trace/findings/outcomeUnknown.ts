@@ -63,6 +63,10 @@ const TEXTS = defineTexts('outcomeUnknown', {
     'It may have been a query, the peer may have rejected it, or the client may have submitted it.',
     '它可能是查询，可能被该节点拒绝，也可能已由客户端提交排序。',
   ],
+  mayBeQuery: [
+    'It may have been a query, because no record shows that it was submitted. With chaincode=debug in the peer’s logging specification, FTL recognises queries.',
+    '它可能是查询，因为没有记录表明它已提交排序。在节点的日志规范中加入 chaincode=debug 后，FTL 即可识别查询。',
+  ],
   mayStillBeOrdered: [
     'The ordering service may still order it, so do not send it again as a new transaction yet.',
     '排序服务仍可能对其排序，因此暂时不要将其作为新交易再次发送。',
@@ -93,7 +97,7 @@ export const outcomeUnknown: FindingRule = {
       return null;
     }
     // `never_ordered` covers a transaction that was endorsed and is in no block.
-    if (isAbsenceProved && endorsersOf(half).length > 0) {
+    if (isAbsenceProved && endorsersOf(half).length > 0 && half.mayBeQuery !== true) {
       return null;
     }
     const wasOnItsWay = endorsersOf(half).length > 0 || edges.some(({ point }) => point === 'broadcast');
@@ -204,7 +208,7 @@ function whatToCollect(half: TraceWithoutFindings): Text[] {
     ];
   }
   if (half.isAbsenceProved) {
-    return [whereToLook(half)];
+    return [half.mayBeQuery === true && endorsersOf(half).length > 0 ? TEXTS.mayBeQuery() : whereToLook(half)];
   }
   const mayBeHeld = half.edges.some((edge) => edge.point === 'broadcast' && !isRefusedCall(edge));
   return [...blocksToFetch(half), ...(mayBeHeld && isAtEndOfBlocks(half) ? [TEXTS.mayStillBeOrdered()] : [])];

@@ -111,7 +111,7 @@ export const POINTS = {
     writtenBy: 'any node',
     hop: '(none)',
     meaning:
-      'A log line showed the full transaction ID behind a shortened one, or the caller (`sender`) of an endorser (`receiver`). `stage: ambiguous`: a query, or a failed call with `error`, belongs to this proposal or to a concurrent one. `stage: readiness`: the peer checked the approvals of a chaincode definition and endorsed no commit. `stage: endorser_call` or `gateway_call`: the call with this proposal had lasted at least `duration_us`, far longer than its chaincode.',
+      'A log line showed the full transaction ID behind a shortened one, or the caller (`sender`) of an endorser (`receiver`). `stage: ambiguous`: a query, or a failed call with `error`, belongs to this proposal or to a concurrent one. `stage: readiness`: the peer checked the approvals of a chaincode definition and endorsed no commit. `stage: query`: it read a definition. `stage: endorser_call` or `gateway_call`: the call with this proposal had lasted at least `duration_us`, far longer than its chaincode.',
   },
   'order.forward': {
     scope: 'tx',

@@ -203,7 +203,7 @@ export const FtlFields = z.looseObject({
   error: z.string().optional(),
   chaincode: z.string().optional(),
   function: z.string().optional(),
-  /** For `endorse.response`: the transaction has no writes, like a query. */
+  /** For `endorse.response`: the transaction has no writes, like a query. Absent in a log that does not show it. */
   read_only: z.boolean().optional(),
   /** Of a `chaincode.invoke` of FTL's own peers. */
   rich_queries: z.array(RecordedQuery).optional(),

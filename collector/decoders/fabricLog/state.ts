@@ -87,6 +87,8 @@ export class FabricState {
   readonly refusals: BoundedMap<string, string>;
   /** Executed chaincode by `channel/txID`, or the source that has reported its error. */
   readonly ran: BoundedMap<string, string>;
+  /** What running chaincode has done so far, by transaction ID prefix: `running`, `wrote`, or `read` once it has ended. */
+  readonly simulations: BoundedMap<string, string>;
   /** Errors from the chaincode's output by `channel/txID`, until the endorser logs the end of the call. */
   readonly answers: BoundedMap<string, Answer>;
   /** Oldest first. */
@@ -148,6 +150,7 @@ export class FabricState {
     this.failures = from.failures ?? [];
     this.refusals = new BoundedMap(16, from.refusals);
     this.ran = new BoundedMap(64, from.ran);
+    this.simulations = new BoundedMap(128, from.simulations);
     this.answers = new BoundedMap(16, from.answers);
     this.open = from.open ?? [];
     this.unpaired = new UnpairedCalls(this.open, from);
@@ -203,6 +206,7 @@ export class FabricState {
       ...(this.failures.length === 0 ? {} : { failures: [...this.failures] }),
       ...(this.refusals.size === 0 ? {} : { refusals: this.refusals.entries() }),
       ...(this.ran.size === 0 ? {} : { ran: this.ran.entries() }),
+      ...(this.simulations.size === 0 ? {} : { simulations: this.simulations.entries() }),
       ...(this.answers.size === 0 ? {} : { answers: this.answers.entries() }),
       ...(this.open.length === 0 ? {} : { open: copiesOf(this.open) }),
       ...this.unpaired.snapshot(this.open),
@@ -287,6 +291,7 @@ export class FabricState {
     this.failures = [];
     this.refusals.clear();
     this.ran.clear();
+    this.simulations.clear();
     this.answers.clear();
     this.open = [];
     this.unpaired = new UnpairedCalls([], {});

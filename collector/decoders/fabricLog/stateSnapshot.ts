@@ -184,6 +184,7 @@ export const Snapshot = z.object({
   seen: z.array(z.string()),
   failures: z.array(Failure).optional(),
   refusals: Names.optional(),
+  simulations: Names.optional(),
   ran: Names.optional(),
   answers: z.array(z.tuple([z.string(), Answer])).optional(),
   open: z.array(OpenProposal).optional(),

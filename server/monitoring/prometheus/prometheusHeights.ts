@@ -24,7 +24,7 @@ const TEXTS = defineTexts('prometheusHeights', {
   unreadable: ['Prometheus could not be read', '无法读取 Prometheus'],
 });
 
-const Vector = z.object({
+export const Vector = z.object({
   data: z.object({
     result: z.array(z.object({ metric: z.record(z.string(), z.string()), value: z.tuple([z.number(), z.string()]) })),
   }),
@@ -126,7 +126,7 @@ function heightsOf(target: Readonly<Record<string, string>> | undefined, { last,
 }
 
 /** Without the metric's name, which time functions remove. */
-function keyOf(labels: Readonly<Record<string, string>>): string {
+export function keyOf(labels: Readonly<Record<string, string>>): string {
   return JSON.stringify(
     Object.entries(labels)
       .filter(([name]) => name !== '__name__')

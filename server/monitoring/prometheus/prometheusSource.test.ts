@@ -305,3 +305,27 @@ describe('the Prometheus target of a node', () => {
     );
   });
 });
+
+describe('proposals from Prometheus', () => {
+  it('subtracts the counts of the earlier time, at which a counter may be absent', async () => {
+    const count = (success: string, value: number) => ({
+      metric: { ...UP[0]?.metric, chaincode: 'basic', success },
+      value: [0, `${value}`],
+    });
+    const { url } = stack.use(
+      await standIn((request, response) => {
+        const isNow = request.url?.endsWith(`time=${NOW / 1000}`);
+        response.end(success(isNow ? [count('true', 90), count('false', 6)] : [count('true', 89)]));
+      }),
+    );
+    expect((await source(url.href).proposals([NODE], NOW - STEP)).get(NODE.id)).toEqual([
+      { chaincode: 'basic', isEndorsed: true, total: 90, recent: 1 },
+      { chaincode: 'basic', isEndorsed: false, total: 6, recent: 6 },
+    ]);
+  });
+
+  it('gives none if Prometheus fails, so that the verdict does not', async () => {
+    const { url } = stack.use(await standIn(answers({})));
+    expect(await source(url.href).proposals([NODE], NOW)).toEqual(new Map());
+  });
+});

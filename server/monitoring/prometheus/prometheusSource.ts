@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { BoundedMap } from '#base/boundedMap.ts';
+import type { ProposalCounts } from '#diagnosis/verdict/evidence.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Heights } from '../heights.ts';
@@ -8,7 +9,8 @@ import type { Line, MetricsSource, NodeMetrics, NodeRef, PanelLines, RangeQuery 
 import { type SeenTarget, TARGET_LABELS, targetOf } from '../nodes/nodeLabels.ts';
 import { type Panel, panelsOf, WINDOW_S } from '../panels.ts';
 import type { PrometheusClient } from './prometheusClient.ts';
-import { PrometheusHeights } from './prometheusHeights.ts';
+import { PrometheusHeights, Vector } from './prometheusHeights.ts';
+import { prometheusProposals } from './prometheusProposals.ts';
 import { firstLines, timesOf } from '../panelLines.ts';
 
 const TEXTS = defineTexts('prometheusSource', {
@@ -26,9 +28,6 @@ const Matrix = z.object({
   data: z.object({
     result: z.array(z.object({ metric: Labels, values: z.array(z.tuple([z.number(), z.string()])) })),
   }),
-});
-const Vector = z.object({
-  data: z.object({ result: z.array(z.object({ metric: Labels, value: z.tuple([z.number(), z.string()]) })) }),
 });
 /** Cache duration in milliseconds of a node's target, and of the fact that it has none. */
 const KNOWN_MS = 60_000;
@@ -73,6 +72,10 @@ export class PrometheusSource implements MetricsSource {
 
   heights(nodes: readonly NodeRef[]): Promise<Heights> {
     return this.#heights.of(nodes);
+  }
+
+  proposals(nodes: readonly NodeRef[], since: number): Promise<ProposalCounts> {
+    return prometheusProposals(this.#client, nodes, { since, now: this.#now() }).catch(() => new Map());
   }
 
   close(): Promise<void> {

@@ -42,8 +42,10 @@ interface Ring {
   last: number;
 }
 
+type Series = Pick<Panel, 'metric' | 'how' | 'by'>;
+
 /** The names of the samples that the panels need. */
-export function samplesOf(panels: readonly Panel[]): Set<string> {
+export function samplesOf(panels: readonly Series[]): Set<string> {
   return new Set(
     panels.flatMap(({ metric, how }) => (how === 'mean' ? [`${metric}_sum`, `${metric}_count`] : [metric])),
   );
@@ -63,7 +65,12 @@ export class SampleHistory {
   #written = 0;
 
   /** @param length number of scrapes to keep */
-  constructor(panels: readonly Panel[], length: number, intervalMs: number, budget: SeriesBudget = new SeriesBudget()) {
+  constructor(
+    panels: readonly Series[],
+    length: number,
+    intervalMs: number,
+    budget: SeriesBudget = new SeriesBudget(),
+  ) {
     this.#by = new Map(panels.flatMap((panel) => [...samplesOf([panel])].map((name) => [name, panel.by])));
     this.#intervalMs = intervalMs;
     this.#times = new Float64Array(length).fill(Number.NaN);
@@ -178,6 +185,21 @@ export class SampleHistory {
       }
     }
     return { at: this.#times[slot] as number, values };
+  }
+
+  /** The counter's increase since the last scrape before that time, or since the oldest. Fabric omits a counter until it is above 0. */
+  increaseSince(metric: string, name: string, since: number): number {
+    const ring = this.#series.get(metric)?.get(name)?.values;
+    let [by, later] = [0, 0];
+    for (const slot of this.#before(Infinity)) {
+      const value = ring?.[slot] || 0;
+      by += later >= value ? later - value : later;
+      later = value;
+      if ((this.#times[slot] as number) <= since) {
+        break;
+      }
+    }
+    return by;
   }
 
   #valueAt(metric: string, how: Panel['how'], name: string, at: number, stepMs: number): number | null {

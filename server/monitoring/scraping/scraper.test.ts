@@ -295,3 +295,22 @@ it('bases each panel on a metric of the right type in recorded Go nodes', () => 
     }
   }
 });
+
+it('counts proposals from a counter’s first value on, and across a restart of the peer', async () => {
+  let failures = 0;
+  const line = (success: boolean, count: number) =>
+    count === 0
+      ? ''
+      : `endorser_proposal_duration_count{chaincode="basic",channel="c",success="${success}"} ${count}\n`;
+  const target = await node(() => (_request, response) => response.end(line(false, failures) + line(true, 90)));
+  const { scraper, round } = watch(() => [target]);
+  for (failures of [0, 6, 2]) {
+    await round();
+  }
+  const since = async (ms: number) => (await scraper.proposals([target], ms)).get(target.id);
+  expect(await since(0)).toEqual([
+    { chaincode: 'basic', isEndorsed: true, total: 90, recent: 0 },
+    { chaincode: 'basic', isEndorsed: false, total: 2, recent: 8 },
+  ]);
+  expect(await since(START + 2 * TURN)).toMatchObject([{ recent: 0 }, { recent: 2 }]);
+});

@@ -1,10 +1,12 @@
 import { Counter, type Registry } from 'prom-client';
 import { sleep } from '#base/clock.ts';
+import type { ProposalCounts } from '#diagnosis/verdict/evidence.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import type { Heights, NodeHeights } from '../heights.ts';
 import type { Scraped } from './scraped.ts';
 import { heightsMinuteAgo, lastHeights } from './scrapedHeights.ts';
+import { PROPOSAL_SERIES, scrapedProposals, withProposalSeries } from './scrapedProposals.ts';
 import type { MetricsSource, NodeMetrics, NodeRef, RangeQuery } from '../metricsSource.ts';
 import { MonitoringError, NO_TROUBLE, type Trouble, troubleOf } from '../monitoringError.ts';
 import type { NodeClient } from '../nodes/nodeClient.ts';
@@ -113,6 +115,14 @@ export class Scraper implements MetricsSource {
     return Promise.resolve({ nodes: new Map(each), minuteAgo: heightsMinuteAgo(this.#nodes.values(), now) });
   }
 
+  proposals(nodes: readonly NodeRef[], since: number): Promise<ProposalCounts> {
+    const each = nodes.flatMap(({ id }) => {
+      const known = this.#nodes.get(id);
+      return known?.failure === null ? [[id, scrapedProposals(known.history, since)] as const] : [];
+    });
+    return Promise.resolve(new Map(each));
+  }
+
   #troubleOf({ id }: NodeRef): Trouble {
     const known = this.#nodes.get(id);
     const cut = known?.target.route?.problem;
@@ -178,7 +188,8 @@ export class Scraper implements MetricsSource {
     }
     const known = this.#nodes.get(id);
     const history =
-      known?.history ?? new SampleHistory(PANELS, Math.ceil(keepMs / intervalMs) + 1, intervalMs, this.#budget);
+      known?.history ??
+      new SampleHistory([...PANELS, ...PROPOSAL_SERIES], Math.ceil(keepMs / intervalMs) + 1, intervalMs, this.#budget);
     try {
       const text = await this.#modules.client.metrics(target, this.#stop.signal);
       this.#scrapes.inc({ result: 'ok' });
@@ -186,7 +197,7 @@ export class Scraper implements MetricsSource {
       if (!this.#targets.has(id)) {
         return;
       }
-      this.#cut.inc(history.add(this.#now(), parseSamples(text, this.#wanted)));
+      this.#cut.inc(history.add(this.#now(), withProposalSeries(parseSamples(text, this.#wanted))));
       this.#nodes.set(id, { target, history, failure: null });
     } catch (error) {
       if (this.#stop.signal.aborted) {

@@ -94,7 +94,7 @@ function groupsOf<Names extends object>({ counts, durations }: Loaded, groupOf: 
   const origins = Map.groupBy(counts.origins.rows.keys(), keyOf);
   return largest(sizesOf(groups)).map(([key, count]) => {
     const states = recordOf(groups.row(key));
-    const figures = { count, submitted: countOf('submitted', states), failed: countOf('failed', states), states };
+    const figures = { count, submitted: countOf('decided', states), failed: countOf('failed', states), states };
     return Object.assign(JSON.parse(key) as Names, figures, { latency: latencyOf(durations, origins.get(key)) });
   });
 }

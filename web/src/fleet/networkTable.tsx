@@ -138,8 +138,8 @@ function Figures({ figures, path, now }: FigureProps) {
         {peersBehind > 0 && <Warning href={`${path}/channels`}>{text('behind', { count: peersBehind })}</Warning>}
       </Cell>
       <Cell label={text('failed')} isNumber>
-        {submitted > 0 && submitted === unknown && <span className="muted">{text('unknown')}</span>}
-        {submitted > unknown && (
+        {submitted === 0 && unknown > 0 && <span className="muted">{text('unknown')}</span>}
+        {submitted > 0 && (
           <a {...figure('failed', failed)} className={failed > 0 ? 'bad-text' : undefined}>
             {formatShare(failed, submitted)}
           </a>

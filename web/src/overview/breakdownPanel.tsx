@@ -17,6 +17,7 @@ import { usePutAddress } from '../shared/parts/usePutAddress.ts';
 import { longerThan } from './figureTiles.tsx';
 import { searchFor } from '../shared/range/searchFor.ts';
 import type { PageRange } from '../shared/range/pageRange.ts';
+import { groupOrder } from './model/groupOrder.ts';
 import { failsMore, isSlower } from './model/standsOut.ts';
 import type { RangeStatistics } from './overviewQueries.ts';
 import { overviewTexts } from './texts.ts';
@@ -84,56 +85,56 @@ function GroupTable({ kind, groups, most, range }: GroupsProps) {
   const count = groups.reduce((sum, one) => sum + one.submitted, 0);
   const failed = groups.reduce((sum, one) => sum + one.failed, 0);
   const medians = groups.map(({ latency }) => latency.total);
-  const sorted = groups.toSorted(
-    // Of those that failed equally often, the one with the fewest transactions fails most.
-    (a, b) => b.failed - a.failed || (a.failed > 0 ? a.submitted - b.submitted : b.count - a.count),
-  );
   return (
     <table className="groups">
       <thead>
         <tr>
           <th scope="col">{text(kind)}</th>
           <th scope="col">{text('failed')}</th>
-          <th scope="col">{text('submitted')}</th>
+          <th scope="col">{text('decided')}</th>
+          <th scope="col">{text('open')}</th>
           <th scope="col">{text('queries')}</th>
           <th scope="col">{text('median')}</th>
           <th scope="col">{text('percentile')}</th>
         </tr>
       </thead>
       <tbody>
-        {sorted.slice(0, most).map((group) => {
-          const scope = scopeOf(group, groups);
-          const figure = (name: CountName) => {
-            const counted = figureOf(name, group.states, { ...scope, ...searchTimes(range) });
-            return scope === null || counted.count === 0 ? formatCount(counted.count) : <Figure {...counted} />;
-          };
-          const { total } = group.latency;
-          return (
-            <tr key={JSON.stringify(tokensOf(group))}>
-              <th scope="row">
-                <GroupName group={group} range={range} />
-              </th>
-              <Marked
-                isMarked={failsMore({ count: group.submitted, failed: group.failed }, { count, failed })}
-                why={text('failsMore')}
-              >
-                {figure('failed')} <Share part={group.failed} all={group.submitted} />
-              </Marked>
-              <td>{figure('submitted')}</td>
-              <td>{figure('query')}</td>
-              <Marked isMarked={isSlower(total, medians)} why={text('slow')}>
-                {time(total.p50)}
-              </Marked>
-              <td>
-                {total.p95 === null || scope === null ? (
-                  time(total.p95)
-                ) : (
-                  <Link to={searchFor(range, { ...scope, duration: longerThan(total.p95) })}>{time(total.p95)}</Link>
-                )}
-              </td>
-            </tr>
-          );
-        })}
+        {groupOrder(groups)
+          .slice(0, most)
+          .map((group) => {
+            const scope = scopeOf(group, groups);
+            const figure = (name: CountName) => {
+              const counted = figureOf(name, group.states, { ...scope, ...searchTimes(range) });
+              return scope === null || counted.count === 0 ? formatCount(counted.count) : <Figure {...counted} />;
+            };
+            const { total } = group.latency;
+            return (
+              <tr key={JSON.stringify(tokensOf(group))}>
+                <th scope="row">
+                  <GroupName group={group} range={range} />
+                </th>
+                <Marked
+                  isMarked={failsMore({ count: group.submitted, failed: group.failed }, { count, failed })}
+                  why={text('failsMore')}
+                >
+                  {group.submitted === 0 ? '–' : figure('failed')} <Share part={group.failed} all={group.submitted} />
+                </Marked>
+                <td>{figure('decided')}</td>
+                <td>{figure('open')}</td>
+                <td>{figure('query')}</td>
+                <Marked isMarked={isSlower(total, medians)} why={text('slow')}>
+                  {time(total.p50)}
+                </Marked>
+                <td>
+                  {total.p95 === null || scope === null ? (
+                    time(total.p95)
+                  ) : (
+                    <Link to={searchFor(range, { ...scope, duration: longerThan(total.p95) })}>{time(total.p95)}</Link>
+                  )}
+                </td>
+              </tr>
+            );
+          })}
       </tbody>
     </table>
   );

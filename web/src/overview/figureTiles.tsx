@@ -30,7 +30,7 @@ export const longerThan = (us: number): string => `>${Math.floor(us / 1000)}ms`;
 export function FigureTiles({ current: { statistics, range }, before, against, observed, hasIncident }: Props) {
   const text = overviewTexts.useText();
   const figure = (name: CountName) => figureOf(name, statistics.states, searchTimes(range));
-  const [failed, submitted, unknown] = [figure('failed'), figure('submitted'), figure('unknown')];
+  const [failed, decided, unknown] = [figure('failed'), figure('decided'), figure('unknown')];
   const earlier = before?.statistics.states;
   const earlierCount = countOf('total', earlier ?? {});
   const { total } = statistics.latency;
@@ -59,7 +59,7 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
         <p>
           {overviewTexts.rich(unknown.count > 0 ? 'ofAllUnknown' : isUndecided ? 'ofAllSoFar' : 'ofAll', {
             failed: <Figure {...failed} />,
-            all: <Figure {...submitted} />,
+            all: <Figure {...decided} />,
             unknown: <Figure {...unknown} />,
           })}
         </p>
@@ -74,7 +74,7 @@ export function FigureTiles({ current: { statistics, range }, before, against, o
         </Link>
         <p>
           {total.p95 !== null && text('p95', { time: formatDuration(total.p95) })}
-          {total.p95 === null && submitted.count > 0 && text('noneCommitted')}
+          {total.p95 === null && decided.count + countOf('open', statistics.states) > 0 && text('noneCommitted')}
         </p>
         <p className="muted before">{than(<span>{formatDuration(before?.statistics.latency.total.p50)}</span>)}</p>
       </section>

@@ -8,12 +8,15 @@ import type { FabricState } from '../state.ts';
 /**
  * Rules for the comparison of a chaincode definition with the approvals (core/chaincode/lifecycle, `QueryOrgApprovals`). A peer does not
  * log that it refused a commit, so these lines are the only trace of it. `checkcommitreadiness` logs the same ones. They have no transaction
- * ID, and belong to the next call of `_lifecycle` that finishes.
+ * ID, like those of `querycommitted` and `queryapproved`, and belong to the next call of `_lifecycle` that finishes.
  */
 export const approvalRules: readonly Rule[] = [
   { starts: 'org ', has: "'s mismatch items are [", apply: compared },
   { starts: 'Successfully checked commit readiness', apply: checked },
   { starts: 'Successfully endorsed commit ', apply: committed },
+  { starts: 'Successfully endorsed chaincode approval ', apply: committed },
+  { starts: 'Successfully queried chaincode name ', apply: queried },
+  { starts: 'Attempting to fetch approved definition ', apply: queried },
 ];
 
 /** The key in `state.refusals`, whose other keys are transaction IDs. */
@@ -34,20 +37,26 @@ function committed(_entry: Entry, { refusals }: FabricState): Outcome {
   return undefined;
 }
 
-/** Another key in `state.refusals`: the approvals were checked, and no commit was endorsed. Fabric 2 logs no more than that. */
+/** Another key in `state.refusals`, for the stage of the call: `readiness` if it checked the approvals and endorsed no commit, or `query`. */
 const CHECKED = '_lifecycle checked';
 
 function checked(_entry: Entry, { refusals }: FabricState): Outcome {
-  refusals.set(CHECKED, '');
+  refusals.set(CHECKED, 'readiness');
   return undefined;
 }
 
-/** Must be called when `_lifecycle` has finished. Returns a record if it checked the approvals and endorsed no commit. */
+function queried(_entry: Entry, { refusals }: FabricState): Outcome {
+  refusals.set(CHECKED, 'query');
+  return undefined;
+}
+
+/** Must be called when `_lifecycle` has finished. Returns a record if the lines before show the stage of the call. */
 export function lifecycleFinished(entry: Entry, state: FabricState, channel: string, prefix: string): TraceRecord[] {
   if (!state.refusals.has(CHECKED)) {
     return [];
   }
+  const stage = state.refusals.get(CHECKED) === 'query' ? 'query' : 'readiness';
   state.refusals.delete(CHECKED);
-  const fields = { channel, tx_id_prefix: prefix, receiver: state.self(), stage: 'readiness' };
+  const fields = { channel, tx_id_prefix: prefix, receiver: state.self(), stage };
   return [makeRecord(entry, state, 'tx.seen', fields)];
 }

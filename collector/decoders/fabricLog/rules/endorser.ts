@@ -9,6 +9,7 @@ import { chaincodeFinished } from './chaincodeOutput.ts';
 import { proposalOpened } from './proposalCalls.ts';
 import { reportProblem } from '../nodeProblems.ts';
 import { chaincodeRules, refusalRules } from './refusals.ts';
+import { takeReadOnly } from './simulations.ts';
 
 /**
  * Rules for proposals at an endorser (core/endorser). The lines contain the first 8 characters of the transaction ID; only the ledger's
@@ -188,10 +189,13 @@ function response(entry: Entry, state: FabricState, status: number, chaincode?: 
   if (channel === undefined || channel === '' || prefix === undefined) {
     return undefined;
   }
+  const isReadOnly = takeReadOnly(state, prefix);
   return makeRecord(entry, state, 'endorse.response', {
     channel,
     tx_id_prefix: prefix,
     ...(chaincode === undefined ? {} : { chaincode }),
+    // A chaincode that fails may not have come to its writes.
+    ...(status === 200 && isReadOnly !== undefined && { read_only: isReadOnly }),
     status,
     receiver: state.self(),
   });

@@ -7,6 +7,7 @@ import type { LoggerRules, Outcome, Rule } from '../rule.ts';
 import type { FabricState } from '../state.ts';
 import { reportProblem } from '../nodeProblems.ts';
 import { isFirstTelling } from './chaincodeOutput.ts';
+import { noteSimulation } from './simulations.ts';
 
 /**
  * Rules for failed endorsements (core/endorser, warn and above). A failed chaincode call is logged twice: with 8 characters of the
@@ -23,6 +24,7 @@ export const refusalRules: readonly Rule[] = [
 export const chaincodeRules: LoggerRules = {
   kind: 'peer',
   rules: [{ starts: '[', wanted: isRefusal, multiline: true, apply: refusedToChaincode }],
+  note: noteSimulation,
 };
 
 const STATUS = 500;

@@ -1,4 +1,4 @@
-import { STAGES as PARTS } from '#trace/figures.ts';
+import { countOf, STAGES as PARTS } from '#trace/figures.ts';
 import type { Statistics, Trace } from '../../shared/api/types.ts';
 
 export const STAGES = [...PARTS, 'total'] as const;
@@ -92,7 +92,7 @@ export const isTimed = (trace: Trace): boolean => STAGES.some((stage) => duratio
 /** @param figures of all functions in the time around the transaction */
 export function speedOf(trace: Trace, figures: readonly FunctionFigures[]): Speed {
   const own = figures.find((one) => one.chaincode === trace.chaincode && one.function === trace.function) ?? null;
-  const count = own?.submitted ?? 0;
+  const count = own === null ? 0 : own.count - countOf('query', own.states);
   if (own === null || count < MIN_TRANSACTIONS) {
     return { count, slow: null, figures: own };
   }

@@ -1,0 +1,72 @@
+import { isBlindSpot } from '../incidents/blindness.ts';
+import type { IncidentSource } from '../incidents/shownIncidents.ts';
+import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
+import type { NodeSummary } from '#trace/topology/summaries.ts';
+import type { TraceSummary } from '#trace/trace.ts';
+import type { Call, ProposalCounts, VerdictEvidence } from './evidence.ts';
+import { AFTERMATH_MS } from './unrecognizedErrors.ts';
+
+/** Number of the latest transactions by which chaincodes are judged. */
+const LOOKED_AT = 50;
+
+/** Asks the metrics of these peers. Never rejects. @param since in milliseconds */
+export type CountProposals = (peers: readonly NodeSummary[], since: number) => Promise<ProposalCounts>;
+
+/** That a chaincode has run says nothing about its response, which a Go peer does not log at level info. */
+function resultOf({ stages, endorsers, findings, block }: TraceSummary): Call['result'] {
+  const hasFailed = findings.some(
+    ({ code }) =>
+      code === 'endorsement_failed' ||
+      code === 'endorsements_differ' ||
+      (code === 'no_response' && stages.endorse === null),
+  );
+  return hasFailed ? 'failed' : endorsers.length > 0 || block !== null ? 'succeeded' : 'unknown';
+}
+
+/** Without system chaincodes, which are part of the peer, and without calls in progress, which have no findings yet. */
+export async function readCalls(store: IncidentSource): Promise<Call[]> {
+  const not = { chaincode: [...SYSTEM_CHAINCODES].filter((name) => name !== undefined), state: 'in_progress' } as const;
+  const { items } = await store.traces({ not, limit: LOOKED_AT });
+  return items.flatMap((summary) =>
+    summary.chaincode === null
+      ? []
+      : { chaincode: summary.chaincode, at: summary.startedAt, result: resultOf(summary) },
+  );
+}
+
+/** What the peers' metrics say about the time of the calls, if the traces lack a result. */
+export async function readProposals(
+  {
+    calls,
+    nodes,
+    report,
+  }: Pick<VerdictEvidence, 'calls' | 'nodes'> & {
+    readonly report: Pick<VerdictEvidence['report'], 'isLive' | 'incidents'>;
+  },
+  count: CountProposals | undefined,
+): Promise<VerdictEvidence['proposals']> {
+  // Metrics are about now, and imported logs are not.
+  if (count === undefined || !report.isLive || calls.every(({ result }) => result !== 'unknown')) {
+    return null;
+  }
+  const first = Math.min(...calls.flatMap(({ at }) => (at === null ? [] : Date.parse(at))));
+  const ends = report.incidents.flatMap((one) => (one.to === null || isBlindSpot(one) ? [] : Date.parse(one.to)));
+  // What failed in an incident says nothing about the time after it.
+  const since = Math.max(first, ...ends.map((end) => end + AFTERMATH_MS));
+  const peers = nodes.filter(({ kind, observed }) => kind === 'peer' && observed);
+  const counts = await count(peers, since);
+  const byChaincode = new Map<string, { failed: number; total: number }>();
+  for (const ofPeer of counts.values()) {
+    for (const [chaincode, own] of Map.groupBy(ofPeer, (one) => one.chaincode)) {
+      // Scraping may have begun after the calls. A peer that has had few calls since its start has had only the latest.
+      const isWhole = ends.length === 0 && own.reduce((sum, { total }) => sum + total, 0) <= LOOKED_AT;
+      const sums = byChaincode.get(chaincode) ?? { failed: 0, total: 0 };
+      for (const { isEndorsed, total, recent } of own) {
+        sums.total += isWhole ? total : recent;
+        sums.failed += isEndorsed ? 0 : isWhole ? total : recent;
+      }
+      byChaincode.set(chaincode, sums);
+    }
+  }
+  return counts.size === 0 ? null : { byChaincode, since, isOfAllPeers: peers.every(({ id }) => counts.has(id)) };
+}

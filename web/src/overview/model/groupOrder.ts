@@ -1,0 +1,22 @@
+import { SYSTEM_CHAINCODES } from '#trace/record/returnedErrors.ts';
+
+interface Group {
+  readonly count: number;
+  readonly submitted: number;
+  readonly failed: number;
+  /** Absent in a group of an organisation. */
+  readonly chaincode?: string | null;
+}
+
+/** A deployment calls system chaincodes more often than a new application calls its own. */
+const isOfPlatform = ({ chaincode }: Group): boolean => chaincode === null || SYSTEM_CHAINCODES.has(chaincode);
+
+/** The most failures first. Of groups that failed equally often, the one with the fewest transactions fails most. */
+export const groupOrder = <One extends Group>(groups: readonly One[]): One[] =>
+  groups.toSorted(
+    (a, b) =>
+      b.failed - a.failed ||
+      (a.failed > 0
+        ? a.submitted - b.submitted
+        : Number(isOfPlatform(a)) - Number(isOfPlatform(b)) || b.count - a.count),
+  );
