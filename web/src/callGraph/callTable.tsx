@@ -83,7 +83,7 @@ export function CallTable({ calls, participants, names, selected, onSelect }: Pr
 
 function Errors({ call }: { readonly call: Call }) {
   if (call.errors === 0) {
-    return <>{call.errors}</>;
+    return <>{call.mayHideErrors ? networkTexts.text('noneKnown') : call.errors}</>;
   }
   return (
     <span className={errorTone(call) === 'many' ? 'bad-text' : 'warn-text'}>

@@ -46,7 +46,7 @@ export function CallFacts({ call, line, names }: CallFactsProps) {
           <dt>{text('errors')}</dt>
           <dd className={{ none: '', few: 'warn-text', many: 'bad-text' }[errorTone(call)]}>
             {call.errors === 0
-              ? text('none')
+              ? text(call.mayHideErrors ? 'noneKnown' : 'none')
               : text('errorsWithShare', { errors: call.errors, share: formatShare(call.errors, call.count) })}
           </dd>
           <dt>{text('median')}</dt>

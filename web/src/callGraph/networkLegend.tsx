@@ -8,6 +8,7 @@ export function NetworkLegend({ health, isFolded }: { readonly health: boolean; 
     <span className="legend" aria-hidden="true">
       <Line width={2} /> <Line width={6} words={text('moreTransactions')} />
       <Line width={3} tone="good" words={text('noErrors')} />
+      <Line width={3} tone="unknown" words={text('noneKnown')} />
       <Line width={3} tone="warn" words={text('fewErrors')} />
       <Line width={3} tone="bad" words={text('manyErrors')} />
       {isFolded ? <span>{text('pairLegend')}</span> : <Line width={2} dash="8 5" words={text('gossip')} />}
@@ -20,7 +21,7 @@ export function NetworkLegend({ health, isFolded }: { readonly health: boolean; 
 
 interface LineProps {
   readonly width: number;
-  readonly tone?: 'good' | 'warn' | 'bad';
+  readonly tone?: 'good' | 'unknown' | 'warn' | 'bad';
   readonly dash?: string;
   readonly words?: string;
 }

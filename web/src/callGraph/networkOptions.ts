@@ -96,7 +96,8 @@ const toneColour = (tone: ErrorTone, palette: Palette): string => palette[TONES[
 export const TONES = { none: 'good', few: 'warn', many: 'bad' } as const satisfies Record<ErrorTone, keyof Palette>;
 
 function edgeData({ way, route }: PictureLine, look: LineLook, palette: Palette): EdgeData {
-  const colour = look.quiet ? palette.line : toneColour(look.tone, palette);
+  const isUnknown = look.tone === 'none' && look.call?.mayHideErrors === true;
+  const colour = look.quiet ? palette.line : isUnknown ? palette.unknown : toneColour(look.tone, palette);
   const leadsTo = (id: string) => (way.isPair === true ? (look.call?.parts ?? []) : [way]).some(({ to }) => to === id);
   const style = {
     ...routeStyle(route, palette),

@@ -114,12 +114,14 @@ function choiceOf(params: URLSearchParams): Choice | null {
 
 /** The calls of the chosen kind. A folded graph has one line for each pair of boxes. */
 function linesOf(
-  edges: Statistics['edges'],
+  statistics: Pick<Statistics, 'edges' | 'states'> | undefined,
   participants: readonly Participant[],
   show: Show,
   asPairs: boolean,
 ): Call[] {
-  const calls = callsOf(edges, participants).filter(({ kind }) => show === 'all' || kind === show);
+  const calls = callsOf(statistics?.edges ?? [], participants, statistics?.states.unknown).filter(
+    ({ kind }) => show === 'all' || kind === show,
+  );
   return asPairs ? pairsOf(calls) : calls;
 }
 
@@ -183,17 +185,17 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
     drawnAs,
   } = useMemo(() => foldNetwork(participants, readOpen(open)), [participants, open]);
   const isFolded = drawn !== participants;
-  const allCalls = linesOf(allEdges ?? [], drawn, show, isFolded);
+  const allCalls = linesOf(all.data?.statistics, drawn, show, isFolded);
   const picture = usePicture(drawn, isFolded ? drawnPairs(allCalls, drawn) : allCalls);
   const throughput = all.data?.statistics.throughput;
   const counts = useMemo(() => stepCounts(throughput ?? [], reach), [throughput, reach]);
   // Calls within a folded organisation are not omitted, but folded.
   const omitted = allCalls.filter(({ from, to }) => from !== to).length - picture.lines.length;
-  const edges = shown.data?.statistics.edges;
-  const calls = useMemo(() => linesOf(edges ?? [], participants, show, false), [edges, participants, show]);
+  const statistics = shown.data?.statistics;
+  const calls = useMemo(() => linesOf(statistics, participants, show, false), [statistics, participants, show]);
   const drawnCalls = useMemo(
-    () => (isFolded ? linesOf(edges ?? [], drawn, show, true) : calls),
-    [calls, edges, drawn, isFolded, show],
+    () => (isFolded ? linesOf(statistics, drawn, show, true) : calls),
+    [calls, statistics, drawn, isFolded, show],
   );
   const drawnHealth = useMemo(() => withOrganizations(health, drawn), [health, drawn]);
   const terms = leaders.data?.items;
@@ -309,7 +311,7 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
             )}
           </section>
           <NetworkSide
-            statistics={shown.data?.statistics}
+            statistics={statistics}
             window={window}
             channel={channel}
             chosen={chosen}
@@ -344,7 +346,7 @@ function NetworkView({ channel, show, range, until, ended, chosen, now, put, ope
         </section>
       )}
       <ExpiredNote expired={shown.data?.statistics.expired} />
-      <SampleNote of={edges ?? []} />
+      <SampleNote of={statistics?.edges ?? []} />
     </div>
   );
 }

@@ -79,6 +79,7 @@ export const networkTexts = defineTexts('network', {
     // Legend
     moreTransactions: 'more transactions',
     noErrors: 'no errors',
+    noneKnown: 'none known',
     fewErrors: 'below 5 %',
     manyErrors: '5 % or more',
     gossip: 'blocks from a peer',
@@ -195,6 +196,7 @@ export const networkTexts = defineTexts('network', {
 
     moreTransactions: '交易更多',
     noErrors: '无错误',
+    noneKnown: '无已知错误',
     fewErrors: '低于 5 %',
     manyErrors: '5 % 及以上',
     gossip: '来自节点的区块',

@@ -80,7 +80,8 @@ export const overviewTexts = defineTexts('overview', {
     errors: 'Errors',
     endorseMedian: 'Endorsement',
     commitMedian: 'Commit',
-    knownCalls: 'Counts only calls whose sender is known, which info logs do not tell.',
+    knownCalls:
+      'Counts only calls whose sender is known, which info logs do not tell. A Go peer does not log a chaincode’s error if a client calls it without a gateway.',
     allPeers: 'Compare the speed of all peers',
     noFunction: '(function unknown)',
     noChaincode: '(configuration or unknown)',
@@ -191,7 +192,8 @@ export const overviewTexts = defineTexts('overview', {
     errors: '错误',
     endorseMedian: '背书耗时',
     commitMedian: '提交耗时',
-    knownCalls: '仅统计发送方已知的调用，info 级别的日志不含发送方。',
+    knownCalls:
+      '仅统计发送方已知的调用，info 级别的日志不含发送方。客户端不经网关直接调用时，Go 节点不记录链码的错误。',
     allPeers: '比较所有节点的速度',
     noFunction: '（函数未知）',
     noChaincode: '（配置或未知）',

@@ -133,6 +133,13 @@ describe('calls', () => {
   });
 });
 
+test('marks the proposals of a client whose errors may be among the unknown outcomes', () => {
+  const edges = [edge('endorse', USER, PEER, { count: 100 }), edge('endorse', PEER, PEER2)];
+  const marks = (unknown: number) => callsOf(edges, participantsOf([], edges), unknown).map((one) => one.mayHideErrors);
+  expect(marks(6)).toEqual([true, undefined]);
+  expect(marks(1)).toEqual([undefined, undefined]);
+});
+
 const tone = (count: number, errors: number) => errorTone({ count, errors });
 
 test('highlights a single error among a million calls', () => {

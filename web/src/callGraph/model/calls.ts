@@ -29,6 +29,8 @@ export interface Call {
   readonly count: number;
   /** Number of these that failed. A transaction that was committed as invalid is not included, because its transfer succeeded. */
   readonly errors: number;
+  /** So many outcomes are unknown that they could hide many errors. A Go peer does not log what it responds to a client. */
+  readonly mayHideErrors?: true;
   /** Number of transactions that arrived in a block by this call and that the receiver committed as invalid. */
   readonly invalid: number;
   /** Null if no duration is known. For several trace points or callers, the median of their medians, weighted by their counts. */
@@ -124,8 +126,9 @@ export function participantsOf(
   return participants;
 }
 
-/** Groups the counted edges into calls, busiest first. */
-export function callsOf(edges: readonly CountedEdge[], participants: readonly Participant[]): Call[] {
+/** Groups the counted edges into calls, busiest first. @param unknown number of transactions with an unknown outcome */
+export function callsOf(edges: readonly CountedEdge[], participants: readonly Participant[], unknown = 0): Call[] {
+  const nodes = new Set(edges.map(({ to }) => to));
   const stands = new Map(participants.flatMap(({ id, together }) => together.map((one) => [one, id] as const)));
   const groups = new Map<string, CountedEdge[]>();
   for (const edge of edges) {
@@ -151,6 +154,8 @@ export function callsOf(edges: readonly CountedEdge[], participants: readonly Pa
       const commits = group.filter(({ point }) => point === 'commit');
       // The commits of a line concern the same blocks as its deliveries, so they count only if no delivery was recorded.
       const counted = handed.length > 0 ? handed : commits;
+      const proposals = handed.filter(({ point, from }) => point === 'endorse' && !nodes.has(from));
+      const mayHideErrors = proposals.length > 0 && unknown >= MANY_ERRORS * sum(proposals, 'count');
       return [
         {
           key,
@@ -160,6 +165,7 @@ export function callsOf(edges: readonly CountedEdge[], participants: readonly Pa
           points: [...new Set(counted.map(({ point }) => point))].toSorted(),
           count: sum(counted, 'count'),
           errors: sum(handed, 'errors'),
+          ...(mayHideErrors && { mayHideErrors }),
           invalid: sum(commits, 'errors'),
           medianUs: middle(handed),
         },

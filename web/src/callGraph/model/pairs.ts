@@ -22,6 +22,7 @@ export function pairsOf(calls: readonly Call[]): Call[] {
         points,
         count: sum('count'),
         errors: sum('errors'),
+        ...(parts.some(({ mayHideErrors }) => mayHideErrors) && { mayHideErrors: true }),
         invalid: sum('invalid'),
         medianUs: parts.length === 1 ? medianUs : null,
         parts,
