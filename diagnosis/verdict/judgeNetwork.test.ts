@@ -297,7 +297,8 @@ test.for<[string, string, Partial<VerdictEvidence>]>([
   expect(statesOf(evidence)).toContain(`chaincode ${state}`);
 });
 
-const unlogged = (length: number) => calls(length).map((call) => ({ ...call, result: 'unknown' }) as const);
+const unlogged = (length: number) =>
+  Array.from({ length }, () => ({ chaincode: 'basic', at: at(-40), result: 'unknown' }) as const);
 const counted = (failed: number, total: number, isOfAllPeers = true) => ({
   calls: [...calls(1), ...unlogged(6)],
   proposals: { byChaincode: new Map([['basic', { failed, total }]]), since: 0, isOfAllPeers },

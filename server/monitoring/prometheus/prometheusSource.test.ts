@@ -306,16 +306,17 @@ describe('the Prometheus target of a node', () => {
   });
 });
 
+const proposals = (isEndorsed: string, value: number) => ({
+  metric: { ...UP[0]?.metric, chaincode: 'basic', success: isEndorsed },
+  value: [0, `${value}`],
+});
+
 describe('proposals from Prometheus', () => {
   it('subtracts the counts of the earlier time, at which a counter may be absent', async () => {
-    const count = (success: string, value: number) => ({
-      metric: { ...UP[0]?.metric, chaincode: 'basic', success },
-      value: [0, `${value}`],
-    });
     const { url } = stack.use(
       await standIn((request, response) => {
         const isNow = request.url?.endsWith(`time=${NOW / 1000}`);
-        response.end(success(isNow ? [count('true', 90), count('false', 6)] : [count('true', 89)]));
+        response.end(success(isNow ? [proposals('true', 90), proposals('false', 6)] : [proposals('true', 89)]));
       }),
     );
     expect((await source(url.href).proposals([NODE], NOW - STEP)).get(NODE.id)).toEqual([

@@ -296,13 +296,14 @@ it('bases each panel on a metric of the right type in recorded Go nodes', () => 
   }
 });
 
+const proposals = (success: boolean, count: number) =>
+  count === 0 ? '' : `endorser_proposal_duration_count{chaincode="basic",channel="c",success="${success}"} ${count}\n`;
+
 it('counts proposals from a counter’s first value on, and across a restart of the peer', async () => {
   let failures = 0;
-  const line = (success: boolean, count: number) =>
-    count === 0
-      ? ''
-      : `endorser_proposal_duration_count{chaincode="basic",channel="c",success="${success}"} ${count}\n`;
-  const target = await node(() => (_request, response) => response.end(line(false, failures) + line(true, 90)));
+  const target = await node(
+    () => (_request, response) => response.end(body(1) + proposals(false, failures) + proposals(true, 90)),
+  );
   const { scraper, round } = watch(() => [target]);
   for (failures of [0, 6, 2]) {
     await round();

@@ -30,7 +30,7 @@ export interface Call {
   /** Number of these that failed. A transaction that was committed as invalid is not included, because its transfer succeeded. */
   readonly errors: number;
   /** So many outcomes are unknown that they could hide many errors. A Go peer does not log what it responds to a client. */
-  readonly mayHideErrors?: true;
+  readonly mayHideErrors?: true | undefined;
   /** Number of transactions that arrived in a block by this call and that the receiver committed as invalid. */
   readonly invalid: number;
   /** Null if no duration is known. For several trace points or callers, the median of their medians, weighted by their counts. */

@@ -22,7 +22,7 @@ export function pairsOf(calls: readonly Call[]): Call[] {
         points,
         count: sum('count'),
         errors: sum('errors'),
-        ...(parts.some(({ mayHideErrors }) => mayHideErrors) && { mayHideErrors: true }),
+        mayHideErrors: parts.find((part) => part.mayHideErrors)?.mayHideErrors,
         invalid: sum('invalid'),
         medianUs: parts.length === 1 ? medianUs : null,
         parts,
