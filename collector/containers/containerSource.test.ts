@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { CollectorRig, ownLines, range } from '#test/kit/collector/collectorRig.ts';
 import { MemoryPlatform } from '#test/kit/collector/memoryPlatform.ts';
@@ -21,6 +22,7 @@ beforeEach(() => void (rig = new CollectorRig()));
 afterEach(() => rig.remove());
 
 const inventory = () => rig.collector.status().inventories[0];
+const ids = () => inventory()?.nodes.map(({ id }) => id);
 const problems = () => inventory()?.problems.map((text) => english(text)) ?? [];
 const lack = () => inventory()?.nodes[0]?.lacks.log?.id;
 const untilLines = (count: number) => rig.until(() => linesIn(rig).length >= count);
@@ -134,6 +136,35 @@ it('keeps nodes apart whose certificates have the same common name', async () =>
       'Org1MSP/org1-peer2@Org1MSP',
       'Org2MSP/peer',
     ]);
+});
+
+it('records the certificate of each orderer, and stops naming the first by a name that a later one shares', async () => {
+  const platform = connect(rig);
+  const ca = authority('ca');
+  const fingerprints = new Map<string, string>();
+  const add = (name: string) => {
+    const { pem } = issue(ca, { name: 'orderer' });
+    fingerprints.set(name, new X509Certificate(pem).fingerprint256.replaceAll(':', '').toLowerCase());
+    const spec = { name, image: 'hyperledger/fabric-orderer', env: { ORDERER_GENERAL_LOCALMSPID: 'OrdererMSP' } };
+    const orderer = platform.add(spec, { '/etc/hyperledger/fabric/msp/signcerts/cert.pem': pem });
+    const line =
+      '2026-01-01 00:00:00.000 UTC 0001 INFO [orderer.consensus.etcdraft] writeBlock -> Writing block [1] (Raft index: 5) to ledger channel=demo node=1';
+    platform.write(orderer, `${line}\n${line}\n`);
+  };
+  add('ord1');
+  await (await rig.start()).untilCaughtUp();
+  await expect.poll(ids).toEqual(['OrdererMSP/orderer']);
+  add('ord2');
+  await expect.poll(ids).toEqual(['OrdererMSP/ord1', 'OrdererMSP/ord2']);
+  const recorded = () =>
+    [...rig.store.records.values()].flatMap(
+      ({
+        record: {
+          ftl: { sender },
+        },
+      }) => (sender?.fingerprint ? [[sender.name, sender.fingerprint]] : []),
+    );
+  await expect.poll(recorded).toEqual([...fingerprints]);
 });
 
 it('keeps a read mark for each engine, which stands still while the engine is unreachable', async () => {

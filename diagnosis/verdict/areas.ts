@@ -3,6 +3,7 @@ import { isBlindSpot } from '../incidents/blindness.ts';
 import type { Incident } from '../incidents/incident.ts';
 import { AREAS, type Area } from '../incidents/kinds.ts';
 import { dayOf } from '../configuration/networkFinding.ts';
+import { currentCertificates } from '#trace/topology/certificates.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { Call, VerdictEvidence } from './evidence.ts';
@@ -261,7 +262,8 @@ const areTooMany = (failed: number, total: number): boolean => failed >= MIN_CAL
 
 function judgeCertificates({ certificates, report }: VerdictEvidence): Judged {
   // The certificate of a user who has left may expire. If it is still used, that is an incident.
-  const needed = certificates.filter(({ newer, role }) => newer === null && role !== 'client' && role !== 'admin');
+  const ofNetwork = certificates.filter(({ role }) => role !== 'client' && role !== 'admin');
+  const needed = currentCertificates(ofNetwork, Date.parse(report.at ?? ''));
   const [first] = needed.toSorted((a, b) => Date.parse(a.notAfter) - Date.parse(b.notAfter));
   if (first === undefined) {
     return unknown(TEXTS.noCertificates(), TEXTS.addBlocks());

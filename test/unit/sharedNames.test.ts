@@ -5,9 +5,12 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { certificateChanges } from '#diagnosis/configuration/certificateChanged.ts';
 import { readVerdict } from '#diagnosis/verdict/readVerdict.ts';
+import { visibleDecisions } from '#server/visibility/visibleDecisions.ts';
 import { refreshAll } from '#store/conformance/readEverything.ts';
 import { openSqliteStore } from '#store/sqlite/sqliteStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
+import { VisibleStore } from '#store/visible/visibleStore.ts';
+import { currentCertificates } from '#trace/topology/certificates.ts';
 import { endorsersIn, importSharedNames, SHARING_PEERS } from '../kit/trace/sharedNames.ts';
 
 const ORDERERS = [1, 2, 3].map((number) => `OrdererMSP/orderer${number}.example.com`);
@@ -56,6 +59,26 @@ describe('a network whose nodes share common names', () => {
     expect(await changesIn(store)).toEqual([SHARING_PEERS[0]]);
     const replaced = (await store.certificates()).filter(({ newer }) => newer !== null);
     expect(replaced.map(({ identity }) => identity)).toEqual([SHARING_PEERS[0]]);
+  });
+
+  test('keeps the expired certificates of a shared name until as many later ones are known', async () => {
+    const old = (await store.certificates()).filter(({ use, role }) => use === 'tls' && role === 'orderer');
+    const dates = { notBefore: '2027-12-01T00:00:00.000Z', notAfter: '2028-12-01T00:00:00.000Z' };
+    const renewed = old.map((one) => Object.assign({}, one, dates));
+    const now = Date.parse('2028-02-01T00:00:00Z');
+    expect(currentCertificates([...old, ...renewed.slice(1)], now)).toHaveLength(5);
+    expect(currentCertificates([...old, ...renewed], now)).toEqual(renewed);
+  });
+
+  test('shows an account of one organisation the certificates of its own peers only', async () => {
+    const visibility = { organizations: ['Org2MSP'], channels: null };
+    const limited = new VisibleStore(store, visibility, visibleDecisions(visibility));
+    const certificates = await limited.certificates();
+    expect(new Set(certificates.flatMap(({ role, identity }) => (role === 'peer' ? identity : [])))).toEqual(
+      new Set(SHARING_PEERS.slice(2)),
+    );
+    const shown = (await limited.nodes()).filter(({ hidden }) => hidden === undefined);
+    expect(shown.map(({ id }) => id)).toEqual(SHARING_PEERS.slice(2));
   });
 
   test('says that the signer of a block is unknown', async () => {

@@ -99,6 +99,21 @@ export function certificatesOf(
     );
 }
 
+/**
+ * The certificates that no newer one has replaced. If nodes share a name, blocks do not show which replaces which. The expired ones then
+ * count as replaced once as many have been issued since they were seen.
+ */
+export function currentCertificates(certificates: readonly Certificate[], now: number): Certificate[] {
+  const latest = certificates.filter(({ newer }) => newer === null);
+  const namesakes = Map.groupBy(latest, ({ msp, use, role, subject }) => JSON.stringify([msp, use, role, subject]));
+  return [...namesakes.values()].flatMap((own) => {
+    const expired = own.filter(({ notAfter }) => Date.parse(notAfter) < now);
+    const valid = own.filter((one) => !expired.includes(one));
+    const later = valid.filter(({ notBefore }) => expired.every(({ seenAt }) => notBefore > seenAt));
+    return later.length >= expired.length ? valid : own;
+  });
+}
+
 /** Marks the certificate with the first of the revocations that is still in force, in place of any earlier mark. */
 export function withRevocation(certificate: Certificate, revocations: readonly Revocation[]): Certificate {
   const { revoked: _revoked, ...unmarked } = certificate;

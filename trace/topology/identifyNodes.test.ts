@@ -64,6 +64,12 @@ test('does not give the shared name to the first peer that endorses', () => {
   expect(idsOf([...peer('p0', 0, 'a'), ...peer('p1', 2, 'b'), fact(certificate('a'))])).toEqual(['Org/p0', 'Org/p1']);
 });
 
+test('keeps the ID from the nodes file for a peer whose certificate has the name `peer`', () => {
+  const log = run('p0', 0, { id: 'Org/p0', pki_id: hex('pki a') });
+  const network = buildNetwork([...log, fact(certificate('a'))]);
+  expect([network.nodes.map(({ id }) => id), network.resolve(certificate('a')).id]).toEqual([['Org/p0'], 'Org/p0']);
+});
+
 test.for([
   ['peer0.org1', '10.0.0.2:7051'],
   ['peer', '10.0.0.1:7051'],

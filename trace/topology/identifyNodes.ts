@@ -78,7 +78,11 @@ function heldBySeveral(facts: readonly Fact[], known: readonly CommonName[]): Co
     const isOwnName = ({ self, label, listedAt }: Fact) => self === name || (label === name && listedAt !== undefined);
     const isRole = isGeneric(name) && !own.some((group) => group.facts.some(isOwnName));
     const others = isRole ? own.filter(({ id }) => id === undefined) : holders;
-    return holders.some((one) => others.some((other) => other !== one && areTwoNodes(one, other, name)));
+    // The nodes file may give a holder another name.
+    return holders.some(
+      (one) =>
+        (isRole && one.id !== undefined) || others.some((other) => other !== one && areTwoNodes(one, other, name)),
+    );
   });
 }
 
