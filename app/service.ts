@@ -8,6 +8,7 @@ import { orTimeout } from '#base/race.ts';
 import type { HttpListener } from '#fabric/operations/httpListener.ts';
 import { SignInWasOnError } from '#server/access/signInMarker.ts';
 import { NetworksServer, type RunningServer } from '#server/networksServer.ts';
+import type { PageBuild } from '#server/page/webPage.ts';
 import type { Demonstration } from '#server/incidents/demonstration.ts';
 import { TRACE_METRICS, type TraceMetricsOptions } from '#server/traceMetrics/traceMetrics.ts';
 import { storeTroubleText } from '#store/errors.ts';
@@ -45,6 +46,7 @@ export interface NetworkStart {
 
 export interface ServiceParts extends Roles {
   readonly demonstration?: Demonstration | undefined;
+  readonly pageBuild?: PageBuild | undefined;
   /** By default, they follow the load of the process. */
   readonly threads?: Threads;
   /** Called when a network was created again, with the path of the store that now has the earlier one. */
@@ -82,7 +84,7 @@ interface Entry {
 export async function startService(
   options: Options,
   { hasUnnamed, named }: ConfiguredNetworks,
-  { demonstration, threads: given, onRecreated, ...roles }: ServiceParts,
+  { demonstration, pageBuild, threads: given, onRecreated, ...roles }: ServiceParts,
   logger: Logger,
 ): Promise<Service> {
   const isAlone = named.length === 0;
@@ -100,7 +102,7 @@ export async function startService(
   // On first use, so that a single network reports its store before the accounts file beside it.
   const getServer = (): NetworksServer =>
     (server ??= new NetworksServer(
-      { ...serverOptions(options), ...(demonstration && { demonstration }) },
+      { ...serverOptions(options), pageBuild, ...(demonstration && { demonstration }) },
       entries,
       logger.child({ 'log.logger': 'server' }),
     ));

@@ -1,11 +1,15 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, globSync, statSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { constants, getPriority, setPriority } from 'node:os';
+import { DatabaseSync } from 'node:sqlite';
 import { fileURLToPath } from 'node:url';
 import { compressAssets } from './compressAssets.ts';
 import { reaches, TOP_FOLDERS } from './lint/architecture.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const bundle = `${root}dist/web/index.html`;
+const folder = `${root}dist/web`;
+const bundle = `${folder}/index.html`;
+/** How long a build waits for another one. */
+const WAIT_MS = 30 * 60_000;
 
 /** Whether the bundle is missing or older than any of its sources. */
 function isStale(): boolean {
@@ -13,7 +17,7 @@ function isStale(): boolean {
     return true;
   }
   const built = statSync(bundle).mtimeMs;
-  const folders = TOP_FOLDERS.filter((folder) => reaches('web/', `${folder}/`));
+  const folders = TOP_FOLDERS.filter((name) => reaches('web/', `${name}/`));
   const sources = [
     ...globSync(`${root}{${folders.join(',')}}/**/*.{ts,tsx,css,html}`),
     ...globSync(`${root}docs/runbooks/**/*.md`),
@@ -22,30 +26,40 @@ function isStale(): boolean {
   return sources.some((path) => !path.endsWith('.test.ts') && statSync(path).mtimeMs > built);
 }
 
-/** Neither after `--omit=dev` nor, as it has a part for each system, after `--omit=optional`. */
-async function hasVite(): Promise<boolean> {
-  try {
-    await import('vite');
-    return true;
-  } catch {
-    return false;
-  }
+/** Servers keep the old page until the new one is complete, and an interrupted build leaves no half page. */
+async function buildPage({ build }: typeof import('vite')): Promise<void> {
+  const outDir = `${folder}.next`;
+  await build({ configFile: `${root}web/vite.config.ts`, logLevel: 'warn', build: { outDir } });
+  compressAssets(`${outDir}/assets`);
+  rmSync(folder, { recursive: true, force: true });
+  renameSync(outDir, folder);
 }
 
-/** Builds the browser's bundle into `dist/web`; with `--if-stale` only when it is needed, and where what builds it is installed. */
+/**
+ * Builds the browser's bundle into `dist/web`; with `--if-stale` only when it is needed, and where what builds it is installed. With
+ * `--background` it leaves the CPU to a running FTL.
+ */
 const onlyIfStale = process.argv.includes('--if-stale');
-if (!onlyIfStale || isStale()) {
-  if (await hasVite()) {
-    process.stdout.write('Building the page (about 20 seconds, only after changes) …\n');
-    const { status } = spawnSync(
-      process.execPath,
-      [`${root}node_modules/vite/bin/vite.js`, 'build', '--config', 'web/vite.config.ts', '--logLevel', 'warn'],
-      { cwd: root, stdio: 'inherit' },
-    );
-    if (status === 0) {
-      compressAssets(`${root}dist/web/assets`);
+const isNeeded = () => !onlyIfStale || isStale();
+if (process.argv.includes('--background')) {
+  // Before the bundler starts its threads, which inherit it.
+  setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
+}
+if (isNeeded()) {
+  // Otherwise the caller's value would choose React's build for development.
+  process.env['NODE_ENV'] = 'production';
+  // Missing after `--omit=dev` and, as it has a part for each system, after `--omit=optional`.
+  const vite = await import('vite').catch(() => null);
+  if (vite !== null) {
+    process.stdout.write('Building the web page (about 20 seconds, only after changes) …\n');
+    mkdirSync(`${root}.cache`, { recursive: true });
+    // One build at a time. Unlike a lock file, SQLite's lock ends with its process.
+    using lock = new DatabaseSync(`${root}.cache/web.lock`, { timeout: WAIT_MS });
+    lock.exec('BEGIN EXCLUSIVE');
+    if (isNeeded()) {
+      await buildPage(vite);
     }
-    process.exitCode = status ?? 1;
+    process.stdout.write('The web page is built.\n');
   } else if (!onlyIfStale || !existsSync(bundle)) {
     process.stderr.write('What builds the page is not installed: run `npm ci`, without omitting any packages.\n');
     process.exitCode = 1;

@@ -116,7 +116,7 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
   if (networks.unnamed === null) {
     app.use(firstPage(networks, basePath));
   }
-  app.use(webPage(options.webRoot, basePath));
+  app.use(webPage(options.webRoot ?? options.pageBuild?.folder, basePath, options.pageBuild));
 
   app.use(answerProblem(logger));
   return app;

@@ -15,6 +15,7 @@ import type { RawLogs } from './logs/routes.ts';
 import type { MonitoringOptions } from './monitoring/monitoring.ts';
 import type { FileRule } from './rules/savedRules.ts';
 import type { TraceMetricsOptions } from './traceMetrics/traceMetrics.ts';
+import type { PageBuild } from './page/webPage.ts';
 
 /** Dependencies of the server. The caller closes them. */
 export interface ServerModules {
@@ -46,6 +47,8 @@ export interface ServerOptions extends HealthOptions {
   readonly tls?: TlsOptions;
   /** Folder of the built web page. Without it, the server provides only the API. */
   readonly webRoot?: string;
+  /** Started when somebody opens the page while it is missing. */
+  readonly pageBuild?: PageBuild | undefined;
   /** The metrics of a collector in the same process, which /metrics exposes with the server's own. */
   readonly metricsRegistry?: Registry;
   /** Returns the number of log lines that could not be written since the start, for the metrics. */

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { expectProblem } from '#test/kit/server/answers.ts';
 import { rawRequest, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 
@@ -116,6 +116,22 @@ describe('the web UI', () => {
     expect((await server.get('/api/v1/traces')).status).toBe(200);
     build();
     expect((await server.get('/', HTML)).status).toBe(200);
+  });
+
+  it('starts the build for the first visitor of the page, and reloads until it has ended', async () => {
+    const start = vi.fn<() => boolean>().mockReturnValueOnce(true).mockReturnValue(false);
+    const checkout = await testServer({ pageBuild: { folder: webRoot, start } });
+    onTestFinished(() => checkout.stop());
+    await (await checkout.get('/api/v1/traces')).text();
+    expect(start).not.toHaveBeenCalled();
+    const building = await checkout.get('/', HTML);
+    expect([building.status, building.headers.get('refresh')]).toEqual([503, '2']);
+    expect(await building.text()).toContain('FTL is building the web page');
+    const failed = await checkout.get('/', HTML);
+    expect(failed.headers.get('refresh')).toBeNull();
+    expect(await failed.text()).toContain('npm run build:web');
+    build();
+    expect(await (await checkout.get('/', HTML)).text()).toContain('<title>FTL</title>');
   });
 
   it('starts without a web root, and shows build instructions', async () => {

@@ -11,6 +11,14 @@ const YEAR_SECONDS = 365 * 24 * 3600;
 const HASHED = /[/\\]assets[/\\][^/\\]+-[\w-]{8,}\.\w+$/;
 const FOR_A_YEAR = `public, max-age=${YEAR_SECONDS}, immutable`;
 
+/** The build of a page that is missing. */
+export interface PageBuild {
+  /** Where the page will be. */
+  readonly folder: string;
+  /** Starts the build, unless it has started before. Returns whether it is running. */
+  start(): boolean;
+}
+
 /**
  * Serves the web page on all paths outside the API. Page paths (`/traces/…`) return `index.html`, whose script does the routing. Missing
  * files return 404, so that an outdated page fails visibly.
@@ -18,7 +26,7 @@ const FOR_A_YEAR = `public, max-age=${YEAR_SECONDS}, immutable`;
  * @param webRoot folder of the bundle. Checked on each request, so that a later build is served without a restart.
  * @param basePath below which browsers reach this server
  */
-export function webPage(webRoot: string | undefined, basePath: string): RequestHandler {
+export function webPage(webRoot: string | undefined, basePath: string, build?: PageBuild): RequestHandler {
   const router = Router();
   const root = webRoot === undefined ? null : resolve(webRoot);
   router.use((request, response, next) => {
@@ -46,7 +54,7 @@ export function webPage(webRoot: string | undefined, basePath: string): RequestH
       throw new ApiProblem('not_found');
     }
     if (root === null || !existsSync(join(root, 'index.html'))) {
-      return notBuilt(response, basePath);
+      return notBuilt(response, basePath, build?.start() === true);
     }
     if (basePath !== '') {
       const html = readFileSync(join(root, 'index.html'), 'utf8');
@@ -73,21 +81,22 @@ function isPageAddress(request: Request): boolean {
   return (request.get('Accept') ?? '').includes('text/html') || !lastPart.includes('.');
 }
 
-function notBuilt(response: Response, basePath: string): void {
+function notBuilt(response: Response, basePath: string, isBuilding: boolean): void {
+  const base = escapeHtml(basePath);
+  const links = `<p>Available now: <a href="${base}/api/docs">API documentation</a>, <a href="${base}/healthz">server health</a>.</p>`;
   response
     .status(503)
-    .set('Cache-Control', 'no-store')
+    .set({ 'Cache-Control': 'no-store', ...(isBuilding && { Refresh: '2', 'Retry-After': '2' }) })
     .type('html')
-    .send(notBuiltPage(escapeHtml(basePath)));
+    .send(plainPage('FTL: web page not built', `<main>${isBuilding ? BUILDING : NOT_BUILT}\n${links}</main>`));
 }
 
-const notBuiltPage = (base: string): string =>
-  plainPage(
-    'FTL: web page not built',
-    `<main><h1>The web page is not built yet</h1>
-<p>The server and the API are running, but the files of the web page are missing. Build them in the project folder and reload this page. If the server was started with the page's folder, it does not need a restart.</p>
+const BUILDING = `<h1>FTL is building the web page</h1>
+<p>This takes about 20 seconds, and the page then opens by itself.</p>
+<p lang="zh-CN">FTL 正在构建网页，大约需要 20 秒，完成后页面会自动打开。</p>`;
+
+const NOT_BUILT = `<h1>The web page is not built yet</h1>
+<p>The server and the API are running, but the files of the web page are missing. Build them in the project folder and reload this page.</p>
+<p lang="zh-CN">服务器和 API 正在运行，但缺少网页文件。请在项目目录中构建这些文件，然后重新加载本页。</p>
 <pre>npm ci
-npm run build:web
-npm start</pre>
-<p>Available now: <a href="${base}/api/docs">API documentation</a>, <a href="${base}/healthz">server health</a>.</p></main>`,
-  );
+npm run build:web</pre>`;

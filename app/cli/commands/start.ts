@@ -29,6 +29,7 @@ import type { Service } from '#app/service.ts';
 import { createLogger } from '#app/log/logger.ts';
 import { sqliteFileOf, storeFolder } from '#app/store/configuredStore.ts';
 import { terminalText } from '#base/terminalText.ts';
+import { PageBuilder } from '../pageBuilder.ts';
 import { DISCOVERING_SOURCES } from '../sources/sourceOptions.ts';
 import { waitForInterrupt } from '../waitForInterrupt.ts';
 
@@ -270,6 +271,7 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
   const { adaptHeapGrowth } = await import('../heapGrowth.ts');
   const { printInventories } = await import('../sources/printInventories.ts');
   const endProgress: (() => Promise<void> | void)[] = [];
+  const pageBuild = roles.serve ? PageBuilder.of(print) : undefined;
   let service: Service | undefined;
   // From here on, a signal triggers an orderly shutdown.
   const interrupted = waitForInterrupt();
@@ -278,7 +280,7 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
     service = await startService(
       options,
       networks,
-      { ...roles, demonstration, onRecreated: announceRecreation },
+      { ...roles, demonstration, pageBuild, onRecreated: announceRecreation },
       logger,
     );
     const collector = isSingle ? (service.networks()[0]?.network?.collector ?? null) : null;
@@ -287,6 +289,10 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
       announceUnmatched(plan, collector, logger);
     } else {
       announceNetworks(options, service);
+    }
+    // Without a terminal, perhaps only the API is wanted. The first visitor then starts the build.
+    if (process.stdout.isTTY) {
+      pageBuild?.start();
     }
     for (const entry of roles.collect ? service.networks() : []) {
       const { name, network } = entry;
@@ -310,6 +316,7 @@ async function run(plan: Plan, roles: Roles): Promise<void> {
     // The web page remains useful after all input has been read.
     await (roles.serve || collector === null ? stopped : Promise.race([stopped, collector.ended]));
   } finally {
+    pageBuild?.stop();
     await Promise.all(endProgress.map(async (end) => end()));
     await service?.stop();
     plan.cleanUp?.();
