@@ -1,8 +1,15 @@
 import type { Lag } from '#trace/lagSchema.ts';
-import type { Incident, IncidentReport } from './incident.ts';
+import { EFFECTS, type Incident, type IncidentReport } from './incident.ts';
 
 /** A fault of FTL's sources, not of the network. */
 export const isBlindSpot = ({ kind }: Incident): boolean => kind === 'blind_spot';
+
+/** It proves no present fault, so the verdict is unknown. Only a call shows whether a chaincode that nobody has missed is there. */
+export const isInconclusive = (incident: Incident): boolean =>
+  isBlindSpot(incident) ||
+  (incident.kind === 'chaincode_unavailable' &&
+    incident.certainty === 'suspected' &&
+    EFFECTS.every((effect) => incident.transactions[effect] === 0));
 
 /** No node reported it, and no record shows a transaction that failed or waited. A lost one is only missing. */
 const restsOnSilence = ({ evidence, transactions: { rejected, invalid, delayed } }: Incident): boolean =>

@@ -34,6 +34,8 @@ const STATEMENTS = {
   /** Gossip calls a configured address that has never responded. */
   never_responded: /PKI-ID: <nil>/,
   committer_silent: /^no answer from the committer /,
+  /** Go's peer tries this once for a new definition and at its start, although no client has called. */
+  launch_in_advance: /^could not launch chaincode '/,
   /** Only a starting peer asks for it. */
   couchdb_root: /Get "?https?:\/\/[^/\s]+\/"?:/,
 

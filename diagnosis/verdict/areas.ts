@@ -1,5 +1,5 @@
 import { SETTLING_MS } from '../checks/durations.ts';
-import { isBlindSpot } from '../incidents/blindness.ts';
+import { isInconclusive } from '../incidents/blindness.ts';
 import type { Incident } from '../incidents/incident.ts';
 import { AREAS, type Area } from '../incidents/kinds.ts';
 import { dayOf } from '../configuration/networkFinding.ts';
@@ -51,7 +51,7 @@ export function judgeAreas(
     const isMember = (id: string) => evidence.nodes.some((node) => node.id === id && node.kind === NODE_KINDS[area]);
     // An orderer with a wrong certificate does not order. A peer that cannot reach a chaincode still commits.
     const all = open.filter((one) => one.area === area || (one.area !== 'chaincode' && one.nodes.some(isMember)));
-    const own = all.filter((one) => !isBlindSpot(one));
+    const own = all.filter((one) => !isInconclusive(one));
     if (own[0] !== undefined) {
       return { area, state: 'incident', summary: own[0].title, hint: null, incidents: own.map(({ id }) => id) };
     }

@@ -1,5 +1,5 @@
 import { excerptOf } from '#base/excerpt.ts';
-import { holdsDespiteLag, isBlindSpot } from '../incidents/blindness.ts';
+import { holdsDespiteLag, isInconclusive } from '../incidents/blindness.ts';
 import type { Incident } from '../incidents/incident.ts';
 import { dayOf } from '../configuration/networkFinding.ts';
 import { paragraph } from '#trace/texts/templates.ts';
@@ -38,7 +38,7 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
   const about = momentOf(evidence, read);
   const at = about === 'nothing_read' ? null : (report.at ?? read.lastRecordAt);
   const current = report.incidents.filter((one) => one.to === null && holdsDespiteLag(one, lag, report.isLive));
-  const open = current.filter((one) => !isBlindSpot(one));
+  const open = current.filter((one) => !isInconclusive(one));
   const unrecognized = unrecognizedErrors(nodes, at, report.incidents);
   const facts: Facts = {
     about,
@@ -51,12 +51,12 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
     lag,
     read,
   };
-  const blindSpot = current.find(isBlindSpot);
-  const stale = blindness(evidence, facts, blindSpot) ?? staleness(evidence, facts);
+  const inconclusive = current.find(isInconclusive);
+  const stale = blindness(evidence, facts, inconclusive) ?? staleness(evidence, facts);
   const conclusion =
     about === 'nothing_read' && lag === null
       ? withoutRecords(evidence)
-      : conclude(facts, stale, explainedErrors(evidence, at, isWorking(facts)), blindSpot);
+      : conclude(facts, stale, explainedErrors(evidence, at, isWorking(facts)), inconclusive);
   const defect = report.failedChecks && TEXTS.failedChecks({ checks: [...report.failedChecks.keys()].join(', ') });
   const doubt = stale?.detail ?? (defect && TEXTS.incomplete());
   return {
@@ -171,7 +171,7 @@ function conclude(
   facts: Facts,
   stale: Staleness | null,
   errors: readonly ExplainedError[],
-  blindSpot: Incident | undefined,
+  inconclusive: Incident | undefined,
 ): Conclusion {
   const { about, open, areas, unrecognized, checks, lag, read } = facts;
   const failed = open[0]?.title ?? areas.find(({ state }) => state === 'incident')?.summary;
@@ -202,8 +202,8 @@ function conclude(
   if (stale !== null) {
     return unknown(stale.headline, stale.detail);
   }
-  if (blindSpot !== undefined) {
-    return unknown(blindSpot.title, paragraph(blindSpot.cause, blindSpot.remedy));
+  if (inconclusive !== undefined) {
+    return unknown(inconclusive.title, paragraph(inconclusive.cause, inconclusive.remedy));
   }
   const doubt = areas.find(({ isSuspect }) => isSuspect);
   if (doubt !== undefined) {

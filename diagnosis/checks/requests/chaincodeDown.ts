@@ -1,7 +1,9 @@
+import { hostOf } from '#base/address.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
+import { containersOf, mayRun } from '../../signals/containers.ts';
 import { waitedForEndorsers } from '../../signals/readTransaction.ts';
-import { isWithin, MINUTE, overlaps, SECOND } from '../../signals/time.ts';
+import { isWithin, MINUTE, overlaps, SECOND, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
 import type { Check, Signals } from '../check.ts';
 import { explained, type Hypothesis, nodeList, uniqueIds } from '../hypothesis.ts';
@@ -24,6 +26,15 @@ const TEXTS = defineTexts('incident.chaincode', {
   some: ['A chaincode could not be run', '某个链码无法运行'],
   latest: ['The latest error: {cause}', '最近的错误：{cause}'],
   place: ['It failed on {nodes}.', '它在 {nodes} 上失败。'],
+  ownAddresses: [
+    'These peers use different addresses for the service, so check each of them.',
+    '这些节点使用不同的服务地址，请逐一检查。',
+  ],
+  started: ['The container of the service then started at {time}.', '该服务的容器随后于 {time} 启动。'],
+  untried: [
+    'A peer tries to connect once without a call, and the service may have started since. Call the chaincode to find out.',
+    '节点在没有调用时只尝试连接一次，该服务此后可能已经启动。请调用该链码以确认。',
+  ],
   remedy: [
     'Check that the chaincode’s process or container runs and that the peer can reach it. Its own output says why it stopped.',
     '检查链码的进程或容器是否在运行，节点能否访问它。链码自己的输出会说明它停止的原因。',
@@ -75,7 +86,26 @@ function subjectOf({ kind, chaincode, report, at }: ReportedCause, all: Errors):
 const peerOf = ({ cause, report, transaction }: ReportedCause): string | null =>
   cause?.id === 'endorsers_unavailable' ? null : transaction === null ? report.node : (report.other ?? report.node);
 
-/** Each organisation runs the chaincode itself, so each one in which it failed must have run it again. */
+/** Others than the peer start a service, often after its definition is committed. */
+const lacksService = ({ cause }: ReportedCause): boolean => cause?.id === 'chaincode_service_unreachable';
+
+/** When the container of the missing service started; null unless it did, and kept running. */
+function serviceStart(timeline: Timeline, error: ReportedCause): number | null {
+  if (!lacksService(error)) {
+    return null;
+  }
+  const { starts, exits } = containersOf(timeline);
+  const host = hostOf(error.cause!.values['address'] ?? '');
+  const times = [...starts.values()]
+    .flat()
+    .filter((one) => one.role === 'chaincode' && one.at > error.report.at)
+    .filter((one) => one.workload === host || (one.node === peerOf(error) && mayRun(one, error.chaincode)))
+    .filter(({ slot, at }) => !exits.some((exit) => exit.slot === slot && at <= exit.at && exit.at < at + IN_A_ROW_MS))
+    .map(({ at }) => at);
+  return times.length === 0 ? null : Math.min(...times);
+}
+
+/** Each organisation runs the chaincode itself, so each one in which it failed must have run it again, or started its service. */
 function endOf(timeline: Timeline, errors: Errors): End | null {
   const chaincode = chaincodeOf(errors.toReversed());
   if (chaincode === null) {
@@ -93,7 +123,7 @@ function endOf(timeline: Timeline, errors: Errors): End | null {
     const endorsed = msp === null ? null : firstSuccess({ ...question, endorsedBy: msp });
     // Every peer takes part in a committed transaction, but in a query only the one that ran it.
     const answered = firstSuccess({ ...question, participant, isCommitted: false });
-    return Math.min(endorsed ?? Infinity, answered ?? Infinity);
+    return Math.min(endorsed ?? Infinity, answered ?? Infinity, serviceStart(timeline, last) ?? Infinity);
   });
   return successEnd(timeline, errors, lastEnd(times)?.at ?? null);
 }
@@ -113,14 +143,24 @@ function hypothesisOf(timeline: Timeline, episode: Episode<ReportedCause>): Hypo
   // Its peers are at fault only if transactions were endorsed without them.
   const committed = isNamed ? timeline.evidence.firstSuccess({ after: from, chaincode, isCommitted: true }) : null;
   const isLocal = committed !== null && committed < (to ?? Infinity) && new Set(peers.map(mspIdOf)).size === 1;
+  const isUncalled = errors.every((one) => lacksService(one) && one.report.says.has('launch_in_advance'));
+  const addresses = new Set(errors.filter(lacksService).map((one) => one.cause!.values['address']));
+  const hasStarted =
+    to !== null && peers.some((peer) => serviceStart(timeline, errors.findLast((one) => peerOf(one) === peer)!) === to);
   return namedCause(timeline, episode, {
     area: 'chaincode',
+    ...(isUncalled && { severity: 'warning' }),
+    // The first call may come long after the service has started.
+    ...(isUncalled && to !== null && !hasStarted && { to: errors.at(-1)!.at }),
+    ...(isUncalled && to === null && { wouldTell: TEXTS.untried() }),
     unavailable: { chaincode, peers },
     nodes: isLocal ? peers : [],
     title: isNamed ? (to === null ? TEXTS.down : TEXTS.wasDown)({ chaincode }) : (cause?.title ?? TEXTS.some()),
     details: [
       later ? TEXTS.latest({ cause: explained(later.cause, later.report) }) : null,
       peers.length === 0 ? null : TEXTS.place({ nodes: nodeList(peers) }),
+      addresses.size > 1 && peers.length > 1 ? TEXTS.ownAddresses() : null,
+      hasStarted ? TEXTS.started({ time: timeValue(to) }) : null,
     ],
     remedy: paragraph(cause?.remedy ?? TEXTS.remedy(), later?.cause?.remedy ?? null),
     // A peer often starts a moment before its chaincode service.
