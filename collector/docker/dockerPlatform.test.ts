@@ -80,6 +80,24 @@ it('gives the remedy for a missing socket, a refusing proxy and a lack of permis
   await expect(watch(environment)).rejects.toThrow('add the user to the group');
 });
 
+it.each([
+  ['an old engine', '1.40', /^\/v1\.40\//, '/v1.40'],
+  ['an engine that is newer than FTL', '1.100', /^\/v1\.(56|100)\//, '/v1.56'],
+  ["an engine whose minimum is above FTL's version", '1.70', /^\/v1\.70\//, '/v1.70'],
+  ['a proxy that allows only paths without a version', '1.41', /^\/[a-u]/, ''],
+  ['a proxy that hides the version', '', /^\/[a-u]/, ''],
+])('agrees on an API version with %s', async (_, version, accepted, prefix) => {
+  const paths: string[] = [];
+  await using server = createServer(({ url = '' }, response) => {
+    paths.push(url.split('?')[0]!);
+    response.writeHead(url.startsWith('/_ping') || accepted.test(url) ? 200 : 400, { 'Api-Version': version });
+    response.end('[]');
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  expect(await watch({ DOCKER_HOST: `tcp://127.0.0.1:${(server.address() as AddressInfo).port}` })).toEqual([[]]);
+  expect(paths.filter((path) => !path.endsWith('/_ping'))).toEqual([`${prefix}/events`, `${prefix}/containers/json`]);
+});
+
 it('hands over lines together that the engine sends one by one', async () => {
   await using server = createServer((_, response) => {
     response.socket!.cork();

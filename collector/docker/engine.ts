@@ -11,6 +11,8 @@ import type { Endpoint } from './endpoint.ts';
 import { DOCKER_TEXTS } from './texts.ts';
 
 const TIMEOUT_MS = 60_000;
+/** The newest version of the API whose changes were compared with what FTL reads. */
+const NEWEST_VERSION = '1.56';
 
 interface Request {
   readonly method?: 'GET' | 'HEAD';
@@ -18,11 +20,13 @@ interface Request {
   readonly signal?: AbortSignal;
 }
 
-/** Docker's API, limited to the methods that change nothing. No version is named, because no single one suits all engines. */
+/** Docker's API, limited to the methods that change nothing. */
 export class Engine {
   readonly endpoint: Endpoint;
   readonly #agent: Agent;
   readonly #docker: Docker;
+  /** Such as `/v1.41`. */
+  #prefix = '';
 
   constructor(endpoint: Endpoint) {
     const { socketPath, host, port = 0, tls } = endpoint;
@@ -42,13 +46,31 @@ export class Engine {
     }
   }
 
+  /**
+   * Agrees on a version: the newest that both sides know, or the engine's own if it no longer accepts that. Requests have no version
+   * only where a proxy hides or refuses it. Call it for each connection, because the engine may have been replaced.
+   */
+  async negotiate(signal: AbortSignal): Promise<void> {
+    const ping = (prefix: string) =>
+      this.ask(`${prefix}/_ping`, { signal }, (response) => String(response.resume().headers['api-version']));
+    const own = (await ping('')) ?? '';
+    const isNewer = own.localeCompare(NEWEST_VERSION, 'en', { numeric: true }) > 0;
+    for (const version of /^\d+\.\d+$/.test(own) ? [...(isNewer ? [NEWEST_VERSION] : []), own] : []) {
+      if ((await ping(`/v${version}`).catch(() => null)) !== null) {
+        this.#prefix = `/v${version}`;
+        return;
+      }
+    }
+    this.#prefix = '';
+  }
+
   /** Null if the container or file does not exist, or is being removed. Pass errors to `problemOf`. */
   async open(path: string, { method = 'GET', query = {}, signal }: Request): Promise<IncomingMessage | null> {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const statusCodes = { 200: true, 404: true, 409: true };
       this.#docker.modem.dial(
         {
-          path: `${path}?`,
+          path: `${path.endsWith('/_ping') ? '' : this.#prefix}${path}?`,
           method,
           options: query,
           isStream: true,

@@ -69,7 +69,7 @@ export async function* watchContainers(
     });
 
   // Unlike the stream of events, this request has a timeout.
-  await engine.ask('/_ping', { signal }, (response) => response.toArray());
+  await engine.negotiate(signal);
   const events = await engine.open('/events', { query: { filters: FILTERS }, signal });
   if (events === null) {
     throw new Error("the answer is not of Docker's API");
