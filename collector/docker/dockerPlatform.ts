@@ -15,6 +15,7 @@ import { type Inspection, runOf } from './inspection.ts';
 import { LogDecoder } from './logDecoder.ts';
 import { portAddress } from './portAddress.ts';
 import { repeatDetector } from './repeats.ts';
+import { engineClock, fileTimeOf, skipDetector } from './skips.ts';
 import { DOCKER_TEXTS } from './texts.ts';
 import { type Stats, usageOf } from './usageOf.ts';
 import { watchContainers } from './watchContainers.ts';
@@ -67,18 +68,24 @@ class DockerPlatform implements Platform {
     const query = { follow, stdout: true, stderr: true, timestamps: true, ...from };
     const decoder = new LogDecoder(inspection?.Config.Tty === true);
     try {
+      const requestedAt = Date.now();
       const response = await this.#engine.open(`/containers/${id}/logs`, { query, signal });
-      // Podman's lines share their times.
-      const mayRepeat = follow && String(response?.headers['server']).startsWith('Docker/');
-      const isRepeat = mayRepeat ? repeatDetector(since) : () => false;
+      // Podman's lines share their times, and it keeps no rotated files.
+      const followsDocker = follow && String(response?.headers['server']).startsWith('Docker/');
+      const isRepeat = followsDocker ? repeatDetector(since) : () => false;
+      const engineTime = engineClock(response?.headers.date, requestedAt, Date.now());
+      const fileTime = followsDocker && inspection ? fileTimeOf(inspection) : null;
+      const maySkip = fileTime === null ? () => false : skipDetector(fileTime, engineTime(requestedAt));
       for await (const chunk of response === null ? [] : gathered(response)) {
         const lines = decoder.push(chunk);
-        const repeat = lines.findIndex(isRepeat);
-        const fresh = repeat === -1 ? lines : lines.slice(0, repeat);
+        // Only this request still has the lines of a removed container.
+        const [arrivedAt, exists] = [engineTime(Date.now()), this.#states.inspectionOf(id) !== undefined];
+        const end = lines.findIndex((line) => isRepeat(line) || (exists && maySkip(line, arrivedAt)));
+        const fresh = end === -1 ? lines : lines.slice(0, end);
         if (fresh.length > 0) {
           yield fresh;
         }
-        if (repeat !== -1) {
+        if (end !== -1) {
           return;
         }
       }

@@ -27,7 +27,7 @@ export interface Inspection {
     AutoRemove: boolean;
     NetworkMode: string;
     PortBindings?: Ports;
-    LogConfig?: { Type: string };
+    LogConfig?: { Type: string; Config?: Readonly<Record<string, string>> | null };
   }>;
   readonly Mounts: readonly Readonly<{ Type: string; Source: string; Destination: string; RW: boolean }>[] | null;
   readonly NetworkSettings: {

@@ -1,0 +1,43 @@
+import type { LogLine } from '../containers/platform.ts';
+import type { Inspection } from './inspection.ts';
+
+/** No node of Fabric writes its log faster, also at level debug. */
+const MAX_BYTES_PER_MS = 10_000;
+/** What the driver `local` uses without `max-size`. Without that option, `json-file` never rotates. */
+const LOCAL_SIZE = '20m';
+const UNITS = ['', 'k', 'm', 'g'];
+
+/** The shortest time in which the container can fill one file of its log; null if the log is not rotated. */
+export function fileTimeOf({ HostConfig: { LogConfig: log } }: Inspection): number | null {
+  // With drivers that cannot be read, the engine serves a copy that it keeps like `local`.
+  const size =
+    log?.Type === 'json-file' || log?.Type === 'journald'
+      ? log.Config?.['max-size']
+      : (log?.Config?.[log.Type === 'local' ? 'max-size' : 'cache-max-size'] ?? LOCAL_SIZE);
+  const [, amount, unit = ''] = /^([\d.]+) ?([kmg])?/.exec(size?.toLowerCase() ?? '') ?? [];
+  return amount === undefined ? null : (Number(amount) * 1000 ** UNITS.indexOf(unit)) / MAX_BYTES_PER_MS;
+}
+
+/** The engine's time. It is this machine's, unless the header `Date`, which has whole seconds, proves another. */
+export function engineClock(date: string | undefined, requestedAt: number, answeredAt: number): (at: number) => number {
+  const second = Date.parse(date ?? '');
+  const offset = Math.min(Math.max(0, second - answeredAt), second + 1000 - requestedAt) || 0;
+  return (at) => at + offset;
+}
+
+/**
+ * Docker follows a log file to its end, and then opens the current file. If the reader is a whole file behind, the files in between are
+ * skipped, and only the engine's own log says so. A new request reads all files that are kept, and reveals a gap if they are gone.
+ *
+ * Returns a test for the lines of one request, which is true where a new request must take over. A skip needs a pause between two lines
+ * in which a file can be filled, and the earlier line must have arrived after the later one was written. All times are the engine's.
+ */
+export function skipDetector(fileTimeMs: number, requestedAt: number): (line: LogLine, arrivedAt: number) => boolean {
+  let last = { writtenAt: Infinity, arrivedAt: -Infinity };
+  return ({ time }, arrivedAt) => {
+    const [before, writtenAt] = [last, Date.parse(time)];
+    last = { writtenAt, arrivedAt };
+    // The engine opens all files at the start of a request, so it skips nothing that they held then.
+    return writtenAt > requestedAt && writtenAt - before.writtenAt >= fileTimeMs && before.arrivedAt > writtenAt;
+  };
+}
