@@ -58,6 +58,9 @@ export function judgeAreas(
     if (all[0] !== undefined) {
       return { area, state: 'unknown', summary: all[0].title, hint: all[0].remedy, incidents: [] };
     }
+    if (area === 'chaincode' && open.some(({ kind }) => kind === 'network_stopped')) {
+      return { area, incidents: [], ...unknown(TEXTS.noPeerRuns(), TEXTS.callOne()) };
+    }
     const error = errors.find(({ node, isCurrent }) => isCurrent && isMember(node));
     const judged =
       error === undefined

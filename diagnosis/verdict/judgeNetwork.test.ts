@@ -102,6 +102,11 @@ test.for<[string, Partial<VerdictEvidence>, string]>([
   ['a collector that has stopped', { report: IMPORTED.report }, 'unknown: FTL is not reading the latest logs'],
   ['an import long after a collector ran', { ...IMPORTED, readUntil: at(-3600) }, 'ok: No open incident at the end'],
   ['an empty store', { nodes: [], ledgers: [], hasTransactions: false }, 'unknown: No logs or blocks have been read'],
+  [
+    'a collector that waits for its network',
+    { nodes: [], ledgers: [], hasTransactions: false, isCollecting: true },
+    'unknown: No logs or blocks have been read. FTL is collecting',
+  ],
   ['nodes that have done no work', { ledgers: [] }, 'unknown: The records do not show'],
   ['blocks without logs', { ...IMPORTED, nodes: [] }, 'unknown: The records do not show'],
   [
@@ -359,4 +364,10 @@ test.for([
 test('does not deny earlier successes if the latest calls failed in an incident', () => {
   const { areas } = judgeNetwork({ ...HEALTHY, calls: calls(50, true), report: ENDED });
   expect(areas.map(({ summary }) => render(summary).en)).toContain('no recent successful call seen');
+});
+
+test('does not call the chaincode of a stopped network in order', () => {
+  const incidents = [exampleIncident('down', { kind: 'network_stopped', to: null })];
+  const { areas } = judgeNetwork({ ...HEALTHY, report: { ...live(1), incidents } });
+  expect(areas.find(({ area }) => area === 'chaincode')?.state).toBe('unknown');
 });

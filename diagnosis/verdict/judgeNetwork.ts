@@ -1,5 +1,5 @@
 import { excerptOf } from '#base/excerpt.ts';
-import { holdsDespiteLag, isInconclusive } from '../incidents/blindness.ts';
+import { holdsDespiteLag, isBlindSpot, isInconclusive } from '../incidents/blindness.ts';
 import type { Incident } from '../incidents/incident.ts';
 import { dayOf } from '../configuration/networkFinding.ts';
 import { paragraph } from '#trace/texts/templates.ts';
@@ -52,7 +52,7 @@ export function judgeNetwork(evidence: VerdictEvidence): Verdict {
     read,
   };
   const inconclusive = current.find(isInconclusive);
-  const stale = blindness(evidence, facts, inconclusive) ?? staleness(evidence, facts);
+  const stale = blindness(evidence, facts, current.find(isBlindSpot)) ?? staleness(evidence, facts);
   const conclusion =
     about === 'nothing_read' && lag === null
       ? withoutRecords(evidence)
@@ -124,10 +124,10 @@ function staleness({ readUntil, isProbing, lag }: VerdictEvidence, facts: Facts)
 
 const unknown = (headline: Text, detail: Text | null): Conclusion => ({ state: 'unknown', headline, detail });
 
-const withoutRecords = ({ isAllLeftOut = false }: VerdictEvidence): Conclusion =>
+const withoutRecords = ({ isAllLeftOut = false, isCollecting = false }: VerdictEvidence): Conclusion =>
   isAllLeftOut
     ? unknown(TEXTS.allLeftOut(), TEXTS.allLeftOutDetail())
-    : unknown(TEXTS.nothingRead(), TEXTS.nothingReadDetail());
+    : unknown(TEXTS.nothingRead(), isCollecting ? TEXTS.nothingReadYet() : TEXTS.nothingReadDetail());
 
 const isWorking = ({ areas }: Facts): boolean =>
   areas.some(

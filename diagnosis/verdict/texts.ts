@@ -13,6 +13,10 @@ export const HEADLINES = defineTexts('verdict', {
     'Import files with ftl import, or start FTL with --logs, --blocks or --deliver.',
     '请用 ftl import 导入文件，或在启动 FTL 时指定 --logs、--blocks 或 --deliver。',
   ],
+  nothingReadYet: [
+    'FTL is collecting, but its sources have given nothing yet. Start the network, or check the sources with ftl doctor.',
+    'FTL 正在采集，但数据源尚未提供任何内容。请启动网络，或用 ftl doctor 检查数据源。',
+  ],
   allLeftOut: ['All blocks are older than --since', '所有区块都早于 --since 指定的时间'],
   allLeftOutDetail: [
     'To read them, use an earlier --since or omit it.',
@@ -165,9 +169,10 @@ export const AREA_TEXTS = defineTexts('verdict.area', {
   ],
   noCertificates: ['no certificates seen', '未见任何证书'],
   addBlocks: [
-    'Certificates are in blocks. Add them with --blocks or --deliver.',
-    '证书位于区块中。请用 --blocks 或 --deliver 添加区块。',
+    'Certificates are in blocks. If a channel exists, add its blocks with --blocks or --deliver.',
+    '证书位于区块中。如果已有通道，请用 --blocks 或 --deliver 添加其区块。',
   ],
+  noPeerRuns: ['no peer is running to call it', '没有正在运行的节点可以调用链码'],
   validUntil: ['valid until {day} or longer', '有效期至少到 {day}'],
   expired: ['the last known certificate of {owner} expired on {day}', '{owner} 最新的已知证书已于 {day} 过期'],
   expiredHint: [

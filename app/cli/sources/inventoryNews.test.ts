@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { DELIVER_TEXTS } from '#collector/deliver/texts.ts';
 import { foundPeer, inventoryOf, STOPPED } from '#test/kit/server/inventories.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
 import { InventoryNews } from './inventoryNews.ts';
@@ -19,6 +20,13 @@ it('tells what was found, and then each change once', () => {
     'Reading the blocks of b.',
   ]);
   expect(news.of([inventoryOf([foundPeer(1, { lacks })])])).toEqual(['peer0.org1.example.com is running again.']);
+});
+
+it('does not say that it lacks the blocks of a peer without a channel', () => {
+  const lacks = { blocks: DELIVER_TEXTS.noChannelYet({ address: 'peer0' }) };
+  expect(new InventoryNews().of([inventoryOf([foundPeer(1, { lacks })])]).at(-1)).toBe(
+    'peer0 has no channel yet. FTL reads each one that it joins.',
+  );
 });
 
 it('tells a problem of a source once, and its end', () => {

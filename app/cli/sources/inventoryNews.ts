@@ -1,8 +1,12 @@
+import { DELIVER_TEXTS } from '#collector/deliver/texts.ts';
 import { ASPECTS, isFabricNode, mergeFoundNodes } from '#trace/checkpoints/foundNodes.ts';
 import type { FoundNode, Inventory } from '#trace/checkpoints/inventory.ts';
 import { english } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { countedNodes, listOf, sourceTitle } from './inventoryText.ts';
+
+/** A peer without a channel has no blocks that FTL could lack. */
+const NO_CHANNEL = DELIVER_TEXTS.noChannelYet({ address: '' }).id;
 
 /** Puts into sentences what the sources have found, and later only what has changed. */
 export class InventoryNews {
@@ -60,14 +64,16 @@ export class InventoryNews {
         // Files or a list of targets may cover a node outside of containers. The page of the sources knows that.
         .filter(({ container }) => aspect === 'blocks' || container !== undefined)
         .flatMap(({ name, lacks: { [aspect]: lack } }) =>
-          lack === undefined ? [] : [{ name, step: english(lack), opening: openingOf(lack, inventories) }],
+          lack === undefined ? [] : [{ name, id: lack.id, step: english(lack), opening: openingOf(lack, inventories) }],
         )
         .filter(({ step }) => !problems.some((problem) => step.includes(problem)))
         .filter(({ name, step }) => this.#isNew(`${aspect} ${name} ${step}`));
-      return Array.from(
-        Map.groupBy(lacks, ({ opening, step }) => opening + step).values(),
-        (same) => `${same[0]!.opening} the ${aspect} of ${listOf(same.map(({ name }) => name))}. ${same[0]!.step}`,
-      );
+      return Array.from(Map.groupBy(lacks, ({ opening, step }) => opening + step).values(), (same) => {
+        const { id, opening, step } = same[0]!;
+        return id === NO_CHANNEL
+          ? step
+          : `${opening} the ${aspect} of ${listOf(same.map(({ name }) => name))}. ${step}`;
+      });
     });
   }
 
