@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Contract } from '@hyperledger/fabric-gateway';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { advance, linesAfter, type LogPosition } from '#collector/containers/logPosition.ts';
 import { IncidentList } from '#server/incidents/schemas.ts';
 import { SAMPLE_FOLDER } from '#localnet/nodeProcesses.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
@@ -23,7 +24,7 @@ describe('Docker as a platform', needs('containers'), () => {
     engine = await DockerEngine.start();
   });
   afterAll(() => engine?.[Symbol.asyncDispose]());
-  const { start, exits } = dockerPlatformCompliance(() => ({
+  const { start, exits, follow } = dockerPlatformCompliance(() => ({
     engine,
     folder: engine.folder,
     environment: engine.environment,
@@ -37,6 +38,31 @@ describe('Docker as a platform', needs('containers'), () => {
     await start(name, 'sleep 1; exec tail /dev/zero', '--memory=16m', '--memory-swap=16m', option);
     await until(() => exits(name).length >= count);
     expect(exits(name)).toEqual(Array.from({ length: count }, () => 'out_of_memory 137'));
+  });
+
+  it('skips no lines when its reader falls several log files behind', async () => {
+    // More than the engine's and the socket's buffers hold, in files of about 3,000 lines.
+    const script = `echo 0; until [ -e /tmp/go ]; do sleep 0.1; done
+      for n in $(seq 0 29); do seq -f '%0200.0f' $((n * 1000 + 1)) $((n * 1000 + 1000)); sleep 0.1; done; touch /tmp/done; sleep 600`;
+    const container = await start('busy', script, '--log-opt=max-size=800k', '--log-opt=max-file=20');
+    const read: number[] = [];
+    let position: LogPosition | null = null;
+    while (read.at(-1) !== 30_000) {
+      const isNew = linesAfter(position);
+      for await (const lines of follow(container, position?.time ?? null)) {
+        if (read.length === 0) {
+          await engine.run('exec', 'busy', 'sh', '-c', 'touch /tmp/go; until [ -e /tmp/done ]; do sleep 0.1; done');
+        }
+        for (const line of lines.filter(isNew)) {
+          position = advance(position, line);
+          read.push(Number(line.text));
+        }
+        if (read.at(-1) === 30_000) {
+          break;
+        }
+      }
+    }
+    expect(read).toHaveLength(30_001);
   });
 });
 
@@ -60,8 +86,8 @@ describe.each(cases)(
 
     beforeAll(async () => {
       engine = stack.use(await DockerEngine.start());
-      network = stack.use(new DockerTestNetwork(engine, tools));
-      await network.up();
+      network = stack.use(await DockerTestNetwork.install(engine, tools));
+      await network.upWithSample();
       await network.createChannel('mychannel');
       first = await transact(network.contract('mychannel'));
       for (const name of ['ftl', 'remoteFtl'] as const) {
@@ -118,7 +144,7 @@ describe.each(cases)(
 
     it('follows the new network after down and up, and reports no fork', async () => {
       await network.down();
-      await network.up();
+      await network.upWithSample();
       await network.createChannel('mychannel');
       await expectTraced(await transact(network.contract('mychannel')));
       for (const { url } of servers) {

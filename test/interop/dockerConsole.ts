@@ -10,8 +10,8 @@ import { GoTools } from './goTools.ts';
 
 const [tools] = await GoTools.all();
 await using engine = await DockerEngine.start();
-using network = new DockerTestNetwork(engine, tools!);
-await network.up();
+using network = await DockerTestNetwork.install(engine, tools!);
+await network.upWithSample();
 await network.createChannel('mychannel');
 process.stdout.write(`In another shell:
   export DOCKER_HOST=${engine.environment.DOCKER_HOST} DOCKER_CONFIG=${engine.environment.DOCKER_CONFIG}

@@ -1,15 +1,17 @@
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { Client, credentials } from '@grpc/grpc-js';
 import { connect, type Contract, type Gateway, hash } from '@hyperledger/fabric-gateway';
-import { parse, stringify } from 'yaml';
+import { stringify } from 'yaml';
 import { readSigner } from '#fabric/msp/mspFolder.ts';
 import { IdentityView } from '#fabric/protos/serializedIdentity.ts';
 import { createPackage } from '#node/chaincode/packages/createPackage.ts';
 import type { DockerEngine } from '../kit/container/dockerEngine.ts';
-import { CHECKOUT, HOST_MOUNTS, importHostImage } from '../kit/container/hostImage.ts';
+import { CHECKOUT, HOST_MOUNTS, importHostImage, importPrograms } from '../kit/container/hostImage.ts';
+import { requireProgram } from '../kit/setup/needs.ts';
 import { writeBuilder } from './goPeerConfig.ts';
-import type { GoTools } from './goTools.ts';
+import { type GoTools, PROGRAMS } from './goTools.ts';
+import { goService } from './replaySamples.ts';
 import { until } from './until.ts';
 
 export const [ORDERER, PEER1, PEER2] = [
@@ -22,11 +24,8 @@ const ORGS = [1, 2] as const;
 type Org = (typeof ORGS)[number];
 const PORTS = { 1: 7051, 2: 9051 };
 const chaincodeOf = (org: Org) => `peer0org${org}_basic_ccaas`;
-const HOSTS = [...NODES, ...ORGS.map(chaincodeOf)];
-/** Fixed, because the engine's name server needs iptables. */
-const addressOf = (host: string) => `192.0.2.${10 + HOSTS.indexOf(host)}`;
 const STEP_MS = 300_000;
-const IMAGES = ['hyperledger/fabric-peer', 'hyperledger/fabric-orderer', 'basic_ccaas_image'];
+const HOST_IMAGE = 'host';
 
 /** What the official image's `orderer.yaml` adds to the variables. */
 const ORDERER_YAML = {
@@ -43,11 +42,10 @@ const ORDERER_YAML = {
   },
 };
 
-type Service = Record<'image' | 'command', string> & Record<'environment' | 'volumes' | 'ports', string[]>;
-
 /**
- * The test network of FABRIC_SAMPLES with Go's nodes, from its own Compose file, `core.yaml`, `configtx.yaml` and cryptogen files. The
- * methods are the steps of its `network.sh`. The chaincode `basic` is `localnet/sample`, as a service.
+ * The unchanged test network of FABRIC_SAMPLES, run by its own scripts. Its images are made of the given programs.
+ *
+ * Its chaincode `basic` is either the tutorial's (`deployCCAAS`), or `localnet/sample` for a client of the gateway (`upWithSample`).
  */
 export class DockerTestNetwork implements Disposable {
   readonly #engine: DockerEngine;
@@ -55,36 +53,80 @@ export class DockerTestNetwork implements Disposable {
   readonly #packageIds = new Map<Org, string>();
   #connection: { readonly client: Client; readonly gateway: Gateway } | undefined;
 
-  constructor(engine: DockerEngine, tools: GoTools) {
+  private constructor(engine: DockerEngine, tools: GoTools) {
     this.#engine = engine;
     this.#tools = tools;
   }
 
+  /** Does what Fabric's `install-fabric.sh` does. No container runs yet. */
+  static async install(engine: DockerEngine, tools: GoTools): Promise<DockerTestNetwork> {
+    const network = new DockerTestNetwork(engine, tools);
+    cpSync(join(process.env['FABRIC_SAMPLES']!, 'test-network'), network.path(), { recursive: true });
+    cpSync(network.path('compose/docker/peercfg'), network.path('../config'), { recursive: true });
+    mkdirSync(network.path('../bin'));
+    for (const program of [
+      ...PROGRAMS.map((one) => tools.path(one)),
+      ...['docker-compose', 'jq'].map((one) => requireProgram(one)),
+    ]) {
+      symlinkSync(program, network.path('../bin', basename(program)));
+    }
+    const root = engine.path('image');
+    const changes = ['ENV FABRIC_CFG_PATH=/etc/hyperledger/fabric', 'VOLUME /etc/hyperledger/fabric /var/hyperledger'];
+    writeBuilder(join(root, 'opt/hyperledger/ccaas_builder'));
+    await importPrograms(engine, 'hyperledger/fabric-peer', { root, programs: [tools.path('peer')], changes });
+    mkdirSync(join(root, 'etc/hyperledger/fabric'), { recursive: true });
+    writeFileSync(join(root, 'etc/hyperledger/fabric/orderer.yaml'), stringify(ORDERER_YAML));
+    await importPrograms(engine, 'hyperledger/fabric-orderer', { root, programs: [tools.path('orderer')], changes });
+    await importPrograms(engine, 'busybox', { root });
+    await importHostImage(engine, engine.folder, HOST_IMAGE);
+    return network;
+  }
+
   path(...names: readonly string[]): string {
-    return this.#engine.path('test-network', ...names);
+    return this.#engine.path('fabric-samples/test-network', ...names);
+  }
+
+  /** Runs a script such as `network.sh` in its folder. */
+  script(name: string, ...args: readonly string[]): Promise<string> {
+    const path = this.path(name);
+    return this.#engine.inside(['env', `--chdir=${dirname(path)}`, path, ...args]);
+  }
+
+  /** Deploys the tutorial's chaincode. Its own Dockerfile needs a registry, so it is compiled beforehand. */
+  async deployCCAAS(): Promise<void> {
+    const folder = this.path('../chaincode-external');
+    if (!existsSync(folder)) {
+      cpSync(join(process.env['FABRIC_SAMPLES']!, 'asset-transfer-basic/chaincode-external'), folder, {
+        recursive: true,
+      });
+      const { command } = await goService(folder);
+      await importPrograms(this.#engine, 'compiled', { root: this.#engine.path('image'), programs: command });
+      writeFileSync(join(folder, 'Dockerfile'), `FROM compiled\nCMD ["${basename(command[0])}"]\n`);
+      writeFileSync(join(folder, '.dockerignore'), '*\n');
+    }
+    await this.script('network.sh', 'deployCCAAS', '-ccn', 'basic', '-ccp', folder);
+  }
+
+  /** The tutorial's `peer chaincode invoke`, which both organisations endorse. It waits for the commit. */
+  invoke(...args: readonly string[]): Promise<string> {
+    return this.peer(
+      1,
+      'chaincode',
+      'invoke',
+      ...this.#orderer(),
+      ...this.#endorsers(),
+      '--waitForEvent',
+      ...callOf(args),
+    );
+  }
+
+  query(org: Org, ...args: readonly string[]): Promise<string> {
+    return this.peer(org, 'chaincode', 'query', ...callOf(args));
   }
 
   /** With new keys each time. */
-  async up(): Promise<void> {
-    for (const part of ['compose', 'configtx', 'organizations/cryptogen']) {
-      cpSync(join(process.env['FABRIC_SAMPLES']!, 'test-network', part), this.path(part), { recursive: true });
-    }
-    for (const name of ['org1', 'org2', 'orderer']) {
-      const config = this.path(`organizations/cryptogen/crypto-config-${name}.yaml`);
-      await this.#tools.run('cryptogen', ['generate', '--config', config, '--output', this.path('organizations')]);
-    }
-    // The peers get no socket of an engine.
-    const core = this.path('compose/docker/peercfg/core.yaml');
-    writeFileSync(core, readFileSync(core, 'utf8').replace(/^ +endpoint: unix:.*/m, ''));
-    writeBuilder(this.path('builder'));
-    mkdirSync(this.path('orderercfg'));
-    writeFileSync(this.path('orderercfg/orderer.yaml'), stringify(ORDERER_YAML));
-    await importHostImage(this.#engine, this.path(), ...IMAGES);
-    await this.#engine.run('network', 'create', '--subnet=192.0.2.0/24', 'fabric_test');
-    const { services } = parse(readFileSync(this.path('compose/compose-test-net.yaml'), 'utf8')) as {
-      services: Record<string, Service>;
-    };
-    await Promise.all(NODES.map((host) => this.#startNode(host, services[host]!)));
+  async upWithSample(): Promise<void> {
+    await this.script('network.sh', 'up');
     for (const org of ORGS) {
       await retried(() => this.peer(org, 'channel', 'list'));
       const file = this.path(`basic${org}.tgz`);
@@ -102,6 +144,9 @@ export class DockerTestNetwork implements Disposable {
     for (const [org, id] of this.#packageIds) {
       const variables = ['CHAINCODE_SERVER_ADDRESS=0.0.0.0:9999', `CHAINCODE_ID=${id}`, `CORE_CHAINCODE_ID_NAME=${id}`];
       const options = [
+        '--detach',
+        `--name=${chaincodeOf(org)}`,
+        '--network=fabric_test',
         '--rm',
         '--init',
         `--workdir=${CHECKOUT}/localnet/sample`,
@@ -113,43 +158,16 @@ export class DockerTestNetwork implements Disposable {
         '--chaincode-address=0.0.0.0:9999',
         `--chaincode-id=${id}`,
       ];
-      await this.#run(chaincodeOf(org), ...options, 'basic_ccaas_image', 'node', ...server);
+      await this.#engine.run('run', ...options, ...HOST_MOUNTS, HOST_IMAGE, 'node', ...server);
     }
   }
 
-  /** Joins all nodes, sets anchor peers, and commits `basic`. */
+  /** Creates a channel, and commits the sample on it. */
   async createChannel(channel: string): Promise<void> {
-    const [block, configtx] = [this.path(`${channel}.block`), this.path('configtx/configtx.yaml')];
-    writeFileSync(
-      configtx,
-      readFileSync(configtx, 'utf8').replaceAll(/^( +)ID: Org(\d)MSP$(?!\n +Anchor)/gm, withAnchorPeer),
-    );
-    await this.#tools.run('configtxgen', [
-      '-configPath',
-      this.path('configtx'),
-      '-profile=ChannelUsingRaft',
-      '-channelID',
-      channel,
-      '-outputBlock',
-      block,
-    ]);
-    const tls = this.path('organizations/ordererOrganizations/example.com/orderers', ORDERER, 'tls');
-    const admin = [
-      '-o',
-      'localhost:7053',
-      `--ca-file=${tls}/ca.crt`,
-      `--client-cert=${tls}/server.crt`,
-      `--client-key=${tls}/server.key`,
-    ];
-    await retried(() =>
-      this.#engine.inside([this.#tools.path('osnadmin'), 'channel', 'join', '-c', channel, '-b', block, ...admin]),
-    );
-    const orderer = ['-o', 'localhost:7050', '--tls', `--cafile=${tls}/ca.crt`];
-    await retried(() => this.peer(1, 'channel', 'fetch', '0', block, '-c', channel, ...orderer));
-    const definition = [...orderer, '-C', channel, '--name=basic', '--version=1.0', '--sequence=1'];
+    await this.script('network.sh', 'createChannel', '-c', channel);
+    const definition = [...this.#orderer(), '-C', channel, '--name=basic', '--version=1.0', '--sequence=1'];
     await Promise.all(
       ORGS.map(async (org) => {
-        await this.peer(org, 'channel', 'join', '-b', block);
         await retried(() =>
           this.peer(
             org,
@@ -162,11 +180,7 @@ export class DockerTestNetwork implements Disposable {
         );
       }),
     );
-    const peers = ORGS.flatMap((org) => [
-      `--peerAddresses=localhost:${PORTS[org]}`,
-      `--tlsRootCertFiles=${this.#rootsOf(org)}`,
-    ]);
-    await retried(() => this.peer(1, 'lifecycle', 'chaincode', 'commit', ...definition, ...peers));
+    await retried(() => this.peer(1, 'lifecycle', 'chaincode', 'commit', ...definition, ...this.#endorsers()));
     await this.untilWorking(channel);
   }
 
@@ -204,43 +218,25 @@ export class DockerTestNetwork implements Disposable {
   /** Deletes containers, volumes and keys. */
   async down(): Promise<void> {
     this[Symbol.dispose]();
-    await this.#engine.run('stop', ...NODES);
-    await this.#engine.run('rm', '--force', ...HOSTS);
-    await this.#engine.run('volume', 'rm', ...NODES.map((host) => `compose_${host}`));
-    await this.#engine.run('network', 'rm', 'fabric_test');
-    rmSync(this.path(), { recursive: true });
+    // The script leaves the services running.
+    await this.#engine.run('rm', '--force', ...ORGS.map(chaincodeOf));
+    await this.script('network.sh', 'down');
   }
 
   [Symbol.dispose](): void {
     this.#connection?.client.close();
   }
 
-  #startNode(host: string, { image, command, environment, volumes, ports }: Service): Promise<string> {
-    const ofImage =
-      host === ORDERER
-        ? ['../orderercfg:/etc/hyperledger/fabric']
-        : ['./docker/peercfg:/etc/hyperledger/peercfg', '../builder:/opt/hyperledger/ccaas_builder'];
-    return this.#run(
-      host,
-      '--label=service=hyperledger-fabric',
-      `--volume=${this.#tools.folder}:/opt/fabric:ro`,
-      ...[...volumes, ...ofImage].map(
-        (one) => `--volume=${one.startsWith('.') ? this.path('compose', one) : `compose_${one}`}`,
-      ),
-      ...environment.map((one) => `--env=${one}`),
-      ...ports.map((one) => `--publish=${one}`),
-      image,
-      ...command.split(' '),
-    );
+  #orderer(): string[] {
+    const roots = this.path('organizations/ordererOrganizations/example.com/tlsca/tlsca.example.com-cert.pem');
+    return ['-o', 'localhost:7050', '--tls', `--cafile=${roots}`];
   }
 
-  #run(host: string, ...args: readonly string[]): Promise<string> {
-    const network = [
-      '--network=fabric_test',
-      `--ip=${addressOf(host)}`,
-      ...HOSTS.map((one) => `--add-host=${one}:${addressOf(one)}`),
-    ];
-    return this.#engine.run('run', '--detach', '--pull=never', `--name=${host}`, ...network, ...HOST_MOUNTS, ...args);
+  #endorsers(): string[] {
+    return ORGS.flatMap((org) => [
+      `--peerAddresses=localhost:${PORTS[org]}`,
+      `--tlsRootCertFiles=${this.#rootsOf(org)}`,
+    ]);
   }
 
   async #connect(): Promise<void> {
@@ -274,5 +270,4 @@ export class DockerTestNetwork implements Disposable {
 const retried = (step: () => Promise<unknown>): Promise<void> =>
   until('a step of the test network succeeds', () => step().then(() => true), STEP_MS);
 
-const withAnchorPeer = (line: string, indent: string, org: Org) =>
-  `${line}\n${indent}AnchorPeers: [{ Host: peer0.org${org}.example.com, Port: ${PORTS[org]} }]`;
+const callOf = (Args: readonly string[]) => ['-C', 'mychannel', '-n', 'basic', '-c', JSON.stringify({ Args })];

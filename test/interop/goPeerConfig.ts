@@ -47,10 +47,11 @@ const WITHOUT_DEFAULT = {
   },
 };
 
-/** External builder for chaincode that runs as a service. */
+/** External builder for chaincode that runs as a service. Like Fabric's `ccaas_builder`, it fills in the peer's name. */
 const BUILDER = {
-  detect: `grep -q '"type":"ccaas"' "$2/metadata.json"`,
-  build: 'cp "$1/connection.json" "$3/connection.json"',
+  detect: `grep -q '"type": *"ccaas"' "$2/metadata.json"`,
+  build: `peer=$(echo "\${CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG:-}" | cut -d '"' -f 4)
+sed "s/{{.peername}}/$peer/" "$1/connection.json" > "$3/connection.json"`,
   release: 'mkdir -p "$2/chaincode/server" && cp "$1/connection.json" "$2/chaincode/server/connection.json"',
 };
 

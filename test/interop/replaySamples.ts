@@ -57,7 +57,7 @@ function nodeService(folder: string): Service {
   return { command, folder, environment: { NODE_PATH: MODULES } };
 }
 
-async function goService(folder: string): Promise<Service> {
+export async function goService(folder: string): Promise<Service> {
   const options = { cwd: folder, env: { ...process.env, GOPROXY: 'off', GOSUMDB: 'off', GOTOOLCHAIN: 'local' } };
   await run(requireProgram('go'), ['mod', 'vendor'], options).catch((cause: unknown) => {
     throw new Error(`Go's module cache lacks modules. Run \`go mod download\` in the sample of ${folder}`, { cause });

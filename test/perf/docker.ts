@@ -23,8 +23,8 @@ const numbers = (length: number) => Array.from({ length }, (_, index) => index);
 
 await using stack = new AsyncDisposableStack();
 const engine = stack.use(await DockerEngine.start());
-const network = stack.use(new DockerTestNetwork(engine, (await GoTools.all())[0]!));
-await network.up();
+const network = stack.use(await DockerTestNetwork.install(engine, (await GoTools.all())[0]!));
+await network.upWithSample();
 await network.createChannel('mychannel');
 
 const logs = (await engine.run('inspect', '--format={{.LogPath}}', ...NODES)).split('\n');

@@ -1,6 +1,16 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -76,8 +86,18 @@ export class DockerEngine implements AsyncDisposable {
 
   /** Stops the containers too. Those with a restart policy come back with `startDaemon`. */
   async stopDaemon(): Promise<void> {
-    await this.#enter('sh', '-c', 'kill "$(cat /run/dockerd.pid)"');
+    await this.#signalDaemon('TERM');
     await this.#daemon;
+  }
+
+  /** Runs `during` while the daemon hangs. Its containers and their published ports keep working. */
+  async whilePaused(during: () => Promise<void>): Promise<void> {
+    await this.#signalDaemon('STOP');
+    try {
+      await during();
+    } finally {
+      await this.#signalDaemon('CONT');
+    }
   }
 
   async startDaemon(): Promise<void> {
@@ -121,6 +141,9 @@ export class DockerEngine implements AsyncDisposable {
       config,
       'version = 2\ndisabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.internal.v1.opt"]\n',
     );
+    // The engine's name server needs iptables, and not every kernel has what its nftables variant needs.
+    mkdirSync(this.path('bin'));
+    symlinkSync(requireProgram('iptables-legacy'), this.path('bin/iptables'));
     const settings = {
       hosts: [this.environment.DOCKER_HOST, this.remoteFtl.environment?.['DOCKER_HOST']],
       tls: false,
@@ -132,7 +155,6 @@ export class DockerEngine implements AsyncDisposable {
       'cgroup-parent': basename(this.folder),
       'storage-driver': 'vfs',
       bridge: 'none',
-      iptables: false,
       'ip-forward': false,
       'ip-masq': false,
     };
@@ -145,10 +167,15 @@ export class DockerEngine implements AsyncDisposable {
     await this.startDaemon();
   }
 
+  #signalDaemon(signal: string): Promise<Finished> {
+    return this.#enter('sh', '-c', `kill -${signal} "$(cat /run/dockerd.pid)"`);
+  }
+
   #enter(...command: readonly string[]): Promise<Finished> {
     const ns = `/proc/${this.#init.pid}/ns`;
     const args = [`--mount=${ns}/mnt`, `--net=${ns}/net`, `--pid=${ns}/pid_for_children`, ...command];
-    return finished(spawn('nsenter', args, { env: { PATH: process.env['PATH'] }, stdio: ['ignore', 'pipe', 'pipe'] }));
+    const env = { PATH: `${this.path('bin')}:${process.env['PATH']}` };
+    return finished(spawn('nsenter', args, { env, stdio: ['ignore', 'pipe', 'pipe'] }));
   }
 }
 

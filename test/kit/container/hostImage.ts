@@ -1,6 +1,7 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { copyFileSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { requireProgram } from '../setup/needs.ts';
 
 /** The command `docker` or `podman`, for a test's own engine. */
 export interface EngineCommand {
@@ -34,4 +35,37 @@ export async function importHostImage(
       name,
     );
   }
+}
+
+/**
+ * An image of BusyBox and these programs with their libraries, for containers whose mounts a test cannot choose.
+ * @param root a folder with the image's other files, which is removed afterwards
+ * @param changes lines of a Dockerfile, such as `ENV` and `VOLUME`
+ */
+export async function importPrograms(
+  engine: EngineCommand,
+  name: string,
+  { root, programs = [], changes = [] }: { root: string; programs?: readonly string[]; changes?: readonly string[] },
+): Promise<void> {
+  const busybox = requireProgram('busybox');
+  for (const folder of ['bin', 'etc', 'tmp', 'root']) {
+    mkdirSync(join(root, folder), { recursive: true });
+  }
+  for (const program of [busybox, ...programs]) {
+    copyFileSync(program, join(root, 'bin', basename(program)));
+    for (const library of spawnSync('ldd', [program], { encoding: 'utf8' }).stdout.match(/\/\S+(?= \(0x)/g) ?? []) {
+      mkdirSync(join(root, dirname(library)), { recursive: true });
+      copyFileSync(library, join(root, library));
+    }
+  }
+  for (const applet of execFileSync(busybox, ['--list'], { encoding: 'utf8' }).trim().split('\n')) {
+    if (!existsSync(join(root, 'bin', applet))) {
+      symlinkSync('busybox', join(root, 'bin', applet));
+    }
+  }
+  const archive = `${root}.tar`;
+  execFileSync('tar', ['--create', '--file', archive, '--directory', root, '.']);
+  await engine.run('import', ...['ENV PATH=/bin', ...changes].map((line) => `--change=${line}`), archive, name);
+  rmSync(root, { recursive: true });
+  rmSync(archive);
 }

@@ -29,8 +29,10 @@ export function dockerPlatformCompliance(subject: () => Subject) {
       seen(name).flatMap(({ run }) => (run?.exit ? [[run.startedAt, `${run.exit.reason} ${run.exit.code}`]] : [])),
     ).values(),
   ];
+  const follow = (container: Container, since: string | null) =>
+    platform.logs(seen(container.name).at(-1)!, { since, signal });
   const linesOf = async (container: Container, since: string | null = null) =>
-    (await Array.fromAsync(platform.logs(seen(container.name).at(-1)!, { since, signal }))).flat();
+    (await Array.fromAsync(follow(container, since))).flat();
   async function start(name: string, script: string, ...options: readonly string[]): Promise<Container> {
     const { engine } = subject();
     await engine.run(
@@ -129,5 +131,5 @@ export function dockerPlatformCompliance(subject: () => Subject) {
     expect(exits('idle')).toEqual(['exited 137']);
   });
 
-  return { start, exits };
+  return { start, exits, follow };
 }
