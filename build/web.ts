@@ -2,6 +2,7 @@ import { existsSync, globSync, mkdirSync, renameSync, rmSync, statSync } from 'n
 import { constants, getPriority, setPriority } from 'node:os';
 import { DatabaseSync } from 'node:sqlite';
 import { fileURLToPath } from 'node:url';
+import type { build as viteBuild } from 'vite';
 import { compressAssets } from './compressAssets.ts';
 import { reaches, TOP_FOLDERS } from './lint/architecture.ts';
 
@@ -27,7 +28,7 @@ function isStale(): boolean {
 }
 
 /** Servers keep the old page until the new one is complete, and an interrupted build leaves no half page. */
-async function buildPage({ build }: typeof import('vite')): Promise<void> {
+async function buildPage(build: typeof viteBuild): Promise<void> {
   const outDir = `${folder}.next`;
   await build({ configFile: `${root}web/vite.config.ts`, logLevel: 'warn', build: { outDir } });
   compressAssets(`${outDir}/assets`);
@@ -57,7 +58,7 @@ if (isNeeded()) {
     using lock = new DatabaseSync(`${root}.cache/web.lock`, { timeout: WAIT_MS });
     lock.exec('BEGIN EXCLUSIVE');
     if (isNeeded()) {
-      await buildPage(vite);
+      await buildPage(vite.build);
     }
     process.stdout.write('The web page is built.\n');
   } else if (!onlyIfStale || !existsSync(bundle)) {

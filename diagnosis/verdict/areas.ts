@@ -59,7 +59,7 @@ export function judgeAreas(
       return { area, state: 'unknown', summary: all[0].title, hint: all[0].remedy, incidents: [] };
     }
     if (area === 'chaincode' && open.some(({ kind }) => kind === 'network_stopped')) {
-      return { area, incidents: [], ...unknown(TEXTS.noPeerRuns(), TEXTS.callOne()) };
+      return { area, state: 'unknown', summary: TEXTS.noPeerRuns(), hint: TEXTS.callOne(), incidents: [] };
     }
     const error = errors.find(({ node, isCurrent }) => isCurrent && isMember(node));
     const judged =

@@ -44,6 +44,8 @@ describe.each(cases)(
     const store = () => ['--store', `sqlite:${engine.path('ftl.db')}`];
     const get = async (path: string): Promise<unknown> => (await fetch(`${url}/api/v1/${path}`)).json();
     const incidents = async () => IncidentList.parse(await get('incidents')).items;
+    const ofNodes = async () =>
+      (await incidents()).filter(({ area, kind }) => area !== 'chaincode' && kind !== 'blind_spot');
 
     /** The verdict and its areas, as the overview has them. */
     async function overview(): Promise<string[]> {
@@ -64,11 +66,11 @@ describe.each(cases)(
     }
 
     /** The overview's figures: how many transactions were submitted, and how many of them failed. */
+    async function figures(): Promise<number[]> {
+      const rows = Statistics.parse(await get('statistics?by=function')).breakdown?.function ?? [];
+      return (['submitted', 'failed'] as const).map((name) => rows.reduce((sum, row) => sum + row[name], 0));
+    }
     async function expectSubmitted(count: number): Promise<void> {
-      const figures = async () => {
-        const rows = Statistics.parse(await get('statistics?by=function')).breakdown?.function ?? [];
-        return (['submitted', 'failed'] as const).map((name) => rows.reduce((sum, row) => sum + row[name], 0));
-      };
       await expect.poll(figures, POLL).toEqual([count, 0]);
     }
 
@@ -148,8 +150,6 @@ describe.each(cases)(
     });
 
     it('blames no node while the engine hangs and transactions succeed', async () => {
-      const ofNodes = async () =>
-        (await incidents()).filter(({ area, kind }) => area !== 'chaincode' && kind !== 'blind_spot');
       let count = 0;
       await engine.whilePaused(async () => {
         for (const end = performance.now() + PAUSE_MS; performance.now() < end; count++) {
