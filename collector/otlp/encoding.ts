@@ -19,9 +19,26 @@ const RetryInfo = root.lookupType('RetryInfo');
 
 /** What the sender of an accepted request should know. */
 export interface PartialSuccess {
-  /** Number of spans that are not stored. */
+  readonly of: keyof typeof REJECTED_FIELDS;
+  /** Number of spans or log records that are not stored. */
   readonly rejected: number;
   readonly message: string;
+}
+
+const REJECTED_FIELDS = { spans: 'rejectedSpans', 'log records': 'rejectedLogRecords' } as const;
+
+/**
+ * Null if nothing was rejected.
+ * @param reasons each continues "3 with"
+ */
+export function partialSuccessOf<Reason extends string>(
+  of: PartialSuccess['of'],
+  rejected: ReadonlyMap<Reason, number>,
+  reasons: Readonly<Record<Reason, string>>,
+): PartialSuccess | null {
+  const parts = [...rejected].map(([reason, count]) => `${count} with ${reasons[reason]}`);
+  const sum = rejected.values().reduce((all, count) => all + count, 0);
+  return sum === 0 ? null : { of, rejected: sum, message: `FTL does not store these ${of}: ${parts.join('; ')}` };
 }
 
 export function encodeResponse(partial: PartialSuccess | null, encoding: Encoding): Buffer {
@@ -29,8 +46,10 @@ export function encodeResponse(partial: PartialSuccess | null, encoding: Encodin
     const partialSuccess = partial && { rejected: partial.rejected, errorMessage: partial.message };
     return encode(ExportResponse, partialSuccess === null ? {} : { partialSuccess });
   }
-  const { rejected = 0, message = '' } = partial ?? {};
-  const partialSuccess = { ...(rejected > 0 && { rejectedSpans: String(rejected) }), errorMessage: message };
+  const partialSuccess = partial && {
+    [REJECTED_FIELDS[partial.of]]: String(partial.rejected),
+    errorMessage: partial.message,
+  };
   return Buffer.from(JSON.stringify(partial === null ? {} : { partialSuccess }));
 }
 

@@ -44,6 +44,9 @@ export class HttpExchange implements Exchange {
     if (error.isRetryable) {
       this.#response.setHeader('retry-after', String(RETRY_SECONDS));
     }
+    if (error.code === 'unauthenticated') {
+      this.#response.setHeader('www-authenticate', 'Bearer');
+    }
     this.#end(error.httpStatus, encoding, encodeError(error, encoding));
   }
 

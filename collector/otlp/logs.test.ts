@@ -1,8 +1,7 @@
-import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { connect } from 'node:http2';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { Client, credentials, Metadata, status } from '@grpc/grpc-js';
 import { JsonLogsSerializer, ProtobufLogsSerializer } from '@opentelemetry/otlp-transformer';
 import { resourceFromAttributes } from '@opentelemetry/resources';
 import { pino } from 'pino';
@@ -17,7 +16,8 @@ import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import { startCollector } from '../collector.ts';
 import { isLocalOnly } from './otlpOptions.ts';
 
-type Line = readonly [file: string, text: string];
+type Body = Parameters<typeof JsonLogsSerializer.serializeRequest>[0][number]['body'];
+type Line = readonly [file: string, body: Body];
 
 const FILES = ['peer0.org1.log', 'orderer1.log'];
 const LOGS = FILES.map((file) =>
@@ -73,25 +73,32 @@ async function expectRecordsOfFiles(): Promise<void> {
   );
 }
 
-async function callGrpc(message: Uint8Array): Promise<unknown> {
-  const session = connect(`http://${rig.address}`);
-  const head = Buffer.alloc(5);
-  head.writeUInt32BE(message.length, 1);
-  const call = session.request({
-    ':method': 'POST',
-    ':path': '/opentelemetry.proto.collector.logs.v1.LogsService/Export',
-    'content-type': 'application/grpc',
+/** With the library of OpenTelemetry's exporters. Resolves with the status code and the response. */
+async function callGrpc(message: Uint8Array, token?: string) {
+  const client = new Client(rig.address, credentials.createInsecure());
+  const metadata = new Metadata();
+  if (token !== undefined) {
+    metadata.set('authorization', `Bearer ${token}`);
+  }
+  const answer = await new Promise((resolve) => {
+    client.makeUnaryRequest(
+      '/opentelemetry.proto.collector.logs.v1.LogsService/Export',
+      (bytes: Uint8Array) => Buffer.from(bytes),
+      (bytes) => ProtobufLogsSerializer.deserializeResponse(bytes),
+      message,
+      metadata,
+      (error, response) => resolve({ code: error?.code ?? status.OK, ...response }),
+    );
   });
-  const [trailers] = await once(call.end(Buffer.concat([head, message])).resume(), 'trailers');
-  session.close();
-  return trailers['grpc-status'];
+  client.close();
+  return answer;
 }
 
 test('logs in protobuf, in JSON and over gRPC give the records of their files, and a heartbeat', async () => {
   await rig.start(PATIENT);
   expect(await post(requestOf(BATCHES[0]!))).toBe(200);
   expect(await post(requestOf(BATCHES[1]!, JsonLogsSerializer), { 'content-type': 'application/json' })).toBe(200);
-  expect(await callGrpc(requestOf(BATCHES[2]!))).toBe('0');
+  expect(await callGrpc(requestOf(BATCHES[2]!))).toEqual({ code: status.OK });
   await expectRecordsOfFiles();
   await until(async () => (await rig.store.checkpoints(HEARTBEAT_PREFIX)).size > 0);
 });
@@ -140,11 +147,11 @@ test('refuses a damaged request without reading a part of it', async () => {
   expect([await post(requestOf(BATCHES[0]!).subarray(0, -9)), await linesRead()]).toEqual([400, 0]);
 });
 
-test('discards logs without their token where browsers may send, also if they name no origin', async () => {
+test('refuses logs without their token where browsers may send, also if they name no origin', async () => {
   const origin = 'https://shop.example.com';
   await rig.start({ ...PATIENT, allowedOrigins: [origin] });
   const request = requestOf(BATCHES[0]!);
-  expect([await post(request, { origin }), await post(request), await linesRead()]).toEqual([200, 200, 0]);
+  expect([await post(request, { origin }), await post(request), await linesRead()]).toEqual([403, 403, 0]);
 });
 
 test('needs the token for logs if one address is open to other machines', () => {
@@ -156,9 +163,69 @@ const postAs = (token: string) => post(requestOf(BATCHES.flat()), { authorizatio
 
 test('reads logs with their own token, and not with that of applications', async () => {
   await rig.start({ ...PATIENT, token: 'application', logsToken: 'shipper' });
-  expect([await postAs('other'), await postAs('application'), await linesRead()]).toEqual([401, 200, 0]);
+  expect([await postAs('other'), await postAs('application'), await linesRead()]).toEqual([401, 403, 0]);
   expect(await postAs('shipper')).toBe(200);
   await expectRecordsOfFiles();
+});
+
+test('refuses logs with a wrong or missing token if only logs have one, over HTTP and gRPC', async () => {
+  await rig.start({ ...PATIENT, logsToken: 'shipper' });
+  const request = requestOf(BATCHES[0]!);
+  expect([await postAs('other'), await post(request)]).toEqual([401, 401]);
+  expect([await callGrpc(request, 'other'), await linesRead()]).toEqual([{ code: status.UNAUTHENTICATED }, 0]);
+  expect(await callGrpc(request, 'shipper')).toEqual({ code: status.OK });
+});
+
+test('tells the sender how many log records it has rejected and why, in protobuf, in JSON and over gRPC', async () => {
+  await rig.start(PATIENT);
+  const lines: Line[] = [
+    ...BATCHES[0]!,
+    [FILES[0]!, ''],
+    [FILES[0]!, 7],
+    ['shop.log', 'order 7\npaid'],
+    ['shop.log', { order: 7 }],
+  ];
+  const errorMessage = expect.stringMatching(/1 with neither text nor a map.*2 with no line of a Fabric node/);
+  const partialSuccess = { rejectedLogRecords: 3, errorMessage };
+  const inProtobuf = await rig.post(requestOf(lines), {}, '/v1/logs');
+  expect(ProtobufLogsSerializer.deserializeResponse(await inProtobuf.bytes())).toEqual({ partialSuccess });
+  const inJson = await rig.post(
+    requestOf(lines, JsonLogsSerializer),
+    { 'content-type': 'application/json' },
+    '/v1/logs',
+  );
+  expect(await inJson.json()).toEqual({ partialSuccess: { rejectedLogRecords: '3', errorMessage } });
+  expect(await callGrpc(requestOf(lines))).toEqual({ code: status.OK, partialSuccess });
+});
+
+test.each([
+  ['bytes', (line: string) => Buffer.from(line)],
+  ['a map of Docker or Fluent Bit', (line: string) => ({ log: `${line}\n`, stream: 'stderr' })],
+  ['a map of the journal', (line: string) => ({ MESSAGE: line, PRIORITY: '6' })],
+])('reads lines whose body is %s', async (_, bodyOf) => {
+  await rig.start(PATIENT);
+  const lines = BATCHES.flat().map(([file, line]): Line => [file, bodyOf(line as string)]);
+  expect(await callGrpc(requestOf(lines))).toEqual({ code: status.OK });
+  const [read, expected] = [await stored(), [...fromFiles.records.values()]].map(
+    (all) => new Set(all.map(({ record }) => record)),
+  );
+  expect(read).toEqual(expected);
+});
+
+test('reads a log in Fabric’s JSON format whose lines the sender has parsed', async () => {
+  const lines = readFileSync(vectorPath('field-cases/json-rewritten/as-written.json.log'), 'utf8').trim().split('\n');
+  const recordsOf = async (bodies: readonly Body[]) => {
+    await rig.start(PATIENT);
+    expect(await callGrpc(requestOf(bodies.map((body) => ['peer0.log', body])))).toEqual({ code: status.OK });
+    const records = new Set((await stored()).map(({ record }) => record));
+    await rig.remove();
+    rig = new OtlpRig();
+    return records;
+  };
+  const expected = await recordsOf(lines);
+  expect(expected.size).toBe(3);
+  expect(await recordsOf(lines.map((line) => JSON.parse(line) as Body))).toEqual(expected);
+  await rig.start(PATIENT);
 });
 
 const TIME = '2026-12-25T22:08:55.585000000Z';

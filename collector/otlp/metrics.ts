@@ -17,11 +17,9 @@ export function createOtlpMetrics(
     spans: counter('spans_total', 'Stored and acknowledged spans.'),
     rejected: counter('spans_rejected_total', 'Spans that cannot be stored, by reason.', ['reason']),
     own: counter('own_spans_total', 'Spans that FTL sent itself. They are not stored.'),
-    discarded: counter(
-      'discarded_requests_total',
-      'Discarded requests with metrics, profiles or logs that lack their token, by signal.',
-      ['signal'],
-    ),
+    discarded: counter('discarded_requests_total', 'Discarded requests with metrics or profiles, by signal.', [
+      'signal',
+    ]),
     discardedLines: counter(
       'discarded_lines_total',
       'Discarded log lines: of other programs, without text, or too large.',

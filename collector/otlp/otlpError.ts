@@ -4,6 +4,7 @@ import { CodedError } from '#base/codedError.ts';
 const STATUS = {
   bad_data: { http: 400, grpc: 3 },
   unauthenticated: { http: 401, grpc: 16 },
+  forbidden: { http: 403, grpc: 7 },
   foreign_origin: { http: 403, grpc: 7 },
   unknown_path: { http: 404, grpc: 12 },
   wrong_method: { http: 405, grpc: 12 },

@@ -19,6 +19,8 @@ export interface ReceiverModules {
   readonly logger: Logger;
 }
 
+const ONLY_NODES = 'FTL reads only the logs of Fabric nodes, so in an application set OTEL_LOGS_EXPORTER=none';
+
 /**
  * The path of a request:
  *
@@ -36,7 +38,6 @@ export class Receiver {
   readonly #held: HeldBytes = { bytes: 0 };
   /** Requests without an answer. */
   readonly #waiting = new Set<Promise<void>>();
-  #hasDiscardedLogs = false;
 
   constructor(options: OtlpOptions, modules: ReceiverModules) {
     this.#options = options;
@@ -78,17 +79,11 @@ export class Receiver {
   }
 
   async #receive(request: AnyRequest, exchange: Exchange): Promise<void> {
-    const { metrics, intake, logger } = this.#modules;
-    const { maySendLogs } = this.#authorize(request.headers.authorization);
+    const { metrics, intake } = this.#modules;
+    const isLog = SIGNALS.get(pathOf(request)) === 'logs';
+    this.#authorize(request, isLog);
     const signal = signalOf(request);
     const encoding = exchange.encoding();
-    const isLog = signal === 'logs' && maySendLogs;
-    if (signal === 'logs' && !isLog && !this.#hasDiscardedLogs) {
-      this.#hasDiscardedLogs = true;
-      logger.warn(
-        'discarding OTLP logs. If they are the logs of nodes, set --otlp-logs-token-file and give their sender that token',
-      );
-    }
     if (signal !== 'traces' && !isLog) {
       // Applications send all signals to one address by default, and would log an error for each refused request.
       metrics.discarded.inc({ signal });
@@ -109,13 +104,19 @@ export class Receiver {
 
   /**
    * The logs of nodes are evidence. The token of applications does not cover them, because even web pages have it.
-   * @throws OtlpError `unauthenticated`
+   * @throws OtlpError `unauthenticated`, `forbidden`
    */
-  #authorize(header = ''): { readonly maySendLogs: boolean } {
+  #authorize({ headers: { authorization: header = '' } }: AnyRequest, isLog: boolean): void {
     const { token, logsToken } = this.#options;
-    const bears = (one: string) => timingSafeEqual(digest(`Bearer ${one}`), digest(header));
-    if (logsToken !== null && bears(logsToken)) {
-      return { maySendLogs: true };
+    const bears = (one: string | null) => one !== null && timingSafeEqual(digest(`Bearer ${one}`), digest(header));
+    if (bears(logsToken)) {
+      return;
+    }
+    if (isLog && logsToken !== null) {
+      throw new OtlpError(
+        bears(token) ? 'forbidden' : 'unauthenticated',
+        `Logs need the token of --otlp-logs-token-file, in the header Authorization: Bearer TOKEN. ${ONLY_NODES}`,
+      );
     }
     if (token !== null && !bears(token)) {
       throw new OtlpError(
@@ -123,30 +124,42 @@ export class Receiver {
         'FTL needs its token. Set OTEL_EXPORTER_OTLP_HEADERS=Authorization=Bearer%20TOKEN',
       );
     }
-    return { maySendLogs: logsToken === null && isLocalOnly(this.#options) };
+    if (isLog && !isLocalOnly(this.#options)) {
+      throw new OtlpError(
+        'forbidden',
+        `To send logs to this address, start FTL with --otlp-logs-token-file, and give their sender that token. ${ONLY_NODES}`,
+      );
+    }
   }
 
   #refuse(request: AnyRequest, exchange: Exchange, cause: unknown): void {
     const { metrics, rejections, logger } = this.#modules;
     const error = cause instanceof OtlpError ? cause : new OtlpError('internal', 'FTL failed to process the request');
     if (error !== cause) {
-      logger.error({ err: cause }, 'failed to process spans');
+      logger.error({ err: cause }, 'failed to process an OTLP request');
     }
     metrics.refused.inc({ reason: error.code });
-    rejections.log(request.socket.remoteAddress ?? 'unknown', error.code, 'refused spans', { reason: error.message });
+    rejections.log(request.socket.remoteAddress ?? 'unknown', error.code, 'refused an OTLP request', {
+      reason: error.message,
+    });
     request.resume();
     exchange.refuse(error);
   }
 }
 
+const pathOf = ({ url = '' }: AnyRequest): string => url.split('?')[0]!;
+
 /** @throws OtlpError `unknown_path`, `wrong_method` */
-function signalOf({ url = '', method }: AnyRequest): string {
-  const signal = SIGNALS.get(url.split('?')[0]!);
+function signalOf(request: AnyRequest): string {
+  const signal = SIGNALS.get(pathOf(request));
   if (signal === undefined) {
-    throw new OtlpError('unknown_path', 'FTL takes spans at /v1/traces (OTLP/HTTP) and over OTLP/gRPC');
+    throw new OtlpError(
+      'unknown_path',
+      'FTL takes spans at /v1/traces and logs at /v1/logs (OTLP/HTTP), and both over OTLP/gRPC',
+    );
   }
-  if (method !== 'POST') {
-    throw new OtlpError('wrong_method', 'Send spans with POST');
+  if (request.method !== 'POST') {
+    throw new OtlpError('wrong_method', 'Send spans and logs with POST');
   }
   return signal;
 }

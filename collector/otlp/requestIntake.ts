@@ -53,25 +53,28 @@ export class RequestIntake {
     return found.partialSuccess;
   }
 
-  /** Like `storeSpans`. The sender is not told of discarded lines, because applications would log that for each request. */
-  async storeLogs(message: Message, encoding: Encoding): Promise<null> {
+  /** Like `storeSpans`. */
+  async storeLogs(message: Message, encoding: Encoding): Promise<PartialSuccess | null> {
     const { logs, metrics } = this.#modules;
+    const found = new RequestLines();
     await this.#store(message, async (body) => {
-      const found = new RequestLines();
       await withPauses(sentLogRecords(body, encoding), ({ item, resource }) => found.add(item, resource));
-      metrics.discardedLines.inc(found.unreadable);
+      metrics.discardedLines.inc(found.partialSuccess?.rejected ?? 0);
       let hasAdded = false;
       for (const part of found.parts.values()) {
         if (await logs.add(part)) {
           hasAdded = true;
         } else {
+          found.reject('foreign', part.records);
           metrics.discardedLines.inc(part.lines.length);
         }
         await setImmediate();
       }
+      // The request may wait long for the store.
+      found.parts.clear();
       return hasAdded;
     });
-    return null;
+    return found.partialSuccess;
   }
 
   /** @param add returns whether it has added anything to the pipeline */

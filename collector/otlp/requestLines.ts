@@ -1,5 +1,7 @@
 import { hash } from 'node:crypto';
-import type { SentLogRecord, SentResource } from './definitions.ts';
+import { plainValue } from './attributeValue.ts';
+import type { AnyValue, SentLogRecord, SentResource } from './definitions.ts';
+import { type PartialSuccess, partialSuccessOf } from './encoding.ts';
 import { type LogOrigin, logOrigin, type TextAttributes, textAttributes } from './logOrigin.ts';
 import { OtlpError } from './otlpError.ts';
 
@@ -7,10 +9,19 @@ import { OtlpError } from './otlpError.ts';
 const MAX_LINES = 500_000;
 const MAX_LOGS = 4096;
 
+const REASONS = {
+  too_large: 'more than 1 MiB',
+  no_text: 'neither text nor a map as their body',
+  foreign:
+    'no line of a Fabric node in their log so far. If it is the log of a node, add the attribute service.node.name. Otherwise, do not send it to FTL',
+};
+
 /** What one request contains of one log. */
 export interface LogPart {
   readonly origin: LogOrigin;
   readonly lines: string[];
+  /** Number of log records that the lines came in. */
+  records: number;
   /** When the sender read the first line. It tells equal lines from a repeated request. */
   readonly observed: unknown;
 }
@@ -21,25 +32,28 @@ export const markOf = ({ observed, lines }: LogPart): string =>
 /** Sorts the lines of a request by their log. */
 export class RequestLines {
   readonly parts = new Map<string, LogPart>();
-  /** Number of log records that are too large or have no text. */
-  unreadable = 0;
+  /** Number of log records that are not read, by reason. */
+  readonly #rejected = new Map<keyof typeof REASONS, number>();
   #lines = 0;
   #resource: { readonly sent: SentResource; readonly attributes: TextAttributes } | null = null;
 
   /** @throws OtlpError `too_large` */
   add(record: SentLogRecord | null, sent: SentResource): void {
     const attributes = textAttributes(record?.attributes);
-    const text = record?.body?.stringValue || attributes.get('log.record.original');
+    const text = record?.body?.stringValue || (attributes.get('log.record.original') ?? textOf(record?.body));
     if (text === undefined) {
-      this.unreadable++;
+      this.reject(record === null ? 'too_large' : 'no_text');
+    }
+    if (!text) {
       return;
     }
     if (this.#resource?.sent !== sent) {
       this.#resource = { sent, attributes: textAttributes(sent.attributes) };
     }
     const origin = logOrigin(attributes, this.#resource.attributes);
-    const part = this.parts.get(origin.id) ?? { origin, lines: [], observed: record?.observedTimeUnixNano };
+    const part = this.parts.get(origin.id) ?? { origin, lines: [], records: 0, observed: record?.observedTimeUnixNano };
     this.parts.set(origin.id, part);
+    part.records++;
     for (const line of text.replace(/\r?\n$/, '').split(/\r?\n/, MAX_LINES + 1)) {
       if (++this.#lines > MAX_LINES || this.parts.size > MAX_LOGS) {
         throw new OtlpError('too_large', 'The request has too many lines or logs. Send smaller batches');
@@ -47,4 +61,21 @@ export class RequestLines {
       part.lines.push(line);
     }
   }
+
+  reject(reason: keyof typeof REASONS, count = 1): void {
+    this.#rejected.set(reason, (this.#rejected.get(reason) ?? 0) + count);
+  }
+
+  get partialSuccess(): PartialSuccess | null {
+    return partialSuccessOf('log records', this.#rejected, REASONS);
+  }
+}
+
+/** A map is a line in JSON that the sender has parsed, or its wrapper of a line, such as an entry of the journal. The decoders read both. */
+function textOf(body: AnyValue | null | undefined): string | undefined {
+  const value = plainValue(body, '', () => true);
+  if (typeof value === 'string') {
+    return body?.bytesValue?.length ? Buffer.from(body.bytesValue).toString() : value;
+  }
+  return body?.kvlistValue ? JSON.stringify(value) : undefined;
 }

@@ -2,7 +2,7 @@ import type { StoredRecord } from '#trace/record/record.ts';
 import { OWN_SCOPE } from '#trace/spans/ownScope.ts';
 import type { AttributeReader } from './attributes.ts';
 import type { SentResource, SentSpan } from './definitions.ts';
-import type { PartialSuccess } from './encoding.ts';
+import { type PartialSuccess, partialSuccessOf } from './encoding.ts';
 import type { WithSource } from './sentSpans.ts';
 import { resourceOf, type SpanFault, type SpanResource, spanRecord } from './spanRecord.ts';
 
@@ -55,14 +55,7 @@ export class RequestRecords {
 
   /** What to answer if not all spans are stored; otherwise null. */
   get partialSuccess(): PartialSuccess | null {
-    if (this.rejected.size === 0) {
-      return null;
-    }
-    const reasons = [...this.rejected].map(([reason, count]) => `${count} with ${REASONS[reason]}`);
-    return {
-      rejected: [...this.rejected.values()].reduce((sum, count) => sum + count, 0),
-      message: `FTL does not store these spans: ${reasons.join('; ')}`,
-    };
+    return partialSuccessOf('spans', this.rejected, REASONS);
   }
 
   #reject(reason: Rejection): void {
