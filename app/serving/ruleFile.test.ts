@@ -30,3 +30,16 @@ test.each([
 ])('refuses the file of rules %j', (text, message) => {
   expect(() => read(text)).toThrow(message);
 });
+
+test.each([
+  'Owner!=Zoe',
+  'field:Size=>5k',
+  'Size=>1,5',
+  'Size <>',
+  'Size>1 000,50',
+  'state != valid',
+  'a BUT NOT b OR c',
+  'cc:a except',
+])('starts with the rule %s, which earlier versions accepted', (search) => {
+  expect(read(RULE.replace('state:failed', search)).map(ruleOfFile)).toMatchObject([{ search }]);
+});

@@ -11,6 +11,7 @@ import { ACKNOWLEDGEMENTS } from '../journal/acknowledgements.ts';
 import type { Journal } from '../journal/journal.ts';
 import { type Subject, textOfSubject } from '../journal/subjects.ts';
 import type { RuleAlert, RuleAlerts } from '../monitoring/alerts/ruleAlerts.ts';
+import { punctuationNotices } from './punctuationNotices.ts';
 import { alertOfRule } from './ruleAlert.ts';
 import { type RuleResult, RuleWatch } from './ruleWatch.ts';
 import { currentRules, type FileRule, ruleOfFile, SAVED_RULES } from './savedRules.ts';
@@ -178,6 +179,9 @@ export class OwnRules {
         ? earlier
         : { watch: new RuleWatch(rule, this.storeFor(rule.scope)), wholeAt: -Infinity };
     this.#watches.set(rule.id, known);
+    if (earlier === undefined && punctuationNotices(rule.search).length > 0) {
+      logger.warn({ rule: rule.id }, 'a rule may not be read as it was meant. The page Rules says what to change');
+    }
     const isWhole = this.#now() - known.wholeAt >= WHOLE_SEARCH_MS;
     try {
       if (isWhole || changedFrom !== Infinity) {

@@ -1,4 +1,5 @@
 import { readFieldMatch } from '#trace/search/contentsMatch.ts';
+import { doubtsAbout } from '#trace/search/doubts.ts';
 import { type Token, tokenise, writeToken } from '#trace/search/tokens.ts';
 import { messageOf } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -26,7 +27,14 @@ export function punctuationNotices(search: string): InputIssue[] {
     .slice(0, -1)
     .find((token) => (token.key !== null || isField(token)) && /[,，]$/.test(token.value));
   const word = list && writeToken(list);
-  return [sign !== undefined && TEXTS.asText({ sign }), word !== undefined && TEXTS.openList({ word })]
+  const words = tokenise(search).flatMap(({ key, value, isQuoted }) =>
+    (key === null || key === 'field') && isQuoted !== true ? value : [],
+  );
+  return [
+    sign !== undefined && TEXTS.asText({ sign }),
+    word !== undefined && TEXTS.openList({ word }),
+    ...doubtsAbout(words).slice(0, 1),
+  ]
     .filter((text) => text !== false)
     .map((text) => Object.assign({ path: 'search' }, messageOf(text)));
 }

@@ -36,6 +36,10 @@ import {
 const TEXTS = defineTexts('ruleRoutes', {
   changeRules: ['change rules', '更改规则'],
   tooMany: ['there are {count} rules already. Remove one first', '已有 {count} 条规则。请先移除一条'],
+  withoutContents: [
+    'the rule tests a field of the contents, but was saved without the right to see contents. Remove it, and save it again with that right',
+    '该规则检查交易内容中的字段，但保存时没有查看交易内容的权限。请移除它，再由具有该权限的账户重新保存',
+  ],
   sameName: ['another rule has this name', '已有同名规则'],
   ofFile: [
     'This rule is kept in the file of --rules. Remove it there, or change it there.',
@@ -231,6 +235,10 @@ async function noticesOf(
   const query = await ruleQuery(store, rule, rule.usesContents);
   const notices = [
     ...punctuationNotices(rule.search),
+    // Earlier versions took `Owner!=Zoe` for a word.
+    ...(!rule.usesContents && needsContents(readRuleSearch(rule))
+      ? [{ path: 'search', ...messageOf(TEXTS.withoutContents()) }]
+      : []),
     ...(await unknownNamesOfSearch(store, query, matches.length === 0)),
     ...(await contentsObstacles(store, query, contents)),
   ];

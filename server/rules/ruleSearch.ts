@@ -4,6 +4,7 @@ import type { UserStore } from '#store/traceStore.ts';
 import type { RuleDefinition } from '#trace/rules/rule.ts';
 import { windowOf } from '#trace/rules/ruleFindings.ts';
 import { fieldWordsOf, readFieldMatch } from '#trace/search/contentsMatch.ts';
+import { hasUnusualSign } from '#trace/search/doubts.ts';
 import { termsOf } from '#trace/search/expression.ts';
 import { parseSearch } from '#trace/search/parseSearch.ts';
 import { suggestion } from '#trace/search/suggestion.ts';
@@ -63,7 +64,7 @@ export function readRuleSearch({ search, threshold }: Searching, organizations: 
   const texts = [filter, ...termsOf(expression)].flatMap((term) => term.text ?? []);
   const text = texts.join(' ');
   const meant = suggestion(text) === null ? null : suggestion(search);
-  const word = fieldWordsOf(text).find((one) => readFieldMatch(one) === null);
+  const word = fieldWordsOf(text).find((one) => readFieldMatch(one) === null && !hasUnusualSign(one));
   const mistake = [
     Object.keys(filter).length === 0 && threshold === undefined && TEXTS.empty(),
     (tokenise(search).some(isTime) || filter.incident !== undefined) && TEXTS.timeless(),

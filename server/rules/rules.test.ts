@@ -261,3 +261,19 @@ test('evaluates a rule with operators, and checks its conditions below them too'
   expect((await rulesOf('holder'))[1]?.outcome?.matches).toBe(5);
   expect(await rulesOf('administrator')).toHaveLength(1);
 });
+
+test('says that a rule which was saved as a plain word needs the right to see contents', async () => {
+  const content = { name: 'Not Zoe', search: 'Owner!=Zoe', severity: 'info', from: null, usesContents: false };
+  await server.store.addToJournal({
+    kind: 'rule.saved',
+    subject: 'old',
+    at: at(0),
+    by: 'administrator',
+    verified: true,
+    content: { ...content, scope: { organizations: null, channels: null } },
+  });
+  const [, saved] = await rulesOf('holder');
+  expect(saved?.outcome?.notices).toMatchObject([
+    { message: expect.stringContaining('save it again with that right') },
+  ]);
+});

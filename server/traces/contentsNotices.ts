@@ -1,5 +1,6 @@
 import type { UserStore } from '#store/traceStore.ts';
-import { fieldWordsOf, readFieldMatch } from '#trace/search/contentsMatch.ts';
+import { fieldWordsOf, readFieldMatch, wordsOf } from '#trace/search/contentsMatch.ts';
+import { doubtsAbout } from '#trace/search/doubts.ts';
 import { suggestion } from '#trace/search/suggestion.ts';
 import { contentsParameters, searchTexts, type TraceQuery } from '#trace/search/traceQuery.ts';
 import { messageOf } from '#trace/texts/render.ts';
@@ -49,12 +50,25 @@ export async function contentsObstacles(
     : [{ path: 'text', ...messageOf(TEXTS.noNumber({ word })) }];
 }
 
-/** The notices about contents for the first page of a search. A misspelt filter gets none, because it has its own correction. */
-export async function contentsNotices(
-  store: UserStore,
-  query: TraceQuery,
-  { contents, isEmpty }: { readonly contents: ContentsReader; readonly isEmpty: boolean },
-): Promise<InputIssue[]> {
+/** A text with more plain words is a pasted message. */
+const MAX_TYPED_WORDS = 3;
+
+interface Searched {
+  readonly contents: ContentsReader;
+  readonly isEmpty: boolean;
+}
+
+/** The notices about the words and the contents for the first page of a search. */
+export async function contentsNotices(store: UserStore, query: TraceQuery, searched: Searched): Promise<InputIssue[]> {
+  const words = searchTexts(query).flatMap(wordsOf);
+  const plain = words.filter((word) => /\p{L}/u.test(word) && fieldWordsOf(word).length === 0);
+  const [doubt] = plain.length <= MAX_TYPED_WORDS ? doubtsAbout(words) : [];
+  const notices = await noticesOfFields(store, query, searched);
+  return doubt === undefined ? notices : [{ path: 'text', ...messageOf(doubt) }, ...notices];
+}
+
+/** A misspelt filter gets none, because it has its own correction. */
+async function noticesOfFields(store: UserStore, query: TraceQuery, { contents, isEmpty }: Searched) {
   const text = searchTexts(query).join(' ');
   // Below OR or NOT, a condition that cannot match does not make the list empty.
   const isInDoubt = isEmpty ? suggestion(text) === null : query.where !== undefined;

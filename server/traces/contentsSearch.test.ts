@@ -56,6 +56,24 @@ test.each([
   ['Owner：“Zoe\u00a0Smith”', 'bb'],
   ['Value＞＝１，５００', 'aa'],
   ['Value\u00a0≤\u00a01\u202f000', 'bb'],
+  ...['!=', ' != ', '<>', ' <> ', '≠', '！＝', '!==', ':!='].map((sign) => [`Owner${sign}Zoe`, 'bb']),
+  ...['==', ' = ', ' == ', '= ', '＝＝'].map((sign) => [`Owner${sign}Zoe`, 'aa']),
+  ['Owner="Zoe Smith"', 'bb'],
+  ["Owner = 'Zoe Smith'", 'bb'],
+  ['Owner != “Zoe Smith” state:valid', 'aa'],
+  ['field:Owner!="Zoe Smith"', 'aa'],
+  ['Owner!=Zoe,Max', 'bb'],
+  ['Value=>1500', 'aa'],
+  ['Value =< 300', 'bb'],
+  ['Value≧1500', 'aa'],
+  ['Value>−1', 'bb aa'],
+  ...['1 000', "1'000", '1_000', '1 000.5'].map((number) => [`Value>${number}`, 'aa']),
+  ['(Value > 1 000)', 'aa'],
+  ['Value:1 000..2 000', 'aa'],
+  ['state:valid but not Owner:Zoe', 'bb'],
+  ['state:valid but not org:Org1MSP', ''],
+  ['Value>1000 or Value<500 except Value>1000', 'bb'],
+  ['state:valid 但不是 Owner:Zoe', 'bb'],
 ])('finds for the typed search %s the transactions "%s"', async (text, found) => {
   expect(await answer('holder', text)).toEqual([found, '']);
 });
@@ -73,6 +91,11 @@ test.each([
   ['holder', 'field:write.Onwer:Zoe', 'Did you mean write.Owner?'],
   ['holder', 'Slaary>1', 'Did you mean Salary?'],
   ['holder', 'Weight>1', 'no stored contents have a searchable field Weight'],
+  ['holder', 'Weight!=1', 'no stored contents have a searchable field Weight'],
+  ['other', 'Owner!=Zoe', 'needs the right to see contents'],
+  ['holder', 'Zoe Value = 300', '“=” was not read as a comparison'],
+  ['holder', 'Value=1 500', 'not read as a separator of thousands'],
+  ['holder', 'state != valid', 'write -state:valid'],
   ['org1', 'Vaule>1000', 'Did you mean Value?'],
 ] as const)('tells the user "%s" why %s finds nothing', async (user, text, notice) => {
   expect(await answer(user, text)).toEqual(['', expect.stringContaining(notice)]);
@@ -99,6 +122,8 @@ test('asks the store which live transactions an excluded field leaves', async ()
 test.each([
   ['holder', 'Vaule>1000 OR Owner:Zoe', 'aa', 'Did you mean Value?'],
   ['holder', 'NOT channel:mychanel', 'bb aa', 'Did you mean mychannel?'],
+  ['holder', 'Zoe or Max', 'aa', '“or” was searched for as a word'],
+  ['holder', 'Value>1.000', 'bb aa', 'not read as a separator of thousands'],
   ['other', 'NOT Owner:Zoe', 'bb aa', 'needs the right to see contents'],
 ] as const)(
   'tells the user "%s" that a part of %s cannot match, although the list is not empty',

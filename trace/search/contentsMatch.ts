@@ -13,12 +13,22 @@ export type ContentsMatch =
 export const MAX_PATH_NAMES = 4;
 
 const NAME = String.raw`[\p{L}_@$][\p{L}\p{N}_@$-]*(?:\.[\p{L}\p{N}_@$-]+){0,${MAX_PATH_NAMES - 1}}`;
-const SIGN = '[:：]?(?:[<>＜＞][=＝]?|[≤≥])|[:=：＝]';
-const FIELD_CONDITION = new RegExp(`^(${NAME})(${SIGN})(.+)$`, 'su');
-const FIELD_NAME = new RegExp(`^${NAME}(?=${SIGN})`, 'u');
+const UNEQUAL = '[!！][=＝]{1,2}|[<＜][>＞]|≠';
+/** The signs of `=` and `!=`, as programming languages, SQL and spreadsheets write them. */
+export const EQUALITY = `${UNEQUAL}|[=＝]{1,3}`;
+export const NUMBER_START = '[-－−]?[\\d０-９]';
+/** Before anything but a number, `=<` is `=` and the start of a value, as in `Tag=<b>`. */
+export const COMPARISON = `[<>＜＞][=＝]?|[≤≥]|(?:[=＝][<>＜＞]|[≦≧⩽⩾])(?= ?${NUMBER_START}(?![\\d.]*[a-zA-Z]))`;
+const SIGN = `[:：]?(?:${UNEQUAL}|${COMPARISON})|${EQUALITY}|[:：]`;
+const FIELD_CONDITION = new RegExp(`^(${NAME}) ?(${SIGN}) ?(.+)$`, 'su');
+const FIELD_NAME = new RegExp(`^${NAME}(?= ?(?:${SIGN}))`, 'u');
 const QUOTED_FIELD = new RegExp(`^${NAME}:"(.*)"$`, 'su');
-const WORD = new RegExp(String.raw`${NAME}:"(?:[^"]|"")*"(?!\S)|\S+`, 'gu');
-const NUMBER = /^-?(?:\d+|\d{1,3}(?:,\d{3})+)(?:\.\d+)?$/;
+/** A condition on a field whose value is in quotes. */
+export const WITH_QUOTED_VALUE = String.raw`${NAME}(?:${EQUALITY}|:)"(?:[^"]|"")*"(?!\S)`;
+const WORD = new RegExp(String.raw`${WITH_QUOTED_VALUE}|\S+`, 'gu');
+const IS_UNEQUAL = new RegExp(UNEQUAL);
+const THOUSANDS = /[,'’_\s]/g;
+const NUMBER = new RegExp(String.raw`^-?(?:\d+|\d{1,3}(?:${THOUSANDS.source}\d{3})+)(?:\.\d+)?$`);
 
 const NOT_PLAIN = /[^ -~]/;
 
@@ -29,6 +39,9 @@ export function folded(text: string): string {
   return NOT_PLAIN.test(lower) ? lower.replaceAll(/\p{Cc}/gu, ' ').toWellFormed() : lower;
 }
 
+/** Whether it is written like `Owner!=Zoe`, so that the field must not have what `readFieldMatch` returns. */
+export const isInequality = (written: string): boolean => IS_UNEQUAL.test(FIELD_CONDITION.exec(written)?.[2] ?? '');
+
 /** Reads `Owner:Zoe`, `Owner:Zoe,Max`, `Owner:"Zoe, Jr."`, `Value>1000` or `Value:10..20`. Null for any other text. */
 export function readFieldMatch(written: string): ContentsMatch | null {
   const [, path, sign = '', value = ''] = FIELD_CONDITION.exec(written) ?? [];
@@ -36,10 +49,10 @@ export function readFieldMatch(written: string): ContentsMatch | null {
     return null;
   }
   const name = folded(path);
-  if (/[<>＜＞≤≥]/.test(sign)) {
+  if (/[^:：=＝]/.test(sign) && !IS_UNEQUAL.test(sign)) {
     const bound = numberOf(value);
-    const isAbove = /[>＞≥]/.test(sign);
-    const end = bound === null || /[=＝≤≥]/.test(sign) ? bound : neighbour(bound, isAbove ? 1 : -1);
+    const isAbove = /[>＞≥≧⩾]/.test(sign);
+    const end = bound === null || /[=＝≤≥≦≧⩽⩾]/.test(sign) ? bound : neighbour(bound, isAbove ? 1 : -1);
     return end === null ? null : { name, min: isAbove ? end : -Infinity, max: isAbove ? Infinity : end };
   }
   const [min = null, max = null, ...more] = value.split(/[.．。]{2}/).map(numberOf);
@@ -71,8 +84,8 @@ export const fieldWordsOf = (text: string): string[] => wordsOf(text).filter((wo
 export const quotedIn = (word: string): string | null => QUOTED_FIELD.exec(word)?.[1]?.replaceAll('""', '"') ?? null;
 
 function numberOf(written: string): number | null {
-  const text = written.replaceAll(/[，-９]/g, (sign) => sign.normalize('NFKC'));
-  const number = Number(text.replaceAll(',', ''));
+  const text = written.replaceAll(/[，-９]/g, (sign) => sign.normalize('NFKC')).replace('−', '-');
+  const number = Number(text.replaceAll(THOUSANDS, ''));
   return NUMBER.test(text) && Number.isFinite(number) ? number : null;
 }
 

@@ -4,7 +4,7 @@ import { SEVERITIES, type Severity } from '../severities.ts';
 import { FAILED_STATES, TX_STATES } from '../states.ts';
 import { VALIDATION_CODES } from '../validationCodes.ts';
 import { all, any, between, type Condition, has, inContents, InvalidCondition, NEVER, not } from './condition.ts';
-import { folded, quotedIn, readFieldMatch, withPlainSpaces, wordsOf } from './contentsMatch.ts';
+import { folded, isInequality, quotedIn, readFieldMatch, withPlainSpaces, wordsOf } from './contentsMatch.ts';
 import { MAX_DEPTH, MAX_OPERANDS } from './expression.ts';
 import { excludable, type Field, type Filter, several, single } from './field.ts';
 import { readCalled, readDurations, readValues } from './writtenValues.ts';
@@ -400,12 +400,20 @@ function atLeast(lowest: Severity): readonly Severity[] {
   return SEVERITIES.slice(SEVERITIES.indexOf(lowest));
 }
 
-function fieldCondition(written: string): Condition {
+/** Null for a text that is not a condition on a field. An absent field is neither equal nor unequal to a value. */
+function onField(written: string): Condition | null {
   const match = readFieldMatch(written);
-  if (match === null) {
+  return match !== null && 'name' in match && isInequality(written)
+    ? all(inContents({ exists: match.name }), not(inContents(match)))
+    : match && inContents(match);
+}
+
+function fieldCondition(written: string): Condition {
+  const condition = onField(written);
+  if (condition === null) {
     throw new InvalidCondition(`"${written}" is not a condition on a field: write Owner:Zoe or Value>1000`);
   }
-  return inContents(match);
+  return condition;
 }
 
 /** Further words are ignored, because each requires a scan of the summaries. */
@@ -423,8 +431,7 @@ const inTrace = (word: string): Condition =>
 
 /** Only the data can tell whether `user:42` is a key, a text, or a field with its value. */
 function wordCondition(word: string): Condition {
-  const match = readFieldMatch(word);
-  const asField = match === null ? NEVER : inContents(match);
+  const asField = onField(word) ?? NEVER;
   const quoted = quotedIn(word)?.match(/\S+/g)?.slice(0, MAX_WORDS);
   return quoted === undefined
     ? any(inTrace(word), inContents({ text: folded(word) }), asField)

@@ -1,18 +1,26 @@
 import { combined, conjunctsOf, type Expression, MAX_DEPTH } from './expression.ts';
 import type { SearchProblem } from './problems.ts';
 
-export type Operator = 'AND' | 'OR' | 'NOT' | '(' | ')';
+/** `BUT` is an AND that applies to all that precedes it. `EXCEPT` is `BUT NOT`. */
+export type Operator = 'AND' | 'OR' | 'NOT' | 'BUT' | 'EXCEPT' | '(' | ')';
 
 const SPELLINGS: readonly (readonly [Operator, RegExp])[] = [
-  ['AND', /^(?:and|&&|且|并且)$/i],
-  ['OR', /^(?:or|\|\||或|或者)$/i],
-  ['NOT', /^(?:not|非)$/i],
+  ['AND', /^(?:and|&&?|且|并且)$/i],
+  ['OR', /^(?:or|\|\|?|或|或者)$/i],
+  ['NOT', /^(?:not|!|非|不是)$/i],
+  ['BUT', /^(?:but|但|但是)$/i],
+  ['EXCEPT', /^(?:except|excluding|without|但不是?|但非|排除|不含)$/i],
 ];
+
+/** These count also among plain words. */
+export const isBasicOperator = (word: unknown): boolean => word === 'AND' || word === 'OR' || word === 'NOT';
 
 /** @param isLenient whether other spellings than capitals count */
 export function operatorOf(written: string, isLenient: boolean): Operator | undefined {
   const word = written.normalize('NFKC');
-  return SPELLINGS.find(([operator, others]) => (isLenient ? others.test(word) : word === operator))?.[0];
+  return SPELLINGS.find(([operator, others]) =>
+    isLenient ? others.test(word) : word === operator && isBasicOperator(word),
+  )?.[0];
 }
 
 const VALUE = String.raw`(?:(?:"[^"]*")+|[^\s"()（）]+)`;
@@ -45,7 +53,7 @@ export function splitAtOperators(text: string, isLenient: boolean): (Operator | 
   };
   for (const [piece] of text.matchAll(/"[^"]*"?|\s+|[()（）]|[^\s"()（）]+/g)) {
     const [opens, closes] = ['(（'.includes(piece), ')）'.includes(piece)];
-    if (opens && /^[-－]$/.test(word)) {
+    if (opens && /^[-－!！]$/.test(word)) {
       word = 'NOT';
     }
     if (/^\s/.test(piece)) {
@@ -62,7 +70,7 @@ export function splitAtOperators(text: string, isLenient: boolean): (Operator | 
   return parts;
 }
 
-/** NOT binds most tightly, then AND, then OR. The tokens between two operators AND or OR form one term. */
+/** NOT binds most tightly, then AND, then OR, then BUT. The tokens between two operators AND or OR form one term. */
 export function parseOperators<Token extends object>(
   items: readonly (Operator | Token)[],
 ): Expression<readonly Token[]> | SearchProblem {
@@ -83,11 +91,11 @@ export function parseOperators<Token extends object>(
     if (item !== '(') {
       return fail('operand', [before, item].filter((one) => typeof one === 'string').join(' '));
     }
-    const inner = depth < MAX_DEPTH ? disjunction(depth + 1) : fail('tooDeep', '(');
+    const inner = depth < MAX_DEPTH ? withExceptions(depth + 1) : fail('tooDeep', '(');
     return take(')') ? inner : fail('bracket', '(');
   };
   const negation = (depth: number): Parsed => {
-    let isNegated = false;
+    let isNegated = items[at - 1] === 'EXCEPT';
     while (take('NOT')) {
       isNegated = !isNegated;
     }
@@ -97,7 +105,7 @@ export function parseOperators<Token extends object>(
     const [parts, term]: [Parsed[], Token[]] = [[], []];
     do {
       const item = items[at];
-      if (typeof item === 'object') {
+      if (typeof item === 'object' && items[at - 1] !== 'EXCEPT') {
         parts.push(...(term.length === 0 ? [{ kind: 'term', term } as const] : []));
         term.push(item);
         at++;
@@ -115,8 +123,16 @@ export function parseOperators<Token extends object>(
     return combined(operator === 'AND' ? 'all' : 'any', parts);
   };
   const disjunction = (depth: number): Parsed => separated('OR', () => separated('AND', () => sequence(depth)));
+  // No AND or OR may follow, because `except a or b` and `except a and b` can each be read in two ways.
+  const withExceptions = (depth: number): Parsed => {
+    const parts = [disjunction(depth)];
+    while (take('BUT') || take('EXCEPT')) {
+      parts.push(sequence(depth));
+    }
+    return combined('all', parts);
+  };
 
-  const parsed = items.length === 0 ? combined<readonly Token[]>('all', []) : disjunction(0);
+  const parsed = items.length === 0 ? combined<readonly Token[]>('all', []) : withExceptions(0);
   return problem ?? (at < items.length ? { kind: 'bracket', token: ')' } : parsed);
 }
 

@@ -35,6 +35,9 @@ test.each([
   ['state:in\u00a0progress\u200b', { state: ['in_progress'] }],
   ['block:1\u202f234', { block: 1234 }],
   ['key:"a\u00a0b"', { key: ['a\u00a0b'] }],
+  ['key:12 345', { key: ['12'], text: '345' }],
+  ['rpc error: code = Unknown but not fatal', { text: 'rpc error: code = Unknown but not fatal' }],
+  ['Owner = "a = b" OR Size > 1 000', { q: '"Owner=""a = b""" OR Size>1000' }],
   ['用户：42', { text: '用户：42' }],
 ])('reads the search %s as the parameters %j', (text, expected) => {
   expect(parameters(text)).toEqual(expected);
@@ -172,6 +175,12 @@ test.for([
   ['cc:basic not', 'cc:basic "not"'],
   ['or state:valid', '"or" state:valid'],
   ['fn: and', 'fn:and'],
+  ['state:valid but not org:Org2', 'state:valid AND NOT org:Org2'],
+  ['state:valid EXCEPT org:Org2 since:1h', 'state:valid AND NOT org:Org2 since:1h'],
+  ['cc:a or cc:b without (org:A or org:B)', '(cc:a OR cc:b) AND NOT (org:A OR org:B)'],
+  ['cc:a & !(org:A | org:B)', 'cc:a AND NOT (org:A OR org:B)'],
+  ['block:1 234', 'block:1234'],
+  ["fn:'a b'", 'fn:"a b"'],
 ] as const)('reads %s as %s', ([written, plain]) => {
   const zone = { timeZone: 'Asia/Shanghai' };
   expect(parseSearch(written, zone)).toEqual({ ...parseSearch(plain, zone), problems: [] });

@@ -1,8 +1,9 @@
-import { fieldWordsOf } from './contentsMatch.ts';
+import { COMPARISON, EQUALITY, fieldWordsOf, NUMBER_START, WITH_QUOTED_VALUE } from './contentsMatch.ts';
 import { conjunctsOf, type Expression, mapTerms } from './expression.ts';
 import { type FieldName, FIELDS } from './fields.ts';
 import {
   expandValueGroups,
+  isBasicOperator,
   type Operator,
   operatorOf,
   parseOperators,
@@ -50,13 +51,19 @@ const ONLY_FILTERS = new RegExp(
   String.raw`^\s*(?:-?(?:${KEY}):\s*(?:"[^"]*"|(?!-?(?:${KEY}):)[^\s"]+)(?:\s+|$))+$`,
   'i',
 );
+const FIELD = String.raw`(?<![^\s(（])((?:-?field:)?\p{L}[\p{L}\d_.]*)`;
+/** `Owner = Zoe`. Messages have that too, as in `rpc error: code = Unknown`. */
+const SPACED_EQUALITY = new RegExp(
+  String.raw`"[^"]*"?|${FIELD}(?: (${EQUALITY}) ?|(${EQUALITY}) )(?![\s=＝<>＜＞])`,
+  'gu',
+);
 const SPACES: readonly (readonly [RegExp, string])[] = [
   [/\b(state|outcome):\s*in progress\b/gi, '$1:in_progress'],
   [
     /\b(duration|took|since|from|until|to):\s*([<>]=?)?\s*(\d+(?:\.\d+)?)\s*([uµm]?s|m|min|h|d|w)(?: ago)?(?=\s|$)/gi,
     '$1:$2$3$4',
   ],
-  [/(?<!\S)(\p{L}[\p{L}\d_.]*) *([<>＜＞][=＝]?|[≤≥]) *(?=[-－]?[\d０-９])/gu, '$1$2'],
+  [new RegExp(`${FIELD} *(${COMPARISON}) *(?=${NUMBER_START})`, 'gu'), '$1$2'],
 ];
 const DATE_FILTER = new RegExp(String.raw`(?<!\S)(since|from|until|to):\s*(${WRITTEN_DATE})(?!\S)`, 'gi');
 /** A time of day after a filter is part of its value. */
@@ -65,18 +72,27 @@ const FULL_WIDTH_FILTER = /(?<!\S)[-－]?[a-zａ-ｚ]+(?:[:：]| ：)(?: (?=[\d�
 const FULL_WIDTH_SIGN = /[０-９Ａ-Ｚａ-ｚ：，－＜＞＝．＊]/g;
 /** Documents put these spaces between the thousands of a number. */
 const SPACED_NUMBER = /(?<=[:：<>=＜＞＝≤≥.]\s?-?)\d{1,3}(?:[\u00a0\u2009\u202f]\d{3})+(?!\d)/g;
+/** People type a plain space there. Only where nothing but a number can stand is `1 000` not a value and a word. */
+const TYPED_NUMBER = new RegExp(
+  String.raw`(?<=(?:${COMPARISON}|\bblock:|\d\.\.) ?[-－−]?)\d{1,3}(?: \d{3})+(?=(?:\.\d+)?(?:[ )）]|$))|(?<=[:=]-?)\d{1,3}(?: \d{3})+(?=\.\.)`,
+  'gu',
+);
+/** The quotes of word processors and Chinese keyboards, and around a value those of SQL. */
+const OTHER_QUOTES =
+  /"[^"]*"?|(?<![^\s:：(（=＝≠>])[“„＂]([^"“„”＂]*)[”“＂]|(?<=[:：]|(?:[=＝≠]|<>) ?)['‘]([^"'‘’]+)['’](?![^\s)）])/g;
 
 /** Replaces the quotes and spaces of word processors and Chinese keyboards. What is in quotes stays as it is. */
 function plainTypography(text: string): string {
   return text
-    .replaceAll(/"[^"]*"?|(?<![^\s:：(（])[“„＂]([^"“„”＂]*)[”“＂]/g, (all, inner?: string) =>
-      inner === undefined ? all : `"${inner}"`,
+    .replaceAll(OTHER_QUOTES, (all, double?: string, single?: string) =>
+      (double ?? single) === undefined ? all : `"${double ?? single}"`,
     )
     .replaceAll(/([^"]*)("[^"]*"?)?/g, (_, outside: string, quoted?: string) => {
       const plain = outside
         .replaceAll(/[\u00ad\u200b\u2060]/g, '')
         .replaceAll(SPACED_NUMBER, (number) => number.replaceAll(/\s/g, ''))
-        .replaceAll(/\s+/g, ' ');
+        .replaceAll(/\s+/g, ' ')
+        .replaceAll(TYPED_NUMBER, (number) => number.replaceAll(' ', ''));
       return quoted === undefined ? plain : plain.replace(/：$/, ':') + quoted;
     });
 }
@@ -101,12 +117,15 @@ function usualForm(text: string): string {
   return parts.map((part, index) => (isSearch && index % 2 === 0 ? part.replaceAll(/:\s+/g, ':') : part)).join('"');
 }
 
+const TOKEN = new RegExp(
+  String.raw`(?:(-?)([A-Za-z]+|\p{L}[\p{L}\d_.]*(?=:")):)?(?:"((?:[^"]|"")*)"?|(${WITH_QUOTED_VALUE}|\S+))`,
+  'gu',
+);
+
 /** The tokens of a text without operators. An open quote extends to the end. */
 function readTokens(text: string): Token[] {
   const tokens: Token[] = [];
-  for (const match of usualForm(text).matchAll(
-    /(?:(-?)([A-Za-z]+|\p{L}[\p{L}\d_.]*(?=:")):)?(?:"((?:[^"]|"")*)"?|(\S+))/gu,
-  )) {
+  for (const match of usualForm(text).matchAll(TOKEN)) {
     const [all, minus, name, quoted, plain = ''] = match;
     const bare = /^(-?)([a-z]+):$/i.exec(plain);
     const key = (name ?? bare?.[2])?.toLowerCase() ?? null;
@@ -136,22 +155,25 @@ const isPlainWord = (item: Operator | Token): boolean =>
 
 /**
  * Tokens and operators. People also paste messages, which have brackets and the word "not". So in a text with plain words, operators are
- * in capitals. Brackets count only if there is an operator, or if one opens before a condition.
+ * in capitals, and `=` has no spaces around it. Brackets count only if there is an operator, or if one opens before a condition.
  */
 function readItems(written: string): (Operator | Token)[] {
   const text = expandValueGroups(plainTypography(written));
-  const split = (isLenient: boolean) =>
-    splitAtOperators(text, isLenient).flatMap<Operator | Token>((part) =>
+  const split = (from: string, isLenient: boolean) =>
+    splitAtOperators(from, isLenient).flatMap<Operator | Token>((part) =>
       typeof part === 'string' ? part : readTokens(part.text),
     );
-  const lenient = split(true);
+  const joined = text.replaceAll(SPACED_EQUALITY, (all, name?: string, sign?: string, attached?: string) =>
+    name === undefined ? all : name + (sign ?? attached),
+  );
+  const lenient = split(joined, true);
   // In `cc:basic not`, nothing follows that could be negated, so it is a word.
   const isSearch = lenient.some(isToken) && !lenient.some(isPlainWord) && !('token' in parseOperators(lenient));
-  const items = isSearch ? lenient : split(false);
+  const items = isSearch ? lenient : split(text, false);
   const hasOperator = items.some((item, n) =>
     isToken(item) ? !isPlainWord(item) && items[n - 1] === '(' : item !== '(' && item !== ')',
   );
-  return hasOperator ? items : readTokens(text);
+  return hasOperator ? items : readTokens(isSearch ? joined : text);
 }
 
 /** All tokens in the order of the text, without the operators. */
@@ -171,7 +193,7 @@ export function isCombinedSearch(text: string): boolean {
   const hasSentence = items.some(
     (_, n) => items.slice(n, n + SENTENCE_WORDS).filter(isPlainWord).length === SENTENCE_WORDS,
   );
-  return !hasSentence && items.some((item) => item === 'AND' || item === 'OR' || item === 'NOT');
+  return !hasSentence && items.some((item) => isBasicOperator(item) || item === 'EXCEPT');
 }
 
 /** The tokens that apply to the whole search, which those below OR and NOT do not. */
