@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { blockFormOf } from './blockContent.ts';
 import { decodeBlock } from './blockSource.ts';
 import { realBlock } from '#test/kit/blocks/changedBlock.ts';
+import { vectorPath } from '#test/kit/setup/vectorPath.ts';
 
 const CASES = join(import.meta.dirname, '../../test/vectors/field-cases/blocks');
 const file = (name: string) => readFileSync(join(CASES, name));
@@ -35,6 +37,17 @@ describe('a block', () => {
   it('with a configuration is read from JSON too, whose maps have lost their order', () => {
     expect(configs('config_block.json')).toEqual(configs('config_block.pb'));
     expect(configs('config_block.json')).toHaveLength(1);
+  });
+
+  it('of a system channel that creates a channel is read from JSON too', () => {
+    const records = decodeBlock(gunzipSync(readFileSync(vectorPath('user-files', 'system-channel_1.json.gz')))).map(
+      ({ record }) => record.ftl,
+    );
+    expect(records.find(({ point }) => point === 'block.header')).toMatchObject({
+      channel: 'system-channel',
+      block: { number: 1 },
+      txs: [{ type: 'ORDERER_TRANSACTION' }],
+    });
   });
 
   it('whose JSON was changed is refused', () => {

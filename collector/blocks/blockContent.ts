@@ -102,20 +102,29 @@ function blockOfJson(text: string): BlockView {
     throw new BlockError('undecodable', `invalid JSON of a block (${reason.slice(0, 200)})`, { cause });
   }
   // The transactions of Fabric-X cannot be restored either. The caller refuses them by name.
-  if (dialectOf(block) === null && !block.envelopes.every(isConfiguration) && !isFabricX(block, true)) {
+  if (dialectOf(block) === null && !holdsConfigurations(block) && !isFabricX(block, true)) {
+    // JSON also loses unknown fields, and the empty ones that some SDKs encode, so this does not prove a change.
     throw new BlockError(
       'data_hash_mismatch',
-      `block ${block.number}: the JSON was modified or is incomplete. Use the original block from \`peer channel fetch\``,
+      `block ${block.number}: FTL cannot restore the block from this JSON, so it cannot check the data hash. JSON does not keep every client's encoding, so the file may be intact or edited. Use the original block from \`peer channel fetch\``,
     );
   }
   return block;
 }
 
-export function isConfiguration(of: BlockView['envelopes'][number]): boolean {
+type Envelope = BlockView['envelopes'][number];
+
+export const isConfiguration = (of: Envelope): boolean => typeNameOf(of) === 'CONFIG';
+
+/** Of its own channel, or in a system channel that of a new one. */
+export const holdsConfigurations = ({ envelopes }: BlockView): boolean =>
+  envelopes.every((one) => isConfiguration(one) || typeNameOf(one) === 'ORDERER_TRANSACTION');
+
+function typeNameOf(envelope: Envelope): string | null {
   try {
-    return of.channelHeader.typeName === 'CONFIG';
+    return envelope.channelHeader.typeName;
   } catch {
-    return false;
+    return null;
   }
 }
 

@@ -258,11 +258,13 @@ const configuration: Shape = () => ({
 
 // ---- envelopes
 
-const [CONFIG, CONFIG_UPDATE, ENDORSER_TRANSACTION] = [1, 2, 3];
+const [CONFIG, CONFIG_UPDATE, ENDORSER_TRANSACTION, ORDERER_TRANSACTION] = [1, 2, 3, 4];
 const CONTENTS: ReadonlyMap<unknown, Shape> = new Map([
   [CONFIG, configuration],
   [CONFIG_UPDATE, configUpdate],
   [ENDORSER_TRANSACTION, transaction],
+  // A system channel creates a channel with it.
+  [ORDERER_TRANSACTION, () => envelope()],
 ]);
 
 const channelHeader: Shape = () => ({

@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import { type Dialect, dialectOf, likelyDialectOf } from '#fabric/protos/blockDialect.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
-import { isConfiguration } from './blockContent.ts';
+import { holdsConfigurations, isConfiguration } from './blockContent.ts';
 import { BlockError } from './blockError.ts';
 import { fabricXError, isFabricX } from './fabricX.ts';
 
@@ -24,7 +24,7 @@ export class ChannelDialects {
       throw fabricXError(block);
     }
     const established = mayBeFabricX ? undefined : known;
-    const isExcused = isRestored && block.envelopes.every(isConfiguration);
+    const isExcused = isRestored && holdsConfigurations(block);
     const dialect = dialectOf(block) ?? (isExcused ? (established ?? likelyDialectOf(block)) : null);
     const mismatch = `block ${block.number}: the data hash in the header does not match`;
     if (dialect === null) {

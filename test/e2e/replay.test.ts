@@ -7,6 +7,7 @@ import type { ReplayResult } from '#app/replay/result.ts';
 import { ledgerBlocks } from '#collector/blocks/ledgerFile.ts';
 import { accepts, freePorts } from '#localnet/ports.ts';
 import { changedBlock, changedHeader } from '../kit/blocks/changedBlock.ts';
+import { createPackage } from '#node/chaincode/packages/createPackage.ts';
 import { finished, runFtl, spawnFtl } from '../kit/processes/ftlProcess.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 import { temporaryFolder } from '../kit/temporaryFolder.ts';
@@ -284,6 +285,13 @@ describe('ftl replay --address', () => {
     );
     expect(status).toBe(1);
   });
+});
+
+it('replays the code of a chaincode package', async () => {
+  const file = join(folder.path, 'assets.tar.gz');
+  writeFileSync(file, await createPackage({ label: 'assets_1.0', type: 'node', path: CHAINCODE }));
+  const { status, results } = await resultsOf(onLedger('--path', file, '--tx', idIn(12), '--json'));
+  expect([status, results.map(({ result }) => result)]).toEqual([0, ['same']]);
 });
 
 describe('ftl replay that cannot be completed', () => {

@@ -38,14 +38,18 @@ export function replayCommand(): Command {
   const command: Command = new Command('replay')
     .description('Run past transactions against a chaincode, and compare the results with their blocks')
     .argument('<chaincode>', 'its name in the channel')
-    .option('--path <folder>', 'build and start the chaincode in this folder: Node, Go or Java')
+    .option('--path <folder>', 'build and start the chaincode in this folder or package: Node, Go or Java')
     .addOption(
       new Option(
         '--address <host:port>',
         'reach a chaincode that runs as a service; for TLS, its connection.json',
       ).conflicts('path'),
     )
-    .option('--with <name=place>', 'a chaincode that it calls, with its folder or address; may be repeated', withPlace)
+    .option(
+      '--with <name=place>',
+      'a chaincode that it calls, with its folder, package or address; may be repeated',
+      withPlace,
+    )
     .option('--channel <name>', 'only this channel')
     .addOption(
       new Option('--since <time>', 'only transactions from this time on, such as 7d or 2026-11-01')
