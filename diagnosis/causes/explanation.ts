@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { excerptOf } from '#base/excerpt.ts';
 import { INCIDENT_KIND_NAMES } from '../incidents/kinds.ts';
+import { POSSIBLE_TX_ID } from '#trace/possibleTxId.ts';
 import type { TraceReader } from '#trace/reader.ts';
 import { render } from '#trace/texts/render.ts';
 import { Text } from '#trace/texts/text.ts';
@@ -73,8 +74,8 @@ function explained({ cause: found, line }: FoundError): ExplainedCause {
 }
 
 const MAX_IDS = 10;
-/** Not the hash of a package (`basic_1.0:e27b…`), an image, a block or a key. */
-const FULL_ID = /(?<![\da-f]|(?:hash|PKI-?ID|SKI)\W{1,4}|(?<!tx_?id|transaction ?id)[:-])[\da-f]{64}(?![\da-f])/gi;
+/** Not the hash of a package (`basic_1.0:e27b…`) or an image. */
+const FULL_ID = new RegExp(`(?<!(?<!tx_?id|transaction ?id)[:-])${POSSIBLE_TX_ID}`, 'gi');
 /** Peers log the first 8 characters. */
 const SHORT_ID = /(?<=\btx_?id[:= ]{1,3})[\da-f]{8}\b|(?<=\[)[\da-f]{8}(?=\])/gi;
 

@@ -6,6 +6,19 @@ const crashIn = ({ source }: RegExp): RegExp =>
     String.raw`panic: (?:runtime error|send on)(?:(?!hyperledger/fabric/(?!vendor)|panic: ).){0,3000}?(?:hyperledger/fabric/|, in )${source}`,
   );
 
+/** It shows in several messages, which have other reasons too. */
+export const RENEWED_TOO_LATE = {
+  affected: [
+    ['2.2.0', '2.5.10'],
+    ['3.0.0', '3.0.0'],
+  ],
+  fixedIn: ['2.5.11', '3.1.0'],
+  words: [
+    'gossip does not reconnect to a peer that renewed its certificate after it had expired',
+    '对方节点在证书过期后才续期时，gossip 不会与其重新连接',
+  ],
+} as const;
+
 /** From the release notes and the commits that fix them. A defect whose message has other reasons too is among that entry's `possibleDefects`. */
 export const DEFECTS: Subject = {
   heading: 'Known defects of Fabric',

@@ -1,4 +1,5 @@
 import type { Subject } from '../entry.ts';
+import { RENEWED_TOO_LATE } from './defects.ts';
 
 export const IDENTITIES: Subject = {
   heading: 'Identities and access',
@@ -109,18 +110,7 @@ export const IDENTITIES: Subject = {
             '只要通道中有 TLS CA 证书过期，节点就无法启动',
           ],
         },
-        {
-          when: /gossip/,
-          affected: [
-            ['2.2.0', '2.5.10'],
-            ['3.0.0', '3.0.0'],
-          ],
-          fixedIn: ['2.5.11', '3.1.0'],
-          words: [
-            'gossip does not reconnect to a peer that renewed its certificate after it had expired',
-            '对方节点在证书过期后才续期时，gossip 不会与其重新连接',
-          ],
-        },
+        { when: /gossip/, ...RENEWED_TOO_LATE },
       ],
     },
     creator_refused: {

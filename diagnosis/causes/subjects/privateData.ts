@@ -1,4 +1,5 @@
 import type { Subject } from '../entry.ts';
+import { RENEWED_TOO_LATE } from './defects.ts';
 
 export const PRIVATE_DATA: Subject = {
   heading: 'Private data and gossip',
@@ -181,6 +182,26 @@ export const PRIVATE_DATA: Subject = {
         'If it persists, check the other peer’s `peer.localMspId`, that both have joined and are up to date, and that their certificates are from the CAs in the channel configuration.',
         '若问题持续，请检查对方节点的 `peer.localMspId`、双方是否都已加入并已同步，以及其证书是否来自通道配置中的 CA。',
       ],
+    },
+    gossip_identity_forgotten: {
+      patterns: [
+        /Remote endpoint claims to be a different peer/,
+        /(?:Cannot determine|Failed determining) organization of (?:Endpoint|[\da-f]{64})/,
+        /Unable to determine org of message/,
+        /OrgByPeerIdentity.*?Invalid Peer Identity\. It must be different from nil/,
+      ],
+      rank: 'general',
+      example: 'Remote endpoint claims to be a different peer, expected 4a119c7b… but got c83f60d1…',
+      title: ['Gossip lacks the certificate that it expects of a peer', 'gossip 缺少它所预期的某个节点的证书'],
+      cause: [
+        'Gossip knows each peer by a PKI-ID, a hash of its certificate. It has no certificate for this PKI-ID, or another one answered at the peer’s address. This lasts if the certificate expired before gossip saw the renewed one, or if the address now leads to a peer of another organisation. While peers start, it passes by itself.',
+        'gossip 通过 PKI-ID（证书的哈希）识别各个节点。它没有此 PKI-ID 的证书，或者该节点的地址上出现了另一张证书。如果证书在 gossip 见到续期后的证书之前就已过期，或该地址现在指向另一个组织的节点，此现象会持续。节点启动期间，它会自行消失。',
+      ],
+      remedy: [
+        'If it persists, check that the other peer has a valid certificate, and that its address leads to it. Then restart the peers that log this message, because they keep the old PKI-ID in memory.',
+        '若问题持续，请检查对方节点的证书是否有效，以及其地址是否指向它。然后重启记录此消息的节点，因为它们在内存中保留着旧的 PKI-ID。',
+      ],
+      possibleDefects: [RENEWED_TOO_LATE],
     },
     gossip_same_identity: {
       patterns: [/Received AliveMessage from a peer with the same PKI-ID as myself/],

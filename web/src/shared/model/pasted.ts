@@ -1,3 +1,4 @@
+import { POSSIBLE_TX_ID } from '../../../../trace/possibleTxId.ts';
 import { ALIASES, isCombinedSearch, tokenise } from './query.ts';
 
 /** What a text that somebody pasted or typed may mean. Several meanings can be possible. */
@@ -35,8 +36,8 @@ const BLOCK = new RegExp(String.raw`^(?:block|区块|第)?\s*(?:number|no\.?|#|�
 /** `mychannel 12`, `mychannel/12`, `mychannel block 12` */
 const BLOCK_OF_CHANNEL = new RegExp(String.raw`^([a-z][a-z0-9.-]*)[\s/:#]+(?:block\s*)?#?${NUMBER}$`);
 
-/** IDs in a log line or an error message. The hashes next to them are preceded by their names. */
-const ID_WITHIN = /(hash\W{0,4})?(?<![0-9a-f])([0-9a-f]{64})(?![0-9a-f])/gi;
+/** IDs in a log line or an error message. */
+const ID_WITHIN = new RegExp(POSSIBLE_TX_ID, 'gi');
 /** Peers and orderers write `[mychannel][be8ab01d]`. */
 const SHORT_WITHIN = /\[[\w.-]+\]\[([0-9a-f]{8})\]|\btx_?id[\s:="']{1,4}([0-9a-f]{8,63})(?![0-9a-f])/gi;
 /** `[mychannel] Committed block [12]`, `Writing block [12] (Raft index: 15) to ledger channel=mychannel`. */
@@ -98,9 +99,7 @@ export function readPasted(written: string): Pasted {
 }
 
 function idsOf(line: string): Pick<Pasted, 'txIds' | 'shortIds'> {
-  const txIds = distinct(
-    [...line.matchAll(ID_WITHIN)].flatMap(([, hash, id]) => (hash ? [] : [id?.toLowerCase() ?? ''])),
-  );
+  const txIds = distinct(line.toLowerCase().match(ID_WITHIN) ?? []);
   const starts = distinct([...line.matchAll(SHORT_WITHIN)].map(([, one, other]) => (one ?? other ?? '').toLowerCase()));
   return {
     txIds,
