@@ -1,9 +1,9 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TraceSpanReader } from '#app/opentelemetry/traceSpanReader.ts';
 import { markedNetwork } from '#test/kit/markers/markedNetwork.ts';
 import { type Answer, markedServer, WATCHED_PEER } from '#test/kit/markers/markedServer.ts';
 import { OF_ORG1, OF_ORG2 } from '#test/kit/markers/markedTransactions.ts';
-import { type Marker, MARKERS, OPEN_CHANNEL } from '#test/kit/markers/markers.ts';
+import { type Marker, MARKERS, OPEN_CHANNEL, STRANGER_MARKERS } from '#test/kit/markers/markers.ts';
 import { type Call, callsOf } from '#test/kit/server/everyCall.ts';
 import { until } from '#test/kit/server/monitoredServers.ts';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
@@ -27,6 +27,7 @@ const limited = (organizations: string[] | null, channels: string[] | null): Pri
 const ORG1 = limited(['Org1MSP'], null);
 const WITHOUT_CONTENTS = { ...UNLIMITED, contents: false };
 
+const WORDS = { ...MARKERS, ...STRANGER_MARKERS };
 const ALL = Object.keys(MARKERS) as Marker[];
 const OF_OTHER_ORGANISATION: Marker[] = ['nodeLog', 'client', 'function', 'key', 'error', 'query', 'span', 'value'];
 /** Each with the markers that it must not see. */
@@ -158,19 +159,19 @@ const isRead = ({ method }: Call) => method === 'GET';
 const isLast = ({ operation }: Call) => operation === 'registerSeen';
 
 /** One place for each operation and marker. An answer may repeat what was asked. */
-function placesOf(answers: readonly Answer[], markers: readonly Marker[]): Record<string, string> {
+function placesOf(answers: readonly Answer[], markers: readonly (keyof typeof WORDS)[]): Record<string, string> {
   return Object.fromEntries(
     answers.flatMap(({ call, text }) =>
       markers.flatMap((marker) => {
-        const at = JSON.stringify(call).includes(MARKERS[marker]) ? -1 : text.indexOf(MARKERS[marker]);
+        const at = JSON.stringify(call).includes(WORDS[marker]) ? -1 : text.indexOf(WORDS[marker]);
         return at < 0 ? [] : [[`${call.operation} ${marker}`, text.slice(Math.max(0, at - 130), at + 30)]];
       }),
     ),
   );
 }
 
-beforeAll(async () => {
-  server = await markedServer(NETWORK);
+async function serve(network: typeof NETWORK): Promise<void> {
+  server = await markedServer(network);
   ({ traces } = await server.store.changes(0, { limit: 10_000 }));
   // The next scrape makes an alert of the failed health check.
   await get(UNLIMITED, 'monitoring');
@@ -179,6 +180,10 @@ beforeAll(async () => {
     ({ text }) => text.includes('FtlNodeUnhealthy'),
   );
   calls = await everyCall();
+}
+
+beforeAll(async () => {
+  await serve(NETWORK);
   // First, so that limited accounts meet the decisions and caches that this leaves.
   unlimited = [
     ...(await sweep(UNLIMITED, (call) => !isRead(call) && !isLast(call))),
@@ -254,4 +259,38 @@ it('calls every operation in a way that succeeds for an unlimited account', asyn
   const answers = [...unlimited, ...(await sweep(UNLIMITED, isLast))];
   const succeeded = new Set(answers.filter(({ status }) => status < 300).map(({ call }) => call.operation));
   expect(SWEPT.map(({ id }) => id).filter((id) => !succeeded.has(id))).toEqual([]);
+});
+
+describe('with an organisation that is only on hidden channels', () => {
+  const network = markedNetwork('stranger');
+  const ofStranger = ['organization', 'peer', 'address'] as const;
+  let wanted: ReadonlySet<Call>;
+
+  beforeAll(async () => {
+    await server[Symbol.asyncDispose]();
+    await serve(network);
+    // The sweeps above show that nothing on a hidden channel is answered. What belongs to no channel is left.
+    const { incidents } = await readIncidents(server.store);
+    const ids = incidents.flatMap(({ id, channel }) => (channel === null ? id : []));
+    const byOperation = Map.groupBy(calls.filter(isRead), ({ operation }) => operation);
+    wanted = new Set([
+      ...byOperation.values().flatMap((all) => all.filter(({ path }, n) => n < 2 || /[?&](?:from|range)=/.test(path))),
+      ...byOperation.get('getIncident')!.filter(({ path }) => ids.some((id) => path.includes(id))),
+    ]);
+  });
+
+  it('shows the organisation and its peers to an unlimited account', async () => {
+    const answers = await sweep(UNLIMITED, ({ operation }) => operation === 'listNodes');
+    expect(Object.keys(placesOf(answers, ofStranger))).toHaveLength(ofStranger.length);
+  });
+
+  it.each([
+    ['of other channels', null],
+    ['of other channels and organisations', ['Org1MSP', 'OrdererMSP']],
+  ])('shows nothing of it to an account %s', async (_, organizations) => {
+    const answers = await sweep(limited(organizations, network.openChannels), (call) => wanted.has(call));
+    expect(placesOf(answers, [...ofStranger, 'channel', 'chaincode'])).toEqual({});
+    expect(answers.some(({ call, status }) => call.operation === 'getIncident' && status === 200)).toBe(true);
+    expect(answers.filter(({ status }) => status === 500)).toEqual([]);
+  });
 });

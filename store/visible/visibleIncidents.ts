@@ -8,7 +8,7 @@ import {
 } from '#diagnosis/incidents/incident.ts';
 import { HIDDEN_VALUE } from '#trace/texts/hiddenValue.ts';
 import { isText, mapValues, valuesIn } from '#trace/texts/mapValues.ts';
-import type { Text } from '#trace/texts/text.ts';
+import type { Text, TextValue } from '#trace/texts/text.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
@@ -111,6 +111,10 @@ export class VisibleIncidents {
 const quotesIn = (text: Text): string[] =>
   valuesIn(text).flatMap((value) => (typeof value === 'object' && 'quote' in value ? value.quote : []));
 
+/** The node or client that a value names, or whose words it quotes. */
+const partyIn = (value: Exclude<TextValue, string | number>): string | undefined =>
+  'node' in value ? value.node : 'client' in value ? value.client : 'quote' in value ? value.by : undefined;
+
 /** What a user sees of an incident on a visible channel, or on none. */
 class Sight {
   readonly #visibility: Visibility;
@@ -131,8 +135,12 @@ class Sight {
     return this.#nodes.get(id)?.kind === 'orderer';
   }
 
-  #isOnVisibleChannel({ about }: Observation): boolean {
-    return this.#reports.showsChannel(about?.channel ?? null);
+  #isStranger(name: string | null | undefined): boolean {
+    return this.#reports.isHiddenName(name ?? '');
+  }
+
+  #isOnVisibleChannel({ about, node }: Observation): boolean {
+    return this.#reports.showsChannel(about?.channel ?? null) && !this.#isStranger(node);
   }
 
   /** The error of a transaction belongs to the organisation that started it, whichever node logged it. */
@@ -146,7 +154,10 @@ class Sight {
   }
 
   /** All members depend on the ordering service. The problems of a peer are those of its organisation. */
-  concerns({ area, severity, channel, nodes, evidence }: Incident): boolean {
+  concerns({ area, severity, channel, nodes, evidence, place }: Incident): boolean {
+    if (channel === null && this.#isStranger(place.chaincode)) {
+      return false;
+    }
     const reported = evidence.filter((one) => this.#isOnVisibleChannel(one));
     // It has no channel because it is on several, and all of them are hidden.
     if (channel === null && nodes.length === 0 && evidence.length > 0 && reported.length === 0) {
@@ -165,7 +176,10 @@ class Sight {
   }
 
   shown(incident: Incident, transactions: Counts): Incident {
-    const { channel, nodes, title, cause, remedy, evidence, lanes, blockTimes, place } = incident;
+    const { channel, title, cause, remedy, evidence, lanes, blockTimes } = incident;
+    const nodes = incident.nodes.filter((id) => !this.#isStranger(id));
+    const isElsewhere = [incident.place.organization, ...incident.place.nodes].some((one) => this.#isStranger(one));
+    const place = isElsewhere ? { ...incident.place, ...NOWHERE } : incident.place;
     const mayBeOfHidden = channel === null && this.#reports.hidesChannels;
     // Causes quote parts of the reports. If some reports are hidden, only what a visible one contains is safe.
     const visible = evidence.filter((one) => this.#showsWordsOf(one));
@@ -183,6 +197,7 @@ class Sight {
       remedy: limit(remedy),
       transactions,
       evidence: evidence
+        .filter(({ node }) => !this.#isStranger(node))
         .filter(({ node }) => channel !== null || node === null || this.#nodes.has(node) || nodes.includes(node))
         .map(({ at, node, text, records }) => ({
           at,
@@ -220,8 +235,8 @@ class Sight {
     return mapValues(textSeenBy(this.#visibility, text), (value) => {
       const isHidden =
         typeof value === 'object'
-          ? 'quote' in value && !isShown(value.quote)
-          : this.#reports.isHiddenChannel(`${value}`);
+          ? ('quote' in value && !isShown(value.quote)) || this.#isStranger(partyIn(value))
+          : this.#isStranger(`${value}`);
       return isHidden ? HIDDEN_VALUE : value;
     });
   }

@@ -7,6 +7,7 @@ import type { ChannelHistory, ChannelSummary, LeaderTerm, NodeSummary } from '#t
 import type { Statistics } from '#trace/statistics.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { isOwn, shownClient, type View } from '#trace/search/view.ts';
+import { historiesOf, membersOf } from './visibleMembers.ts';
 import { VisibleReports } from './visibleReports.ts';
 
 /** Milliseconds for which the list of participants is used. */
@@ -31,20 +32,15 @@ export class VisibleNetwork {
 
   async nodes(): Promise<readonly NodeSummary[]> {
     const nodes = await this.#withOrganizations(await this.#store.nodes());
-    const { channels, organizations } = this.#visibility;
-    const members = channels === null ? null : await this.#membersOf(channels);
     const reports = await VisibleReports.read(this.#store, this.#visibility, nodes);
     return nodes.flatMap((node) => {
-      const isMember = organizations !== null && isOwn(this.#visibility, node.msp);
       const seen = node.channels.filter(({ channel }) => this.#isSeen(channel));
       const events = node.events.flatMap((event) => reports.event(event) ?? []);
       const own = { ...node, channels: seen, events };
       if (node.kind !== 'peer' && node.kind !== 'orderer') {
-        return isOwn(this.#visibility, node.msp) ? [own] : [];
+        return isOwn(this.#visibility, node.msp) && !reports.isHiddenName(node.id) ? [own] : [];
       }
-      const isOnChannel =
-        members === null || seen.length > 0 || (node.kind === 'orderer' && members.has(node.msp ?? ''));
-      if (!isMember && !isOnChannel) {
+      if (!reports.showsNode(node.id)) {
         return [];
       }
       return isOwn(this.#visibility, node.msp) ? [own] : [{ ...publicPart(node), channels: seen }];
@@ -70,14 +66,6 @@ export class VisibleNetwork {
       const msp = node.msp ?? organizations.find((own) => ids.has(identityId(own, node.id))) ?? null;
       return msp === node.msp ? node : Object.assign({}, node, { msp });
     });
-  }
-
-  /** MSP IDs in the latest configurations. */
-  async #membersOf(channels: readonly string[]): Promise<ReadonlySet<string>> {
-    const histories = await Promise.all(channels.map((channel) => this.#store.channelHistory(channel)));
-    return new Set(
-      histories.flatMap((history) => history?.configs.at(-1)?.value.organizations.map(({ msp }) => msp) ?? []),
-    );
   }
 
   async leaders(channel?: string, isOrderingNow?: boolean): Promise<readonly LeaderTerm[]> {
@@ -109,7 +97,7 @@ export class VisibleNetwork {
       return certificates.filter(({ msp }) => isOwn(this.#visibility, msp));
     }
     const [members, nodes, { participants }] = await Promise.all([
-      this.#membersOf(channels),
+      historiesOf(this.#store, channels).then(membersOf),
       this.nodes(),
       this.#store.activity(await this.#view()),
     ]);

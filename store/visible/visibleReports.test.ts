@@ -3,7 +3,12 @@ import { VisibleReports } from './visibleReports.ts';
 
 const reports = new VisibleReports(
   { organizations: ['Org1MSP'], channels: ['trade2'] },
-  { nodes: [], channels: ['', 'ch', 'trade', 'trade2', 'claims.eu'], othersClients: ['bob'] },
+  {
+    nodes: [],
+    hiddenChannels: ['ch', 'trade', 'claims.eu'],
+    othersClients: ['bob'],
+    members: { nodes: new Set(), parties: new Set(), strangers: ['Org3MSP', '10.0.0.3'] },
+  },
 );
 
 it.each([
@@ -13,12 +18,14 @@ it.each([
   String.raw`stopped:\ntrade`,
   'GET /claims$eu_basic/key',
   'GET /claims%24eu_basic/key',
+  'MSP Org3MSP is not defined',
+  'dial tcp 10.0.0.3:7051',
   'certificate subject=CN=bob,OU=client',
 ])('hides the words of a node that name a hidden channel or client: %s', (words) => {
   expect(reports.showsWords(words)).toBe(false);
 });
 
-it.each(['channel trade2', 'no such chaincode', 'claims-eu', 'CN=bobby', ''])(
+it.each(['channel trade2', 'no such chaincode', 'claims-eu', 'CN=bobby', '10.0.0.31:7051', ''])(
   'shows words that only resemble a hidden name: %s',
   (words) => {
     expect(reports.showsWords(words)).toBe(true);

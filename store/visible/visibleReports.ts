@@ -5,20 +5,27 @@ import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { Visibility } from '#trace/visibility.ts';
 import type { TraceStore } from '../traceStore.ts';
 import { HIDDEN_TEXT } from './hideText.ts';
+import { type Members, readMembers } from './visibleMembers.ts';
 
 /** Before the name of a client whose certificate a node refused. */
 const COMMON_NAME = 'CN=';
+
+interface Known extends Readonly<Record<'nodes' | 'hiddenChannels' | 'othersClients', readonly string[]>> {
+  readonly members: Members;
+}
 
 /** What a user sees of the reports of a visible node, which also serves hidden channels and the clients of other organisations. */
 export class VisibleReports {
   readonly #visibility: Visibility;
   readonly #nodes: ReadonlySet<string>;
-  readonly #hiddenChannels: readonly string[];
+  readonly #members: Members;
+  readonly hidesChannels: boolean;
+  readonly #hiddenValues: ReadonlySet<string>;
   readonly #hiddenNames: RegExp | null;
 
   /** @param known all nodes of the store, if the caller has read them */
   static async read(
-    store: Pick<TraceStore, 'nodes' | 'channels' | 'certificates'>,
+    store: Pick<TraceStore, 'nodes' | 'channels' | 'channelHistory' | 'certificates'>,
     visibility: Visibility,
     known?: readonly NodeSummary[],
   ): Promise<VisibleReports> {
@@ -26,29 +33,30 @@ export class VisibleReports {
     const events = nodes.flatMap((node) => node.events);
     // A channel that a node cannot open may be known only from its report.
     const places = visibility.channels === null ? [] : [...(await store.channels()), ...events];
-    const namesClients =
-      visibility.organizations !== null && events.some(({ message }) => message.includes(COMMON_NAME));
-    const clients = (namesClients ? await store.certificates() : []).flatMap(({ msp, role, name }) =>
-      name === null || role === 'peer' || role === 'orderer' || role === 'ca' || isOwn(visibility, msp) ? [] : name,
+    const hiddenChannels = [...new Set(places.flatMap(({ channel }) => channel || []))].filter(
+      (name) => visibility.channels?.includes(name) === false,
     );
-    return new VisibleReports(visibility, {
-      nodes: nodes.map(({ id }) => id),
-      channels: places.flatMap(({ channel }) => channel ?? []),
-      othersClients: clients,
-    });
+    const members = await readMembers(store, visibility, nodes, hiddenChannels);
+    const isLimited = visibility.organizations !== null || members.strangers.length > 0;
+    const namesClients = isLimited && events.some(({ message }) => message.includes(COMMON_NAME));
+    const isOthers = (msp: string) => !isOwn(visibility, msp) || members.strangers.includes(msp);
+    const othersClients = (namesClients ? await store.certificates() : []).flatMap(({ msp, role, name }) =>
+      name === null || role === 'peer' || role === 'orderer' || role === 'ca' || !isOthers(msp) ? [] : name,
+    );
+    return new VisibleReports(visibility, { nodes: nodes.map(({ id }) => id), hiddenChannels, othersClients, members });
   }
 
-  constructor(
-    visibility: Visibility,
-    { nodes, channels, othersClients }: Readonly<Record<'nodes' | 'channels' | 'othersClients', readonly string[]>>,
-  ) {
+  constructor(visibility: Visibility, { nodes, hiddenChannels, othersClients, members }: Known) {
     this.#visibility = visibility;
     this.#nodes = new Set(nodes);
-    this.#hiddenChannels = [...new Set(channels)].filter((name) => name !== '' && !this.showsChannel(name));
+    this.#members = members;
+    this.hidesChannels = hiddenChannels.length > 0;
+    this.#hiddenValues = new Set([...hiddenChannels, ...members.strangers]);
     const names = [
       // The names of CouchDB's databases have `$` for each dot.
-      ...this.#hiddenChannels.flatMap((name) => ['.', '$', '%24'].map((dot) => name.split('.').join(dot))),
+      ...hiddenChannels.flatMap((name) => ['.', '$', '%24'].map((dot) => name.split('.').join(dot))),
       ...othersClients.map((name) => COMMON_NAME + name),
+      ...members.strangers,
     ];
     const any = [...new Set(names)].map((name) => RegExp.escape(name)).join('|');
     // Whole words, also after an escape such as `%2F` or `\n`.
@@ -56,12 +64,14 @@ export class VisibleReports {
       any === '' ? null : new RegExp(String.raw`(?<=^|[^a-z\d]|%\w\w|\\\w{1,5})(?:${any})(?![a-z\d])`);
   }
 
-  get hidesChannels(): boolean {
-    return this.#hiddenChannels.length > 0;
+  /** Whether it is a hidden channel, or an organisation, a node, a client or a chaincode that is only on such channels. */
+  isHiddenName(name: string): boolean {
+    return this.#hiddenValues.has(name) || this.#hiddenValues.has(mspIdOf(name) ?? '');
   }
 
-  isHiddenChannel(name: string): boolean {
-    return this.#hiddenChannels.includes(name);
+  /** For peers and orderers. */
+  showsNode(id: string): boolean {
+    return this.#members.nodes.has(id);
   }
 
   /** @param channel null for the whole node */
@@ -80,11 +90,18 @@ export class VisibleReports {
     if (!this.showsChannel(channel)) {
       return null;
     }
-    if (kind === 'request_refused' && other !== null && this.#isOthersClient(other)) {
+    if (other !== null && !this.#showsParty(event, other)) {
       return { ...event, other: null, message: HIDDEN_TEXT };
     }
     // It names a chaincode and a key of a transaction that may be anybody's, on any channel.
     return kind === 'endorsements_differ' || !this.showsWords(message) ? { ...event, message: HIDDEN_TEXT } : event;
+  }
+
+  /** Without a channel, an address or a chaincode that cannot be placed may belong to a hidden one. */
+  #showsParty({ kind, channel }: NodeEvent, id: string): boolean {
+    const isPlaced = channel !== null || this.showsNode(id) || this.#members.parties.has(mspIdOf(id) ?? id);
+    const isOthersClient = kind === 'request_refused' && this.#isOthersClient(id);
+    return (isPlaced || !this.hidesChannels) && !this.isHiddenName(id) && !isOthersClient;
   }
 
   #isOthersClient(id: string): boolean {

@@ -1,11 +1,28 @@
 import { formatTime } from '#base/timestamps.ts';
 import { stored as withId } from '#store/conformance/exampleRecords.ts';
 import { parseMicros } from '#trace/assemble/time.ts';
+import { NODE_EVENT_KINDS } from '#trace/record/nodeEvents.ts';
 import type { StoredRecord, TraceRecord } from '#trace/record/record.ts';
-import { CHANNEL, hex, O1, ORDERERS, P01, P02, PEERS, stored, T0 } from '../trace/exampleNetwork.ts';
+import {
+  CHANNEL,
+  type Fields,
+  hex,
+  O1,
+  O2,
+  O3,
+  ORDERERS,
+  P01,
+  P02,
+  P11,
+  P12,
+  PEERS,
+  stored,
+  T0,
+} from '../trace/exampleNetwork.ts';
+import { Scenario } from '../trace/scenario.ts';
 import { everyIncident } from './markedIncidents.ts';
 import { everyFinding, OF_ORG1, OF_ORG2, Transactions } from './markedTransactions.ts';
-import { MARKERS, OPEN_CHANNEL } from './markers.ts';
+import { MARKERS, OPEN_CHANNEL, STRANGER_MARKERS } from './markers.ts';
 
 const EPISODE_US = 1200e6;
 
@@ -111,12 +128,59 @@ function marked(records: readonly StoredRecord[], n: number, channel = `${MARKER
   });
 }
 
-/** The records of a network with every kind of finding and incident, and its channels without a marker. */
-export function markedNetwork() {
-  const episodes = [everyFinding(OF_ORG2), misconfigured(), ...everyIncident()];
+/** Go's nodes log these without a channel, because all channels share a connection. */
+const OF_CONNECTIONS = new Set(['peer_unreachable', 'handshake_failed', 'certificate_expired', 'request_refused']);
+
+/** Turns Org2 into an organisation that is only on marked channels. */
+function withStranger(records: readonly StoredRecord[]): StoredRecord[] {
+  const { organization, peer, address } = STRANGER_MARKERS;
+  return records.flatMap(({ record: original }) => {
+    const record = JSON.parse(
+      JSON.stringify(original)
+        .replaceAll('Org2MSP', organization)
+        .replaceAll('.org2.', `.${peer}.`)
+        .replaceAll(/10\.0\.(\d+)\.1(?=:90[56]1)/g, `${address}$1`),
+    ) as TraceRecord;
+    const { channel, ...ofNode } = record.ftl;
+    if (channel?.startsWith(OPEN_CHANNEL) === true && record['service.node.name']?.includes(peer) === true) {
+      return [];
+    }
+    return withId(OF_CONNECTIONS.has(ofNode.event ?? '') ? { ...record, ftl: ofNode } : record);
+  });
+}
+
+/** A peer and an orderer report each kind of event without a channel. Only the other party, or their words, tell whom it is about. */
+function aboutOthers(): StoredRecord[] {
+  const scenario = new Scenario().blocks(0, 20);
+  const about: Partial<Fields>[] = [
+    { receiver: { kind: 'peer', address: P02.address } },
+    { error: `failed to reach ${P12.address}` },
+    { error: `${P12.name} does not answer` },
+    { error: `MSP ${P02.msp} is not defined` },
+  ];
+  for (const [n, event] of NODE_EVENT_KINDS.entries()) {
+    for (const [m, fields] of about.entries()) {
+      const node = [P01, P11, O1, O2][(n + m) % about.length]!;
+      scenario.add(30 + n, node, { point: 'node.event', event, stage: 'began', error: 'failed', ...fields });
+    }
+  }
+  const chaincode = { receiver: { kind: 'chaincode', name: 'basic' }, error: 'basic is gone' } as const;
+  return scenario
+    .add(70, P01, { point: 'node.event', event: 'chaincode_unavailable', stage: 'began', ...chaincode })
+    .add(71, O3, { point: 'node.event', event: 'request_refused', stage: 'began', receiver: OF_ORG2.creator }).records;
+}
+
+/**
+ * The records of a network with every kind of finding and incident, and its channels without a marker.
+ * @param org2 whether the peers of Org2 on the marked channels are also on open ones, or belong to an organisation that is on none
+ */
+export function markedNetwork(org2: 'member' | 'stranger' = 'member') {
+  const isStranger = org2 === 'stranger';
+  const episodes = [everyFinding(OF_ORG2), misconfigured(), ...everyIncident(), ...(isStranger ? [aboutOthers()] : [])];
+  const hidden = episodes.flatMap((records, n) => marked(records, n));
   return {
     records: [
-      ...episodes.flatMap((records, n) => marked(records, n)),
+      ...(isStranger ? withStranger(hidden) : hidden),
       ...marked(everyFinding(OF_ORG1), episodes.length, OPEN_CHANNEL),
     ],
     openChannels: [OPEN_CHANNEL, ...Array.from({ length: episodes.length + 1 }, (_, n) => `${OPEN_CHANNEL}${n}`)],

@@ -21,4 +21,14 @@ export const MARKERS = {
 } as const;
 export type Marker = keyof typeof MARKERS;
 
+/** Words in the names of an organisation that is on no open channel. */
+export const STRANGER_MARKERS = {
+  /** In its MSP ID. */
+  organization: 'markedorg',
+  /** In the names of its peers. */
+  peer: 'markedpeer',
+  /** In their addresses. */
+  address: 'markedhost',
+} as const;
+
 export const OPEN_CHANNEL = 'open';

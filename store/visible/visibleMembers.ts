@@ -1,0 +1,69 @@
+import { mspIdOf } from '#trace/organizationOf.ts';
+import { isOwn } from '#trace/search/view.ts';
+import type { ChannelHistory, NodeSummary } from '#trace/topology/summaries.ts';
+import type { Visibility } from '#trace/visibility.ts';
+import type { TraceStore } from '../traceStore.ts';
+
+type Histories = Pick<TraceStore, 'channelHistory'>;
+
+/** Who is on the channels that a user sees, and who is only on others. */
+export interface Members {
+  /** IDs of the peers and orderers that the user sees. */
+  readonly nodes: ReadonlySet<string>;
+  /** The user's MSP IDs, and the MSP IDs and chaincodes of visible channels. */
+  readonly parties: ReadonlySet<string>;
+  /** MSP IDs, chaincodes, and the IDs, names and addresses of nodes, that belong to no visible channel. */
+  readonly strangers: readonly string[];
+}
+
+export async function historiesOf(store: Histories, channels: readonly string[]): Promise<ChannelHistory[]> {
+  return (await Promise.all(channels.map((channel) => store.channelHistory(channel)))).filter((one) => one !== null);
+}
+
+/** MSP IDs in the latest configurations. */
+export const membersOf = (histories: readonly ChannelHistory[]): ReadonlySet<string> =>
+  new Set(histories.flatMap(({ configs }) => configs.at(-1)?.value.organizations.map(({ msp }) => msp) ?? []));
+
+/** The MSP IDs and chaincodes that a channel has ever had. */
+const partiesOf = ({ configs, definitions }: ChannelHistory): string[] => [
+  ...configs.flatMap(({ value }) => value.organizations.map(({ msp }) => msp)),
+  ...definitions.map(({ value }) => value.name),
+];
+
+export async function readMembers(
+  store: Histories,
+  visibility: Visibility,
+  all: readonly NodeSummary[],
+  hiddenChannels: readonly string[],
+): Promise<Members> {
+  const { channels, organizations: own } = visibility;
+  const [visible, hidden] = await Promise.all([historiesOf(store, channels ?? []), historiesOf(store, hiddenChannels)]);
+  const members = membersOf(visible);
+  const nodes = all.filter(({ kind }) => kind === 'peer' || kind === 'orderer');
+  const { seen = [], unseen = [] } = Object.groupBy(nodes, ({ kind, msp, channels: joined }) =>
+    channels === null ||
+    (own !== null && isOwn(visibility, msp)) ||
+    joined.some(({ channel }) => channels.includes(channel)) ||
+    (kind === 'orderer' && members.has(msp ?? ''))
+      ? 'seen'
+      : 'unseen',
+  );
+  const parties = new Set([...(own ?? []), ...visible.flatMap(partiesOf), ...seen.flatMap(({ msp }) => msp ?? [])]);
+  const strangeNodes = unseen.filter(
+    ({ msp, channels: joined }) => joined.length > 0 || (msp !== null && !parties.has(msp)),
+  );
+  // Nodes may share a name or a host.
+  const shown = new Set([...parties, ...seen.flatMap(namesOf)]);
+  const names = hiddenChannels.length === 0 ? [] : [...hidden.flatMap(partiesOf), ...strangeNodes.flatMap(namesOf)];
+  return {
+    nodes: new Set(seen.map(({ id }) => id)),
+    parties,
+    strangers: names.filter((name) => name !== '' && !shown.has(name)),
+  };
+}
+
+function namesOf({ id, msp, address, addresses }: NodeSummary): string[] {
+  const places = [address ?? '', ...addresses.map((one) => one.address)];
+  const name = mspIdOf(id) === null ? id : id.slice(id.indexOf('/') + 1);
+  return [id, name, msp ?? '', ...places, ...places.map((one) => one.replace(/:\d+$/, ''))];
+}
