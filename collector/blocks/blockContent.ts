@@ -120,9 +120,9 @@ export const isConfiguration = (of: Envelope): boolean => typeNameOf(of) === 'CO
 export const holdsConfigurations = ({ envelopes }: BlockView): boolean =>
   envelopes.every((one) => isConfiguration(one) || typeNameOf(one) === 'ORDERER_TRANSACTION');
 
-function typeNameOf(envelope: Envelope): string | null {
+function typeNameOf(of: Envelope): string | null {
   try {
-    return envelope.channelHeader.typeName;
+    return of.channelHeader.typeName;
   } catch {
     return null;
   }
