@@ -318,6 +318,21 @@ describe('the blocks of a peer', () => {
     expect(headers()).toEqual([0, 1, 2, 3, 4]);
   });
 
+  it('pulls through a tunnel, and names the pod that failed, but neither the tunnel nor the fallback', async () => {
+    const server = await peer(ledger(3).chain);
+    const direct = targetOf(server);
+    const tunnel = { via: direct.address, tlsRoots: direct.tlsRoots, serverName: 'localhost' };
+    const fallbacks = [{ ...tunnel, address: 'pod-b:7051' }];
+    const running = await collect({ ...direct, ...tunnel, address: 'pod-a:7051', fallbacks });
+    await running.untilCaughtUp();
+    expect(headers()).toEqual([0, 1, 2]);
+    await server.stop(0);
+    await until(() => running.status().deliver[0]?.fault?.message.includes('ECONNREFUSED') === true);
+    const { address, fault } = running.status().deliver[0]!;
+    expect(fault?.message).toContain(`cannot connect to ${address} `);
+    expect(fault?.message).not.toContain('127.0.0.1');
+  });
+
   it('catches up from a fallback if the peer is down at the start', async () => {
     const { chain } = ledger(3);
     const { address } = targetOf(await peer(chain));

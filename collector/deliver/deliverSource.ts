@@ -241,6 +241,8 @@ class ChannelFollower {
   /** The last error that was logged. */
   #told: string | null = null;
   #fault: DeliverFault | null = null;
+  /** The node of the fault. The next attempt is already with its fallback. */
+  #faultAddress = '';
 
   constructor(
     target: DeliverTarget,
@@ -260,7 +262,8 @@ class ChannelFollower {
 
   get status(): DeliverStatus {
     const block = this.#last?.block ?? null;
-    return { address: this.#target.address, channel: this.#channel, block, newest: this.#newest, fault: this.#fault };
+    const address = this.#fault === null ? this.#target.address : this.#faultAddress;
+    return { address, channel: this.#channel, block, newest: this.#newest, fault: this.#fault };
   }
 
   get caughtUp(): boolean {
@@ -292,6 +295,7 @@ class ChannelFollower {
         metrics.sourceErrors.inc();
         this.#faultSince = this.#fault === null ? Date.now() : this.#faultSince;
         this.#fault = fault;
+        this.#faultAddress = this.#target.address;
         this.#failures++;
         // A fallback may be behind for a moment.
         const isNormal = PASSING.has(fault.code) || this.#target !== this.#targets[0];

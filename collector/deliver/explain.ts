@@ -83,7 +83,7 @@ function textOfFound(code: DeliverFaultCode, target: DeliverTarget, channel: str
     case 'unreachable':
       return /Name resolution failed/i.test(reason)
         ? DELIVER_TEXTS.unresolved({ host: hostOf(address) })
-        : DELIVER_TEXTS.unreachable({ address, reason });
+        : DELIVER_TEXTS[target.via === undefined ? 'unreachable' : 'noTunnel']({ address, reason });
     case 'tls':
       return DELIVER_TEXTS.tls({ address, reason });
     case 'no_access':

@@ -9,6 +9,10 @@ export const DELIVER_TEXTS = defineTexts('deliverSource', {
     'Cannot connect to {address} ({reason}): check that the node runs, that its port is published, and whether it uses TLS.',
     '无法连接 {address}（{reason}）：请检查节点是否在运行、端口是否已发布，以及是否使用 TLS。',
   ],
+  noTunnel: [
+    'Cannot connect to {address} through a forwarded port ({reason}): check that `kubectl port-forward` to that pod works, and that its node runs.',
+    '无法通过端口转发连接 {address}（{reason}）：请检查到该 Pod 的 `kubectl port-forward` 是否可用，以及其中的节点是否在运行。',
+  ],
   tls: [
     'The TLS handshake with {address} failed ({reason}): use the current TLS CA certificate and host name of the node, and a client certificate if it requires one.',
     '与 {address} 的 TLS 握手失败（{reason}）：请使用该节点当前的 TLS CA 证书和主机名；如节点要求，还需提供客户端证书。',

@@ -126,7 +126,9 @@ export const containersOf = memoised((timeline: Timeline) => {
       Object.assign({ from: run[0]!.at, to: run.find(({ stage }) => stage === 'ended')?.at ?? null }, run[0]!),
     );
   const pressures = periods.filter(({ event }) => PRESSURES.some((one) => one === event));
-  const unobserved = periods.filter(({ event }) => event === 'unobserved');
+  const unobserved = periods
+    .filter(({ event }) => event === 'unobserved')
+    .map((one) => Object.assign(one, { to: one.to ?? seenAgainAt(timeline, one) }));
   const pauses = periods
     .filter(({ event }) => event === 'paused')
     .map((pause) => Object.assign(pause, { to: backAt(timeline, pause, pause.to) }));
@@ -151,6 +153,12 @@ const isLockedOut = (exit: ContainerSignal, handover: Handover): boolean =>
   !isSameRun(exit, handover.request) &&
   isWithin(exit.startedAt, handover) &&
   isWithin(exit.at, handover, 0, ROUNDING_MS);
+
+/** A later collector may read the node from another source, and then records no end. */
+function seenAgainAt(timeline: Timeline, { node, at }: ContainerSignal): number | null {
+  const since = timeline.evidence.followedSince ?? -Infinity;
+  return since > at ? (firstAfter(timeline.node(node).work, since)?.at ?? null) : null;
+}
 
 /** A block also shows a return that FTL has missed. */
 function backAt(timeline: Timeline, { node, role, at }: ContainerSignal, reported?: number | null): number | null {

@@ -387,6 +387,15 @@ describe('nodes whose logs the platform does not deliver', () => {
     );
   });
 
+  test('are seen again when a later collector reads their blocks from another source', async () => {
+    const [since, until] = [T0 / 1000 + 70_000, T0 / 1000 + 99_000];
+    vi.useFakeTimers({ toFake: ['Date'], now: until });
+    const records = [working(99), ...blind()].flatMap((one) => one.records);
+    expect((await incidentsOf(records, { since, until })).incidents).toMatchObject([
+      { kind: 'blind_spot', to: expect.any(String) },
+    ]);
+  });
+
   test.for([
     ['orderer', O3],
     ['peer that a direct probe misses', P01],

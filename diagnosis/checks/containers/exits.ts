@@ -52,7 +52,7 @@ function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
       (count === 1 ? TEXTS.at : TEXTS.since)({ what: title, time: valuesOf(first).time }),
       message === undefined || isChaincode ? null : TEXTS.reason({ quote: { quote: message, by: node } }),
       manner === 'killed' ? TEXTS.killed() : null,
-      manner === 'orderly' && last.exit_code === KILLED ? TEXTS.overdue() : null,
+      event === 'exited' && last.requestedAt !== undefined && last.exit_code === KILLED ? TEXTS.overdue() : null,
     ),
     remedy: REMEDIES[event === 'out_of_memory' ? 'memory' : event === 'evicted' ? event : 'log'](),
     evidence: exits.map((exit) => seenOf(exit, exitText(exit))),

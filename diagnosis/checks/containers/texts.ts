@@ -15,8 +15,8 @@ export const TEXTS = defineTexts('incident.container', {
   exited: ['{who} exited with code {code}', '{who} 以退出码 {code} 退出'],
   stopped: ['{who} was stopped on request', '{who} 按请求被停止'],
   overdue: [
-    'It did not exit in time, so the platform killed it. Check that SIGTERM reaches the process, as with `exec` in a shell script.',
-    '它未能及时退出，因此被平台强制终止。请检查 SIGTERM 能否到达该进程，例如在 shell 脚本中使用 `exec`。',
+    'It did not exit in time, so the platform killed it. If a shell starts the process, use `exec` there so that it receives SIGTERM.',
+    '它未能及时退出，因此被平台强制终止。如果该进程由 shell 启动，请在其中使用 `exec`，使其能收到 SIGTERM。',
   ],
   removed: ['{who} was stopped or removed', '{who} 被停止或删除'],
   paused: ['{who} is paused', '{who} 已被暂停'],
