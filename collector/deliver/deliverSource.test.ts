@@ -328,9 +328,9 @@ describe('the blocks of a peer', () => {
     expect(headers()).toEqual([0, 1, 2]);
     await server.stop(0);
     await until(() => running.status().deliver[0]?.fault?.message.includes('ECONNREFUSED') === true);
-    const { address, fault } = running.status().deliver[0]!;
-    expect(fault?.message).toContain(`cannot connect to ${address} `);
-    expect(fault?.message).not.toContain('127.0.0.1');
+    const status = running.status().deliver[0]!;
+    expect(status.fault?.message).toContain(`cannot connect to ${status.address} `);
+    expect(status.fault?.message).not.toContain('127.0.0.1');
   });
 
   it('catches up from a fallback if the peer is down at the start', async () => {

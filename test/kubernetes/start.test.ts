@@ -79,7 +79,8 @@ it('reads each line once through crashes and restarts of the API server and of F
   write();
   await expect.poll(first.lines, SLOWLY).toBe(written);
 
-  const monitored = async () => (await first.nodes()).filter(({ operations }) => operations !== undefined);
+  const monitored = async () =>
+    (await first.nodes()).filter(({ operations, isCut }) => operations !== undefined && isCut !== true);
   await expect.poll(monitored, SLOWLY).toHaveLength(NODES.length);
   await cluster.kill();
   write();
