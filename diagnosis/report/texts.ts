@@ -47,6 +47,7 @@ export const TEXTS = defineTexts('periodReport', {
   unavailable: ['Unavailable', '不可用'],
   unseen: ['Unseen', '未观测'],
   decided: ['Transactions with a known outcome', '结果已知的交易'],
+  transactions: ['Transactions', '交易'],
   failedAll: ['Failed: invalid, rejected or lost', '失败（无效、被拒绝或丢失）'],
   failed: ['Failed', '失败'],
   ofThemLost: ['Of these, lost', '其中丢失'],
