@@ -13,6 +13,7 @@ export interface ContainerNode extends Pick<FoundNode, 'kind' | 'name' | 'msp'> 
     readonly port: number;
     /** The name by which a proxy on that port finds the node. */
     readonly authority?: string;
+    readonly listensOnLoopback?: boolean;
     readonly hasTls: boolean;
     readonly hasMetrics: boolean;
   };

@@ -118,6 +118,15 @@ it('lists what each node lacks, leaves out the CouchDB of another application, a
   expect(JSON.stringify([records, [...rig.store.saved], inventory()])).not.toContain('hunter22');
 });
 
+it('does not ask an operations service that listens only inside its container', async () => {
+  const platform = connect(rig, 'docker');
+  platform.addressOf = (_, port) => Promise.resolve(`192.0.2.7:${port}`);
+  platform.add({ name: 'peer0', env: { CORE_OPERATIONS_LISTENADDRESS: '127.0.0.1:9443' } });
+  await (await rig.start()).untilCaughtUp();
+  expect(inventory()?.nodes[0]?.lacks.metrics?.id).toBe('containers.onLoopback');
+  expect(inventory()?.nodes[0]?.operations).toBeUndefined();
+});
+
 it('keeps nodes apart whose certificates have the same common name', async () => {
   const platform = connect(rig, 'kubernetes');
   const files = { '/etc/hyperledger/fabric/msp/signcerts/cert.pem': issue(authority('ca'), { name: 'peer' }).pem };

@@ -1,3 +1,4 @@
+import { hostOf, isLoopback } from '#base/address.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { ContainerNode } from './containerNode.ts';
 import { problemOf } from './failure.ts';
@@ -19,12 +20,17 @@ export async function findOperations(
   if (operations === undefined) {
     return {};
   }
-  const { port, authority, hasTls, hasMetrics } = operations;
+  const { port, authority, listensOnLoopback = false, hasTls, hasMetrics } = operations;
+  const prefix = kind === 'peer' ? 'CORE' : 'ORDERER';
   try {
     const address = await platform.addressOf(container, port);
+    // In a pod, a proxy beside the node may pass requests on.
+    if (listensOnLoopback && platform.kind === 'docker' && !isLoopback(hostOf(address))) {
+      return { lack: TEXTS.onLoopback({ prefix, port: String(port) }) };
+    }
     return {
       url: `${hasTls ? 'https' : 'http'}://${authority === undefined ? address : authority + address.slice(address.lastIndexOf(':'))}`,
-      ...(!hasMetrics && { lack: TEXTS.noMetrics({ prefix: kind === 'peer' ? 'CORE' : 'ORDERER' }) }),
+      ...(!hasMetrics && { lack: TEXTS.noMetrics({ prefix }) }),
     };
   } catch (error) {
     return { lack: problemOf(error) };

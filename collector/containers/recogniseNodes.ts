@@ -1,4 +1,5 @@
 import { hash, X509Certificate } from 'node:crypto';
+import { hostOf, isLoopback } from '#base/address.ts';
 import { Certificate } from '#fabric/crypto/certificate.ts';
 import { isReachable } from '../decoders/fabricLog/record.ts';
 import { ordererName, peerName } from '../decoders/fabricLog/rules/startup.ts';
@@ -70,6 +71,7 @@ async function ordererIn(platform: Platform, container: Container): Promise<Cont
 
 const operationsOf = ({ text, isOn }: NodeSettings, defaultPort: number) => ({
   port: portOf(text('operations.listenAddress'), defaultPort),
+  listensOnLoopback: isLoopback(hostOf(text('operations.listenAddress') ?? '')),
   hasTls: isOn('operations.tls.enabled'),
   hasMetrics: text('metrics.provider') === 'prometheus',
 });

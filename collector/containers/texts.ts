@@ -58,6 +58,10 @@ export const TEXTS = defineTexts('containers', {
     'Its log is read only if raw lines are kept. See --raw-logs.',
     '只有保留原始日志行时才会读取其日志。参见 --raw-logs。',
   ],
+  onLoopback: [
+    'Its operations service listens only on the loopback address. Set {prefix}_OPERATIONS_LISTENADDRESS=0.0.0.0:{port}.',
+    '其运维服务只监听回环地址。请设置 {prefix}_OPERATIONS_LISTENADDRESS=0.0.0.0:{port}。',
+  ],
   noMetrics: [
     'Set {prefix}_METRICS_PROVIDER=prometheus to switch its metrics on.',
     '设置 {prefix}_METRICS_PROVIDER=prometheus 以开启其指标。',

@@ -146,6 +146,7 @@ describe.each(cases)(
       await network.script('addOrg3/addOrg3.sh', 'up');
       await expectLines(working(3, 9, expect.stringMatching(/^\? chaincode /)));
       await expectSubmitted(10);
+      expect(ftl.printed()).toContain('metrics of peer0.org3.example.com. Its operations service listens only on');
       expect((await incidents()).map(({ id }) => id)).toEqual(before);
     });
 

@@ -42,6 +42,8 @@ export class DockerEngine implements AsyncDisposable {
   readonly #stack = new AsyncDisposableStack();
   #init!: ChildProcess;
   #daemon!: Promise<Finished>;
+  /** The daemon's `nsenter`, which stops itself when the daemon is stopped. */
+  #daemonParent!: ChildProcess;
 
   static async start(): Promise<DockerEngine> {
     await using stack = new AsyncDisposableStack();
@@ -97,11 +99,13 @@ export class DockerEngine implements AsyncDisposable {
       await during();
     } finally {
       await this.#signalDaemon('CONT');
+      this.#daemonParent.kill('SIGCONT');
     }
   }
 
   async startDaemon(): Promise<void> {
-    this.#daemon = this.#enter(requireProgram('dockerd'), '--config-file', this.path('daemon.json'));
+    this.#daemonParent = this.#spawn(requireProgram('dockerd'), '--config-file', this.path('daemon.json'));
+    this.#daemon = finished(this.#daemonParent);
     await listening(this.path('docker.sock'), this.#daemon);
     await this.run('version');
   }
@@ -172,10 +176,14 @@ export class DockerEngine implements AsyncDisposable {
   }
 
   #enter(...command: readonly string[]): Promise<Finished> {
+    return finished(this.#spawn(...command));
+  }
+
+  #spawn(...command: readonly string[]): ChildProcess {
     const ns = `/proc/${this.#init.pid}/ns`;
     const args = [`--mount=${ns}/mnt`, `--net=${ns}/net`, `--pid=${ns}/pid_for_children`, ...command];
     const env = { PATH: `${this.path('bin')}:${process.env['PATH']}` };
-    return finished(spawn('nsenter', args, { env, stdio: ['ignore', 'pipe', 'pipe'] }));
+    return spawn('nsenter', args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
   }
 }
 
