@@ -249,7 +249,8 @@ function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): J
   const isCovered = ({ own, metrics }: (typeof chaincodes)[number]) =>
     (metrics?.total ?? 0) >=
     Math.max(MIN_CALLS, own.filter(({ at }) => Date.parse(at ?? '') >= proposals!.since).length);
-  if (proposals?.isOfAllPeers === true && doubted.length > 0 && doubted.every(isCovered)) {
+  const unproved = doubted.length > 0 ? doubted : chaincodes.filter(({ own }) => countOf(own, 'unknown') > 0);
+  if (proposals?.isOfAllPeers === true && unproved.length > 0 && unproved.every(isCovered)) {
     const sum = (name: 'failed' | 'total') => chaincodes.reduce((all, { metrics }) => all + (metrics?.[name] ?? 0), 0);
     return ok(TEXTS.proposalsEndorsed({ count: sum('total') - sum('failed'), total: sum('total') }), note);
   }

@@ -314,6 +314,11 @@ test.for<[string, Partial<VerdictEvidence>, string]>([
   ['there are no metrics', { ...counted(0, 0), proposals: null }, UNKNOWN_RESULTS],
   ['metrics count failures', counted(6, 7), 'unknown: 6 of the latest 7 proposals for basic failed'],
   ['metrics count no failure', counted(0, 8), 'ok: the peers endorsed 8 of the latest 8 proposals'],
+  [
+    'metrics count no failure of the first few',
+    { ...counted(0, 6), calls: [...calls(2), ...unlogged(2)] },
+    'ok: the peers endorsed 6 of the latest 6 proposals',
+  ],
   ['metrics have missed calls', counted(0, 4), UNKNOWN_RESULTS],
   ['a peer has no metrics', counted(0, 8, false), UNKNOWN_RESULTS],
   [

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { DELIVER_TEXTS } from '#collector/deliver/texts.ts';
 import { foundPeer, inventoryOf, STOPPED } from '#test/kit/server/inventories.ts';
+import { withRenderedTexts } from '#trace/checkpoints/savedInventories.ts';
 import { verbatim } from '#trace/texts/phrases.ts';
 import { InventoryNews } from './inventoryNews.ts';
 
@@ -23,9 +24,9 @@ it('tells what was found, and then each change once', () => {
 });
 
 it('does not say that it lacks the blocks of a peer without a channel', () => {
-  const lacks = { blocks: DELIVER_TEXTS.noChannelYet({ address: 'peer0' }) };
-  expect(new InventoryNews().of([inventoryOf([foundPeer(1, { lacks })])]).at(-1)).toBe(
-    'peer0 has no channel yet. FTL reads each one that it joins.',
+  const lacks = { blocks: DELIVER_TEXTS.noChannelYet({ address: 'peer0.org1.example.com' }) };
+  expect(new InventoryNews().of([withRenderedTexts(inventoryOf([foundPeer(1, { lacks })]))]).at(-1)).toBe(
+    'peer0.org1.example.com has no channel yet. FTL reads each one that it joins.',
   );
 });
 

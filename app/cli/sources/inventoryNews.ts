@@ -5,9 +5,6 @@ import { english } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { countedNodes, listOf, sourceTitle } from './inventoryText.ts';
 
-/** A peer without a channel has no blocks that FTL could lack. */
-const NO_CHANNEL = DELIVER_TEXTS.noChannelYet({ address: '' }).id;
-
 /** Puts into sentences what the sources have found, and later only what has changed. */
 export class InventoryNews {
   /** An inventory stays here while it is absent, as during the collector's move to another thread. */
@@ -64,13 +61,14 @@ export class InventoryNews {
         // Files or a list of targets may cover a node outside of containers. The page of the sources knows that.
         .filter(({ container }) => aspect === 'blocks' || container !== undefined)
         .flatMap(({ name, lacks: { [aspect]: lack } }) =>
-          lack === undefined ? [] : [{ name, id: lack.id, step: english(lack), opening: openingOf(lack, inventories) }],
+          lack === undefined ? [] : [{ name, step: english(lack), opening: openingOf(lack, inventories) }],
         )
         .filter(({ step }) => !problems.some((problem) => step.includes(problem)))
         .filter(({ name, step }) => this.#isNew(`${aspect} ${name} ${step}`));
       return Array.from(Map.groupBy(lacks, ({ opening, step }) => opening + step).values(), (same) => {
-        const { id, opening, step } = same[0]!;
-        return id === NO_CHANNEL
+        const { name: address, opening, step } = same[0]!;
+        // A peer without a channel has no blocks that FTL could lack. Saved inventories have words instead of IDs.
+        return step === english(DELIVER_TEXTS.noChannelYet({ address }))
           ? step
           : `${opening} the ${aspect} of ${listOf(same.map(({ name }) => name))}. ${step}`;
       });
