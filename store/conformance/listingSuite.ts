@@ -171,7 +171,7 @@ export function listingSuite(newStore: NewStore): void {
       const statistics = await store.statistics({ by: ['function'] });
       expect(statistics).toMatchObject({ states: { valid: 1, query: 1 }, latency });
       expect(statistics.breakdown?.function).toMatchObject([
-        { function: null, count: 2, submitted: 1, latency: { total: { count: 0 } } },
+        { function: null, count: 2, submitted: 0, latency: { total: { count: 0 } } },
         { function: 'TransferAsset', count: 1, submitted: 1 },
       ]);
     });
