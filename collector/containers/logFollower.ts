@@ -99,6 +99,7 @@ export class LogFollower {
     if (this.#isAway && awaySince === null) {
       // The open request may be dead, and only a new one tells when the log has been read.
       this.#leaveEnd();
+      this.failure.clear();
       this.#requestedAt = this.#context.clock();
       this.#changed.abort();
       this.#request.abort();

@@ -19,8 +19,8 @@ export const TEXTS = defineTexts('containers', {
     'Kubernetes 未响应针对 {machine} 上各 Pod 的请求，因此 FTL 无法观察它们。请用 `kubectl describe node {machine}` 检查 API 服务器和 kubelet。',
   ],
   restartGap: [
-    '{container} restarted before FTL had read its log, as happens in a crash loop. Kubernetes drops the logs of earlier runs, so lines between {from} and {to} may be missing. Check its restarts with `kubectl describe pod`.',
-    '{container} 在 FTL 读完其日志之前已重启，崩溃循环中会出现这种情况。Kubernetes 会丢弃较早运行的日志，因此 {from} 至 {to} 之间的日志行可能缺失。请用 `kubectl describe pod` 查看其重启情况。',
+    '{container} restarted before FTL had read its log, as happens in a crash loop. Kubernetes drops the logs of earlier runs, so lines between {from} and {to} may be missing. The pod’s events tell why it restarts.',
+    '{container} 在 FTL 读完其日志之前已重启，崩溃循环中会出现这种情况。Kubernetes 会丢弃较早运行的日志，因此 {from} 至 {to} 之间的日志行可能缺失。该 Pod 的事件会说明重启的原因。',
   ],
   gap: [
     'The log of {container} was rotated before FTL had read it, so lines between {from} and {to} may be missing. Raise the size at which logs are rotated.',

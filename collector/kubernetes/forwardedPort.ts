@@ -83,7 +83,11 @@ export class ForwardedPort {
     });
     // Neither the client's upgrade nor a request for blocks has a time limit.
     const opening = setTimeout(() => socket.destroy(), ANSWER_MS).unref();
-    const broken = KUBERNETES_TEXTS.noTunnel({ pod: this.#pod, port: String(this.#port) });
+    const broken = KUBERNETES_TEXTS.noTunnel({
+      namespace: this.#api.namespace,
+      pod: this.#pod,
+      port: String(this.#port),
+    });
     const slowAt = performance.now() + SLOW_MS;
     const slow = setTimeout(() => (this.problem = broken), SLOW_MS).unref();
     try {

@@ -74,8 +74,8 @@ export const KUBERNETES_TEXTS = defineTexts('kubernetes', {
     'Kubernetes 无法提供 {resource}（{reason}）：请查看 `kubectl describe pods --namespace {namespace}`。',
   ],
   noTunnel: [
-    'Kubernetes does not forward port {port} of {pod} in time, so FTL cannot ask that node. Check it with `kubectl port-forward {pod} :{port}`.',
-    'Kubernetes 未能及时转发 {pod} 的端口 {port}，因此 FTL 无法询问该节点。请用 `kubectl port-forward {pod} :{port}` 检查。',
+    'Kubernetes is slow to forward ports of {pod}, or fails to. If that lasts, check it with `kubectl port-forward --namespace {namespace} {pod} :{port}`.',
+    'Kubernetes 转发 {pod} 的端口缓慢或失败。如果情况持续，请用 `kubectl port-forward --namespace {namespace} {pod} :{port}` 检查。',
   ],
   noAddress: [
     '{container} has no address: check that its pod is running.',

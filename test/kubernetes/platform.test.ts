@@ -204,7 +204,7 @@ it("gets no answer to a ping and no tunnel while the kubelet is paused, and name
   cluster.kubelet.pause();
   const answer = text(dial(address));
   await expect(platform.ping(peer, AbortSignal.timeout(500))).rejects.toThrow(/timeout/);
-  await expect.poll(() => tunnel.problem && english(tunnel.problem)).toContain('does not forward port 9443 of peer0');
+  await expect.poll(() => tunnel.problem && english(tunnel.problem)).toContain('slow to forward ports of peer0');
   cluster.kubelet.resume();
   await answer;
   // The pod refuses the connection, which is no fault of the tunnel.

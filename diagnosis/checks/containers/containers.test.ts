@@ -317,7 +317,12 @@ const restarted = () =>
     .start(65, P01);
 
 describe('a stop that the platform was asked for, and that ends in a kill', () => {
-  const planned = { kind: 'node_down', severity: 'warning', isOpen: false, cause: having(/on request.*SIGTERM/) };
+  const planned = {
+    kind: 'node_down',
+    severity: 'warning',
+    isOpen: false,
+    cause: having(/told to stop at 00:21:02.*SIGTERM/),
+  };
 
   test('is a warning, while the same kill without a request is an error', async () => {
     const requested = new ContainerEvents(P01).stopping(20).exit(50, 137).start(64);

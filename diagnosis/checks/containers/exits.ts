@@ -49,7 +49,10 @@ function hypothesisOf(timeline: Timeline, exits: readonly Exit[]): Hypothesis {
     relapses: count - 1,
     title,
     cause: paragraph(
-      (count === 1 ? TEXTS.at : TEXTS.since)({ what: title, time: valuesOf(first).time }),
+      (count === 1 ? TEXTS.at : TEXTS.since)({
+        what: title,
+        time: timeValue(first.manner === 'orderly' ? (first.requestedAt ?? first.at) : first.at),
+      }),
       message === undefined || isChaincode ? null : TEXTS.reason({ quote: { quote: message, by: node } }),
       manner === 'killed' ? TEXTS.killed() : null,
       event === 'exited' && last.requestedAt !== undefined && last.exit_code === KILLED ? TEXTS.overdue() : null,

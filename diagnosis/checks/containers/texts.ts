@@ -13,7 +13,7 @@ export const TEXTS = defineTexts('incident.container', {
   out_of_memory: ['{who} was killed for lack of memory', '{who} 因内存不足被终止'],
   evicted: ['{who} was evicted', '{who} 被驱逐'],
   exited: ['{who} exited with code {code}', '{who} 以退出码 {code} 退出'],
-  stopped: ['{who} was stopped on request', '{who} 按请求被停止'],
+  stopped: ['{who} was told to stop', '{who} 收到了停止请求'],
   overdue: [
     'It did not exit in time, so the platform killed it. If a shell starts the process, use `exec` there so that it receives SIGTERM.',
     '它未能及时退出，因此被平台强制终止。如果该进程由 shell 启动，请在其中使用 `exec`，使其能收到 SIGTERM。',

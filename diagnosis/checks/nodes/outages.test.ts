@@ -12,11 +12,12 @@ import {
   P02,
   P11,
   PEERS,
+  skewed,
   stored,
   T0,
 } from '#test/kit/trace/exampleNetwork.ts';
 import { on, recordsOf } from '#test/kit/trace/faultScenario.ts';
-import { Scenario } from '#test/kit/trace/scenario.ts';
+import { Scenario, secondOf } from '#test/kit/trace/scenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 import { render } from '#trace/texts/render.ts';
 
@@ -333,4 +334,16 @@ test('reports an idle peer that gossip has not reached for 30 seconds', async ()
   const scenario = working().report(25, P01, 'peer_unreachable', 'context deadline exceeded', P11);
   expect(await found(scenario, 45)).toEqual([]);
   expect(await found(scenario, 56)).toMatchObject([{ kind: 'node_unreachable', nodes: [P11.id], isOpen: true }]);
+});
+
+test('a peer whose earlier log is gone has recovered when others reach it, and not only when its log begins', async () => {
+  const scenario = new Scenario();
+  const facts = skewed(scenario.records.splice(0), P01.name, 260e6);
+  scenario.blocks(0, 260, { without: [P01] }).blocks(261, 280);
+  for (const by of [P11, P02]) {
+    scenario.report(20, by, 'peer_unreachable', REFUSED, P01);
+    scenario.add(50, by, { point: 'member.change', stage: 'online', receiver: { kind: 'peer', address: P01.address } });
+  }
+  const { incidents } = await incidentsOf([...facts, ...scenario.records]);
+  expect(incidents.map(({ nodes, to }) => [nodes, secondOf(to)])).toEqual([[[P01.id], 50]]);
 });

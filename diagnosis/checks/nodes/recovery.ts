@@ -114,7 +114,9 @@ function contactAfter(
 /** Whether the node's log goes on, and it lacks a block that was ordered by then. */
 function owesBlock(timeline: Timeline, node: NodeHistory, from: number, until: number): boolean {
   const isFollowed = timeline.isFollowedAt(from) && node.work.length > 0;
-  if (!isFollowed && firstAfter(node.life, from + IN_FLIGHT_MS) === undefined) {
+  // The log of a replaced pod is gone, so the node's log may begin only later.
+  const hasBegun = lastUntil(node.life, until) !== undefined;
+  if (!hasBegun || (!isFollowed && firstAfter(node.life, from + IN_FLIGHT_MS) === undefined)) {
     return false;
   }
   const since = lastUntil(node.work, until)?.at ?? from;
