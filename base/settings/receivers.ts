@@ -37,5 +37,7 @@ export interface ReceiverSettings {
   readonly from?: string;
   readonly to?: readonly string[];
   readonly user?: string | undefined;
+  /** The name in `EHLO`. */
+  readonly hello?: string | undefined;
   readonly startTls?: boolean | undefined;
 }

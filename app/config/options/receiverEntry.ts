@@ -46,6 +46,10 @@ export const ReceiverEntry = z.discriminatedUnion(
       from: Mailbox,
       to: z.array(Mailbox, 'must be a list, such as [oncall@example.com]').min(1),
       user: Filled.optional(),
+      hello: z
+        .string()
+        .regex(/^(?:[\w.-]+|\[[\w.:]+\])$/, 'must be a host name, such as ftl.example.com')
+        .optional(),
       startTls: z.boolean().optional(),
       ...SECRET,
       ...WORDING,

@@ -46,6 +46,7 @@ export class PushDestination {
   /** Null unless this server is the one that sends. */
   #own: { state: OutboxState; alerts: FiringAlerts; outbox: Outbox } | null = null;
   #failure: MonitoringError | null = null;
+  #isUnconfirmed = false;
   #retries = 0;
   #retryAt = -Infinity;
   #sentAt: number | null = null;
@@ -77,13 +78,13 @@ export class PushDestination {
     return this.#shared?.store.failure ?? null;
   }
 
-  /** Whether this or another server sends, and no notification waits because of a failure. */
+  /** Whether this or another server sends, no notification waits because of a failure, and the last one was confirmed. */
   get isDelivering(): boolean {
     if (this.#own === null) {
       return this.#shared?.lease.isServedElsewhere === true;
     }
     const waiting = this.#own.outbox.waiting(this.#modules.now());
-    return waiting.every(({ entry }) => this.#failure === null && entry.refusedAt === null);
+    return !this.#isUnconfirmed && waiting.every(({ entry }) => this.#failure === null && entry.refusedAt === null);
   }
 
   /** Updates the outbox, also during a slow request, and sends what is due. */
@@ -123,6 +124,7 @@ export class PushDestination {
       logger.warn({ receiver: address, format, reason: failure.message }, 'failed to send an alert');
     }
     this.#failure = failure;
+    this.#isUnconfirmed &&= 'isUnconfirmed' in delivery;
     this.#sentAt = delivery.isDelivered ? now() : this.#sentAt;
     return delivery;
   }
@@ -153,6 +155,7 @@ export class PushDestination {
     if (shared !== null && !(await shared.lease.look(now(), !this.isDelivering))) {
       // The failures of a former sender would never clear.
       this.#failure = this.#own === null ? this.#failure : null;
+      this.#isUnconfirmed = false;
       shared.store.forgetFailures();
       this.#own = null;
     } else if (this.#own === null) {
@@ -189,6 +192,7 @@ export class PushDestination {
       const delivery = await this.send(batch.map(({ alert }) => alert));
       if (delivery.isDelivered) {
         outbox.noteDelivered(batch, now());
+        this.#isUnconfirmed = 'isUnconfirmed' in delivery;
         this.#retries = 0;
       } else if (delivery.isRetryable) {
         this.#retryAt = now() + backoffDelay(this.#retries++, RETRY);

@@ -19,7 +19,7 @@ export const alertsTexts = defineTexts('alerts', {
     lastSent: 'last sent at {{time}}',
     sendTest: 'Send a test alert',
     testAccepted: 'The test alert was accepted.',
-    testFailed: 'The test alert was not accepted. The reason is above.',
+    testFailed: 'The test alert was not confirmed. The reason is above.',
     noRunbook: 'Runbook not found',
   },
   zh: {
@@ -40,7 +40,7 @@ export const alertsTexts = defineTexts('alerts', {
     lastSent: '上次发送于 {{time}}',
     sendTest: '发送测试告警',
     testAccepted: '测试告警已被接受。',
-    testFailed: '测试告警未被接受，原因见上。',
+    testFailed: '测试告警未得到确认，原因见上。',
     noRunbook: '未找到操作手册',
   },
 });

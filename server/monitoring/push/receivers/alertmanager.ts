@@ -1,4 +1,4 @@
-import { codedReceipt, type HttpFormat, httpSender } from './httpSender.ts';
+import { type HttpFormat, httpSender, isWebPage } from './httpSender.ts';
 import { fingerprintOf, timesOf } from './receiver.ts';
 
 const API_PATH = '/api/v2/alerts';
@@ -6,26 +6,13 @@ const API_REPEAT_MS = 60_000;
 /** Go's zero time, which Alertmanager sends for an alert without an end. */
 const NO_END = '0001-01-01T00:00:00Z';
 
-/** Only Feishu's values of `code` are errors, because other servers report success as 1, 200 or 20000. */
-const FEISHU_ERROR = /^(?:9499|11232|190\d\d)$/;
-
-const COMMON: Pick<HttpFormat, 'headers' | 'receipt'> = {
-  headers: ({ secret }) => (secret === undefined ? {} : { Authorization: secret }),
-  /** Any body confirms, except the errors that chat services and the bridges to them return with status 200. */
-  receipt({ errcode, errmsg, code, msg, ok, success, error }) {
-    if (ok === false || success === false) {
-      return { reason: typeof error === 'string' ? error : JSON.stringify({ ok, success }) };
-    }
-    if (typeof code === 'number' && FEISHU_ERROR.test(String(code))) {
-      return codedReceipt(code, msg);
-    }
-    return typeof errcode === 'number' && errcode !== 200 ? codedReceipt(errcode, errmsg) : 'accepted';
-  },
-};
+const headers: NonNullable<HttpFormat['headers']> = ({ secret }) =>
+  secret === undefined ? {} : { Authorization: secret };
 
 /** Alertmanager's API v2. Like those of Prometheus, an alert expires after four missed repetitions. */
 export const ALERTMANAGER = httpSender({
-  ...COMMON,
+  headers,
+  receipt: (_json, text) => (isWebPage(text) ? 'unknown' : 'accepted'),
   pace: { mustRepeat: true, repeatMs: API_REPEAT_MS, batchSize: 1, minPauseMs: 0 },
   completeUrl(url) {
     url.pathname = url.pathname.endsWith(API_PATH) ? url.pathname : url.pathname.replace(/\/*$/, API_PATH);
@@ -41,7 +28,9 @@ export const ALERTMANAGER = httpSender({
 
 /** What Alertmanager sends to a `webhook_config`, with each alert as a group of its own. */
 export const WEBHOOK = httpSender({
-  ...COMMON,
+  headers,
+  // Its responses have no standard, so any body confirms.
+  receipt: () => 'accepted',
   pace: { mustRepeat: false, repeatMs: 3_600_000, batchSize: 1, minPauseMs: 0 },
   body([alert], { now, pageUrl }) {
     const { labels, annotations, link } = alert!;

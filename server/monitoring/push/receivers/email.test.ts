@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { ReceiverSettings } from '#base/settings/receivers.ts';
 import { FIRING, RESOLVED, sendTo, startProxy } from '#test/kit/monitoring/receivers.ts';
 import { tlsMaterial } from '#test/kit/organization/tlsMaterial.ts';
+import { helloOf } from './email.ts';
 import { DELIVERED } from './receiver.ts';
 
 const TLS = tlsMaterial();
@@ -102,4 +103,26 @@ test('counts a mail as delivered if one recipient gets it, and names the others'
   const delivery = await sendTo({ ...(await mailServer()).settings, to: ['ann@example.com', 'gone@example.com'] });
   expect(delivery.isDelivered).toBe(true);
   expect(delivery.problem?.message).toContain('except for gone@example.com');
+});
+
+test.each([
+  ['ftl.example.org', 'https://page.example.com', 'ftl@example.com', 'ftl.example.org'],
+  ['ftl-5d8f7c-x2x9z', 'https://page.example.com:8443/ftl', 'ftl@example.com', 'page.example.com'],
+  ['0123456789ab', '', 'ftl@example.com', 'example.com'],
+  ['localhost.localdomain', 'http://192.0.2.1:3850', 'ftl@例子.cn', 'xn--fsqu00a.cn'],
+])('greets with a public name on the host %s', (host, pageUrl, from, hello) => {
+  expect(helloOf({ pageUrl, from }, host)).toBe(hello);
+});
+
+test('never greets with an address, and uses the name of `hello`', async () => {
+  const names: string[] = [];
+  const { settings } = await mailServer({
+    onMailFrom(_address, { hostNameAppearsAs }, done) {
+      names.push(hostNameAppearsAs);
+      done();
+    },
+  });
+  await sendTo(settings);
+  await sendTo({ ...settings, hello: 'out.example.com' });
+  expect(names).toEqual([expect.stringMatching(/^[\w.-]+\.[a-z]+$/i), 'out.example.com']);
 });

@@ -1,3 +1,6 @@
+import { isIP } from 'node:net';
+import { hostname } from 'node:os';
+import { domainToASCII } from 'node:url';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { MonitoringError } from '../../monitoringError.ts';
 import { connectionFailure, tlsOptions } from '../../nodes/ask.ts';
@@ -69,6 +72,7 @@ async function submit(alert: PushedAlert, sending: Sending, signal: AbortSignal)
   try {
     const transport = createTransport({
       host: hostnameOf(url),
+      name: sending.hello ?? helloOf(sending, hostname()),
       port,
       secure,
       requireTLS: startTls,
@@ -81,6 +85,13 @@ async function submit(alert: PushedAlert, sending: Sending, signal: AbortSignal)
   } finally {
     connection?.destroy();
   }
+}
+
+/** Large relays refuse a greeting without a public domain, and the host name of a container has none. */
+export function helloOf({ pageUrl, from = '' }: Pick<Sending, 'pageUrl' | 'from'>, host: string): string | undefined {
+  return [host, URL.parse(pageUrl)?.hostname ?? '', from.slice(from.indexOf('@') + 1)]
+    .map((name) => domainToASCII(name))
+    .find((name) => name.includes('.') && isIP(name) === 0 && !/\.(?:local|localdomain|localhost)$/.test(name));
 }
 
 function mailOf(alert: PushedAlert, sending: Sending) {

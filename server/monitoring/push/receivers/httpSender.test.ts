@@ -152,6 +152,9 @@ test.each<[ReceiverFormat, number, string | object, words: string, isRetryable: 
   ['feishu', 400, { code: 11232 }, '11232', true, 30_000],
   ['slack', 400, 'invalid_payload', 'invalid_payload', false, null],
   ['slack', 410, 'channel_is_archived', 'channel_is_archived', true, null],
+  ['slack', 200, { ok: false, error: 'not_authed' }, 'not_authed', true, null],
+  ['slack', 200, { errcode: 300001 }, '300001', true, null],
+  ['dingtalk', 200, { errcode: '310000' }, '310000', true, null],
   ['pagerduty', 400, 'Invalid routing key', 'routing key', true, null],
   ['pagerduty', 400, { errors: ['summary is missing'] }, 'summary is missing', false, null],
   ['webhook', 200, { errcode: 40008 }, '40008', true, null],
@@ -165,10 +168,33 @@ test.each<[ReceiverFormat, number, string | object, words: string, isRetryable: 
   expect(delivery.problem?.message).toContain(words);
 });
 
-test.each(FOR_PEOPLE)('does not take the page of a portal for a confirmation of %s', async (format) => {
-  const { url } = await service('<html>Sign in</html>');
-  expect(await sendTo({ format, url })).toMatchObject({ isDelivered: false, isRetryable: true });
+test.each<[ReceiverFormat, number, string | object]>([
+  ['slack', 200, { ok: true }],
+  ['slack', 200, { success: true }],
+  ['slack', 200, 'OK'],
+  ['slack', 204, ''],
+  ['dingtalk', 200, { errcode: '0' }],
+  ['wecom', 200, { ok: true }],
+  ['feishu', 200, { StatusCode: 0 }],
+])('takes a response to %s with status %i and %j as a confirmation', async (format, status, answer) => {
+  expect(await sendTo({ format, url: (await service(answer, status)).url })).toEqual(DELIVERED);
 });
+
+test.each(FOR_PEOPLE)('reports an unfamiliar success of %s, and does not repeat the message', async (format) => {
+  for (const answer of ['1', '', { id: 7 }]) {
+    const delivery = await sendTo({ format, url: (await service(answer)).url });
+    expect(delivery).toMatchObject({ isDelivered: true, isUnconfirmed: true });
+    expect(delivery.problem?.message).toContain('may have arrived');
+  }
+});
+
+test.each([...FOR_PEOPLE, 'alertmanager'] as const)(
+  'does not take the page of a portal for a confirmation of %s',
+  async (format) => {
+    const { url } = await service('<html>Sign in</html>');
+    expect(await sendTo({ format, url })).toMatchObject({ isDelivered: false, isRetryable: true });
+  },
+);
 
 test.each(['', 'thanks', { code: 200 }, { code: 1 }, { errcode: 0 }])('accepts %j from a webhook', async (answer) => {
   expect(await sendTo({ format: 'webhook', url: (await service(answer)).url })).toEqual(DELIVERED);

@@ -9,6 +9,10 @@ const TEXTS = defineTexts('httpSender', {
   status: ['{who} returned status {status}{remedy}', '{who} 返回了状态码 {status}{remedy}'],
   refused: ['{who} refused the message: {reason}{remedy}', '{who} 拒绝了消息：{reason}{remedy}'],
   unconfirmed: ['{who} did not confirm the message{remedy}', '{who} 没有确认收到消息{remedy}'],
+  unfamiliar: [
+    '{who} responded without a confirmation that FTL knows. The message may have arrived, so FTL does not repeat it{remedy}',
+    '{who} 的响应中没有 FTL 能识别的确认。消息可能已经送达，因此 FTL 不会重发{remedy}',
+  ],
 });
 
 const TIMEOUT_MS = 10_000;
@@ -34,7 +38,7 @@ export interface HttpFormat {
   headers?(sending: Sending): Readonly<Record<string, string>>;
   body(alerts: readonly PushedAlert[], sending: Sending): unknown;
   /** @param json empty unless the body is a JSON object */
-  receipt(json: Readonly<Record<string, unknown>>, text: string): Receipt;
+  readonly receipt: (json: Readonly<Record<string, unknown>>, text: string) => Receipt;
 }
 
 export interface ErrorCodes {
@@ -45,15 +49,43 @@ export interface ErrorCodes {
 
 /** For services that return status 200 with a code, which is 0 for success. */
 export function codedReceipt(
-  code: unknown,
+  given: unknown,
   words: unknown,
   { aboutMessage = [], pausesMs = {} }: ErrorCodes = {},
 ): Receipt {
+  const code = typeof given === 'string' && /^-?\d+$/.test(given) ? Number(given) : given;
   if (typeof code !== 'number') {
     return 'unknown';
   }
   const reason = `${code} ${typeof words === 'string' ? words : ''}`;
   return code === 0 ? 'accepted' : { reason, isAboutMessage: aboutMessage.includes(code), pauseMs: pausesMs[code] };
+}
+
+/** Only Feishu's values of `code` are errors, because other servers report success as 1, 200 or 20000. */
+const FEISHU_ERROR = /^(?:9499|11232|190\d\d)$/;
+
+/** What chat services, their imitations and the bridges to them return with status 200, whatever the format. */
+const commonReceipt: HttpFormat['receipt'] = ({ errcode, errmsg, code, msg, ok, success, error }, text) => {
+  if (ok === false || success === false) {
+    return { reason: typeof error === 'string' ? error : JSON.stringify({ ok, success }) };
+  }
+  if (typeof code === 'number' && FEISHU_ERROR.test(String(code))) {
+    return codedReceipt(code, msg);
+  }
+  if (typeof errcode === 'number' && errcode !== 200) {
+    return codedReceipt(errcode, errmsg);
+  }
+  return ok === true || success === true || /^ok$/i.test(text) ? 'accepted' : 'unknown';
+};
+
+/** A portal or a wrong address, which has not passed the message on. */
+export const isWebPage = (text: string): boolean => text.startsWith('<');
+
+function receiptOf(format: HttpFormat, { status, text }: Answer): Receipt {
+  const json = tryParseJson(text);
+  const receipts = [format.receipt, commonReceipt].map((read) => read(isObject(json) ? json : {}, text.trim()));
+  const isAccepted = status === 204 || receipts.includes('accepted');
+  return receipts.find((one) => typeof one !== 'string') ?? (isAccepted ? 'accepted' : 'unknown');
 }
 
 export const httpSender = (format: HttpFormat): Sender => ({
@@ -73,12 +105,11 @@ export const httpSender = (format: HttpFormat): Sender => ({
       maxBytes: MAX_ANSWER_BYTES,
       signal,
     });
-    const json = tryParseJson(answer.text);
-    return deliveryOf(answer, format.receipt(isObject(json) ? json : {}, answer.text.trim()), sending);
+    return deliveryOf(answer, receiptOf(format, answer), sending);
   },
 });
 
-function deliveryOf({ status, retryAfter = '' }: Answer, receipt: Receipt, sending: Sending): Delivery {
+function deliveryOf({ status, text: body, retryAfter = '' }: Answer, receipt: Receipt, sending: Sending): Delivery {
   const isSuccess = status >= 200 && status < 300;
   if (isSuccess && receipt === 'accepted') {
     return DELIVERED;
@@ -88,6 +119,14 @@ function deliveryOf({ status, retryAfter = '' }: Answer, receipt: Receipt, sendi
   const isDenied = status === 401 || status === 403;
   const isBusy = status >= 500 || status === 429 || pauseMs !== null;
   const values = { who: nameOf(sending), remedy: isBusy ? '' : remedyOf(sending, isDenied) };
+  if (isSuccess && receipt === 'unknown' && !isWebPage(body.trim())) {
+    // The same response would follow each retry, and people would get the message for ever.
+    return {
+      isDelivered: true,
+      isUnconfirmed: true,
+      problem: new MonitoringError('bad_answer', TEXTS.unfamiliar(values)),
+    };
+  }
   const unexplained = isSuccess ? TEXTS.unconfirmed(values) : TEXTS.status({ ...values, status });
   const text =
     reason === undefined ? unexplained : TEXTS.refused({ ...values, reason: withoutSecrets(reason, sending) });

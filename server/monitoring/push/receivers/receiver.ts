@@ -45,8 +45,10 @@ export interface Undelivered {
   readonly retryAfterMs: number | null;
 }
 
-/** A delivered mail has a problem if some of its recipients were rejected. */
-export type Delivery = { readonly isDelivered: true; readonly problem?: MonitoringError } | Undelivered;
+/** What is delivered is not sent again. It has a problem if some recipients of a mail were rejected, or if nothing confirms it. */
+export type Delivery =
+  | { readonly isDelivered: true; readonly isUnconfirmed?: true; readonly problem?: MonitoringError }
+  | Undelivered;
 
 export const DELIVERED: Delivery = { isDelivered: true };
 

@@ -25,10 +25,6 @@ export const SLACK = httpSender({
       blocks: messages.flatMap(blocksOf),
     };
   },
-  receipt(_json, text) {
-    if (text === 'ok') {
-      return 'accepted';
-    }
-    return /^\w+$/.test(text) ? { reason: text } : 'unknown';
-  },
+  // Its errors are words such as `channel_is_archived`.
+  receipt: (_json, text) => (/^[a-z]+(?:_[a-z]+)+$/.test(text) ? { reason: text } : 'unknown'),
 });
