@@ -12,7 +12,7 @@ import { watchMasks } from './collecting/maskWarnings.ts';
 import { MovableCollector } from './collecting/movableCollector.ts';
 import { evidenceExport } from './evidence/evidenceExport.ts';
 import { type OtlpExport, startOtlpExport } from './opentelemetry/otlpExport.ts';
-import { startEarlierStoresUpkeep } from './recreation/earlierStores.ts';
+import { earlierStoresOf, startEarlierStoresUpkeep } from './recreation/earlierStores.ts';
 import { RecreationWatch } from './recreation/recreationWatch.ts';
 import { monitoringOptions } from './serving/monitoringOptions.ts';
 import { readRuleFile } from './serving/ruleFile.ts';
@@ -25,6 +25,7 @@ import {
 } from './store/configuredStore.ts';
 import { IncidentKeeper } from './store/incidentKeeper.ts';
 import { keepsLines, linesPath } from './store/rawLogs.ts';
+import { guardRetention } from './store/retentionGuard.ts';
 import { retentionOptions } from './store/retentionOptions.ts';
 import { StoreUpkeep } from './store/storeUpkeep.ts';
 import { watchStore } from './store/storeWatch.ts';
@@ -87,6 +88,9 @@ export async function startNetwork(
   let written = 0;
   const onWritten = (count: number): void => void (written += count);
   const incidents = new IncidentKeeper(store, logger, isReadOnly ? null : linesPath(options));
+  const isFile = (sqliteFileOf(options) ?? ':memory:') !== ':memory:';
+  const hasEarlierStores = isFile && !isReadOnly && earlierStoresOf(sqliteFileOf(options)!).length > 0;
+  const mayDelete = isReadOnly ? undefined : guardRetention(options, store, logger, hasEarlierStores);
   let upkeep: StoreUpkeep | null = null;
   let otlpExport: OtlpExport | null = null;
   try {
@@ -95,7 +99,7 @@ export async function startNetwork(
     const plan = collects ? collectorPlan(options, store) : null;
     if (!isReadOnly) {
       const when = isSharedStore(options) ? { pollMs: SHARED_POLL_MS } : { once: !collects };
-      upkeep = new StoreUpkeep({ ...retention, ...when }, { store, logger, registry, incidents, onWritten });
+      upkeep = new StoreUpkeep({ ...retention, mayDelete, ...when }, { store, logger, registry, incidents, onWritten });
       const { summaries } = upkeep;
       collector = plan && (await MovableCollector.start(plan, { store, logger, summaries, onWritten }, registry));
     }
@@ -113,11 +117,10 @@ export async function startNetwork(
     incidents.start();
   }
   const masks = watchMasks(options, store, logger);
-  const isFile = (sqliteFileOf(options) ?? ':memory:') !== ':memory:';
   // Separating restarts the collector, and standard input cannot be resumed.
   const canSeparate = collects && hasSources(options) && isFile && !options.logs.includes('-') && !staysMixed;
   const recreation = new RecreationWatch(store, logger, canSeparate);
-  const rules = { ...retention, masks: options.contentsMask };
+  const rules = { ...retention, mayDelete, masks: options.contentsMask };
   const endEarlierUpkeep =
     isFile && !isReadOnly ? startEarlierStoresUpkeep(sqliteFileOf(options)!, rules, logger) : null;
   const warnings = () => [...(otlpExport?.warnings() ?? []), ...masks.warnings(), ...recreation.warnings()];

@@ -7,6 +7,7 @@ import { BACKGROUND_CLOCK, sleep } from '#base/clock.ts';
 import { orTimeout } from '#base/race.ts';
 import type { HttpListener } from '#fabric/operations/httpListener.ts';
 import { SignInWasOnError } from '#server/access/signInMarker.ts';
+import type { SettingNotice } from '#server/http/warnings.ts';
 import { NetworksServer, type RunningServer } from '#server/networksServer.ts';
 import type { PageBuild } from '#server/page/webPage.ts';
 import type { Demonstration } from '#server/incidents/demonstration.ts';
@@ -20,6 +21,7 @@ import { startCollectorService } from './collecting/collectorService.ts';
 import { RECREATION_TEXTS } from './recreation/separation.ts';
 import { type Roles, type RunningNetwork, startNetwork } from './runningNetwork.ts';
 import { serverOptions } from './serving/serverOptions.ts';
+import { checkSettings, watchSettings } from './settings/settingNotices.ts';
 import { sqliteFileOf } from './store/configuredStore.ts';
 import { Threads } from './threads/threads.ts';
 
@@ -98,11 +100,14 @@ export async function startService(
   let service: HttpListener | null = null;
   let attempts: ReturnType<typeof keepTrying>[] = [];
   const renewals: Promise<void>[] = [];
+  const check = checkSettings(options, entries);
+  const stores = () => new Map(entries.map(({ name, network }) => [name, network?.store ?? null]));
+  let settingNotices = (): readonly SettingNotice[] => [];
 
   // On first use, so that a single network reports its store before the accounts file beside it.
   const getServer = (): NetworksServer =>
     (server ??= new NetworksServer(
-      { ...serverOptions(options), pageBuild, ...(demonstration && { demonstration }) },
+      { ...serverOptions(options), pageBuild, settingNotices, ...(demonstration && { demonstration }) },
       entries,
       logger.child({ 'log.logger': 'server' }),
     ));
@@ -191,6 +196,7 @@ export async function startService(
     if (refusal !== undefined) {
       throw refusal;
     }
+    settingNotices = watchSettings(() => check(stores(), server?.access?.accounts.list()), logger, ending.signal);
   } catch (error) {
     await stop();
     throw error;

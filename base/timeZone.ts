@@ -32,6 +32,20 @@ export function timeZoneNamed(name: string): string | null {
   }
 }
 
+/** Abbreviations that mean one zone, with the summer time that people expect. */
+const CLEAR = /^(?:GMT|UCT|[CEMW]ET|[HJ]ST|[CE]AT)$/i;
+
+/**
+ * What a name means that people often take for another zone: `CST` is Chicago, `BST` Dhaka, `EST` has no summer time, and `Etc/GMT+8` is
+ * behind UTC. Null for other names.
+ */
+export function surprisingZone(name: string): string | null {
+  if (/^Etc\/GMT[+-][1-9]/i.test(name)) {
+    return `UTC${offsetText(offsetOf(name, 0))}`;
+  }
+  return /^[a-z]{2}t$/i.test(name) && !CLEAR.test(name) ? timeZoneNamed(name) : null;
+}
+
 /** How far the zone's clocks are ahead of UTC, in milliseconds. */
 export function offsetOf(zone: string, millis: number): number {
   const { format, offsets } = zoneOf(zone);

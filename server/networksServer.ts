@@ -113,6 +113,10 @@ export class NetworksServer {
     this.#context.access?.close();
   }
 
+  get access(): Access | null {
+    return this.#context.access;
+  }
+
   /** Shows why the network could not be opened. */
   fail(name: string | null, problem: Text): void {
     this.#context.networks.fail(name, problem);

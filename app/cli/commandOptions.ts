@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { z } from 'zod';
+import { surprisingZone } from '#base/timeZone.ts';
 import { terminalText } from '#base/terminalText.ts';
 import { type LoadedOptions, loadOptions } from '#app/config/loadOptions.ts';
 import { misspeltVariables } from '#app/config/misspeltVariables.ts';
@@ -79,6 +80,11 @@ export function optionsOf(
   }
   for (const warning of misspeltVariables(process.env)) {
     process.stderr.write(`Warning: ${terminalText(warning)}\n`);
+  }
+  const zone = (values.timeZone as string | undefined) ?? process.env.TZ ?? '';
+  const meaning = /^[a-z]+$/i.test(zone) ? surprisingZone(zone) : null;
+  if (meaning !== null) {
+    process.stderr.write(`Warning: the time zone ${zone} means ${meaning}. Use a name such as Asia/Shanghai.\n`);
   }
   return loadOptions({ flags, environment: process.env, configFile: values.config as string | undefined });
 }

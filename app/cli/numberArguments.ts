@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from 'commander';
-import { durationMs } from '#app/config/options.ts';
+import { durationMs } from '#base/settings/durations.ts';
 
 export function numberFrom(minimum: number, maximum = Number.MAX_VALUE): (text: string) => number {
   return (text) => {

@@ -5,6 +5,7 @@ import { isWriteRefused, StoreError } from '#store/errors.ts';
 import { refreshPass } from '#store/summaryLoop.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { HEARTBEAT_PREFIX, joinHeartbeats } from '#trace/checkpoints/heartbeats.ts';
+import { announcedDeletions } from '#trace/checkpoints/retentionWaits.ts';
 import { completenessText } from '#trace/history/completenessText.ts';
 import { readCompleteness } from '#trace/history/readCompleteness.ts';
 import { waitingOfPresent } from '#trace/lag.ts';
@@ -22,6 +23,9 @@ export async function withStore<T>(options: Options, use: (store: TraceStore) =>
     const completeness = await readCompleteness(store);
     if (completeness !== null) {
       process.stderr.write(`Note: ${english(completenessText(completeness))}\n`);
+    }
+    for (const deletion of await announcedDeletions(store)) {
+      process.stderr.write(`Warning: ${english(deletion)}.\n`);
     }
     return await use(store);
   } finally {

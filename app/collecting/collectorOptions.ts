@@ -1,13 +1,8 @@
 import { join } from 'node:path';
 import { isLoopback } from '#base/address.ts';
 import { ConfigError } from '#app/config/loadOptions.ts';
-import {
-  durationMs,
-  flagName,
-  type CollectorSettings,
-  type StorePlace,
-  type StoreSettings,
-} from '#app/config/options.ts';
+import { flagName, type CollectorSettings, type StorePlace, type StoreSettings } from '#app/config/options.ts';
+import { durationMs } from '#base/settings/durations.ts';
 import { SOURCES } from '#app/config/options/collectorOptions.ts';
 import { Duration } from '#app/config/options/optionSpec.ts';
 import { readBeatsFiles } from '#app/config/readBeats.ts';
@@ -41,7 +36,7 @@ export function commonCollectorOptions(options: CollectorSettings & StorePlace):
 
 /** @throws ConfigError for a time in the future, because new blocks are read in any case */
 export function historyOptions(since: string, retention = '', now = Date.now()): Partial<HistoryOptions> {
-  const time = Duration.safeParse(since).success ? now - durationMs(since) : Date.parse(since);
+  const time = Duration.safeParse(since).success ? Math.max(0, now - durationMs(since)) : Date.parse(since);
   if (time > now) {
     throw new ConfigError(`--since ${since} is in the future. Dates are in UTC. For new blocks only, use --since 0s.`);
   }

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { configurationPage } from '../../build/configurationPage.ts';
 import { ConfigError, loadOptions } from './loadOptions.ts';
-import { durationMs, environmentName, type OptionKey, OPTIONS } from './options.ts';
+import { environmentName, type OptionKey, OPTIONS } from './options.ts';
+import { durationMs } from '#base/settings/durations.ts';
 import { isSameStore } from './storeUrl.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'ftl-config-'));
@@ -47,6 +48,28 @@ test.each([
 test('fails if the specified configuration file does not exist', () => {
   expect(() => loadOptions({ flags: {}, environment: { FTL_CONFIG: '/no/such.yaml' } })).toThrow(ConfigError);
 });
+
+test.each([
+  ['6min', 6 / 1440],
+  ['2w', 14],
+  ['2 weeks', 14],
+  ['6mo', 186],
+  ['6 months', 186],
+  ['1y', 366],
+  ['1year', 366],
+])('reads the retention %s', (retention, days) => {
+  const { options } = loadOptions({ flags: { retention }, environment: {}, configFile: '' });
+  expect(durationMs(options.retention) / 86_400_000).toBe(days);
+});
+
+test.each(['6M', '6 m', '6', 6, '0.5y', '1Y'])(
+  'refuses the retention %j, and shows how to write months',
+  (retention) => {
+    expect(() => loadOptions({ flags: { retention }, environment: {}, configFile: '' })).toThrow(
+      'ms, s, min, h, d, w, mo (months) or y',
+    );
+  },
+);
 
 test('converts durations with units to milliseconds', () => {
   expect([durationMs('250ms'), durationMs('2m'), durationMs('30d')]).toEqual([250, 120_000, 2_592_000_000]);

@@ -60,17 +60,6 @@ function snake(key: string): string {
   return key.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
 
-const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-
-/** `250ms` → 250. The text must be a valid duration. */
-export function durationMs(text: string): number {
-  const match = /^(\d+)(ms|s|m|h|d)$/.exec(text);
-  if (!match) {
-    throw new RangeError(`not a duration: ${text}`);
-  }
-  return Number(match[1]) * (UNITS[match[2] ?? ''] ?? Number.NaN);
-}
-
 /** The flag with its placeholder. A switch that is on by default has the flag that turns it off. */
 export function flagUsage(key: string, { fallback, placeholder }: OptionSpec<unknown>): string {
   return placeholder === undefined

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { OpenIdProvider } from '#base/settings/openIdProvider.ts';
 import { ConfigError } from './loadOptions.ts';
-import { durationMs } from './options.ts';
+import { durationMs } from '#base/settings/durations.ts';
 import { OpenIdEntry } from './options/signInEntries.ts';
 import { folderOf, placeOf, readEntries } from './readEntries.ts';
 import { readText } from '#base/readText.ts';

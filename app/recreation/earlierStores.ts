@@ -27,7 +27,7 @@ export function earlierStorePath(file: string, until: number): string {
 const untilOf = (path: string): number =>
   Date.parse(/^.*-until-(\d{8}T\d{6}Z)/.exec(path)?.[1]?.replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:') ?? '');
 
-function earlierStoresOf(file: string): string[] {
+export function earlierStoresOf(file: string): string[] {
   const { dir, base } = parse(resolve(file));
   const isEarlier = (one: string) => !Number.isNaN(untilOf(one)) && one === earlierStorePath(base, untilOf(one));
   return readdirSync(dir)
@@ -61,10 +61,12 @@ export async function applyToEarlierStores(
   logger: Logger,
   signal: AbortSignal,
 ): Promise<void> {
+  // Masks do not wait.
+  const allowed = (await rules.mayDelete?.()) === false ? { masks: rules.masks, keepMs: null } : rules;
   for (const archive of earlierStoresOf(file)) {
     const log = logger.child({ archive });
     try {
-      await applyTo(archive, rules, log, signal);
+      await applyTo(archive, allowed, log, signal);
     } catch (err) {
       if (signal.aborted) {
         return;

@@ -1,5 +1,6 @@
 import { ConfigError } from '#app/config/loadOptions.ts';
-import { durationMs, flagName, type ServerSettings } from '#app/config/options.ts';
+import { flagName, type ServerSettings } from '#app/config/options.ts';
+import { durationMs } from '#base/settings/durations.ts';
 import type { ServerOptions } from '#server/options.ts';
 
 /**

@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import type { StoreSettings, Options } from '#app/config/options.ts';
 import { folderOfStore, sqliteFile } from '#app/config/storeUrl.ts';
 import { readElasticsearch } from '#app/config/readElasticsearch.ts';
+import { durationMs } from '#base/settings/durations.ts';
 import { openStore, type OpenStoreOptions } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
@@ -13,7 +14,9 @@ export interface StoreAccess extends Pick<OpenStoreOptions, 'rollover' | 'elasti
 
 /** @throws ConfigError if the credentials cannot be read */
 export function storeAccess(options: StoreSettings): StoreAccess {
-  const rollover = { maxAge: options.elasticsearchRolloverAge, maxSize: options.elasticsearchRolloverSize };
+  // Elasticsearch knows fewer units.
+  const maxAge = `${durationMs(options.elasticsearchRolloverAge)}ms`;
+  const rollover = { maxAge, maxSize: options.elasticsearchRolloverSize };
   return { url: options.store, rollover, elasticsearch: readElasticsearch(options) };
 }
 

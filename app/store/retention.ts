@@ -12,6 +12,8 @@ export interface RetentionOptions {
   readonly keepSumsMs?: number | null;
   /** Interval between two deletions in milliseconds (default: ten minutes). */
   readonly everyMs?: number;
+  /** Asked before each deletion. */
+  readonly mayDelete?: (() => Promise<boolean>) | undefined;
 }
 
 interface Modules {
@@ -21,14 +23,14 @@ interface Modules {
 
 export const RETENTION_EVERY_MS = 600_000;
 
-const ago = (ms: number): string => new Date(Date.now() - ms).toISOString();
+export const ago = (ms: number): string => new Date(Math.max(0, Date.now() - ms)).toISOString();
 
 /**
  * Deletes old records regularly. Several processes may do this at the same time; the store ensures that only one does the work.
  * @returns a function that stops it; a pending deletion ends when the store is closed
  */
 export function startRetention(
-  { keepMs, keepContentsMs = null, keepSumsMs = null, everyMs = RETENTION_EVERY_MS }: RetentionOptions,
+  { keepMs, keepContentsMs = null, keepSumsMs = null, mayDelete, everyMs = RETENTION_EVERY_MS }: RetentionOptions,
   { store, logger }: Modules,
 ): () => void {
   if (keepMs === null && keepContentsMs === null) {
@@ -38,7 +40,8 @@ export function startRetention(
   void repeatEvery(
     everyMs,
     ending.signal,
-    () => dropExpired({ keepMs, keepContentsMs, keepSumsMs }, { store, logger }),
+    async () =>
+      (await mayDelete?.()) !== false && dropExpired({ keepMs, keepContentsMs, keepSumsMs }, { store, logger }),
     (err) => logger.error({ err }, 'failed to delete old records, retrying later'),
   );
   return () => ending.abort();
@@ -52,7 +55,7 @@ export async function dropExpired(
   if (contents > 0) {
     logger.info({ records: contents }, 'deleted contents older than their retention time');
   }
-  const sumsTime = keepSumsMs === null ? undefined : ago(Math.min(keepSumsMs, Date.now()));
+  const sumsTime = keepSumsMs === null ? undefined : ago(keepSumsMs);
   const dropped = keepMs === null ? null : await applyRetention(store, ago(keepMs), sumsTime);
   if (dropped !== null && dropped.records > 0) {
     logger.info(dropped, 'deleted records older than the retention time');

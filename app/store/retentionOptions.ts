@@ -1,5 +1,6 @@
 import { ConfigError } from '../config/loadOptions.ts';
-import { durationMs, type Options } from '../config/options.ts';
+import type { Options } from '../config/options.ts';
+import { durationMs } from '#base/settings/durations.ts';
 import { sqliteFileOf } from './configuredStore.ts';
 import type { RetentionOptions } from './retention.ts';
 
@@ -15,7 +16,7 @@ export function retentionOptions(options: Options): RetentionOptions {
   }
   if (keepSumsMs !== null && keepMs !== null && keepSumsMs < keepMs) {
     throw new ConfigError(
-      `--sums-retention ${options.sumsRetention} is shorter than --retention ${options.retention}. Raise it, or remove it.`,
+      `--sums-retention ${options.sumsRetention} is shorter than --retention ${options.retention}. Raise it, or remove it. For months, write mo instead of m.`,
     );
   }
   return { keepMs, keepSumsMs, keepContentsMs: msOf(options.contentsRetention) };

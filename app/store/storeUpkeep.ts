@@ -39,7 +39,7 @@ export class StoreUpkeep {
   #moved: Pick<StoreMaintenance, 'refresh' | 'dropBefore' | 'dropContentsBefore' | 'close'> | null = null;
 
   constructor(
-    { keepMs, keepContentsMs = null, keepSumsMs = null, ...options }: UpkeepOptions,
+    { keepMs, keepContentsMs = null, keepSumsMs = null, mayDelete, ...options }: UpkeepOptions,
     { store, logger, registry, incidents, onWritten }: Modules,
   ) {
     const errors = createRefreshErrors(registry);
@@ -66,7 +66,7 @@ export class StoreUpkeep {
       },
     };
     this.summaries = new SummaryLoop(options, { store: placed, logger, onFailure: () => errors.inc() });
-    this.#endRetention = startRetention({ keepMs, keepContentsMs, keepSumsMs }, { store: placed, logger });
+    this.#endRetention = startRetention({ keepMs, keepContentsMs, keepSumsMs, mayDelete }, { store: placed, logger });
   }
 
   get isMoved(): boolean {

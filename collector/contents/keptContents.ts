@@ -9,17 +9,17 @@ const KEYS_AT_ONCE = 1000;
 
 const timeOf = ({ record }: StoredRecord): number => Date.parse(record['@timestamp']);
 
-/** The contents to store of a block that is read again. Those before `since` only replace stored ones, which a new mask must reach. */
+/**
+ * The contents to store of a block that is read again. Those before `since` or the retention time only replace stored ones, which a
+ * new mask must reach, because the retention may be waiting and then be corrected.
+ */
 export async function keptContents(
   records: readonly StoredRecord[],
   { contents, history }: Pick<CommonOptions, 'contents' | 'history'>,
   { store, clock }: { readonly store: Pick<RecordStore, 'contents'>; readonly clock: () => number },
 ): Promise<StoredRecord[]> {
-  const oldest = clock() - (contents?.keepMs ?? Infinity);
-  const unexpired = records.filter((one) => timeOf(one) >= oldest);
-  const early = unexpired
-    .filter((one) => timeOf(one) < (history?.since ?? -Infinity))
-    .flatMap(({ record }) => contentsOf(record) ?? []);
+  const oldest = Math.max(clock() - (contents?.keepMs ?? Infinity), history?.since ?? -Infinity);
+  const early = records.filter((one) => timeOf(one) < oldest).flatMap(({ record }) => contentsOf(record) ?? []);
   const leftOut = new Set<string | undefined>(early.map(({ txId }) => txId));
   for await (const batch of inBatches(early, KEYS_AT_ONCE)) {
     const keys = batch.map(({ channel, txId }) => ({ channel, txId }));
@@ -27,5 +27,5 @@ export async function keptContents(
       leftOut.delete(txId);
     }
   }
-  return unexpired.filter(({ record }) => !leftOut.has(record.ftl.tx_id));
+  return records.filter(({ record }) => !leftOut.has(record.ftl.tx_id));
 }

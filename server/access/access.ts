@@ -2,10 +2,12 @@ import { timingSafeEqual } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Request, Response } from 'express';
 import type { Logger } from 'pino';
-import { DAY_MS } from '#base/timeUnits.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#base/timeUnits.ts';
+import { waitText } from '#trace/checkpoints/retentionWaits.ts';
+import { english } from '#trace/texts/render.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { ApiProblem } from '../http/problems.ts';
-import { type Warning, warningOf } from '../http/warnings.ts';
+import { type SettingNotice, type Warning, warningOf } from '../http/warnings.ts';
 import { Accounts, idOf, keyOfName } from './accounts.ts';
 import { AccountsFile } from './accountsFile.ts';
 import { type AccountsFileError, accountsTroubleText } from './accountsFileError.ts';
@@ -66,6 +68,8 @@ export interface AccessOptions {
   readonly metricsTokenFile?: string;
   /** Milliseconds after which entries of the audit trail are deleted. By default, all are kept. */
   readonly trailKeptMs?: number;
+  /** It may be meant as months, so each process announces its first deletion of most entries, and waits an hour. */
+  readonly isTrailKeptInDoubt?: boolean;
   /** Milliseconds between checks that the client of an open stream is still signed in with the same rights (2,000). */
   readonly streamCheckMs?: number;
   /** Milliseconds to wait for another process that has locked the accounts file (5,000). */
@@ -90,6 +94,8 @@ export class Access {
   readonly tokens: Tokens;
   readonly trail: AuditTrail;
   readonly others: readonly OtherSignIn[];
+  /** The announced deletion of the audit trail. */
+  notices: readonly SettingNotice[] = [];
   readonly #file: AccountsFile;
   readonly #options: AccessOptions;
   readonly #attempts: SignInAttempts;
@@ -97,7 +103,8 @@ export class Access {
   readonly #firstAccountCode: string | null;
   readonly #logger: Logger;
   readonly #refusals: RefusalRecorder;
-  readonly #upkeep: NodeJS.Timeout;
+  #upkeep: NodeJS.Timeout | undefined;
+  #hasWaited = false;
   #isRequired: boolean;
   #isReported = false;
   readonly now: () => number;
@@ -120,7 +127,6 @@ export class Access {
     const isFirstNeeded = options.signIn === 'required' && this.others.length === 0 && !this.accounts.hasAny();
     this.#firstAccountCode = isFirstNeeded ? newSecret() : null;
     this.#refusals = new RefusalRecorder((...events) => this.#write(events), this.now);
-    this.#upkeep = setInterval(() => this.#shortenTrail(), DAY_MS).unref();
     this.#shortenTrail();
     this.#report(this.#file.probe());
   }
@@ -334,7 +340,7 @@ export class Access {
   }
 
   close(): void {
-    clearInterval(this.#upkeep);
+    clearTimeout(this.#upkeep);
     this.#refusals.close();
     this.#file.close();
   }
@@ -359,16 +365,28 @@ export class Access {
 
   /** Deletes old entries of the audit trail, as configured. */
   #shortenTrail(): void {
-    const { trailKeptMs } = this.#options;
+    const { trailKeptMs, isTrailKeptInDoubt = false } = this.#options;
     if (trailKeptMs === undefined) {
       return;
     }
+    this.notices = [];
     try {
       const now = this.now();
-      this.trail.shorten(now - trailKeptMs, now, { by: null, via: 'retention', client: null });
+      const mayWait = isTrailKeptInDoubt && !this.#hasWaited;
+      const [expired, total] = mayWait ? [this.trail.count(now - trailKeptMs), this.trail.count()] : [0, 0];
+      if (2 * expired > total) {
+        const minutes = trailKeptMs / MINUTE_MS;
+        const text = waitText({ setting: 'auditTrailRetention', minutes, expired, total, until: now + HOUR_MS });
+        this.#logger.warn(english(text));
+        this.notices = [{ component: 'retention', text }];
+        this.#hasWaited = true;
+      } else {
+        this.trail.shorten(now - trailKeptMs, now, { by: null, via: 'retention', client: null });
+      }
     } catch (error) {
       this.#logger.error({ err: error }, 'failed to delete old entries of the audit trail');
     }
+    this.#upkeep = setTimeout(() => this.#shortenTrail(), this.notices.length > 0 ? HOUR_MS : DAY_MS).unref();
   }
 
   #byToken(token: string | undefined, request: Request): SignedIn | null {

@@ -168,6 +168,11 @@ export class AuditTrail {
     }
   }
 
+  /** The number of entries before a time. */
+  count(before = Number.MAX_SAFE_INTEGER): number {
+    return this.#file.read((db) => db.get('SELECT count(*) FROM trail WHERE at < ?', before)?.[0] as number) ?? 0;
+  }
+
   /** Deletes entries from before a time. The chain stays verifiable, because the hash of the last deleted entry is kept. */
   shorten(before: number, at: number, actor: Actor): number {
     // The clock may have been set back, so the first entry to keep decides.

@@ -10,7 +10,7 @@ import { defineTexts } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import type { ServerLimits } from '../http/limits.ts';
 import type { Frozen, RequestContext } from '../http/operation.ts';
-import type { Warning } from '../http/warnings.ts';
+import type { SettingNotice, Warning } from '../http/warnings.ts';
 import type { Health } from './schemas.ts';
 
 const TEXTS = defineTexts('health', {
@@ -28,6 +28,8 @@ export interface HealthOptions {
   readonly storeFailure?: () => unknown;
   /** Returns problems of the network that leave it healthy, such as a failing export. */
   readonly networkWarnings?: () => readonly Warning[];
+  /** Returns the notices about the settings of all networks. */
+  readonly settingNotices?: () => readonly SettingNotice[];
 }
 
 export interface HealthContext extends RequestContext {

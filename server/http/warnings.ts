@@ -1,5 +1,7 @@
 import { english, translationsOf } from '#trace/texts/render.ts';
 import type { Text } from '#trace/texts/text.ts';
+import { isBound } from '#trace/visibility.ts';
+import { hasRole, type Principal } from './principal.ts';
 
 export interface Warning {
   readonly component: string;
@@ -25,4 +27,19 @@ export class Warnings {
   get all(): readonly Warning[] {
     return this.#checks.map((check) => check()).filter((warning) => warning !== null);
   }
+}
+
+/** A setting that may not do what was meant. Its text can have names and amounts of the whole network. */
+export interface SettingNotice {
+  readonly component: 'retention' | 'configuration';
+  readonly text: Text;
+  /** A further condition on the operators who see it. */
+  readonly isFor?: ((principal: Principal) => boolean) | undefined;
+}
+
+/** Only operators without limits see any. The log has those beyond the tenth too. */
+export function shownNotices(notices: readonly SettingNotice[], user: Principal): Warning[] {
+  const seesAll = hasRole(user.role, 'operator') && !isBound(user.visibility) && user.networks === undefined;
+  const shown = notices.filter(({ isFor }) => seesAll && isFor?.(user) !== false);
+  return shown.slice(0, 10).map(({ component, text }) => warningOf(component, text));
 }

@@ -55,7 +55,7 @@ export function looksAt(modules: Looked): Readonly<Record<Notice, Look>> {
     },
     async health() {
       const { status, failed_checks: failed } = await checkHealth(modules);
-      return JSON.stringify([status, failed]);
+      return JSON.stringify([status, failed, modules.options.settingNotices?.()]);
     },
   };
 }

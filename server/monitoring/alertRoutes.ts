@@ -75,7 +75,7 @@ export const sendTestAlert = jsonOperation({
   tag: 'monitoring',
   summary: 'Send a test alert to the destinations of `--receivers` and `--alert-push`',
   description:
-    'Sends the alert `FtlTestAlert` once, without retries. `problem` of a destination says why it was not accepted. Requires the role `operator`, without limits on what the user sees.',
+    'Sends the alert `FtlTestAlert` once, without retries. `problem` of a destination says why it was not accepted. The alert names the receiver’s `channels` that no record contains. Requires the role `operator`, without limits on what the user sees.',
   params: NoInput,
   query: NoInput,
   answer: {
@@ -94,14 +94,16 @@ export const sendTestAlert = jsonOperation({
     },
   },
   problems: ['invalid_request', 'forbidden'],
-  async handle({ principal }, { monitoring }: MonitoringContext) {
+  async handle({ principal }, { monitoring, store }: MonitoringContext) {
     requireOperator(principal);
     if (isBound(principal.visibility)) {
       throw new ApiProblem('forbidden', {
         detail: TEXTS.onlyOperators(),
       });
     }
-    return { body: { destinations: (await monitoring.push?.test(principal.name)) ?? [] } };
+    // The test must also work while the store fails.
+    const known = (await store.channels().catch(() => [])).flatMap(({ channel }) => channel || []);
+    return { body: { destinations: (await monitoring.push?.test(principal.name, known)) ?? [] } };
   },
 });
 

@@ -1,3 +1,4 @@
+import { nearest } from '#base/nearest.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { valuesOf } from '#store/core/searchQuery.ts';
 import { termsOf } from '#trace/search/expression.ts';
@@ -30,10 +31,10 @@ const TEXTS = defineTexts('knownNames', {
   more: ['and {more} more', '另外 {more} 个'],
 });
 
-type Store = Pick<UserStore, 'channels' | 'nodes' | 'traces' | 'visibility'>;
+type Store = Pick<UserStore, 'certificates' | 'channelHistory' | 'channels' | 'nodes' | 'traces' | 'visibility'>;
 type Name = 'channel' | 'participant' | 'startedBy' | 'endorsedBy' | 'chaincode' | 'function';
 type Names = Partial<Readonly<Record<Name, AnyOf<string> | undefined>>>;
-type Search = Names & Pick<TraceQuery, 'where'> & { readonly not?: Names | undefined };
+export type Search = Names & Pick<TraceQuery, 'where'> & { readonly not?: Names | undefined };
 
 const MAX_NAMES = 20;
 /** Each takes a search of the store. */
@@ -79,15 +80,15 @@ const EXPLANATIONS: Readonly<Record<Name, Explain>> = {
       return null;
     }
     const what = TEXTS.channel({ channel });
-    return absenceText(store, what, channel, few(known));
+    return absenceText(store, what, channel, few(known, channel));
   },
   async participant(store, participant) {
     const nodes = (await store.nodes()).filter(({ kind }) => kind === 'peer' || kind === 'orderer');
     const isKnown = nodes.length === 0 || nodes.some(({ id }) => id.endsWith(participant));
     return isKnown || (await isUsed(store, { participant })) ? null : participantText(store, participant, nodes);
   },
-  startedBy: (store, mspId) => explainOrganization(store, mspId, { startedBy: mspId }),
-  endorsedBy: (store, mspId) => explainOrganization(store, mspId, { endorsedBy: mspId }),
+  startedBy: explainOrganization,
+  endorsedBy: explainOrganization,
   chaincode: (store, chaincode) =>
     explainCalled(
       store,
@@ -106,17 +107,25 @@ async function isUsed(store: Store, query: TraceQuery): Promise<boolean> {
   return (await store.traces({ ...query, limit: 1 })).items.length > 0;
 }
 
-async function explainOrganization(store: Store, mspId: string, query: TraceQuery): Promise<Text | null> {
+async function explainOrganization(store: Store, mspId: string): Promise<Text | null> {
   const ofNodes = organizationsOf(await store.nodes());
-  if (ofNodes.includes(mspId) || (await isUsed(store, query))) {
+  const takesPart = async () => (await isUsed(store, { startedBy: mspId })) || isUsed(store, { endorsedBy: mspId });
+  if (ofNodes.includes(mspId) || (await takesPart())) {
     return null;
   }
   const { items } = await store.traces({ limit: NEWEST });
   const ofTraces = items.flatMap(({ participants }) => participants.flatMap((id) => mspIdOf(id) ?? []));
   const known = [...new Set([...ofNodes, ...ofTraces])].toSorted();
-  return known.length === 0 || known.includes(mspId)
+  return known.length === 0 || known.includes(mspId) || (await isMember(store, mspId))
     ? null
-    : absenceText(store, TEXTS.organization({ mspId }), mspId, few(known));
+    : absenceText(store, TEXTS.organization({ mspId }), mspId, few(known, mspId));
+}
+
+/** An organisation may belong to a channel without a node or a transaction. */
+async function isMember(store: Store, mspId: string): Promise<boolean> {
+  const histories = await Promise.all((await store.channels()).map(({ channel }) => store.channelHistory(channel)));
+  const configured = histories.flatMap((history) => history?.configs ?? []).flatMap(({ value }) => value.organizations);
+  return [...configured, ...(await store.certificates())].some(({ msp }) => msp === mspId);
 }
 
 /** The function of a transaction that is in no block can be unknown. */
@@ -138,7 +147,7 @@ async function explainCalled(
   }
   const { items } = await store.traces({ limit: NEWEST });
   const known = [...new Set(items.flatMap((trace) => nameOf(trace) ?? []))].toSorted();
-  return items.length === 0 ? null : absenceText(store, what, value, few(known));
+  return items.length === 0 ? null : absenceText(store, what, value, few(known, value));
 }
 
 /** The unknown names of a search. A misspelt name among several, or one to exclude, does not make the list empty. */
@@ -187,7 +196,24 @@ function organizationsOf(nodes: readonly { readonly msp: string | null }[]): str
   return [...new Set(nodes.flatMap(({ msp }) => msp ?? []))].toSorted();
 }
 
-function few(names: readonly string[]): readonly TextValue[] {
+/** @param given its nearest name is among them, so that it can be suggested */
+function few(names: readonly string[], given = ''): readonly TextValue[] {
   const more = names.length - MAX_NAMES;
-  return more <= 0 ? names : [...names.slice(0, MAX_NAMES), TEXTS.more({ more })];
+  const shown = () => [...new Set([nearest(given, names) ?? [], names].flat())].slice(0, MAX_NAMES);
+  return more <= 0 ? names : [...shown(), TEXTS.more({ more })];
+}
+
+/** The names of several networks, for a setting that they share. */
+export function namesOfAll(stores: readonly Store[]): Store {
+  const all = async <T>(ask: (store: Store) => Promise<readonly T[]>) => (await Promise.all(stores.map(ask))).flat();
+  return {
+    certificates: () => all((store) => store.certificates()),
+    channels: () => all((store) => store.channels()),
+    nodes: () => all((store) => store.nodes()),
+    traces: async (query) => ({ items: await all(async (store) => (await store.traces(query)).items), next: null }),
+    channelHistory: async (channel) => ({
+      configs: await all(async (store) => (await store.channelHistory(channel))?.configs ?? []),
+      definitions: [],
+    }),
+  };
 }

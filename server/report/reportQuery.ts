@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { readMoment } from '#base/timeZone.ts';
+import { readMoment, surprisingZone, timeZoneNamed } from '#base/timeZone.ts';
 import { lastUnit, type Period, unitAround } from '#diagnosis/report/period.ts';
 import { REPORT_LANGUAGES } from '#diagnosis/report/periodReport.ts';
 import { DEFAULT_TARGET } from '#diagnosis/report/target.ts';
@@ -61,7 +61,9 @@ export type ReportRequest = Awaited<ReturnType<typeof resolveQuery>>;
 
 /** @throws ApiProblem `invalid_request`, also for an unknown name, whose report would read as one without faults */
 export async function resolveQuery(store: UserStore, query: ReportQuery, now: number) {
-  const { channel, organization, timeZone = 'UTC', language = 'en', target = DEFAULT_TARGET } = query;
+  const { channel, organization, timeZone: named = 'UTC', language = 'en', target = DEFAULT_TARGET } = query;
+  // The report names its zone, and `CST` would not show that it is Chicago.
+  const timeZone = surprisingZone(named) === null ? named : timeZoneNamed(named)!;
   const period = askedPeriod(query, timeZone, now);
   const [unknown] = await unknownNames(store, { channel, startedBy: organization });
   if (unknown !== undefined) {

@@ -7,6 +7,7 @@ import { checkNetworks } from '../fleet/networksHealth.ts';
 import type { NetworkList, FleetContext } from '../fleet/servedNetworks.ts';
 import type { Principal } from '../http/principal.ts';
 import { ApiProblem } from '../http/problems.ts';
+import { shownNotices } from '../http/warnings.ts';
 import { checkHealth, type HealthContext } from '../health/health.ts';
 import { isReadable } from '../health/readiness.ts';
 import { NoInput } from '../http/noInput.ts';
@@ -33,7 +34,7 @@ export const healthz = jsonOperation({
   coversEverything: true,
   summary: 'Health of the server',
   description:
-    'Healthy means that the store can be read, that the collector of the same process can write to it, that few summaries wait for an update, and that the audit trail can be written. A server with several networks is healthy as long as one of them is; `failed_checks` contains the others, and `/networks/{network}/healthz` is the health of one. `failed_checks` of a healthy server also contains problems that do not stop it, such as a new TLS certificate that is invalid, or an OTLP export that fails. Clients that have to sign in first get only the status.',
+    'Healthy means that the store can be read, that the collector of the same process can write to it, that few summaries wait for an update, and that the audit trail can be written. A server with several networks is healthy as long as one of them is; `failed_checks` contains the others, and `/networks/{network}/healthz` is the health of one. `failed_checks` of a healthy server also contains problems that do not stop it, such as a new TLS certificate that is invalid, or an OTLP export that fails. Operators without limits also get notices about settings, such as a name that matches nothing. Clients that have to sign in first get only the status.',
   params: NoInput,
   query: NoInput,
   answer: {
@@ -45,7 +46,8 @@ export const healthz = jsonOperation({
   otherStatuses: { 503: 'The server is unhealthy; `failed_checks` contains the reasons' },
   problems: ['invalid_request'],
   async handle({ principal }, context: FleetContext & HealthContext) {
-    const health = visibleHealth(withServerChecks(await checkHealth(context), context), principal, context.networks);
+    const checked = await checkHealth(context);
+    const health = visibleHealth(withServerChecks(checked, context, principal), principal, context.networks);
     return { body: health, status: health.status === 'OK' ? 200 : 503 };
   },
 });
@@ -53,10 +55,12 @@ export const healthz = jsonOperation({
 /** Adds the checks that concern all networks. Warnings leave the server healthy. */
 function withServerChecks(
   health: Frozen<z.output<typeof Health>>,
-  { access, warnings }: Pick<ServerContext, 'access' | 'warnings'>,
+  { access, warnings, options }: Pick<ServerContext, 'access' | 'warnings' | 'options'>,
+  principal: Principal,
 ): Frozen<z.output<typeof Health>> {
   const trail = access?.failedCheck() ?? null;
-  const failed = [...(health.failed_checks ?? []), ...(trail === null ? [] : [trail]), ...warnings.all];
+  const notices = shownNotices([...(access?.notices ?? []), ...(options.settingNotices?.() ?? [])], principal);
+  const failed = [...(health.failed_checks ?? []), ...(trail === null ? [] : [trail]), ...warnings.all, ...notices];
   const status = trail === null ? health.status : 'Service Unavailable';
   return failed.length === 0 ? health : { ...health, status, failed_checks: failed };
 }
@@ -69,7 +73,7 @@ export const healthzOfNetworks = {
     const { all } = context.networks;
     const only = all.every(({ name }) => name === null) ? all[0]?.api : null;
     const checked = await (only ? checkHealth(only.context) : checkNetworks(context.networks, principal.networks));
-    const health = visibleHealth(withServerChecks(checked, context), principal, context.networks);
+    const health = visibleHealth(withServerChecks(checked, context, principal), principal, context.networks);
     return { body: health, status: health.status === 'OK' ? 200 : 503 };
   },
 } satisfies JsonOperation<FleetContext>;

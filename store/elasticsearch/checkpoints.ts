@@ -3,6 +3,7 @@ import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import { HISTORY_PREFIX } from '#trace/checkpoints/history.ts';
 import { LOG_END_PREFIX } from '#trace/checkpoints/logEnds.ts';
 import { RETENTION_MARK } from '#trace/checkpoints/retentionMark.ts';
+import { RETENTION_WAIT_PREFIX } from '#trace/checkpoints/retentionWaits.ts';
 import { INVENTORY_PREFIX } from '#trace/checkpoints/savedInventories.ts';
 import { ignoreRefusal } from '../errors.ts';
 import type { Cluster, Hit } from './cluster.ts';
@@ -21,6 +22,7 @@ const POLLED = [
   INVENTORY_PREFIX,
   LOG_END_PREFIX,
   RETENTION_MARK,
+  RETENTION_WAIT_PREFIX,
 ];
 
 export async function writeCheckpoints({ cluster }: Parts, checkpoints: ReadonlyMap<string, string>): Promise<void> {

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { ConfigError, type LoadedOptions } from '#app/config/loadOptions.ts';
 import { networksOf } from '#app/config/networks.ts';
-import type { Options } from '#app/config/options.ts';
-import { sqliteFileOf } from '#app/store/configuredStore.ts';
+import type { Networks } from '#app/settings/namesInSettings.ts';
+import type { Stores } from '#app/settings/unknownSettingNames.ts';
+import { openConfiguredStore, sqliteFileOf } from '#app/store/configuredStore.ts';
 
 /** The file of a configured network's store. */
 export interface StoreFile {
@@ -15,14 +16,14 @@ export interface StoreFile {
 
 /** Empty if the configuration of the networks is invalid, which the start of FTL reports. */
 export function storeFiles(loaded: LoadedOptions): readonly StoreFile[] {
-  return configured(loaded).map(({ name, options }) => {
+  return configuredNetworks(loaded).map(({ name, options }) => {
     const file = sqliteFileOf(options);
     const path = file === ':memory:' ? null : file;
     return { network: name, path, exists: path !== null && existsSync(path) };
   });
 }
 
-function configured(loaded: LoadedOptions): readonly { readonly name: string | null; readonly options: Options }[] {
+export function configuredNetworks(loaded: LoadedOptions): Networks {
   try {
     const { hasUnnamed, named } = networksOf(loaded);
     return [...(hasUnnamed ? [{ name: null, options: loaded.options }] : []), ...named];
@@ -31,5 +32,19 @@ function configured(loaded: LoadedOptions): readonly { readonly name: string | n
       return [];
     }
     throw error;
+  }
+}
+
+/** Opens the existing stores of all networks for reading, and closes them after use. */
+export async function withStores<T>(loaded: LoadedOptions, use: (stores: Stores) => Promise<T>): Promise<T> {
+  const opening = configuredNetworks(loaded).map(async ({ name, options }) => {
+    const open = async () => openConfiguredStore(options, { mustExist: true, readOnly: true });
+    return [name, await open().catch(() => null)] as const;
+  });
+  const stores = await Promise.all(opening);
+  try {
+    return await use(new Map(stores));
+  } finally {
+    await Promise.all(stores.map(async ([, store]) => store?.close()));
   }
 }

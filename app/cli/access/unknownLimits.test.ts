@@ -14,11 +14,18 @@ const missing = join(folder.path, 'missing', 'ftl.db');
 
 const notes = (rights: Partial<Rights>, flags: object = { store: `sqlite:${path}` }) =>
   unknownLimits(loadOptions({ flags, environment: {}, configFile: '' }), {
+    name: 'ann',
+    isDisabled: false,
+    created: 0,
+    signedIn: null,
+    sessions: 0,
+    tokens: 0,
     role: 'reader',
     organizations: null,
     channels: null,
     networks: null,
     ...rights,
+    contents: false,
   });
 
 beforeAll(async () => {
@@ -31,8 +38,8 @@ afterAll(folder.remove);
 
 test('names the organisations and channels that the store does not contain', async () => {
   expect(await notes({ organizations: ['Org1MSP'], channels: [CHANNEL] })).toEqual([]);
-  const [organization, channel, ...others] = await notes({ organizations: ['Org1MSP', 'Org1MPS'], channels: ['x'] });
-  expect(organization).toMatch(/^Note: the store does not contain the organisation Org1MPS\. Did you mean Org1MSP\?/);
+  const [channel, organization, ...others] = await notes({ organizations: ['Org1MSP', 'Org1MPS'], channels: ['x'] });
+  expect(organization).toMatch(/^Note: the account “ann” .* the organisation Org1MPS\. Did you mean Org1MSP\?/);
   expect(channel).toContain(`the channel x. Known: ${CHANNEL}`);
   expect(others).toEqual([]);
 });

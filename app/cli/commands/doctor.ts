@@ -3,11 +3,14 @@ import { createServer } from 'node:net';
 import { dirname } from 'node:path';
 import { Command } from 'commander';
 import { type FileReport, hasLostLines } from '#collector/report/fileReport.ts';
+import type { LoadedOptions } from '#app/config/loadOptions.ts';
 import type { Options } from '#app/config/options.ts';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
 import { NODE_EVENTS } from '#trace/record/nodeEvents.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { shownIncidents } from '#diagnosis/incidents/shownIncidents.ts';
+import { english } from '#trace/texts/render.ts';
+import { configuredNetworks, withStores } from '../access/storeFiles.ts';
 import { addOptions, optionsOf, STORE_OPTIONS } from '../commandOptions.ts';
 import { sqliteFileOf, isReadOnlyFile, openConfiguredStore } from '#app/store/configuredStore.ts';
 import { hasSources } from '#app/config/options/collectorOptions.ts';
@@ -33,7 +36,8 @@ export function doctorCommand(): Command {
         process.stdout.write(loggingSpecText());
         return;
       }
-      const { options, configFile } = optionsOf(command);
+      const loaded = optionsOf(command);
+      const { options, configFile } = loaded;
       const isTyped = (name: string) => command.getOptionValueSource(name) === 'cli';
       const discovers = hasSources(options, DISCOVERING_SOURCES);
       const {
@@ -47,6 +51,7 @@ export function doctorCommand(): Command {
         { verdict: 'ok', text: `Node ${process.version}` },
         { verdict: 'note', text: configFile === null ? 'no configuration file' : `configuration file ${configFile}` },
         ...(await storeChecks(options)),
+        ...(await settingChecks(loaded)),
         ...found,
         ...(discovers && options.logs.length === 0 ? [] : await logChecks(options)),
         ...(discovers && options.blocks.length === 0 ? [] : await blockChecks(options)),
@@ -96,6 +101,12 @@ async function storeChecks(options: Options): Promise<Check[]> {
   } catch (error) {
     return [{ verdict: 'bad', text: `store ${options.store}: ${(error as Error).message}` }];
   }
+}
+
+async function settingChecks(loaded: LoadedOptions): Promise<Check[]> {
+  const { checkSettings } = await import('#app/settings/settingNotices.ts');
+  const notices = await withStores(loaded, checkSettings(loaded.options, configuredNetworks(loaded)));
+  return notices.map(({ text }) => ({ verdict: 'note', text: terminalText(english(text)) }));
 }
 
 /** Breaks listed per node. Earlier ones are only counted. */

@@ -1,6 +1,6 @@
 import { Command, Option } from 'commander';
 import type { LoadedOptions } from '#app/config/loadOptions.ts';
-import type { Rights } from '#server/access/rights.ts';
+import type { Account } from '#server/access/accounts.ts';
 import { accountAnswer } from '#server/access/routes/answers.ts';
 import { accountsCommand } from '../access/accountsCommand.ts';
 import { addRightsFlags, describeLimits, type RightsFlags, rightsWith } from '../access/rightsFlags.ts';
@@ -60,7 +60,7 @@ function addCommand(): Command {
       print('From now on, everybody has to sign in to the FTL that uses this file.');
       await warnWithoutStore(loaded);
     }
-    await noteUnknownLimits(loaded, rights);
+    await noteUnknownLimits(loaded, account);
   }).argument('<name>', 'letters, digits and . _ @ + -');
   return addRightsFlags(added).addHelpText(
     'after',
@@ -87,9 +87,9 @@ async function warnWithoutStore(loaded: LoadedOptions): Promise<void> {
   }
 }
 
-async function noteUnknownLimits(loaded: LoadedOptions, rights: Rights): Promise<void> {
+async function noteUnknownLimits(loaded: LoadedOptions, account: Account): Promise<void> {
   const { unknownLimits } = await import('../access/unknownLimits.ts');
-  for (const line of await unknownLimits(loaded, rights)) {
+  for (const line of await unknownLimits(loaded, account)) {
     note(line);
   }
 }
@@ -111,7 +111,7 @@ function setCommand(): Command {
       const isDisabled = flags.disable === true || (before.isDisabled && flags.enable !== true);
       const account = accounts.change(actor, name, { ...rights, isDisabled });
       print(`${account.name}: ${account.role}${isDisabled ? ', disabled' : ''}, may see ${describeLimits(account)}.`);
-      await noteUnknownLimits(loaded, rights);
+      await noteUnknownLimits(loaded, account);
     },
   ).argument('<name>');
   return addRightsFlags(changed)

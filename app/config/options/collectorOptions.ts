@@ -294,7 +294,7 @@ export const COLLECTOR_OPTIONS = {
         (text) =>
           text === '' ||
           [Duration, z.iso.date(), z.iso.datetime({ offset: true })].some((type) => type.safeParse(text).success),
-        'a date such as 2026-01-31, a time such as 2026-01-31T08:00:00Z, or a duration such as 90d',
+        'a date such as 2026-01-31, a time such as 2026-01-31T08:00:00Z, or a duration such as 90d or 6mo',
       ),
     fallback: '',
     placeholder: '<when>',

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { DURATION } from '#base/settings/durations.ts';
 
 export interface OptionSpec<T> {
   readonly type: z.ZodType<T>;
@@ -22,7 +23,9 @@ export interface OptionSpec<T> {
 
 export const option = <T>(spec: OptionSpec<T>): OptionSpec<T> => spec;
 export const Strings = z.array(z.string().min(1));
-export const Duration = z.string().regex(/^\d+(ms|s|m|h|d)$/, 'a number with ms, s, m, h or d, such as 30d');
+const DURATIONS = 'must be a number with ms, s, min, h, d, w, mo (months) or y, such as 30d or 6mo';
+export const Duration = z.string(DURATIONS).regex(DURATION, DURATIONS);
+export const OptionalDuration = z.union([z.literal(''), Duration], DURATIONS);
 export const HttpUrl = z.url({ protocol: /^https?$/, error: 'must be a URL that starts with http:// or https://' });
 
 /** The values of a table of options. */

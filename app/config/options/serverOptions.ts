@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
 import { splitWords } from '#base/settings/typedList.ts';
-import { Duration, HttpUrl, option, Strings } from './optionSpec.ts';
+import { Duration, HttpUrl, option, OptionalDuration, Strings } from './optionSpec.ts';
 import { CertificateEntry, OpenIdEntry } from './signInEntries.ts';
 
 const PORTS = 'a number from 0 to 65535';
@@ -131,7 +131,7 @@ export const SERVER_OPTIONS = {
     meaning: 'File with a token for /metrics, which Prometheus sends while sign-in is required.',
   }),
   auditTrailRetention: option({
-    type: z.union([z.literal(''), Duration]),
+    type: OptionalDuration,
     fallback: '',
     placeholder: '<duration>',
     meaning: 'Delete entries of the audit trail that are older than this, such as `365d`. Empty: keep all.',

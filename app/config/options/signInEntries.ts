@@ -85,7 +85,7 @@ export const OpenIdEntry = z
     assumeVerified: z.boolean().default(false),
     session: z
       .string()
-      .regex(/^[1-9]\d*(m|h|d)$/, 'a number with m, h or d, such as 12h')
+      .regex(/^[1-9]\d*(m|min|h|d)$/, 'a number with min, h or d, such as 12h')
       .default('12h'),
     endProviderSession: z.boolean().default(true),
     returnAfterSignOut: z.boolean().optional(),

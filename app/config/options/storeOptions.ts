@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Duration, option } from './optionSpec.ts';
+import { Duration, option, OptionalDuration } from './optionSpec.ts';
 
 /** The store, and how long it keeps records. */
 export const STORE_OPTIONS = {
@@ -54,19 +54,19 @@ export const STORE_OPTIONS = {
     meaning: 'Shard size at which an index rolls over earlier.',
   }),
   retention: option({
-    type: z.union([z.literal(''), Duration]),
+    type: OptionalDuration,
     fallback: '',
     placeholder: '<duration>',
-    meaning: 'Delete records older than this, such as `30d`. Empty: keep all.',
+    meaning: 'Delete records older than this, such as `30d`, `6mo` or `2y`. Empty: keep all.',
   }),
   contentsRetention: option({
-    type: z.union([z.literal(''), Duration]),
+    type: OptionalDuration,
     fallback: '',
     placeholder: '<duration>',
     meaning: 'Delete the contents of transactions older than this, and keep their traces. Empty: like `retention`.',
   }),
   sumsRetention: option({
-    type: z.union([z.literal(''), Duration]),
+    type: OptionalDuration,
     fallback: '',
     placeholder: '<duration>',
     meaning:

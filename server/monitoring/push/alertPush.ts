@@ -127,22 +127,24 @@ export class AlertPush {
     }
   }
 
-  /** Sends a test alert to each destination, without retries. @param by name of the user */
-  async test(by: string): Promise<readonly DestinationState[]> {
-    const alert: PushedAlert = {
+  /** Sends a test alert to each destination, without retries. @param by name of the user @param known the network's channels */
+  async test(by: string, known: readonly string[] = []): Promise<readonly DestinationState[]> {
+    const alertWith = (unknown: string): PushedAlert => ({
       // Alertmanager would not notify again about the same labels.
       labels: this.#withNetwork({ alertname: 'FtlTestAlert', severity: 'warning', test: randomUUID().slice(0, 8) }),
       annotations: {
         summary: 'Test alert from FTL',
         summary_zh: '来自 FTL 的测试告警',
-        description: `Sent by ${by}. Nothing is wrong.`,
-        description_zh: `由 ${by} 发送。没有任何故障。`,
+        description: `Sent by ${by}. ${unknown === '' ? 'Nothing is wrong.' : `This receiver is limited to channels, and no record of this network contains ${unknown}. If a name is misspelt, the alerts of that channel never arrive here.`}`,
+        description_zh: `由 ${by} 发送。${unknown === '' ? '没有任何故障。' : `此接收方仅限于部分通道，而该网络没有记录包含 ${unknown}。如果名称拼写有误，该通道的告警永远不会发送到这里。`}`,
       },
       startsAt: this.#now(),
       endsAt: null,
       link: this.#link('/alerts'),
-    };
+    });
     const tests = this.#destinations.map(async (destination) => {
+      const unknown = destination.channels.filter((one) => known.length > 0 && !known.includes(one));
+      const alert = alertWith(unknown.join(', '));
       // In Alertmanager it expires by itself, after the wait of its group.
       if ((await destination.send([alert])).isDelivered && destination.state.format !== 'alertmanager') {
         await destination.send([{ ...alert, endsAt: this.#now() }]);

@@ -39,6 +39,7 @@ interface DestinationModules {
 
 /** Delivers the outbox of one receiver. It saves each notification before sending it, and again when it is accepted. */
 export class PushDestination {
+  readonly channels: readonly string[];
   readonly #receiver: Receiver;
   readonly #modules: DestinationModules;
   readonly #shared: { store: OutboxStore; lease: SenderLease; saved: SavedOutbox } | null = null;
@@ -55,6 +56,7 @@ export class PushDestination {
   #sending: Promise<void> | null = null;
 
   constructor(receiver: Receiver, modules: DestinationModules) {
+    this.channels = receiver.channels ?? [];
     this.#receiver = receiver;
     this.#modules = modules;
     if (modules.store !== undefined) {

@@ -52,6 +52,7 @@ export function openReceiver(settings: ReceiverSettings, pageUrl: string, now: (
     key: fingerprintOf(name === undefined ? { format, url: settings.url } : { format, name }),
     address: name === undefined || name === format ? origin : `${origin} (${name})`,
     format,
+    channels,
     accepts: (labels) =>
       ALERT_SEVERITIES.indexOf(severityOf(labels)) >= ALERT_SEVERITIES.indexOf(minSeverity) &&
       // An alert without a channel, such as that of a dead peer, may concern any.

@@ -71,6 +71,8 @@ export interface Receiver extends Pace {
   /** Without path and query, which may contain a secret. */
   readonly address: string;
   readonly format: ReceiverFormat;
+  /** The only channels whose alerts it gets. */
+  readonly channels?: readonly string[] | undefined;
   /** Whether an alert has its severity and channel. `send` does not check this, so a test alert reaches every receiver. */
   accepts(labels: Labels): boolean;
   /** Sends 1 to `batchSize` alerts in one message, in their order. Never rejects. */

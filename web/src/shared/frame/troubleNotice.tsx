@@ -7,15 +7,17 @@ import { frameTexts } from './texts.ts';
 /** Problems that do not keep records from being collected and shown. */
 const HARMLESS_TO_DATA: ReadonlySet<string> = new Set([
   'audit-trail',
+  'configuration',
   'contents-mask',
   'new-network',
   'otlp-export',
+  'retention',
   'sign-in',
   'tls',
 ]);
 
 /** Nothing is wrong with FTL. A mask may be right, and its field rare. */
-const NOTICES: ReadonlySet<string> = new Set(['contents-mask', 'genesis-block', 'new-network']);
+const NOTICES = new Set(['configuration', 'contents-mask', 'genesis-block', 'new-network', 'retention']);
 
 /** Shown on every page while FTL itself is unhealthy or no longer responds, because the latest data may be missing. */
 export function TroubleNotice() {
