@@ -61,11 +61,11 @@ export async function applyToEarlierStores(
   logger: Logger,
   signal: AbortSignal,
 ): Promise<void> {
-  // Masks do not wait.
-  const allowed = (await rules.mayDelete?.()) === false ? { masks: rules.masks, keepMs: null } : rules;
   for (const archive of earlierStoresOf(file)) {
     const log = logger.child({ archive });
     try {
+      // Masks do not wait.
+      const allowed = (await rules.mayDelete?.()) === false ? { masks: rules.masks, keepMs: null } : rules;
       await applyTo(archive, allowed, log, signal);
     } catch (err) {
       if (signal.aborted) {

@@ -16,7 +16,7 @@ const SETTINGS = ['retention', 'contentsRetention', 'sumsRetention'] as const;
  * @returns a function that tells whether retention may delete now
  */
 export function guardRetention(options: Options, store: TraceStore, logger: Logger, hasEarlierStores: boolean) {
-  const announced = new Set<string>();
+  const announced = new Map<string, number>();
   const save = (setting: string, wait: object | null) =>
     store.append([], new Map([[RETENTION_WAIT_PREFIX + setting, wait === null ? '' : JSON.stringify(wait)]]));
   // Takes back the warning about a corrected value. The health check reports a store that fails.
@@ -32,8 +32,9 @@ export function guardRetention(options: Options, store: TraceStore, logger: Logg
     }
     await corrected;
     let wait = (await readRetentionWaits(store)).find((one) => one.setting === setting && one.minutes === minutes);
-    if (wait !== undefined && wait.until <= Date.now() && (wait.until === 0 || announced.has(setting))) {
-      await save(setting, { ...wait, until: 0 });
+    if (wait !== undefined && wait.until <= Date.now() && [0, announced.get(setting)].includes(wait.until)) {
+      // A full disk must not keep retention from freeing it.
+      await save(setting, { ...wait, until: 0 }).catch(() => {});
       return true;
     }
     if (wait === undefined || wait.until <= Date.now()) {
@@ -49,8 +50,8 @@ export function guardRetention(options: Options, store: TraceStore, logger: Logg
       wait = { setting, minutes, expired, total, until: Date.now() + HOUR_MS };
       await save(setting, wait);
     }
-    if (!announced.has(setting)) {
-      announced.add(setting);
+    if (announced.get(setting) !== wait.until) {
+      announced.set(setting, wait.until);
       logger.warn(english(waitText(wait)));
     }
     return false;
