@@ -102,7 +102,7 @@ export async function startService(
   const renewals: Promise<void>[] = [];
   const check = checkSettings(options, entries);
   const stores = () => new Map(entries.map(({ name, network }) => [name, network?.store ?? null]));
-  let settingNotices = (): readonly SettingNotice[] => [];
+  let notices: (() => readonly SettingNotice[]) | undefined;
 
   // On first use, so that a single network reports its store before the accounts file beside it.
   const getServer = (): NetworksServer =>
@@ -196,7 +196,7 @@ export async function startService(
     if (refusal !== undefined) {
       throw refusal;
     }
-    settingNotices = watchSettings(() => check(stores(), server?.access?.accounts.list()), logger, ending.signal);
+    notices = watchSettings(() => check(stores(), server?.access?.accounts.list()), logger, ending.signal);
   } catch (error) {
     await stop();
     throw error;

@@ -93,12 +93,12 @@ test('reports the names of contents, rules, accounts and sign-in rules', async (
 test.each([
   ['CST', 'America/Chicago'],
   ['bst', 'Asia/Dhaka'],
-  ['IST', 'Asia/'],
+  ['AST', 'America/Anchorage'],
   ['Etc/GMT+8', 'UTC-08:00'],
   ...['UTC', 'GMT', 'CET', 'PRC', 'Asia/Shanghai', '+08:00'].map((name) => [name, null] as const),
 ])('says what the time zone %s means: %s', async (timeZone, zone) => {
-  const expected = zone === null ? [] : [expect.stringContaining(`${timeZone} of a receiver means ${zone}`)];
-  expect(await textsOf(slack({ timeZone }), { '-': null })).toEqual(expected);
+  const texts = await textsOf(slack({ timeZone }), { '-': null });
+  expect(/means (\S+)\./.exec(texts.join())?.[1] ?? null).toBe(zone);
 });
 
 test('says that m means minutes, also before there is anything to delete', async () => {

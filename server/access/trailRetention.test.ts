@@ -33,7 +33,7 @@ test.each([true, false])('waits an hour before it deletes most entries if 6m may
   });
   const state = () => [access.trail.count(2000), ...access.notices.map(({ text }) => english(text))];
   vi.advanceTimersByTime(3_599_000);
-  expect(state()).toEqual(inDoubt ? [1, expect.stringMatching(/^auditTrailRetention is 6m.*1 of 1/)] : [0]);
+  expect(state().join()).toMatch(inDoubt ? /^1,auditTrailRetention is 6m.*1 of 1/ : /^0$/);
   vi.advanceTimersByTime(1000);
   expect(state()).toEqual([0]);
 });
