@@ -103,6 +103,7 @@ export async function startService(
   const check = checkSettings(options, entries);
   const stores = () => new Map(entries.map(({ name, network }) => [name, network?.store ?? null]));
   let notices: (() => readonly SettingNotice[]) | undefined;
+  const settingNotices = () => notices?.() ?? [];
 
   // On first use, so that a single network reports its store before the accounts file beside it.
   const getServer = (): NetworksServer =>

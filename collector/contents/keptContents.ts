@@ -18,8 +18,10 @@ export async function keptContents(
   { contents, history }: Pick<CommonOptions, 'contents' | 'history'>,
   { store, clock }: { readonly store: Pick<RecordStore, 'contents'>; readonly clock: () => number },
 ): Promise<StoredRecord[]> {
-  const oldest = Math.max(clock() - (contents?.keepMs ?? Infinity), history?.since ?? -Infinity);
-  const early = records.filter((one) => timeOf(one) < oldest).flatMap(({ record }) => contentsOf(record) ?? []);
+  const unexpired = clock() - (contents?.keepMs ?? Infinity);
+  const oldest = Math.max(unexpired, history?.since ?? -Infinity);
+  const wanted = store.contents === undefined ? records.filter((one) => timeOf(one) >= unexpired) : records;
+  const early = wanted.filter((one) => timeOf(one) < oldest).flatMap(({ record }) => contentsOf(record) ?? []);
   const leftOut = new Set<string | undefined>(early.map(({ txId }) => txId));
   for await (const batch of inBatches(early, KEYS_AT_ONCE)) {
     const keys = batch.map(({ channel, txId }) => ({ channel, txId }));
@@ -27,5 +29,5 @@ export async function keptContents(
       leftOut.delete(txId);
     }
   }
-  return records.filter(({ record }) => !leftOut.has(record.ftl.tx_id));
+  return wanted.filter(({ record }) => !leftOut.has(record.ftl.tx_id));
 }
