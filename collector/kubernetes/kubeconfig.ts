@@ -105,23 +105,23 @@ export interface KubeContext {
 /** Merges the files as kubectl does: the first one that has a name wins. The official client drops several fields when it reads them. */
 export function readContext(paths: readonly string[], chosen?: string): KubeContext {
   const files = paths.map((path) => ({ path, ...checked(FILE, parseFile(path), path, '') }));
-  function find<Kind extends keyof Schemas>(kind: Kind, name: string | undefined) {
+  function find<Entry>(kind: keyof Schemas, name: string | undefined, schemaOf: (all: Schemas) => z.ZodType<Entry>) {
     for (const file of files) {
-      const entry = file[`${kind as keyof Schemas}s`]?.find((one) => one.name === name);
+      const entry = file[`${kind}s`]?.find((one) => one.name === name);
       if (entry !== undefined) {
-        const schema = entrySchemas(dirname(file.path))[kind];
-        return checked(schema, entry[kind] ?? {}, file.path, `${kind} ${name}: `);
+        return checked(schemaOf(entrySchemas(dirname(file.path))), entry[kind] ?? {}, file.path, `${kind} ${name}: `);
       }
     }
     return undefined;
   }
   const name = chosen ?? files.map((file) => file['current-context']).find(Boolean);
-  const context = name === undefined ? undefined : find('context', name);
-  const cluster = context && find('cluster', context.cluster);
+  const context = name === undefined ? undefined : find('context', name, (all) => all.context);
+  const cluster = context && find('cluster', context.cluster, (all) => all.cluster);
   if (name === undefined || context === undefined || cluster === undefined) {
     throw new SourceProblem(KUBERNETES_TEXTS.noContext());
   }
-  return { name, namespace: context.namespace, cluster, user: find('user', context.user) ?? {} };
+  const user = find('user', context.user, (all) => all.user) ?? {};
+  return { name, namespace: context.namespace, cluster, user };
 }
 
 function parseFile(path: string): unknown {
@@ -133,7 +133,7 @@ function parseFile(path: string): unknown {
   }
 }
 
-function checked<Schema extends z.ZodType>(schema: Schema, value: unknown, path: string, entry: string) {
+function checked<Value>(schema: z.ZodType<Value>, value: unknown, path: string, entry: string): Value {
   const result = schema.safeParse(value);
   if (result.success) {
     return result.data;
