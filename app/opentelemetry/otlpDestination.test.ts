@@ -107,7 +107,7 @@ test.each([
 
 test('a partial success counts as rejected if it is about all spans, and is a warning otherwise', async () => {
   await openDestinationOn(server, 'http/protobuf');
-  response = encodeResponse({ rejected: 2, message: 'too old' }, 'protobuf');
+  response = encodeResponse({ of: 'spans', rejected: 2, message: 'too old' }, 'protobuf');
   await expect(destination.send(await someSpans(2))).rejects.toMatchObject({ code: 'rejected' });
   await destination.send(await someSpans(3));
   expect(warnings).toEqual([expect.stringContaining('too old')]);
