@@ -90,7 +90,7 @@ test('reports the names of contents, rules, accounts and sign-in rules', async (
   );
 });
 
-test.each([
+test.each<readonly [string, string | null]>([
   ['CST', 'America/Chicago'],
   ['bst', 'Asia/Dhaka'],
   ['AST', 'America/Anchorage'],
