@@ -176,14 +176,14 @@ function organizationEntry(folder: NetworkFolder, organization: OrganizationLayo
   };
 }
 
-function meta(rule: string): object {
+export function meta(rule: string): object {
   return { Type: 'ImplicitMeta', Rule: rule };
 }
 
-function capabilities(name: string): object {
+export function capabilities(name: string): object {
   return { Capabilities: { [name]: true } };
 }
 
-function metaPolicies(admins: string): object {
+export function metaPolicies(admins: string): object {
   return { Readers: meta('ANY Readers'), Writers: meta('ANY Writers'), Admins: meta(admins) };
 }

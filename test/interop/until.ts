@@ -7,7 +7,12 @@ const PAUSE_MS = 100;
  * Waits for something that processes bring about by themselves.
  * @throws Error after the limit; whatever the condition throws with the cause `final`, at once
  */
-export async function until(what: string, holds: () => Promise<boolean> | boolean, limitMs = LIMIT_MS): Promise<void> {
+export async function until(
+  what: string,
+  holds: () => Promise<boolean> | boolean,
+  limitMs = LIMIT_MS,
+  pauseMs = PAUSE_MS,
+): Promise<void> {
   const deadline = performance.now() + limitMs;
   let last: unknown;
   while (performance.now() < deadline) {
@@ -21,7 +26,7 @@ export async function until(what: string, holds: () => Promise<boolean> | boolea
         throw error;
       }
     }
-    await delay(PAUSE_MS);
+    await delay(pauseMs);
   }
   throw new Error(`not within ${limitMs / 1000} s: ${what}`, { cause: last });
 }

@@ -23,6 +23,8 @@ export function fabricCaFolder(): string | null {
 const NEEDS = {
   FABRIC_BIN: variable('FABRIC_BIN', "the folder with Go Fabric's programs, or several as in PATH"),
   FABRIC_SAMPLES: variable('FABRIC_SAMPLES', 'a checkout of fabric-samples'),
+  CLUSTER_SCRIPT: variable('CLUSTER_SCRIPT', 'a script that runs a one-node Kubernetes: see realCluster.ts'),
+  BEVEL_OPERATOR_FABRIC: variable('BEVEL_OPERATOR_FABRIC', 'a checkout of bevel-operator-fabric'),
   fabricCa: { isMet: () => fabricCaFolder() !== null, reason: 'no folder of FABRIC_BIN has the programs of Fabric CA' },
   LOGSTASH_HOME: variable('LOGSTASH_HOME', 'the folder of Logstash 9'),
   JAEGER_BIN: variable('JAEGER_BIN', 'the path of Jaeger 2'),

@@ -1,0 +1,158 @@
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream';
+import { finished } from '../processes/ftlProcess.ts';
+
+/** Ends with its input, so that it does not outlive the test. */
+const RELAY = `const [, path, host, port] = process.argv;
+net.createServer((one) => stream.pipeline(one, net.connect(port, host), one, () => {})).listen(path, () => console.log());
+process.stdin.resume().on('end', () => process.exit());`;
+/** Stops the cluster when its input closes, however the test ends. */
+const RUN = '"$0" run "$1" </dev/null & cluster=$!; { cat; kill $cluster; } <&0 >/dev/null 2>&1 & wait $cluster';
+/** Where pods see the folder `volumes`. */
+const HOST_VOLUMES = '/var/lib/volumes';
+
+/**
+ * A one-node Kubernetes whose kubelet runs pods, in a network namespace of its own. The script CLUSTER_SCRIPT provides it:
+ *
+ * - `install FOLDER` unpacks the programs.
+ * - `run FOLDER` prints `ready` and runs until SIGTERM. `FOLDER/state/pid` holds the ID of the kubelet's parent meanwhile, and pods see
+ *   `FOLDER/volumes` as the host path /var/lib/volumes.
+ * - `image FOLDER NAME ROOTFS CONFIG` imports a folder as an image.
+ * - `enter FOLDER COMMAND…` runs a command in the cluster's network, with `kubectl`, `helm` and KUBECONFIG.
+ *
+ * For trials, CLUSTER_FOLDER names a folder that keeps the programs. A cluster that already runs there is used, and left running.
+ */
+export class RealCluster implements AsyncDisposable {
+  readonly script = process.env['CLUSTER_SCRIPT']!;
+  readonly folder: string;
+  /** For temporary files. Not in the run's temporary folder, which can be in memory and closed to the cluster's users. */
+  readonly work = mkdtempSync('/var/tmp/ftl-cluster-');
+  readonly #stack = new AsyncDisposableStack();
+
+  private constructor() {
+    this.#stack.defer(() => rmSync(this.work, { recursive: true, force: true }));
+    // The cluster's users have no rights on this machine.
+    chmodSync(this.work, 0o755);
+    this.folder = process.env['CLUSTER_FOLDER'] || join(this.work, 'cluster');
+  }
+
+  static async start(): Promise<RealCluster> {
+    await using stack = new AsyncDisposableStack();
+    const cluster = stack.use(new RealCluster());
+    if (!existsSync(join(cluster.folder, 'conda'))) {
+      await cluster.#call('install', []);
+    }
+    if (!existsSync(join(cluster.folder, 'state/pid'))) {
+      await cluster.#serve('bash', ['-c', RUN, cluster.script, cluster.folder]);
+    }
+    stack.move();
+    return cluster;
+  }
+
+  kubectl(...args: readonly string[]): Promise<string> {
+    return this.#call('enter', ['kubectl', ...args]);
+  }
+
+  async apply(namespace: string, ...items: readonly object[]): Promise<void> {
+    const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+    await this.#call('enter', ['kubectl', 'apply', '--namespace', namespace, '--filename', '-'], list);
+  }
+
+  async install(namespace: string, release: string, chart: string, values: object): Promise<void> {
+    const helm = ['helm', 'upgrade', '--install', release, chart, '--namespace', namespace, '--values', '-'];
+    await this.#call('enter', helm, JSON.stringify(values));
+  }
+
+  /** `config` is that of an OCI image, such as `{ Cmd: ['peer'] }`. */
+  async importImage(name: string, root: string, config: object): Promise<void> {
+    await this.#call('image', [name, root, JSON.stringify(config)]);
+  }
+
+  /** A folder that every pod may write to: its path for this process, and as a `hostPath`. */
+  sharedFolder(name: string): { readonly path: string; readonly hostPath: string } {
+    const path = join(this.folder, 'volumes', name);
+    mkdirSync(path, { recursive: true });
+    chmodSync(path, 0o777);
+    return { path, hostPath: join(HOST_VOLUMES, name) };
+  }
+
+  /** The persistent volume for a claim, because the cluster has no provisioner. */
+  volumeFor(namespace: string, claim: string): object {
+    const name = `${namespace}-${claim}`;
+    const spec = {
+      capacity: { storage: '10Gi' },
+      accessModes: ['ReadWriteOnce'],
+      claimRef: { namespace, name: claim },
+      hostPath: { path: this.sharedFolder(name).hostPath },
+    };
+    return { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name }, spec };
+  }
+
+  /** `HOST:PORT` at which this process reaches an address in the cluster's network, without the kubelet. */
+  async forward(host: string, port: number | string): Promise<string> {
+    const socket = join(mkdtempSync(join(this.work, 'relay-')), 'socket');
+    await this.#serve(this.script, ['enter', this.folder, process.execPath, '-e', RELAY, socket, host, String(port)]);
+    const server = createServer((one) => pipeline(one, connect(socket), one, () => {}));
+    this.#stack.defer(() => void server.close());
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  }
+
+  async forwardService(namespace: string, service: string, port: number): Promise<string> {
+    const address = await this.kubectl('get', 'service', service, '-n', namespace, '-o=jsonpath={.spec.clusterIP}');
+    return this.forward(address, port);
+  }
+
+  /** Logs and forwarded ports stall until the result is disposed of. The pods go on. */
+  pauseKubelet(): Disposable {
+    return this.pauseProcess(/^kubelet /);
+  }
+
+  /** Stops the only process of the cluster whose command line matches, until the result is disposed of. */
+  pauseProcess(command: RegExp): Disposable {
+    const first = readFileSync(join(this.folder, 'state/pid'), 'utf8').trim();
+    const lines = execFileSync('ps', ['-e', '-ww', '-o', 'pid=,ppid=,args='], { encoding: 'utf8' }).split('\n');
+    const all = lines.map((line) => line.trim().split(/ +/)).map(([pid, parent, ...words]) => ({ pid, parent, words }));
+    const below = (pid: string | undefined): typeof all =>
+      all.filter(({ parent }) => parent === pid).flatMap((child) => below(child.pid).concat(child));
+    const found = below(first).filter(({ words }) => command.test(words.join(' ')));
+    if (found.length !== 1) {
+      throw new Error(`${found.length} processes of the cluster match ${command}`);
+    }
+    const pid = Number(found[0]!.pid);
+    process.kill(pid, 'SIGSTOP');
+    return { [Symbol.dispose]: () => void process.kill(pid, 'SIGCONT') };
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#stack.disposeAsync();
+  }
+
+  /** Starts a program that prints a line when it is ready, and ends with its input. */
+  async #serve(program: string, args: readonly string[]): Promise<void> {
+    const child = spawn(program, args);
+    const ended = finished(child);
+    this.#stack.defer(async () => {
+      child.stdin.end();
+      await ended;
+    });
+    const first = await Promise.race([ended, once(child.stdout, 'data')]);
+    if ('stderr' in first) {
+      throw new Error(`${program} ended with ${first.status}:\n${first.stderr}`);
+    }
+  }
+
+  async #call(action: string, args: readonly string[], input = ''): Promise<string> {
+    const child = spawn(this.script, [action, this.folder, ...args]);
+    child.stdin.on('error', () => {}).end(input);
+    const { status, stdout, stderr } = await finished(child);
+    if (status !== 0) {
+      throw new Error(`${action} ${args.join(' ')} ended with ${status}:\n${stdout}${stderr}`);
+    }
+    return stdout.trim();
+  }
+}
