@@ -160,18 +160,21 @@ export class ApiClient {
         ? error
         : new SourceProblem(KUBERNETES_TEXTS.noCredentials({ server, reason }));
     });
+    const timeout = new Error('timed out');
     const responding = new Promise<IncomingMessage>((resolve, reject) => {
       const sent = (url.protocol === 'http:' ? http : https).get(
         url,
         { ...options, signal, timeout: ANSWER_MS },
         resolve,
       );
-      sent.on('error', reject).on('timeout', () => sent.destroy(new Error('timed out')));
+      sent.on('error', reject).on('timeout', () => sent.destroy(timeout));
     });
     // A request ignores its signal while it waits for a proxy.
     const response = await orAborted(responding, signal).catch((error: unknown) => {
       signal.throwIfAborted();
-      throw this.#unreachable(error);
+      // The API server waits for the kubelet before it answers a request for a log.
+      const mayBeKubelet = error === timeout && request.resource === 'pods/log';
+      throw mayBeKubelet ? this.problem(request, 504, timeout.message) : this.#unreachable(error);
     });
     const { statusCode = 0 } = response;
     if (statusCode !== 200) {
