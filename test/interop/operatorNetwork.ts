@@ -291,7 +291,7 @@ export class OperatorNetwork implements Disposable {
   }
 
   #adminPod(): object {
-    return pod(
+    return podOf(
       'admin',
       {
         image: `hyperledger/fabric-tools:${this.#tools.release}`,
@@ -348,14 +348,14 @@ function service(name: string, selector: object, port: number): object {
   return { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: { selector, ports: [{ port }] } };
 }
 
-function pod(name: string, container: object, volumes: readonly object[] = []): object {
+function podOf(name: string, container: object, volumes: readonly object[] = []): object {
   const containers = [{ name, resources: { requests: { cpu: '100m' } }, ...container }];
   const spec = { containers, volumes, terminationGracePeriodSeconds: 1 };
   return { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { app: name } }, spec };
 }
 
 function chaincodePod(tag: string, id: string): object {
-  return pod('assets', {
+  return podOf('assets', {
     image: `assets:${tag}`,
     args: ['--chaincode-address=0.0.0.0:9999', `--chaincode-id=${id}`],
     env: [

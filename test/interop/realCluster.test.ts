@@ -216,14 +216,14 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
   });
 
   it("does not restart FTL's pod when it gets no CPU for 100 s", async () => {
-    const kubectl = (...args: readonly string[]) => cluster.kubectl('--namespace', `${network.namespace}-ftl`, ...args);
+    const own = ['--namespace', `${network.namespace}-ftl`];
     {
       using _ = cluster.pauseProcess(/ \/app\/bin\/ftl\.js start/);
       await sleep(100_000);
     }
-    await kubectl('wait', '--for=condition=Ready', 'pod/ftl-0', '--timeout=300s');
-    expect(await kubectl('get', 'events', '--field-selector=reason=Killing', '-o=name')).toBe('');
-    expect(await kubectl('get', 'pod/ftl-0', '-o=jsonpath={..restartCount}')).toBe('0');
+    await cluster.kubectl(...own, 'wait', '--for=condition=Ready', 'pod/ftl-0', '--timeout=300s');
+    expect(await cluster.kubectl(...own, 'get', 'events', '--field-selector=reason=Killing', '-o=name')).toBe('');
+    expect(await cluster.kubectl(...own, 'get', 'pod/ftl-0', '-o=jsonpath={..restartCount}')).toBe('0');
     await expectInOrder();
   });
 
