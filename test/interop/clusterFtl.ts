@@ -23,7 +23,10 @@ export async function startOutside(
   launcher = join(CHECKOUT, 'dist/bin/ftl.js'),
 ): Promise<ClusterFtl> {
   const options = { command: join(folder, 'ftl'), cwd: folder };
-  const command = [cluster.script, 'enter', cluster.folder, process.execPath, launcher].map((word) => `'${word}'`);
+  const kubeconfig = `KUBECONFIG=${await cluster.loopbackKubeconfig()}`;
+  const command = [cluster.script, 'enter', cluster.folder, 'env', kubeconfig, process.execPath, launcher].map(
+    (word) => `'${word}'`,
+  );
   writeFileSync(options.command, `#!/bin/sh\nexec ${command.join(' ')} "$@"\n`, { mode: 0o755 });
   const ftl = spawnServing(
     ['start', '--kubernetes', '--namespace', namespace, '--use-secrets', '--use-node-keys'],
@@ -31,7 +34,7 @@ export async function startOutside(
   );
   return {
     name: 'outside',
-    url: `http://${await cluster.forward('127.0.0.1', new URL(await ftl.url).port)}`,
+    url: `http://${await cluster.forward(new URL(await ftl.url).port)}`,
     status: async () => (await runFtl(['status'], options)).stdout,
     printed: async () => ftl.printed(),
     [Symbol.asyncDispose]: async () => void (await ftl.end()),
@@ -61,7 +64,7 @@ export async function startFromChart(
   await kubectl('rollout', 'status', 'statefulset/ftl', '--timeout=300s');
   return {
     name: 'chart',
-    url: `http://${await cluster.forwardService(own, 'ftl', 3850)}`,
+    url: `http://${await cluster.publish(`ftl.${own}`, 3850, `fabric-ftl:${tag}`)}`,
     status: () => kubectl('exec', 'ftl-0', '--', 'sh', '-c', 'node /app/bin/ftl.js status || [ $? = 1 ]'),
     printed: () => kubectl('logs', 'ftl-0'),
     [Symbol.asyncDispose]: async () => void (await kubectl('scale', '--replicas=0', 'statefulset/ftl')),

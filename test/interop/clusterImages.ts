@@ -33,11 +33,8 @@ export async function importFabricImages(cluster: RealCluster, tools: GoTools): 
   rmSync(root, { recursive: true });
 }
 
-/**
- * What `deploy/Dockerfile` makes of `dist/`, on busybox, as `fabric-ftl:TAG`. The image `assets:TAG` has the same files, and serves the
- * sample chaincode.
- */
-export async function importFtlImages(cluster: RealCluster, tag: string): Promise<void> {
+/** What `deploy/Dockerfile` makes of `dist/`, on busybox, as `fabric-ftl:TAG`. It also has the sample chaincode. */
+export async function importFtlImage(cluster: RealCluster, tag: string): Promise<void> {
   const root = baseWith(cluster, { node: process.execPath });
   cpSync(join(CHECKOUT, 'dist'), join(root, 'app'), { recursive: true });
   const { packages } = JSON.parse(readFileSync(join(CHECKOUT, 'package-lock.json'), 'utf8')) as {
@@ -52,11 +49,6 @@ export async function importFtlImages(cluster: RealCluster, tag: string): Promis
     WorkingDir: '/data',
     User: '1000:1000',
     Entrypoint: ['node', '/app/bin/ftl.js'],
-  });
-  await cluster.importImage(`docker.io/library/assets:${tag}`, root, {
-    Env: [PATH],
-    WorkingDir: '/app/localnet/sample',
-    Entrypoint: ['node', '/app/node_modules/fabric-shim/cli.js', 'server'],
   });
   rmSync(root, { recursive: true });
 }

@@ -104,10 +104,10 @@ export class OperatorNetwork implements Disposable {
   }
 
   /** Through the gateway of the first peer, as a user of Org1. */
-  async connect(): Promise<Contract> {
+  async connect(tag: string): Promise<Contract> {
     const [peer] = PEERS;
     this.#client = new Client(
-      await this.#cluster.forwardService(this.namespace, peer, 7051),
+      await this.#cluster.publish(this.#hostOf(peer), 7051, `fabric-ftl:${tag}`),
       credentials.createSsl(readFileSync(this.#path(peer, 'tls/ca.crt'))),
       { 'grpc.ssl_target_name_override': this.#hostOf(peer) },
     );
@@ -356,7 +356,9 @@ function podOf(name: string, container: object, volumes: readonly object[] = [])
 
 function chaincodePod(tag: string, id: string): object {
   return podOf('assets', {
-    image: `assets:${tag}`,
+    image: `fabric-ftl:${tag}`,
+    workingDir: '/app/localnet/sample',
+    command: ['node', '/app/node_modules/fabric-shim/cli.js', 'server'],
     args: ['--chaincode-address=0.0.0.0:9999', `--chaincode-id=${id}`],
     env: [
       { name: 'CHAINCODE_SERVER_ADDRESS', value: '0.0.0.0:9999' },

@@ -11,7 +11,7 @@ import { RealCluster } from '../kit/kubernetes/realCluster.ts';
 import { tracesAt } from '../kit/processes/tracesAt.ts';
 import { needs } from '../kit/setup/needs.ts';
 import { type ClusterFtl, startFromChart, startOutside } from './clusterFtl.ts';
-import { importFabricImages, importFtlImages } from './clusterImages.ts';
+import { importFabricImages, importFtlImage } from './clusterImages.ts';
 import { GoTools } from './goTools.ts';
 import { NODES, OperatorNetwork, ORDERERS, PEERS, type Release } from './operatorNetwork.ts';
 import { until } from './until.ts';
@@ -116,12 +116,12 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
     execFileSync(process.execPath, ['build/build.ts'], { cwd: CHECKOUT, stdio: 'pipe' });
     cluster = stack.use(await RealCluster.start());
     await importFabricImages(cluster, tools!);
-    await importFtlImages(cluster, run);
+    await importFtlImage(cluster, run);
     network = stack.use(new OperatorNetwork(cluster, tools!, `fabric-${run}`));
     stack.defer(() => network.down());
     await network.up();
     await network.createChannel(run);
-    contract = await network.connect();
+    contract = await network.connect(run);
     await untilWorking();
     ftls.push(stack.use(await startOutside(cluster, network.namespace, cluster.work)));
     ftls.push(stack.use(await startFromChart(cluster, network.namespace, run)));
@@ -155,7 +155,7 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
     await expectInOrder();
     for (const ftl of ftls) {
       expect(await faultsSince(ftl, since), ftl.name).toEqual([]);
-      expect(await ftl.printed(), ftl.name).not.toMatch(/connect to 127\.0\.0\.1/);
+      expect(await ftl.printed(), ftl.name).not.toMatch(/connect to 127\.0\.0\.1|API server \S+ is unreachable/);
     }
   });
 

@@ -1,15 +1,17 @@
 import { execFileSync, spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { finished } from '../processes/ftlProcess.ts';
+import { until } from '../until.ts';
 
-/** Ends with its input, so that it does not outlive the test. */
 const RELAY = `const [, path, host, port] = process.argv;
-net.createServer((one) => stream.pipeline(one, net.connect(port, host), one, () => {})).listen(path, () => console.log());
-process.stdin.resume().on('end', () => process.exit());`;
+net.createServer((one) => stream.pipeline(one, net.connect(port, host), one, () => {})).listen(path, () => console.log());`;
+/** So that a program does not outlive the test. */
+const END_WITH_INPUT = "process.stdin.resume().on('end', () => process.exit());";
 /** Stops the cluster when its input closes, however the test ends. */
 const RUN = '"$0" run "$1" </dev/null & cluster=$!; { cat; kill $cluster; } <&0 >/dev/null 2>&1 & wait $cluster';
 /** Where pods see the folder `volumes`. */
@@ -92,19 +94,53 @@ export class RealCluster implements AsyncDisposable {
     return { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name }, spec };
   }
 
-  /** `HOST:PORT` at which this process reaches an address in the cluster's network, without the kubelet. */
-  async forward(host: string, port: number | string): Promise<string> {
-    const socket = join(mkdtempSync(join(this.work, 'relay-')), 'socket');
-    await this.#serve(this.script, ['enter', this.folder, process.execPath, '-e', RELAY, socket, host, String(port)]);
-    const server = createServer((one) => pipeline(one, connect(socket), one, () => {}));
-    this.#stack.defer(() => void server.close());
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  /** `HOST:PORT` at which this process reaches a port of 127.0.0.1 in the cluster's network. */
+  async forward(port: string): Promise<string> {
+    const socket = join(this.work, `${port}.sock`);
+    const relay = [process.execPath, '-e', RELAY + END_WITH_INPUT, socket, '127.0.0.1', port];
+    await this.#serve(this.script, ['enter', this.folder, ...relay]);
+    return this.#listenFor(socket);
   }
 
-  async forwardService(namespace: string, service: string, port: number): Promise<string> {
-    const address = await this.kubectl('get', 'service', service, '-n', namespace, '-o=jsonpath={.spec.clusterIP}');
-    return this.forward(address, port);
+  /**
+   * Publishes a service on 127.0.0.1, as an ingress would, because tests connect to no other address. `kubectl port-forward` would stall
+   * with the kubelet.
+   *
+   * @param image any that has Node
+   */
+  async publish(service: string, port: number, image: string): Promise<string> {
+    const name = `ingress-${randomUUID().slice(0, 8)}`;
+    const { path, hostPath } = this.sharedFolder(name);
+    const container = {
+      name,
+      image,
+      command: ['node', '-e', RELAY, '/shared/socket', service, String(port)],
+      volumeMounts: [{ name, mountPath: '/shared' }],
+      resources: { requests: { cpu: '20m' } },
+    };
+    const spec = {
+      containers: [container],
+      volumes: [{ name, hostPath: { path: hostPath } }],
+      terminationGracePeriodSeconds: 1,
+    };
+    await this.apply('default', { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec });
+    this.#stack.defer(async () => void (await this.kubectl('delete', 'pod', name, '--wait=false')));
+    await until(() => existsSync(join(path, 'socket')));
+    return this.#listenFor(join(path, 'socket'));
+  }
+
+  /** Writes a kubeconfig that names the API server by its loopback address, and returns its path. */
+  async loopbackKubeconfig(): Promise<string> {
+    const file = join(this.work, 'kubeconfig');
+    const config = JSON.parse(await this.kubectl('config', 'view', '--flatten', '--output=json')) as {
+      clusters: [{ cluster: object }];
+    };
+    Object.assign(config.clusters[0].cluster, {
+      server: 'https://127.0.0.1:6443',
+      'tls-server-name': 'kubernetes.default.svc',
+    });
+    writeFileSync(file, JSON.stringify(config), { mode: 0o600 });
+    return file;
   }
 
   /** Logs and forwarded ports stall until the result is disposed of. The pods go on. */
@@ -130,6 +166,13 @@ export class RealCluster implements AsyncDisposable {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.#stack.disposeAsync();
+  }
+
+  async #listenFor(socket: string): Promise<string> {
+    const server = createServer((one) => pipeline(one, connect(socket), one, () => {}));
+    this.#stack.defer(() => void server.close());
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    return `127.0.0.1:${(server.address() as AddressInfo).port}`;
   }
 
   /** Starts a program that prints a line when it is ready, and ends with its input. */
