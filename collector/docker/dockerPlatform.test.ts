@@ -5,7 +5,7 @@ import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import util from 'node:util';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { tlsMaterial } from '../../test/kit/organization/tlsMaterial.ts';
 import { needs } from '../../test/kit/setup/needs.ts';
 import { temporaryFolder } from '../../test/kit/temporaryFolder.ts';
@@ -140,6 +140,36 @@ it.each([
   ["Podman's equal times", 'Libpod/4.3', [1, 1, 2], null],
 ])('follows a log past %s', async (_, engine, seconds, since) => {
   expect(await follow(engine, seconds, since)).toEqual(seconds);
+});
+
+it.each([
+  ['ends a request where Docker may have skipped rotated files', { 'max-size': '1m' }, ['a']],
+  ['follows a log that is never rotated past a late pause', {}, ['a', 'b']],
+])('%s', async (_, Config, expected) => {
+  vi.useFakeTimers({ toFake: ['Date'], now: new Date(timeOf(2)) });
+  onTestFinished(() => void vi.useRealTimers());
+  const HostConfig = { LogConfig: { Type: 'json-file', Config } };
+  const State = { Status: 'running', StartedAt: timeOf(0) };
+  const answers: Record<string, string> = {
+    '/containers/json': '[{"Id":"a"}]',
+    '/containers/a/json': JSON.stringify({ Id: 'a', Name: '/peer', State, Config: {}, HostConfig }),
+    '/containers/a/logs': [`${timeOf(3)} a`, `${timeOf(5)} b`]
+      .map((line) => `\u0001\0\0\0\0\0\0\u0021${line}\n`)
+      .join(''),
+  };
+  await using server = createServer(({ url = '' }, response) => {
+    // Both lines arrive after the second was written.
+    vi.setSystemTime(new Date(timeOf(url.includes('/logs') ? 9 : 2)));
+    response.sendDate = false;
+    response.setHeader('Server', 'Docker/29.0').end(answers[url.split('?')[0]!]);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const platform = await openDocker({ DOCKER_HOST: `tcp://127.0.0.1:${(server.address() as AddressInfo).port}` });
+  const { signal } = new AbortController();
+  const [container] = (await Array.fromAsync(platform.watch(signal))).flat();
+  const batches = await Array.fromAsync(platform.logs(container!, { since: null, signal }));
+  await platform.close();
+  expect(batches.flat().map(({ text }) => text)).toEqual(expected);
 });
 
 it('keeps the open sockets out of the text that dockerode formats for each request', async () => {
