@@ -19,7 +19,7 @@ ${TX_STATES.map((state) => row(state, STATES[state], searchOf(state))).join('\n'
 
 | figure | definition |
 | --- | --- |
-| share of failures | Failed of decided. It is 0 % only for none, 100 % only for all, and a dash if no outcome is known. |
+| share of failures | Failed of decided. It is 0 % only for none, 100 % only for all, and a dash if no failure is known while the unknown outcomes are at least a tenth of the known ones. |
 | failures of a client or an organisation | Those that it is known to have started. Logs rarely name the creator of a transaction that reached no block, so pages count these separately. |
 | blocks behind | The channel's greatest known height minus the node's. The rules for Prometheus subtract from the height of a minute ago, so their number can be lower. |
 | outside known stages | The duration minus endorsement, ordering, delivery and commit: pauses of the client, and stages without records. Medians do not add up, so on the overview it includes that difference too. |

@@ -29,6 +29,11 @@ test('does not count unknown outcomes as successes in the share of failures', ()
   expect(failedShare({ valid: 1, rejected: 1, unknown: 85, in_progress: 13 })).toBe('50 %');
 });
 
+test('does not show 0 % of failures while many outcomes are unknown', () => {
+  const shares = [{ valid: 9, unknown: 6 }, { valid: 900, unknown: 6 }, { in_progress: 3 }].map(failedShare);
+  expect(shares).toEqual(['–', '0 %', '–']);
+});
+
 test('assigns the time of unknown stages to the rest', () => {
   const stages = { endorse: 900, order: null, deliver: null, commit: 88 };
   expect([1888, 500, null].map((total) => unassignedUs(total, (stage) => stages[stage]))).toEqual([900, 0, null]);

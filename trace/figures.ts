@@ -54,10 +54,12 @@ export function formatShare(part: number, all = 1): string {
   return `${percent < 0.05 ? '<0.1' : percent.toFixed(1)} %`;
 }
 
-/** Failed of those with a known outcome, because the others would count as successes. A dash if there are none. */
+/** Failed of those with a known outcome, because the others would count as successes. A dash if 0 % would rest on too little. */
 export function failedShare(states: StateCounts): string {
-  const decided = countOf('decided', states);
-  return decided === 0 ? '–' : formatShare(countOf('failed', states), decided);
+  const [failed, decided] = [countOf('failed', states), countOf('decided', states)];
+  // A Go peer does not log the error of a chaincode, so the failures are often exactly the unknown outcomes.
+  const isDoubtful = failed === 0 && (states.unknown ?? 0) >= decided / 10;
+  return isDoubtful ? '–' : formatShare(failed, decided);
 }
 
 export const STAGES = ['endorse', 'order', 'deliver', 'commit'] as const;

@@ -33,7 +33,13 @@ export function AxisMarks({ axis, now }: { readonly axis: TimeWindow; readonly n
         return (
           period.to >= axis.from &&
           period.from < axis.to && (
-            <span key={incident.id} className="band" data-open={incident.to === null} style={stretchOf(period, axis)}>
+            <span
+              key={incident.id}
+              className="band"
+              data-open={incident.to === null}
+              data-kind={incident.kind}
+              style={stretchOf(period, axis)}
+            >
               {/* Often too narrow for a finger. The lists of incidents have the same links. */}
               <Link to={incidentPath(incident.id)} title={words} tabIndex={-1} aria-hidden="true" />
             </span>
