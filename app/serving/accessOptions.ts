@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { ConfigError } from '#app/config/loadOptions.ts';
 import type { ServerSettings, StorePlace, Options } from '#app/config/options.ts';
-import { doubtfulMinutes, durationMs } from '#base/settings/durations.ts';
+import { doubtfulRetention, durationMs } from '#base/settings/durations.ts';
 import { readText } from '#base/readText.ts';
 import type { AccessOptions } from '#server/access/access.ts';
 import { storeFolder } from '../store/configuredStore.ts';
@@ -25,7 +25,7 @@ export function accessOptions(options: ServerSettings & StorePlace): AccessOptio
     forgetSignIn,
     ...(metricsTokenFile === '' ? {} : { metricsTokenFile }),
     ...(auditTrailRetention === '' ? {} : { trailKeptMs: durationMs(auditTrailRetention) }),
-    isTrailKeptInDoubt: doubtfulMinutes(auditTrailRetention) !== null,
+    isTrailKeptInDoubt: doubtfulRetention(auditTrailRetention) !== null,
   };
 }
 

@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import { doubtfulMinutes } from '#base/settings/durations.ts';
+import { doubtfulRetention } from '#base/settings/durations.ts';
 import { HOUR_MS, MINUTE_MS } from '#base/timeUnits.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 import { readRetentionWaits, RETENTION_WAIT_PREFIX, waitText } from '#trace/checkpoints/retentionWaits.ts';
@@ -10,7 +10,7 @@ import { ago } from './retention.ts';
 const SETTINGS = ['retention', 'contentsRetention', 'sumsRetention'] as const;
 
 /**
- * Holds back retention for an hour before a setting such as `6m` first deletes most of a store. The store remembers the end of that hour,
+ * Holds back retention for an hour before a setting such as `6m` or `0d` first deletes most of a store. The store remembers the end of that hour,
  * so a restart does not change it. If FTL was not running at the end, nobody may have seen the warning, and it waits again.
  * @param hasEarlierStores they expire as a whole, however young the store is
  * @returns a function that tells whether retention may delete now
@@ -21,12 +21,12 @@ export function guardRetention(options: Options, store: TraceStore, logger: Logg
     store.append([], new Map([[RETENTION_WAIT_PREFIX + setting, wait === null ? '' : JSON.stringify(wait)]]));
   // Takes back the warning about a corrected value. The health check reports a store that fails.
   const corrected = readRetentionWaits(store)
-    .then((waits) => waits.filter(({ setting, minutes }) => doubtfulMinutes(options[setting]) !== minutes))
+    .then((waits) => waits.filter(({ setting, minutes }) => doubtfulRetention(options[setting]) !== minutes))
     .then((waits) => Promise.all(waits.map(({ setting }) => save(setting, null))))
     .catch(() => {});
 
   async function allows(setting: (typeof SETTINGS)[number]): Promise<boolean> {
-    const minutes = doubtfulMinutes(options[setting]);
+    const minutes = doubtfulRetention(options[setting]);
     if (minutes === null) {
       return true;
     }

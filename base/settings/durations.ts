@@ -28,3 +28,6 @@ export function durationMs(text: string): number {
 /** The number of `6m`, which means minutes but is often meant as months. Null for any other spelling. */
 export const doubtfulMinutes = (text: string): number | null =>
   /^0*[1-9]\d*m$/.test(text) ? Number(text.slice(0, -1)) : null;
+
+/** Also 0 for a retention such as `0d`, which keeps nothing here, but everything in many other programs. */
+export const doubtfulRetention = (text: string): number | null => (/^0+\D/.test(text) ? 0 : doubtfulMinutes(text));
