@@ -7,6 +7,7 @@ it.each([
   ['function:Create；Delete', 'is searched as text'],
   ['state:lost OR Value》1000', '》 is searched as text'],
   ['org:Org1MSP, Org2MSP', 'the list org:Org1MSP, ends at the space'],
+  ['state:valid except org:Org2 org:Org3', '“except” was searched for as a word'],
   ['except org:Org2', '“except” was searched for as a word'],
   ['asset1 not org:Org2', '“not” was searched for as a word'],
   ['Owner:Zoe&&Size>5', 'was searched for as a word'],

@@ -52,9 +52,9 @@ const ONLY_FILTERS = new RegExp(
   'i',
 );
 const FIELD = String.raw`(?<![^\s(（])((?:-?field:)?\p{L}[\p{L}\d_.]*)`;
-/** `Owner = Zoe`. Messages have that too, as in `rpc error: code = Unknown`. */
+/** `Owner = Zoe`. Messages have that too, as in `rpc error: code = Unknown`. Base64 ends with `=`, also before a condition. */
 const SPACED_EQUALITY = new RegExp(
-  String.raw`"[^"]*"?|${FIELD}(?: (${EQUALITY}) ?|(${EQUALITY}) )(?![\s=＝<>＜＞])`,
+  String.raw`"[^"]*"?|${FIELD}(?: (${EQUALITY}) ?|(${EQUALITY}) )(?![\s=＝<>＜＞]|-?(?:${KEY}):|(?:AND|OR|NOT) |\p{L}[\p{L}\d_.]*!?[=<>][^\s=])`,
   'gu',
 );
 const SPACES: readonly (readonly [RegExp, string])[] = [
@@ -153,6 +153,13 @@ const isToken = (item: Operator | Token | undefined): item is Token => typeof it
 const isPlainWord = (item: Operator | Token): boolean =>
   isToken(item) && item.key === null && fieldWordsOf(item.value).length === 0 && !/^[\da-f]{8,64}$/i.test(item.value);
 
+/** In `except org:A org:B`, the second filter may be excluded too, or be required. */
+const hasOpenException = (items: readonly (Operator | Token)[]): boolean =>
+  items.some((item, n) => {
+    const [first, second] = items.slice(n + 1, n + 3).map((one) => isToken(one) && ALIASES[one.key ?? '']);
+    return (item === 'EXCEPT' || (item === 'NOT' && items[n - 1] === 'BUT')) && Boolean(first) && first === second;
+  });
+
 /**
  * Tokens and operators. People also paste messages, which have brackets and the word "not". So in a text with plain words, operators are
  * in capitals, and `=` has no spaces around it. Brackets count only if there is an operator, or if one opens before a condition.
@@ -168,7 +175,8 @@ function readItems(written: string): (Operator | Token)[] {
   );
   const lenient = split(joined, true);
   // In `cc:basic not`, nothing follows that could be negated, so it is a word.
-  const isSearch = lenient.some(isToken) && !lenient.some(isPlainWord) && !('token' in parseOperators(lenient));
+  const isClear = !('token' in parseOperators(lenient)) && !hasOpenException(lenient);
+  const isSearch = lenient.some(isToken) && !lenient.some(isPlainWord) && isClear;
   const items = isSearch ? lenient : split(text, false);
   const hasOperator = items.some((item, n) =>
     isToken(item) ? !isPlainWord(item) && items[n - 1] === '(' : item !== '(' && item !== ')',
