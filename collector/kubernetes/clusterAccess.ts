@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import type { OutgoingHttpHeaders } from 'node:http';
 import type { RequestOptions } from 'node:https';
 import { type Cluster, KubeConfig, type User } from '@kubernetes/client-node';
@@ -80,7 +80,9 @@ export class ClusterAccess extends KubeConfig {
   async #credentials(): Promise<User> {
     const user = this.#user;
     const given = await this.plugin?.credentials();
-    const tokenFile = user.tokenFile ?? user['token-file'];
+    const named = user.tokenFile ?? user['token-file'];
+    // As in kubectl, a token beside the file stands in for a missing one.
+    const tokenFile = user.token === undefined || existsSync(named ?? '') ? named : undefined;
     return {
       name: this.currentContext,
       authProvider: user['auth-provider'],

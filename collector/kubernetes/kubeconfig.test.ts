@@ -52,6 +52,19 @@ current-context: x`,
     expect(config.getContextObject('x')?.namespace).toBeUndefined();
   });
 
+  it('takes what kubectl takes: yes and no, an empty extension, and a token beside a missing file', async () => {
+    const config = load(`
+clusters:
+  - name: c
+    cluster: { server: 'https://c.invalid', insecure-skip-tls-verify: yes, disable-compression: no, extensions: [{ name: e }] }
+users: [{ name: u, user: { token: inline, tokenFile: missing } }]
+contexts: [{ name: x, context: { cluster: c, user: u } }]
+current-context: x`);
+    const options = {};
+    await config.applyToHTTPSOptions(options);
+    expect(options).toMatchObject({ rejectUnauthorized: false, headers: { Authorization: 'Bearer inline' } });
+  });
+
   it('names an invalid field of the selected user without its value', () => {
     const selected = `clusters: [{ name: c, cluster: { server: 'https://first.invalid' } }]
 contexts: [{ name: x, context: { cluster: c, user: ann } }]

@@ -38,6 +38,8 @@ const text = z.union([z.string(), z.number().transform(String)]);
 const optional = <Value>(value: z.ZodType<Value>) =>
   z.preprocess((given) => (given === null || given === '' ? undefined : given), value.optional());
 const setting = optional(text);
+/** kubectl reads YAML 1.1, which also has `yes` and `no`. */
+const flag = optional(z.union([z.boolean(), z.stringbool()]));
 
 /** The entries are checked when they are selected, so that a broken one does not affect the other contexts. */
 const entries = optional(z.array(z.looseObject({ name: setting })));
@@ -51,12 +53,12 @@ function entrySchemas(folder: string) {
     cluster: z.object({
       server: text,
       'tls-server-name': setting,
-      'insecure-skip-tls-verify': optional(z.boolean()),
+      'insecure-skip-tls-verify': flag,
       'certificate-authority': path,
       'certificate-authority-data': setting,
       'proxy-url': setting,
-      'disable-compression': optional(z.boolean()),
-      extensions: optional(z.array(z.object({ name: text, extension: z.unknown() }))),
+      'disable-compression': flag,
+      extensions: optional(z.array(z.object({ name: text, extension: z.unknown().optional() }))),
     }),
     user: z.object({
       'client-certificate': path,
@@ -82,7 +84,7 @@ function entrySchemas(folder: string) {
           args: optional(z.array(text)),
           env: optional(z.array(z.object({ name: text, value: setting }))),
           installHint: setting,
-          provideClusterInfo: optional(z.boolean()),
+          provideClusterInfo: flag,
           interactiveMode: setting,
         }),
       ),
