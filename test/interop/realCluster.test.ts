@@ -108,7 +108,7 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
       expect(nodes.map(({ id }) => id).toSorted(), ftl.name).toEqual(known);
       const logs = async () => Object.fromEntries((await sourcesOf(ftl)).map(({ id, log }) => [id, log.state]));
       await expect.poll(logs, poll).toEqual(Object.fromEntries(known.map((id) => [id, 'read'])));
-      expect(await ftl.status(), ftl.name).toContain(`agree up to block ${lastBlock}`);
+      await expect.poll(ftl.status, poll).toContain(`agree up to block ${lastBlock}`);
     }
   }
 
@@ -123,6 +123,10 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
     await network.createChannel(run);
     contract = await network.connect(run);
     await untilWorking();
+    // Calls fail until the peers have met. The verdict rightly counts them while they are among the latest 50.
+    for (let round = 0; round < 25; round++) {
+      await Promise.all([transact(), transact()]);
+    }
     ftls.push(stack.use(await startOutside(cluster, network.namespace, cluster.work)));
     ftls.push(stack.use(await startFromChart(cluster, network.namespace, run)));
     for (const ftl of ftls) {
@@ -171,7 +175,7 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
       const faults = (await faultsSince(ftl, since)).toSorted((one, other) =>
         one.nodes.join().localeCompare(other.nodes.join()),
       );
-      const stop = { kind: 'node_down', cause: expect.stringContaining('on request'), isOpen: false };
+      const stop = { kind: 'node_down', cause: expect.stringContaining('was told to stop'), isOpen: false };
       expect(faults, ftl.name).toMatchObject([
         { ...stop, nodes: [SPARE_ORDERER] },
         { ...stop, nodes: [SPARE_PEER] },
