@@ -20,8 +20,8 @@ const isPrefix = (key: string) => key.length > 1 && key.endsWith('*');
 const NOT_A_TIME: NonNullable<Filter['invalid']> = {
   kind: 'time',
   text: [
-    '{token} is not a time. Try since:1h, since:today, since:YYYY-MM-DD or since:YYYY-MM-DDThh:mm:ssZ. The day must exist, and a time zone is Z or an offset such as +08:00.',
-    '{token} 不是时间。例如 since:1h、since:today、since:YYYY-MM-DD 或 since:YYYY-MM-DDThh:mm:ssZ。日期必须存在，时区请写成 Z 或 +08:00 这样的偏移量。',
+    '{token} is not a time. Try since:15min, since:6mo, since:today, since:YYYY-MM-DD or since:YYYY-MM-DDThh:mm:ssZ. The day must exist, and a time zone is Z or an offset such as +08:00.',
+    '{token} 不是时间。例如 since:15min、since:6mo、since:today、since:YYYY-MM-DD 或 since:YYYY-MM-DDThh:mm:ssZ。日期必须存在，时区请写成 Z 或 +08:00 这样的偏移量。',
   ],
 };
 

@@ -60,7 +60,7 @@ const SPACED_EQUALITY = new RegExp(
 const SPACES: readonly (readonly [RegExp, string])[] = [
   [/\b(state|outcome):\s*in progress\b/gi, '$1:in_progress'],
   [
-    /\b(duration|took|since|from|until|to):\s*([<>]=?)?\s*(\d+(?:\.\d+)?)\s*([uµm]?s|m|min|h|d|w)(?: ago)?(?=\s|$)/gi,
+    /\b(duration|took|since|from|until|to):\s*([<>]=?)?\s*(\d+(?:\.\d+)?)\s*([uµm]?s|m|min|h|d|w|mo|y)(?: ago)?(?=\s|$)/gi,
     '$1:$2$3$4',
   ],
   [new RegExp(`${FIELD} *(${COMPARISON}) *(?=${NUMBER_START})`, 'gu'), '$1$2'],
