@@ -153,6 +153,7 @@ test.each<[ReceiverFormat, number, string | object, words: string, isRetryable: 
   ['slack', 400, 'invalid_payload', 'invalid_payload', false, null],
   ['slack', 410, 'channel_is_archived', 'channel_is_archived', true, null],
   ['slack', 200, { ok: false, error: 'not_authed' }, 'not_authed', true, null],
+  ['slack', 200, { error: 'invalid token' }, 'invalid token', true, null],
   ['slack', 200, { errcode: 300001 }, '300001', true, null],
   ['dingtalk', 200, { errcode: '310000' }, '310000', true, null],
   ['pagerduty', 400, 'Invalid routing key', 'routing key', true, null],

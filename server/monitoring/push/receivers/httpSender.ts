@@ -82,10 +82,12 @@ const commonReceipt: HttpFormat['receipt'] = ({ errcode, errmsg, code, msg, ok, 
 export const isWebPage = (text: string): boolean => text.startsWith('<');
 
 function receiptOf(format: HttpFormat, { status, text }: Answer): Receipt {
-  const json = tryParseJson(text);
-  const receipts = [format.receipt, commonReceipt].map((read) => read(isObject(json) ? json : {}, text.trim()));
+  const parsed = tryParseJson(text);
+  const json = isObject(parsed) ? parsed : {};
+  const receipts = [format.receipt, commonReceipt].map((read) => read(json, text.trim()));
   const isAccepted = status === 204 || receipts.includes('accepted');
-  return receipts.find((one) => typeof one !== 'string') ?? (isAccepted ? 'accepted' : 'unknown');
+  const unconfirmed = typeof json['error'] === 'string' && json['error'] !== '' ? { reason: json['error'] } : 'unknown';
+  return receipts.find((one) => typeof one !== 'string') ?? (isAccepted ? 'accepted' : unconfirmed);
 }
 
 export const httpSender = (format: HttpFormat): Sender => ({
