@@ -43,7 +43,7 @@ describe('loadConfig', () => {
     const config = load(
       '',
       '# nothing yet',
-      "clusters: null\ncurrent-context: ''",
+      "clusters: null\ncurrent-context: ''\n---\n",
       `clusters: [{ name: old, cluster: {} }, { name: c, cluster: { server: 'https://first.invalid/k8s/clusters/c-1/' } }]
 contexts: [{ name: x, context: { cluster: c, namespace: '' } }]
 current-context: x`,

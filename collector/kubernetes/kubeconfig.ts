@@ -128,7 +128,8 @@ export function readContext(paths: readonly string[], chosen?: string): KubeCont
 
 function parseFile(path: string): unknown {
   try {
-    return parse(readText(path), { merge: true, uniqueKeys: false, logLevel: 'error' });
+    // Templates often end with the start of a further, empty document.
+    return parse(readText(path).replace(/\n---\s*$/, '\n'), { merge: true, uniqueKeys: false, logLevel: 'error' });
   } catch {
     // The parser's message quotes lines of the file, which may hold a token.
     throw new SourceProblem(KUBERNETES_TEXTS.badKubeconfig({ path }));

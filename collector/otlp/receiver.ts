@@ -108,7 +108,8 @@ export class Receiver {
    */
   #authorize({ headers: { authorization: header = '' } }: AnyRequest, isLog: boolean): void {
     const { token, logsToken } = this.#options;
-    const bears = (one: string | null) => one !== null && timingSafeEqual(digest(`Bearer ${one}`), digest(header));
+    const given = /^Bearer +(.+)$/i.exec(header)?.[1] ?? '';
+    const bears = (one: string | null) => one !== null && given !== '' && timingSafeEqual(digest(one), digest(given));
     if (bears(logsToken)) {
       return;
     }

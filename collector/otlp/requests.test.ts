@@ -128,6 +128,7 @@ describe('with a token and allowed origins', () => {
     expect(await statusOf({})).toBe(401);
     expect(await statusOf({ authorization: `Bearer ${SECRET}x` })).toBe(401);
     expect(await statusOf({ authorization: `Bearer ${SECRET}` })).toBe(200);
+    expect(await statusOf({ authorization: `bearer ${SECRET}` })).toBe(200);
   });
 
   it('a browser learns that its page may send spans, and that others may not', async () => {
