@@ -23,7 +23,7 @@ export function nodeAliases(network: Network, called: readonly PartialIdentity[]
   ]) {
     const [from, to] = [network.resolve(vague).id, network.resolve(better).id];
     if (from !== to && !known.has(from)) {
-      aliases.set(from, to);
+      aliases.set(from, aliases.get(to) ?? to);
     }
   }
   return aliases;
@@ -77,16 +77,34 @@ function* consenters(network: Network, known: ReadonlySet<string>): Generator<Al
   );
   const unnumbered = named.filter(({ who }) => !writers.has(idOf(who)));
   // The line with the name directly precedes the line with the consenter ID, which proves nothing if two consenters fail together.
-  const pairs = numbered
-    .filter(({ read }) => read.says.has('step_failed'))
-    .flatMap(({ at, by, who }) =>
-      between(unnumbered, at - SAME_CALL_MS, at)
-        .filter((one) => one.by === by)
-        .map((one): Alias => [who, one.who]),
-    );
-  yield* pairs.filter(([seat, node]) =>
-    pairs.every(([other, who]) => (idOf(other) === idOf(seat)) === (idOf(who) === idOf(node))),
-  );
+  const pairsOf = (sends: typeof calls) =>
+    sends
+      .filter(({ read }) => read.says.has('step_failed'))
+      .flatMap(({ at, by, who }) =>
+        between(unnumbered, at - SAME_CALL_MS, at)
+          .filter((one) => one.by === by)
+          .map((one): Alias => [who, one.who]),
+      );
+  const isOnlyOne = ([seat, node]: Alias, all: readonly Alias[]) =>
+    all.every(([other, who]) => (idOf(other) === idOf(seat)) === (idOf(who) === idOf(node)));
+  const pairs = pairsOf(numbered);
+  yield* pairs.filter((pair) => isOnlyOne(pair, pairs));
+  // The log of a pod has its consenter ID, but neither its name nor its certificate tells the address at which the others call it.
+  const called = new Set(named.map(({ who }) => idOf(who)));
+  const ofLogs = calls.filter(({ who }) => who.seat !== undefined && known.has(idOf(who)) && !called.has(idOf(who)));
+  const logPairs = pairsOf(ofLogs);
+  const allPairs = [...pairs, ...logPairs];
+  for (const [seat, node] of logPairs) {
+    // In Kubernetes, the host is usually `WORKLOAD.NAMESPACE`.
+    if (node.address?.startsWith(`${idOf(seat).split('/').at(-1)}.`) === true || isOnlyOne([seat, node], allPairs)) {
+      yield [node, seat];
+    }
+  }
+  for (const { who, read } of ofLogs) {
+    if (read.consenterAddress !== null) {
+      yield [{ kind: 'orderer', address: read.consenterAddress }, who];
+    }
+  }
   for (const { who, read } of numbered) {
     const dialled = named.findLast((one) => one.who.address === read.dialled);
     if (dialled !== undefined) {

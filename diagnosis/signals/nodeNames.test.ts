@@ -67,3 +67,38 @@ test('joins the log `orderer1` to `orderer1.org`, unless it calls that orderer',
   expect(namesOf(bySeat, byName('orderer2', 'orderer1.org')).of({ name: 'orderer1.org' })).toBe('orderer1');
   expect(namesOf(byName('orderer1', 'orderer1.org')).of({ name: 'orderer1.org' })).toBe('orderer1.org');
 });
+
+/** A pod's log, which has the consenter ID but no address. */
+function podLog(name: string, node: number): StoredRecord {
+  const sender = { kind: 'orderer', name, msp: 'O' } as const;
+  const { id, record } = stored(T0, null, { point: 'node.identity', sender, channel: 'c', consensus: { node } });
+  return { id, record: { ...record, 'service.node.name': name, 'service.type': 'fabric-orderer' } };
+}
+const PODS = [1, 2, 3].map((n) => podLog(`ord-node${n}`, n));
+
+function sendTo(seat: number, address: string, reason = 'EOF'): StoredRecord[] {
+  const error = `Failed to send StepRequest to ${seat}, because: ${reason}`;
+  return [
+    failedSend('ord-node1', { ...orderer(address), name: 'orderer' }),
+    failedSend('ord-node1', { kind: 'orderer', seat: `c/${seat}` }, error),
+  ];
+}
+
+test.each([
+  ['it fails alone', 'b.org:443', sendTo(3, 'b.org:443'), 'O/ord-node3'],
+  [
+    'its host has the name of its workload',
+    'ord-node3.fabric:7050',
+    [...sendTo(2, 'ord-node2.fabric:7050'), ...sendTo(3, 'ord-node3.fabric:7050')],
+    'O/ord-node3',
+  ],
+  [
+    'an error has both',
+    'b.org:443',
+    [...sendTo(2, 'a.org:443'), ...sendTo(3, 'b.org:443', 'connection to 3(b.org:443) is in state CONNECTING')],
+    'O/ord-node3',
+  ],
+  ['not if two only fail together', 'b.org:443', [...sendTo(2, 'a.org:443'), ...sendTo(3, 'b.org:443')], 'b.org'],
+])("joins the address of an orderer named `orderer` to its pod's log: %s", (_, address, sends, id) => {
+  expect(namesOf(...PODS, ...sends).of(orderer(address))).toBe(id);
+});

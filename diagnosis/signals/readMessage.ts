@@ -81,6 +81,7 @@ const VALUES = {
   missingChannel: /^(?:(?!channel)[^])*channel:? ([^\s\]]+)(?:\]| not found)(?![^]*(?:\] | not found))/,
   certifiedNames: /certificate is valid for (.+?), not /,
   pkiId: /\bPKI(?:id:|-ID: )([\da-f]{64})\b/,
+  consenterAddress: /connection to \d+\((\S+:\d+)\)/,
   dialled: /dial tcp (\S+:\d+): /,
 } as const;
 
@@ -123,6 +124,8 @@ export interface ReadMessage {
   readonly pkiId: string | null;
   /** The address that could not be connected to. */
   readonly dialled: string | null;
+  /** The address of the consenter that a failed send was for. */
+  readonly consenterAddress: string | null;
 }
 
 const NAMES = Object.keys(STATEMENTS) as Statement[];
@@ -145,6 +148,7 @@ export function readMessage(message: string): ReadMessage {
       certifiedNames: value('certifiedNames')?.split(', ') ?? [],
       pkiId: value('pkiId'),
       dialled: value('dialled'),
+      consenterAddress: value('consenterAddress'),
     };
     READ.set(message, read);
   }

@@ -107,7 +107,7 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
 /** A consenter ID or the name of a log file may stand for an orderer that others call by its host, which must not count twice. */
 function withoutSecondNames(timeline: Timeline, ids: readonly string[]): string[] {
   const hosts = ids.filter((id) => !isSeat(id) && timeline.node(id).life.length === 0);
-  return ids.filter((id) => !hosts.some((host) => isSeat(id) || nameOf(host).startsWith(`${id}.`)));
+  return ids.filter((id) => !hosts.some((host) => isSeat(id) || nameOf(host).startsWith(`${id.split('/').at(-1)}.`)));
 }
 
 const isSeat = (id: string): boolean => id.startsWith('consensus node ');
