@@ -64,6 +64,23 @@ const probed = (second: number, nodes: readonly ExampleNode[], stage = 'began', 
   ),
 });
 
+describe('a peer that continues after a freeze on an idle network', () => {
+  const EXPIRED = `Closing connection to Endpoint: ${P11.name}:7051`;
+  const SILENT = 'no answer within 5 s';
+
+  test.for([
+    ['probes', [probed(30, [P01], 'began', SILENT), probed(152, [P01], 'ended')]],
+    ['its container', [new ContainerEvents(P01).start(0).pause(30).pause(150, 'ended')]],
+  ] as const)(
+    'is the only one blamed for the heartbeats that it missed, if %s showed the freeze',
+    async ([, parts]) => {
+      const thawed = working().report(150, P01, 'peer_unreachable', EXPIRED, P11);
+      const titles = (await found(200, thawed, ...parts)).map(({ title }) => title);
+      expect(titles).toEqual([having(new RegExp(`^${P01.name} `))]);
+    },
+  );
+});
+
 describe('a kill for lack of memory', () => {
   test('names the outage of its peer, and hides the limit from other organisations', async () => {
     const incidents = await found(

@@ -49,6 +49,22 @@ const stopped = () => working().report(19.5, O3, 'stopped', STOP);
 const killed = () => working().report(20, P11, 'peer_unreachable', REFUSED, P01);
 const looping = (until: number) => new Scenario().blocks(0, until).start(21, P01).start(41, P01).start(61, P01);
 
+test('does not take the IP address of a frozen orderer for another node', async () => {
+  const scenario = working();
+  for (const second of [30, 40, 50]) {
+    scenario
+      .report(second, P01, 'orderer_unreachable', 'failed to create new connection: context deadline exceeded', O3)
+      .add(second, P01, {
+        point: 'node.event',
+        event: 'handshake_failed',
+        stage: 'began',
+        error: 'context canceled',
+        receiver: { address: '172.17.0.3:7050' },
+      });
+  }
+  expect((await found(scenario, 90)).map(({ nodes }) => nodes)).toEqual([[O3.id]]);
+});
+
 describe('a follower that is stopped without harm', () => {
   test('is no incident while its restart may be under way', async () => {
     expect(await found(stopped().blocks(20, 60, { without: [O3] }), 60)).toEqual([]);

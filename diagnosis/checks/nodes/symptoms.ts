@@ -1,3 +1,4 @@
+import { runsNode } from '#trace/record/containerEvent.ts';
 import type { NodeEventKind } from '#trace/record/nodeEvents.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { hasForeignText } from '../../causes/findCause.ts';
@@ -172,6 +173,11 @@ export function hasLostChannel(timeline: Timeline, { at, node, missingChannel: c
 }
 
 function* reported(timeline: Timeline): Generator<Complaint> {
+  // A handshake has the IP address that a name was resolved to. Unless it is known otherwise, it would become a second node.
+  const known = new Set([
+    ...timeline.evidence.network.nodes.map(({ id }) => id),
+    ...timeline.reports.flatMap(({ kind, other }) => (kind === 'handshake_failed' ? [] : other)),
+  ]);
   for (const report of timeline.reports) {
     const { at, node: by, kind, other, channel, isEnd, says, leaderSeat, source } = report;
     if (isEnd || source === 'probe') {
@@ -191,7 +197,7 @@ function* reported(timeline: Timeline): Generator<Complaint> {
       }
     } else if (other !== null && ABOUT_OTHERS.has(kind) && !says.has('identity_refused')) {
       const failure = report.failure ?? (source === 'node' ? 'silent' : null);
-      if (failure !== null && (kind !== 'handshake_failed' || failure === 'silent')) {
+      if (failure !== null && (kind !== 'handshake_failed' || (failure === 'silent' && known.has(other)))) {
         const view = timeline.views.findLast((one) => one.at <= at && one.orderer === by && one.channel === channel);
         const isStanding =
           source === 'node' ? kind === 'consenter_unreachable' : says.has('step_failed') && view?.leader === by;
@@ -284,10 +290,15 @@ function hasThawed(timeline: Timeline, { by, failure, seen: { at } }: Complaint)
   const lags = lagsOf(timeline, timeline.node(by));
   const wasSilent = between(life, at - SETTLING_MS, at - SECOND).length === 0;
   return (
-    (wasSilent && between(work, at - SECOND, at + APART_MS).length > 2) ||
+    (wasSilent && (between(work, at - SECOND, at + APART_MS).length > 2 || wasAway(timeline, by, at - APART_MS))) ||
     lags.some(({ first, until }) => until !== null && first.at < at && Math.abs(until - at) < APART_MS)
   );
 }
+
+/** On an idle network, only probes and the platform show a freeze. */
+const wasAway = (timeline: Timeline, id: string, at: number): boolean =>
+  timeline.reports.findLast((one) => one.at <= at && one.node === id && one.kind === 'not_answering')?.isEnd ===
+    false || containersOf(timeline).pauses.some((one) => one.node === id && runsNode(one) && isWithin(at, one));
 
 /** Connections stay broken for a while after a restart, so a complaint counts only if the node itself shows no life. */
 function showsLife(timeline: Timeline, { node, at, failure }: Complaint): boolean {
