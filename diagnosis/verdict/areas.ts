@@ -238,6 +238,13 @@ function judgeChaincode({ calls, proposals, nodes, report }: VerdictEvidence): J
       return unknown(summary, TEXTS.proposalsFailHint());
     }
   }
+  // An incident can end without a call, for example when a container starts. Calls before it do not show that the chaincode is back.
+  const isUntried = ({ kind, from }: Incident) =>
+    kind === 'chaincode_unavailable' &&
+    counted.every(({ at, result }) => result === 'failed' || Date.parse(at ?? '') < Date.parse(from));
+  if (report.incidents.some(isUntried)) {
+    return unknown(TEXTS.noCalls(), TEXTS.callOne());
+  }
   const [count, open] = [countOf(calls, 'succeeded'), countOf(calls, 'unknown')];
   const note = counted.length < calls.length ? TEXTS.failedInIncident() : null;
   // Each call without a result may have failed.

@@ -291,8 +291,16 @@ test('says what blocks alone prove', () => {
 });
 
 const ENDED = { ...live(1), incidents: [exampleIncident('ended', { from: at(-90), to: at(-30) })] };
+const wasUnavailable = (from: number) => ({
+  report: {
+    ...live(1),
+    incidents: [exampleIncident('ended', { kind: 'chaincode_unavailable', from: at(from), to: at(-20) })],
+  },
+});
 
 test.for<[string, string, Partial<VerdictEvidence>]>([
+  ['unknown', 'an outage of the chaincode that no call has followed', wasUnavailable(-30)],
+  ['ok', 'an outage of the chaincode that began before its successful calls', wasUnavailable(-90)],
   ['unknown', 'one answered call', { calls: calls(1) }],
   ['unknown', 'many failures between answers', { calls: [...calls(10), ...calls(10, true)] }],
   ['unknown', 'failures of a second chaincode', { calls: [...calls(40), ...calls(3, true, 'loans')] }],

@@ -71,8 +71,12 @@ describe('a chaincode service that is started after its definition was committed
     expect((await judged(deployed(), later)).ended).toMatchObject([{ to: 21 }]);
   });
 
-  test('does not end with a container that exits at once', async () => {
-    const containers = [P01, P02].map((peer) => container(peer).start(25).exit(26, 1));
+  test.for([1, 40])('does not end with a container that fails after %i s', async (seconds) => {
+    const containers = [P01, P02].map((peer) =>
+      container(peer)
+        .start(25)
+        .exit(25 + seconds, 1),
+    );
     expect(await judged(deployed(), ...containers)).toMatchObject({ state: 'unknown', ended: [] });
   });
 

@@ -1,7 +1,7 @@
 import { hostOf } from '#base/address.ts';
 import { mspIdOf } from '#trace/organizationOf.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
-import { containersOf, mayRun } from '../../signals/containers.ts';
+import { containersOf, type Exit, mayRun } from '../../signals/containers.ts';
 import { waitedForEndorsers } from '../../signals/readTransaction.ts';
 import { isWithin, MINUTE, overlaps, SECOND, timeValue } from '../../signals/time.ts';
 import type { Timeline } from '../../signals/timeline.ts';
@@ -89,6 +89,9 @@ const peerOf = ({ cause, report, transaction }: ReportedCause): string | null =>
 /** Others than the peer start a service, often after its definition is committed. */
 const lacksService = ({ cause }: ReportedCause): boolean => cause?.id === 'chaincode_service_unreachable';
 
+/** How long a container must have run before this exit for its start to count. A service may take minutes to fail while it starts. */
+const trialOf = ({ manner }: Exit): number => (manner === 'failed' ? 10 * MINUTE : IN_A_ROW_MS);
+
 /** When the container of the missing service started; null unless it did, and kept running. */
 function serviceStart(timeline: Timeline, error: ReportedCause): number | null {
   if (!lacksService(error)) {
@@ -100,7 +103,9 @@ function serviceStart(timeline: Timeline, error: ReportedCause): number | null {
     .flat()
     .filter((one) => one.role === 'chaincode' && one.at > error.report.at)
     .filter((one) => one.workload === host || (one.node === peerOf(error) && mayRun(one, error.chaincode)))
-    .filter(({ slot, at }) => !exits.some((exit) => exit.slot === slot && at <= exit.at && exit.at < at + IN_A_ROW_MS))
+    .filter(
+      ({ slot, at }) => !exits.some((exit) => exit.slot === slot && at <= exit.at && exit.at < at + trialOf(exit)),
+    )
     .map(({ at }) => at);
   return times.length === 0 ? null : Math.min(...times);
 }
