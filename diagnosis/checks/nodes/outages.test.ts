@@ -65,6 +65,16 @@ test('does not take the IP address of a frozen orderer for another node', async 
   expect((await found(scenario, 90)).map(({ nodes }) => nodes)).toEqual([[O3.id]]);
 });
 
+test('keeps the outage of an orderer that only peers have missed, after it has continued', async () => {
+  const scenario = working().blocks(120, 130);
+  for (const second of [30, 90]) {
+    for (const peer of [P01, P02]) {
+      scenario.report(second, peer, 'orderer_unreachable', 'context deadline exceeded', O3);
+    }
+  }
+  expect(await found(scenario, 140)).toMatchObject([{ nodes: [O3.id], isOpen: false }]);
+});
+
 describe('a follower that is stopped without harm', () => {
   test('is no incident while its restart may be under way', async () => {
     expect(await found(stopped().blocks(20, 60, { without: [O3] }), 60)).toEqual([]);

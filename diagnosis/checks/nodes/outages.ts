@@ -212,7 +212,11 @@ function areComplaintsProof(timeline: Timeline, node: NodeHistory, outage: Outag
   if (next !== null) {
     // The same process went on, so it was at most frozen.
     const silence = next.at - (lastUntil(node.life, complaints[0]!.at)?.at ?? outage.from);
-    return hasLostIt && silence >= MIN_SILENCE_MS;
+    // No other consenter misses a single orderer, but the peers' attempts to connect keep timing out.
+    const late = certain.filter(
+      ({ failure, at }) => failure === 'silent' && at >= outage.from + NOTICE_MS && at < next.at,
+    );
+    return (hasLostIt || new Set(late.map(({ by }) => by)).size > 1) && silence >= MIN_SILENCE_MS;
   }
   if (areOnlyStreams(timeline, node, complaints)) {
     return false;
