@@ -49,8 +49,10 @@ export async function readMembers(
       : 'unseen',
   );
   const parties = new Set([...(own ?? []), ...visible.flatMap(partiesOf), ...seen.flatMap(({ msp }) => msp ?? [])]);
+  // Only a configuration shows that an orderer does not serve the visible channels.
   const strangeNodes = unseen.filter(
-    ({ msp, channels: joined }) => joined.length > 0 || (msp !== null && !parties.has(msp)),
+    ({ kind, msp, channels: joined }) =>
+      joined.length > 0 || (msp !== null && !parties.has(msp) && (kind === 'peer' || members.size > 0)),
   );
   // Nodes may share a name or a host.
   const shown = new Set([...parties, ...seen.flatMap(namesOf)]);
