@@ -6,6 +6,7 @@ it.each([
   ['0.5', 0.5],
   ['90s', 90],
   ['5m', 300],
+  ['5min', 300],
   ['1500ms', 1.5],
 ])('reads %s as seconds', (text, seconds) => {
   expect(secondsFrom(0, 3600)(text)).toBe(seconds);
@@ -13,7 +14,7 @@ it.each([
 
 it.each([
   ['5 minutes', /number of at least 0/],
-  ['5min', /such as 90s or 5m/],
+  ['5x', /such as 90s or 5m/],
   ['2h', /at most 3600/],
 ])('refuses %s', (text, why) => {
   expect(() => secondsFrom(0, 3600)(text)).toThrow(why);
