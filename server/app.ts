@@ -61,11 +61,6 @@ export function buildApp(bound: string, context: ServerContext & { readonly netw
     app.use(recordRequests(access, SELF_RECORDED));
   }
   app.use(securityHeaders(options.tls === undefined ? null : (options.tls.hstsSeconds ?? A_YEAR)));
-  // A failed liveness probe kills FTL, so the answer depends on no limit, account, file or store.
-  app.get('/livez', (_request, response) => {
-    response.locals['route'] = '/livez';
-    response.set('Cache-Control', 'no-store').json({ status: 'OK' });
-  });
   app.use(hostCheck(bound, options.allowedHosts ?? [], metrics));
   app.use(originCheck(options.allowedHosts ?? [], metrics));
   app.use(requestLimits(limits, metrics));

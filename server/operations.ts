@@ -50,7 +50,7 @@ import {
   removeRegisterItems,
 } from './register/routes.ts';
 import { addRule, listRules, previewRule, removeRule } from './rules/routes.ts';
-import { healthz, metrics, readyz, version } from './service/routes.ts';
+import { healthz, livez, metrics, readyz, version } from './service/routes.ts';
 import { changeOwnPassword, createFirstAccount, getSession, signIn, signOut } from './access/routes/signIn.ts';
 import { endSessions, listSessions } from './access/routes/sessions.ts';
 import { addSilence, endSilence, listSilences } from './silences/routes.ts';
@@ -155,6 +155,7 @@ const DATA: readonly Operation<ApiContext & FleetContext & ContentsContext>[] = 
   checkAuditTrail,
   healthz,
   readyz,
+  livez,
   metrics,
   version,
 ];

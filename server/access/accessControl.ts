@@ -12,7 +12,7 @@ const TEXTS = defineTexts('accessControl', {
 });
 
 /** The first parts of all paths but those of the page. Its files contain no data, and people need them to sign in. */
-export const PROTECTED_ROOTS = ['api', 'healthz', 'metrics', 'readyz', 'version'] as const;
+export const PROTECTED_ROOTS = ['api', 'healthz', 'livez', 'metrics', 'readyz', 'version'] as const;
 const DATA = new RegExp(`^/(networks/[^/]+/)?(${PROTECTED_ROOTS.join('|')})(/|$)`, 'i');
 const READING = new Set(['GET', 'HEAD']);
 export interface AccessRules {

@@ -110,6 +110,22 @@ export const readyz = jsonOperation({
   },
 });
 
+export const livez = jsonOperation({
+  id: 'livez',
+  path: '/livez',
+  tag: 'service',
+  scope: 'server',
+  isPublic: true,
+  coversEverything: true,
+  summary: 'Whether the process responds',
+  description: 'For liveness probes. A failed probe kills FTL, so the answer depends on no rate limit and no store.',
+  params: NoInput,
+  query: NoInput,
+  answer: { name: 'Readiness', schema: Readiness, description: 'The process responds', example: { status: 'OK' } },
+  problems: ['invalid_request'],
+  handle: async () => ({ body: { status: 'OK' } as const }),
+});
+
 export const metrics = rawOperation({
   id: 'metrics',
   path: '/metrics',

@@ -296,6 +296,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   exportAuditTrailAsNdjson: NO_ACCOUNTS,
   healthz: get('/healthz'),
   readyz: get('/readyz'),
+  livez: get('/livez'),
   metrics: { ...get('/metrics'), isForWholeViews: true },
   version: get('/version'),
   openapi: { ...get(`${API}/openapi.json`), hasExamples: true },

@@ -30,7 +30,8 @@ export function clientRateLimit({ clientRequestRate }: ServerLimits, metrics: Se
   return rateLimit({
     windowMs: WINDOW_MS,
     limit: clientRequestRate,
-    skip: isLocal,
+    // A liveness probe can share its address with other clients, and its failure kills FTL.
+    skip: (request) => isLocal(request) || request.path === '/livez',
     keyGenerator: clientOf,
     standardHeaders: false,
     legacyHeaders: false,
