@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import http, { type RequestOptions } from 'node:http';
+import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -25,7 +25,7 @@ it.each([
   const { get } = http;
   const impatient = vi
     .spyOn(http, 'get')
-    .mockImplementation((url, options, answer) => get(url, { ...(options as RequestOptions), timeout: 50 }, answer));
+    .mockImplementation((url, options, answer) => get(url, { ...options, timeout: 50 }, answer));
   onTestFinished(() => impatient.mockRestore());
   const api = new ApiClient({ files: [file] });
   await expect(api.read({ verb: 'get', resource, path: '/pods' })).rejects.toThrow(message);
