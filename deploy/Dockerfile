@@ -25,8 +25,7 @@ WORKDIR /data
 USER 1000:1000
 VOLUME /data
 EXPOSE 3850 5044
-# Orchestrators replace an unhealthy container, so a backlog, a busy machine or the migration of a store must not fail this check.
-HEALTHCHECK --interval=10s --timeout=30s --start-period=1h --retries=15 \
-  CMD ["node", "--disable-sigusr1", "-e", "const { FTL_PORT: port = 3850, FTL_TLS_CERTIFICATE: tls } = process.env; process.getBuiltinModule(tls ? 'https' : 'http').get({ port, path: '/readyz', host: '127.0.0.1', rejectUnauthorized: false }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1)).on('error', () => process.exit(1))"]
+HEALTHCHECK --interval=10s --timeout=5s --start-period=60s --retries=6 \
+  CMD ["node", "--disable-sigusr1", "-e", "const { FTL_PORT: port = 3850, FTL_TLS_CERTIFICATE: tls } = process.env; process.getBuiltinModule(tls ? 'https' : 'http').get({ port, path: '/healthz', host: '127.0.0.1', rejectUnauthorized: false }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1)).on('error', () => process.exit(1))"]
 ENTRYPOINT ["node", "/app/bin/ftl.js"]
 CMD ["start", "--no-open"]
