@@ -25,6 +25,7 @@ it('leaves only generated text out of the count of words', () => {
 it.each([
   ["the tracer's guides", 25_000, GUIDES],
   ['all pages of the manual', 60_000, MANUAL],
+  ['the entries of the changelog', 1200, ['CHANGELOG.md']],
 ])('%s have at most %d words that are not generated', (_, limit, pages) => {
   const words = pages.reduce((sum, page) => sum + writtenWords(readPage(page)), 0);
   expect(words).toBeGreaterThan(0);
