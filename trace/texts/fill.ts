@@ -1,21 +1,12 @@
-import type { Bilingual } from './text.ts';
-
-/** A value in words. Names, numbers and quotations are the same in both languages. */
-export type Words = string | number | Bilingual;
-
-/** Puts values into a template. */
-export function fill({ en, zh }: Bilingual, values: Readonly<Record<string, Words>>): Bilingual {
-  return { en: fillOne(en, 'en', values), zh: fillOne(zh, 'zh', values) };
-}
-
-function fillOne(template: string, language: keyof Bilingual, values: Readonly<Record<string, Words>>): string {
+/** Puts values into the words of a template. With `dropsSpaces`, a space between a Chinese value and a Chinese word is removed. */
+export function fill(template: string, values: Readonly<Record<string, string | number>>, dropsSpaces = false): string {
   const parts = partsOf(template);
   let before = parts[0] as string;
   let text = before;
   for (let at = 1; at < parts.length; at += 2) {
-    const value = inLanguage(values[parts[at] as string] as Words, language);
+    const value = String(values[parts[at] as string]);
     const after = parts[at + 1] as string;
-    const isSpaced = language === 'zh' && (before.endsWith(' ') || after.startsWith(' '));
+    const isSpaced = dropsSpaces && (before.endsWith(' ') || after.startsWith(' '));
     text = isSpaced ? append(append(text, value), after) : text + value + after;
     before = after;
   }
@@ -50,13 +41,4 @@ function partsOf(template: string): readonly string[] {
   const parts = template.split(/\{(\w+)\}/);
   PARTS.set(template, parts);
   return parts;
-}
-
-const inLanguage = (value: Words, language: keyof Bilingual): string =>
-  typeof value === 'object' ? value[language] : String(value);
-
-export function join(parts: readonly Words[], separator: Bilingual): Bilingual {
-  const joined = (language: keyof Bilingual) =>
-    parts.map((part) => inLanguage(part, language)).join(separator[language]);
-  return { en: joined('en'), zh: joined('zh') };
 }

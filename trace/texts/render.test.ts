@@ -12,6 +12,7 @@ const TEXTS = defineTexts('renderTest', {
   peer: ['the peer', '节点'],
   block: ['block {number}', '区块 {number}'],
   calls: ['calls the {what} {name}', '调用 {what} {name} 的交易'],
+  blocks: ['{count} blocks', '{count} 个区块', 'one block'],
   behind: ['{peer} is behind', '{peer} 落后'],
 });
 const behind = (peer: string) => TEXTS.behind({ peer });
@@ -40,6 +41,11 @@ test('in Chinese, spaces set off names and numbers, but not Chinese words', () =
     ['a.example', TEXTS.peer(), TEXTS.block({ number: 4 }), ''].map((who) => render(TEXTS.read({ who })).zh),
   ).toEqual(['由 a.example 读取', '由节点读取', '由区块 4 读取', '由读取']);
   expect(render(TEXTS.calls({ what: TEXTS.peer(), name: 'basic' })).zh).toBe('调用节点 basic 的交易');
+});
+
+test('uses the English singular when the count is 1', () => {
+  expect([0, 1, 2].map((count) => render(TEXTS.blocks({ count })).en)).toEqual(['0 blocks', 'one block', '2 blocks']);
+  expect(render(TEXTS.blocks({ count: 1 })).zh).toBe('1 个区块');
 });
 
 test('each language has its own punctuation', () => {

@@ -1,7 +1,11 @@
-import type { Text, TextValue } from './text.ts';
+import { withOptionNames } from './optionNames.ts';
+import type { Language, Text, TextValue } from './text.ts';
 
-/** A text in English and in Simplified Chinese. `{name}` stands for a value. */
-export type Template = readonly [english: string, chinese: string];
+/**
+ * A text in English and in Simplified Chinese. `{name}` stands for a value. The English singular is used when the value `count` is 1:
+ * `['{count} blocks', '{count} 个区块', '{count} block']`.
+ */
+export type Template = readonly [english: string, chinese: string, englishSingular?: string];
 
 type NamesIn<Words extends string> = Words extends `${string}{${infer Name}}${infer Rest}`
   ? Name | NamesIn<Rest>
@@ -38,6 +42,16 @@ export function defineTexts<const Templates extends Readonly<Record<string, Temp
 
 export const templateOf = (id: string): Template | undefined => TEMPLATES.get(id) ?? ADOPTED.get(id);
 
+/** The words of a text in one language, before its values are filled in. Undefined if no loaded module declares the text. */
+export function templateIn(language: Language, { id, values }: Text): string | undefined {
+  const template = templateOf(id);
+  if (template === undefined) {
+    return undefined;
+  }
+  const [english, chinese, singular = english] = template;
+  return withOptionNames(language === 'zh' ? chinese : values['count'] === 1 ? singular : english);
+}
+
 /** Returns an ID under which a stored text keeps its words, even if this release has changed or removed its template. */
 export function adoptTemplate(id: string, template: Template): string {
   const known = templateOf(id);
@@ -45,7 +59,7 @@ export function adoptTemplate(id: string, template: Template): string {
     ADOPTED.set(id, template);
     return id;
   }
-  return known[0] === template[0] && known[1] === template[1] ? id : adoptTemplate(`${id}.earlier`, template);
+  return known.every((words, at) => words === template[at]) ? id : adoptTemplate(`${id}.earlier`, template);
 }
 
 /** What the loaded modules have declared, and the IDs that they have declared more than once. */

@@ -37,6 +37,7 @@ export interface Bilingual {
   readonly en: string;
   readonly zh: string;
 }
+export type Language = keyof Bilingual;
 export interface SentencesValue {
   readonly sentences: readonly Text[];
 }

@@ -44,7 +44,7 @@ const Readable = z.object({
   incident: z.object({ id: z.string(), kind: z.enum(INCIDENT_KIND_NAMES), nodes: List, evidence: List }),
   affected: List,
   related: List,
-  templates: z.record(z.string(), z.tuple([z.string(), z.string()])),
+  templates: z.record(z.string(), z.tuple([z.string(), z.string(), z.string().optional()])),
 });
 
 /** Null if the row is damaged, or has a kind that only another release knows. */

@@ -1,41 +1,27 @@
 import type { Trace } from '../shared/api/types.ts';
-import { defineTexts } from '../shared/i18n/defineTexts.ts';
+import { definePageTexts } from '../shared/i18n/pageTexts.ts';
 import { formatCount } from '../shared/model/countWords.ts';
 import { commonName } from '../shared/model/names.ts';
 import { formatDuration } from '../shared/model/time.ts';
 import { userText } from '../shared/model/userText.ts';
 
-export const queryTexts = defineTexts('richQueries', {
-  en: {
-    tab: 'rich queries ({{count}})',
-    query: 'query',
-    peer: 'peer',
-    index: 'index',
-    examined: 'examined',
-    returned: 'returned',
-    duration: 'duration',
-    runs: 'sum of {{runs}} runs',
-    inPeer: 'in the peer',
-    noIndex: 'no index',
-    failed: 'error: {{error}}',
-    unknown: 'unknown',
-    note: 'Values are replaced by ?. “Examined” and “returned” count documents.',
-  },
-  zh: {
-    tab: '富查询（{{count}}）',
-    query: '查询',
-    peer: '节点',
-    index: '索引',
-    examined: '已检查',
-    returned: '已返回',
-    duration: '用时',
-    runs: '{{runs}} 次执行的总和',
-    inPeer: '在节点内',
-    noIndex: '没有索引',
-    failed: '错误：{{error}}',
-    unknown: '未知',
-    note: '值以 ? 代替。“已检查”和“已返回”为文档数量。',
-  },
+export const queryTexts = definePageTexts('richQueries', {
+  tab: ['rich queries ({count})', '富查询（{count}）'],
+  query: ['query', '查询'],
+  peer: ['peer', '节点'],
+  index: ['index', '索引'],
+  examined: ['examined', '已检查'],
+  returned: ['returned', '已返回'],
+  duration: ['duration', '用时'],
+  runs: ['sum of {runs} runs', '{runs} 次执行的总和'],
+  inPeer: ['in the peer', '在节点内'],
+  noIndex: ['no index', '没有索引'],
+  failed: ['error: {error}', '错误：{error}'],
+  unknown: ['unknown', '未知'],
+  note: [
+    'Values are replaced by ?. “Examined” and “returned” count documents.',
+    '值以 ? 代替。“已检查”和“已返回”为文档数量。',
+  ],
 });
 
 type RichQuery = NonNullable<Trace['richQueries']>[number];

@@ -1,4 +1,4 @@
-import type { Language } from '../../shared/i18n/i18n.ts';
+import type { Language } from '#trace/texts/text.ts';
 
 /** FTL's runbooks, each loaded when it is opened. They are part of the dashboard, so they work without access to other servers. */
 const FILES: Readonly<Record<Language, Readonly<Record<string, () => Promise<string>>>>> = {

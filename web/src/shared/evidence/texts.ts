@@ -1,33 +1,30 @@
-import { defineTexts } from '../i18n/defineTexts.ts';
+import { definePageTexts } from '../i18n/pageTexts.ts';
 
-export const evidenceTexts = defineTexts('evidence', {
-  en: {
-    button: 'Evidence file',
-    hint: 'Save the transactions with their blocks, signatures and certificates as one file. `ftl evidence verify` checks it offline. It can contain transactions of others.',
-    saving: 'Collecting the evidence',
-    incomplete: 'The evidence file would be incomplete',
-    block: 'Blocks that the server cannot find: {{blocks}}. Without its block, nothing about a transaction is proved.',
-    configuration: 'A configuration block is missing. Without it, signatures cannot be checked.',
-    headers:
-      'The block headers that connect the blocks with their configuration are missing, or are too many for the server.',
-    remedy:
-      "FTL's store has no whole blocks. To add them, restart the server with a folder of blocks or a peer's ledger folder (--blocks), or with peers that deliver them (--deliver). You can also export in a terminal:",
-    saveAnyway: 'Save incomplete file',
-    cancel: 'Cancel',
-    close: 'Close',
-  },
-  zh: {
-    button: '证据文件',
-    hint: '将交易连同其区块、签名和证书保存为一个文件。`ftl evidence verify` 可以离线验证它。文件中可能包含他人的交易。',
-    saving: '正在收集证据',
-    incomplete: '证据文件将不完整',
-    block: '服务器找不到的区块：{{blocks}} 个。缺少区块时，无法证明其中交易的任何内容。',
-    configuration: '缺少配置区块，因此无法验证签名。',
-    headers: '连接区块与其配置的区块头缺失，或数量超出服务器的上限。',
-    remedy:
-      'FTL 的存储中没有完整的区块。如需添加，请重启服务器，并指定区块文件夹或节点的账本文件夹（--blocks），或指定可提供区块的节点（--deliver）。也可以在终端中导出：',
-    saveAnyway: '保存不完整的文件',
-    cancel: '取消',
-    close: '关闭',
-  },
+export const evidenceTexts = definePageTexts('evidence', {
+  button: ['Evidence file', '证据文件'],
+  hint: [
+    'Save the transactions with their blocks, signatures and certificates as one file. `ftl evidence verify` checks it offline. It can contain transactions of others.',
+    '将交易连同其区块、签名和证书保存为一个文件。`ftl evidence verify` 可以离线验证它。文件中可能包含他人的交易。',
+  ],
+  saving: ['Collecting the evidence', '正在收集证据'],
+  incomplete: ['The evidence file would be incomplete', '证据文件将不完整'],
+  block: [
+    'Blocks that the server cannot find: {blocks}. Without its block, nothing about a transaction is proved.',
+    '服务器找不到的区块：{blocks} 个。缺少区块时，无法证明其中交易的任何内容。',
+  ],
+  configuration: [
+    'A configuration block is missing. Without it, signatures cannot be checked.',
+    '缺少配置区块，因此无法验证签名。',
+  ],
+  headers: [
+    'The block headers that connect the blocks with their configuration are missing, or are too many for the server.',
+    '连接区块与其配置的区块头缺失，或数量超出服务器的上限。',
+  ],
+  remedy: [
+    "FTL's store has no whole blocks. To add them, restart the server with a folder of blocks or a peer's ledger folder (--blocks), or with peers that deliver them (--deliver). You can also export in a terminal:",
+    'FTL 的存储中没有完整的区块。如需添加，请重启服务器，并指定区块文件夹或节点的账本文件夹（--blocks），或指定可提供区块的节点（--deliver）。也可以在终端中导出：',
+  ],
+  saveAnyway: ['Save incomplete file', '保存不完整的文件'],
+  cancel: ['Cancel', '取消'],
+  close: ['Close', '关闭'],
 });

@@ -1,28 +1,14 @@
-import { defineTexts } from '../i18n/defineTexts.ts';
+import { definePageTexts } from '../i18n/pageTexts.ts';
 
-export const networksTexts = defineTexts('networksShared', {
-  en: {
-    unnamed: 'Unnamed network',
-    change: 'Network: {{name}}. Change',
-    all: 'All networks',
-    compare: 'Compare all networks',
-    networkIs: 'Network: {{name}}',
-    failed: 'failed',
-    choose: 'Choose a network:',
-    elsewhere: 'Other networks have it:',
-    organisation: 'organisation {{name}}',
-    inChannel: 'in channel {{channel}}',
-  },
-  zh: {
-    unnamed: '未命名网络',
-    change: '网络：{{name}}。切换',
-    all: '所有网络',
-    compare: '对比所有网络',
-    networkIs: '网络：{{name}}',
-    failed: '故障',
-    choose: '请选择网络：',
-    elsewhere: '其他网络中有：',
-    organisation: '组织 {{name}}',
-    inChannel: '通道 {{channel}}',
-  },
+export const networksTexts = definePageTexts('networksShared', {
+  unnamed: ['Unnamed network', '未命名网络'],
+  change: ['Network: {name}. Change', '网络：{name}。切换'],
+  all: ['All networks', '所有网络'],
+  compare: ['Compare all networks', '对比所有网络'],
+  networkIs: ['Network: {name}', '网络：{name}'],
+  failed: ['failed', '故障'],
+  choose: ['Choose a network:', '请选择网络：'],
+  elsewhere: ['Other networks have it:', '其他网络中有：'],
+  organisation: ['organisation {name}', '组织 {name}'],
+  inChannel: ['in channel {channel}', '通道 {channel}'],
 });

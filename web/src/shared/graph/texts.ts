@@ -1,24 +1,12 @@
-import { defineTexts } from '../i18n/defineTexts.ts';
+import { definePageTexts } from '../i18n/pageTexts.ts';
 
-export const graphTexts = defineTexts('graph', {
-  en: {
-    zoomIn: 'Zoom in',
-    zoomOut: 'Zoom out',
-    fitToView: 'Fit to view',
-    fit: 'fit',
-    partial: 'Only a part is shown. Drag it, or press “fit”.',
-    groups: 'Organisations in the graph',
-    foldAll: 'fold all',
-    unfoldAll: 'unfold all',
-  },
-  zh: {
-    zoomIn: '放大',
-    zoomOut: '缩小',
-    fitToView: '适应窗口',
-    fit: '适应',
-    partial: '仅显示一部分。可拖动查看，或点击“适应”。',
-    groups: '图中的组织',
-    foldAll: '全部折叠',
-    unfoldAll: '全部展开',
-  },
+export const graphTexts = definePageTexts('graph', {
+  zoomIn: ['Zoom in', '放大'],
+  zoomOut: ['Zoom out', '缩小'],
+  fitToView: ['Fit to view', '适应窗口'],
+  fit: ['fit', '适应'],
+  partial: ['Only a part is shown. Drag it, or press “fit”.', '仅显示一部分。可拖动查看，或点击“适应”。'],
+  groups: ['Organisations in the graph', '图中的组织'],
+  foldAll: ['fold all', '全部折叠'],
+  unfoldAll: ['unfold all', '全部展开'],
 });

@@ -1,29 +1,38 @@
-import { createInstance } from 'i18next';
-import { initReactI18next } from 'react-i18next';
+import { useSyncExternalStore } from 'react';
+import { nameOptions, type OptionNames, optionNames } from '#trace/texts/optionNames.ts';
+import type { Language } from '#trace/texts/text.ts';
 
-export const LANGUAGES = { en: 'English', zh: '中文' } as const;
-export type Language = keyof typeof LANGUAGES;
+export const LANGUAGES: Readonly<Record<Language, string>> = { en: 'English', zh: '中文' };
 
 const STORED = 'ftl.language';
 /** The language tags of documents and date formats. */
 export const TAGS: Readonly<Record<Language, string>> = { en: 'en', zh: 'zh-CN' };
 
-const i18n = createInstance();
-void i18n.use(initReactI18next).init({
-  lng: 'en',
-  fallbackLng: 'en',
-  supportedLngs: Object.keys(LANGUAGES),
-  resources: {},
-  // React escapes what it shows.
-  interpolation: { escapeValue: false },
-  react: { useSuspense: false },
-  initAsync: false,
-});
+/** This object is replaced whenever texts would read differently, so that React draws them again. */
+let wording: { readonly language: Language } = { language: 'en' };
+const listeners = new Set<() => void>();
 
-export { i18n };
+function watchWording(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
 
-export function currentLanguage(): Language {
-  return i18n.language === 'zh' ? 'zh' : 'en';
+const currentWording = () => wording;
+export const useWording = () => useSyncExternalStore(watchWording, currentWording, currentWording);
+export const currentLanguage = (): Language => wording.language;
+
+/** Draws all texts again in this language. */
+export function setLanguage(language: Language): void {
+  wording = { language };
+  listeners.forEach((listener) => listener());
+}
+
+/** Makes all texts name options as the server does, and draws them again. */
+export function adoptOptionNames(names: OptionNames | undefined): void {
+  if (names !== undefined && optionNames() === undefined) {
+    nameOptions(names);
+    setLanguage(wording.language);
+  }
 }
 
 /** Shows the page in the user's language. Call it before the first drawing. */
@@ -43,7 +52,7 @@ export function changeLanguage(language: Language): void {
 
 function show(language: Language): void {
   document.documentElement.lang = TAGS[language];
-  void i18n.changeLanguage(language);
+  setLanguage(language);
 }
 
 /** The user's earlier choice, otherwise the first language of the browser that there is a translation for. */

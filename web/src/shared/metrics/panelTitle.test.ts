@@ -1,15 +1,15 @@
 import { afterEach, expect, test } from 'vitest';
 import { CONTAINER_PANELS } from '../../../../server/monitoring/containerPanels.ts';
 import { PANELS } from '../../../../server/monitoring/panels.ts';
-import { i18n } from '../i18n/i18n.ts';
+import { setLanguage } from '../i18n/i18n.ts';
 import { panelTitle } from './panelTitle.ts';
 
-afterEach(async () => {
-  await i18n.changeLanguage('en');
+afterEach(() => {
+  setLanguage('en');
 });
 
-test.each([...PANELS, ...CONTAINER_PANELS])('$title has a Chinese title', async (panel) => {
+test.each([...PANELS, ...CONTAINER_PANELS])('$title has a Chinese title', (panel) => {
   expect(panelTitle(panel)).toBe(panel.title);
-  await i18n.changeLanguage('zh');
+  setLanguage('zh');
   expect(panelTitle(panel)).toMatch(/\p{Script=Han}/u);
 });

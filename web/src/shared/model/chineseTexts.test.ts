@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { NODE_EVENT_KINDS } from '../../../../trace/record/nodeEvents.ts';
 import { VALIDATION_CODES } from '../../../../trace/validationCodes.ts';
-import { i18n } from '../i18n/i18n.ts';
+import { setLanguage } from '../i18n/i18n.ts';
 import { CHINESE_TITLES } from './alertTitles.ts';
 import { eventWords } from './nodeEvents.ts';
 import { codeLook } from './outcome.ts';
@@ -12,11 +12,11 @@ import { codeLook } from './outcome.ts';
 const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
 const CHINESE = /\p{Script=Han}/u;
 
-beforeAll(async () => {
-  await i18n.changeLanguage('zh');
+beforeAll(() => {
+  setLanguage('zh');
 });
-afterAll(async () => {
-  await i18n.changeLanguage('en');
+afterAll(() => {
+  setLanguage('en');
 });
 
 test('each validation code is explained', () => {

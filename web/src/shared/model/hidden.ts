@@ -1,34 +1,33 @@
 import type { Trace } from '../api/types.ts';
-import { defineTexts } from '../i18n/defineTexts.ts';
+import { definePageTexts } from '../i18n/pageTexts.ts';
 import { userText } from './userText.ts';
 
-export const hiddenTexts = defineTexts('hidden', {
-  en: {
-    hidden: 'hidden',
-    functionHidden: '{{chaincode}}, function hidden',
-    why: 'Hidden, because another organisation started the transaction',
-    contents:
-      'Another organisation started this transaction. The function, the name of the client, keys and error texts are hidden from you.',
-    others: 'Details about nodes and transactions of other organisations are hidden from you.',
-    values:
-      'The values that the endorsers returned are hidden. They need the right to see contents, and masks hide them from everybody.',
-    keys: 'The keys are hidden, because another organisation started the transaction.',
-    othersHidden: 'others hidden',
-    ownTransactions: '{{count}} visible to you, others hidden',
-    transactions: 'The block also contains transactions of other organisations that are hidden from you.',
-  },
-  zh: {
-    hidden: '已隐藏',
-    functionHidden: '{{chaincode}}，函数已隐藏',
-    why: '已隐藏，因为交易由其他组织发起',
-    contents: '此交易由其他组织发起。函数、客户端名称、键和错误文本已对您隐藏。',
-    others: '其他组织的节点和交易的详情已对您隐藏。',
-    values: '背书节点返回的值已隐藏。查看这些值需要查看交易内容的权限；设有屏蔽规则时，对所有人隐藏。',
-    keys: '键已隐藏，因为交易由其他组织发起。',
-    othersHidden: '其他已隐藏',
-    ownTransactions: '对您可见 {{count}} 笔，其他已隐藏',
-    transactions: '该区块还包含其他组织的交易，已对您隐藏。',
-  },
+export const hiddenTexts = definePageTexts('hidden', {
+  hidden: ['hidden', '已隐藏'],
+  functionHidden: ['{chaincode}, function hidden', '{chaincode}，函数已隐藏'],
+  why: ['Hidden, because another organisation started the transaction', '已隐藏，因为交易由其他组织发起'],
+  contents: [
+    'Another organisation started this transaction. The function, the name of the client, keys and error texts are hidden from you.',
+    '此交易由其他组织发起。函数、客户端名称、键和错误文本已对您隐藏。',
+  ],
+  others: [
+    'Details about nodes and transactions of other organisations are hidden from you.',
+    '其他组织的节点和交易的详情已对您隐藏。',
+  ],
+  values: [
+    'The values that the endorsers returned are hidden. They need the right to see contents, and masks hide them from everybody.',
+    '背书节点返回的值已隐藏。查看这些值需要查看交易内容的权限；设有屏蔽规则时，对所有人隐藏。',
+  ],
+  keys: [
+    'The keys are hidden, because another organisation started the transaction.',
+    '键已隐藏，因为交易由其他组织发起。',
+  ],
+  othersHidden: ['others hidden', '其他已隐藏'],
+  ownTransactions: ['{count} visible to you, others hidden', '对您可见 {count} 笔，其他已隐藏'],
+  transactions: [
+    'The block also contains transactions of other organisations that are hidden from you.',
+    '该区块还包含其他组织的交易，已对您隐藏。',
+  ],
 });
 
 type Part = NonNullable<Trace['hidden']>[number];

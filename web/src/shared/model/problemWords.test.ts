@@ -1,21 +1,21 @@
 import { afterEach, expect, test } from 'vitest';
 import { PROBLEMS } from '../../../../server/http/problems.ts';
-import { i18n } from '../i18n/i18n.ts';
+import { setLanguage } from '../i18n/i18n.ts';
 import { problemWords } from './problemWords.ts';
 
-afterEach(async () => {
-  await i18n.changeLanguage('en');
+afterEach(() => {
+  setLanguage('en');
 });
 
-test.each(Object.entries(PROBLEMS))('%s has a Chinese title', async (code, { title }) => {
+test.each(Object.entries(PROBLEMS))('%s has a Chinese title', (code, { title }) => {
   expect(problemWords({ code, title })).toMatchObject({ title, detailLanguage: undefined });
-  await i18n.changeLanguage('zh');
+  setLanguage('zh');
   expect(problemWords({ code, title }).title).toMatch(/\p{Script=Han}/u);
 });
 
-test('keeps an untranslated error detail and marks it as English', async () => {
+test('keeps an untranslated error detail and marks it as English', () => {
   const problem = { code: 'internal', title: 'Internal server error', detail: 'It broke.' };
-  await i18n.changeLanguage('zh');
+  setLanguage('zh');
   expect(problemWords(problem)).toEqual({ title: '服务器内部错误', detail: 'It broke.', detailLanguage: 'en' });
   expect(problemWords({ code: 'of_a_newer_server', title: 'Odd' }).title).toBe('Odd');
   const translated = problemWords({ ...problem, translations: { 'zh-CN': '它坏了。' } });

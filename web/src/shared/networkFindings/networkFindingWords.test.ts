@@ -2,19 +2,19 @@ import { afterEach, expect, test } from 'vitest';
 import { NETWORK_FINDINGS } from '../../../../diagnosis/configuration/catalogue.ts';
 import { NETWORK_FINDING_CODES } from '../../../../diagnosis/configuration/codes.ts';
 import type { NetworkFinding } from '../api/types.ts';
-import { i18n } from '../i18n/i18n.ts';
+import { setLanguage } from '../i18n/i18n.ts';
 import { networkFindingWords } from './networkFindingWords.ts';
 
-afterEach(async () => {
-  await i18n.changeLanguage('en');
+afterEach(() => {
+  setLanguage('en');
 });
 
 const numbersOf = (text: string) => (text.match(/\d[\d./]*/g) ?? []).toSorted();
 
-test.each(NETWORK_FINDING_CODES)('%s has a Chinese title, and an explanation with the same numbers', async (code) => {
+test.each(NETWORK_FINDING_CODES)('%s has a Chinese title, and an explanation with the same numbers', (code) => {
   const finding = { ...NETWORK_FINDINGS[code], code } as NetworkFinding;
   expect(networkFindingWords(finding).title).toBe(finding.title);
-  await i18n.changeLanguage('zh');
+  setLanguage('zh');
   const { title, explanation } = networkFindingWords(finding);
   expect(title).toMatch(/^\p{Script=Han}/u);
   expect(numbersOf(explanation)).toEqual(numbersOf(finding.explanation));

@@ -1,16 +1,8 @@
-import { defineTexts } from '../i18n/defineTexts.ts';
+import { definePageTexts } from '../i18n/pageTexts.ts';
 
-export const networkFindingTexts = defineTexts('networkFindings', {
-  en: {
-    title: 'Findings',
-    meaning: 'What this means',
-    more: '{{count}} more',
-    transactions: 'Its transactions',
-  },
-  zh: {
-    title: '发现的问题',
-    meaning: '说明',
-    more: '另有 {{count}} 项',
-    transactions: '相关交易',
-  },
+export const networkFindingTexts = definePageTexts('networkFindings', {
+  title: ['Findings', '发现的问题'],
+  meaning: ['What this means', '说明'],
+  more: ['{count} more', '另有 {count} 项'],
+  transactions: ['Its transactions', '相关交易'],
 });

@@ -1,10 +1,10 @@
-import { defineTexts } from '../i18n/defineTexts.ts';
+import { definePageTexts } from '../i18n/pageTexts.ts';
 
-const sampleTexts = defineTexts('sampleNote', {
-  en: {
-    note: 'Durations come from a sample. Each percentile is within {{points}} percentage points of its true rank (95 % confidence). Counts are exact.',
-  },
-  zh: { note: '耗时来自样本。各百分位数与其真实排位相差不超过 {{points}} 个百分点（置信度 95%）。计数是精确的。' },
+const sampleTexts = definePageTexts('sampleNote', {
+  note: [
+    'Durations come from a sample. Each percentile is within {points} percentage points of its true rank (95 % confidence). Counts are exact.',
+    '耗时来自样本。各百分位数与其真实排位相差不超过 {points} 个百分点（置信度 95%）。计数是精确的。',
+  ],
 });
 
 /** States the largest error of some percentiles, unless they are exact. */

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type ApiError, getJson, paths } from '../api/client.ts';
 import type { Session } from '../api/types.ts';
 import { serverQueries } from '../fleet/useNetworks.ts';
-import { adoptOptionNames } from '../i18n/defineTexts.ts';
+import { adoptOptionNames } from '../i18n/i18n.ts';
 import { networkLimits } from './limitWords.ts';
 import { tellOtherTabs } from './otherTabs.ts';
 
