@@ -1,9 +1,9 @@
 import type { Condition } from '#trace/search/condition.ts';
 import type { Outcome } from '#trace/reader.ts';
+import { STEP, type Task } from '../core/task.ts';
 import { indexWalk } from './indexWalk.ts';
 import type { Parts } from './parts.ts';
 import type { Sql } from './shapeSql.ts';
-import { STEP, type Steps } from './sums/steps.ts';
 
 /**
  * Reads only the index of shapes. Rare summaries lie on a page each, so reading them takes some thirty times as long.
@@ -13,7 +13,7 @@ export function* readOutcomes(
   { db, shapeSets, meanings }: Parts,
   condition: Condition,
   limit: number,
-): Steps<Outcome[]> {
+): Task<Outcome[]> {
   while (shapeSets.of(condition).step()) {
     yield STEP;
   }

@@ -7,7 +7,7 @@ import { type Backend, storeOver } from '../core/answers.ts';
 import { NETWORK_RULES } from '../core/listings/networkRules.ts';
 import { retentionTime } from '../core/retention.ts';
 import type { Rows } from '../core/rows.ts';
-import type { Task } from '../core/task.ts';
+import { runInSteps, type Task } from '../core/task.ts';
 import { TraceStatistics } from '../core/statistics/traceStatistics.ts';
 import { StoreError } from '../errors.ts';
 import type { JournalEntry, NewJournalEntry } from '../journal.ts';
@@ -217,18 +217,13 @@ class SqliteBackend implements Backend {
 
   async ask<T>(rule: (rows: Rows) => Task<T>): Promise<T> {
     const rows = {} as Rows;
-    const task = rule(rows);
-    for (;;) {
-      const step = this.#read(() => {
+    return runInSteps(rule(rows), (read) =>
+      this.#read(() => {
         // What the rows have cached is valid for one snapshot only.
         Object.assign(rows, rowsOf(this.#parts));
-        return task.next();
-      });
-      if (step.done === true) {
-        return step.value;
-      }
-      await setImmediate();
-    }
+        return read();
+      }),
+    );
   }
 
   async traces(query: TraceQuery): Promise<Page<TraceSummary>> {

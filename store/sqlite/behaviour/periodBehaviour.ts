@@ -12,12 +12,12 @@ import { type Act, type Hour, hoursOf } from '#trace/behaviour/hours.ts';
 import { entriesOf } from '#trace/behaviour/sums.ts';
 import { loadKeySets } from '../../core/keys/keySets.ts';
 import type { TimeRange } from '../../core/statistics/slices.ts';
-import { runSync } from '../../core/task.ts';
+import { runSync, type Task } from '../../core/task.ts';
 import { storedContentsOf } from '../contents.ts';
 import type { Parts } from '../parts.ts';
 import { rowsOf } from '../rows.ts';
 import { coverRange, type RangeReader, TERM_WORK } from '../sums/coverRange.ts';
-import { IN_RANGE, type Steps } from '../sums/steps.ts';
+import { IN_RANGE } from '../sums/pieces.ts';
 import type { Level } from '../sums/sumTables.ts';
 import { ID_TEXT } from '../txId.ts';
 import { decodeBehaviour, encodeBehaviour, type Presence } from '../../core/sums/behaviourCodec.ts';
@@ -45,7 +45,7 @@ export class PeriodBehaviour implements RangeReader {
   }
 
   /** Null if there are too many entries, and before 1970, where the transactions without a time are. */
-  *dataOf(period: TimeRange, finer: readonly Level[]): Steps<Uint8Array | null> {
+  *dataOf(period: TimeRange, finer: readonly Level[]): Task<Uint8Array | null> {
     if (period.from < 0) {
       return null;
     }

@@ -2,10 +2,11 @@ import { getOrMake } from '#base/getOrMake.ts';
 import type { TimeRange } from '../../core/statistics/slices.ts';
 import type { ExpiredCounts, Selection, TimedCount } from '../../core/statistics/traceSource.ts';
 import { type StoredSum, Sum } from '../../core/sums/sum.ts';
+import type { Task } from '../../core/task.ts';
 import type { Parts } from '../parts.ts';
 import type { SelectedSums } from '../statistics/selectedSums.ts';
 import { TERM_WORK } from '../sums/coverRange.ts';
-import { IN_RANGE, piecesOf, type Steps } from '../sums/steps.ts';
+import { IN_RANGE, piecesOf } from '../sums/pieces.ts';
 import type { ExpiredKind } from './countExpired.ts';
 import { HOUR_US } from './expiredTables.ts';
 
@@ -20,7 +21,7 @@ export function* readExpired(
   { view }: Selection,
   sums: SelectedSums,
   range: TimeRange,
-): Steps<ExpiredCounts> {
+): Task<ExpiredCounts> {
   const kinds = new Map<string, ExpiredKind>();
   const counts: TimedCount[] = [];
   for (const { from, to } of piecesOf(db, HOURS, range, HOURS_AT_ONCE)) {
@@ -45,7 +46,7 @@ export function* eachReread(
   sums: SelectedSums,
   range: TimeRange,
   use: (trace: TimedCount) => void,
-): Steps {
+): Task {
   const reread = `reread WHERE ${IN_RANGE}`;
   const sql = `SELECT summary.started, coalesce(unsettled.shape, summary.shape) FROM summary
     LEFT JOIN unsettled ON unsettled.tx = summary.tx AND until > ? WHERE summary.tx IN (SELECT tx FROM ${reread})`;

@@ -2,10 +2,11 @@ import { conditionOf } from '../../core/searchQuery.ts';
 import { type DurationSample, sampleBound, type SampleSize } from '../../core/statistics/durationSample.ts';
 import { slicesOf, type TimeRange } from '../../core/statistics/slices.ts';
 import type { Buckets, Selection } from '../../core/statistics/traceSource.ts';
+import type { Task } from '../../core/task.ts';
 import { type Database, IN_LIST } from '../database.ts';
 import type { Parts } from '../parts.ts';
 import type { Sql } from '../shapeSql.ts';
-import { BY_START, IN_RANGE, piecesOf, type Steps } from '../sums/steps.ts';
+import { BY_START, IN_RANGE, piecesOf } from '../sums/pieces.ts';
 import { DEPTHS, MIN_DEPTH } from '../sums/sumTables.ts';
 import { isAnyUnsettled, NOT_UNSETTLED } from '../unsettled.ts';
 import { SampleLoading } from './sampleLoading.ts';
@@ -35,7 +36,7 @@ export function* readSamples(
   kept: KeptFigures,
   buckets: Buckets,
   wanted: Omit<Wanted, 'range'>,
-): Steps<DurationSample[]> {
+): Task<DurationSample[]> {
   const intervals = rangesOf(buckets)
     .filter(({ from, to }) => from < to)
     .map(({ from, to }) => ({ from, to, traces: 0, version: '' }));
@@ -58,7 +59,7 @@ export function* readSamples(
 }
 
 /** Reads the durations of the chosen traces, without passing all others of a long history. */
-function* readSlices(parts: Parts, slices: readonly TimeRange[], wanted: Wanted): Steps<DurationSample[]> {
+function* readSlices(parts: Parts, slices: readonly TimeRange[], wanted: Wanted): Task<DurationSample[]> {
   const { db } = parts;
   const { selection, range, size, step } = wanted;
   const set = selectsAll(selection) ? null : parts.shapeSets.of(conditionOf(selection));

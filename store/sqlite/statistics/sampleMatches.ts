@@ -2,12 +2,13 @@ import { type Condition, testsOf } from '#trace/search/condition.ts';
 import type { ThinSample } from '#trace/search/traceQuery.ts';
 import type { TraceSummary } from '#trace/trace.ts';
 import type { TimeRange } from '../../core/statistics/slices.ts';
+import { STEP, type Task } from '../../core/task.ts';
 import { IN_LIST } from '../database.ts';
 import type { Parts } from '../parts.ts';
 import { SUMMARY_COLUMNS, toSummary } from '../search.ts';
 import { shapeConditionsIn, summarySql } from '../searchConditions.ts';
 import { isOfShapes } from '../shapeSql.ts';
-import { IN_RANGE, piecesOf, STEP, type Steps } from '../sums/steps.ts';
+import { IN_RANGE, piecesOf } from '../sums/pieces.ts';
 import { DEPTHS } from '../sums/sumTables.ts';
 import { NOT_UNSETTLED } from '../unsettled.ts';
 
@@ -24,7 +25,7 @@ export function* sampleMatches(
   condition: Condition,
   range: TimeRange,
   most: number,
-): Steps<ThinSample<TraceSummary>> {
+): Task<ThinSample<TraceSummary>> {
   const { db, shapeSets } = parts;
   while (shapeConditionsIn(condition).some((one) => shapeSets.of(one).step())) {
     yield STEP;

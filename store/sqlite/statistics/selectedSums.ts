@@ -12,8 +12,9 @@ import type { Sql } from '../shapeSql.ts';
 import { coverRange, eachSummary, TERM_WORK } from '../sums/coverRange.ts';
 import type { SummedKind } from '../sums/meanings.ts';
 import { WHOLE } from '../sums/periodSums.ts';
-import { BY_START, IN_RANGE, type Steps } from '../sums/steps.ts';
+import { BY_START, IN_RANGE } from '../sums/pieces.ts';
 import { type Measure, type StoredSum, Sum } from '../../core/sums/sum.ts';
+import type { Task } from '../../core/task.ts';
 import { NOT_UNSETTLED } from '../unsettled.ts';
 import type { UnsettledTimes } from './unsettledTimes.ts';
 import type { KeptFigures } from './keptFigures.ts';
@@ -47,7 +48,7 @@ export class SelectedSums {
   }
 
   /** @param withDuration whether the caller needs `hasDuration` */
-  *kinds(range: TimeRange, withDuration = false): Steps<[SummedKind, Tally][]> {
+  *kinds(range: TimeRange, withDuration = false): Task<[SummedKind, Tally][]> {
     return Array.from(yield* this.#read('kinds', range, withDuration), ([term, tally]) => {
       const kind = this.#kinds.get(term) ?? (JSON.parse(term) as SummedKind);
       this.#kinds.set(term, kind);
@@ -55,7 +56,7 @@ export class SelectedSums {
     });
   }
 
-  *counts(buckets: Buckets): Steps<TraceCounts> {
+  *counts(buckets: Buckets): Task<TraceCounts> {
     const counts = new TraceCounts();
     for (const range of rangesOf(buckets)) {
       for (const [kind, { count }] of yield* this.kinds(range)) {
@@ -69,15 +70,15 @@ export class SelectedSums {
     return addCalls(counts, calls);
   }
 
-  *ends(range: TimeRange): Steps<Ends | null> {
+  *ends(range: TimeRange): Task<Ends | null> {
     return endsOf(yield* this.kinds(range));
   }
 
-  *countTimed(range: TimeRange): Steps<number> {
+  *countTimed(range: TimeRange): Task<number> {
     return (yield* this.#timed(range)).reduce((sum, [, { count }]) => sum + count, 0);
   }
 
-  *timedEnds(buckets: Buckets): Steps<Ends[]> {
+  *timedEnds(buckets: Buckets): Task<Ends[]> {
     const range = { ...buckets.range, from: Math.max(0, buckets.range.from) };
     const found = [];
     for (const bucket of rangesOf({ ...buckets, range, ends: yield* this.timedSpan(range) })) {
@@ -89,7 +90,7 @@ export class SelectedSums {
   }
 
   /** From a few summaries at each end. Undefined if these do not tell. */
-  *#probeTimedEnds(range: TimeRange): Steps<Ends | null | undefined> {
+  *#probeTimedEnds(range: TimeRange): Task<Ends | null | undefined> {
     for (const limit of PROBES) {
       yield 2 * limit;
       const { sql, values } = this.#currentSummaries(range);
@@ -108,19 +109,19 @@ export class SelectedSums {
     return undefined;
   }
 
-  *timedSpan(range: TimeRange): Steps<Ends | null> {
+  *timedSpan(range: TimeRange): Task<Ends | null> {
     return endsOf(yield* this.#timed(range));
   }
 
-  *#timed(range: TimeRange): Steps<[SummedKind, Tally][]> {
+  *#timed(range: TimeRange): Task<[SummedKind, Tally][]> {
     return (yield* this.kinds(range, true)).filter(([{ hasDuration }]) => hasDuration);
   }
 
-  *activity(range: TimeRange): Steps<ActivityTotals> {
+  *activity(range: TimeRange): Task<ActivityTotals> {
     return shownActivity(yield* this.#read('activity', range), this.#selection.view);
   }
 
-  *#read(measure: Measure, range: TimeRange, withDuration = false): Steps<ReadonlyMap<string, Tally>> {
+  *#read(measure: Measure, range: TimeRange, withDuration = false): Task<ReadonlyMap<string, Tally>> {
     const { db, counts, meanings } = this.#parts;
     const slot = this.#kept.slot<ReadonlyMap<string, Tally>>([measure, withDuration, this.#selection], range);
     if (slot.known !== undefined) {

@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { formatTime, LATEST_TIME } from '#base/timestamps.ts';
 import type { Outcome } from '#trace/reader.ts';
 import type { ThinSample, TraceConditions, TraceQuery } from '#trace/search/traceQuery.ts';
@@ -8,10 +7,11 @@ import { conditionOf } from '../../core/searchQuery.ts';
 import { rangeOf, type TimeRange } from '../../core/statistics/slices.ts';
 import { increase, recordOf } from '../../core/statistics/traceCounts.ts';
 import type { Ends, SelectedTraces, Selection, TraceSource } from '../../core/statistics/traceSource.ts';
+import { type InSnapshot, runInSteps, STEP, type Task } from '../../core/task.ts';
 import { eachReread, readExpired } from '../expired/readExpired.ts';
 import { readOutcomes } from '../outcomes.ts';
 import type { Parts } from '../parts.ts';
-import { advance, BY_START, STEP, type Steps } from '../sums/steps.ts';
+import { BY_START } from '../sums/pieces.ts';
 import { isOfSample, sampleMatches } from './sampleMatches.ts';
 import { readSamples } from './readSample.ts';
 import { SelectedSums, selectsAll } from './selectedSums.ts';
@@ -19,19 +19,16 @@ import { summedSearch } from './summedSearch.ts';
 import { UnsettledTimes, writeVersion } from './unsettledTimes.ts';
 import { KeptFigures } from './keptFigures.ts';
 
-/** Runs reads on one snapshot. */
-type Read = <T>(work: () => T) => T;
-
 /** Loads the figures of statistics from stored sums, in short steps that don't hold up other requests. */
 export class SqliteTraceSource implements TraceSource {
   readonly #parts: Parts;
-  readonly #read: Read;
+  readonly #read: InSnapshot;
   readonly #step: number;
   readonly #unsettled: UnsettledTimes;
   readonly #kept: KeptFigures;
 
   /** @param step maximum number of traces in a step */
-  constructor(parts: Parts, read: Read, step = STEP) {
+  constructor(parts: Parts, read: InSnapshot, step = STEP) {
     this.#parts = parts;
     this.#read = read;
     this.#step = step;
@@ -122,13 +119,7 @@ export class SqliteTraceSource implements TraceSource {
     return first === undefined ? null : ({ first, last } as Ends);
   }
 
-  async #run<Result>(steps: Steps<Result>): Promise<Result> {
-    for (;;) {
-      const { end } = this.#read(() => advance(steps, this.#step));
-      if (end !== undefined) {
-        return end.result;
-      }
-      await setImmediate();
-    }
+  async #run<Result>(task: Task<Result>): Promise<Result> {
+    return runInSteps(task, this.#read, this.#step);
   }
 }

@@ -1,7 +1,8 @@
 import type { TimeRange } from '../../core/statistics/slices.ts';
+import type { Task } from '../../core/task.ts';
 import type { Database } from '../database.ts';
 import type { Sql } from '../shapeSql.ts';
-import { BY_START, piecesOf, type Steps } from './steps.ts';
+import { BY_START, piecesOf } from './pieces.ts';
 import type { Level } from './sumTables.ts';
 
 /** The work of reading or writing a term of a sum. */
@@ -25,7 +26,7 @@ export function* coverRange(
   range: TimeRange,
   size: number,
   reader: RangeReader,
-): Steps {
+): Task {
   if (range.from >= range.to) {
     return;
   }

@@ -1,8 +1,9 @@
 import type { TimeRange } from '../../core/statistics/slices.ts';
 import type { Parts } from '../parts.ts';
 import { coverRange, eachSummary, type RangeReader, TERM_WORK } from './coverRange.ts';
-import { BY_START, type Steps } from './steps.ts';
+import { BY_START } from './pieces.ts';
 import { MEASURES, type StoredSum, Sum } from '../../core/sums/sum.ts';
+import type { Task } from '../../core/task.ts';
 import type { Level } from './sumTables.ts';
 
 /** With more in a channel, their sums would take more room than the summaries. The period then has only those of whole channels. */
@@ -35,7 +36,7 @@ export class PeriodSums implements RangeReader {
   }
 
   /** No rows if there are too many terms. */
-  *rowsOf(period: TimeRange, finer: readonly Level[]): Steps<SumRow[]> {
+  *rowsOf(period: TimeRange, finer: readonly Level[]): Task<SumRow[]> {
     for (const work of coverRange(this.#parts.db, finer, period, PIECE, this)) {
       if (termsIn(this.#channels.values()) > MAX_TERMS) {
         return [];

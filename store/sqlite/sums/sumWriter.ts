@@ -1,7 +1,7 @@
+import { advance, STEP, type Task } from '../../core/task.ts';
 import { PeriodBehaviour } from '../behaviour/periodBehaviour.ts';
 import type { Parts } from '../parts.ts';
 import { PeriodSums, type SumRow } from './periodSums.ts';
-import { advance, STEP, type Steps } from './steps.ts';
 
 /** A period gets its sums this long after its end, when most of its records have arrived. */
 const DELAY_US = 30_000_000;
@@ -23,7 +23,7 @@ interface Sums {
 export class SumWriter {
   readonly #parts: Parts;
   readonly #step: number;
-  #begun: { readonly mark: Mark; readonly steps: Steps<Sums> } | null = null;
+  #begun: { readonly mark: Mark; readonly task: Task<Sums> } | null = null;
   #last = BEFORE_ALL;
   /** Since nothing was left to do. */
   #refreshed = 0;
@@ -58,7 +58,7 @@ export class SumWriter {
         this.#hasCaughtUp = true;
         return false;
       }
-      const { work, end } = db.read(() => advance(period.steps, left));
+      const { work, end } = db.read(() => advance(period.task, left));
       if (end === undefined) {
         this.#begun = period;
       } else {
@@ -77,10 +77,10 @@ export class SumWriter {
     // In rounds, so that a period that keeps changing does not hold up the later ones.
     const mark = after(this.#last) ?? after(BEFORE_ALL);
     this.#last = mark ?? BEFORE_ALL;
-    return mark === undefined ? null : { mark, steps: this.#addUp(mark) };
+    return mark === undefined ? null : { mark, task: this.#addUp(mark) };
   }
 
-  *#addUp([until, width]: Mark): Steps<Sums> {
+  *#addUp([until, width]: Mark): Task<Sums> {
     const { counts } = this.#parts;
     const [level, ...finer] = counts.levels.filter((one) => one.width <= width);
     // A change of a period with fewer traces leaves its stamp as it is.

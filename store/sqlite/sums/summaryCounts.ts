@@ -3,7 +3,7 @@ import { widenBlockPeriods } from '../blockPeriods.ts';
 import { type Database, IN_LIST } from '../database.ts';
 import { noteReread } from '../expired/expiredTables.ts';
 import { noteChangedTimes } from './changedTimes.ts';
-import { BY_START } from './steps.ts';
+import { BY_START } from './pieces.ts';
 import { DEPTHS, type Level, MIN_DEPTH, periodStart } from './sumTables.ts';
 import { sumOf, TotalsScan } from './totalsScan.ts';
 
