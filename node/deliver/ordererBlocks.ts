@@ -6,8 +6,8 @@ import { BlocksProvider, type BlocksProviderOptions, type ProviderEvent } from '
 import { endpointOverrides } from './ordererEndpoints.ts';
 
 const EVENTS: Readonly<Record<ProviderEvent['kind'], string>> = {
-  tolerant: 'Creating a BFT (byzantine fault tolerant) BlockDeliverer',
-  trusting: 'Creating a CFT (crash fault tolerant) BlockDeliverer',
+  tolerant: 'block delivery watches the other orderers for censorship',
+  trusting: 'block delivery trusts one orderer at a time',
   censored: 'Block censorship detected',
   subscribed: 'pulling blocks from orderer',
   failed: 'failed to pull blocks from orderer',

@@ -10,8 +10,8 @@ export type GossipEvent =
       readonly offline: readonly string[];
     }
   | { readonly kind: 'elected' | 'resigned'; readonly channel: string }
-  /** A member has been dead for long. It is `kept` if a configuration names it. */
-  | { readonly kind: 'forgotten' | 'kept'; readonly endpoint: string }
+  /** A member has been dead for a long time, and no configuration names it. */
+  | { readonly kind: 'forgotten'; readonly endpoint: string }
   | { readonly kind: 'expired'; readonly pkiId: PkiId; readonly mspId: string };
 
 /** The lines begin like those of Go's peer and come from its loggers, because scripts wait for them. */
@@ -30,8 +30,6 @@ export function gossipLog(logs: { named(logger: string): LogSink }): (event: Gos
         return service.info(fields, `Renounced leadership, stopping delivery service for channel ${event.channel}`);
       case 'forgotten':
         return discovery.info({}, `Removing member: Endpoint: ${event.endpoint}`);
-      case 'kept':
-        return discovery.debug({}, `Do not remove bootstrap or anchor peer endpoint ${event.endpoint} from membership`);
       case 'expired':
         return discovery.warn(fields, 'gossipping peer identity expired');
     }

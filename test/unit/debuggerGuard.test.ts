@@ -75,7 +75,7 @@ describe('SIGUSR1', needs('posix'), () => {
       }
       expect(answers).toEqual([
         expect.stringContaining(`Received signal: ${constants.signals.SIGUSR1} (user defined signal 1)`),
-        expect.stringContaining('diagnostic dump instead of a Go routines report'),
+        expect.stringContaining('diagnostic dump'),
         expect.stringContaining('Received signal: 15 (terminated)'),
       ]);
       const answer = answers[1]!;

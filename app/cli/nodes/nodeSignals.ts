@@ -11,11 +11,10 @@ function logReceived(signal: keyof typeof DESCRIPTIONS, log: NodeLog): void {
   log.info({}, `Received signal: ${constants.signals[signal]} (${DESCRIPTIONS[signal]})`);
 }
 
-/** The message names what a Go node logs here, so that a search for that finds the dump. */
 export function dumpOnUserSignal(log: NodeLog): void {
   onUserSignal(() => {
     logReceived('SIGUSR1', log);
-    log.info({ dump: diagnosticDump() }, 'diagnostic dump instead of a Go routines report');
+    log.info({ dump: diagnosticDump() }, 'diagnostic dump');
   });
 }
 

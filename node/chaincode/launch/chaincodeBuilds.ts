@@ -136,7 +136,7 @@ export class ChaincodeBuilds {
         await build(JAVA, (scratch) => buildJavaProject(one.code, scratch, programs));
         return javaProgram(folder, packageId, programs);
       default:
-        throw unknownType(one.metadata.type, { hasEngine: false });
+        throw unknownType(one.metadata.type);
     }
   }
 }

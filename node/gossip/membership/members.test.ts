@@ -110,7 +110,6 @@ describe('members', () => {
     expect(second.log.filter((line) => line.includes(first.address))).toEqual([
       `Membership view has changed. peers went online: [${first.address}]`,
       `Membership view has changed. peers went offline: [${first.address}]`,
-      `Do not remove bootstrap or anchor peer endpoint ${first.address} from membership`,
     ]);
     network.links.heal();
     await network.clock.run(60_000);

@@ -36,8 +36,6 @@ interface Entry {
   isAlive: boolean;
   /** Another peer has told that it is dead, and nothing else was heard of it. */
   isHearsay: boolean;
-  /** It would have been forgotten, but a configuration names it. */
-  isKept: boolean;
 }
 
 export interface MembersOptions {
@@ -231,7 +229,6 @@ export class Members {
       seenAt: clock.now(),
       isAlive,
       isHearsay: !isAlive,
-      isKept: false,
     });
     return true;
   }
@@ -327,13 +324,9 @@ export class Members {
   #forgetUnlessConfigured(entry: Entry): void {
     const { isConfigured, onEvent } = this.#modules;
     const { pkiId, endpoint, internalEndpoint } = entry.member;
-    const configured = [endpoint, internalEndpoint].find((address) => isConfigured(address));
-    if (configured === undefined) {
+    if (!isConfigured(endpoint) && !isConfigured(internalEndpoint)) {
       this.forget(pkiId);
       onEvent({ kind: 'forgotten', endpoint: endpoint || internalEndpoint });
-    } else if (!entry.isKept) {
-      entry.isKept = true;
-      onEvent({ kind: 'kept', endpoint: configured });
     }
   }
 

@@ -56,7 +56,7 @@ export class ClusterLog {
   expired(endpoint: string): void {
     this.warn(
       { channel: '', endpoint },
-      'refused a consenter: tls: bad certificate: its certificate or its CA has expired. Renew it with the same key, or set TLSHandshakeTimeShift on all orderers until the channels have a new one',
+      'refused to connect to a consenter, because its TLS certificate or its CA has expired. Renew it with the same key, or set TLSHandshakeTimeShift on all orderers until the channels have a new one',
     );
   }
 

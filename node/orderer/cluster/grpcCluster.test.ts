@@ -351,7 +351,9 @@ describe('authentication of consenters', () => {
     const [plain, shifted] = [await start(1), await start(3, { timeShiftMs: 240_000 })];
     receiver.open([plain.member, shifted.member]);
     say(plain.open([receiver.member]), 'refused');
-    expect(await first(plain.warnings)).toMatch(/tls: bad certificate: .* set TLSHandshakeTimeShift/);
+    expect(await first(plain.warnings)).toMatch(
+      /its TLS certificate or its CA has expired.* set TLSHandshakeTimeShift/,
+    );
     say(shifted.open([receiver.member]), 'accepted');
     expect(await first(receiver.received)).toBe('one 3: accepted');
   });

@@ -39,7 +39,7 @@ export class Follower extends InactiveConsenter {
 
   override start(): void {
     this.#task.start((signal) => this.#follow(signal));
-    this.#modules.info(`Created and started a follower.Chain for channel ${this.#ledger.channelId}`);
+    this.#modules.info(`Started to follow channel ${this.#ledger.channelId}`);
   }
 
   override halt(): Promise<void> {

@@ -189,7 +189,7 @@ describe('a chaincode that does not come up', () => {
     const packageId = await bed.install({ label: 'rust', type: 'rust', path: CONTRACT });
     await expect(bed.runtime.builder.build(packageId)).rejects.toMatchObject({
       code: 'build_failed',
-      message: expect.stringContaining("docker build is disabled, and this peer cannot build chaincode of type 'rust'"),
+      message: expect.stringContaining("detected the package, and this peer cannot build chaincode of type 'rust'"),
     });
   });
 

@@ -110,11 +110,10 @@ function checkedImage(name: string, key: string): ConfiguredImage {
   return { name, key };
 }
 
-export function unknownType(type: string, { hasEngine = true } = {}): ChaincodeError {
-  const engine = hasEngine ? '' : ' docker build is disabled,';
+export function unknownType(type: string): ChaincodeError {
   return new ChaincodeError(
     'build_failed',
-    `no external builder detected the package,${engine} and this peer cannot build chaincode of type '${type}'. Run it as a service (ccaas), or configure an external builder`,
+    `no external builder detected the package, and this peer cannot build chaincode of type '${type}'. Run it as a service (ccaas), or configure an external builder`,
   );
 }
 

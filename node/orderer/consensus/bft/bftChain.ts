@@ -68,7 +68,7 @@ export class BftChain {
       poolObserver: context.metrics.protocol.pool,
     });
     const pooled = (requestId: string) => this.#node.pooled(requestId);
-    const verifier = new Verifier(support, pooled, context.log);
+    const verifier = new Verifier(support, pooled);
     this.#tasks = new Tasks(context, { ledger, verifier, input: (give) => this.#input(give) });
     this.intake = new Intake(context, {
       verifier,
@@ -237,7 +237,6 @@ export class BftChain {
     } else if (event.type === 'reconfigured' && event.removed) {
       this.#isRemoved = true;
       log.warn(`Detected our own eviction from the channel in block [${lastConfigOf(support.lastBlock)}]`);
-      log.info('Evicted in reconfiguration, shutting down');
       records.evicted();
       support.evicted();
     }

@@ -61,10 +61,10 @@ describe('four BFT orderers', () => {
     await late.start();
     await until(() => late.chain.height === 3);
     expect(bftLog.lines).toContain('Simple Sync initiated channel=mychannel node=4');
-    expect(bftLog.lines).toContain('Message from 1 channel=mychannel node=4');
+    expect(bftLog.lines).toContainEqual(expect.stringMatching(/^Message from 1: \w+ channel=mychannel node=4$/));
     await cluster.reconfigure(cluster.nodes.slice(0, 3));
     await until(() => late.role === 'follower active');
-    expect(bftLog.lines).toContain('Evicted in reconfiguration, shutting down channel=mychannel node=4');
+    expect(bftLog.lines).toContain('Detected our own eviction from the channel in block [3] channel=mychannel node=4');
     expect((await late.orderer.registrar.fetchBlock('mychannel', 'config')).number).toBe(3);
   });
 

@@ -74,7 +74,7 @@ describe('a BFT consenter', () => {
     });
   });
 
-  it("logs its view and each step of a block in Go's words, the steps only at the level debug", async () => {
+  it('logs its view at the level info, and the steps of a block only at the level debug', async () => {
     const bftLog = { ...chainLines(), isDebug: false };
     await start({ maxMessageCount: 1 }, { bftLog });
     await answer(network.transaction());
@@ -86,8 +86,8 @@ describe('a BFT consenter', () => {
     ]);
     bftLog.isDebug = true;
     await answer(network.transaction());
-    await until(() => bftLog.lines.some((line) => line.startsWith('Sequence: 3-->4')));
-    expect(bftLog.lines.slice(-4, -1)).toEqual([
+    await until(() => bftLog.lines.some((line) => line.includes('writing block 3')));
+    expect(bftLog.lines.slice(-3)).toEqual([
       'Proposing proposal sequence 3 in view 0 channel=mychannel node=1',
       'Deciding on seq 3 channel=mychannel node=1',
       expect.stringContaining('writing block 3 with 1 transactions'),

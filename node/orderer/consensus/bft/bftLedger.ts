@@ -145,12 +145,9 @@ export class BftLedger {
   }
 
   #appended(block: BlockView, started: number): void {
-    const { support, records, metrics, signer, id, log } = this.#context;
+    const { support, records, metrics, signer, id } = this.#context;
     records.written(block, microsecondsSince(started));
     metrics.committedBlock.set(block.number);
-    if (log.isDebug) {
-      log.debug(`Sequence: ${block.number}-->${block.number + 1}`);
-    }
     if (isConfigBlock(block)) {
       const config = checkedBftConfig(support.bundle);
       const isListed = consenterIdOf(support.bundle, signer) === id;

@@ -1,11 +1,13 @@
-import { isConfigBlock } from '#fabric/validation/envelopeForm.ts';
 import type { BftContext } from './bftContext.ts';
 import type { Message } from './core/messages.ts';
 import type { BftEvent, BftMachine } from './core/nodeTypes.ts';
 
-type LogContext = Pick<BftContext, 'id' | 'log' | 'support'>;
+type LogContext = Pick<BftContext, 'id' | 'log'>;
 
-/** Logs what an operator needs to know. Events of each block are at the level debug. Those that another consenter can cause at will are left out. */
+/**
+ * Logs the events that an operator needs to know. The steps of each block are logged at the level debug. Events that another consenter can
+ * cause at will are not logged, so that it cannot flood the log.
+ */
 export function logEvent(context: LogContext, event: BftEvent, node: Pick<BftMachine, 'status'>): void {
   const { id, log } = context;
   if (event.type === 'leaderChanged' && event.cause !== 'rotation') {
@@ -33,21 +35,14 @@ export function logEvent(context: LogContext, event: BftEvent, node: Pick<BftMac
   }
 }
 
-export function logMessage({ id, log }: LogContext, from: number, { type }: Message): void {
+export function logMessage({ log }: LogContext, from: number, { type }: Message): void {
   if (log.isDebug) {
-    log.debug(`Message from ${from}`);
-    log.debug(`${id} got message from ${from}: ${type}`);
+    log.debug(`Message from ${from}: ${type}`);
   }
 }
 
-function logProgress({ id, log, support }: LogContext, event: BftEvent): void {
+function logProgress({ id, log }: LogContext, event: BftEvent): void {
   if (event.type === 'proposed') {
-    const { lastBlock, bundle } = support;
-    if (lastBlock.number > 0 && isConfigBlock(lastBlock)) {
-      log.debug(
-        `Skipping verifying prev commit signatures due to verification sequence advancing from ${bundle.sequence - 1} to ${bundle.sequence}`,
-      );
-    }
     log.debug(
       event.leader === id
         ? `Proposing proposal sequence ${event.seq} in view ${event.view}`
@@ -56,9 +51,6 @@ function logProgress({ id, log, support }: LogContext, event: BftEvent): void {
   } else if (event.type === 'decided') {
     log.debug(`Deciding on seq ${event.seq}`);
   } else if (event.type === 'viewChangeEnded') {
-    if (event.bySync) {
-      log.debug(`Node ${id} was informed of a new view ${event.view}`);
-    }
-    log.debug(`ViewChanged, the new view is ${event.view}`);
+    log.debug(`Entered view ${event.view} after ${event.bySync ? 'pulling blocks' : 'a view change'}`);
   }
 }

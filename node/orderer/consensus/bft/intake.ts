@@ -74,9 +74,6 @@ export class Intake {
   forwarded(from: number, bytes: Uint8Array): Promise<void> | undefined {
     const forwards = this.#forwards.get(from) ?? { count: 0, bytes: 0, last: Promise.resolve(), warnedAt: -Infinity };
     this.#forwards.set(from, forwards);
-    if (this.#context.log.isDebug) {
-      this.#context.log.debug(`HandleRequest from ${from}`);
-    }
     forwards.count++;
     forwards.bytes += bytes.length;
     const verified = this.#verify(from, bytes, forwards);

@@ -11,7 +11,6 @@ import { lastConfigOf } from '../../blockWriter.ts';
 import { CreatorCheck } from '../../creatorCheck.ts';
 import { configEnvelopeOf } from '../../messageProcessor.ts';
 import { OrdererError, textOfError } from '../../ordererError.ts';
-import type { ChainLog } from '../chainLog.ts';
 import type { ConsenterSupport } from '../consenter.ts';
 import { decodeSignatureMessage, signedBytes } from './core/digests.ts';
 import type { Proposal, Signature, SignedViewData } from './core/messages.ts';
@@ -27,12 +26,10 @@ export type Pooled = (id: string) => BftRequest | undefined;
 export class Verifier {
   readonly #support: ConsenterSupport;
   readonly #pooled: Pooled;
-  readonly #log: ChainLog | undefined;
   readonly #intact = new WeakSet<BlockView>();
   #creators: { readonly bundle: ChannelBundle; readonly check: CreatorCheck } | null = null;
 
-  constructor(support: ConsenterSupport, pooled: Pooled, log?: ChainLog) {
-    this.#log = log;
+  constructor(support: ConsenterSupport, pooled: Pooled) {
     this.#support = support;
     this.#pooled = pooled;
   }
@@ -151,12 +148,7 @@ export class Verifier {
       const check = new CreatorCheck(bundle, { checkExpiration: false, ignoresMaintenance: true });
       this.#creators = { bundle, check };
     }
-    try {
-      await this.#creators.check.check(envelope, 0);
-    } catch (error) {
-      this.#log?.debug(`SigFilter evaluation failed: ${textOfError(error)}`);
-      throw error;
-    }
+    await this.#creators.check.check(envelope, 0);
     if (isConfig(envelope)) {
       await this.#checkConfig(envelope);
     }

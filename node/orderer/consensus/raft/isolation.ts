@@ -44,10 +44,9 @@ export class Isolation {
     this.#hasLostQuorum = true;
   }
 
-  /** For a consenter that knows of its eviction. */
+  /** Stops looking for an eviction, because the consenter knows that it was evicted. */
   stopChecking(): void {
     this.#isStopped = true;
-    this.#context.log.info('Periodic check is stopping.');
   }
 
   /** A leader that is heard but cannot be reached is as useless as none. */

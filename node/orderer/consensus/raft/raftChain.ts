@@ -90,7 +90,7 @@ export class RaftChain {
         payloads,
         onBlock: (block, isConfig) => this.#blockWritten(block, isConfig),
         onConfChange: (change) => this.#votersChanged(change),
-        onCaughtUp: () => (this.#isListed ? this.#votersSettled() : this.#pulledEviction()),
+        onCaughtUp: () => (this.#isListed ? this.#votersSettled() : this.#evict()),
         takeSnapshot: (snapshot) => this.#replica.takeSnapshot(snapshot),
       },
       membership,
@@ -285,13 +285,10 @@ export class RaftChain {
   }
 
   #activeNodesSet(ids: readonly number[]): void {
-    const { id, log, metrics } = this.#context;
+    const { log, metrics } = this.#context;
     const list = ids.join(' ');
     if (ids.length > 0 && list !== this.#activeNodes?.join(' ')) {
-      log.debug(`Current active nodes in cluster are: [${list}]`);
-      if (this.#leader !== id) {
-        log.info(`Store ActiveNodes [${list}]`);
-      }
+      log.info(`Current active nodes in cluster are: [${list}]`);
     }
     this.#activeNodes = ids;
     metrics.activeNodes.set(ids.length);
@@ -399,11 +396,6 @@ export class RaftChain {
     log.info(`The channel has migrated from Raft to ${support.bundle.orderer?.consensusType}`);
     await until(() => this.#linked.length === 0, timing.tickMs * timing.electionTick);
     support.evicted();
-  }
-
-  #pulledEviction(): void {
-    this.#evict();
-    this.#context.log.info('Pulled all blocks up to eviction block.');
   }
 
   #evict(): void {

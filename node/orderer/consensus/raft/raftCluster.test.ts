@@ -60,7 +60,7 @@ describe('a Raft cluster of three', () => {
         'Raft leader changed: 0 -> 1 channel=mychannel node=2',
         'Start accepting requests as Raft leader at block [0] channel=mychannel node=1',
         'Current active nodes in cluster are: [1 2 3] channel=mychannel node=1',
-        'Store ActiveNodes [1 2 3] channel=mychannel node=3',
+        'Current active nodes in cluster are: [1 2 3] channel=mychannel node=3',
       ]),
     );
     const pending = await cluster.send(a, 1);
@@ -320,10 +320,8 @@ describe('the consenters of a Raft channel', () => {
     await until(async () => (await raftMetric(a, 'cluster_size')) === 2);
     await c.start();
     await ticked.tick([c], () => c.role === 'follower active');
-    expect(ticked.log.filter((line) => line.endsWith(' node=3')).slice(-4)).toEqual([
+    expect(ticked.log.filter((line) => line.endsWith(' node=3')).slice(-2)).toEqual([
       'Detected our own eviction from the channel in block [1] channel=mychannel node=3',
-      'Periodic check is stopping. channel=mychannel node=3',
-      'Pulled all blocks up to eviction block. channel=mychannel node=3',
       'Raft node stopped channel=mychannel node=3',
     ]);
     const all = await cluster.send(b, 1);
