@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import type { IncomingMessage } from 'node:http';
 import { createInterface } from 'node:readline';
 import { PassThrough, Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
@@ -196,10 +197,24 @@ export class Engine {
     return (await this.#call(signal, () => this.#docker.listContainers(options))).map(({ Id }) => Id);
   }
 
+  /** Docker has deprecated requests without a version. A proxy may hide the header, and requests then have none. */
+  async #askVersion(abortSignal: AbortSignal): Promise<string> {
+    const request = { path: '/_ping', method: 'GET', isStream: true, statusCodes: { 200: true }, abortSignal };
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      this.#docker.modem.dial(request, (error, result) => (error ? reject(error) : resolve(result as IncomingMessage)));
+    });
+    const version = String(response.resume().headers['api-version']);
+    return /^\d+\.\d+$/.test(version) ? `v${version}` : '';
+  }
+
   async #call<T>(signal: AbortSignal, call: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const modem = this.#docker.modem as { version?: string | undefined };
     try {
+      modem.version ??= await unlessAborted(this.#askVersion(signal), signal);
       return await unlessAborted(call(signal), signal);
     } catch (cause) {
+      // The engine may have been replaced by one with another version.
+      modem.version = undefined;
       if (signal.aborted) {
         throw new ChaincodeError('launch_failed', `Docker endpoint ${this.#endpoint} did not finish in time`);
       }

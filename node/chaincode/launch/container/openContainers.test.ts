@@ -102,6 +102,25 @@ it('reaches an engine with the certificates of vm.docker.tls, and refuses one of
   await expect(ping(tlsMaterial().ca)).rejects.toThrow(/certificate.*vm\.docker\.tls/);
 });
 
+/** The addresses that `call` requests from an engine with this API version. */
+async function requestsTo(version: string, call: () => Promise<unknown>): Promise<unknown[]> {
+  await using engine = await listen(sampleSocket());
+  const urls: unknown[] = [];
+  engine.prependListener('request', ({ url }, response) => {
+    urls.push(url);
+    response.setHeader('Api-Version', version);
+  });
+  await call();
+  return urls;
+}
+
+it("sends the engine's API version, and asks for it again after a failure", needs('posix'), async () => {
+  const containers = (await open({ 'ftl.chaincode.runAs': 'container' }))!;
+  expect(await requestsTo('1.41', () => containers.ping())).toEqual(['/_ping', '/v1.41/_ping']);
+  await expect(containers.ping()).rejects.toThrow('failed to ping');
+  expect(await requestsTo('1.52', () => containers.ping())).toEqual(['/_ping', '/v1.52/_ping']);
+});
+
 it('refuses a label that Docker does not allow in the name of an image', () => {
   expect(namesOf('dev-peer0', 'a+b:1').container).toBe('dev-peer0-a-b-1');
   expect(() => namesOf('dev-peer0', 'a_:1')).toThrow("breaks Docker's repository naming rules");
