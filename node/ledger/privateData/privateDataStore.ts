@@ -5,6 +5,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { BlockStore } from '../blocks/blockStore.ts';
 import { decodeNumbers } from '../blocks/indexEncoding.ts';
 import { writeBatch } from '../levelBatch.ts';
+import { dataOperations, missingOperations, purgeOperations } from './commitOperations.ts';
 import { applyPurges, expireUpTo, type PurgeAudit } from './expiry.ts';
 import { listMissing, makeEligible } from './missingData.ts';
 import type {
@@ -16,24 +17,19 @@ import type {
 } from '#fabric/privateData/privateData.ts';
 import {
   type DataPlace,
-  dataKey,
   decodeWrites,
-  encodeHeight,
   expiringBlock,
-  expiryKey,
-  hashKey,
   keepWrites,
   LAST_BLOCK,
   LAST_SNAPSHOT_BLOCK,
   type MissingList,
-  missingKey,
   placeOfDataKey,
   purgedBy,
 } from './privateDataEntries.ts';
 import { sha256 } from '#base/sha256.ts';
 import { PrivateDataError } from '#fabric/privateData/privateDataError.ts';
 import { type Database, key, KeyReader, NOTHING, type Operation, openDatabase, rangeOf } from './privateDatabase.ts';
-import { compareWithBlock } from './recommit.ts';
+import { recommitOperations } from './recommit.ts';
 import { reconciledOperations } from './reconcile.ts';
 
 export interface PrivateDataOptions {
@@ -153,8 +149,8 @@ export class PrivateDataStore {
         );
       }
       const operations = [
-        ...(await this.#dataOperations(block, data)),
-        ...(await this.#missingOperations(block, missing)),
+        ...(await dataOperations(this.#blockToLive, block, data)),
+        ...(await missingOperations(this.#blockToLive, block, missing)),
         ...purgeOperations(block, purges),
       ];
       // Most blocks have no private data and need no write, because `alignWith` restores the height.
@@ -180,19 +176,8 @@ export class PrivateDataStore {
     purges: readonly PurgeMarker[],
   ): Promise<void> {
     await this.#next(async () => {
-      const { kept, removals } = await compareWithBlock(this.#db, block, (...purged) => this.wasPurged(...purged));
-      const has = new Set(kept.map(({ tx, namespace, collection }) => JSON.stringify([tx, namespace, collection])));
-      const missing = expected.filter(
-        ({ tx, namespace, collection }) => !has.has(JSON.stringify([tx, namespace, collection])),
-      );
-      const operations = [...removals, ...(await this.#missingOperations(block.number, missing))];
-      for (const marker of purgeOperations(block.number, purges)) {
-        // The marker of a later block stays.
-        const known = await this.#db.get(marker.key);
-        if (known === undefined || !purgedBy(known, { block: block.number + 1, tx: 0 })) {
-          operations.push(marker);
-        }
-      }
+      const store = { db: this.#db, blockToLive: this.#blockToLive, wasPurged: this.wasPurged.bind(this) };
+      const operations = await recommitOperations(store, block, expected, purges);
       if (operations.length > 0) {
         await writeBatch(this.#db, operations, { sync: true });
       }
@@ -260,7 +245,7 @@ export class PrivateDataStore {
         if (block >= this.#height) {
           throw new PrivateDataError('not_committed', `block ${block} is not committed`);
         }
-        operations.push(...(await this.#dataOperations(block, data, true)));
+        operations.push(...(await dataOperations(this.#blockToLive, block, data, this.#height)));
       }
       operations.push(...(await reconciledOperations(this.#db, found, inVain)));
       await this.#db.batch(operations, { sync: true });
@@ -334,54 +319,6 @@ export class PrivateDataStore {
     });
   }
 
-  /** Operations that store private data. @param late skips data that has expired in the meantime */
-  async #dataOperations(block: number, data: readonly TxPrivateData[], late = false): Promise<Operation[]> {
-    const operations: Operation[] = [];
-    for (const { tx, collections } of data) {
-      for (const { namespace, collection, rwset } of collections) {
-        const place = { block, tx, namespace, collection };
-        const expires = await expiringBlock(this.#blockToLive, place);
-        if (late && expires !== null && expires < this.#height) {
-          continue;
-        }
-        operations.push({ type: 'put', key: dataKey(place), value: rwset });
-        for (const write of decodeWrites(rwset).getWritesList()) {
-          const at = hashKey(place, sha256(write.getKey()));
-          operations.push({ type: 'put', key: at, value: Buffer.from(write.getKey()) });
-        }
-        if (expires !== null) {
-          operations.push({ type: 'put', key: expiryKey(expires, 'd', place), value: NOTHING });
-        }
-      }
-    }
-    return operations;
-  }
-
-  async #missingOperations(block: number, missing: readonly MissingPrivateData[]): Promise<Operation[]> {
-    const lists = new Map<
-      string,
-      { readonly list: MissingList; readonly place: DataPlace; readonly txs: Set<number> }
-    >();
-    for (const { tx, namespace, collection, eligible } of missing) {
-      const list: MissingList = eligible ? 'prioritized' : 'ineligible';
-      const name = JSON.stringify([list, namespace, collection]);
-      const entry = lists.get(name) ?? { list, place: { block, tx: 0, namespace, collection }, txs: new Set() };
-      lists.set(name, entry);
-      entry.txs.add(tx);
-    }
-    const operations: Operation[] = [];
-    for (const { list, place, txs } of lists.values()) {
-      const at = missingKey(list, block, place.namespace, place.collection);
-      const value = encodeVarints([...txs].toSorted((a, b) => a - b));
-      operations.push({ type: 'put', key: at, value });
-      const expires = await expiringBlock(this.#blockToLive, place);
-      if (expires !== null) {
-        operations.push({ type: 'put', key: expiryKey(expires, 'm', place), value: NOTHING });
-      }
-    }
-    return operations;
-  }
-
   async #read(
     block: number,
     prefix: Uint8Array,
@@ -438,19 +375,4 @@ export class PrivateDataStore {
 
 function lastBlock(block: number): Operation {
   return { type: 'put', key: LAST_BLOCK, value: encodeVarints([block]) };
-}
-
-/** Markers are kept, so that data that arrives late cannot restore a purged key. The latest marker of a collection avoids most lookups. */
-function purgeOperations(block: number, purges: readonly PurgeMarker[]): Operation[] {
-  // In ascending order, so that the last write of a batch is the latest purge.
-  return purges
-    .toSorted((a, b) => a.tx - b.tx)
-    .flatMap(({ namespace, collection, keyHash, tx }): Operation[] => {
-      const value = encodeHeight(block, tx);
-      return [
-        { type: 'put', key: key('p', namespace, collection, keyHash), value },
-        { type: 'put', key: key('t', namespace, collection, keyHash), value },
-        { type: 'put', key: key('c', namespace, collection), value },
-      ];
-    });
 }

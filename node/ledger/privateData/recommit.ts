@@ -1,28 +1,60 @@
 import { hex } from '#base/bytes.ts';
 import { sha256 } from '#base/sha256.ts';
+import type { BlockToLive, MissingPrivateData, PurgeMarker } from '#fabric/privateData/privateData.ts';
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { ProtoError } from '#fabric/protos/protoError.ts';
+import { missingOperations, purgeOperations } from './commitOperations.ts';
 import { isExpectedRwset } from './hashCheck.ts';
-import { type DataPlace, dataKey, decodeWrites, hashKey, MISSING, placeOfDataKey } from './privateDataEntries.ts';
+import {
+  type DataPlace,
+  dataKey,
+  decodeWrites,
+  hashKey,
+  MISSING,
+  placeOfDataKey,
+  purgedBy,
+} from './privateDataEntries.ts';
 import { type Database, key, type Operation, rangeOf } from './privateDatabase.ts';
 
-/** What the store has of a block that is committed again. */
-export interface StoredBlock {
-  /** The data that the block refers to. */
-  readonly kept: readonly DataPlace[];
-  /** Remove all other data, and the lists of missing data. */
-  readonly removals: readonly Operation[];
+interface Store {
+  readonly db: Database;
+  readonly blockToLive: BlockToLive;
+  readonly wasPurged: (place: DataPlace, keyHash: Uint8Array) => Promise<boolean>;
 }
 
 /**
- * Compares the stored private data with a block that is committed again, after a crash or a rollback. It may be another block than
- * before, if the ordering service was restored from a backup.
+ * The operations that fit the stored private data to a block that is committed again, after a crash or a rollback. The block may differ
+ * from the earlier one if the ordering service was restored from a backup.
+ * @param expected all data that the block's valid transactions refer to
  */
-export async function compareWithBlock(
+export async function recommitOperations(
+  { db, blockToLive, wasPurged }: Store,
+  block: BlockView,
+  expected: readonly MissingPrivateData[],
+  purges: readonly PurgeMarker[],
+): Promise<Operation[]> {
+  const { kept, removals } = await compareWithBlock(db, block, wasPurged);
+  const has = new Set(kept.map(({ tx, namespace, collection }) => JSON.stringify([tx, namespace, collection])));
+  const missing = expected.filter(
+    ({ tx, namespace, collection }) => !has.has(JSON.stringify([tx, namespace, collection])),
+  );
+  const operations = [...removals, ...(await missingOperations(blockToLive, block.number, missing))];
+  for (const marker of purgeOperations(block.number, purges)) {
+    // A marker that a later block wrote must not be replaced.
+    const known = await db.get(marker.key);
+    if (known === undefined || !purgedBy(known, { block: block.number + 1, tx: 0 })) {
+      operations.push(marker);
+    }
+  }
+  return operations;
+}
+
+/** Returns the stored data that the block refers to, and the removals of all other data and of the lists of missing data. */
+async function compareWithBlock(
   db: Database,
   block: BlockView,
-  wasPurged: (place: DataPlace, keyHash: Uint8Array) => Promise<boolean>,
-): Promise<StoredBlock> {
+  wasPurged: Store['wasPurged'],
+): Promise<{ readonly kept: readonly DataPlace[]; readonly removals: readonly Operation[] }> {
   const kept: DataPlace[] = [];
   const stale: Uint8Array[] = [];
   for await (const [at, rwset] of db.iterator(rangeOf(key('d', block.number)))) {
@@ -44,7 +76,7 @@ async function belongsTo(
   block: BlockView,
   place: DataPlace,
   rwset: Uint8Array,
-  wasPurged: (place: DataPlace, keyHash: Uint8Array) => Promise<boolean>,
+  wasPurged: Store['wasPurged'],
 ): Promise<boolean> {
   const hashed = hashesAt(block, place);
   if (hashed === undefined || isExpectedRwset(rwset, hashed.privateHash)) {
