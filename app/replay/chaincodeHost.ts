@@ -14,7 +14,7 @@ import { CHAINCODE_DEFAULTS } from '#node/chaincode/chaincodeOptions.ts';
 import { keepFoldersPassable } from '#node/chaincode/launch/access.ts';
 import { ChaincodeBuilds } from '#node/chaincode/launch/chaincodeBuilds.ts';
 import { ChaincodeCertificates } from '#node/chaincode/launch/chaincodeCertificates.ts';
-import { type ChaincodeLaunch, ChaincodeStarter } from '#node/chaincode/launch/chaincodeStarter.ts';
+import { type ChaincodeLaunch, ChaincodeStarter, withoutPeerWording } from '#node/chaincode/launch/chaincodeStarter.ts';
 import { chaincodeListener } from '#node/chaincode/listener.ts';
 import { ShimStream } from '#node/chaincode/shim/shimStream.ts';
 import type { ShimTransport } from '#node/chaincode/shim/shimTransport.ts';
@@ -194,12 +194,9 @@ export class ChaincodeHost implements AsyncDisposable {
   }
 }
 
-/** Without the peer's words about packages and containers. */
 function startFailure(error: unknown, isService: boolean): string {
-  const text = stripVTControlCharacters(textOfError(error));
-  return isService
-    ? `${text.replace(/^connection to \S+ (?:failed: .*?grpc connection to \S+ |terminated:? ?)/, '')}. Start the chaincode as a service at this address`
-    : text.replace(/^container exited/, 'it exited');
+  const reason = withoutPeerWording(stripVTControlCharacters(textOfError(error)));
+  return isService ? `${reason}. Start the chaincode as a service at this address` : reason;
 }
 
 /** Downloads and compiled packages stay for the next replay. Root's home is closed to the user that builds. */

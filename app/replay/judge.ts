@@ -60,9 +60,9 @@ export async function judge(past: PastTransaction, queue: RunQueue, options: Jud
       ? null
       : runWith(input, run, (more) => queue.run(past, { ...variant, ...more }));
 
-  // Blocks do not say which state database the endorsers had.
+  // Blocks do not say which state database the endorsers had. It affects the spelling of values, and the bookmarks of pages.
   const onCouchDb =
-    changes.length > 0 && run.state.served.length > 0 && run.crash === null
+    changes.length > 0 && run.crash === null && (run.guess !== null || run.state.differsOnCouchDb)
       ? await changedBy({ isCouchDb: true })
       : null;
   if (onCouchDb?.unknown === null) {

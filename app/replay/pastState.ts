@@ -1,3 +1,4 @@
+import { sameBytes } from '#base/bytes.ts';
 import type { KeyModification } from '#node/ledger/history/keyHistory.ts';
 import { rangeQueryConflict } from '#node/ledger/mvcc/rangeQueryCheck.ts';
 import type { SimulatedState } from '#node/ledger/simulator/queryExecutor.ts';
@@ -15,6 +16,12 @@ import { NotInBlocks } from './skipReasons.ts';
 const MAX_STEPS_BACK = 200;
 /** A rich query has no index here. */
 const MAX_SCANNED_KEYS = 20_000;
+
+/** A peer with CouchDB returns JSON with sorted names and without spaces. */
+function fromCouchDb(value: Uint8Array): Uint8Array {
+  const { json } = encodeDocument({ value, metadata: null, version: heightOf(0) });
+  return json === null ? value : Buffer.from(json);
+}
 
 /**
  * The state that a transaction's endorsers saw. A key that they read has the version in the block, and all others are as they were when
@@ -40,7 +47,6 @@ export class PastState implements SimulatedState {
     }
   }
 
-  /** @param isCouchDb a peer with CouchDB returns JSON with sorted names and without spaces */
   static async of(past: PastTransaction, isCouchDb: boolean): Promise<PastState> {
     const state = new PastState(past, isCouchDb);
     // Validation has compared the ranges of a valid transaction with the state before it.
@@ -48,6 +54,11 @@ export class PastState implements SimulatedState {
       state.#hasRanges = await state.#findRanges();
     }
     return state;
+  }
+
+  /** Whether a peer with CouchDB would have returned other bytes for any value served so far. */
+  get differsOnCouchDb(): boolean {
+    return this.served.some((bytes) => !sameBytes(bytes, fromCouchDb(bytes)));
   }
 
   /** Whether the block has the key's version. Of a key that did not exist, it does not say since when. */
@@ -142,9 +153,8 @@ export class PastState implements SimulatedState {
     const version = heightOf(position);
     const served = (): Uint8Array => {
       const bytes = known(value) ?? new Uint8Array(0);
-      const json = this.#isCouchDb ? encodeDocument({ value: bytes, metadata: null, version }).json : null;
       this.served.push(bytes);
-      return json === null ? bytes : Buffer.from(json);
+      return this.#isCouchDb ? fromCouchDb(bytes) : bytes;
     };
     return {
       namespace,

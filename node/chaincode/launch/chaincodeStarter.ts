@@ -171,6 +171,13 @@ export class ChaincodeStarter {
   }
 }
 
+/** Removes the words about packages and containers from a failure of this file, for callers that are not a peer. */
+export function withoutPeerWording(failure: string): string {
+  return failure
+    .replace(/^connection to \S+ (?:failed: .*?grpc connection to \S+ |terminated:? ?)/, '')
+    .replace(/^container exited/, 'it exited');
+}
+
 async function exitOf(session: RunningChaincode, waitMs: number): Promise<ChaincodeExit | null> {
   const status = await orTimeout(session.exited, waitMs, () => null, BACKGROUND_CLOCK);
   return status === null ? null : { status, output: session.tail };
