@@ -1,3 +1,4 @@
+import type { SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import type { Policy, PolicyResult, SignedData } from '#fabric/policy/policy.ts';
 import { ChannelError } from './channelError.ts';
 import {
@@ -49,11 +50,10 @@ export class ConfigValidator {
   /**
    * The configuration that results from an update.
    * @param envelope a serialised `common.Envelope` of type CONFIG_UPDATE
-   * @param isRequest see `SignedData`
    * @throws ChannelError
    */
-  async proposeConfigUpdate(envelope: Uint8Array, isRequest = false): Promise<ConfigEnvelope> {
-    const channelGroup = await this.#authorize(updateOfEnvelope(envelope), isRequest);
+  async proposeConfigUpdate(envelope: Uint8Array, origin: SignatureOrigin = 'internal'): Promise<ConfigEnvelope> {
+    const channelGroup = await this.#authorize(updateOfEnvelope(envelope), origin);
     const config = { sequence: this.sequence + 1, channelGroup, unknown: new Uint8Array(0) };
     return { config, lastUpdate: envelope };
   }
@@ -75,7 +75,7 @@ export class ConfigValidator {
     }
   }
 
-  async #authorize(envelope: ConfigUpdateEnvelope, isRequest = false): Promise<ConfigGroup> {
+  async #authorize(envelope: ConfigUpdateEnvelope, origin: SignatureOrigin = 'internal'): Promise<ConfigGroup> {
     const update = decodeConfigUpdate(envelope.configUpdate);
     if (update.channelId !== this.channelId) {
       const named = update.channelId.slice(0, 256);
@@ -94,7 +94,7 @@ export class ConfigValidator {
     const changes = changesOf(readSet, writeSet);
     await this.#checkChanges(
       changes,
-      signedDataOf(envelope).map(({ data, identity, signature }) => ({ data, identity, signature, isRequest })),
+      signedDataOf(envelope).map(({ data, identity, signature }) => ({ data, identity, signature, origin })),
     );
     const proposed = new Map([...this.#elements, ...changes]);
     for (const path of writeSet.keys()) {

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { msp } from '@hyperledger/fabric-protos';
 import { sameBytes } from '#base/bytes.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
-import type { AnonymousCredential, MspIdentity } from '#fabric/msp/mspIdentity.ts';
+import type { AnonymousCredential, MspIdentity, SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import { isAtLeast, type MspVersion } from '#fabric/msp/mspVersion.ts';
 import { firstDenial, otherMsp } from '#fabric/msp/principal.ts';
 import { decodeMessage } from '#fabric/protos/decodeMessage.ts';
@@ -55,7 +55,7 @@ export class IdemixIdentity implements MspIdentity {
         : cause;
     }
     this.id = this.#nym.toString('hex');
-    this.credential = { digest: hash('sha256', idBytes, 'hex'), check: (isRequest) => this.#check(isRequest ?? false) };
+    this.credential = { digest: hash('sha256', idBytes, 'hex'), check: (origin = 'internal') => this.#check(origin) };
   }
 
   get organizationalUnits(): readonly string[] {
@@ -74,13 +74,13 @@ export class IdemixIdentity implements MspIdentity {
     }
   }
 
-  verify(message: Uint8Array, signature: Uint8Array, isRequest = false): Promise<boolean> {
+  verify(message: Uint8Array, signature: Uint8Array, origin: SignatureOrigin = 'internal'): Promise<boolean> {
     const verified = (async () => {
       const job = { issuerKey: this.#issuer.issuerKey, nym: this.#nym, message, signature };
-      if ((await proofQueue.verify(job, isRequest)) !== null) {
+      if ((await proofQueue.verify(job, origin)) !== null) {
         return false;
       }
-      await this.#check(isRequest);
+      await this.#check(origin);
       return true;
     })();
     // Callers start many verifications and wait for one after the other, so they leave at the first that is refused.
@@ -96,23 +96,23 @@ export class IdemixIdentity implements MspIdentity {
   }
 
   /** A block's check does not join that of a request, which may be refused or wait behind others. */
-  async #check(isRequest: boolean): Promise<void> {
+  async #check(origin: SignatureOrigin): Promise<void> {
     if (this.#invalidReason !== undefined) {
       return;
     }
-    if (isRequest) {
-      return this.#checking ?? this.#verifyProof(true);
+    if (origin === 'request') {
+      return this.#checking ?? this.#verifyProof(origin);
     }
-    this.#checking ??= this.#verifyProof(false).finally(() => {
+    this.#checking ??= this.#verifyProof(origin).finally(() => {
       this.#checking = null;
     });
     return this.#checking;
   }
 
-  async #verifyProof(isRequest: boolean): Promise<void> {
+  async #verifyProof(origin: SignatureOrigin): Promise<void> {
     const { unit, role } = this.#disclosed;
     const claim = { proof: this.#message.getProof_asU8(), unit, role: ROLE_ATTRIBUTE[role] };
-    this.#invalidReason = await proofQueue.verify({ issuerKey: this.#issuer.issuerKey, ...claim }, isRequest);
+    this.#invalidReason = await proofQueue.verify({ issuerKey: this.#issuer.issuerKey, ...claim }, origin);
   }
 
   #denialReason(principal: msp.MSPPrincipal): string | null {

@@ -26,22 +26,22 @@ afterEach(() => void vi.useRealTimers());
 describe('ProofQueue', () => {
   it('refuses requests beyond its bound, but never the proofs of a block, and lets both take turns', async () => {
     const { queue, seen } = queueOf(1);
-    const requests = ['r1', 'r2', 'r3', 'r4', 'r5'].map((name) => queue.verify(job(name), true));
-    const ofBlock = ['b1', 'b2', 'b3', 'b4', 'b5'].map((name) => queue.verify(job(name), false));
+    const requests = ['r1', 'r2', 'r3', 'r4', 'r5'].map((name) => queue.verify(job(name), 'request'));
+    const ofBlock = ['b1', 'b2', 'b3', 'b4', 'b5'].map((name) => queue.verify(job(name), 'internal'));
     await expect(requests.pop()).rejects.toMatchObject({ status: 'RESOURCE_EXHAUSTED' });
     expect(await Promise.all([...requests, ...ofBlock])).toHaveLength(9);
     expect(seen.jobs.join(' ')).toBe('r1 b1 r2 b2 r3 b3 r4 b4 b5');
-    expect(await queue.verify(job('r6'), true)).toBe('r6');
+    expect(await queue.verify(job('r6'), 'request')).toBe('r6');
   });
 
   it('starts threads as jobs need them, and stops idle ones', async () => {
     vi.useFakeTimers();
     const { queue, seen } = queueOf(2);
     expect(seen.started).toBe(0);
-    await queue.verify(job('a'), false);
-    await queue.verify(job('b'), false);
+    await queue.verify(job('a'), 'internal');
+    await queue.verify(job('b'), 'internal');
     expect(seen.started).toBe(1);
-    await Promise.all(['c', 'd', 'e'].map((name) => queue.verify(job(name), false)));
+    await Promise.all(['c', 'd', 'e'].map((name) => queue.verify(job(name), 'internal')));
     expect(seen).toMatchObject({ started: 2, stopped: 0 });
     vi.advanceTimersByTime(1000);
     expect(seen.stopped).toBe(2);
@@ -49,7 +49,7 @@ describe('ProofQueue', () => {
 
   it('gives no verdict for a job whose thread fails, and continues on a new thread', async () => {
     const { queue, seen } = queueOf(1);
-    const [crashed, next] = [queue.verify(job('crash'), false), queue.verify(job('next'), false)];
+    const [crashed, next] = [queue.verify(job('crash'), 'internal'), queue.verify(job('next'), 'internal')];
     await expect(crashed).rejects.toThrow('the thread that verifies Idemix signatures failed');
     expect(await next).toBe('next');
     expect(seen).toMatchObject({ started: 2, stopped: 1 });

@@ -1,3 +1,4 @@
+import type { SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import { RpcError } from '#fabric/grpc/rpcError.ts';
 import type { CredentialClaim, NymSignature } from './proofs.ts';
 
@@ -45,12 +46,12 @@ export class ProofQueue {
    * @returns why the proof is invalid; null if it is valid. A failure to verify is never a verdict: it rejects
    * @throws RpcError RESOURCE_EXHAUSTED for a request if too many wait
    */
-  async verify(job: ProofJob, isRequest: boolean): Promise<string | null> {
-    if (isRequest && this.#requests.length >= this.#options.maxRequests) {
+  async verify(job: ProofJob, origin: SignatureOrigin): Promise<string | null> {
+    if (origin === 'request' && this.#requests.length >= this.#options.maxRequests) {
       throw new RpcError('RESOURCE_EXHAUSTED', 'too many Idemix signatures wait for verification. Try again later');
     }
     const waiting = { job, ...Promise.withResolvers<string | null>() };
-    (isRequest ? this.#requests : this.#others).push(waiting);
+    (origin === 'request' ? this.#requests : this.#others).push(waiting);
     if (this.#busy < this.#options.maxThreads) {
       void this.#work();
     }

@@ -2,7 +2,10 @@ import { eachRawField, type RawField, WIRE } from '#fabric/protos/rawFields.ts';
 import { textOf } from '#fabric/protos/text.ts';
 import { WireWriter } from '#fabric/protos/wireWriter.ts';
 
-/** Decodes and encodes messages that have no generated class, or whose unknown fields count, by Go's rules. */
+/**
+ * Decodes and encodes Idemix's messages exactly as Go does: it has no limits, and it keeps unknown fields, because Go hashes them. The
+ * codec of the BFT orderer (`wireSchema.ts`) must do the opposite, so that a hostile consenter cannot fill its memory.
+ */
 
 type Kind = 'bytes' | 'text' | 'int32' | Schema;
 

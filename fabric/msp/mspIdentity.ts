@@ -1,14 +1,17 @@
 import type { msp } from '@hyperledger/fabric-protos';
 
+/**
+ * Where a signature comes from. A client can repeat a `request`, so it is refused with RpcError RESOURCE_EXHAUSTED if too many anonymous
+ * signatures wait. A signature from another node or from a block is `internal`, which is the default, and is always verified.
+ */
+export type SignatureOrigin = 'request' | 'internal';
+
 /** The proof that comes with an anonymous identity (Idemix). It takes too long to be verified on the calling thread. */
 export interface AnonymousCredential {
   /** Identities with the same `id` can have different proofs and roles. This tells them apart. */
   readonly digest: string;
-  /**
-   * Verifies the proof. Until then, `validate` and `satisfies` refuse the identity.
-   * @param isRequest see `MspIdentity.verify`
-   */
-  check(isRequest?: boolean): Promise<void>;
+  /** Verifies the proof. Until then, `validate` and `satisfies` refuse the identity. */
+  check(origin?: SignatureOrigin): Promise<void>;
 }
 
 /**
@@ -34,11 +37,8 @@ export interface MspIdentity {
    */
   validate(at?: Date): void;
 
-  /**
-   * A signature that cannot be read is invalid. A valid one also has the `credential` checked. Never rejects for a certificate.
-   * @param isRequest a client asks, who can try again. If too many anonymous ones wait, it rejects with RpcError RESOURCE_EXHAUSTED
-   */
-  verify(message: Uint8Array, signature: Uint8Array, isRequest?: boolean): Promise<boolean>;
+  /** An unreadable signature is invalid. After a valid signature, the `credential` is checked too. Never rejects for a certificate. */
+  verify(message: Uint8Array, signature: Uint8Array, origin?: SignatureOrigin): Promise<boolean>;
 
   /** Null if the identity satisfies the principal, else the reason. */
   satisfies(principal: msp.MSPPrincipal): string | null;

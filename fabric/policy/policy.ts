@@ -1,4 +1,4 @@
-import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
+import type { MspIdentity, SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 
 /** A signature with the data that it covers and its claimed signer. */
 export interface SignedData {
@@ -6,8 +6,7 @@ export interface SignedData {
   /** A serialised `msp.SerializedIdentity`. */
   readonly identity: Uint8Array;
   readonly signature: Uint8Array;
-  /** A client's request, which may be refused under load: see `MspIdentity.verify`. */
-  readonly isRequest?: boolean;
+  readonly origin?: SignatureOrigin;
 }
 
 /** A principal, in the policy language (`Org1MSP.peer`), and the identity that satisfies it. */

@@ -28,13 +28,13 @@ export async function validIdentities(
       rejected.push({ index, reason: signer.message });
       continue;
     }
-    const { identity: bytes, data, signature, isRequest } = signed[index] as SignedData;
+    const { identity: bytes, data, signature, origin } = signed[index] as SignedData;
     const isFirst = index === signer.first;
     // A pseudonym may come again with another proof or role. The identity that counts is the one with the valid signature.
     const identity = isFirst ? signer.identity : msps.deserializeIdentity(bytes);
     if (signer.counts) {
       rejected.push({ index, reason: `${identity.label} signed more than once` });
-    } else if (await (isFirst ? signer.isFirstValid : identity.verify(data, signature, isRequest))) {
+    } else if (await (isFirst ? signer.isFirstValid : identity.verify(data, signature, origin))) {
       signer.counts = true;
       identities.push(identity);
     } else {
@@ -61,7 +61,7 @@ class Signers {
 
   /** Starts to verify the signature if it is the first one of its identity. */
   add(
-    { identity: bytes, data, signature, isRequest }: SignedData,
+    { identity: bytes, data, signature, origin }: SignedData,
     index: number,
     msps: IdentityDeserializer,
   ): Signer | MspError {
@@ -78,7 +78,7 @@ class Signers {
     if (known !== undefined) {
       return known;
     }
-    const added = { identity, first: index, isFirstValid: identity.verify(data, signature, isRequest), counts: false };
+    const added = { identity, first: index, isFirstValid: identity.verify(data, signature, origin), counts: false };
     this.all.push(added);
     if (this.all.length > Signers.few) {
       this.#names ??= new Map();

@@ -65,10 +65,10 @@ describe('a flood of forged Idemix requests', () => {
     const forger = bundle.mspManager.deserializeIdentity(borrowedSigner().identity);
     const creators = new CreatorCheck(bundle, { checkExpiration: false });
     const garbage = Uint8Array.of(0xff);
-    const flood = Array.from({ length: 1100 }, () => forger.verify(garbage, garbage, true));
+    const flood = Array.from({ length: 1100 }, () => forger.verify(garbage, garbage, 'request'));
     const [refused, accepted, validated] = await Promise.all([
-      creators.check(anonymous, 0, true).catch(broadcastStatus),
-      creators.check(certified, 0, true).then(() => 'accepted'),
+      creators.check(anonymous, 0, 'request').catch(broadcastStatus),
+      creators.check(certified, 0, 'request').then(() => 'accepted'),
       checkTransaction(anonymous, bundle),
       Promise.allSettled(flood),
     ]);

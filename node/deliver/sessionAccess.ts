@@ -40,7 +40,10 @@ export class SessionAccess {
       return null;
     }
     // Load can refuse a new session, but does not end one.
-    const reason = await this.#authorize(this.#chain, { ...this.#signed, isRequest: this.#asked === null });
+    const reason = await this.#authorize(this.#chain, {
+      ...this.#signed,
+      origin: this.#asked === null ? 'request' : 'internal',
+    });
     if (reason === null) {
       this.#asked = bundle;
     }

@@ -30,7 +30,7 @@ export class DiscoveryAccess {
   isAllowed(bundle: ChannelBundle | null, signed: SignedData): Promise<boolean> {
     const policy = bundle === null ? this.#localPolicy : bundle.policies.policy(POLICY_PATHS.applicationWriters);
     const channel = { channel: bundle?.channelId ?? '', sequence: bundle?.sequence ?? 0 };
-    const request = { ...signed, isRequest: true };
+    const request = { ...signed, origin: 'request' } as const;
     return this.#cache.isAllowed(channel, signed, async () => (await policy?.evaluate([request]))?.satisfied ?? false);
   }
 }

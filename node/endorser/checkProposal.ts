@@ -65,14 +65,14 @@ async function checkCreator(proposal: UnpackedProposal, msps: IdentityDeserializ
   // The message does not reveal whether the certificate or the signature is invalid.
   const message = `access denied: channel [${channelId}] creator org [${identity.mspId}]`;
   if (identity.credential !== undefined) {
-    await identity.credential.check(true);
+    await identity.credential.check('request');
   }
   try {
     identity.validate();
   } catch (cause) {
     throw mspRefusal(message, cause);
   }
-  if (!(await identity.verify(proposal.bytes, proposal.signature, true))) {
+  if (!(await identity.verify(proposal.bytes, proposal.signature, 'request'))) {
     throw new EndorserError('access_denied', message, { cause: new Error("the signature is not the creator's") });
   }
   return identity;

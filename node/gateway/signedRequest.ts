@@ -45,7 +45,7 @@ export async function authorize(
     throw new RpcError('PERMISSION_DENIED', `Failed to get policy manager for channel [${channelId}]`);
   }
   try {
-    await modules.access.check(resource, { channelId, bundle: channel.bundle }, { ...signed, isRequest: true });
+    await modules.access.check(resource, { channelId, bundle: channel.bundle }, { ...signed, origin: 'request' });
   } catch (cause) {
     if (cause instanceof AccessError) {
       throw new RpcError('PERMISSION_DENIED', cause.message, { cause });

@@ -173,11 +173,11 @@ export class Broadcast {
       case 'config_update': {
         // Only a consenter that has validated the update may order it. One that is replaced meanwhile refuses.
         const { consenter } = chain;
-        const config = await processor.processConfigUpdate(envelope, { isRequest: true });
+        const config = await processor.processConfigUpdate(envelope, { origin: 'request' });
         return { chain, submit: () => consenter.configure(config.envelope, config.sequence) };
       }
       default: {
-        const sequence = await processor.processNormal(envelope, true);
+        const sequence = await processor.processNormal(envelope, 'request');
         return { chain, submit: () => chain.consenter.order(envelope, sequence) };
       }
     }

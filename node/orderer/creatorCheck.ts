@@ -1,6 +1,6 @@
 import type { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { MspError } from '#fabric/msp/mspError.ts';
-import type { MspIdentity } from '#fabric/msp/mspIdentity.ts';
+import type { MspIdentity, SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import type { Policy } from '#fabric/policy/policy.ts';
 import { POLICY_PATHS } from '#fabric/policy/policyManager.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
@@ -41,11 +41,8 @@ export class CreatorCheck {
     this.#checkExpiration = options.checkExpiration && bundle.orderer?.capabilities.expirationCheck === true;
   }
 
-  /**
-   * @param isRequest the message comes from a client, and not from consensus
-   * @throws OrdererError `expired`, `permission_denied`, `malformed`; RpcError RESOURCE_EXHAUSTED for a request
-   */
-  async check(envelope: EnvelopeView, now: number, isRequest = false): Promise<void> {
+  /** @throws OrdererError `expired`, `permission_denied`, `malformed`; RpcError RESOURCE_EXHAUSTED for a request */
+  async check(envelope: EnvelopeView, now: number, origin: SignatureOrigin = 'internal'): Promise<void> {
     const creator = this.#creatorOf(envelope);
     if (this.#checkExpiration && creator !== null && now >= creator.expiresAt) {
       throw new OrdererError('expired', 'broadcast client identity expired');
@@ -54,7 +51,7 @@ export class CreatorCheck {
       throw new OrdererError('malformed', `could not find policy ${this.#policyPath}`);
     }
     let refusal: string | null;
-    if (creator?.identity && (await creator.identity.verify(envelope.payloadBytes, envelope.signature, isRequest))) {
+    if (creator?.identity && (await creator.identity.verify(envelope.payloadBytes, envelope.signature, origin))) {
       if (creator.refusal === undefined) {
         creator.refusal = this.#policy.evaluateIdentities([creator.identity]).refusal;
       }

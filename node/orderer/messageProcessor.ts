@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { common } from '@hyperledger/fabric-protos';
+import type { SignatureOrigin } from '#fabric/msp/mspIdentity.ts';
 import { ChannelBundle } from '#fabric/channel/bundle.ts';
 import { ChannelError } from '#fabric/channel/channelError.ts';
 import { type ConfigEnvelope, decodeConfigEnvelope, encodeConfigEnvelope } from '#fabric/channel/configUpdate.ts';
@@ -39,8 +40,7 @@ export interface ConfigCheck {
    * nor the envelope that this orderer would sign, whose size depends on its certificate.
    */
   readonly isProposed?: boolean;
-  /** A client has sent it, who can try again if too many anonymous signatures wait. */
-  readonly isRequest?: boolean;
+  readonly origin?: SignatureOrigin;
 }
 
 /** A message that passed its checks, and the sequence of the configuration that it was checked under. */
@@ -77,29 +77,29 @@ export class MessageProcessor {
   }
 
   /** @returns the sequence of the configuration that it was checked under @throws OrdererError */
-  async processNormal(envelope: EnvelopeView, isRequest = false): Promise<number> {
+  async processNormal(envelope: EnvelopeView, origin: SignatureOrigin = 'internal'): Promise<number> {
     const bundle = this.#modules.bundle();
     const { orderer } = bundle;
     if (orderer?.capabilities.consensusTypeMigration === true && orderer.maintenance) {
       throw new OrdererError('maintenance', 'normal transactions are rejected: maintenance mode');
     }
-    await this.#filter(envelope, bundle, isRequest);
+    await this.#filter(envelope, bundle, origin);
     return bundle.sequence;
   }
 
   /** @param envelope of type CONFIG_UPDATE @returns the resulting configuration, signed @throws OrdererError */
   async processConfigUpdate(
     envelope: EnvelopeView,
-    { isProposed = false, isRequest = false }: ConfigCheck = {},
+    { isProposed = false, origin = 'internal' }: ConfigCheck = {},
   ): Promise<ProcessedMessage> {
     const bundle = this.#modules.bundle();
     await within('config update for existing channel did not pass initial checks', () =>
       // Nothing has expired at time 0.
-      this.#filter(envelope, bundle, isRequest, isProposed ? 0 : undefined),
+      this.#filter(envelope, bundle, origin, isProposed ? 0 : undefined),
     );
     const { proposed, next } = await within(
       `error applying config update to existing channel '${bundle.channelId}'`,
-      () => this.#propose(envelope, bundle, isRequest),
+      () => this.#propose(envelope, bundle, origin),
     );
     const config = await this.#signedConfig(bundle.channelId, proposed);
     if (!isProposed) {
@@ -128,7 +128,12 @@ export class MessageProcessor {
     return this.processConfigUpdate(EnvelopeView.fromBytes(update), check);
   }
 
-  async #filter(envelope: EnvelopeView, bundle: ChannelBundle, isRequest = false, now?: number): Promise<void> {
+  async #filter(
+    envelope: EnvelopeView,
+    bundle: ChannelBundle,
+    origin: SignatureOrigin = 'internal',
+    now?: number,
+  ): Promise<void> {
     const { length } = envelope.payloadBytes;
     if (length === 0) {
       throw new OrdererError('empty_message', 'Message was empty');
@@ -142,15 +147,15 @@ export class MessageProcessor {
       const { checkExpiration } = this.#options;
       this.#creators = { bundle, check: new CreatorCheck(bundle, { checkExpiration }) };
     }
-    await this.#creators.check.check(envelope, now ?? this.#options.now().getTime(), isRequest);
+    await this.#creators.check.check(envelope, now ?? this.#options.now().getTime(), origin);
   }
 
   async #propose(
     envelope: EnvelopeView,
     bundle: ChannelBundle,
-    isRequest: boolean,
+    origin: SignatureOrigin,
   ): Promise<{ readonly proposed: ConfigEnvelope; readonly next: ChannelBundle }> {
-    const proposed = await bundle.validator.proposeConfigUpdate(envelope.bytes, isRequest);
+    const proposed = await bundle.validator.proposeConfigUpdate(envelope.bytes, origin);
     if (proposed.config === null) {
       throw new OrdererError('config_rejected', 'the update does not result in a configuration');
     }

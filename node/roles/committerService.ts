@@ -60,7 +60,7 @@ async function denialReason({ bundle }: Chain, signed: SignedData, mspId: string
   }
   const { satisfied, reason } = await bundle.policies
     .policyOrReject(READERS)
-    .evaluate([{ ...signed, isRequest: true }]);
+    .evaluate([{ ...signed, origin: 'request' }]);
   return satisfied ? null : reason;
 }
 

@@ -112,9 +112,9 @@ describe('a channel with an Idemix MSP', () => {
     const bundle = ChannelBundle.fromBlock(block(5));
     checkUsable(bundle, 'join');
     const creators = new CreatorCheck(bundle, { checkExpiration: true });
-    await creators.check(envelope(6), Date.now(), true);
+    await creators.check(envelope(6), Date.now(), 'request');
     const forged = EnvelopeView.fromBytes(withValue(envelope(6).bytes, '2', flipped));
-    await expect(creators.check(forged, Date.now(), true)).rejects.toMatchObject({ code: 'permission_denied' });
+    await expect(creators.check(forged, Date.now(), 'request')).rejects.toMatchObject({ code: 'permission_denied' });
   });
 
   it('is described to clients of discovery without that MSP', () => {
