@@ -1,3 +1,4 @@
+import { doubtfulMinutes, DURATION, durationMs } from '#base/settings/durations.ts';
 import { isLocalTime, readMoment } from '#base/timeZone.ts';
 import { isoSpelling } from '#trace/search/writtenDates.ts';
 
@@ -8,8 +9,7 @@ export function moment(written: string, edge: 'start' | 'end'): string {
   if (local !== null) {
     return new Date(local).toISOString();
   }
-  const match = /^(\d+)\s*(s|min|h|d)$/.exec(text);
-  const seconds = { s: 1, min: 60, h: 3600, d: 86_400 }[match?.[2] ?? ''];
-  const millis = Date.now() - Number(match?.[1]) * (seconds ?? 0) * 1000;
-  return seconds === undefined || !(millis > 0) ? text : new Date(millis).toISOString();
+  const isDuration = DURATION.test(text) && doubtfulMinutes(text) === null;
+  const millis = isDuration ? Date.now() - durationMs(text) : 0;
+  return millis > 0 ? new Date(millis).toISOString() : text;
 }

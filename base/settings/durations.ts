@@ -15,6 +15,10 @@ const UNITS: readonly (readonly [spellings: string, ms: number])[] = [
 /** `6 m` and `6M` are refused, because they can mean minutes or months. */
 export const DURATION = new RegExp(`^(\\d+)(?! m$) ?(?:${UNITS.map(([spellings]) => `(${spellings})`).join('|')})$`);
 
+/** The length of a unit such as `min` or `days`. Undefined if there is no such unit. */
+export const unitMs = (spelling: string): number | undefined =>
+  UNITS.find(([spellings]) => new RegExp(`^(?:${spellings})$`).test(spelling))?.[1];
+
 /** `250ms` → 250. The text must be a valid duration. */
 export function durationMs(text: string): number {
   const [, count, ...spellings] = DURATION.exec(text) ?? [];

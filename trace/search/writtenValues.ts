@@ -1,26 +1,12 @@
-import { durationMs } from '#base/settings/durations.ts';
+import { unitMs } from '#base/settings/durations.ts';
 import { readMoment } from '#base/timeZone.ts';
 import { type SearchContext, type SearchParameters, ungrouped, type ValueType, type Written } from './field.ts';
 
-const UNITS: Readonly<Record<string, number>> = {
-  us: 1,
-  µs: 1,
-  ms: 1e3,
-  s: 1e6,
-  m: 60e6,
-  min: 60e6,
-  h: 3600e6,
-  d: 86_400e6,
-  w: 604_800e6,
-  mo: durationMs('1mo') * 1000,
-  y: durationMs('1y') * 1000,
-};
-
 /** Converts `250ms`, `2s`, `1.5h` to microseconds; null for anything else, such as `6M`, which can mean minutes or months. */
 export function parseDuration(text: string): number | null {
-  const match = /^(\d+(?:\.\d+)?)\s*([a-zµ]+)$/i.exec(text);
-  const unit = match?.[2] === 'M' ? undefined : UNITS[match?.[2]?.toLowerCase() ?? ''];
-  return match === null || typeof unit !== 'number' ? null : Math.round(Number(match[1]) * unit);
+  const [, count, written = ''] = /^(\d+(?:\.\d+)?)\s*([a-zµ]+)$/i.exec(text) ?? [];
+  const ms = /^[uµ]s$/i.test(written) ? 0.001 : written === 'M' ? undefined : unitMs(written.toLowerCase());
+  return ms === undefined ? null : Math.round(Number(count) * (ms * 1000));
 }
 
 export const TODAY = 'today';
