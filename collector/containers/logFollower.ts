@@ -22,12 +22,12 @@ const MAX_FAILURES = 6;
 /** The log of a crashed run may be gone for good. */
 const PREVIOUS_RETRIES = 2;
 /** Kubernetes cuts the times of runs to seconds. */
-const ROUNDING_MS = 1000;
+const RUN_TIME_PRECISION_MS = 1000;
 /** A log that begins later than this after its process has lost its first lines. */
 const FIRST_LINE_MS = 10_000;
 
 const hasExitedBefore = (run: Run | null, { time }: LogLine): boolean =>
-  (run?.exit?.at ?? Infinity) + ROUNDING_MS <= Date.parse(time);
+  (run?.exit?.at ?? Infinity) + RUN_TIME_PRECISION_MS <= Date.parse(time);
 
 /** Follows the log of one container through restarts and lost connections. */
 export class LogFollower {
@@ -69,12 +69,8 @@ export class LogFollower {
 
   /** Since when the platform has not delivered the log. It lasts until FTL has read what it missed. */
   get blindSince(): number | null {
-    if (this.position !== null && this.failure.count > MAX_FAILURES) {
-      this.#blindSince ??= this.#context.clock();
-    } else if (!this.#isAway && this.failure.count === 0 && this.caughtUp) {
-      this.#blindSince = null;
-    }
-    return this.#blindSince;
+    const hasRecovered = !this.#isAway && this.failure.count === 0 && this.caughtUp;
+    return hasRecovered ? null : this.#blindSince;
   }
 
   /** See `Source.readUntil`. */
@@ -104,8 +100,8 @@ export class LogFollower {
       this.#changed.abort();
       this.#request.abort();
     }
+    this.#blindSince = this.blindSince ?? awaySince;
     this.#isAway = awaySince !== null;
-    this.#blindSince ??= awaySince;
   }
 
   /** The open request is read to its end, because it has the last lines. */
@@ -136,7 +132,7 @@ export class LogFollower {
         this.failure.clear();
       } catch (error) {
         if (!signal.aborted && !changed.aborted) {
-          this.failure.note(error);
+          this.#noteFailure(error);
         }
       }
       this.#leaveEnd();
@@ -173,7 +169,7 @@ export class LogFollower {
     }
   }
 
-  /** Looks for the lines before `first` in the previous run, of which the watch may not have told yet. */
+  /** Looks for the lines before `first` in the previous run, which the watch may not have reported yet. */
   async #bridge(first: LogLine, sink: LogSink, signal: AbortSignal): Promise<void> {
     const { platform } = this.#context;
     const from = this.position;
@@ -212,7 +208,7 @@ export class LogFollower {
     }
     const { name, restarts, run } = this.#container;
     const isOfRestart = this.#beginsRun(first, position);
-    // The watch may not have told of the next run yet.
+    // The watch may not have reported the next run yet.
     if (isOfRestart && this.#drainedRun === restarts - Number(!hasExitedBefore(run, first))) {
       return;
     }
@@ -230,7 +226,7 @@ export class LogFollower {
     const { run, previousRun, restarts } = this.#container;
     const isItsStart = (one: Run | null) =>
       one !== null &&
-      one.startedAt + ROUNDING_MS > Date.parse(position.time) &&
+      one.startedAt + RUN_TIME_PRECISION_MS > Date.parse(position.time) &&
       Date.parse(first.time) - one.startedAt < FIRST_LINE_MS;
     return (
       this.#context.platform.hasLogPerRun &&
@@ -262,7 +258,17 @@ export class LogFollower {
     this.#silence = timer;
   }
 
+  #noteFailure(error: unknown): void {
+    this.#blindSince = this.blindSince;
+    this.failure.note(error);
+    if (this.position !== null && this.failure.count > MAX_FAILURES) {
+      this.#blindSince ??= this.#context.clock();
+    }
+  }
+
+  /** Saves the values that were derived from being at the end of the log, because they still hold afterwards. */
   #leaveEnd(): void {
+    this.#blindSince = this.blindSince;
     this.#readUntil = this.readUntil ?? this.#readUntil;
     this.#isAtEnd = false;
     clearTimeout(this.#silence);

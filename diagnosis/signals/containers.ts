@@ -45,8 +45,9 @@ const MANNERS: Readonly<Record<number, Exit['manner']>> = {
   143: 'orderly',
   137: 'killed',
 };
-/** Kubernetes cuts its times to seconds, and waits 30 s for a process to stop. */
-const ROUNDING_MS = 2 * SECOND;
+/** Kubernetes cuts its times to seconds, so two times of one event can differ. */
+const SAME_EVENT_MS = 2 * SECOND;
+/** Kubernetes waits 30 s for a process to stop. */
 const GRACE_MS = 35 * SECOND;
 /** A process that has ignored a signal for longer ends for another reason. */
 const MAX_STOP_MS = 15 * MINUTE;
@@ -140,7 +141,7 @@ const isSameRun = (a: ContainerSignal, b: ContainerSignal): boolean => a.slot ==
 /** Kubernetes starts the replacement of a deleted pod at once. It fails on the ledger's lock until the old process has gone. */
 function handoverOf({ reports }: Timeline, request: ContainerSignal, ends: readonly ContainerSignal[]): Handover | [] {
   const from = request.at;
-  const to = Math.min(ends.find((one) => isSameRun(one, request))?.at ?? Infinity, from + MAX_STOP_MS) + ROUNDING_MS;
+  const to = Math.min(ends.find((one) => isSameRun(one, request))?.at ?? Infinity, from + MAX_STOP_MS) + SAME_EVENT_MS;
   const refusals = between(reports, from, to).filter(
     ({ node, message }) => node === request.node && causeOf(message)?.id === 'ledger_locked',
   );
@@ -152,7 +153,7 @@ const isLockedOut = (exit: ContainerSignal, handover: Handover): boolean =>
   exit.slot === handover.request.slot &&
   !isSameRun(exit, handover.request) &&
   isWithin(exit.startedAt, handover) &&
-  isWithin(exit.at, handover, 0, ROUNDING_MS);
+  isWithin(exit.at, handover, 0, SAME_EVENT_MS);
 
 /** A later collector may read the node from another source, and then records no end. */
 function seenAgainAt(timeline: Timeline, { node, at }: ContainerSignal): number | null {
@@ -171,7 +172,7 @@ function mannerOf({ reports }: Timeline, exit: ContainerSignal, requestedAt: num
   if (exit.event !== 'exited') {
     return 'failed';
   }
-  const wasAsked = between(reports, Math.max(exit.startedAt, exit.at - GRACE_MS), exit.at + ROUNDING_MS).some(
+  const wasAsked = between(reports, Math.max(exit.startedAt, exit.at - GRACE_MS), exit.at + SAME_EVENT_MS).some(
     ({ node, kind }) => node === exit.node && kind === 'stopped',
   );
   return wasAsked || requestedAt !== undefined
@@ -188,4 +189,4 @@ export const observedUntil = (timeline: Timeline, node: string): number =>
 
 /** The exit of a node's own container with which an outage began. */
 export const exitAt = (timeline: Timeline, node: string, at: number): Exit | undefined =>
-  containersOf(timeline).exits.find((one) => one.node === node && runsNode(one) && isWithin(at, one, ROUNDING_MS));
+  containersOf(timeline).exits.find((one) => one.node === node && runsNode(one) && isWithin(at, one, SAME_EVENT_MS));

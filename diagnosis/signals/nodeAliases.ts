@@ -1,5 +1,6 @@
 import type { PartialIdentity } from '#trace/record/identity.ts';
 import type { Network } from '#trace/topology/network.ts';
+import { nameOf } from '#trace/topology/nodeGroups.ts';
 import { readMessage } from './readMessage.ts';
 import { between, SECOND } from './time.ts';
 
@@ -96,7 +97,10 @@ function* consenters(network: Network, known: ReadonlySet<string>): Generator<Al
   const allPairs = [...pairs, ...logPairs];
   for (const [seat, node] of logPairs) {
     // In Kubernetes, the host is usually `WORKLOAD.NAMESPACE`.
-    if (node.address?.startsWith(`${idOf(seat).split('/').at(-1)}.`) === true || isOnlyOne([seat, node], allPairs)) {
+    if (
+      node.address?.startsWith(`${nameOf(idOf(seat)) ?? idOf(seat)}.`) === true ||
+      isOnlyOne([seat, node], allPairs)
+    ) {
       yield [node, seat];
     }
   }

@@ -1,6 +1,7 @@
 import { getOrMake } from '#base/getOrMake.ts';
 import { memoised } from '#base/memoised.ts';
 import { nameOf } from '#trace/findings/wording.ts';
+import { nameOf as commonNameOf } from '#trace/topology/nodeGroups.ts';
 import { readMessage } from '../../signals/readMessage.ts';
 import type { Report } from '../../signals/reports.ts';
 import { between, SECOND } from '../../signals/time.ts';
@@ -107,7 +108,7 @@ function findConsenters(timeline: Timeline, channel: string): Consenters {
 /** A consenter ID or the name of a log file may stand for an orderer that others call by its host, which must not count twice. */
 function withoutSecondNames(timeline: Timeline, ids: readonly string[]): string[] {
   const hosts = ids.filter((id) => !isSeat(id) && timeline.node(id).life.length === 0);
-  return ids.filter((id) => !hosts.some((host) => isSeat(id) || nameOf(host).startsWith(`${id.split('/').at(-1)}.`)));
+  return ids.filter((id) => !hosts.some((host) => isSeat(id) || nameOf(host).startsWith(`${commonNameOf(id) ?? id}.`)));
 }
 
 const isSeat = (id: string): boolean => id.startsWith('consensus node ');
