@@ -9,7 +9,7 @@ import type { RequestContext } from '../http/operation.ts';
 import type { AlertSource } from './alerts/alerts.ts';
 import { alertmanagerAlerts, prometheusAlerts } from './alerts/alertSources.ts';
 import { createIncidentGauge } from './alerts/incidentMetric.ts';
-import { type GatedReport, NotificationGate } from './alerts/notificationGate.ts';
+import type { ReportWithLag } from './alerts/notificationDelay.ts';
 import type { RuleAlerts } from './alerts/ruleAlerts.ts';
 import type { ClientTls } from './nodes/ask.ts';
 import { DiscoveredTargets } from './nodes/discoveredTargets.ts';
@@ -69,7 +69,7 @@ export interface MonitoringModules {
   readonly storeFailure?: (() => unknown) | undefined;
   /** Keeps alerts from being sent (server/silences/). */
   readonly silencer?: {
-    update(readIncidents: () => Promise<GatedReport>): Promise<GatedReport>;
+    update(readIncidents: () => Promise<ReportWithLag>): Promise<ReportWithLag>;
     readonly isSilenced: IsSilenced;
   };
   /** False while FTL itself starts or stops the network. */
@@ -123,11 +123,10 @@ export class Monitoring {
         ? null
         : new NodeProbes(options.probes ?? {}, { store, logger, targets, client, prometheus: asked, isRunning });
     if (store !== undefined) {
-      const gate = new NotificationGate();
       const incidents = async () => {
-        // First, so that FTL cannot catch up between reading old data and finding no lag.
+        // The lag is read first. Otherwise FTL could catch up in between, and outdated incidents would seem current.
         const lag = await readLag(store);
-        return gate.apply(await readIncidents(store), lag);
+        return { ...(await readIncidents(store)), lag };
       };
       createIncidentGauge(registry, incidents);
       this.push =

@@ -23,12 +23,13 @@ const COSTS = defineTexts('alertCost', {
 });
 
 type Labels = Readonly<Record<string, string>>;
+type LabelFields = Pick<Incident, 'id' | 'kind' | 'severity' | 'channel' | 'nodes'>;
 
-/** As in the rules on `ftl_incident_open`. Each has a runbook. */
+/** The names of the Prometheus rules on `ftl_incident_open`. Each has a runbook. */
 export const INCIDENT_ALERT_NAMES = ['FtlIncident', 'FtlIncidentWarning'] as const;
 
 /** The labels of the metric. An incident is one series and one alert, so `node` lists several nodes with commas. */
-export function incidentLabels({ id, kind, severity, channel, nodes }: Incident): Labels {
+export function incidentLabels({ id, kind, severity, channel, nodes }: LabelFields): Labels {
   const [msp = null, ...otherMsps] = new Set(nodes.map(mspIdOf));
   return {
     incident: id,
@@ -38,6 +39,13 @@ export function incidentLabels({ id, kind, severity, channel, nodes }: Incident)
     ...(nodes.length > 0 && { node: nodes.map((one) => one.slice(one.indexOf('/') + 1)).join(',') }),
     ...(msp !== null && otherMsps.length === 0 && { msp }),
   };
+}
+
+export function alertLabels(incident: LabelFields): Labels {
+  // Alerts have no severity `error`, and a failed node needs action at once.
+  const [alertname, severity] =
+    incident.severity === 'warning' ? [INCIDENT_ALERT_NAMES[1], 'warning'] : [INCIDENT_ALERT_NAMES[0], 'critical'];
+  return { alertname, ...incidentLabels(incident), severity };
 }
 
 function costOf({ transactions, to, hasUncountedHarm, kind, place }: Incident): Text {
@@ -53,7 +61,7 @@ function costOf({ transactions, to, hasUncountedHarm, kind, place }: Incident): 
   return paragraph(COSTS[to === null ? 'soFar' : 'total']({ counts: joined(parts, COMMA) }), uncounted ?? unseen);
 }
 
-/** Labels and annotations, as a rule of Prometheus would give them. */
+/** Returns the labels and annotations of an incident's alert, in the form of a Prometheus rule. */
 export function describeAsAlert(incident: Incident): { readonly labels: Labels; readonly annotations: Labels } {
   const summary = render(incident.title);
   const description = render(paragraph(incident.cause, incident.remedy));
@@ -61,11 +69,8 @@ export function describeAsAlert(incident: Incident): { readonly labels: Labels; 
   const remedy = render(incident.remedy);
   const where = placeText(incident.place);
   const place = where && render(where);
-  // Alerts have no severity `error`, and a failed node needs action at once.
-  const [alertname, severity] =
-    incident.severity === 'warning' ? [INCIDENT_ALERT_NAMES[1], 'warning'] : [INCIDENT_ALERT_NAMES[0], 'critical'];
   return {
-    labels: { alertname, ...incidentLabels(incident), severity },
+    labels: alertLabels(incident),
     annotations: {
       summary: summary.en,
       summary_zh: summary.zh,

@@ -2,14 +2,15 @@ import { Gauge, type Registry } from 'prom-client';
 import { BACKGROUND_CLOCK } from '#base/clock.ts';
 import { orTimeout } from '#base/race.ts';
 import { incidentLabels } from './incidentAlerts.ts';
-import type { GatedReport } from './notificationGate.ts';
+import { isPending, type ReportWithLag } from './notificationDelay.ts';
 
-/** A scrape does not wait longer for the store. */
+/** How long a scrape waits for the store. */
 const READ_MS = 2000;
 
-/** Keeps its last values while the store cannot be read, so that no alert is resolved without proof. */
-export function createIncidentGauge(registry: Registry, read: () => Promise<GatedReport>): Gauge {
+/** The gauges keep their last values while the store cannot be read, so that no alert is resolved without proof. */
+export function createIncidentGauge(registry: Registry, read: () => Promise<ReportWithLag>): Gauge {
   let reading: Promise<void> | null = null;
+  let firingIds: ReadonlySet<string> = new Set();
   // Both gauges of a scrape show the same report.
   const collect = () =>
     (reading ??= orTimeout(update(), READ_MS, () => {}, BACKGROUND_CLOCK)
@@ -30,11 +31,17 @@ export function createIncidentGauge(registry: Registry, read: () => Promise<Gate
     collect,
   });
   async function update(): Promise<void> {
-    const { incidents, pending } = await read();
+    const report = await read();
+    const open = report.incidents.filter(({ to }) => to === null);
+    // A firing alert never becomes pending again, because Prometheus would resolve it, which reads as a recovery.
+    const firing = open.filter((incident) => firingIds.has(incident.id) || !isPending(incident, report, Date.now()));
+    firingIds = new Set(firing.map(({ id }) => id));
     pendingGauge.reset();
-    pending?.forEach((incident) => pendingGauge.set({ incident }, 1));
     gauge.reset();
-    for (const incident of incidents.filter(({ to }) => to === null)) {
+    for (const incident of open) {
+      if (!firingIds.has(incident.id)) {
+        pendingGauge.set({ incident: incident.id }, 1);
+      }
       gauge.set(incidentLabels(incident), 1);
     }
   }

@@ -5,20 +5,22 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { AlertWebhook } from '#test/kit/monitoring/alertWebhook.ts';
 import { RESOLVED } from '#test/kit/monitoring/receivers.ts';
 import { tlsMaterial } from '#test/kit/organization/tlsMaterial.ts';
-import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
+import { reportOf as liveReportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
 import { standIn } from '#test/kit/server/standIn.ts';
 import { english } from '#trace/texts/render.ts';
-import type { GatedReport } from '../alerts/notificationGate.ts';
+import type { ReportWithLag } from '../alerts/notificationDelay.ts';
 import { AlertPush, type AlertPushOptions } from './alertPush.ts';
 import { messageOf } from './receivers/message.ts';
 
 const OPEN = sampleIncident();
 const ENDED = sampleIncident({ to: '2026-11-21T00:00:30.000000Z' });
+/** A report in which the incidents are no longer pending. */
+const reportOf = (incidents: readonly (typeof OPEN)[]) => ({ ...liveReportOf(incidents), at: '2026-11-21T00:02:00Z' });
 
-/** A push with a virtual clock, and its destination. */
+/** Starts a webhook, and an `AlertPush` with a virtual clock that sends to it. */
 async function pushing(options: Partial<AlertPushOptions>, tls?: Parameters<typeof standIn>[1]) {
   const received: { path: string | undefined; authorization: string | undefined; body: unknown }[] = [];
-  const state = { status: 200, now: Date.parse(OPEN.from) + 40_000, report: reportOf([OPEN]) as GatedReport | null };
+  const state = { status: 200, now: Date.parse(OPEN.from) + 40_000, report: reportOf([OPEN]) as ReportWithLag | null };
   const destination = await standIn((request, response) => {
     void json(request).then((body) => {
       received.push({ path: request.url, authorization: request.headers.authorization, body });
@@ -105,7 +107,7 @@ test('does not fire for an ended incident that has fired before, or that ended b
   expect(await after(2)).toEqual([]);
 });
 
-test('resolves an alert with the words of the ended incident', async () => {
+test('resolves an alert with the texts of the ended incident', async () => {
   const { state, after } = await pushing({});
   await after(0);
   state.report = reportOf([{ ...ENDED, title: ENDED.remedy }]);
@@ -181,7 +183,7 @@ test('sends a test alert with TLS, or names the option that is missing', async (
 
 test('sends nothing about an incident that ends while it is pending', async () => {
   const { state, after } = await pushing({});
-  state.report = { ...reportOf([OPEN]), pending: new Set([OPEN.id]) };
+  state.report = { ...reportOf([OPEN]), at: OPEN.from };
   expect(await after(0)).toEqual([]);
   state.report = reportOf([ENDED]);
   expect(await after(2)).toEqual([]);
@@ -235,7 +237,7 @@ test('holds back new alerts while the network may have been created again', asyn
   expect(await after(2)).toMatchObject([{ body: { status: 'firing' } }]);
 });
 
-test('looks for signs of a new network only when an incident is new', async () => {
+test('checks whether the network was created again only when an incident is new', async () => {
   const { after, state, succession } = await pushing({});
   await after(0);
   await after(2);

@@ -7,39 +7,38 @@ import { orTimeout } from '#base/race.ts';
 import type { ReceiverSettings } from '#base/settings/receivers.ts';
 import { StoreError } from '#store/errors.ts';
 import type { RecordWriter } from '#store/traceStore.ts';
-import type { GatedReport } from '../alerts/notificationGate.ts';
+import type { ReportWithLag } from '../alerts/notificationDelay.ts';
 import type { PageAlert, RuleAlerts } from '../alerts/ruleAlerts.ts';
-import type { Evaluation } from './firingAlerts.ts';
+import type { Evaluation } from './evaluation.ts';
 import { Heartbeat, HEARTBEAT_ALERT } from './heartbeat.ts';
 import type { Firing, IsSilenced } from './outbox.ts';
 import { type DestinationState, PushDestination } from './pushDestination.ts';
 import { openReceiver, openReceivers, type ReceiversOptions } from './receivers/openReceivers.ts';
 import type { PushedAlert, Receiver } from './receivers/receiver.ts';
 import { reserveFile } from './reserveFile.ts';
-import type { StoreFailure } from './storeAlert.ts';
 
 const LOOK_MS = 2000;
-/** What is in the outboxes waits no longer for the incidents. */
-const PATIENCE_MS = 5000;
+/** How long an evaluation waits for the incidents, so that a slow store does not delay queued notifications. */
+const READ_TIMEOUT_MS = 5000;
 const NO_RULES: RuleAlerts = { alerts: [], isKnown: () => true };
 const RECREATED = {
   withdrawn: 'true',
-  description: 'The network was created again. This alert was about the earlier one.',
+  description: 'The network was created again. This alert was about the previous network.',
   description_zh: '网络已重新创建。本告警针对的是之前的网络。',
 };
 
 export interface AlertPushOptions extends ReceiversOptions {
   /** Value of the label `network`; null for the unnamed network. */
   readonly network: string | null;
-  /** For the files that hold the outboxes while the store refuses them. */
+  /** The folder of the files that hold the outboxes while the store cannot be written. */
   readonly reserveFolder?: string;
   /** A dead man's switch. */
   readonly heartbeat?: ReceiverSettings;
 }
 
-/** Whether a network that was created again takes the place of this one. */
+/** Tells whether the network was deleted and created again. */
 export interface Succession {
-  /** The store may mix both for now, which gives incidents that neither had. */
+  /** True while the store may mix records of the old and the new network, which can produce false incidents. */
   readonly isUndecided: boolean;
   readonly isReplaced: boolean;
   /** Reads the store, and brings `isUndecided` up to date. */
@@ -48,15 +47,15 @@ export interface Succession {
 
 interface AlertPushModules {
   readonly succession?: Succession | undefined;
-  readonly incidents: () => Promise<GatedReport>;
+  readonly incidents: () => Promise<ReportWithLag>;
   readonly ruleAlerts?: (() => RuleAlerts) | undefined;
-  /** Keeps the outboxes. Without it, they are in memory. */
+  /** Without a store, the outboxes are kept in memory. */
   readonly store?: RecordWriter;
   /** Why the collector cannot write to the store; null while it can. */
   readonly storeFailure?: (() => unknown) | undefined;
-  /** Is also asked about the past: the end of an alert that has not been sent. */
+  /** Is also called with past times, to check whether an unsent alert ended during a silence. */
   readonly isSilenced?: IsSilenced | undefined;
-  /** Instead of those that the options name. */
+  /** Replaces the receivers in the options. */
   readonly receivers?: readonly Receiver[];
   readonly heartbeat?: Pick<Receiver, 'send'>;
   readonly logger: Logger;
@@ -64,7 +63,7 @@ interface AlertPushModules {
   readonly now?: () => number;
 }
 
-/** Evaluates incidents, own rules and the store, and hands the result to the outbox of each receiver. */
+/** Evaluates incidents, own rules and the store, and passes each evaluation to the destination of each receiver. */
 export class AlertPush {
   readonly #options: AlertPushOptions;
   readonly #modules: AlertPushModules;
@@ -72,9 +71,9 @@ export class AlertPush {
   readonly #destinations: readonly PushDestination[];
   readonly #heartbeat: Heartbeat | undefined;
   #checkedIds: ReadonlySet<string> = new Set();
-  #reading: Promise<GatedReport | null> | null = null;
+  #reading: Promise<ReportWithLag | null> | null = null;
   #readFailure: StoreError | null = null;
-  #storeFailure: StoreFailure | null = null;
+  #storeFailure: Evaluation['storeFailure'] = null;
   #isClosing = false;
   #timer: NodeJS.Timeout | undefined;
 
@@ -145,7 +144,7 @@ export class AlertPush {
     const tests = this.#destinations.map(async (destination) => {
       const unknown = destination.channels.filter((one) => known.length > 0 && !known.includes(one));
       const alert = alertWith(unknown.join(', '));
-      // In Alertmanager it expires by itself, after the wait of its group.
+      // In Alertmanager the test alert expires by itself. Resolving it within `group_wait` would suppress its notification.
       if ((await destination.send([alert])).isDelivered && destination.state.format !== 'alertmanager') {
         await destination.send([{ ...alert, endsAt: this.#now() }]);
       }
@@ -157,19 +156,14 @@ export class AlertPush {
   async #evaluate(): Promise<Evaluation> {
     const { storeFailure, ruleAlerts } = this.#modules;
     this.#reading ??= this.#read().finally(() => (this.#reading = null));
-    const report = await orTimeout(this.#reading, PATIENCE_MS, () => null, BACKGROUND_CLOCK);
+    const report = await orTimeout(this.#reading, READ_TIMEOUT_MS, () => null, BACKGROUND_CLOCK);
     const errors = [storeFailure?.(), ...this.#destinations.map((one) => one.storeFailure), this.#readFailure];
     const error = errors.find((one) => one != null);
     this.#storeFailure = error === undefined ? null : { error, since: this.#storeFailure?.since ?? this.#now() };
-    return {
-      // A collector that cannot write still counts as running for a while.
-      report: report && (error === undefined ? report : { ...report, isBehind: true }),
-      rules: ruleAlerts?.() ?? NO_RULES,
-      storeFailure: this.#storeFailure,
-    };
+    return { report, rules: ruleAlerts?.() ?? NO_RULES, storeFailure: this.#storeFailure };
   }
 
-  async #read(): Promise<GatedReport | null> {
+  async #read(): Promise<ReportWithLag | null> {
     try {
       const report = await this.#modules.incidents();
       this.#readFailure = null;
@@ -180,8 +174,8 @@ export class AlertPush {
     }
   }
 
-  /** A new incident may come from records that arrived after the last look for signs. */
-  async #isHeld({ incidents }: GatedReport): Promise<boolean> {
+  /** Holds back the report while the network may have been created again. Each new incident triggers a new check for that. */
+  async #isHeld({ incidents }: ReportWithLag): Promise<boolean> {
     if (incidents.some(({ id }) => !this.#checkedIds.has(id))) {
       await this.#modules.succession?.lookForSigns();
       this.#checkedIds = new Set(incidents.map(({ id }) => id));

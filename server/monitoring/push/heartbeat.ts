@@ -1,5 +1,5 @@
 import type { Logger } from 'pino';
-import type { Evaluation } from './firingAlerts.ts';
+import type { Evaluation } from './evaluation.ts';
 import type { PushedAlert, Receiver } from './receivers/receiver.ts';
 
 const INTERVAL_MS = 60_000;
@@ -11,15 +11,15 @@ export const HEARTBEAT_ALERT = {
   endsAt: null,
 };
 
-/** Why a fault of the network might not reach anybody now; null if it would. */
+/** Returns why an alert about a new fault might not be delivered now, or null if nothing prevents it. */
 function obstacleOf({ report, storeFailure }: Evaluation, isDelivering: boolean): string | null {
   if (storeFailure !== null) {
-    return 'the store fails';
+    return 'the store is failing';
   }
   if (report === null || (report.failedChecks?.size ?? 0) > 0) {
     return 'incidents cannot be derived';
   }
-  if (report.isBehind === true) {
+  if (report.lag != null) {
     return 'FTL is behind';
   }
   if (!report.isLive) {
@@ -54,7 +54,7 @@ export class Heartbeat {
       }
       this.#log(delivery.isDelivered ? null : delivery.problem.message);
     } else if (lateMs >= INTERVAL_MS) {
-      // Each start has an obstacle for a moment.
+      // Logs only after a whole interval, because FTL is briefly not ready after each start.
       this.#log(obstacle);
     }
   }

@@ -6,6 +6,7 @@ import { DELIVERED, type Receiver } from './receivers/receiver.ts';
 
 const FULL = new StoreError('disk_full', 'full');
 const ALERTMANAGER = { format: 'alertmanager', mustRepeat: true, repeatMs: 60_000 } as const;
+const BEHIND = { summarising: { transactions: 900, seconds: 40 }, reading: null };
 const LOSSES = { lost: 2, rejected: 0, invalid: 0, delayed: 0 };
 
 async function running(receiver: Partial<Receiver> = {}) {
@@ -37,10 +38,21 @@ test('continues the alert of an incident that reopens, or is missing for a momen
   expect(world.received).toMatchObject([{ endsAt: null }]);
 });
 
+test('neither fires nor resolves an alert that rests on missing records while FTL is behind', async () => {
+  const { world } = await running();
+  world.set('a');
+  const received = [];
+  for (const lag of [BEHIND, null, BEHIND]) {
+    world.report = { lag };
+    received.push(await world.run(70));
+  }
+  expect(received).toEqual([[], ['firing a'], []]);
+});
+
 test.each([
   ['webhook', ['resolved a', 'resolved a']],
   ['slack', ['resolved a']],
-] as const)('resolves nothing at a %s when an incident becomes urgent, but when it ends', async (format, ends) => {
+] as const)('resolves the alerts at a %s only when the escalated incident ends', async (format, ends) => {
   const { world } = await running({ format });
   world.set('a', { severity: 'warning' });
   await world.run(2);
@@ -72,15 +84,18 @@ test('gives Alertmanager a minute to notify of an incident that ended during its
   expect([await world.run(98), await world.run(60), await world.run(2)]).toEqual([[], ['firing a'], ['resolved a']]);
 });
 
-test.each([true, false])('delivers other alerts past one that always fails (retryable: %s)', async (isRetryable) => {
-  const { world } = await running({ batchSize: 5 });
-  world.respond = (alerts) =>
-    alerts.some(({ labels }) => labels['incident'] === 'b') ? { ...OUTAGE, isRetryable } : DELIVERED;
-  ['a', 'b', 'c'].forEach((id) => world.set(id));
-  expect((await world.run(30)).toSorted()).toEqual(['firing a', 'firing c']);
-  world.respond = () => DELIVERED;
-  expect(await world.run(60)).toEqual(['firing b']);
-});
+test.each([true, false])(
+  'delivers the other alerts while one alert always fails (retryable: %s)',
+  async (isRetryable) => {
+    const { world } = await running({ batchSize: 5 });
+    world.respond = (alerts) =>
+      alerts.some(({ labels }) => labels['incident'] === 'b') ? { ...OUTAGE, isRetryable } : DELIVERED;
+    ['a', 'b', 'c'].forEach((id) => world.set(id));
+    expect((await world.run(30)).toSorted()).toEqual(['firing a', 'firing c']);
+    world.respond = () => DELIVERED;
+    expect(await world.run(60)).toEqual(['firing b']);
+  },
+);
 
 test('sends in batches, with the pause that the receiver needs', async () => {
   const { world } = await running({ batchSize: 2, minPauseMs: 3000 });
@@ -88,7 +103,7 @@ test('sends in batches, with the pause that the receiver needs', async () => {
   expect([await world.run(4), await world.run(2)]).toEqual([['firing a', 'firing b'], ['firing c']]);
 });
 
-test('notifies of further findings of a rule after a pause, but not of fewer ones or after a restart', async () => {
+test('notifies again after a pause when a rule has new findings, but not after a restart or when findings disappear', async () => {
   const { world, server } = await running();
   world.rules = ruleWith(1, 10);
   expect(await world.run(2)).toEqual(['firing Rule']);
@@ -105,7 +120,7 @@ test('notifies of further findings of a rule after a pause, but not of fewer one
   expect(world.received.map(({ labels }) => labels['notification'])).toEqual([undefined, '2', '3']);
 });
 
-test('says that its disk is full, sends what waits, and repeats neither after a kill', async () => {
+test('sends the queued alerts and FtlStoreFails on a full disk, and does not repeat them after a kill', async () => {
   const { world, server } = await running();
   world.respond = () => OUTAGE;
   world.set('a');
@@ -137,7 +152,7 @@ test('sends from a store that is read-only from the start, without an alert abou
   expect(await world.run(60)).toEqual(['firing a']);
 });
 
-test('tells what happened while it was stopped, but no history and no harmless restart of a node', async () => {
+test('sends the incidents that it missed while stopped, except old ones and harmless restarts', async () => {
   const { world, server } = await running();
   await world.run(600);
   world.set('imported', { from: world.time(400_000), to: world.time(300_000), transactions: LOSSES });
@@ -161,7 +176,7 @@ test('lets one of two servers send, and the other take over after a kill', async
   expect(await world.run(90)).toEqual(['resolved a']);
 });
 
-test('sends during a silence only the end of what was told, and after it what still fires', async () => {
+test('sends only resolved messages during a silence, and the alerts that still fire afterwards', async () => {
   const { world } = await running();
   world.set('told');
   await world.run(2);
@@ -183,7 +198,7 @@ test('keeps a silenced alert from expiring in Alertmanager', async () => {
   expect(await world.run(60)).toEqual(['firing a']);
 });
 
-test('sends no heartbeat while it crashes before it can deliver', async () => {
+test('sends no heartbeat after a crash until the server can deliver alerts again', async () => {
   const { world, server } = await running();
   world.kill(server);
   world.heartbeats = 0;
@@ -196,7 +211,7 @@ test.for<[string, Partial<PushWorld>]>([
   ['the disk is full', { writeError: FULL }],
   ['the store cannot be read', { isReadable: false }],
   ['no collector runs', { report: { isLive: false } }],
-  ['FTL is behind', { report: { isBehind: true } }],
+  ['FTL is behind', { report: { lag: BEHIND } }],
   ['a check throws', { report: { failedChecks: new Map([['check', 'error']]) } }],
   ['the receiver is down', { respond: () => OUTAGE }],
   ['the receiver refuses an alert', { respond: () => ({ ...OUTAGE, isRetryable: false }) }],

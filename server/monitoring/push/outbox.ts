@@ -1,16 +1,16 @@
 import { z } from 'zod';
+import { AlertEnd, type Labels, StringMap, subjectKey } from './alertState.ts';
+import type { EndedAlert } from './alertStateMachine.ts';
 import { fingerprintOf, type PushedAlert, type Receiver } from './receivers/receiver.ts';
 
-/** A fault that returns within this time continues its alert. */
-const KEEP_FIRING_MS = 60_000;
-/** Alertmanager tells nobody of an alert that is resolved within the wait of its group, 30 s by default. */
+/** Alertmanager sends no notification for an alert that is resolved within `group_wait`, which is 30 s by default. */
 const GROUP_WAIT_MS = 60_000;
 const REFUSED_RETRY_MS = 60_000;
 const REFUSED_KEPT_MS = 86_400_000;
 const MAX_ENDED = 500;
-/** A rule that matches for days would pile them up. */
+/** Limits the open entries of a rule that keeps matching for days. */
 const MAX_PER_SUBJECT = 10;
-/** These keep each set of labels open until it is resolved. People who read messages need only one end of a fault. */
+/** These formats keep each set of labels open until it is resolved. Chat and e-mail get only one resolved message for a fault. */
 const STATEFUL: ReadonlySet<string> = new Set(['alertmanager', 'webhook', 'pagerduty']);
 const REPLACED = {
   withdrawn: 'true',
@@ -18,21 +18,18 @@ const REPLACED = {
   description_zh: '本告警已由之后的告警取代，其原因仍然存在。',
 };
 
-const Texts = z.record(z.string(), z.string()).readonly();
-const Firing = z.object({ labels: Texts, annotations: Texts, startsAt: z.number(), link: z.string() });
+const Firing = z.object({ labels: StringMap, annotations: StringMap, startsAt: z.number(), link: z.string() });
 export type Firing = z.infer<typeof Firing>;
-const End = z.object({ annotations: Texts, endsAt: z.number() });
-export type End = z.infer<typeof End>;
 
-/** An alert, until the receiver has accepted its end. */
+/** An alert stays in the outbox until the receiver has accepted its end. */
 export const OutboxEntry = z.object({
   alert: Firing,
-  /** When the receiver first and last accepted it as firing. */
+  /** When the receiver first and last accepted the alert as firing. */
   sent: z.object({ first: z.number(), last: z.number() }).nullable(),
-  /** It may have arrived, even without a response. */
-  isTried: z.boolean().default(false),
-  /** Only a final end is sent, and never taken back. */
-  end: End.extend({ seenAt: z.number(), isFinal: z.boolean() }).nullable(),
+  /** Whether a request was made. The alert may have arrived, even if no response came. */
+  isTried: z.boolean(),
+  /** Null until the alert is resolved. Entries that were resolved together have the same `seenAt`. */
+  end: AlertEnd.extend({ seenAt: z.number() }).nullable(),
   /** When the receiver last refused this alert in particular. */
   refusedAt: z.number().nullable(),
 });
@@ -43,19 +40,18 @@ export interface Notification {
   readonly alert: PushedAlert;
 }
 
-export type IsSilenced = (labels: Firing['labels'], at: number) => boolean;
+export type IsSilenced = (labels: Labels, at: number) => boolean;
 
-/** The alerts of one subject differ in their labels, such as the severity, and end together. */
-const subjectOf = ({ labels }: Firing): string =>
-  'rule' in labels ? `rule ${labels['rule']}` : (labels['incident'] ?? labels['alertname']!);
+const subjectOf = ({ labels }: Firing): string => subjectKey(labels);
 const keyOf = ({ labels }: Firing): string => fingerprintOf(labels);
-const isOpen = ({ end }: OutboxEntry): boolean => end?.isFinal !== true;
 
-/** What one receiver has to get: each alert as firing, and then as resolved. */
+/** The notifications that one receiver has to get: each alert as firing, and then as resolved. */
 export class Outbox {
   readonly #state: { entries: OutboxEntry[] };
   readonly #receiver: Receiver;
   readonly #isSilenced: IsSilenced;
+  /** The ends in the last update, by subject. */
+  #endTimes: ReadonlyMap<string, number> = new Map();
 
   /** @param state is changed in place; its entries are in the order in which they fired */
   constructor(state: { entries: OutboxEntry[] }, receiver: Receiver, isSilenced: IsSilenced) {
@@ -64,34 +60,40 @@ export class Outbox {
     this.#isSilenced = isSilenced;
   }
 
-  /** @param endOf the end of an alert that is not among the firing ones; null if FTL cannot tell whether it has ended */
-  update(firing: readonly Firing[], endOf: (alert: Firing) => End | null, now: number, holdMs = KEEP_FIRING_MS): void {
-    const open = Map.groupBy(this.#state.entries.filter(isOpen), ({ alert }) => subjectOf(alert));
+  /** Queues the output of the alert state machine. */
+  update(firing: readonly Firing[], ended: readonly EndedAlert[], now: number): void {
+    const open = Map.groupBy(
+      this.#state.entries.filter(({ end }) => end === null),
+      ({ alert }) => subjectOf(alert),
+    );
     for (const alert of firing) {
+      // A subject has one entry for each set of labels that it has had.
       const entries = open.get(subjectOf(alert)) ?? [];
-      open.delete(subjectOf(alert));
       for (const [index, entry] of entries.entries()) {
         const isSurplus = entries.length - index > MAX_PER_SUBJECT;
         entry.alert = { ...alert, labels: entry.alert.labels };
-        entry.end = isSurplus ? { annotations: REPLACED, endsAt: now, seenAt: now, isFinal: true } : null;
+        entry.end = isSurplus ? { annotations: REPLACED, endsAt: now, seenAt: now } : null;
       }
       if (this.#receiver.accepts(alert.labels) && !entries.some((entry) => keyOf(entry.alert) === keyOf(alert))) {
-        // After a silence or an outage, they would all arrive at once with the same words.
+        // Drops the unsent entries, which would all arrive with the same text after a silence or an outage.
         this.#remove((entry) => entries.includes(entry) && !this.#needsEnd(entry));
         this.#state.entries.push({ alert, sent: null, isTried: false, end: null, refusedAt: null });
       }
     }
-    for (const entry of [...open.values()].flat()) {
-      const end = endOf(entry.alert);
-      const seenAt = entry.end?.seenAt ?? now;
-      entry.end = end && { ...end, endsAt: Math.min(end.endsAt, seenAt), seenAt, isFinal: now - seenAt >= holdMs };
+    for (const { subject, annotations, endsAt } of ended.filter(({ isResolved }) => isResolved)) {
+      open.get(subject)?.forEach((entry) => (entry.end = { annotations, endsAt, seenAt: now }));
     }
-    this.#remove(({ alert, sent, end }) => sent === null && end !== null && this.#isSilenced(alert.labels, end.endsAt));
+    this.#endTimes = new Map(ended.map(({ subject, endsAt }) => [subject, endsAt]));
+    // An alert that began and ended during a silence is never sent.
+    this.#remove(({ alert, sent, end }) => {
+      const endsAt = end?.endsAt ?? this.#endTimes.get(subjectOf(alert));
+      return sent === null && endsAt !== undefined && this.#isSilenced(alert.labels, endsAt);
+    });
   }
 
-  /** Gives up ended alerts that are too many, or that the receiver has refused for too long. Returns their number. */
+  /** Drops resolved alerts if there are too many, or if the receiver has refused them for too long. Returns the number dropped. */
   trim(now: number): number {
-    const ended = this.#state.entries.filter((entry) => !isOpen(entry));
+    const ended = this.#state.entries.filter(({ end }) => end !== null);
     const dropped = new Set([
       // Without its end, an alert that was sent would stay open at the receiver.
       ...ended.filter(({ sent }) => sent === null).slice(0, -MAX_ENDED),
@@ -101,7 +103,7 @@ export class Outbox {
     return dropped.size;
   }
 
-  /** All that waits for the receiver, at most one for each key. */
+  /** The notifications that are due, at most one for each set of labels. */
   waiting(now: number): Notification[] {
     const byKey = Map.groupBy(this.#state.entries, ({ alert }) => keyOf(alert));
     return [...byKey.values()].flatMap(([entry]) => {
@@ -111,8 +113,8 @@ export class Outbox {
   }
 
   /**
-   * What was refused goes alone and last, so that it holds up nothing else. A receiver may also fail on one alert without saying so.
-   * Retries therefore try each subject in turn.
+   * A refused alert is sent alone and last, so that it delays no other alert. A receiver may also fail on one alert without naming it,
+   * so retries send each subject in turn.
    */
   nextBatch(now: number, retries: number): Notification[] {
     const waiting = this.waiting(now);
@@ -140,7 +142,7 @@ export class Outbox {
         this.#remove((one) => one === entry);
       } else if (!STATEFUL.has(this.#receiver.format)) {
         const siblings = this.#siblingsOf(entry);
-        // A later alert may have replaced it during the request.
+        // A later alert may have replaced this entry during the request.
         const earlier = new Set(siblings.slice(0, Math.max(0, siblings.indexOf(entry))));
         this.#remove((one) => earlier.has(one));
       }
@@ -149,7 +151,7 @@ export class Outbox {
 
   noteRefused(batch: readonly Notification[], now: number): void {
     for (const { entry } of batch) {
-      // It is unknown which of several is at fault, so each is due at once.
+      // The receiver does not say which alert of a batch it refused, so each alert is retried alone at once.
       entry.refusedAt = batch.length > 1 ? now - REFUSED_RETRY_MS : now;
     }
   }
@@ -161,7 +163,7 @@ export class Outbox {
     if (sent === null) {
       return this.#isSilenced(alert.labels, now) ? null : firing;
     }
-    if (end?.isFinal === true) {
+    if (end !== null) {
       const resolved = { ...alert, annotations: { ...alert.annotations, ...end.annotations }, endsAt: end.endsAt };
       return mustRepeat && now - sent.first < GROUP_WAIT_MS ? null : resolved;
     }
@@ -169,17 +171,15 @@ export class Outbox {
       return null;
     }
     // An alert that expired in Alertmanager would read as a recovery, so no silence stops its repetition.
-    return mustRepeat ||
-      (end === null && this.#siblingsOf(entry).at(-1) === entry && !this.#isSilenced(alert.labels, now))
-      ? firing
-      : null;
+    const isCurrent = !this.#endTimes.has(subjectOf(alert)) && this.#siblingsOf(entry).at(-1) === entry;
+    return mustRepeat || (isCurrent && !this.#isSilenced(alert.labels, now)) ? firing : null;
   }
 
   #needsEnd({ sent, isTried }: OutboxEntry): boolean {
     return sent !== null || (isTried && STATEFUL.has(this.#receiver.format));
   }
 
-  /** The entries that end with this one, including itself. */
+  /** The entries that are resolved together with the given entry, including that entry. */
   #siblingsOf({ alert, end }: OutboxEntry): OutboxEntry[] {
     return this.#state.entries.filter(
       (one) => subjectOf(one.alert) === subjectOf(alert) && one.end?.seenAt === end?.seenAt,

@@ -9,7 +9,7 @@ const STEPS = 150;
 const FULL = new StoreError('disk_full', 'full');
 
 test.each(simulationSeeds(6))(
-  'tells each incident once as firing and then as resolved, despite outages, kills and a full disk (seed %i)',
+  'sends each incident once as firing and then as resolved, despite outages, kills and a full disk (seed %i)',
   async (seed) => {
     const dice = new Dice(seed);
     const world = new PushWorld({ batchSize: dice.pick([1, 5]), minPauseMs: dice.pick([0, 3000]) });
@@ -60,7 +60,7 @@ test.each(simulationSeeds(6))(
     }
     await world.run(360);
 
-    // Only a message whose sender died before noting it may come again. With another key, it would have a history of its own.
+    // A message may be repeated only if its sender died before saving the delivery. Changed labels would show up as a second history.
     const histories = Array.from(
       Map.groupBy(world.received, ({ labels }) => fingerprintOf(labels)).values(),
       (all) => ({

@@ -5,8 +5,10 @@ import { orTimeout } from '#base/race.ts';
 import type { RecordWriter } from '#store/traceStore.ts';
 import type { PageAlert } from '../alerts/ruleAlerts.ts';
 import { type MonitoringError, NO_TROUBLE, type Trouble, troubleOf } from '../monitoringError.ts';
-import { endOf, type Evaluation, FiringAlerts } from './firingAlerts.ts';
-import { type End, type Firing, type IsSilenced, Outbox } from './outbox.ts';
+import type { AlertEnd } from './alertState.ts';
+import { AlertStateMachine } from './alertStateMachine.ts';
+import type { Evaluation } from './evaluation.ts';
+import { type Firing, type IsSilenced, Outbox } from './outbox.ts';
 import { OutboxStore } from './outboxStore.ts';
 import type { Delivery, PushedAlert, Receiver } from './receivers/receiver.ts';
 import type { Reserve } from './reserveFile.ts';
@@ -14,10 +16,10 @@ import { emptyState, type OutboxState, SavedOutbox } from './savedOutbox.ts';
 import { SenderLease } from './senderLease.ts';
 
 const RETRY = { firstMs: 2000, maxMs: 60_000 };
-/** A request that is cut off is repeated after the restart, so a stop waits for it. */
+/** How long a shutdown waits for a running request. An aborted request is repeated after the restart. */
 const CLOSING_MS = 3000;
 
-/** With the reason if the last request failed. */
+/** The state of a receiver. `problem` says why its last request failed. */
 export interface DestinationState extends Trouble {
   /** Without path and query, which may contain a secret. */
   readonly address: string;
@@ -27,7 +29,7 @@ export interface DestinationState extends Trouble {
 }
 
 interface DestinationModules {
-  /** Without it, the outbox is in memory. */
+  /** Without a store, the outbox is kept in memory. */
   readonly store: RecordWriter | undefined;
   readonly reserve: Reserve | undefined;
   readonly isSilenced: IsSilenced;
@@ -37,15 +39,15 @@ interface DestinationModules {
   readonly now: () => number;
 }
 
-/** Delivers the outbox of one receiver. It saves each notification before sending it, and again when it is accepted. */
+/** Feeds and delivers the outbox of one receiver. Each notification is saved before it is sent, and again when it is accepted. */
 export class PushDestination {
   readonly channels: readonly string[];
   readonly #receiver: Receiver;
   readonly #modules: DestinationModules;
   readonly #shared: { store: OutboxStore; lease: SenderLease; saved: SavedOutbox } | null = null;
   readonly #stop = new AbortController();
-  /** Null unless this server is the one that sends. */
-  #own: { state: OutboxState; alerts: FiringAlerts; outbox: Outbox } | null = null;
+  /** Null unless this server holds the sender lease. */
+  #own: { state: OutboxState; alerts: AlertStateMachine; outbox: Outbox } | null = null;
   #failure: MonitoringError | null = null;
   #isUnconfirmed = false;
   #retries = 0;
@@ -80,7 +82,7 @@ export class PushDestination {
     return this.#shared?.store.failure ?? null;
   }
 
-  /** Whether this or another server sends, no notification waits because of a failure, and the last one was confirmed. */
+  /** True if a server is sending, no notification is held up by a failure, and the receiver confirmed the last notification. */
   get isDelivering(): boolean {
     if (this.#own === null) {
       return this.#shared?.lease.isServedElsewhere === true;
@@ -97,11 +99,12 @@ export class PushDestination {
     }
   }
 
-  /** What cannot be sent now stays in the outbox. */
-  async resolveAll(end: End): Promise<void> {
+  /** Resolves all alerts. Notifications that cannot be sent now stay in the outbox. */
+  async resolveAll(end: AlertEnd): Promise<void> {
     await this.#updating;
     await this.#sending;
-    this.#own?.outbox.update([], () => end, this.#modules.now(), 0);
+    const now = this.#modules.now();
+    this.#own?.outbox.update([], this.#own.alerts.resolveAll(end, now), now);
     await this.#flush();
   }
 
@@ -115,7 +118,7 @@ export class PushDestination {
     await this.#shared?.lease.release(this.#modules.now());
   }
 
-  /** Sends at once, past the outbox. */
+  /** Sends at once, bypassing the outbox. */
   async send(alerts: readonly PushedAlert[]): Promise<Delivery> {
     const { logger, now } = this.#modules;
     const { signal } = this.#stop;
@@ -139,13 +142,13 @@ export class PushDestination {
     }
     const { alerts, outbox } = this.#own;
     const now = this.#modules.now();
-    const firing = alerts.update(evaluation, now).map(complete);
-    outbox.update(firing, (alert) => endOf(alert, evaluation, now), now);
+    const { firing, ended } = alerts.update(evaluation, now);
+    outbox.update(firing.map(complete), ended, now);
     const dropped = outbox.trim(now);
     if (dropped > 0) {
       logger.error(
         { receiver: this.#receiver.address, dropped },
-        'gave up ended alerts that the receiver did not accept',
+        'dropped resolved alerts that the receiver did not accept',
       );
     }
     await this.#save();
@@ -155,7 +158,7 @@ export class PushDestination {
     const { now, isSilenced } = this.#modules;
     const shared = this.#shared;
     if (shared !== null && !(await shared.lease.look(now(), !this.isDelivering))) {
-      // The failures of a former sender would never clear.
+      // A server that no longer sends forgets its failures, because no later request would clear them.
       this.#failure = this.#own === null ? this.#failure : null;
       this.#isUnconfirmed = false;
       shared.store.forgetFailures();
@@ -164,7 +167,7 @@ export class PushDestination {
       const state = shared === null ? emptyState() : await shared.saved.load();
       this.#own = state && {
         state,
-        alerts: new FiringAlerts(state),
+        alerts: new AlertStateMachine(state),
         outbox: new Outbox(state, this.#receiver, isSilenced),
       };
     }

@@ -1,40 +1,43 @@
 import { z } from 'zod';
 import { ALERT_OUTBOX_PREFIX } from '#trace/checkpoints/alertMarks.ts';
-import { FiredIncidents } from './firingIncidents.ts';
-import { FiredRule } from './firingRules.ts';
+import { SavedAlerts } from './alertStateMachine.ts';
+import { migrateOutbox } from './migrateOutbox.ts';
 import { OutboxEntry } from './outbox.ts';
 import { type OutboxStore, parseSaved } from './outboxStore.ts';
 import type { Reserve } from './reserveFile.ts';
 
-const OutboxState = z.object({
-  /** Grows with each change. */
-  savedAt: z.number(),
-  entries: z.array(OutboxEntry),
-  incidents: FiredIncidents,
-  rules: z.array(FiredRule),
-  /** The receiver wants no request before this time. */
-  pausedUntil: z.number(),
-});
+const OutboxState = z.preprocess(
+  migrateOutbox,
+  SavedAlerts.extend({
+    format: z.literal(2),
+    /** Increases with each change. */
+    savedAt: z.number(),
+    entries: z.array(OutboxEntry),
+    /** The receiver wants no request before this time. */
+    pausedUntil: z.number(),
+  }),
+);
 export type OutboxState = z.infer<typeof OutboxState>;
 
 export const emptyState = (): OutboxState => ({
+  format: 2,
   savedAt: 0,
+  alerts: [],
+  historyUntil: null,
   entries: [],
-  incidents: { since: null, fired: [] },
-  rules: [],
   pausedUntil: 0,
 });
 
-/** Texts change with each counted transaction, which is not worth a write. */
-const essenceOf = (state: OutboxState): string =>
+/** The part of the state whose change is worth a write. Annotations are left out, because they change with each counted transaction. */
+const significantPart = (state: OutboxState): string =>
   JSON.stringify(state, (name, value: unknown) => (name === 'annotations' || name === 'savedAt' ? undefined : value));
 
-/** The state of one receiver as one checkpoint, so that it changes atomically. */
+/** Saves the alert states and the outbox of one receiver in one checkpoint, so that both change atomically. */
 export class SavedOutbox {
   readonly #store: OutboxStore;
   readonly #name: string;
   readonly #reserve: Reserve | undefined;
-  #essence = '';
+  #lastWritten = '';
   #isInStore = false;
   #saving: Promise<void> = Promise.resolve();
 
@@ -56,15 +59,15 @@ export class SavedOutbox {
     return reserved !== null && reserved.savedAt > stored.savedAt ? reserved : stored;
   }
 
-  /** Writes only if the store lacks something. Never rejects. */
+  /** Writes only if the state differs from the stored state. Never rejects. */
   save(state: OutboxState, now: number): Promise<void> {
     this.#saving = this.#saving.then(() => this.#write(state, now));
     return this.#saving;
   }
 
   async #write(state: OutboxState, now: number): Promise<void> {
-    const essence = essenceOf(state);
-    const isChanged = essence !== this.#essence;
+    const significant = significantPart(state);
+    const isChanged = significant !== this.#lastWritten;
     if (!isChanged && this.#isInStore) {
       return;
     }
@@ -74,7 +77,7 @@ export class SavedOutbox {
     if (isInStore ? !this.#isInStore : isChanged) {
       this.#reserve?.write(isInStore ? '' : text);
     }
-    this.#essence = essence;
+    this.#lastWritten = significant;
     this.#isInStore = isInStore;
   }
 }

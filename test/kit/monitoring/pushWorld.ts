@@ -6,7 +6,7 @@ import { Registry } from 'prom-client';
 import { onTestFinished, vi } from 'vitest';
 import { BACKGROUND_CLOCK } from '#base/clock.ts';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
-import { type GatedReport, NotificationGate } from '#server/monitoring/alerts/notificationGate.ts';
+import type { ReportWithLag } from '#server/monitoring/alerts/notificationDelay.ts';
 import type { RuleAlerts } from '#server/monitoring/alerts/ruleAlerts.ts';
 import { MonitoringError } from '#server/monitoring/monitoringError.ts';
 import { AlertPush } from '#server/monitoring/push/alertPush.ts';
@@ -47,7 +47,7 @@ export class PushWorld {
   readonly received: PushedAlert[] = [];
   heartbeats = 0;
   /** Overrides fields of the report. */
-  report: Partial<GatedReport> = {};
+  report: Partial<ReportWithLag> = {};
   rules: RuleAlerts = { alerts: [], isKnown: () => true };
   /** While writes fail, the incidents stay as they were. */
   writeError: StoreError | null = null;
@@ -56,7 +56,7 @@ export class PushWorld {
   respond: (alerts: readonly PushedAlert[]) => Delivery = () => DELIVERED;
   /** Whether the server dies after a write, or after the receiver has accepted these alerts. */
   dies: (unnoted: readonly PushedAlert[]) => boolean = () => false;
-  readonly #checkpoints = new Map<string, string>();
+  readonly checkpoints = new Map<string, string>();
   readonly #receiver: Partial<Receiver>;
   readonly #folder = mkdtempSync(join(tmpdir(), 'ftl-outbox-'));
   #collected = reportOf([]);
@@ -92,7 +92,6 @@ export class PushWorld {
 
   /** @param store instead of the simulated one */
   start(store?: RecordWriter): Server {
-    const gate = new NotificationGate();
     /** A dead server gets no further. */
     const step = async (unnoted?: readonly PushedAlert[]): Promise<void> => {
       if (!this.servers.has(server) || (unnoted !== undefined && this.dies(unnoted))) {
@@ -129,16 +128,16 @@ export class PushWorld {
     const push = new AlertPush(
       { urls: [], format: 'webhook', network: null, pageUrl: '', reserveFolder: this.#folder },
       {
-        incidents: () => read(() => ({ ...gate.apply(this.#collected, null, this.now), ...this.report })),
+        incidents: () => read(() => ({ ...this.#collected, ...this.report })),
         ruleAlerts: () => this.rules,
         store: store ?? {
-          checkpoints: () => read(() => new Map(this.#checkpoints)),
+          checkpoints: () => read(() => new Map(this.checkpoints)),
           append: async (_records, checkpoints) => {
             await step();
             if (this.writeError !== null) {
               throw this.writeError;
             }
-            checkpoints?.forEach((value, key) => this.#checkpoints.set(key, value));
+            checkpoints?.forEach((value, key) => this.checkpoints.set(key, value));
             await step([]);
             return { added: 0, known: 0 };
           },

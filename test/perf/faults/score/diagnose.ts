@@ -4,10 +4,11 @@ import { Registry } from 'prom-client';
 import { importAll } from '#collector/importAll.ts';
 import { CHECKS } from '#diagnosis/checks/checks.ts';
 import type { Incident, IncidentReport } from '#diagnosis/incidents/incident.ts';
+import { currentId } from '#diagnosis/incidents/incidentById.ts';
 import { readIncidents } from '#diagnosis/incidents/readIncidents.ts';
 import { IncidentReader } from '#diagnosis/incidents/reading/incidentReader.ts';
-import { NotificationGate } from '#server/monitoring/alerts/notificationGate.ts';
-import { type FiringIncident, FiringIncidents } from '#server/monitoring/push/firingIncidents.ts';
+import { AlertStateMachine } from '#server/monitoring/push/alertStateMachine.ts';
+import { fingerprintOf } from '#server/monitoring/push/receivers/receiver.ts';
 import { openStore } from '#store/openStore.ts';
 import { HEARTBEAT_PREFIX } from '#trace/checkpoints/heartbeats.ts';
 import { readMarkKey, writeReadMark } from '#trace/checkpoints/readMarks.ts';
@@ -54,9 +55,9 @@ export async function* replay(records: readonly StoredRecord[], from: number, st
   let at = from;
   const store = await openStore('sqlite::memory:', { clock: () => at });
   const reader = new IncidentReader(store, () => at);
-  const gate = new NotificationGate();
-  const alerts = new FiringIncidents();
-  let firing: readonly FiringIncident[] = [];
+  const alerts = new AlertStateMachine();
+  const rules = { alerts: [], isKnown: () => true };
+  let sent: ReadonlySet<string> = new Set();
   try {
     for (let step = 0, last = Math.max(...batches.keys()); step < last; step++, at += stepMs) {
       const checkpoints = new Map([
@@ -65,10 +66,12 @@ export async function* replay(records: readonly StoredRecord[], from: number, st
       ]);
       await store.append(batches.get(step) ?? [], checkpoints);
       await settle(store);
-      const report = gate.apply(await reader.read(), null, at);
-      const sent = new Set(firing.map(({ labelled }) => labelled));
-      firing = alerts.update(report, at);
-      const notified = firing.filter(({ labelled }) => !sent.has(labelled)).map(({ incident }) => incident.id);
+      const report = await reader.read();
+      const firing = alerts.update({ report, rules, storeFailure: null }, at).firing.map(({ labels }) => labels);
+      const notified = firing
+        .filter((labels) => !sent.has(fingerprintOf(labels)))
+        .map((labels) => currentId(report, labels['incident']!));
+      sent = new Set(firing.map(fingerprintOf));
       yield { at, diagnoses: diagnosesIn(report), notified };
     }
   } finally {

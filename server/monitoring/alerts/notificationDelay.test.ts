@@ -1,7 +1,9 @@
+import { Registry } from 'prom-client';
 import { expect, test } from 'vitest';
 import type { Incident } from '#diagnosis/incidents/incident.ts';
 import { reportOf, sampleIncident } from '#test/kit/server/sampleIncident.ts';
-import { NotificationGate } from './notificationGate.ts';
+import { createIncidentGauge } from './incidentMetric.ts';
+import { isPending, type ReportWithLag } from './notificationDelay.ts';
 
 const NONE = { lost: 0, rejected: 0, invalid: 0, delayed: 0 };
 const BEHIND = { summarising: { transactions: 900, seconds: 40 }, reading: null };
@@ -11,13 +13,14 @@ function after(seconds: number, fields: Partial<Incident> = {}) {
   return { ...reportOf([incident]), at: new Date(Date.parse(incident.from) + seconds * 1000).toISOString() };
 }
 
+const isPendingIn = (report: ReportWithLag) => isPending(report.incidents[0]!, report, Date.now());
+
 test.for<[string, number, Partial<Incident>]>([
   ['a stopped node that harms nobody', 60, {}],
   ['a suspicion without harm', 60, { kind: 'endorsements_differ', severity: 'warning', certainty: 'suspected' }],
   ['a blind spot', 600, { kind: 'blind_spot' }],
 ])('notifies of %s after %i s', ([, seconds, fields]) => {
-  const gate = new NotificationGate();
-  expect([seconds - 1, seconds].map((age) => gate.apply(after(age, fields), null).pending?.size)).toEqual([1, 0]);
+  expect([seconds - 1, seconds].map((age) => isPendingIn(after(age, fields)))).toEqual([true, false]);
 });
 
 test.for<[string, Partial<Incident>]>([
@@ -26,10 +29,17 @@ test.for<[string, Partial<Incident>]>([
   ['a channel that cannot work', { severity: 'critical' }],
   ['a full disk', { kind: 'disk_full' }],
 ])('notifies of %s at once', ([, fields]) => {
-  expect(new NotificationGate().apply(after(0, fields), null).pending?.size).toBe(0);
+  expect(isPendingIn(after(0, fields))).toBe(false);
 });
 
-test('neither raises nor resolves an alert about silence while FTL is behind', () => {
-  const gate = new NotificationGate();
-  expect([BEHIND, null, BEHIND].map((lag) => gate.apply(after(90), lag).pending?.size)).toEqual([1, 0, 0]);
+test('neither fires nor resolves an alert that rests on missing records while FTL is behind', async () => {
+  const registry = new Registry();
+  let report: ReportWithLag;
+  createIncidentGauge(registry, async () => report);
+  const pending = [];
+  for (const lag of [BEHIND, null, BEHIND]) {
+    report = { ...after(90), lag };
+    pending.push((await registry.metrics()).includes('ftl_incident_pending{'));
+  }
+  expect(pending).toEqual([true, false, false]);
 });

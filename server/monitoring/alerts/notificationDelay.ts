@@ -1,0 +1,52 @@
+import { RECREATION_MS } from '#diagnosis/checks/durations.ts';
+import { holdsDespiteLag, isBlindSpot } from '#diagnosis/incidents/blindness.ts';
+import { EFFECTS, type Incident, type IncidentReport } from '#diagnosis/incidents/incident.ts';
+import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import type { Lag } from '#trace/lagSchema.ts';
+import { OWN_ALERTS } from './ownAlerts.ts';
+
+export interface ReportWithLag extends IncidentReport {
+  /** Set if FTL has not read or summarised all records, so that incidents may be missing. */
+  readonly lag?: Lag | null;
+}
+
+/** A restart or a busy machine causes these kinds of incidents for a moment. */
+export const TRANSIENT_KINDS: ReadonlySet<IncidentKind> = new Set([
+  'node_down',
+  'node_frozen',
+  'node_unreachable',
+  'node_cut_off',
+  'peer_behind',
+  'no_leader',
+  'chaincode_unavailable',
+  'organization_absent',
+]);
+/** Log shippers retry for minutes, and a blind spot harms no client meanwhile. */
+const BLIND_SPOT_MS = 10 * 60_000;
+
+/** How long an incident must last before its alert fires, like `for` in a Prometheus rule. */
+function delayOf(incident: Incident): number {
+  const { kind, severity, transactions, hasUncountedHarm = false } = incident;
+  if (kind === 'network_stopped') {
+    return RECREATION_MS;
+  }
+  if (isBlindSpot(incident)) {
+    return BLIND_SPOT_MS;
+  }
+  const isHarmful = severity === 'critical' || hasUncountedHarm || EFFECTS.some((effect) => transactions[effect] > 0);
+  const mayBeTransient = TRANSIENT_KINDS.has(kind) || (severity === 'warning' && incident.certainty === 'suspected');
+  return isHarmful || !mayBeTransient ? 0 : OWN_ALERTS.downMs;
+}
+
+/** Whether the alert of an open incident must wait, because the incident is too young or may only reflect FTL's own lag. */
+export function isPending(incident: Incident, { at, isLive, lag = null }: ReportWithLag, now: number): boolean {
+  // Without a collector, the time of the report advances only when a probe writes a record.
+  const time = isLive && at !== null ? Date.parse(at) : now;
+  return !holdsDespiteLag(incident, lag, isLive) || Math.max(0, time - Date.parse(incident.from)) < delayOf(incident);
+}
+
+/** Whether an incident that ended while FTL was not watching lasted long enough for a late notification. */
+export function outlastedDelay(ended: Incident): boolean {
+  const minMs = Math.max(delayOf(ended), ended.severity === 'warning' ? OWN_ALERTS.downMs : 0);
+  return !isBlindSpot(ended) && Date.parse(ended.to!) - Date.parse(ended.from) >= minMs;
+}

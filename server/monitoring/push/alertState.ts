@@ -1,0 +1,42 @@
+import { z } from 'zod';
+import { CERTAINTIES } from '#diagnosis/incidents/incident.ts';
+import type { IncidentKind } from '#diagnosis/incidents/kinds.ts';
+import type { PageAlert } from '../alerts/ruleAlerts.ts';
+
+export const StringMap = z.record(z.string(), z.string()).readonly();
+export type Labels = z.infer<typeof StringMap>;
+
+export const AlertEnd = z.object({ annotations: StringMap, endsAt: z.number() });
+export type AlertEnd = z.infer<typeof AlertEnd>;
+
+/** The incident as it was at its last notification. */
+export const NotifiedIncident = z.object({
+  kind: z.custom<IncidentKind>((kind) => typeof kind === 'string'),
+  severity: z.enum(['warning', 'error', 'critical']),
+  certainty: z.enum(CERTAINTIES),
+  nodes: z.array(z.string()).readonly(),
+});
+
+/** The number and time of a rule's last notification, with the count of its findings and the time of the latest finding. */
+export const NotifiedRule = z.object({ number: z.number(), at: z.number(), count: z.number(), latest: z.number() });
+
+/** The saved state of the alert about one subject. */
+export const AlertState = z.object({
+  /** Receivers notify again only if the labels change. */
+  labels: StringMap,
+  phase: z.enum(['firing', 'ending', 'resolved']),
+  /** When FTL first saw the end; null while no end is proven. */
+  endSeenAt: z.number().nullable(),
+  incident: NotifiedIncident.optional(),
+  rule: NotifiedRule.optional(),
+});
+export type AlertState = z.infer<typeof AlertState>;
+
+/** An alert whose condition is true in an evaluation. */
+export interface Condition extends Pick<AlertState, 'incident' | 'rule'> {
+  readonly alert: PageAlert;
+}
+
+/** Identifies what an alert is about: a rule, an incident or the store. It stays the same when other labels change. */
+export const subjectKey = (labels: Labels): string =>
+  'rule' in labels ? `rule ${labels['rule']}` : (labels['incident'] ?? labels['alertname']!);

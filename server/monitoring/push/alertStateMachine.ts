@@ -1,0 +1,125 @@
+import { z } from 'zod';
+import { currentId } from '#diagnosis/incidents/incidentById.ts';
+import type { PageAlert } from '../alerts/ruleAlerts.ts';
+import { type AlertEnd, AlertState, type Labels, subjectKey } from './alertState.ts';
+import { type Evaluation, isBehind } from './evaluation.ts';
+import { endOfIncident, incidentConditions, RECENT_MS } from './incidentConditions.ts';
+import { ruleConditions } from './ruleConditions.ts';
+import { STORE_RECOVERED, storeConditions } from './storeAlert.ts';
+
+/** A fault that returns within this time continues its alert, like `keep_firing_for` in a Prometheus rule. */
+const KEEP_FIRING_MS = 60_000;
+/** An incident that ended longer ago is history, even if FTL has not watched since then. */
+const CATCH_UP_MS = 86_400_000;
+/** An incident may open and end unseen between two evaluations that are further apart. */
+const GAP_MS = 10_000;
+/** `historyUntil` advances in steps, because each change is written to the store. */
+const STEP_MS = 60_000;
+
+export const SavedAlerts = z.object({
+  alerts: z.array(AlertState),
+  /** Incidents that ended before this time are history, and get no alert. Null until a collector has run. */
+  historyUntil: z.number().nullable(),
+});
+type SavedAlerts = z.infer<typeof SavedAlerts>;
+
+/** The end of an alert in the phase `ending`, or of an alert that has just been resolved. */
+export interface EndedAlert extends AlertEnd {
+  readonly subject: string;
+  readonly isResolved: boolean;
+}
+
+/**
+ * Decides when alerts fire and when they are resolved. An alert goes through these phases:
+ *
+ * - pending: its condition is true, but has not lasted long enough. The start of the condition is known, so nothing is saved.
+ * - firing: it stays here until an evaluation proves that the condition has ended.
+ * - ending: it returns to `firing` if the condition returns before the end has been proven for a whole minute.
+ * - resolved: the alert of a recent incident is remembered, so that the ended incident does not count as missed.
+ */
+export class AlertStateMachine {
+  readonly #saved: SavedAlerts;
+  #watchedAt = -Infinity;
+  /** The end of the last period in which FTL was stopped, behind, or without a collector. */
+  #resumedAt = -Infinity;
+
+  /** @param saved is changed in place */
+  constructor(saved: SavedAlerts = { alerts: [], historyUntil: null }) {
+    this.#saved = saved;
+  }
+
+  /** Applies an evaluation. An alert about which the evaluation proves nothing is in neither of the returned lists. */
+  update(evaluation: Evaluation, now: number): { firing: PageAlert[]; ended: EndedAlert[] } {
+    const { report, rules, storeFailure } = evaluation;
+    const { alerts } = this.#saved;
+    const isWatching = report?.isLive === true && !isBehind(evaluation);
+    const historyUntil = this.#advanceHistory(isWatching, now);
+    const recent = report?.incidents.filter(({ to }) => to === null || Date.parse(to) > historyUntil) ?? [];
+    const watch = { now, resumedAt: isWatching ? this.#resumedAt : null };
+    const conditions = [
+      ...storeConditions(storeFailure, now),
+      ...(report === null ? [] : incidentConditions(alerts, { ...report, incidents: recent }, watch)),
+      ...ruleConditions(alerts, rules, now),
+    ];
+    const active = new Set(conditions.map(({ alert }) => subjectKey(alert.labels)));
+    const inactive = alerts.filter(({ labels }) => !active.has(subjectKey(labels)));
+    const ended = inactive.flatMap((state) => advanceEnd(state, endOf(state.labels, evaluation, now), now));
+    const isRemembered = ({ labels: { incident }, endSeenAt }: AlertState) =>
+      incident !== undefined &&
+      (report === null || endSeenAt! >= historyUntil || recent.some(({ id }) => id === currentId(report, incident)));
+    this.#saved.alerts = [
+      ...inactive.filter((state) => state.phase !== 'resolved' || isRemembered(state)),
+      ...conditions.map(({ alert, ...notified }) =>
+        Object.assign(notified, { labels: alert.labels, phase: 'firing' as const, endSeenAt: null }),
+      ),
+    ];
+    return { firing: conditions.map(({ alert }) => alert), ended };
+  }
+
+  /** Resolves all alerts without the usual wait. */
+  resolveAll(end: AlertEnd, now: number): EndedAlert[] {
+    return this.#saved.alerts.flatMap((state) => advanceEnd(state, end, now, 0));
+  }
+
+  /** Returns the time before which ended incidents are history. It does not advance while FTL is not watching, or shortly after. */
+  #advanceHistory(isWatching: boolean, now: number): number {
+    const saved = this.#saved;
+    if (isWatching) {
+      this.#resumedAt = now - this.#watchedAt > GAP_MS ? now : this.#resumedAt;
+      this.#watchedAt = now;
+      saved.historyUntil ??= now;
+      if (now - RECENT_MS > Math.max(this.#resumedAt, saved.historyUntil + STEP_MS)) {
+        saved.historyUntil = now - RECENT_MS;
+      }
+    }
+    return Math.max(saved.historyUntil ?? now - RECENT_MS, now - CATCH_UP_MS);
+  }
+}
+
+/** Moves an alert whose condition is not true to its next phase. @param end null if the evaluation does not prove an end */
+function advanceEnd(state: AlertState, end: AlertEnd | null, now: number, waitMs = KEEP_FIRING_MS): EndedAlert[] {
+  if (state.phase === 'resolved') {
+    return [];
+  }
+  if (end === null) {
+    // The wait starts again when the end is proven.
+    state.endSeenAt = null;
+    return [];
+  }
+  state.endSeenAt ??= now;
+  const isResolved = now - state.endSeenAt >= waitMs;
+  state.phase = isResolved ? 'resolved' : 'ending';
+  return [{ ...end, endsAt: Math.min(end.endsAt, state.endSeenAt), subject: subjectKey(state.labels), isResolved }];
+}
+
+/** Returns the end of an alert whose condition is not true, or null if the evaluation does not prove an end. */
+function endOf({ incident, rule }: Labels, evaluation: Evaluation, now: number): AlertEnd | null {
+  const { report, rules, storeFailure } = evaluation;
+  if (rule !== undefined) {
+    return rules.isKnown(rule) ? { annotations: {}, endsAt: now } : null;
+  }
+  if (incident !== undefined) {
+    return endOfIncident(incident, evaluation, now);
+  }
+  return report !== null && storeFailure === null ? { annotations: STORE_RECOVERED, endsAt: now } : null;
+}

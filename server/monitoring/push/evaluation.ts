@@ -1,0 +1,13 @@
+import type { ReportWithLag } from '../alerts/notificationDelay.ts';
+import type { RuleAlerts } from '../alerts/ruleAlerts.ts';
+
+/** The input of the alert state machine: what FTL knows at one moment. */
+export interface Evaluation {
+  /** Null if the incidents are unknown. */
+  readonly report: ReportWithLag | null;
+  readonly rules: RuleAlerts;
+  readonly storeFailure: { readonly error: unknown; readonly since: number } | null;
+}
+
+/** Whether the report may lack incidents. A collector that cannot write to the store still counts as running for a while. */
+export const isBehind = ({ report, storeFailure }: Evaluation): boolean => report?.lag != null || storeFailure !== null;
