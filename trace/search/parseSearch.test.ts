@@ -42,6 +42,7 @@ test.each([
   ['key:12 345', { key: ['12'], text: '345' }],
   ['rpc error: code = Unknown but not fatal', { text: 'rpc error: code = Unknown but not fatal' }],
   ['Owner = "a = b" OR Size > 1 000', { q: '"Owner=""a = b""" OR Size>1000' }],
+  ["key:'O''Brien'", { key: ["O'Brien"] }],
   ['用户：42', { text: '用户：42' }],
 ])('reads the search %s as the parameters %j', (text, expected) => {
   expect(parameters(text)).toEqual(expected);

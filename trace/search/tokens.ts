@@ -77,15 +77,15 @@ const TYPED_NUMBER = new RegExp(
   String.raw`(?<=(?:${COMPARISON}|\bblock:|\d\.\.) ?[-－−]?)\d{1,3}(?: \d{3})+(?=(?:\.\d+)?(?:[ )）]|$))|(?<=[:=]-?)\d{1,3}(?: \d{3})+(?=\.\.)`,
   'gu',
 );
-/** The quotes of word processors and Chinese keyboards, and around a value those of SQL. */
+/** The quotes of word processors and Chinese keyboards, and SQL's single quotes around a value, in which a quote is written twice. */
 const OTHER_QUOTES =
-  /"[^"]*"?|(?<![^\s:：(（=＝≠>])[“„＂]([^"“„”＂]*)[”“＂]|(?<=[:：]|(?:[=＝≠]|<>) ?)['‘]([^"'‘’]+)['’](?![^\s)）])/g;
+  /"[^"]*"?|(?<![^\s:：(（=＝≠>])[“„＂]([^"“„”＂]*)[”“＂]|(?<=[:：]|(?:[=＝≠]|<>) ?)['‘]((?:[^"'‘’]|'')+)['’](?![^\s)）])/g;
 
 /** Replaces the quotes and spaces of word processors and Chinese keyboards. What is in quotes stays as it is. */
 function plainTypography(text: string): string {
   return text
     .replaceAll(OTHER_QUOTES, (all, double?: string, single?: string) =>
-      (double ?? single) === undefined ? all : `"${double ?? single}"`,
+      (double ?? single) === undefined ? all : `"${double ?? single?.replaceAll("''", "'")}"`,
     )
     .replaceAll(/([^"]*)("[^"]*"?)?/g, (_, outside: string, quoted?: string) => {
       const plain = outside
