@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { formatDuration } from '#base/duration.ts';
-import { FINDINGS, RULES } from '#trace/findings/catalogue.ts';
+import { RULES } from '#trace/findings/catalogue.ts';
+import { FINDINGS } from '#trace/findings/kinds.ts';
 import { findingsPage } from './findingsPage.ts';
 import { CLOCK_SKEW_US, CLOCK_SKEW_WARNING_US } from '#trace/findings/clockSkew.ts';
 import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/codes.ts';

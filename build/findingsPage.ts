@@ -1,5 +1,5 @@
-import { NETWORK_FINDINGS } from '#diagnosis/configuration/catalogue.ts';
-import { type CatalogueEntry, FINDINGS } from '#trace/findings/catalogue.ts';
+import { NETWORK_FINDINGS } from '#diagnosis/configuration/kinds.ts';
+import { type FindingKind, FINDINGS } from '#trace/findings/kinds.ts';
 
 /** `docs/reference/findings.md`, generated from the catalogues. */
 export function findingsPage(): string {
@@ -20,17 +20,17 @@ export function findingsPage(): string {
   ].join('\n');
 }
 
-type Catalogue = Readonly<Record<string, CatalogueEntry>>;
+type Catalogue = Readonly<Record<string, FindingKind>>;
 
 const table = (entries: Catalogue): string[] => [
   '| code | severity | meaning |',
   '| --- | --- | --- |',
   ...Object.entries(entries).map(
-    ([code, { severity, title }]) => `| [\`${code}\`](#${code}) | ${severity} | ${title} |`,
+    ([code, { severity, title }]) => `| [\`${code}\`](#${code}) | ${severity} | ${title[0]} |`,
   ),
 ];
 
 const sections = (entries: Catalogue): string[] =>
   Object.entries(entries).map(
-    ([code, { severity, title, explanation }]) => `## ${code}\n\n**${title}** (${severity})\n\n${explanation}\n`,
+    ([code, { severity, title, explanation }]) => `## ${code}\n\n**${title[0]}** (${severity})\n\n${explanation[0]}\n`,
   );

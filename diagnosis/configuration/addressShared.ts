@@ -1,4 +1,3 @@
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import { listOf } from '#trace/findings/wording.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { hostName, normaliseAddress } from '#trace/topology/address.ts';
@@ -12,13 +11,6 @@ const TEXTS = defineTexts('addressShared', {
     '{nodes} 同时或交替使用了地址 {address}。它们的证书不同。',
   ],
 });
-
-export const ADDRESS_SHARED: CatalogueEntry = {
-  severity: 'warning',
-  title: 'Two nodes used the same address',
-  explanation:
-    'Nodes with different certificates had the same address in overlapping periods. This is ordinary behind a load balancer or address translation, if containers get each other’s addresses when they restart, or if networks on several machines use the same private addresses. Otherwise, one node may be pretending to be another one: look at what listens at this address. Local host names and Docker’s default range 172.16.0.0/12 are `info`. Addresses such as 127.0.0.1 are not compared, because each machine has its own. Neither are nodes that are known only by name.',
-};
 
 interface Use extends AddressTime {
   readonly node: NodeSummary;

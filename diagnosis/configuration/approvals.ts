@@ -1,4 +1,3 @@
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import { enumerate } from '#trace/findings/wording.ts';
 import type { ChaincodeApproval } from '#trace/record/recordedNetwork.ts';
 import type { FromBlock } from '#trace/topology/summaries.ts';
@@ -35,20 +34,6 @@ const TEXTS = defineTexts('approvals', {
   plugins: ['the plugins', '插件'],
   none: ['none', '无'],
 });
-
-export const DEFINITION_PENDING: CatalogueEntry = {
-  severity: 'info',
-  title: 'A chaincode definition is approved but not committed',
-  explanation:
-    'Collected blocks contain approvals of a sequence, but not its commit. The message names who has approved, and the parameters that the commit must repeat. If they differ, peers answer “chaincode definition not agreed to by this org”.',
-};
-
-export const APPROVALS_DIFFER: CatalogueEntry = {
-  severity: 'warning',
-  title: 'Organisations approved different definitions',
-  explanation:
-    'The latest approvals of a sequence that is not committed yet differ in the version, the endorsement policy, the collections, the plugins or `--init-required`. Only equal approvals count towards the channel’s `LifecycleEndorsement` policy. Package IDs may differ.',
-};
 
 interface Field {
   readonly name: TextValue;

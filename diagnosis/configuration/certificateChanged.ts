@@ -1,12 +1,12 @@
 import { compareText } from '#base/compareText.ts';
 import { DAY_MS } from '#base/timeUnits.ts';
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import { identityId } from '#trace/record/identity.ts';
 import type { Severity } from '#trace/findings/rule.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import type { Text } from '#trace/texts/text.ts';
 import { dayOf, type NetworkFinding, networkFindingId } from './networkFinding.ts';
+import { RENEWAL_DAYS } from './kinds.ts';
 
 const TEXTS = defineTexts('certificateChanged', {
   changed: [
@@ -30,15 +30,6 @@ const TEXTS = defineTexts('certificateChanged', {
   sameIssuer: ['The issuer is the same: {issuer}.', '颁发者相同：{issuer}。'],
   otherIssuer: ['The issuer is another one: {issuer} instead of {former}.', '颁发者不同：由 {former} 变为 {issuer}。'],
 });
-
-/** Certificates are usually renewed during the last months of their validity. */
-const RENEWAL_DAYS = 90;
-
-export const CERTIFICATE_CHANGED: CatalogueEntry = {
-  severity: 'info',
-  title: 'A certificate changed',
-  explanation: `A block contains another certificate for the same name than earlier blocks. It is \`info\` if the same CA renewed the certificate during its last ${RENEWAL_DAYS} days. It is a warning if another CA issued the new certificate, if it is the certificate of a CA, or if a node or an administrator got it long before the old one expires: until then, whoever has the old key can also sign, unless the certificate is revoked. Many applications enrol at each start, so for clients a new certificate from the same CA is always \`info\`. Ask the organisation whether it requested the certificate.`,
-};
 
 /** One finding for each remarkable change, and one for all plain renewals of a certificate. */
 export function certificateChanges(certificates: readonly Certificate[]): NetworkFinding[] {

@@ -1,4 +1,3 @@
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import type { Certificate } from '#trace/topology/certificates.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { dayOf, type NetworkFinding, networkFindingId } from './networkFinding.ts';
@@ -10,13 +9,6 @@ const TEXTS = defineTexts('certificateExpired', {
   ],
   noNewer: ['No collected block contains a newer certificate.', '已收集的区块均不包含更晚颁发的证书。'],
 });
-
-export const CERTIFICATE_EXPIRED: CatalogueEntry = {
-  severity: 'warning',
-  title: 'The owner of an expired certificate still takes part',
-  explanation:
-    'A node or client took part in transactions after its last known certificate had expired. Either it still uses this certificate, or it has a new one that no collected block contains yet. Peers and orderers reject what a client signs with an expired certificate. Look at the certificate that the node or client has, and renew it.',
-};
 
 export function expiredCertificatesInUse(certificates: readonly Certificate[]): NetworkFinding[] {
   return [...Map.groupBy(certificates, ({ identity }) => identity)].flatMap(([identity, own]) => {

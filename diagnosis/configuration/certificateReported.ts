@@ -1,4 +1,3 @@
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import type { NodeSummary } from '#trace/topology/summaries.ts';
 import { defineTexts, paragraph } from '#trace/texts/templates.ts';
 import { dayOf, type NetworkFinding, networkFindingId } from './networkFinding.ts';
@@ -10,13 +9,6 @@ const TEXTS = defineTexts('certificateReported', {
     '{node} 于 {day} 与 {other} 连接时报告：“{message}”。',
   ],
 });
-
-export const CERTIFICATE_REPORTED: CatalogueEntry = {
-  severity: 'warning',
-  title: 'A node reported a certificate that has expired, or soon will',
-  explanation:
-    'A node wrote into its log that a certificate has expired or expires within a week: its own, or that of a node that it called. These can be TLS certificates, which no block contains. Nodes refuse connections with an expired certificate, and do not start with one. Renew it, and restart its owner. Reports about a node’s own certificate count until it starts again.',
-};
 
 /** Only logs show the certificates for TLS, and those of networks without collected blocks. */
 export function reportedCertificates(nodes: readonly NodeSummary[]): NetworkFinding[] {

@@ -1,4 +1,3 @@
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import { enumerate, listOf } from '#trace/findings/wording.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { type ChannelEvidence, checkFinding, newestDefinitions } from './channelEvidence.ts';
@@ -16,13 +15,6 @@ const TEXTS = defineTexts('collectionLacksPeers', {
     '如果没有其他节点，成员将无法为写入该集合的交易背书。请添加成员节点，或提交 requiredPeerCount 更低的链码定义。',
   ],
 });
-
-export const COLLECTION_LACKS_PEERS: CatalogueEntry = {
-  severity: 'warning',
-  title: 'A collection requires more peers than are known',
-  explanation:
-    'An endorser must send private data to `requiredPeerCount` other peers of the collection’s members, or the endorsement fails. FTL counts the peers that its logs and blocks show, and there may be more. The finding is `info` unless FTL reads the log of a peer of every member.',
-};
 
 export function collectionsLackingPeers({ channel, history, nodes }: ChannelEvidence): NetworkFinding[] {
   const peers = nodes.filter(({ kind }) => kind === 'peer');

@@ -1,11 +1,11 @@
 import { DAY_MS } from '#base/timeUnits.ts';
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import { enumerate } from '#trace/findings/wording.ts';
 import { identityId } from '#trace/record/identity.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { basisOf, type ChannelEvidence, checkFinding } from './channelEvidence.ts';
 import { dayOf, type NetworkFinding } from './networkFinding.ts';
+import { NOTICE_DAYS } from './kinds.ts';
 
 const TEXTS = defineTexts('consenterCertificate', {
   lacksHost: [
@@ -33,21 +33,6 @@ const TEXTS = defineTexts('consenterCertificate', {
     '除非该排序节点已有使用相同密钥的新证书，否则请更新证书。如果使用新密钥，还需更新配置，每次只更新一个共识节点。',
   ],
 });
-
-const NOTICE_DAYS = 30;
-
-export const CONSENTER_WRONG_NAME: CatalogueEntry = {
-  severity: 'warning',
-  title: 'A consenter’s certificate lacks its host name',
-  explanation:
-    'Orderers call each other by the host names in the channel’s configuration, and TLS requires that name among the subject alternative names of the server’s certificate. If too many consenters cannot be reached, the channel has no leader. For the only consenter of a channel, the finding is `info`.',
-};
-
-export const CONSENTER_EXPIRES: CatalogueEntry = {
-  severity: 'warning',
-  title: 'A consenter’s certificate expires',
-  explanation: `A certificate of a consenter in the channel’s configuration has expired or expires within ${NOTICE_DAYS} days. Other orderers refuse an expired certificate, and without a quorum the configuration can no longer be updated. A certificate that was renewed with the same key needs no update, so blocks do not show it.`,
-};
 
 type Consenter = NonNullable<ChannelConfig['consenters']>[number];
 

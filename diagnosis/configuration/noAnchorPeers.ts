@@ -1,4 +1,3 @@
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import { enumerate } from '#trace/findings/wording.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { basisOf, type ChannelEvidence, checkFinding, membersOf } from './channelEvidence.ts';
@@ -18,13 +17,6 @@ const TEXTS = defineTexts('noAnchorPeers', {
     '请通过配置更新为每个组织添加 AnchorPeers，并在节点上设置 peer.gossip.externalEndpoint。',
   ],
 });
-
-export const NO_ANCHOR_PEERS: CatalogueEntry = {
-  severity: 'warning',
-  title: 'A channel lacks anchor peers',
-  explanation:
-    'Peers find the peers of other organisations through anchor peers. Without any, gateways and service discovery cannot satisfy a policy that needs several organisations. If only some organisations have none, the finding is `info`. A channel with one organisation needs none.',
-};
 
 export function missingAnchorPeers({ channel, history }: ChannelEvidence): NetworkFinding[] {
   const config = history.configs.at(-1);

@@ -1,4 +1,3 @@
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
 import { basisOf, type ChannelEvidence, checkFinding } from './channelEvidence.ts';
 import type { NetworkFinding } from './networkFinding.ts';
@@ -18,13 +17,6 @@ const TEXTS = defineTexts('noQuorumMargin', {
   ],
   remedy: ['{count} consenters tolerate one failure.', '{count} 个共识节点可容忍一个节点故障。'],
 });
-
-export const NO_QUORUM_MARGIN: CatalogueEntry = {
-  severity: 'warning',
-  title: 'The ordering service tolerates no failure',
-  explanation:
-    'To tolerate one failure, Kafka needs 2, Raft 3 and BFT 4 consenters. With 2 in Raft or BFT, either one stops the channel, which is worse than with a single consenter. A single consenter is usual in development, so the finding is then `info`, as it is for 3 with BFT.',
-};
 
 export function missingQuorumMargin({ channel, history }: ChannelEvidence): NetworkFinding[] {
   const config = history.configs.at(-1);

@@ -1,4 +1,3 @@
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import { distinct } from '#trace/findings/wording.ts';
 import type { ChaincodeDefinition, ChannelConfig, PolicyRule } from '#trace/record/recordedNetwork.ts';
 import { defineTexts } from '#trace/texts/templates.ts';
@@ -24,13 +23,6 @@ const TEXTS = defineTexts('policyUnsatisfiable', {
     '请提交使用其他策略的链码定义（--signature-policy），或更正通道配置。',
   ],
 });
-
-export const POLICY_UNSATISFIABLE: CatalogueEntry = {
-  severity: 'warning',
-  title: 'An endorsement policy cannot be satisfied',
-  explanation:
-    'The policy of a chaincode needs an organisation that is not in the channel, a role that its MSP cannot give because NodeOUs are disabled, or an `Endorsement` policy that the organisation lacks. Its transactions are invalid, unless the policy of a key or a collection applies. FTL does not judge whether enough peers are running.',
-};
 
 const MAX_REASONS = 3;
 

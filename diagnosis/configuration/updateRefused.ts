@@ -1,4 +1,3 @@
-import type { CatalogueEntry } from '#trace/findings/catalogue.ts';
 import { distinct, enumerate } from '#trace/findings/wording.ts';
 import type { NodeEvent } from '#trace/record/nodeEvents.ts';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
@@ -34,13 +33,6 @@ const TEXTS = defineTexts('updateRefused', {
     '请用 `peer channel signconfigtx` 收集缺少的签名，然后重新提交更新。',
   ],
 });
-
-export const UPDATE_REFUSED: CatalogueEntry = {
-  severity: 'warning',
-  title: 'A configuration update lacked signatures',
-  explanation:
-    'An orderer refused an update because it did not satisfy the modification policy of an element. Fabric’s orderers log how many organisations signed. FTL’s own orderers also record which are missing. The finding ends when a later configuration of the channel is collected.',
-};
 
 const elementOf = (message: string) => detailsIn(message, 'refusedUpdate')[0]?.['element'];
 

@@ -2,7 +2,8 @@ import { z } from 'zod';
 import { Identity } from '#trace/record/identity.ts';
 import { ReadWriteSummary } from '#trace/record/record.ts';
 import { Commit, Edge, Finding, PolicyResult, Stages } from '#trace/trace.ts';
-import { PROBLEM_TYPE, PROBLEMS, type ProblemCode, problemDocument, ApiProblem } from '../http/problems.ts';
+import { PROBLEMS } from '#trace/apiProblems.ts';
+import { PROBLEM_TYPE, type ProblemCode, problemDocument, ApiProblem } from '../http/problems.ts';
 import { Incident, IncidentSummary } from '../incidents/schemas.ts';
 import { methodOf, type Operation } from '../http/operation.ts';
 import { Block } from '../blocks/schemas.ts';
@@ -283,7 +284,8 @@ function addProblem(
   code: ProblemCode,
   withExample: boolean,
 ): void {
-  const { status, title } = PROBLEMS[code];
+  const { status } = PROBLEMS[code];
+  const [title] = PROBLEMS[code].title;
   const known = result[status];
   const content: Json = { schema: { $ref: `${REF}Problem` }, ...known?.content[PROBLEM_TYPE] };
   if (withExample) {

@@ -1,5 +1,5 @@
 import { escapeHtml as e, plainPage } from '../http/html.ts';
-import { PROBLEMS } from '../http/problems.ts';
+import { PROBLEMS } from '#trace/apiProblems.ts';
 import type { OpenApiDocument, OpenApiOperation, OpenApiParameter } from './openapi.ts';
 
 /** Renders the OpenAPI document without scripts, as the content security policy requires. */
@@ -150,7 +150,7 @@ function answer(status: string, response: OpenApiOperation['responses'][string])
 function problemTable(): string {
   const rows = Object.entries(PROBLEMS).map(
     ([code, { status, title }]) =>
-      `<tr id="${e(code)}"><td><code>${e(code)}</code></td><td>${status}</td><td>${e(title)}</td></tr>`,
+      `<tr id="${e(code)}"><td><code>${e(code)}</code></td><td>${status}</td><td>${e(title[0])}</td></tr>`,
   );
   return `<table><thead><tr><th>Code</th><th>Status</th><th>Meaning</th></tr></thead><tbody>${rows.join('\n')}</tbody></table>`;
 }

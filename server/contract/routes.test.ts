@@ -7,7 +7,7 @@ import { Warnings } from '../http/warnings.ts';
 import { createMetrics } from '../http/metrics.ts';
 import { ServedNetworks } from '../fleet/servedNetworks.ts';
 import { LIMITS } from '../http/limits.ts';
-import { PROBLEMS } from '../http/problems.ts';
+import { PROBLEMS } from '#trace/apiProblems.ts';
 import { expectProblem } from '#test/kit/server/answers.ts';
 import { rawRequest, type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import type { OpenApiDocument } from './openapi.ts';

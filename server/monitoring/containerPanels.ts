@@ -1,3 +1,4 @@
+import { CONTAINER_PANELS } from '#diagnosis/metricPanels.ts';
 import { nodeOfContainer } from '#diagnosis/signals/containers.ts';
 import { between, lastUntil } from '#diagnosis/signals/time.ts';
 import {
@@ -10,39 +11,6 @@ import {
 import type { WholeReader } from '#trace/reader.ts';
 import type { Line, MetricsSource, NodeMetrics, NodeRef, PanelLines, RangeQuery } from './metricsSource.ts';
 import { MonitoringError, troubleOf } from './monitoringError.ts';
-import type { Panel } from './panels.ts';
-
-interface ContainerPanel extends Pick<Panel, 'id' | 'title' | 'unit' | 'metric'> {
-  readonly used: UsageColumn;
-  readonly limit?: UsageColumn;
-}
-
-export const CONTAINER_PANELS: readonly ContainerPanel[] = [
-  { id: 'containerCpu', title: 'Container CPU usage', unit: 'cores', metric: 'container.cpu.usage', used: 'cpuCores' },
-  {
-    id: 'containerThrottling',
-    title: 'Container CPU throttling, % of the time',
-    unit: 'count',
-    metric: 'container.cpu.throttled',
-    used: 'throttledPercent',
-  },
-  {
-    id: 'containerMemory',
-    title: 'Container memory',
-    unit: 'bytes',
-    metric: 'container.memory.usage',
-    used: 'memoryBytes',
-    limit: 'memoryLimitBytes',
-  },
-  {
-    id: 'containerDisk',
-    title: 'Container disk',
-    unit: 'bytes',
-    metric: 'container.filesystem.usage',
-    used: 'diskUsedBytes',
-    limit: 'diskCapacityBytes',
-  },
-];
 
 /** A longer pause between samples is a gap. */
 const HOLDS_MS = 60_000;

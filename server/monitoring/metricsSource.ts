@@ -4,7 +4,7 @@ import type { NodeSummary } from '#trace/topology/summaries.ts';
 import type { Heights } from './heights.ts';
 import type { Trouble } from './monitoringError.ts';
 import type { NodeTarget } from './nodes/nodeTarget.ts';
-import type { Panel } from './panels.ts';
+import type { Panel } from '#diagnosis/metricPanels.ts';
 
 /** Without `url` for a node that only Prometheus scrapes. */
 export type NodeRef = Pick<NodeTarget, 'id' | 'node' | 'msp' | 'kind'> & { readonly url?: URL };

@@ -1,5 +1,5 @@
 import type { Line, PanelLines, RangeQuery } from './metricsSource.ts';
-import { MAX_LINES, type Panel } from './panels.ts';
+import { MAX_LINES, type Panel } from '#diagnosis/metricPanels.ts';
 
 /** The first lines, and the number of lines that were left out. */
 export function firstLines(panel: Panel, lines: readonly Line[]): PanelLines {

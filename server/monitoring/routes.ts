@@ -130,7 +130,7 @@ Panels whose ID starts with \`container\` come from Docker or Kubernetes, and re
         ...(problemTranslations && { problemTranslations }),
         panels: panels.map(({ panel: { id, title, unit, metric }, lines, more }) => ({
           id,
-          title,
+          title: title[0],
           unit,
           metric,
           lines,

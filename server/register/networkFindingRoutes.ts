@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NETWORK_FINDINGS } from '#diagnosis/configuration/catalogue.ts';
+import { NETWORK_FINDINGS } from '#diagnosis/configuration/kinds.ts';
 import { NETWORK_FINDING_CODES } from '#diagnosis/configuration/codes.ts';
 import type { NetworkFinding } from '#diagnosis/configuration/networkFinding.ts';
 import { messageOf } from '#trace/texts/render.ts';
@@ -39,7 +39,7 @@ const EXAMPLE: Frozen<Item> = {
   id: 'certificate_changed-0b7d2c9e51f3a864',
   code: 'certificate_changed',
   severity: 'warning',
-  title: NETWORK_FINDINGS.certificate_changed.title,
+  title: NETWORK_FINDINGS.certificate_changed.title[0],
   message:
     'Since 2026-11-21, blocks contain a new certificate of peer0.org1.example.com. The issuer is another one: ca2.org1.example.com instead of ca.org1.example.com. The previous one is valid until 2027-01-01, unless it was revoked.',
   translations: {
@@ -79,7 +79,7 @@ export const listNetworkFindings = jsonOperation({
 
 function describe(finding: NetworkFinding): Frozen<Item> {
   const { title, explanation } = NETWORK_FINDINGS[finding.code];
-  return { ...finding, ...messageOf(finding.text), title, explanation };
+  return { ...finding, ...messageOf(finding.text), title: title[0], explanation: explanation[0] };
 }
 
 const byGravity = (a: Frozen<Item>, b: Frozen<Item>) =>

@@ -2,8 +2,7 @@ import type { LedgerComparison } from '#diagnosis/ledgers/ledgerComparison.ts';
 import { inIso } from '#diagnosis/report/period.ts';
 import type { Appendix } from '#diagnosis/report/periodReport.ts';
 import type { UserStore } from '#store/traceStore.ts';
-import { FINDINGS } from '#trace/findings/catalogue.ts';
-import { CHINESE_TITLES } from '#trace/findings/chineseTitles.ts';
+import { FINDINGS } from '#trace/findings/kinds.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import type { RuleFinding } from '#trace/rules/ruleFindings.ts';
 import { FAILED_STATES } from '#trace/states.ts';
@@ -27,7 +26,7 @@ const MAX_LISTED = 500;
 
 const titleOf = ({ language }: ReportRequest, code: FindingCode): string =>
   // Another release may have stored other codes.
-  (language === 'zh' ? CHINESE_TITLES[code] : FINDINGS[code]?.title) ?? code;
+  FINDINGS[code]?.title[language === 'zh' ? 1 : 0] ?? code;
 
 export async function readAppendix(
   sources: AppendixSources,

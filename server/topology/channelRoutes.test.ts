@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ChannelConfig } from '#trace/record/recordedNetwork.ts';
 import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
-import { PROBLEMS } from '../http/problems.ts';
+import { PROBLEMS } from '#trace/apiProblems.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { CHANNEL, OTHER_CHANNEL, record, sampleRecords } from '#test/kit/server/sampleRecords.ts';
 import { ChannelDetails, ConfigUpdateList } from './channelSchemas.ts';

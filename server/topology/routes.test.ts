@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FINDING_CODES } from '#trace/findings/codes.ts';
 import { expectAnswer, expectProblem } from '#test/kit/server/answers.ts';
-import { PROBLEMS } from '../http/problems.ts';
+import { PROBLEMS } from '#trace/apiProblems.ts';
 import { type TestServer, testServer } from '#test/kit/server/runningServer.ts';
 import { BLOCK, CHANNEL, COMPLETE, IN_BOTH, OTHER_CHANNEL, PEERS } from '#test/kit/server/sampleRecords.ts';
 import { BlockDetails, BlockList } from '../blocks/schemas.ts';
@@ -55,7 +55,7 @@ describe('blocks', () => {
     [`blocks/${CHANNEL}`, 404, 'not_found'],
   ] as const)('refuses %s', async (path, status, code) => {
     const problem = await expectProblem(await server.get(`/api/v1/${path}`), status, code);
-    expect(problem.title).toBe(PROBLEMS[code].title);
+    expect(problem.title).toBe(PROBLEMS[code].title[0]);
   });
 });
 

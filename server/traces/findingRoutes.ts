@@ -1,4 +1,4 @@
-import { FINDINGS } from '#trace/findings/catalogue.ts';
+import { FINDINGS } from '#trace/findings/kinds.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import { NoInput } from '../http/noInput.ts';
 import { jsonOperation } from '../http/operation.ts';
@@ -7,7 +7,7 @@ import { FindingCatalogue } from './schemas.ts';
 /** In the order of the catalogue. */
 const items = (Object.keys(FINDINGS) as FindingCode[]).map((code) => {
   const { severity, title, explanation } = FINDINGS[code];
-  return { code, severity, title, explanation };
+  return { code, severity, title: title[0], explanation: explanation[0] };
 });
 
 const EXAMPLE = {

@@ -1,4 +1,4 @@
-import { FINDINGS } from '#trace/findings/catalogue.ts';
+import { FINDINGS } from '#trace/findings/kinds.ts';
 import type { FindingCode } from '#trace/findings/codes.ts';
 import { withMessage } from '#trace/findings/withMessages.ts';
 import { mapValues } from '#trace/texts/mapValues.ts';
@@ -18,10 +18,10 @@ const TEXTS = defineTexts('hideTrace', {
   ],
 });
 
-/** The page has the titles in Chinese. */
+/** In Chinese, the page puts the title before the message. */
 const TITLES = defineTexts(
   'findingTitle',
-  Object.fromEntries(Object.entries(FINDINGS).map(([code, { title }]) => [code, [`${title}.`, ''] as const])),
+  Object.fromEntries(Object.entries(FINDINGS).map(([code, { title }]) => [code, [`${title[0]}.`, ''] as const])),
 ) as Readonly<Record<FindingCode, () => Text>>;
 
 /**

@@ -7,9 +7,9 @@ import { BACKEND_FOLDERS } from '../../build/lint/architecture.ts';
 const ROOT = join(import.meta.dirname, '../..');
 
 beforeAll(async () => {
-  const files = globSync(`{${BACKEND_FOLDERS.join(',')}}/**/*.ts`, { cwd: ROOT })
+  const files = globSync(`{${BACKEND_FOLDERS.join(',')},web/src}/**/*.ts`, { cwd: ROOT })
     .map((file) => join(ROOT, file))
-    .filter((file) => !file.endsWith('.test.ts') && readFileSync(file, 'utf8').includes('defineTexts('));
+    .filter((file) => !file.endsWith('.test.ts') && /define(?:Page)?Texts\(/.test(readFileSync(file, 'utf8')));
   await Promise.all(files.map((file) => import(file) as Promise<unknown>));
 }, 120_000);
 

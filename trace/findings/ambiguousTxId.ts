@@ -17,10 +17,6 @@ const TEXTS = defineTexts('ambiguousTxId', {
 
 export const ambiguousTxId: FindingRule = {
   code: 'ambiguous_tx_id',
-  severity: 'info',
-  title: 'Log lines fit more than one transaction',
-  explanation:
-    'Some log lines show only the first characters of a transaction ID, and several transactions on the channel match. FTL assigns these lines to none of them, so steps may be missing.',
   find({ isAmbiguous, ambiguousRecords, txId }) {
     if (!isAmbiguous) {
       return null;

@@ -49,10 +49,6 @@ const isCommittedAgain = memoised((witnesses: readonly HashWitness[]): boolean =
 
 export const blockHashDiverges: FindingRule = {
   code: 'block_hash_diverges',
-  severity: 'critical',
-  title: 'Conflicting hashes for the same block number',
-  explanation:
-    'One block number has two block hashes, which means a fork, or two commit hashes, which means that the peers’ states or validation codes differ. This must never happen in Fabric. Stop submitting transactions, keep the evidence and compare the ledgers. If the network was recreated under the same names, the store contains records of both networks.',
   find({ hashWitnesses, block, channel, beginnings, commits }) {
     const told: Text[] = [];
     const records: string[] = [];

@@ -11,10 +11,6 @@ const TEXTS = defineTexts('blockSignatureInvalid', {
 
 export const blockSignatureInvalid: FindingRule = {
   code: 'block_signature_invalid',
-  severity: 'critical',
-  title: 'The signatures of the block are invalid',
-  explanation:
-    'Orderers did not sign the collected copy of the block as the channel’s configuration requires. Peers do not accept such a block, so the copy is damaged or forged. Get the block from another peer, and check where the copy came from.',
   find({ unsignedBlocks, block }) {
     const [first] = unsignedBlocks;
     if (first === undefined || block === null) {

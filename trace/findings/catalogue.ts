@@ -25,7 +25,7 @@ import { recordsContradictLedger } from './recordsContradictLedger.ts';
 import { recordsMissing } from './recordsMissing.ts';
 import { recordsUnchecked } from './recordsUnchecked.ts';
 import { rejectedByOrderer } from './rejectedByOrderer.ts';
-import type { FindingRule, Found, Severity } from './rule.ts';
+import type { FindingRule, Found } from './rule.ts';
 import { slowStage } from './slowStage.ts';
 import { timeZoneUnknown } from './timeZoneUnknown.ts';
 import { unindexedQuery } from './unindexedQuery.ts';
@@ -60,19 +60,7 @@ export const RULES = {
   unindexed_query: unindexedQuery,
 } as const satisfies Record<FindingCode, FindingRule>;
 
-export interface CatalogueEntry {
-  /** The default; a single finding may have a different one. */
-  readonly severity: Severity;
-  readonly title: string;
-  readonly explanation: string;
-}
-
 const ALL: readonly FindingRule[] = Object.values(RULES);
-
-/** Severity, title and explanation of each code. */
-export const FINDINGS = Object.fromEntries(
-  ALL.map(({ code, severity, title, explanation }) => [code, { severity, title, explanation }]),
-) as Record<FindingCode, CatalogueEntry>;
 
 const ABOUT_ABSENCE = ALL.filter(({ isAboutAbsence }) => isAboutAbsence === true);
 

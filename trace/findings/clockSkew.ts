@@ -18,10 +18,6 @@ export const CLOCK_SKEW_WARNING_US = 1_000_000;
 
 export const clockSkew: FindingRule = {
   code: 'clock_skew',
-  severity: 'warning',
-  title: 'A node’s clock is off',
-  explanation:
-    'According to the nodes’ timestamps, an effect came before its cause. The trace shows corrected times and keeps the original ones. FTL reports a skew of 10 ms or more, as a warning from 1 s. Synchronise the node’s clock (NTP).',
   find({ clockOffsets, skewRecords, zones }) {
     const offsets = Object.entries(clockOffsets);
     if (offsets.length === 0) {

@@ -1,4 +1,4 @@
-/** Stable codes of findings. The catalogue (severity, sentence, rule) is one file per code beside this one. */
+/** Stable codes of findings. `kinds.ts` explains them, and each has a rule in a file of this folder. */
 export const FINDING_CODES = [
   'endorsement_failed',
   'endorsements_differ',

@@ -16,10 +16,6 @@ const TEXTS = defineTexts('codesDiverge', {
 
 export const codesDiverge: FindingRule = {
   code: 'codes_diverge',
-  severity: 'critical',
-  title: 'Peers disagree on the validation code',
-  explanation:
-    'Two peers gave the transaction different validation codes, so their states differ. This must never happen in Fabric. Compare their ledgers, versions and chaincode definitions immediately.',
   find({ codeWitnesses, block, commits }) {
     if (agree(codeWitnesses)) {
       return null;

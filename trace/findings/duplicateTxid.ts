@@ -24,10 +24,6 @@ const TEXTS = defineTexts('duplicateTxid', {
 
 export const duplicateTxid: FindingRule = {
   code: 'duplicate_txid',
-  severity: 'warning',
-  title: 'The transaction was ordered more than once',
-  explanation:
-    'The transaction ID appears in the blockchain more than once. Only the first copy counts, and the peers mark the others DUPLICATE_TXID. Common causes are a client that resubmits after a timeout, and a replay. FTL’s own orderers make a copy in rare cases, when they hand a transaction to the leader again. The severity is then `info`.',
   find(half) {
     const { duplicates, block, validationRecords, edges } = half;
     if (duplicates.length === 0) {

@@ -19,10 +19,6 @@ const TEXTS = defineTexts('endorsementFailed', {
 
 export const endorsementFailed: FindingRule = {
   code: 'endorsement_failed',
-  severity: 'error',
-  title: 'An endorser rejected the proposal',
-  explanation:
-    'An endorser returned an error because the chaincode or access control rejected the proposal, or because the peer could not run the chaincode. If other peers endorsed the transaction and it is in a block, this is only a warning.',
   find(half) {
     const { edges, block } = half;
     const failed = edges.filter(

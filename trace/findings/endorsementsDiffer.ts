@@ -2,7 +2,6 @@ import type { Difference, TraceWithoutFindings } from '../assemble/traceWithoutF
 import { HIDDEN_VALUE } from '../texts/hiddenValue.ts';
 import { isText } from '../texts/mapValues.ts';
 import { joined, SEMICOLON } from '../texts/phrases.ts';
-import { REPLAY_TWICE } from '../texts/replayAdvice.ts';
 import { defineTexts } from '../texts/templates.ts';
 import type { Text, TextValue } from '../texts/text.ts';
 import type { FindingRule } from './rule.ts';
@@ -25,9 +24,6 @@ const MAX_DIFFERENCES = 3;
 
 export const endorsementsDiffer: FindingRule = {
   code: 'endorsements_differ',
-  severity: 'warning',
-  title: 'Endorsers returned different results',
-  explanation: `Endorsers returned different results for the same proposal. Common causes: a peer is behind or runs a different chaincode version, or the chaincode is not deterministic (time, random numbers, map iteration order). ${REPLAY_TWICE.en}`,
   find({ edges, differences }) {
     if (differences.length === 0 && edges.every(({ point, status }) => point !== 'endorse' || status === 200)) {
       return null;

@@ -24,10 +24,6 @@ const OTHERS = new Set([
 
 export const invalidTransaction: FindingRule = {
   code: 'invalid_transaction',
-  severity: 'error',
-  title: 'The peers marked the transaction invalid',
-  explanation:
-    'The transaction is in a block, but it is invalid for a reason other than a read conflict, the endorsement policy or a duplicate ID, for example a bad signature or an expired chaincode definition. The message names the code from Fabric’s TxValidationCode.',
   find(half) {
     const { code, block, reasons, validationRecords } = half;
     if (code === null || OTHERS.has(code)) {

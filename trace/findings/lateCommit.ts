@@ -13,10 +13,6 @@ const TEXTS = defineTexts('lateCommit', {
 
 export const lateCommit: FindingRule = {
   code: 'late_commit',
-  severity: 'warning',
-  title: 'A peer committed the block late',
-  explanation:
-    'A peer of the channel committed the block at least 5 s after the first peer, because it was slow, down or disconnected. Clients that waited for it may have timed out. A peer that joined the channel later is not reported.',
   find(half) {
     const late = half.commits.filter(
       ({ delayUs, peer }) => (delayUs ?? 0) >= USUAL_COMMIT_TIME_US && !half.joinedLater.includes(peer),

@@ -11,10 +11,6 @@ const TEXTS = defineTexts('mvccConflict', {
 
 export const mvccConflict: FindingRule = {
   code: 'mvcc_conflict',
-  severity: 'warning',
-  title: 'A key that the transaction read was changed before its commit',
-  explanation:
-    'Between endorsement and commit, another transaction changed a key that this one had read (MVCC_READ_CONFLICT). The client can retry with a new transaction.',
   find(half) {
     if (half.code !== 'MVCC_READ_CONFLICT') {
       return null;

@@ -27,10 +27,6 @@ const TEXTS = defineTexts('neverOrdered', {
 
 export const neverOrdered: FindingRule = {
   code: 'never_ordered',
-  severity: 'warning',
-  title: 'Endorsed but never ordered',
-  explanation:
-    'The transaction was endorsed, but no block contains it, although all later blocks were collected. The client did not submit it, or the ordering service rejected or lost it. If an orderer had accepted it, this is an error and the state is `lost`. FTL does not report this for queries, for a proposal to a single Go peer that may have been one, or while one of its own orderers keeps the transaction for the next leader. If blocks are missing, it reports `outcome_unknown` instead.',
   isAboutAbsence: true,
   find(half) {
     const { edges, state, isAbsenceProved } = half;

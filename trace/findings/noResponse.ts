@@ -17,10 +17,6 @@ const TEXTS = defineTexts('noResponse', {
 
 export const noResponse: FindingRule = {
   code: 'no_response',
-  severity: 'warning',
-  title: 'No response was recorded',
-  explanation:
-    'No response from a peer or an orderer was recorded. The node may have crashed, hung or lost its connection, or its logs have not arrived yet.',
   isAboutAbsence: true,
   find(half) {
     const { unanswered, edges, block } = half;

@@ -14,10 +14,6 @@ const TEXTS = defineTexts('notCommittedBy', {
 
 export const notCommittedBy: FindingRule = {
   code: 'not_committed_by',
-  severity: 'warning',
-  title: 'The block is missing on a peer',
-  explanation:
-    'The collected records show no commit of the block by these peers. They are down, disconnected or behind, or FTL does not receive their logs.',
   isAboutAbsence: true,
   find(half) {
     const { missing, commits, block } = half;

@@ -86,10 +86,6 @@ const TEXTS = defineTexts('outcomeUnknown', {
 
 export const outcomeUnknown: FindingRule = {
   code: 'outcome_unknown',
-  severity: 'info',
-  title: 'The outcome is unknown',
-  explanation:
-    'The collected logs and blocks do not show whether the transaction was committed, or with which validation code. The message says what to collect. It is a warning if a gateway failed to submit it to one orderer and no other is known to have accepted it, or if one of FTL’s own orderers still keeps the transaction, for example because it is down, while the channel makes blocks without it.',
   isAboutAbsence: true,
   find(half) {
     const { state, block, duplicates, edges, validationRecords, isAbsenceProved } = half;

@@ -11,10 +11,6 @@ const TEXTS = defineTexts('phantomRead', {
 
 export const phantomRead: FindingRule = {
   code: 'phantom_read',
-  severity: 'warning',
-  title: 'The result of a range query changed before the commit',
-  explanation:
-    'Between endorsement and commit, another transaction changed the result of a range query (PHANTOM_READ_CONFLICT). The client can retry with a new transaction.',
   find(half) {
     if (half.code !== 'PHANTOM_READ_CONFLICT') {
       return null;

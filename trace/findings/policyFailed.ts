@@ -23,10 +23,6 @@ const TEXTS = defineTexts('policyFailed', {
 
 export const policyFailed: FindingRule = {
   code: 'policy_failed',
-  severity: 'error',
-  title: 'The endorsement policy was not satisfied',
-  explanation:
-    'The transaction is in a block, but its endorsements do not satisfy the endorsement policy of the chaincode, a collection or a key, or the chaincode’s validation plugin refused it. The peers marked it invalid, so it did not change the state.',
   find({ code, block, endorsers, policy, policyChange, reasons, validationRecords }) {
     if (code !== 'ENDORSEMENT_POLICY_FAILURE') {
       return null;

@@ -12,10 +12,6 @@ const TEXTS = defineTexts('privateDataMissing', {
 
 export const privateDataMissing: FindingRule = {
   code: 'private_data_missing',
-  severity: 'warning',
-  title: 'A peer committed the block without private data',
-  explanation:
-    'A peer committed the block without private data that it is eligible to store. Chaincode that reads this data fails on the peer until the peer has fetched it from another peer (reconciliation). Check that the peers can reach each other and that `requiredPeerCount` is above 0.',
   find({ privateDataMissing: missing }) {
     if (missing.length === 0) {
       return null;

@@ -35,10 +35,6 @@ const FAULTS: Readonly<Record<NonNullable<StreamBreak['fault']>, Text>> = {
 
 export const recordsAltered: FindingRule = {
   code: 'records_altered',
-  severity: 'critical',
-  title: 'A node’s records were altered',
-  explanation:
-    'The hashes or signatures of records that a node wrote around the time of this transaction do not match, so records were changed, inserted or moved. These records prove nothing about the transaction. Rely on blocks and on the records of other nodes, and check who can write to the record files.',
   find({ streamBreaks }) {
     const altered = streamBreaks.filter(({ kind }) => kind === 'altered');
     if (altered.length === 0) {

@@ -29,10 +29,6 @@ interface Contradiction {
 
 export const recordsContradictLedger: FindingRule = {
   code: 'records_contradict_ledger',
-  severity: 'critical',
-  title: 'A node’s records contradict the ledger',
-  explanation:
-    'An orderer denies a transaction that is in a block, or a peer reports another validation code than its own ledger has. Hashes protect the ledger, so the records are wrong, incomplete or forged. Keep the records and the blocks as evidence, and compare the records with the original files of the node.',
   find(half) {
     // Records of another network with the same names explain everything.
     if (half.block === null || half.beginnings.length > 1) {

@@ -27,10 +27,6 @@ const MAX_LISTED = 3;
 
 export const recordsMissing: FindingRule = {
   code: 'records_missing',
-  severity: 'error',
-  title: 'A node’s records are missing',
-  explanation:
-    'Records that a node wrote around the time of this transaction are missing, so the trace may be incomplete. Either the node reported that it dropped them (a warning), or someone removed them, or a rotated file was deleted before FTL read it. If the file still exists, import it.',
   find({ streamBreaks }) {
     const missing = streamBreaks.filter(({ kind }) => kind === 'missing');
     if (missing.length === 0) {

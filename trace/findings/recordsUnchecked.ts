@@ -25,10 +25,6 @@ const REASONS: Readonly<Record<UncheckedReason, Text>> = {
 
 export const recordsUnchecked: FindingRule = {
   code: 'records_unchecked',
-  severity: 'info',
-  title: 'A node’s records were not checked',
-  explanation:
-    'FTL did not verify the hash chain of some records of this transaction, so an altered record would go unnoticed. A log shipper parsed and rewrote the lines before FTL got them, the lines have no hash, or the check was turned off. To check the records, import the node’s record files into a new store.',
   find({ uncheckedRecords = [] }) {
     if (uncheckedRecords.length === 0) {
       return null;

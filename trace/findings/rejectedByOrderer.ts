@@ -53,10 +53,6 @@ const STATUS: Readonly<Record<number, Text>> = {
 
 export const rejectedByOrderer: FindingRule = {
   code: 'rejected_by_orderer',
-  severity: 'error',
-  title: 'An orderer did not accept the transaction',
-  explanation:
-    'An orderer rejected the transaction or was unreachable, or the gateway peer gave up. FTL does not report this if another orderer accepted it, or if it is unknown how the gateway’s next attempt ended. If the client received an error but the transaction was ordered, or may still be, this is only a warning.',
   find(half) {
     const { edges, block, state, gateway } = half;
     const sent = edges.filter(({ point }) => point === 'broadcast');

@@ -13,13 +13,9 @@ export interface Found extends Omit<Finding, 'code' | 'message' | 'translations'
   readonly errors?: readonly (QuotedError | undefined)[];
 }
 
-/** One kind of finding: its catalogue entry and its detection rule. */
+/** Detects one kind of finding. `kinds.ts` has its title and explanation. */
 export interface FindingRule {
   readonly code: FindingCode;
-  /** The default severity. `find` may return a different one. */
-  readonly severity: Severity;
-  readonly title: string;
-  readonly explanation: string;
   /** The finding reports that something is missing, which may still arrive while the transaction is in progress. */
   readonly isAboutAbsence?: true;
   /** Null if the trace does not have this problem. Pure. */

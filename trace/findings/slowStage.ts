@@ -58,10 +58,6 @@ const FIRST_NAMES = defineTexts('firstStage', {
 
 export const slowStage: FindingRule = {
   code: 'slow_stage',
-  severity: 'warning',
-  title: 'A stage took unusually long',
-  explanation:
-    'Endorsement took more than 1 s, ordering more than 5 s, delivery more than 1 s, or commit more than 2 s. Peers that were catching up do not count, except the client’s gateway peer.',
   find(half) {
     const { stages, stagesInDoubt = [] } = half;
     const slow = STAGE_NAMES.filter(

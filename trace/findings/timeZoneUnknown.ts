@@ -21,10 +21,6 @@ const TEXTS = defineTexts('timeZoneUnknown', {
 
 export const timeZoneUnknown: FindingRule = {
   code: 'time_zone_unknown',
-  severity: 'info',
-  title: 'A log’s time zone is ambiguous',
-  explanation:
-    'A log prints its time zone as an abbreviation such as CST, which can mean several time zones, and no other log or block shows the offset. The times are shown as printed, without durations between this node and others. Import another node’s log or the block.',
   find({ zones }) {
     if (zones === undefined || zones.unknown.size === 0) {
       return null;

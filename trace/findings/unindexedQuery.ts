@@ -21,10 +21,6 @@ const TEXTS = defineTexts('unindexedQuery', {
 
 export const unindexedQuery: FindingRule = {
   code: 'unindexed_query',
-  severity: 'info',
-  title: 'A rich query had no index',
-  explanation:
-    "No index fits a rich query of the chaincode. CouchDB then reads all its documents, which gets slower as the state grows, and refuses to sort. Add the index file that the finding names, and upgrade the chaincode. Only FTL's own peers record rich queries.",
   find({ richQueries }) {
     const lacking = richQueries?.filter(lacksIndex) ?? [];
     if (lacking.length === 0) {

@@ -1,4 +1,6 @@
+import { fill } from '../texts/fill.ts';
 import type { Template } from '../texts/templates.ts';
+import type { Language } from '../texts/text.ts';
 import { MAX_DEPTH, MAX_OPERANDS } from './expression.ts';
 import type { Field, Filter } from './field.ts';
 import { FIELDS } from './fields.ts';
@@ -68,7 +70,7 @@ const TEXTS = new Map([
 ]);
 
 /** Says what is wrong, and what to type instead. */
-export function problemText({ kind, token }: SearchProblem, language: 'en' | 'zh'): string {
+export function problemText({ kind, token }: SearchProblem, language: Language): string {
   const template = TEXTS.get(kind)?.[language === 'en' ? 0 : 1] ?? '{token}';
-  return template.replace('{token}', () => token);
+  return fill(template, { token });
 }

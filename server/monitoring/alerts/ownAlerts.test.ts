@@ -5,7 +5,7 @@ import type { MonitoringErrorCode } from '../monitoringError.ts';
 import type { NodeState } from '../nodes/nodeStates.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
 import { OwnAlerts } from './ownAlerts.ts';
-import { PANELS } from '../panels.ts';
+import { PANELS } from '#diagnosis/metricPanels.ts';
 import { SampleHistory } from '../scraping/sampleHistory.ts';
 import type { Scraped } from '../scraping/scraped.ts';
 

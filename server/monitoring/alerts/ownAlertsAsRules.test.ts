@@ -5,7 +5,7 @@ import { ALERTS, yamlFiles } from '#test/kit/monitoring/ruleFiles.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
 import { HEIGHT } from '../heights.ts';
 import { OWN_ALERT_NAMES, OWN_ALERTS, OwnAlerts } from './ownAlerts.ts';
-import { PANELS } from '../panels.ts';
+import { PANELS } from '#diagnosis/metricPanels.ts';
 import { SampleHistory } from '../scraping/sampleHistory.ts';
 import type { Scraped } from '../scraping/scraped.ts';
 

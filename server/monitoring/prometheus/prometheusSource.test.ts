@@ -2,7 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { tlsMaterial } from '#test/kit/organization/tlsMaterial.ts';
 import { targetAt } from '#test/kit/server/nodeTargets.ts';
 import { answers, standIn } from '#test/kit/server/standIn.ts';
-import { MAX_LINES } from '../panels.ts';
+import { MAX_LINES } from '#diagnosis/metricPanels.ts';
 import { PrometheusClient } from './prometheusClient.ts';
 import { PrometheusSource, selectorFor } from './prometheusSource.ts';
 

@@ -7,7 +7,7 @@ import type { Heights } from '../heights.ts';
 import { NO_TROUBLE, troubleOf } from '../monitoringError.ts';
 import type { Line, MetricsSource, NodeMetrics, NodeRef, PanelLines, RangeQuery } from '../metricsSource.ts';
 import { type SeenTarget, TARGET_LABELS, targetOf } from '../nodes/nodeLabels.ts';
-import { type Panel, panelsOf, WINDOW_S } from '../panels.ts';
+import { type Panel, panelsOf, WINDOW_S } from '#diagnosis/metricPanels.ts';
 import type { PrometheusClient } from './prometheusClient.ts';
 import { PrometheusHeights, Vector } from './prometheusHeights.ts';
 import { prometheusProposals } from './prometheusProposals.ts';

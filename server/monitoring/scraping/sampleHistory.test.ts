@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_LINES, type Panel, PANELS, WINDOW_S } from '../panels.ts';
+import { MAX_LINES, type Panel, PANELS, WINDOW_S } from '#diagnosis/metricPanels.ts';
 import type { MetricSample } from './prometheusText.ts';
 import { MAX_NODE_SERIES, SampleHistory, samplesOf, SeriesBudget } from './sampleHistory.ts';
 import { timesOf } from '../panelLines.ts';
@@ -8,7 +8,7 @@ import { timesOf } from '../panelLines.ts';
 const STEP = 5000;
 const panel = (how: Panel['how'], by: string | null = null): Panel => ({
   id: 'p',
-  title: 'P',
+  title: ['P', 'P'],
   unit: 'count',
   of: ['peer'],
   metric: 'm',

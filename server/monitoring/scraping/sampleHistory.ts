@@ -1,6 +1,6 @@
 import type { PanelLines, RangeQuery } from '../metricsSource.ts';
 import { firstLines, timesOf } from '../panelLines.ts';
-import { type Panel, WINDOW_S } from '../panels.ts';
+import { type Panel, WINDOW_S } from '#diagnosis/metricPanels.ts';
 import type { MetricSample } from './prometheusText.ts';
 
 /** Number of scrapes after which a value is stale. */

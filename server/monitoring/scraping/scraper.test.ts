@@ -9,7 +9,7 @@ import { targetAt } from '#test/kit/server/nodeTargets.ts';
 import { answers, standIn } from '#test/kit/server/standIn.ts';
 import { NodeClient } from '../nodes/nodeClient.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
-import { panelsOf } from '../panels.ts';
+import { panelsOf } from '#diagnosis/metricPanels.ts';
 import { Scraper, type ScraperOptions } from './scraper.ts';
 
 const stack = new AsyncDisposableStack();

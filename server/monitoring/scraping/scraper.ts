@@ -11,7 +11,7 @@ import type { MetricsSource, NodeMetrics, NodeRef, RangeQuery } from '../metrics
 import { MonitoringError, NO_TROUBLE, type Trouble, troubleOf } from '../monitoringError.ts';
 import type { NodeClient } from '../nodes/nodeClient.ts';
 import type { NodeTarget } from '../nodes/nodeTarget.ts';
-import { PANELS, panelsOf } from '../panels.ts';
+import { PANELS, panelsOf } from '#diagnosis/metricPanels.ts';
 import { parseSamples } from './prometheusText.ts';
 import { MAX_SERIES, SampleHistory, samplesOf, SeriesBudget } from './sampleHistory.ts';
 

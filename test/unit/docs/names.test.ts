@@ -9,7 +9,7 @@ import { ORDERER_KEYS } from '#node/settings/ordererKeys.ts';
 import { PORTS_VARIABLE } from '#localnet/ports.ts';
 import { metricsCatalogue } from '#node/operations/metricsCatalogue.ts';
 import { RULES } from '../../kit/monitoring/ruleFiles.ts';
-import { FINDINGS } from '#trace/findings/catalogue.ts';
+import { FINDINGS } from '#trace/findings/kinds.ts';
 import { POINTS } from '#trace/record/points.ts';
 import { codeBlocks, inlineCode } from './codeBlocks.ts';
 import { FTL_FLAGS } from './ftlCommands.ts';

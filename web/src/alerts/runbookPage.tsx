@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import type { Language } from '#trace/texts/text.ts';
 import { currentLanguage, LANGUAGES, TAGS } from '../shared/i18n/i18n.ts';
-import { alertTitle } from '../shared/model/alertTitles.ts';
+import { runbookTitle } from '../shared/model/alertTitles.ts';
 import { Notice } from '../shared/parts/states.tsx';
 import { loadRunbook } from './model/runbookFiles.ts';
 import { type Block, type Inline, readRunbook } from './model/runbook.ts';
@@ -39,9 +39,9 @@ export function RunbookPage() {
   return (
     <article className="panel runbook" lang={TAGS[language]}>
       <OtherLanguage name={name} language={language === 'en' ? 'zh' : 'en'} />
-      {alertTitle(name) !== null && (
+      {runbookTitle(name) !== null && (
         <p lang={TAGS[currentLanguage()]}>
-          <b>{alertTitle(name)}</b>
+          <b>{runbookTitle(name)}</b>
         </p>
       )}
       {readRunbook(runbook.data).map((block, index) => (

@@ -2,10 +2,8 @@ import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { useFindingCatalogue } from '../shared/api/findings.ts';
 import { tracePath } from '../shared/api/client.ts';
-import { currentLanguage } from '../shared/i18n/i18n.ts';
 import { formatCount } from '../shared/model/countWords.ts';
-import { CHINESE_EXPLANATIONS } from '../shared/model/findingExplanations.ts';
-import { findingTitle } from '../shared/model/findingTitles.ts';
+import { findingExplanation, findingTitle } from '../shared/model/findingTitles.ts';
 import { displayNames, shortTxId } from '../shared/model/names.ts';
 import { conflictsPath } from '../shared/model/paths.ts';
 import { formatDateTime } from '../shared/model/time.ts';
@@ -55,8 +53,7 @@ export function KindText({ kind, range, isExpanded }: Props & { readonly isExpan
       <details open={isExpanded} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>{text('details')}</summary>
         <p>
-          {withCode((currentLanguage() === 'zh' ? CHINESE_EXPLANATIONS[code] : known?.explanation) ?? '')}{' '}
-          <code>{code}</code>{' '}
+          {withCode(findingExplanation(code))} <code>{code}</code>{' '}
           {(code === 'mvcc_conflict' || code === 'phantom_read') && (
             <Link to={conflictsPath(null)}>{partsTexts.text('toConflicts')}</Link>
           )}

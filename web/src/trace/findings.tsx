@@ -7,9 +7,8 @@ import { useRulesOfPeriod } from '../shared/api/rules.ts';
 import { tracePath } from '../shared/api/client.ts';
 import type { Finding, Trace } from '../shared/api/types.ts';
 import { FindingDecisions } from '../shared/decisions/findingDecisions.tsx';
-import { CHINESE_EXPLANATIONS } from '../shared/model/findingExplanations.ts';
 import { type ServerText, serverText } from '../shared/model/serverText.ts';
-import { findingTitle } from '../shared/model/findingTitles.ts';
+import { findingExplanation, findingTitle } from '../shared/model/findingTitles.ts';
 import { shortTxId } from '../shared/model/names.ts';
 import { isHidden } from '../shared/model/hidden.ts';
 import { gravestFirst, severityWord } from '../shared/model/outcome.ts';
@@ -87,7 +86,7 @@ function FindingDetails({ finding, message: { text, lang }, trace }: DetailsProp
           <p lang={lang}>
             <WithLinks text={text} channel={channel} />
           </p>
-          <p>{withCode(CHINESE_EXPLANATIONS[code])}</p>
+          <p>{withCode(findingExplanation(code))}</p>
         </>
       )}
       {keysNamed(finding, trace).map(({ namespace, key }) => (

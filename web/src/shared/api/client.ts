@@ -1,3 +1,4 @@
+import { PAGE_PROBLEMS } from '../model/problemWords.ts';
 import { BASE_PATH } from '../model/basePath.ts';
 import type { TimeWindow } from '../model/range.ts';
 import { networkAddress } from '../fleet/networkAddress.ts';
@@ -70,9 +71,9 @@ async function send(path: string, how: RequestInit): Promise<Response> {
     if (how.signal?.aborted) {
       throw cause;
     }
-    const detail = 'The FTL server does not respond. Check that it is running and that this machine can reach it.';
+    const { title, detail } = PAGE_PROBLEMS.no_connection;
     throw new ApiError(
-      { type: 'about:blank', title: 'No connection', status: 0, detail, code: 'no_connection' },
+      { type: 'about:blank', title: title[0], status: 0, detail: detail[0], code: 'no_connection' },
       { cause },
     );
   }
@@ -90,7 +91,7 @@ function failureOf(response: Response, body: unknown, path: string): ApiError {
 }
 
 function unreadable({ ok, status }: Response, cause?: unknown): ApiError {
-  const title = ok ? 'Invalid response from the server' : `The server responded with ${status}`;
+  const title = ok ? PAGE_PROBLEMS.unreadable_answer.title[0] : `The server responded with ${status}`;
   return new ApiError({ type: 'about:blank', title, status, code: 'unreadable_answer' }, { cause });
 }
 

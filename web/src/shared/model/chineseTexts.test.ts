@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { NODE_EVENT_KINDS } from '../../../../trace/record/nodeEvents.ts';
 import { VALIDATION_CODES } from '../../../../trace/validationCodes.ts';
 import { setLanguage } from '../i18n/i18n.ts';
-import { CHINESE_TITLES } from './alertTitles.ts';
+import { ALERT_TITLES } from './alertTitles.ts';
 import { eventWords } from './nodeEvents.ts';
 import { codeLook } from './outcome.ts';
 
@@ -35,8 +35,8 @@ test('each problem of a node has a name', () => {
 test('each runbook has a title, and each title a runbook', () => {
   const names = globSync('docs/runbooks/*.md', { cwd: ROOT }).map((path) => basename(path, '.md'));
   expect(names.length).toBeGreaterThan(30);
-  expect(Object.keys(CHINESE_TITLES).toSorted()).toEqual(names.toSorted());
-  expect(Object.values(CHINESE_TITLES).filter((title) => !CHINESE.test(title))).toEqual([]);
+  expect(Object.keys(ALERT_TITLES).toSorted()).toEqual(names.toSorted());
+  expect(Object.values(ALERT_TITLES).filter(([, title]) => !CHINESE.test(title))).toEqual([]);
 });
 
 test('the server explains each error in both languages', () => {

@@ -1,12 +1,16 @@
-import { CHINESE_TITLES } from '#trace/findings/chineseTitles.ts';
+import { FINDINGS } from '#trace/findings/kinds.ts';
 import type { Finding } from '../api/types.ts';
-import { currentLanguage } from '../i18n/i18n.ts';
+import { translated } from './serverText.ts';
 
 /**
  * A finding's title in the current language.
  * @param english the title of the API's catalogue, or the message of the finding
  */
-export function findingTitle(code: Finding['code'], english: string): string {
-  // A newer server may have other codes.
-  return currentLanguage() === 'zh' ? ((CHINESE_TITLES as Readonly<Record<string, string>>)[code] ?? english) : english;
+export const findingTitle = (code: Finding['code'], english: string): string =>
+  translated(english, FINDINGS[code]?.title);
+
+/** In the current language. Empty for a code of a newer server. */
+export function findingExplanation(code: Finding['code']): string {
+  const explanation = FINDINGS[code]?.explanation;
+  return translated(explanation?.[0] ?? '', explanation);
 }

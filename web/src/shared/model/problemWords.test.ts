@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { PROBLEMS } from '../../../../server/http/problems.ts';
+import { PROBLEMS } from '#trace/apiProblems.ts';
 import { setLanguage } from '../i18n/i18n.ts';
 import { problemWords } from './problemWords.ts';
 
@@ -7,7 +7,7 @@ afterEach(() => {
   setLanguage('en');
 });
 
-test.each(Object.entries(PROBLEMS))('%s has a Chinese title', (code, { title }) => {
+test.each(Object.entries(PROBLEMS))('%s has a Chinese title', (code, { title: [title] }) => {
   expect(problemWords({ code, title })).toMatchObject({ title, detailLanguage: undefined });
   setLanguage('zh');
   expect(problemWords({ code, title }).title).toMatch(/\p{Script=Han}/u);

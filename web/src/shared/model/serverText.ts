@@ -1,3 +1,4 @@
+import type { Template } from '#trace/texts/templates.ts';
 import { currentLanguage } from '../i18n/i18n.ts';
 import { userText } from './userText.ts';
 
@@ -15,6 +16,10 @@ export function serverText(english: string, translations?: { readonly 'zh-CN'?: 
   const chinese = translations?.['zh-CN'];
   return chinese === undefined ? { text: userText(english), lang: 'en' } : { text: userText(chinese), lang: undefined };
 }
+
+/** For a title or explanation that the API sends only in English. A newer server may send a code that has no entry here. */
+export const translated = (english: string, entry: Template | undefined): string =>
+  currentLanguage() === 'zh' ? (entry?.[1] ?? english) : english;
 
 /** What the server says is wrong, within a sentence of the page; null if nothing is. */
 export const problemText = (

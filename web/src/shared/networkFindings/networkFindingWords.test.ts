@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { NETWORK_FINDINGS } from '../../../../diagnosis/configuration/catalogue.ts';
+import { NETWORK_FINDINGS } from '../../../../diagnosis/configuration/kinds.ts';
 import { NETWORK_FINDING_CODES } from '../../../../diagnosis/configuration/codes.ts';
 import type { NetworkFinding } from '../api/types.ts';
 import { setLanguage } from '../i18n/i18n.ts';
@@ -12,7 +12,8 @@ afterEach(() => {
 const numbersOf = (text: string) => (text.match(/\d[\d./]*/g) ?? []).toSorted();
 
 test.each(NETWORK_FINDING_CODES)('%s has a Chinese title, and an explanation with the same numbers', (code) => {
-  const finding = { ...NETWORK_FINDINGS[code], code } as NetworkFinding;
+  const kind = NETWORK_FINDINGS[code];
+  const finding = { code, title: kind.title[0], explanation: kind.explanation[0] } as NetworkFinding;
   expect(networkFindingWords(finding).title).toBe(finding.title);
   setLanguage('zh');
   const { title, explanation } = networkFindingWords(finding);

@@ -1,7 +1,6 @@
 import type { Finding } from '../../shared/api/types.ts';
-import { CHINESE_EXPLANATIONS } from '../../shared/model/findingExplanations.ts';
 import { serverText } from '../../shared/model/serverText.ts';
-import { findingTitle } from '../../shared/model/findingTitles.ts';
+import { findingExplanation, findingTitle } from '../../shared/model/findingTitles.ts';
 import { severityWord } from '../../shared/model/outcome.ts';
 import { withCode } from '../../shared/parts/withCode.tsx';
 
@@ -15,7 +14,7 @@ export function ReportedFinding({ finding }: { readonly finding: Finding }) {
       {lang !== undefined && (
         <>
           <p lang={lang}>{text}</p>
-          <p>{withCode(CHINESE_EXPLANATIONS[code])}</p>
+          <p>{withCode(findingExplanation(code))}</p>
         </>
       )}
     </li>

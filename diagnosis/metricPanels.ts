@@ -1,3 +1,6 @@
+import type { UsageColumn } from '#trace/checkpoints/usageHistory.ts';
+import type { Template } from '#trace/texts/templates.ts';
+
 export type PanelUnit = 'cores' | 'bytes' | 'blocks' | 'seconds' | 'perSecond' | 'count';
 
 /**
@@ -6,7 +9,7 @@ export type PanelUnit = 'cores' | 'bytes' | 'blocks' | 'seconds' | 'perSecond' |
  */
 export interface Panel {
   readonly id: string;
-  readonly title: string;
+  readonly title: Template;
   readonly unit: PanelUnit;
   readonly of: readonly ('peer' | 'orderer')[];
   readonly metric: string;
@@ -22,7 +25,7 @@ const ORDERER = ['orderer'] as const;
 export const PANELS: readonly Panel[] = [
   {
     id: 'cpu',
-    title: 'CPU usage',
+    title: ['CPU usage', 'CPU 使用量'],
     unit: 'cores',
     of: BOTH,
     metric: 'process_cpu_seconds_total',
@@ -31,7 +34,7 @@ export const PANELS: readonly Panel[] = [
   },
   {
     id: 'memory',
-    title: 'Memory',
+    title: ['Memory', '内存'],
     unit: 'bytes',
     of: BOTH,
     metric: 'process_resident_memory_bytes',
@@ -40,7 +43,7 @@ export const PANELS: readonly Panel[] = [
   },
   {
     id: 'height',
-    title: 'Block height',
+    title: ['Block height', '区块高度'],
     unit: 'blocks',
     of: BOTH,
     metric: 'ledger_blockchain_height',
@@ -49,7 +52,7 @@ export const PANELS: readonly Panel[] = [
   },
   {
     id: 'commit',
-    title: 'Time to commit a block',
+    title: ['Time to commit a block', '提交一个区块的时间'],
     unit: 'seconds',
     of: PEER,
     metric: 'gossip_state_commit_duration',
@@ -58,7 +61,7 @@ export const PANELS: readonly Panel[] = [
   },
   {
     id: 'endorse',
-    title: 'Time to endorse a proposal',
+    title: ['Time to endorse a proposal', '背书一个提案的时间'],
     unit: 'seconds',
     of: PEER,
     metric: 'endorser_proposal_duration',
@@ -67,7 +70,7 @@ export const PANELS: readonly Panel[] = [
   },
   {
     id: 'transactions',
-    title: 'Transactions committed, by code',
+    title: ['Transactions committed, by code', '已提交的交易，按验证码'],
     unit: 'perSecond',
     of: PEER,
     metric: 'ledger_transaction_count',
@@ -76,7 +79,7 @@ export const PANELS: readonly Panel[] = [
   },
   {
     id: 'gossipBuffer',
-    title: 'Blocks in the gossip payload buffer',
+    title: ['Blocks in the gossip payload buffer', 'gossip 缓冲区中的区块'],
     unit: 'blocks',
     of: PEER,
     metric: 'gossip_payload_buffer_size',
@@ -85,7 +88,7 @@ export const PANELS: readonly Panel[] = [
   },
   {
     id: 'gossipOverflow',
-    title: 'Gossip messages dropped (buffer full)',
+    title: ['Gossip messages dropped (buffer full)', '丢弃的 gossip 消息（缓冲区已满）'],
     unit: 'perSecond',
     of: PEER,
     metric: 'gossip_comm_overflow_count',
@@ -94,7 +97,7 @@ export const PANELS: readonly Panel[] = [
   },
   {
     id: 'enqueue',
-    title: 'Time to enqueue a transaction',
+    title: ['Time to enqueue a transaction', '一笔交易的入队时间'],
     unit: 'seconds',
     of: ORDERER,
     metric: 'broadcast_enqueue_duration',
@@ -103,7 +106,7 @@ export const PANELS: readonly Panel[] = [
   },
   {
     id: 'broadcasts',
-    title: 'Transactions received, by status',
+    title: ['Transactions received, by status', '收到的交易，按状态'],
     unit: 'perSecond',
     of: ORDERER,
     metric: 'broadcast_processed_count',
@@ -112,12 +115,50 @@ export const PANELS: readonly Panel[] = [
   },
   {
     id: 'blockWrite',
-    title: 'Time to write a block',
+    title: ['Time to write a block', '写入一个区块的时间'],
     unit: 'seconds',
     of: ORDERER,
     metric: 'ledger_blockstorage_commit_time',
     how: 'mean',
     by: 'channel',
+  },
+];
+
+interface ContainerPanel extends Pick<Panel, 'id' | 'title' | 'unit' | 'metric'> {
+  readonly used: UsageColumn;
+  readonly limit?: UsageColumn;
+}
+
+export const CONTAINER_PANELS: readonly ContainerPanel[] = [
+  {
+    id: 'containerCpu',
+    title: ['Container CPU usage', '容器 CPU 使用量'],
+    unit: 'cores',
+    metric: 'container.cpu.usage',
+    used: 'cpuCores',
+  },
+  {
+    id: 'containerThrottling',
+    title: ['Container CPU throttling, % of the time', '容器 CPU 受限时间占比（%）'],
+    unit: 'count',
+    metric: 'container.cpu.throttled',
+    used: 'throttledPercent',
+  },
+  {
+    id: 'containerMemory',
+    title: ['Container memory', '容器内存'],
+    unit: 'bytes',
+    metric: 'container.memory.usage',
+    used: 'memoryBytes',
+    limit: 'memoryLimitBytes',
+  },
+  {
+    id: 'containerDisk',
+    title: ['Container disk', '容器磁盘'],
+    unit: 'bytes',
+    metric: 'container.filesystem.usage',
+    used: 'diskUsedBytes',
+    limit: 'diskCapacityBytes',
   },
 ];
 
