@@ -19,18 +19,20 @@ ${TX_STATES.map((state) => row(state, STATES[state], searchOf(state))).join('\n'
 
 | figure | definition |
 | --- | --- |
-| share of failures | Failed of decided. It is 0 % only for none, 100 % only for all, and a dash if no failure is known while the unknown outcomes are at least a tenth of the known ones. |
-| failures of a client or an organisation | Those that it is known to have started. Logs rarely name the creator of a transaction that reached no block, so pages count these separately. |
-| blocks behind | The channel's greatest known height minus the node's. The rules for Prometheus subtract from the height of a minute ago, so their number can be lower. |
+| share of failures | Failed transactions divided by decided transactions. It shows 0 % only if none failed, and 100 % only if all failed. It shows a dash if no failure is known but unknown outcomes are at least a tenth of the known outcomes. |
+| failures of a client or an organisation | The failed transactions that it is known to have started. Logs rarely name the creator of a transaction that reached no block, so pages count these separately. |
+| blocks behind | The channel's greatest known height minus the node's height. The rules for Prometheus subtract from the height of a minute ago, so their number can be lower. |
 | outside known stages | The duration minus endorsement, ordering, delivery and commit: pauses of the client, and stages without records. Medians do not add up, so on the overview it includes that difference too. |
 | rate of a node | From its metrics. A node that does not respond has none. |
-| colour of a line in the network graph | Errors of its calls: green for none, amber below 5 %, otherwise red. A client's proposals are grey if unknown outcomes could make them red. |
+| colour of a line in the network graph | The share of its calls that failed: green for none, amber below 5 %, otherwise red. A client's proposals are grey if unknown outcomes could make them red. |
 
 ## Counts without a list
 
+These counts are not links, because no search lists exactly the same transactions:
+
 - Calls between nodes, and endorsements and findings by node. \`peer:\` selects every transaction that the node took part in.
 - Reads, writes, versions and conflicts of a key. \`key:\` selects every use. The key's page lists its history.
-- Outcomes within a block, which the block's page lists. Its total is a link unless \`block:\` finds fewer: a repeated transaction belongs to its first block, and logs may not name all.
+- Outcomes within a block, which the block's page lists. The block's total is a link unless \`block:\` finds fewer transactions, because a repeated transaction belongs to its first block, or because logs do not name every transaction.
 - Numbers within the sentences of the verdict and of incidents. The cost below them has the links.
 - Findings by severity, of unknown creators, or that an incident explains.
 - Findings that are not acknowledged, if there are 100,000 or more, or if more than about 30 were acknowledged one by one.

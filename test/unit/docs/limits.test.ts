@@ -26,7 +26,7 @@ it.each([
   ],
   [
     'docs/operate/latency.md',
-    `at most ${number(MAX_TABULATED)} transactions, and for the parts at most ${MAX_TABULATED_BLOCKS}`,
+    `at most ${number(MAX_TABULATED)} transactions, and at most ${MAX_TABULATED_BLOCKS} blocks`,
   ],
   ['docs/nodes/fabcoin.md', `at most ${MAX_COINS} inputs and ${MAX_COINS} outputs`],
   ['docs/operate/monitoring.md', `scrapes up to ${MAX_TARGETS} nodes`],
