@@ -31,10 +31,10 @@ import { StoreUpkeep } from './store/storeUpkeep.ts';
 import { watchStore } from './store/storeWatch.ts';
 import type { MovableWork } from './threads/threads.ts';
 
-/** Other processes announce no records, so a shared store is asked this often. */
+/** How often to poll a shared store, because other processes do not announce the records that they write. */
 const SHARED_POLL_MS = 1000;
 
-/** What a process does. `ftl start` does both. */
+/** Whether a process collects, serves, or both, as `ftl start` does. */
 export interface Roles {
   readonly collect: boolean;
   readonly serve: boolean;
@@ -46,7 +46,7 @@ export interface RunningNetwork {
   readonly collector: MovableCollector | null;
   /** The metrics of collecting and summarising. */
   readonly registry: Registry;
-  /** Null for a store that another connection cannot write to. */
+  /** The work that can move to worker threads. Null for a read-only or in-memory store, which a second connection cannot write to. */
   readonly work: MovableWork | null;
   /** Why the collector cannot write to the store; null while it can. */
   readonly storeFailure: () => unknown;
@@ -82,7 +82,7 @@ export async function startNetwork(
   const registry = new Registry();
   registry.setDefaultLabels(name === null ? {} : { network: name });
   if (!roles.serve) {
-    // A server has them for each of its networks.
+    // With a server, the server creates these metrics for each network.
     createBacklogMetrics(registry, store);
   }
   let written = 0;
@@ -94,7 +94,7 @@ export async function startNetwork(
   let upkeep: StoreUpkeep | null = null;
   let otlpExport: OtlpExport | null = null;
   try {
-    // Before the collector, so that everything it collects is sent.
+    // Start the export before the collector, so that every collected transaction is sent.
     otlpExport = collects ? await startOtlpExport(options, name, { store, logger, registry }) : null;
     const plan = collects ? collectorPlan(options, store) : null;
     if (!isReadOnly) {
@@ -112,12 +112,12 @@ export async function startNetwork(
   const storeFailure = (): unknown =>
     collector?.failure ??
     (collects && isReadOnlyFile(options) ? new StoreError('read_only', 'the store has become read-only') : null);
-  // A store may have many collectors, and each would read the transactions of all.
+  // Only a server derives incidents. A store may have many collectors, and each would have to read all transactions.
   if (roles.serve) {
     incidents.start();
   }
   const masks = watchMasks(options, store, logger);
-  // Separating restarts the collector, and standard input cannot be resumed.
+  // Moving an earlier network out of the store restarts the collector, which cannot resume reading standard input.
   const canSeparate = collects && hasSources(options) && isFile && !options.logs.includes('-') && !staysMixed;
   const recreation = new RecreationWatch(store, logger, canSeparate);
   const rules = { ...retention, mayDelete, masks: options.contentsMask };
@@ -136,7 +136,7 @@ export async function startNetwork(
       if (upkeep?.isMoved === false) {
         await upkeep.moveTo(workers.summary(), access);
       }
-      // Without a server, the main thread is the collector's own.
+      // Without a server, the collector has the main thread to itself, so moving it gains nothing.
       if (roles.serve && collector?.isMovable === true) {
         await collector.moveTo(workers.collector(), access);
       }

@@ -36,7 +36,7 @@ const TEXTS = defineTexts('severalNetworks', {
 /** Milliseconds between attempts to start a network; doubles up to the maximum. */
 const RETRY = { firstMs: 2000, maxMs: 60_000 };
 /** How long the start waits for slow networks. They appear on the page when they are ready. */
-const PATIENCE_MS = 5000;
+const START_WAIT_MS = 5000;
 
 export interface NetworkStart {
   /** Null for the unnamed network. */
@@ -49,9 +49,9 @@ export interface NetworkStart {
 export interface ServiceParts extends Roles {
   readonly demonstration?: Demonstration | undefined;
   readonly pageBuild?: PageBuild | undefined;
-  /** By default, they follow the load of the process. */
+  /** The worker threads. By default, they start and stop with the load of the process. */
   readonly threads?: Threads;
-  /** Called when a network was created again, with the path of the store that now has the earlier one. */
+  /** Called when a network was created again, with the path of the store to which the earlier network was moved. */
   readonly onRecreated?: (name: string | null, archive: string) => void;
 }
 
@@ -71,17 +71,16 @@ interface Entry {
   readonly options: Options;
   network: RunningNetwork | null;
   error: unknown;
-  /** Separating it from an earlier network has failed. The next start of FTL tries again. */
+  /** Set if moving an earlier network out of this store has failed. FTL tries again at its next start. */
   staysMixed?: boolean;
   isRenewing?: boolean;
 }
 
 /**
- * Runs networks in one process, each with its own store and collector. Without named networks, the options at the top are a list of one,
- * whose failure to start is the service's. Otherwise a network that cannot start does not stop the others; it is tried again.
- *
+ * Runs one or more networks in one process, each with its own store and collector. Without named networks, the service fails if its only
+ * network cannot start. With named networks, a network that cannot start is retried while the others run.
  * @throws ServerError if the server cannot listen
- * @throws SignInWasOnError. A network whose store opens only later is not served instead.
+ * @throws SignInWasOnError if a store requires sign-in and it is off. If such a store opens only later, its network is not served
  */
 export async function startService(
   options: Options,
@@ -89,8 +88,8 @@ export async function startService(
   { demonstration, pageBuild, threads: given, onRecreated, ...roles }: ServiceParts,
   logger: Logger,
 ): Promise<Service> {
-  const isAlone = named.length === 0;
-  const entries = [...(isAlone || hasUnnamed ? [{ name: null, title: null, options }] : []), ...named].map(
+  const isSingleNetwork = named.length === 0;
+  const entries = [...(isSingleNetwork || hasUnnamed ? [{ name: null, title: null, options }] : []), ...named].map(
     (one): Entry => ({ name: one.name, title: one.title, options: one.options, network: null, error: null }),
   );
   const threads = given ?? new Threads(logger);
@@ -105,7 +104,7 @@ export async function startService(
   let notices: (() => readonly SettingNotice[]) | undefined;
   const settingNotices = () => notices?.() ?? [];
 
-  // On first use, so that a single network reports its store before the accounts file beside it.
+  // The server is created on first use, so that an error in the store is reported before an error in the accounts file beside it.
   const getServer = (): NetworksServer =>
     (server ??= new NetworksServer(
       { ...serverOptions(options), pageBuild, settingNotices, ...(demonstration && { demonstration }) },
@@ -140,7 +139,7 @@ export async function startService(
       (error) => failed(entry, error),
       ending.signal,
     );
-  /** Restarts all parts of a network, so that none remembers its predecessor. */
+  /** Restarts all parts of a network that was created again, so that no part keeps data of the earlier network. */
   const renew = async (entry: Entry, network: RunningNetwork): Promise<void> => {
     const log = loggerOf(entry, logger);
     Object.assign(entry, { network: null, isRenewing: true });
@@ -183,7 +182,7 @@ export async function startService(
   };
 
   try {
-    if (isAlone) {
+    if (isSingleNetwork) {
       await start(entries[0]!);
     }
     if (roles.serve) {
@@ -192,7 +191,7 @@ export async function startService(
       service = await startCollectorService(options.metrics, () => entries);
     }
     attempts = entries.filter(({ network }) => network === null).map(keepStarting);
-    await orTimeout(Promise.all(attempts.map(({ first }) => first)), PATIENCE_MS, () => {}, BACKGROUND_CLOCK);
+    await orTimeout(Promise.all(attempts.map(({ first }) => first)), START_WAIT_MS, () => {}, BACKGROUND_CLOCK);
     const refusal = entries.map(({ error }) => error).find((error) => error instanceof SignInWasOnError);
     if (refusal !== undefined) {
       throw refusal;
@@ -208,7 +207,7 @@ export async function startService(
 const loggerOf = ({ name }: Entry, logger: Logger): Logger =>
   name === null ? logger : logger.child({ network: name });
 
-/** All networks together remember as many traces as a single one. */
+/** Divides the trace metrics' memory among the networks, so that several networks need no more than one. */
 function traceMetricsOf(networks: number): Partial<TraceMetricsOptions> {
   const { history, remembered } = TRACE_METRICS;
   return { history: Math.ceil(history / networks), remembered: Math.ceil(remembered / networks) };
@@ -236,7 +235,7 @@ function keepTrying(
   return { first: first.promise, ended: run().finally(() => first.resolve()) };
 }
 
-/** The API shows it, so it must not contain paths of this machine. The log has the error itself. */
+/** The reason for a failed start, without local paths, because the API shows it. The log has the full error. */
 function publicReason(error: unknown): Text {
   const trouble = storeTroubleText(error);
   if (trouble !== null) {

@@ -18,7 +18,7 @@ function start(store: SummaryLoopModules['store'], options: SummaryLoopOptions =
   return { loop, levels };
 }
 
-/** Summarises what waits, and holds back what got a record within `quietMs`. */
+/** A fake store that summarises the waiting traces, but holds back traces that got a record within `quietMs`. */
 class Traces {
   readonly waiting = new Map<number, number>();
   summarised = 0;
@@ -94,7 +94,7 @@ it('summarises records that other processes append to a shared store', async () 
   await store.close();
 });
 
-it('refreshes every second while the read position can change after a start or a record, and then rests', async () => {
+it('refreshes every second while the read position can change after a start or a record, and then stops polling', async () => {
   let asked = 0;
   const refresh = async () => {
     asked++;

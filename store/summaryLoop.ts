@@ -7,7 +7,7 @@ import type { RefreshResult, StoreMaintenance } from './traceStore.ts';
 
 type Refreshable = Pick<StoreMaintenance, 'refresh'>;
 
-/** What a collector knows of the summaries. */
+/** The part of the summary loop that a collector uses. */
 export interface Summaries {
   /** Called after new records were stored. */
   wake(): void;
@@ -16,9 +16,9 @@ export interface Summaries {
 }
 
 export interface SummaryLoopOptions {
-  /** Milliseconds between passes if other processes write to the store, whose records nobody announces. */
+  /** Milliseconds between passes. Set it if other processes write to the store, because they do not call `wake`. */
   readonly pollMs?: number;
-  /** Ends the loop as soon as nothing waits, because the collector of another process summarises its own records. */
+  /** Ends the loop once no summary is pending. Use it if another process collects, because that process summarises its own records. */
   readonly once?: boolean;
 }
 
@@ -28,15 +28,15 @@ export interface SummaryLoopModules {
   readonly onFailure?: () => void;
 }
 
-/** Traces per call of `refresh`. Other work of the thread has its turn between two calls. */
+/** Traces per call of `refresh`. The thread can do other work between two calls. */
 const STEP = 500;
 /**
- * The records of a transaction arrive over about a second, and each pass in that time summarises it again. Passes are therefore spaced by
- * the number of traces in the last one: hardly at all on a quiet network, and by the maximum under load. A shared store cannot hold back
- * single traces (`quietMs`), so its maximum is longer.
+ * A transaction's records arrive over about a second, and each pass in that time summarises it again. The pause between passes therefore
+ * grows with the number of traces in the last pass. A shared store cannot postpone single traces (`quietMs`), so its maximum pause is
+ * longer.
  */
 const SPACING_MS = { perTrace: 4, min: 30, max: 1000, maxShared: 2000 } as const;
-/** After a pass with more traces, the store holds back those that still get records, until the load ends. */
+/** A pass with more traces than this means load. Under load, the store postpones traces that are still getting records. */
 const LOAD_TRACES = 50;
 /** Without records for this long, a transaction in a block is probably complete. */
 const LULL_MS = 500;
@@ -44,13 +44,13 @@ const LULL_MS = 500;
 const LOAD_ENDS_MS = 2500;
 /** Limits of the pause between passes without new records. */
 const PAUSE_MS = { min: 250, max: 60_000 } as const;
-/** Nobody announces the collector's read position. It can change summaries for this long after a start or a record. */
+/** How long the collector's read position can still change summaries after a start or a record. It must be polled for that long. */
 const READING_MS = READ_MARK_MS.aftermath + READ_MARK_MS.every + FOLLOWED_US / 1000;
 const RETRY = { firstMs: 1000, maxMs: 30_000 };
 
 /**
- * Refreshes as many traces as wait at its start. It ends although a collector adds records all the time, or another process does the work.
- * @returns the sum of `refreshed`, and the rest of the last result
+ * Refreshes as many traces as were waiting when it was called. It therefore ends even if a collector keeps adding records.
+ * @returns the last result, with `refreshed` summed over all steps
  */
 export async function refreshPass(
   store: Refreshable,
@@ -85,13 +85,13 @@ export class SummaryLoop implements Summaries {
   #isWoken = false;
   /** Whether the last pass may have held back traces. */
   #hasHeldBack = false;
-  /** The latest announcement. Times are those of `performance.now`. */
+  /** When `wake` was last called. All times are from `performance.now`. */
   #wokenAt = -Infinity;
   readonly #startedAt = performance.now();
   #passedAt = -Infinity;
-  /** Until then, only a lull starts a pass. */
+  /** Before this time, a pass starts only if records stop arriving. */
   #spacedUntil = 0;
-  /** The next pass without new records. An earlier run may have left some work. */
+  /** When the next pass is due without new records. The first is due soon, because the previous process may have left work. */
   #dueAt: number;
 
   constructor(options: SummaryLoopOptions, modules: SummaryLoopModules) {
@@ -111,7 +111,7 @@ export class SummaryLoop implements Summaries {
     this.#schedule();
   }
 
-  /** A pending call of `refresh` ends when the store is closed. The next run summarises the rest. */
+  /** Does not wait for a running `refresh`, which ends when the store is closed. The remaining traces are summarised at the next start. */
   stop(): void {
     this.#stopping.abort();
     clearTimeout(this.#timer);
@@ -132,7 +132,7 @@ export class SummaryLoop implements Summaries {
 
   async #pass(): Promise<void> {
     const began = performance.now();
-    // The records of other processes are theirs to show first. Polling for them must not multiply the passes over a shared store.
+    // A poll leaves fresh records to the process that wrote them, so that several processes do not summarise the same traces.
     const isPoll = this.#options.pollMs !== undefined && !this.#isWoken && !this.#hasHeldBack;
     this.#isWoken = false;
     this.#passedAt = began;
@@ -160,7 +160,7 @@ export class SummaryLoop implements Summaries {
     }
     this.#failures = 0;
     this.#hasRemaining = remaining > 0;
-    // After a lull, the store has held something back only if it asks for a refresh soon.
+    // Once records have stopped arriving, traces are still held back only if the store asks for another refresh soon.
     this.#hasHeldBack &&= began < this.#wokenAt + LULL_MS || dueInMs <= LOAD_ENDS_MS;
     this.#isUnderLoad ||= refreshed > LOAD_TRACES;
     const { perTrace, min, max, maxShared } = SPACING_MS;
@@ -178,7 +178,7 @@ export class SummaryLoop implements Summaries {
     if (this.#stopping.signal.aborted) {
       return;
     }
-    // Such a trace is not tried again, and must not delay the others.
+    // A trace that cannot be assembled is not retried, so continue with the other traces at once.
     const isOfOneTrace = error instanceof StoreError && error.code === 'not_assembled';
     // Retries usually fail for the same reason.
     const level = isOfOneTrace || this.#failures++ === 0 ? 'warn' : 'debug';

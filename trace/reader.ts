@@ -24,16 +24,16 @@ export interface Changes {
 
 /** The transactions whose summaries wait for a refresh. */
 export interface Backlog {
-  /** An estimate while a change that concerns many transactions has not been examined. It is 0 only if nothing waits. */
+  /** Their number. It is an estimate until a change that affects many transactions has been examined, but is 0 only if nothing waits. */
   readonly transactions: number;
   /** When the store received the change that has waited longest (ISO 8601); null if nothing waits or the store cannot tell. */
   readonly oldestAt: string | null;
-  /** Those of `transactions` that are old and wait behind all others, with the time of the newest. `oldestAt` leaves them out. */
+  /** The old transactions among them, which are refreshed last, and the time of the newest of these. `oldestAt` ignores them. */
   readonly past?: { readonly transactions: number; readonly until: string };
 }
 
 export interface BacklogOptions {
-  /** Only a recent value of `transactions` is needed, which costs a cluster less. */
+  /** Set it if a recent value of `transactions` is enough, which is cheaper in Elasticsearch. */
   readonly isOnlyCount?: boolean;
 }
 
@@ -43,7 +43,7 @@ export interface FindOptions {
   readonly isWhole?: boolean;
 }
 
-/** Single transactions, assembled from their records. Never behind the records. */
+/** Looks up single transactions. They are assembled from their records on request, so they are always up to date. */
 export interface TraceLookup {
   /**
    * Returns at most `limit` (10) keys whose transaction ID equals or starts with `idOrPrefix` (4 or more characters). With `isWhole`, the
@@ -70,7 +70,7 @@ export interface TraceLookup {
   spans(key: TraceKey): Promise<SpanList>;
 }
 
-/** What transactions did. No method checks the right to see it, so routes use `server/contents/` instead. */
+/** Reads the contents of transactions. It does not check the right to see them, so routes must use `server/contents/` instead. */
 export interface ContentsLookup {
   /**
    * The stored contents of at most 1,000 transactions, sorted by channel, block and position. A transaction that is in the ledger twice has
@@ -85,27 +85,27 @@ export interface Outcome extends Pick<TraceSummary, 'code' | 'findings'> {
   readonly startedUs: number | null;
 }
 
-/** Many transactions, from their summaries. */
+/** Searches and counts transactions, using their summaries. */
 export interface TraceSearch {
   traces(query: TraceQuery): Promise<Page<TraceSummary>>;
-  /** Number of traces that match, at most `limit`. The query's order and page make no difference. */
+  /** Counts the matching traces, up to `limit`. The query's sort order and paging are ignored. */
   countTraces(query: TraceQuery, limit: number): Promise<number>;
   /**
-   * Like `traces` and `countTraces`, but they stop after about `maxExamined` transactions. A limited reader has neither, because the place
-   * of the stop would tell how many are hidden.
+   * Like `traces` and `countTraces`, but they stop after examining about `maxExamined` transactions. A limited reader lacks both methods,
+   * because the position of the stop would reveal how many transactions are hidden.
    */
   partialTraces?(query: TraceQuery, maxExamined: number): Promise<PartialPage<TraceSummary>>;
   partialCount?(query: TraceQuery, limit: number, maxExamined: number): Promise<PartialCount>;
-  /** At most `most` matches. Null if the store has no sample for these conditions, or counts them from sums. */
+  /** Returns a sample of at most `most` matches. Null if the store has no sample for this query, or counts its matches from sums. */
   thinSample?(query: TraceQuery, most: number): Promise<ThinSample<TraceSummary> | null>;
-  /** Of the transactions with a problem, the newest first, much faster than `traces`. One that has not settled may appear twice. */
+  /** The outcomes of transactions with a problem, newest first. Much faster than `traces`, but an unsettled transaction may repeat. */
   problemOutcomes?(limit: number): Promise<readonly Outcome[]>;
-  /** The states of all traces of a time range, as in `statistics`, but much faster. */
+  /** Counts the traces of a time range by state, like `statistics`, but much faster. */
   countStates(query: Pick<TraceQuery, 'from' | 'to' | 'view'>): Promise<StateCounts>;
   /** Who took part in transactions, and what they called, as far as the view shows it. */
   activity(view?: View): Promise<Activity>;
   statistics(query: StatisticsQuery): Promise<Statistics>;
-  /** When logs show transactions, ascending. These are the ones with a duration, which blocks alone do not give. */
+  /** The periods in which logs show transactions, in ascending order. Only transactions from logs have a duration, so that is the test. */
   loggedPeriods(query: LoggedQuery): Promise<readonly LoggedPeriod[]>;
 }
 
@@ -118,12 +118,12 @@ export interface NetworkReader {
   }): Promise<Page<BlockOverview>>;
   block(channel: string, number: number): Promise<BlockDetails | null>;
   nodes(): Promise<readonly NodeSummary[]>;
-  /** @param isOrderingNow only the consensus terms that last, which costs less after many restarts */
+  /** @param isOrderingNow returns only the current consensus terms, which is cheaper after many restarts */
   leaders(channel?: string, isOrderingNow?: boolean): Promise<readonly LeaderTerm[]>;
   channels(): Promise<readonly ChannelSummary[]>;
   /** Null if no configuration, chaincode definition or approval of the channel was collected. */
   channelHistory(channel: string): Promise<ChannelHistory | null>;
-  /** The certificates that blocks contain, the first to expire first. */
+  /** The certificates found in blocks, sorted by expiry, earliest first. */
   certificates(): Promise<readonly Certificate[]>;
 }
 
@@ -135,11 +135,11 @@ export interface ChannelPast {
 }
 
 export interface ChangeOptions {
-  /** The most traces (500). */
+  /** The maximum number of traces to return. Default 500. */
   readonly limit?: number;
   /** The last revision to read. A trace that has changed again since is left out. */
   readonly upTo?: number;
-  /** These traces are left out, but not their blocks. */
+  /** Traces to leave out. Changes of their blocks are still returned. */
   readonly without?: readonly ChannelPast[];
 }
 
@@ -151,7 +151,7 @@ export interface ChangeFeed {
   revision(): Promise<number>;
 }
 
-/** The questions that every user may ask, also one with a limited visibility. */
+/** The queries that every user may make, including users with limited visibility. */
 export interface TraceReader
   extends TraceLookup,
     KeyReader,
@@ -160,25 +160,25 @@ export interface TraceReader
     NetworkReader,
     ChangeFeed,
     BehaviourReader {
-  /** What the store is limited to. Undefined if it shows everything. */
+  /** The organisations and channels to which this reader is limited. Undefined if it shows everything. */
   readonly visibility?: Visibility;
 }
 
-/** A reader that shows only a part. What it cannot derive from that part, it takes from the whole store and limits. */
+/** A reader for a limited account. Its extra methods read the whole store, and remove what the account must not see. */
 export interface LimitedReader extends TraceReader {
   readonly visibility: Visibility;
-  /** The collectors' heartbeats. Other checkpoints name files. */
+  /** Returns the collectors' heartbeats. Other checkpoints are not available, because they contain file names. */
   heartbeats(): Promise<Map<string, string>>;
   /** As `readRetentionMark`. */
   retentionMark(): Promise<number>;
   hasMasks(): Promise<boolean>;
-  /** Without amounts; null while FTL keeps up. */
+  /** How far FTL is behind, without numbers of transactions and bytes; null while FTL keeps up. */
   lag(): Promise<Lag | null>;
-  /** Of the visible channels; null if nothing is lacking. */
+  /** From when the visible channels are complete; null if no blocks are missing. */
   completeness(): Promise<Completeness | null>;
 }
 
-/** A reader that shows everything, also what incidents are derived from. */
+/** A reader without limits. It also provides the evidence from which incidents are derived. */
 export interface WholeReader extends TraceReader {
   /** Cheap enough to call every second. Writes nothing, so it also works on a read-only store. */
   backlog(options?: BacklogOptions): Promise<Backlog>;
@@ -188,7 +188,7 @@ export interface WholeReader extends TraceReader {
   blockRecords(channel: string, numbers: readonly number[]): Promise<ReadonlyMap<number, readonly StoredRecord[]>>;
   /** The number of the first block at or after `time` (ISO 8601), give or take a few; null if there is none. */
   blockSince(channel: string, time: string): Promise<number | null>;
-  /** The same object until a new fact about the network arrives. */
+  /** The network's topology. Returns the same object until a new fact about the network arrives. */
   network(): Promise<Network>;
 }
 

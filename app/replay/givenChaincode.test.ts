@@ -18,7 +18,7 @@ function fileWith(name: string, content: Uint8Array | string): string {
   return join(folder.path, name);
 }
 
-it('takes a package as it is, whatever its name and option', async () => {
+it('uses a chaincode package unchanged, whatever its file name and whichever option names it', async () => {
   const file = fileWith('basic.bin', PACKAGE);
   for (const place of [{ path: file }, { address: file }, placeOf(file)]) {
     const { packageId, bytes, isService } = await packChaincode('basic', place);
@@ -26,7 +26,7 @@ it('takes a package as it is, whatever its name and option', async () => {
   }
 });
 
-it('takes a connection.json as a service, also as PowerShell saves it', async () => {
+it("treats a connection.json as a service, also in PowerShell's encoding", async () => {
   const file = fileWith('connection.json', Buffer.from('\ufeff{"address":"basic.example:9999"}', 'utf16le'));
   expect(await packChaincode('basic', placeOf(file))).toMatchObject({ isService: true });
 });
@@ -36,11 +36,11 @@ it.each([
   ['a package that is cut off', PACKAGE.subarray(0, 500), 'cannot be read as a chaincode package'],
   ['the package of a service', SERVICE, 'of type ccaas'],
   ['a file of the source', '{"name":"basic"}', "name the source's folder"],
-])('says what to do with %s', async (_, content, advice) => {
+])('names the remedy for %s', async (_, content, advice) => {
   await expect(packChaincode('basic', { path: fileWith('given', content) })).rejects.toThrow(advice);
 });
 
-it('says what to do with an unpacked package', async () => {
+it('names the remedy for an unpacked package', async () => {
   fileWith('metadata.json', metadataBytes);
   fileWith('code.tar.gz', code);
   await expect(packChaincode('basic', { path: folder.path })).rejects.toThrow('is an unpacked chaincode package');

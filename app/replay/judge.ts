@@ -9,27 +9,27 @@ import type { TransientProbe } from './transientProbe.ts';
 export interface JudgeOptions {
   readonly isTwice: boolean;
   readonly hasSteps: boolean;
-  /** Functions that the user has left out. */
+  /** The functions that the user has excluded with `--skip`. */
   readonly skip: ReadonlySet<string | null>;
-  /** In a debugger, each further run would stop at the same breakpoints. */
+  /** Disables further runs, because in a debugger each run would stop at the same breakpoints. */
   readonly isDebugged: boolean;
   readonly transient: TransientProbe | null;
 }
 
 export interface Judgement {
-  /** Null if it did not run. */
+  /** Null if the transaction was not run. */
   readonly run: Run | null;
-  /** If it is set, the lists are empty. */
+  /** Why the transaction was skipped. If it is set, `changes` and `varying` are empty. */
   readonly skip: NotInBlocks | null;
-  /** From the block to the run. */
+  /** The differences between the block and the run. */
   readonly changes: readonly Mismatch[];
-  /** From the first run to the second. */
+  /** The differences between the first run and the second. */
   readonly varying: readonly Mismatch[];
 }
 
-/** Chance must not pass for the effect of an input. */
+/** How often a changed input must change the outcome, so that random behaviour is not mistaken for its effect. */
 const CONFIRMATIONS = 4;
-/** A clock that is read in seconds must have moved. */
+/** The pause before the second run, so that a chaincode that reads the time in seconds gets a different value. */
 const NEXT_SECOND_MS = 1100;
 
 export const skipped = (skip: NotInBlocks, run: Run | null = null): Judgement => ({
@@ -39,7 +39,7 @@ export const skipped = (skip: NotInBlocks, run: Run | null = null): Judgement =>
   varying: [],
 });
 
-/** Compares a transaction's run with its block. A difference counts only if nothing that the blocks lack explains it. */
+/** Compares a transaction's run with its block. It skips the transaction if data that blocks lack could explain a difference. */
 export async function judge(past: PastTransaction, queue: RunQueue, options: JudgeOptions): Promise<Judgement> {
   const { hasSteps, isDebugged, transient } = options;
   if (options.skip.has(past.envelope.transaction.action.functionName)) {
@@ -96,12 +96,12 @@ export async function judge(past: PastTransaction, queue: RunQueue, options: Jud
     const { outcome, unknown } = await queue.run(past, { ...variant, isSecond: true, hasSteps: false });
     return unknown === null ? mismatches(run.outcome, outcome) : [];
   };
-  // Two processes that have seen the same calls would agree on what they keep in memory.
+  // Run twice more, because two processes that have handled the same calls would agree even if they keep state in memory.
   const [second, third] = [await again(), await again()];
   return { run, skip: null, changes, varying: second.length > 0 ? second : third };
 }
 
-/** The run with another input, if that changes the outcome. */
+/** Runs the transaction with a changed input. Returns that run if the input reliably changes the outcome, and otherwise null. */
 async function runWith(input: Variant, first: Run, run: (input: Variant) => Promise<Run>): Promise<Run | null> {
   for (let round = 1; ; round++) {
     const changed = await run(input);

@@ -12,9 +12,9 @@ import { type Change, heightOf, positionOf } from './keyVersions.ts';
 import type { PastTransaction } from './pastTransaction.ts';
 import { NotInBlocks } from './skipReasons.ts';
 
-/** How many changes of its ranges may lie between the endorsement of an invalid transaction and its block. */
+/** How many changes to search back for the state in which an invalid transaction's range queries had their recorded results. */
 const MAX_STEPS_BACK = 200;
-/** A rich query has no index here. */
+/** A replay has no indexes, so a rich query scans the keys and gives up at this limit. */
 const MAX_SCANNED_KEYS = 20_000;
 
 /** A peer with CouchDB returns JSON with sorted names and without spaces. */
@@ -24,13 +24,13 @@ function fromCouchDb(value: Uint8Array): Uint8Array {
 }
 
 /**
- * The state that a transaction's endorsers saw. A key that they read has the version in the block, and all others are as they were when
- * the ranges last had the block's results. Its methods throw NotInBlocks.
+ * The state that a transaction's endorsers saw. Each key that they read has the version recorded in the block. All other keys have their
+ * values from the last moment at which the range queries gave the recorded results. Methods throw NotInBlocks if data is missing.
  */
 export class PastState implements SimulatedState {
   readonly height = null;
   readonly bookmarksEndOfRange: boolean;
-  /** The values that it has returned. */
+  /** The values that this state has returned to the chaincode. */
   readonly served: Uint8Array[] = [];
   readonly #past: PastTransaction;
   readonly #isCouchDb: boolean;
@@ -49,7 +49,7 @@ export class PastState implements SimulatedState {
 
   static async of(past: PastTransaction, isCouchDb: boolean): Promise<PastState> {
     const state = new PastState(past, isCouchDb);
-    // Validation has compared the ranges of a valid transaction with the state before it.
+    // Validation proved that a valid transaction's ranges match the state just before it, so no search is needed with a full ledger.
     if (!past.isValid || past.completeFrom > 0) {
       state.#hasRanges = await state.#findRanges();
     }
@@ -61,7 +61,7 @@ export class PastState implements SimulatedState {
     return this.served.some((bytes) => !sameBytes(bytes, fromCouchDb(bytes)));
   }
 
-  /** Whether the block has the key's version. Of a key that did not exist, it does not say since when. */
+  /** Whether the block records the version of the key that was read. For a key that did not exist, it records no version. */
   hasVersion(namespace: string, key: string): boolean {
     return Boolean(this.#read.get(`${namespace}\0${key}`));
   }
@@ -169,7 +169,7 @@ export class PastState implements SimulatedState {
     };
   }
 
-  /** Goes back until all ranges have the results that the block has. */
+  /** Moves back in the ledger until all range queries give the results recorded in the block. Returns false if that fails. */
   async #findRanges(): Promise<boolean> {
     const { versions, outcome } = this.#past;
     const ranges = [...outcome.accesses].flatMap(([namespace, { rangeQueries }]) =>
@@ -185,7 +185,7 @@ export class PastState implements SimulatedState {
     let steps = 0;
     for (let at = 0; at < ranges.length; ) {
       const { namespace, query } = ranges[at]!;
-      // A range that was closed before its first result says nothing.
+      // A range query that was closed before its first result does not constrain the state.
       const isEmpty = !query.exhausted && query.endKey === '';
       if (isEmpty || (await rangeQueryConflict(namespace, query, state, new StateUpdates())) === null) {
         at++;
@@ -196,7 +196,7 @@ export class PastState implements SimulatedState {
         this.#before = this.#past.position;
         return false;
       }
-      // Endorsers see whole blocks.
+      // Go back to the start of the block, because endorsers never see a partly committed block.
       this.#before = positionOf({ block: heightOf(change).block, tx: 0 });
       at = 0;
     }

@@ -14,17 +14,17 @@ import { NotInBlocks } from './skipReasons.ts';
 
 export interface Selection {
   readonly chaincode: string;
-  /** In seconds, by the client's clock. */
+  /** Only transactions from this time on are replayed. In seconds since the epoch, by the client's clock. */
   readonly since: number;
-  /** The start of one transaction's ID. */
+  /** If set, only the transaction whose ID has this prefix is replayed. */
   readonly txId: string | undefined;
 }
 
 export interface ReplayModules {
-  /** Names all given chaincodes. */
+  /** The contents settings, which list every chaincode that the user has supplied. */
   readonly settings: ContentsSettings;
   readonly judge: (past: PastTransaction) => Promise<Judgement>;
-  /** The block up to which all is done. */
+  /** Reports progress: all transactions up to this block have been replayed. */
   readonly onBlock: (number: number) => void;
   /** Called for each transaction, also for those that are not replayed. */
   readonly onCall: (chaincode: string, txId: string) => void;
@@ -37,7 +37,7 @@ interface Pending {
   isDone: boolean;
 }
 
-/** Transactions that run or wait, while results come in the ledger's order. */
+/** The maximum number of transactions whose results are pending. Results are yielded in the ledger's order. */
 const MAX_PENDING = 500;
 const MAX_PENDING_BYTES = 64 * 1024 * 1024;
 
@@ -77,7 +77,7 @@ export async function* replayLedger(
     );
   }
 
-  /** The results that are done, and further ones until no more than `left` are pending. */
+  /** Yields the finished results in order, and waits for further results until at most `left` are pending. */
   async function* due(left: number): AsyncGenerator<ReplayResult, void> {
     for (
       let first = pending[0];
@@ -94,11 +94,11 @@ export async function* replayLedger(
 
   for await (const block of ledger.blocks(signal)) {
     versions.begin(block);
-    // A configuration block may be an orderer's, without a code.
+    // A configuration block may come from an orderer, and then has no validation code.
     const codes = block.envelopes.every(isConfiguration) ? [] : storedCodes(block);
     for (const [tx, code] of codes.entries()) {
       const envelope = block.envelopes[tx]!;
-      // An invalid transaction may have any bytes.
+      // An invalid transaction may be impossible to decode.
       const called = decodedOrNull(() => calledBy(envelope));
       if (called === null) {
         continue;
@@ -107,14 +107,14 @@ export async function* replayLedger(
       modules.onCall(called, txId);
       const isSelected = (timestamp?.seconds ?? 0) >= selection.since && txId.startsWith(selection.txId ?? '');
       if (called === selection.chaincode && isSelected) {
-        // A copy, which does not keep the whole block in memory.
+        // Copy the envelope, so that the pending replay does not keep the whole block in memory.
         const result = replay(EnvelopeView.fromBytes(new Uint8Array(envelope.bytes)), block.number, tx, code);
         if (selection.txId !== undefined) {
           yield await result;
           return;
         }
         const entry = { bytes: envelope.bytes.length, result, isDone: false };
-        // Its error is thrown when it is due.
+        // Ignore a rejection here, because `due` throws it when this result's turn comes.
         result.finally(() => (entry.isDone = true)).catch(() => {});
         pending.push(entry);
         bytes += envelope.bytes.length;

@@ -15,10 +15,10 @@ import { accessesOf, type PastTransaction, proposalOf } from './pastTransaction.
 import { addStep, type ReplayedInvocation, type RunContext, type Step } from './requests.ts';
 import { NotInBlocks } from './skipReasons.ts';
 
-/** What differs from the plain run of a transaction. */
+/** How a run differs from the default run of a transaction. */
 export interface Variant {
   readonly isCouchDb?: boolean;
-  /** Serialised entries of the proposal's map. */
+  /** The serialised entries of the proposal's transient map. */
   readonly transient?: Uint8Array;
   readonly isSecond?: boolean;
   readonly hasSteps?: boolean;
@@ -26,13 +26,13 @@ export interface Variant {
 
 interface Crash {
   readonly text: string;
-  /** Only then is another run quick, and certain to reach the chaincode. */
+  /** Whether the process has exited. Only then is a further run fast and certain to reach the chaincode. */
   readonly hasExited: boolean;
 }
 
 export interface Run extends Pick<RunContext, 'state' | 'steps' | 'unknown' | 'guess'> {
   readonly outcome: Outcome;
-  /** A chaincode has ended or does not answer, which may be the fault of another transaction. */
+  /** Set if a chaincode exited or did not respond. Another transaction may have caused that. */
   readonly crash: Crash | null;
 }
 
@@ -41,7 +41,7 @@ export interface RunLimits {
   readonly signal: AbortSignal;
 }
 
-/** A process prints through a pipe, which may be slower than its answer. */
+/** How long to wait for a chaincode's output, which travels through a pipe and may arrive after its response. */
 const OUTPUT_MS = 200;
 const EXIT_MS = 1000;
 
@@ -66,7 +66,7 @@ export async function runTransaction(
   const steps: Step[] | null = variant.hasSteps === true ? [] : null;
   const callers: string[] = [];
   let crash = null as Crash | null;
-  /** Kept apart, because a calling chaincode may swallow it. */
+  /** An error that must end the replay. It is saved here, because a calling chaincode may swallow the exception. */
   let fatal: unknown;
 
   async function call(target: string, input: ChaincodeInvocation['input']): Promise<ChaincodeResult> {
@@ -98,7 +98,7 @@ export async function runTransaction(
     try {
       return await stream.execute(invocation, timeoutMs);
     } catch (error) {
-      // A peer refuses that too, and the caller continues.
+      // A real peer also refuses a recursive call of a chaincode, and the caller continues, so this is not a crash.
       if (isCallingBack) {
         throw prefixed('execute failed', error, 'simulation');
       }

@@ -8,7 +8,7 @@ const RECORD = '{"@timestamp":"2026-11-21T00:20:18Z","ftl":{"version":1,"point":
 const COMMIT =
   '2026-11-21 01:24:48.082 UTC 0001 INFO [kvledger] commit -> [c] Committed block [1] with 1 transaction(s) in 1ms () commitHash=[]';
 
-describe('which decoder', () => {
+describe('choosing a decoder', () => {
   it.each([
     [RECORD, 'ftl'],
     [COMMIT, 'fabric'],
@@ -28,23 +28,23 @@ describe('which decoder', () => {
     ['from Docker', JSON.stringify({ log: `\u001b[34m${COMMIT}\n`, stream: 'stderr', time: '2026-11-21T01:24:48Z' })],
     ['from Kubernetes', `2026-11-21T01:24:48.1Z stderr F ${COMMIT}`],
     ['from Docker Compose', `peer0.org1  | ${COMMIT}`],
-  ])('knows a line %s', (_, line) => {
+  ])('recognises a line %s', (_, line) => {
     expect(isKnownLine(line)).toBe(true);
   });
 
   it.each(['{"log":"', JSON.stringify({ log: 'hello\n' }), 'goroutine 1 [running]:', 'a | b', ''])(
-    'does not know %s',
+    'does not recognise %s',
     (line) => {
       expect(isKnownLine(line)).toBe(false);
     },
   );
 
-  it('is chosen line by line where both write into one stream', () => {
+  it('chooses a decoder for each line if a stream mixes Fabric logs and records', () => {
     const decoded = decodeAll([RECORD, COMMIT, RECORD], createStreamDecoder('auto', OPTIONS));
     expect(decoded.records.map(({ ftl }) => ftl.point)).toEqual(['tx.seen', 'gossip.commit', 'tx.seen']);
   });
 
-  it('is the configured one otherwise, which buries what it cannot read', () => {
+  it('uses only the configured decoder, and turns lines that it cannot read into dead letters', () => {
     expect(decodeAll([RECORD, COMMIT, ''], createStreamDecoder('ftl', OPTIONS))).toMatchObject({
       records: [{ ftl: { point: 'tx.seen' } }],
       dead: [{ code: 'bad_json' }],
@@ -55,7 +55,7 @@ describe('which decoder', () => {
     });
   });
 
-  it('finds the same in whole logs whether chosen or configured', () => {
+  it('gives the same records for whole logs with a detected and with a configured format', () => {
     for (const { lines } of recordedLogs('fabric-v2.5.9')) {
       expect(decodeAll(lines, createStreamDecoder('auto', OPTIONS))).toEqual(
         decodeAll(lines, createStreamDecoder('fabric', OPTIONS)),
@@ -63,7 +63,7 @@ describe('which decoder', () => {
     }
   });
 
-  it('finds the same in what the console prints, the dump of a configuration with a format in it among it', () => {
+  it('detects console logs, even if a configuration dump in them contains a format string', () => {
     for (const { node, lines } of recordedLogs('fabric-v3.1.5')) {
       const printed = lines.slice(0, 300).flatMap((line) => asConsole(line, '2.5', true).split('\n'));
       const decoded = decodeAll(printed, createStreamDecoder('auto', OPTIONS));
@@ -72,7 +72,7 @@ describe('which decoder', () => {
     }
   });
 
-  it('takes a damaged snapshot for none', () => {
+  it('ignores a damaged snapshot', () => {
     for (const snapshot of [null, 1, 'x', [], { nodes: 1 }, { nodes: [['', { fabric: 1 }]] }]) {
       expect(decodeAll([COMMIT], createStreamDecoder('auto', OPTIONS, snapshot)).records).toHaveLength(1);
     }
@@ -82,7 +82,7 @@ describe('which decoder', () => {
 const commit = (block: number) => COMMIT.replace('block [1]', `block [${block}]`);
 const restarted = (decoder: ReturnType<typeof createStreamDecoder>) =>
   createStreamDecoder('auto', OPTIONS, JSON.parse(JSON.stringify(decoder.snapshot())));
-/** `node block` of each record, with the collector started again after each line. */
+/** Returns `node block` for each record, restarting the decoder from its snapshot after each line. */
 function told(lines: readonly string[]): string[] {
   let decoder = createStreamDecoder('auto', OPTIONS);
   const found = lines.map((line) => {
@@ -98,12 +98,12 @@ function told(lines: readonly string[]): string[] {
 const piece = (log: string, logtag: string) => JSON.stringify({ log, logtag, pod_name: 'p0' });
 
 describe('several logs in one stream', () => {
-  it('are told apart by the headers of `tail`', () => {
+  it('separates the logs by the file headers of `tail`', () => {
     const lines = ['==> /var/log/p0.log <==', commit(1), '', '==> p1.txt.gz <==', commit(2), '==> ', commit(3)];
     expect(told([commit(0), ...lines])).toEqual(['node 0', 'p0 1', 'p1 2', 'p1 3']);
   });
 
-  it('may be 256', () => {
+  it('keeps the decoders of at most 256 nodes', () => {
     const decoder = createStreamDecoder('auto', OPTIONS);
     const saved = () => (decoder.snapshot() as { nodes: [string, unknown][] }).nodes.map(([name]) => name);
     for (let node = 0; node < 256; node++) {
@@ -112,11 +112,11 @@ describe('several logs in one stream', () => {
     decoder.line(`p0  | ${commit(2)}`);
     expect(saved()).toHaveLength(257);
     decoder.line(`p256  | ${COMMIT}`);
-    // The one that has been silent for the longest time makes room.
+    // The node that has been silent longest is evicted.
     expect([saved().length, saved().includes('p0'), saved().includes('p1')]).toEqual([257, true, false]);
   });
 
-  it('have the name of the source, up to the last piece', () => {
+  it('attributes a line that the container runtime has split to its source, also if the last piece is missing', () => {
     expect(told([piece(commit(1), 'F'), piece(commit(2).slice(0, 90), 'P'), piece(commit(2).slice(90), 'F')])).toEqual([
       'p0 1',
       'p0 2',
@@ -127,7 +127,7 @@ describe('several logs in one stream', () => {
 });
 
 describe('a line of the stream', () => {
-  it('may hold several of the log', () => {
+  it('decodes several log lines that were joined into one', () => {
     const line = JSON.stringify({
       message: `${commit(1)}\n${COMMIT.slice(0, 50)}\n${commit(2)}\n${COMMIT.replace('-11-', '-13-')}`,
     });
@@ -137,7 +137,7 @@ describe('a line of the stream', () => {
     expect(dead?.code).toBe('bad_console');
   });
 
-  it('is put together from its pieces, characters that were cut among them', () => {
+  it('reassembles a split line, even if the split falls inside a character', () => {
     const call =
       '2026-11-21 01:24:48.082 UTC 0001 INFO [endorser] f -> finished chaincode: bé duration: 5ms channel=c txID=aaaa0001';
     const bytes = Buffer.from(call);
@@ -156,20 +156,20 @@ describe('a line of the stream', () => {
     expect(chaincodes).toEqual([['bé'], ['b\ufffd\ufffd']]);
   });
 
-  it('that no decoder knows is buried in a stream of records alone', () => {
+  it('turns an unknown line into a dead letter only in a stream with the format ftl', () => {
     const codes = (['ftl', 'fabric', 'auto'] as const).map(
       (format) => createStreamDecoder(format, OPTIONS).line('p0  | hello').dead?.code,
     );
     expect(codes).toEqual(['bad_json', undefined, undefined]);
   });
 
-  it('that is cut off says so, whatever stands around it', () => {
+  it('reports a truncated entry as a dead letter, but decodes an HTML-escaped entry', () => {
     const cut = COMMIT.slice(0, 50);
     expect(createStreamDecoder('auto', OPTIONS).line(cut).dead?.code).toBe('bad_console');
     expect(createStreamDecoder('auto', OPTIONS).line(COMMIT.replace('->', '-&gt;')).records).toHaveLength(1);
   });
 
-  it('names what stands around its entry', () => {
+  it('reports which wrapper surrounds the entries', () => {
     const decoder = createStreamDecoder('auto', OPTIONS);
     expect(decoder.around).toEqual([]);
     decoder.line(`p0  | ${COMMIT}`);
@@ -179,7 +179,7 @@ describe('a line of the stream', () => {
   });
 });
 
-it('a file may hold pieces of entries, or entries without what is needed', () => {
+it('detects entries that are split into pieces or lack required fields', () => {
   const whole = `2026-11-21T01:24:48.1Z stderr F ${COMMIT}`;
   const pieces = [whole.replace(' F ', ' P ').slice(0, 60), `2026-11-21T01:24:48.1Z stderr F ${COMMIT.slice(28)}`];
   expect([holdsPieces(pieces), holdsPieces([whole]), holdsPieces(pieces.slice(0, 1)), holdsPieces(['x'])]).toEqual([

@@ -48,8 +48,8 @@ export function isKnownLine(line: string): boolean {
 
 /** Returns whether the lines contain an entry that a container runtime has split. */
 export function holdsPieces(lines: readonly string[]): boolean {
-  const opener = new LineUnwrapper(isEntry);
-  return lines.some((line) => isEntry(opener.open(line)?.text ?? ''));
+  const unwrapper = new LineUnwrapper(isEntry);
+  return lines.some((line) => isEntry(unwrapper.open(line)?.text ?? ''));
 }
 
 /** Returns why a log entry cannot be decoded; undefined for other lines. */
@@ -93,8 +93,8 @@ const MAX_FORGED_EXAMPLE = 300;
 class AnyDecoder implements StreamDecoder {
   readonly #format: StreamFormat;
   readonly #options: StreamOptions;
-  readonly #opener: LineUnwrapper;
-  /** By source, in order of their last use. */
+  readonly #unwrapper: LineUnwrapper;
+  /** The decoder of each node that the stream names, in order of last use. */
   readonly #nodes = new BoundedMap<string, NodeDecoder>(MAX_NODES);
   readonly #plain: NodeDecoder;
   /** The current file in the output of `tail` with several files. */
@@ -108,7 +108,7 @@ class AnyDecoder implements StreamDecoder {
     const from = Snapshot.safeParse(snapshot).data ?? {};
     this.#format = format;
     this.#options = options;
-    this.#opener = new LineUnwrapper(isEntry, from.container);
+    this.#unwrapper = new LineUnwrapper(isEntry, from.container);
     const nodes = new Map(from.nodes);
     this.#plain = new NodeDecoder(format, options, nodes.get(''));
     nodes.delete('');
@@ -124,7 +124,7 @@ class AnyDecoder implements StreamDecoder {
     return [this.#plain, ...this.#nodes.entries().map(([, node]) => node)];
   }
 
-  /** The node of lines without a source. */
+  /** The decoder for lines that do not name their node. */
   get #bare(): NodeDecoder {
     return this.#section === undefined ? this.#plain : this.#node(this.#section);
   }
@@ -135,17 +135,17 @@ class AnyDecoder implements StreamDecoder {
     }
     const clean = unmarked(text);
     const decoded = this.#line(clean);
-    return decoded.line === undefined && decoded.parts === undefined ? within(clean, decoded) : decoded;
+    return decoded.line === undefined && decoded.parts === undefined ? withSourceLine(clean, decoded) : decoded;
   }
 
   #line(text: string, origin?: LineOrigin): Decoded {
     const kind = plainKind(text);
     if (kind !== undefined) {
-      this.#opener.sawBare();
-      const decoded = this.#held(this.#bare, { text }) ?? this.#bare.plain(text, kind);
-      return decoded.dead?.code === 'bad_console' ? this.#mended(text, decoded) : decoded;
+      this.#unwrapper.sawBare();
+      const decoded = this.#holdIfSuspect(this.#bare, { text }) ?? this.#bare.plain(text, kind);
+      return decoded.dead?.code === 'bad_console' ? this.#retryUnwrapped(text, decoded) : decoded;
     }
-    // `tail` prints a header before the first file too, so a first one within a log is a request's text.
+    // `tail` also prints a header before the first file, so a first header in the middle of a log is text that a request has injected.
     if (text.startsWith('==> ') && (this.#section !== undefined || !this.#plain.counter.isInDoubt)) {
       const section = SECTION.exec(text)?.[1];
       if (section !== undefined) {
@@ -153,10 +153,10 @@ class AnyDecoder implements StreamDecoder {
         return NOTHING;
       }
     }
-    if (this.#opener.isPlainlyMore(text)) {
-      return this.#held(this.#bare, { text }) ?? this.#bare.line(text);
+    if (this.#unwrapper.isPlainlyMore(text)) {
+      return this.#holdIfSuspect(this.#bare, { text }) ?? this.#bare.line(text);
     }
-    const opened = this.#opener.open(text, origin?.raw);
+    const opened = this.#unwrapper.open(text, origin?.raw);
     if (opened === null) {
       return NOTHING;
     }
@@ -164,13 +164,13 @@ class AnyDecoder implements StreamDecoder {
     if (opened === undefined) {
       return this.#noteStray(text, this.#format === 'ftl' ? this.#bare.line(text) : this.#bare.kept(text, NOTHING));
     }
-    if (this.#opener.isStray) {
-      return this.#noteStray(text, this.#inner(opened));
+    if (this.#unwrapper.isStray) {
+      return this.#noteStray(text, this.#decodeUnwrapped(opened));
     }
-    if (this.#early.length > 0 && this.#opener.hasCustomFormat) {
-      return joined([...this.#readEarlyLines(), this.#inner(opened)]);
+    if (this.#early.length > 0 && this.#unwrapper.hasCustomFormat) {
+      return joined([...this.#readEarlyLines(), this.#decodeUnwrapped(opened)]);
     }
-    return this.#inner(opened);
+    return this.#decodeUnwrapped(opened);
   }
 
   #noteStray(text: string, decoded: Decoded): Decoded {
@@ -180,7 +180,7 @@ class AnyDecoder implements StreamDecoder {
     if (this.#stray.count++ === 0) {
       this.#stray.first = withoutColour(text).slice(0, MAX_EXAMPLE);
     }
-    if (!this.#opener.hasEntry && this.#earlyLength + text.length <= MAX_EARLY) {
+    if (!this.#unwrapper.hasEntry && this.#earlyLength + text.length <= MAX_EARLY) {
       this.#early.push(text);
       this.#earlyLength += text.length;
     }
@@ -194,17 +194,17 @@ class AnyDecoder implements StreamDecoder {
   }
 
   /** Retries an invalid entry without its wrapper, because its text may be escaped (`-&gt;`). */
-  #mended(text: string, decoded: Decoded): Decoded {
-    const opened = this.#opener.open(text);
+  #retryUnwrapped(text: string, decoded: Decoded): Decoded {
+    const opened = this.#unwrapper.open(text);
     if (opened === null || opened === undefined || opened.text === text) {
       return decoded;
     }
     const { dead: _dead, ...before } = decoded;
-    return joined([before, this.#inner(opened)]);
+    return joined([before, this.#decodeUnwrapped(opened)]);
   }
 
   flush(): Decoded {
-    const parts = this.#opener.rest().map((line) => this.#inner(line));
+    const parts = this.#unwrapper.rest().map((line) => this.#decodeUnwrapped(line));
     parts.push(...this.#all.map((node) => this.#release(node, true)));
     for (const node of this.#all) {
       parts.push(node.flush());
@@ -220,9 +220,9 @@ class AnyDecoder implements StreamDecoder {
     return joined(this.#all.map((node) => this.#release(node, false)));
   }
 
-  /** Returns undefined if the line can be decoded now. */
-  #held(writer: NodeDecoder, line: Line): Decoded | undefined {
-    // FTL's nodes write records between their numbered entries, and quote no line breaks.
+  /** Holds back a line that may be forged until later entry numbers decide it. Returns undefined if it can be decoded now. */
+  #holdIfSuspect(writer: NodeDecoder, line: Line): Decoded | undefined {
+    // FTL's own nodes write records between their numbered entries and escape line breaks, so their lines need no such check.
     if ((!writer.counter.isInDoubt && isOwnEntry(line.text)) || writer.counter.admits(line)) {
       return undefined;
     }
@@ -233,7 +233,7 @@ class AnyDecoder implements StreamDecoder {
     return joined(
       writer.counter.release(isFinal).map(({ text, source, isQuoted }) => {
         const node = isQuoted || source === undefined ? writer : this.#node(source);
-        return within(text, isQuoted ? node.quoted(text) : node.line(text));
+        return withSourceLine(text, isQuoted ? node.quoted(text) : node.line(text));
       }),
     );
   }
@@ -252,14 +252,14 @@ class AnyDecoder implements StreamDecoder {
   }
 
   get around(): readonly string[] {
-    return this.#opener.around;
+    return this.#unwrapper.around;
   }
 
   snapshot(): unknown {
     return {
-      container: this.#opener.snapshot(),
+      container: this.#unwrapper.snapshot(),
       section: this.#section,
-      ...(this.#early.length === 0 || this.#opener.hasEntry ? {} : { early: [...this.#early] }),
+      ...(this.#early.length === 0 || this.#unwrapper.hasEntry ? {} : { early: [...this.#early] }),
       nodes: [
         ['', this.#plain.snapshot()],
         ...this.#nodes.entries().map(([source, node]) => [source, node.snapshot()]),
@@ -268,17 +268,18 @@ class AnyDecoder implements StreamDecoder {
   }
 
   /** Decodes an unwrapped line. It may contain several lines that a log shipper has joined. */
-  #inner({ source, text, damaged, dead }: UnwrappedLine): Decoded {
+  #decodeUnwrapped({ source, text, damaged, dead }: UnwrappedLine): Decoded {
     if (dead !== undefined) {
       return { records: [], dead };
     }
     const node = this.#node(source);
     const decode = (line: string, origin?: LineOrigin): Decoded => {
-      // A request's text may include a wrapper that names another node.
-      const around = [this.#bare, ...this.#opener.named.map((name) => this.#nodes.get(name))];
+      // Text that a client has injected may imitate a wrapper that names another node, so find the node that really wrote the line.
+      const around = [this.#bare, ...this.#unwrapper.named.map((name) => this.#nodes.get(name))];
       const writer = around.find((one) => one?.counter.isInDoubt === true) ?? node;
       return (
-        this.#held(writer, { text: line, ...(writer !== node && { source }) }) ?? within(line, node.line(line, origin))
+        this.#holdIfSuspect(writer, { text: line, ...(writer !== node && { source }) }) ??
+        withSourceLine(line, node.line(line, origin))
       );
     };
     if (!text.includes('\n')) {
@@ -302,13 +303,13 @@ class AnyDecoder implements StreamDecoder {
 /** The header that `tail` and `head` print for each of several files. */
 const SECTION = /^==> (?:.*[\\/])?([^\\/]+?)(?:\.(?:log|txt))?(?:\.gz)? <==\s*$/;
 
-/** Sets the original line for the record IDs, without additional spaces in its JSON. */
-function within(line: string, decoded: Decoded): Decoded {
+/** Attaches the line from which record IDs are computed. JSON is normalised, so that extra spaces do not change the IDs. */
+function withSourceLine(line: string, decoded: Decoded): Decoded {
   if (decoded.records.length === 0) {
     return decoded;
   }
   if (decoded.parts !== undefined) {
-    return { ...decoded, parts: decoded.parts.map((part) => within(part.line ?? line, part)) };
+    return { ...decoded, parts: decoded.parts.map((part) => withSourceLine(part.line ?? line, part)) };
   }
   const value = SPACED.test(line) ? parseObject(line) : undefined;
   return { ...decoded, line: (value === undefined ? undefined : entryLine(value)) ?? line };
@@ -318,14 +319,14 @@ const SPACED = /^\{(?:\s|"[^"]*"\s*:\s)/;
 
 /** Joins the results of several lines. */
 function joined(parts: readonly Decoded[]): Decoded {
-  const telling = parts.filter(({ records, dead }) => records.length > 0 || dead !== undefined);
-  if (telling.length <= 1) {
-    return telling[0] ?? NOTHING;
+  const nonEmpty = parts.filter(({ records, dead }) => records.length > 0 || dead !== undefined);
+  if (nonEmpty.length <= 1) {
+    return nonEmpty[0] ?? NOTHING;
   }
-  const dead = telling.find((part) => part.dead !== undefined)?.dead;
+  const dead = nonEmpty.find((part) => part.dead !== undefined)?.dead;
   return {
-    records: telling.flatMap(({ records }) => records),
-    parts: telling,
+    records: nonEmpty.flatMap(({ records }) => records),
+    parts: nonEmpty,
     ...(dead === undefined ? {} : { dead }),
   };
 }
@@ -346,7 +347,7 @@ class NodeDecoder {
     this.#tap = options.openTap?.(this.#fabric.nodeName ?? options.fallbackName, snapshot?.tap);
   }
 
-  /** Passes a line to the tap, and returns its result. */
+  /** Passes a line to the tap that keeps raw logs, and returns `decoded` unchanged. */
   kept(text: string, decoded: Decoded): Decoded {
     if (this.#tap !== undefined) {
       this.#tap.rename(decoded.records.at(-1)?.['service.node.name'] ?? this.#fabric.nodeName);
@@ -355,13 +356,13 @@ class NodeDecoder {
     return decoded;
   }
 
-  /** Continues the last entry with a line, whatever it looks like. */
+  /** Treats a line as a continuation of the previous entry, even if it looks like an entry of its own. */
   quoted(text: string): Decoded {
     this.#tap?.line(isEvidence(text) ? `> ${text}` : text, null);
     if (!isEvidence(text)) {
       return this.#fabric.line(text);
     }
-    // It has no number, so it may also be real. A real one is repeated.
+    // Such lines have no entry number, so this one may be real. It is safe to drop, because real errors of this kind repeat.
     if (isHttpServerLine(text)) {
       return NOTHING;
     }

@@ -32,12 +32,12 @@ describe('a store that fails', () => {
     };
     await rig.start({ batchRecords: 100, queueBatches: 2, readBytes: 16 * 1024, retryMs: 1 });
     const tries = async () => rig.metric('ftl_collector_write_retries_total');
-    // Eight tries, each twice as long after the one before; a real pause, since promises alone would starve their timers.
+    // Wait for eight retries. The pause uses a real timer, because a loop of promises would starve the retry timers.
     for (const before = await tries(); (await tries()) < before + 8; ) {
       await setTimeout(5);
     }
     const queued = rig.collector.status().queued;
-    // Two batches and the open one, and what a chunk of each file holds beyond.
+    // The queue holds two sealed batches, the open batch, and the rest of one chunk of each file.
     expect(queued).toBeGreaterThan(200);
     expect(queued).toBeLessThan(100 * 3 + 2 * 100);
     expect(await rig.metric('ftl_collector_queue_records')).toBe(rig.collector.status().queued);
@@ -91,7 +91,7 @@ describe('summaries', () => {
     expect(rig.store.batches.length).toBe(batches);
   });
 
-  it('refreshes at the start the summaries that an earlier run left pending', async () => {
+  it('refreshes at startup the summaries that an earlier run left pending', async () => {
     await rig.start();
     await rig.untilSequence(1000);
     await rig.stop();

@@ -21,7 +21,7 @@ export interface PipelineOptions extends BatcherOptions, WriterOptions {}
 
 export const PIPELINE_DEFAULTS: PipelineOptions = { ...BATCHER_DEFAULTS, ...WRITER_DEFAULTS };
 
-/** One for all blocks, because a batch also ends at a number of sources. */
+/** Shared by all records without a checkpoint, because a batch is also sealed once it has too many distinct sources. */
 const NO_CHECKPOINT: CheckpointSource = { checkpoint: () => null };
 
 export interface PipelineModules {
@@ -66,7 +66,7 @@ export class RecordPipeline {
     this.#batcher = new Batcher(options);
     this.#writer = new StoreWriter(options, { ...modules, batcher: this.#batcher, signal: this.#abort.signal });
     this.#running = this.#writer.run();
-    // `drain` reports the rejection. Until then, no stream must wait for a store that was given up.
+    // `drain` reports the error. Discard the queue now, so that no source keeps waiting for a writer that has stopped.
     this.#running.catch((error: Error) => {
       this.#failure = error;
       this.#batcher.discard();
@@ -78,7 +78,7 @@ export class RecordPipeline {
     return this.#failure;
   }
 
-  /** Undefined if the lines of logs are not kept. */
+  /** Undefined if raw logs are not kept. */
   get lines(): LineKeeper | undefined {
     return this.#modules.lines;
   }
@@ -120,7 +120,7 @@ export class RecordPipeline {
     this.#batcher.lineDone(checkpoint === undefined ? NO_CHECKPOINT : { checkpoint: () => checkpoint });
   }
 
-  /** Adds a record to those of the line that is being decoded, so that one checkpoint covers them. For observers. */
+  /** Lets an observer add a record to the line that is being decoded, so that the line's checkpoint covers the record. */
   addToLine(record: StoredRecord): void {
     this.#batcher.add(record);
   }
@@ -150,8 +150,8 @@ export class RecordPipeline {
   }
 
   /**
-   * Writes all remaining records and checkpoints. The sources must be stopped before. Rejects with `aborted` if `abort` is called, because
-   * a failing store would block it forever.
+   * Writes all remaining records and checkpoints. Stop the sources first. While the store fails, this waits until `abort` is called, and
+   * then rejects with `aborted`.
    */
   async drain(): Promise<void> {
     this.#batcher.close();
@@ -159,7 +159,7 @@ export class RecordPipeline {
     await this.#modules.deadLetters.flush();
   }
 
-  /** Stops immediately. No records are lost, because those without a checkpoint are read again. */
+  /** Stops immediately. Nothing is lost, because lines after the last stored checkpoint are read again. */
   abort(): void {
     this.#abort.abort();
     this.lines?.close();

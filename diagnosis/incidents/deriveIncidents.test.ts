@@ -15,7 +15,7 @@ import {
 import { Scenario, secondOf } from '#test/kit/trace/scenario.ts';
 import { incidentsOf } from '#test/truth/incidents/incidentsOf.ts';
 
-/** Kind, nodes, first and last second of each incident, oldest first. */
+/** Returns the kind, the nodes, and the first and last second of each incident, oldest first. */
 async function found({ records }: Scenario) {
   const { incidents } = await incidentsOf(records);
   return incidents
@@ -61,14 +61,14 @@ describe('a healthy network', () => {
 });
 
 describe('a peer that was killed', () => {
-  test('stays an open incident after its restart until it commits a block', async () => {
+  test('keeps the incident open after the restart, until the peer commits a block', async () => {
     const scenario = killed()
       .blocks(20, 80, { without: [P01] })
       .start(50, P01);
     expect(await found(scenario)).toEqual([['node_down', [P01.id], 20, null]]);
   });
 
-  test('is two incidents if it worked between two kills', async () => {
+  test('reports two incidents if the peer worked between two kills', async () => {
     const scenario = killed()
       .start(50, P01)
       .blocks(20, 70, { timeOf: until(P01, 52) });
@@ -118,7 +118,7 @@ describe('a peer that runs but does not commit', () => {
     expect((await found(scenario)).map(([kind, nodes]) => [kind, nodes])).toEqual([['node_unreachable', [P01.id]]]);
   });
 
-  test('does not say that a peer froze which ignores an expired one', async () => {
+  test('does not report a peer as frozen when it only ignores a peer with an expired certificate', async () => {
     const event = { point: 'node.event', source: 'record', event: 'peer_unreachable', stage: 'began' } as const;
     const refusal = `no connection to ${P01.address}: unacceptable identity: the certificate expired`;
     const scenario = new Scenario()
@@ -138,7 +138,7 @@ describe('a peer that runs but does not commit', () => {
     ]);
   });
 
-  test('names the orderer that it reports for censorship, if that one worked, and puts no node at fault', async () => {
+  test('names the working orderer that a peer accuses of censorship, but blames no node', async () => {
     const scenario = new Scenario().blocks(0, 20).blocks(20, 80, { timeOf: until(P12, 52) });
     scenario.report(
       50,
@@ -210,7 +210,7 @@ test('reports a channel without a leader when no log gives the cause', async () 
 describe('a peer whose calls keep failing', () => {
   const FORBIDDEN = 'Got error while attempting to receive blocks: received bad status FORBIDDEN from orderer';
 
-  test('has an incident from the second minute in which it is refused blocks, until it commits one', async () => {
+  test('opens an incident once a peer has been refused blocks for a minute, and ends it at the next commit', async () => {
     const scenario = new Scenario().blocks(0, 20).report(30, P11, 'delivery_refused', FORBIDDEN, O2);
     expect(await found(scenario)).toEqual([]);
     expect(await found(scenario.report(90, P11, 'delivery_refused', FORBIDDEN, O2, 'lasts'))).toEqual([
@@ -219,7 +219,7 @@ describe('a peer whose calls keep failing', () => {
     expect(await found(scenario.blocks(120, 124))).toEqual([['misconfiguration', [P11.id], 30, 120]]);
   });
 
-  test('does not call a node down whose name does not resolve', async () => {
+  test('does not report a node as down when only its host name fails to resolve', async () => {
     const error = 'Could not connect to ordering service: dial tcp: lookup orderer3.example.com: no such host';
     const scenario = new Scenario().blocks(0, 20).report(30, P11, 'orderer_unreachable', error, O3);
     expect(await found(scenario.report(90, P11, 'orderer_unreachable', error, O3, 'lasts'))).toEqual([
@@ -235,7 +235,7 @@ describe('a peer whose calls keep failing', () => {
   });
 });
 
-test('does not end an expired certificate with the start at which the node reports it', async () => {
+test('does not end an incident about an expired certificate at the restart that reports the expiry', async () => {
   const scenario = new Scenario()
     .blocks(0, 100)
     .start(19.5, P01)

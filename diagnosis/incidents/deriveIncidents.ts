@@ -72,7 +72,7 @@ export function deriveIncidents(evidence: IncidentEvidence): IncidentReport {
   };
 }
 
-/** The nodes that the cause names count before those to which its harm points. */
+/** Locates an incident. The nodes that the hypothesis names take precedence over the place of the observed harm. */
 function placeOf(timeline: Timeline, { harm, nodes, area, kind, chaincode: called }: Hypothesis): Incident['place'] {
   // The holder of a certificate may be a client, whose name other organisations must not see.
   const named = nodes.filter(
@@ -80,7 +80,7 @@ function placeOf(timeline: Timeline, { harm, nodes, area, kind, chaincode: calle
   );
   const isOrdering = area === 'ordering' && named.every((id) => timeline.names.kindOf(id) === 'orderer');
   const { stage = isOrdering ? 'order' : null } = harm?.place ?? {};
-  // A fault of a whole node harms whichever chaincode is called.
+  // If a whole node fails, every chaincode is affected, so the incident names none.
   const isOfNode = kind.startsWith('node_') || kind.startsWith('state_database_');
   const chaincode = isOfNode ? null : (harm?.place.chaincode ?? called ?? null);
   return harm !== undefined && named.length === 0 ? harm.place : { ...placeAt(timeline, stage, named), chaincode };
@@ -102,7 +102,7 @@ function incidentOf(
   const isOpenError = to === null && !isPlanned && severity === 'error';
   const notes = [certainty === 'suspected' ? SUSPICION.cause() : null, hypothesis.wouldTell ?? null, missing];
   const transactions = countEffects(affected);
-  // The diagnosis of a node may change with later evidence, and its incident stays the same.
+  // Later evidence may change the diagnosis of a node's outage. The ID must stay the same, so it depends only on the node.
   const subject = hypothesis.subject ?? ('outage' in hypothesis ? nodes[0] : `${kind} ${channel} ${nodes[0]}`);
   return {
     id: hash('sha256', `${subject}\0${from}`).slice(0, 12),
@@ -122,7 +122,7 @@ function incidentOf(
     remedy: transactions.lost > 0 ? paragraph(remedy, TEXTS.resubmit()) : remedy,
     transactions,
     ...(isOpenError && (missing !== null || hypothesis.harm !== undefined) && { hasUncountedHarm: true }),
-    evidence: selected([...hypothesis.evidence, ...against]),
+    evidence: selectEvidence([...hypothesis.evidence, ...against]),
   };
 }
 
@@ -135,10 +135,10 @@ export function countEffects(affected: readonly AffectedTransaction[]): Incident
 }
 
 const MAX_EVIDENCE = 20;
-/** Of one node with the same words. */
+/** How many observations of one node with the same wording are kept as evidence. */
 const MAX_REPEATS = 2;
 
-/** Of long evidence, only the beginning and the end. @param evidence sorted by time */
+/** Drops repeated observations, and keeps only the beginning and the end of a long list. @param evidence sorted by time */
 export function withoutRepetitions<T extends Pick<Seen, 'node' | 'text'>>(evidence: readonly T[]): T[] {
   const counts = new Map<string, number>();
   const distinct = evidence.filter(({ node, text }) => {
@@ -149,10 +149,10 @@ export function withoutRepetitions<T extends Pick<Seen, 'node' | 'text'>>(eviden
   return distinct.length <= MAX_EVIDENCE ? distinct : [...distinct.slice(0, MAX_EVIDENCE - 6), ...distinct.slice(-6)];
 }
 
-function selected(evidence: readonly Seen[]): Observation[] {
-  // A record can be evidence of an incident and of its consequence.
-  const once = new Map(evidence.map((one) => [JSON.stringify([one.at, one.node, one.records, one.text]), one]));
-  return withoutRepetitions([...once.values()].toSorted(byTime)).map(({ at, node, text, records, about }) =>
+function selectEvidence(evidence: readonly Seen[]): Observation[] {
+  // Remove duplicates, which occur when one record is evidence of both an incident and its consequence.
+  const distinct = new Map(evidence.map((one) => [JSON.stringify([one.at, one.node, one.records, one.text]), one]));
+  return withoutRepetitions([...distinct.values()].toSorted(byTime)).map(({ at, node, text, records, about }) =>
     Object.assign({ at: isoOf(at), node, text, records }, about && { about }),
   );
 }

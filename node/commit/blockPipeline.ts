@@ -23,8 +23,8 @@ import { Code, type ValidationResult } from '#fabric/validation/validationResult
 import { type ChainTip, verifyBlockSignatures, verifyChain } from '#fabric/validation/verifyBlock.ts';
 
 /**
- * Transactions whose signatures are verified on the thread pool at a time. Enough to keep its threads busy while this thread decodes, few
- * enough that the writes of the previous block do not wait long behind them.
+ * How many transactions have their signatures verified on the thread pool at a time. The value keeps the pool busy while this thread
+ * decodes, without making the previous block's writes wait long for the pool.
  */
 const IN_FLIGHT = 96;
 
@@ -167,13 +167,13 @@ export class BlockPipeline {
       }
       yield* drain(inFlight);
     } finally {
-      // The ledger is idle even if the caller stops iterating early.
+      // Wait for the blocks in flight, so that the ledger is idle even if the caller stops iterating early.
       await Promise.allSettled(inFlight);
       this.#running = false;
     }
   }
 
-  /** All checks that do not need the previous block. They run while that block is being committed. */
+  /** Starts the checks that do not depend on the previous block. They run while that block is being committed. */
   #start(received: ReceivedBlock): StartedBlock {
     const { view } = received;
     const bundle = this.#bundle ?? this.#genesisBundle(view);
@@ -193,7 +193,7 @@ export class BlockPipeline {
     return { received, isConfig: isConfigBlock(view), bundle, durations, checks };
   }
 
-  /** The remaining steps, once the previous block is in the ledger. */
+  /** Validates and commits the block. The previous block must already be in the ledger. */
   async #finish(started: StartedBlock): Promise<CommittedBlock> {
     const { received, isConfig, bundle, durations } = started;
     const transactions = await started.checks;

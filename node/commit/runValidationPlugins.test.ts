@@ -10,7 +10,7 @@ const transactions = () => KEYS.map((key) => transaction([put(key)]));
 const channelWith = (own: ValidationPlugin, options: BlockPipelineOptions = {}) =>
   ownChannel({ ...options, validationPlugins: { own } }, [{ name: 'basic', policy: EITHER, plugin: 'own' }]);
 
-/** No call ends before all have started. Then they end from the last to the first. */
+/** A plugin whose calls all wait until the last has started, and then finish in reverse order. */
 function reversed(decide: (key: string) => string | null) {
   const started: string[] = [];
   const ended: string[] = [];

@@ -28,7 +28,7 @@ function madeBlocks(count: number): readonly Uint8Array[] {
 const BLOCKS = madeBlocks(12);
 const chainOf = (count: number): MemoryChain => new MemoryChain(CHANNEL, BLOCKS.slice(0, count));
 
-/** A peer that pulls: its chain grows with what it takes. */
+/** A fake peer that pulls blocks and appends them to its chain. */
 class Puller {
   readonly channelId = CHANNEL;
   bundle: ChannelBundle;
@@ -57,13 +57,13 @@ class Puller {
         connect: plainClient,
         now: () => Date.now() + this.skippedMs,
         onEvent: (event) => this.events.push(event),
-        // The order of the configuration.
+        // Makes the provider try the orderers in the order of the configuration.
         random: () => 0,
       },
     );
   }
 
-  /** Takes the next blocks. */
+  /** Receives the next `count` blocks, and returns their numbers. */
   async take(count: number): Promise<readonly number[]> {
     this.#blocks ??= this.provider.blocks(this.stop.signal);
     const numbers: number[] = [];
@@ -76,7 +76,7 @@ class Puller {
     return numbers;
   }
 
-  /** Begins anew after a block was not taken. */
+  /** Restarts the stream, as a peer does after it has rejected a block. */
   async again(): Promise<void> {
     await this.#blocks?.return?.();
     this.#blocks = null;
@@ -96,8 +96,8 @@ function bundleOf(addresses: readonly string[], consensusType?: string): Channel
   return ChannelBundle.fromConfig(CHANNEL, withOrderers(config, addresses, consensusType));
 }
 
-describe('blocks from the ordering service', () => {
-  it('come from another orderer when one goes away', async () => {
+describe('pulling blocks from the ordering service', () => {
+  it('switches to another orderer when the current orderer stops', async () => {
     await using first = await deliveringOrderer(chainOf(4));
     await using second = await deliveringOrderer(chainOf(8));
     const peer = new Puller([first.address, second.address]);
@@ -113,7 +113,7 @@ describe('blocks from the ordering service', () => {
     await peer.end();
   });
 
-  it('come from the third orderer without waiting for the connection timeout of two that refuse connections', async () => {
+  it('reaches the third orderer without waiting for a timeout when the first two refuse connections', async () => {
     const dead = [await deliveringOrderer(chainOf(1)), await deliveringOrderer(chainOf(1))];
     await using third = await deliveringOrderer(chainOf(3));
     await Promise.all(dead.map((one) => one.stop()));
@@ -123,7 +123,7 @@ describe('blocks from the ordering service', () => {
     await peer.end();
   });
 
-  it('are asked for again after the shortest delay if an idle stream has worked for a while', async () => {
+  it('reconnects after the shortest delay if an idle stream has worked for a while', async () => {
     const chains = [chainOf(1), chainOf(1), chainOf(2)] as const;
     await using first = await deliveringOrderer(chains[0]);
     await using second = await deliveringOrderer(chains[1]);
@@ -140,7 +140,7 @@ describe('blocks from the ordering service', () => {
     await peer.end();
   });
 
-  it('come when an orderer is there at last', async () => {
+  it('keeps retrying until an orderer is available', async () => {
     const probe = await deliveringOrderer(chainOf(1));
     const { address } = probe;
     await probe.stop();
@@ -154,7 +154,7 @@ describe('blocks from the ordering service', () => {
     await peer.end();
   });
 
-  it('are not asked for if other peers have sent them in the meantime', async () => {
+  it('does not request blocks that other peers have sent in the meantime', async () => {
     await using first = await deliveringOrderer(chainOf(2));
     await using second = await deliveringOrderer(chainOf(8));
     const peer = new Puller([first.address, second.address]);
@@ -167,7 +167,7 @@ describe('blocks from the ordering service', () => {
     await peer.end();
   });
 
-  it('that are not taken are asked for elsewhere', async () => {
+  it('requests a rejected block from another orderer', async () => {
     await using first = await deliveringOrderer(chainOf(8));
     await using second = await deliveringOrderer(chainOf(8));
     const peer = new Puller([first.address, second.address]);
@@ -180,7 +180,7 @@ describe('blocks from the ordering service', () => {
     await peer.end();
   });
 
-  it('come from elsewhere once an orderer says that it has failed', async () => {
+  it('switches to another orderer when the current orderer reports a failure', async () => {
     const broken = chainOf(3);
     await using first = await deliveringOrderer(broken);
     await using second = await deliveringOrderer(chainOf(5));
@@ -193,7 +193,7 @@ describe('blocks from the ordering service', () => {
     await peer.end();
   });
 
-  it('come from the orderers of the new configuration, at once', async () => {
+  it('switches to the orderers of a new configuration at once', async () => {
     await using first = await deliveringOrderer(chainOf(3));
     await using second = await deliveringOrderer(chainOf(6));
     const peer = new Puller([first.address]);
@@ -207,12 +207,12 @@ describe('blocks from the ordering service', () => {
     await peer.end();
   });
 
-  it('end with the signal, whatever is waited for', async () => {
+  it('stops on the abort signal, whatever it is waiting for', async () => {
     await using only = await deliveringOrderer(chainOf(1));
     const peer = new Puller([only.address], { connectionTimeoutMs: 50 });
     await peer.take(1);
     await peer.again();
-    // While it waits for a block, while it waits for the next attempt.
+    // Abort once while it waits for a block, and once while it waits to retry.
     for (const event of ['subscribed', 'failed'] as const) {
       peer.events.length = 0;
       const stop = new AbortController();
@@ -227,7 +227,7 @@ describe('blocks from the ordering service', () => {
   });
 });
 
-/** Another orderer proves the blocks 1 to 11, one every 10 ms of a virtual clock. The timeout is 35 ms. */
+/** Another orderer sends the headers of blocks 1 to 11, one every 10 ms of virtual time. The censorship timeout is 35 ms. */
 function watchBusyChannel(nextAt: (time: number) => number): Promise<string | null> {
   const stop = new AbortController();
   let time = 0;
@@ -258,8 +258,8 @@ function watchBusyChannel(nextAt: (time: number) => number): Promise<string | nu
   return watchForCensorship({ timeoutMs: 35, minRetryMs: 1, maxRetryMs: 1 }, modules, stop.signal);
 }
 
-describe('an orderer of a BFT service that keeps blocks back', () => {
-  it('is left when another proves that there are more', async () => {
+describe('a BFT orderer that withholds blocks', () => {
+  it('leaves the orderer when another orderer proves that there are more blocks', async () => {
     await using silent = await deliveringOrderer(chainOf(3));
     await using honest = await deliveringOrderer(chainOf(6));
     const peer = new Puller([silent.address, honest.address], { blockCensorshipTimeoutMs: 40 }, 'BFT');
@@ -272,15 +272,15 @@ describe('an orderer of a BFT service that keeps blocks back', () => {
     await peer.end();
   });
 
-  it('is detected although the others prove new blocks more often than the timeout', async () => {
+  it('detects censorship even if the other orderers send new headers more often than the timeout', async () => {
     expect(await watchBusyChannel(() => 1)).toMatch(/^other:7050 has block \d, but block 1 was not received within/);
   });
 
-  it('is not suspected while it sends blocks, although the others are always ahead', async () => {
+  it('does not suspect an orderer that keeps sending blocks, although the others are always ahead', async () => {
     expect(await watchBusyChannel((time) => 1 + Math.floor(time / 20))).toBeNull();
   });
 
-  it('is not left for one that feigns blocks', async () => {
+  it("does not leave the orderer because of another orderer's forged headers", async () => {
     const receiver = new HeaderReceiver(bundleOf(['orderer:7050'], 'BFT'));
     const forger = new BlockMaker(org1.node);
     const forged = [0, 1].map(() => BlockView.fromBytes(forger.next([Buffer.from('forged')])));
@@ -294,7 +294,7 @@ describe('an orderer of a BFT service that keeps blocks back', () => {
 });
 
 describe('endpoints', () => {
-  it('are those of the organisations, with overrides', () => {
+  it("uses the organisations' orderer endpoints, with overrides applied", () => {
     const bundle = bundleOf(['orderer0:7050', 'orderer1:7050']);
     expect(ordererEndpoints(bundle).map(({ address }) => address)).toEqual(['orderer0:7050', 'orderer1:7050']);
     const elsewhere = { address: 'localhost:1', tlsRoots: 'roots' };
@@ -304,7 +304,7 @@ describe('endpoints', () => {
     expect(ordererEndpoints(bundle, sameRoots)[0]).toEqual({ ...configured, address: 'localhost:1' });
   });
 
-  it("are the channel's own where no organisation lists any", () => {
+  it("falls back to the channel's global orderer addresses if no organisation lists any", () => {
     const none = ChannelBundle.fromConfig(CHANNEL, withOrderers(config, []));
     expect(ordererEndpoints(none).map(({ address }) => address)).toEqual(['localhost:7050']);
   });

@@ -36,7 +36,7 @@ export interface BlocksProviderOptions {
 }
 
 export type ProviderEvent =
-  /** `tolerant`: the peer watches the other orderers for blocks that its own withholds. */
+  /** `tolerant`: the peer watches the other orderers, to notice if its current orderer withholds blocks. */
   | { readonly kind: 'tolerant' | 'trusting' }
   | { readonly kind: 'censored'; readonly address: string; readonly reason: string }
   | { readonly kind: 'subscribed'; readonly address: string; readonly from: number }
@@ -49,15 +49,15 @@ export interface BlocksProviderModules {
   readonly tracer: Tracer;
   /** Opens a new connection, with the peer's TLS settings. */
   readonly connect: (endpoint: OrdererEndpoint) => GrpcClient;
-  /** Called after too long without a block. An organisation's elected leader then yields. Default: never, as for a static leader. */
+  /** Called after too long without a block; true stops the provider. Only an elected leader gives up, so the default is never. */
   readonly giveUp?: () => boolean;
   readonly onEvent?: (event: ProviderEvent) => void;
   readonly now?: () => number;
-  /** 0 to 1. */
+  /** Returns a random number from 0 to 1. */
   readonly random?: () => number;
 }
 
-/** A stream that has waited so long for a block has worked, so earlier failures no longer lengthen the delay. */
+/** A stream that has stayed open this long counts as working, so earlier failures no longer lengthen the retry delay. */
 const STABLE_MS = 10_000;
 const REFRESHED = new Error('the orderers in the channel configuration have changed');
 
@@ -168,7 +168,7 @@ export class BlocksProvider implements BlockSource {
     const sender = partyOf(endpoint, chain);
     let watching: Promise<void> = Promise.resolve();
     try {
-      // Waiting for an orderer to come back is only worth it when all others are down too.
+      // Wait for an unreachable orderer to come back only if all other orderers are unreachable too.
       const failFast = ++this.#unreachable < this.#endpoints.length;
       await orAborted(client.ready(this.#options.connectionTimeoutMs, { failFast }), signal);
       this.#unreachable = 0;
@@ -236,7 +236,7 @@ export class BlocksProvider implements BlockSource {
         other: partyOf(endpoint, chain),
       } as const;
       tracer.nodeEvent(problem, 'began', error);
-      // The peer changes to another orderer, so it never learns whether this one delivers again.
+      // The peer switches to another orderer, so it never learns whether the suspect delivers again.
       tracer.nodeEvent(problem, 'ended', NO_LONGER_ATTEMPTED);
       attempt.abort(new Error(error));
     }

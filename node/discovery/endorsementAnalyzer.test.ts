@@ -26,10 +26,10 @@ const bundle = ChannelBundle.fromConfig(
 );
 
 interface Chaincode {
-  /** `AND(0,2)`: peers of these organisations. */
+  /** A policy such as `AND(0,2)`, which requires peers of the organisations 0 and 2. */
   readonly policy: string | Uint8Array;
   readonly sequence?: number;
-  /** The version with which `lscc` defines it. */
+  /** Set for a chaincode that `lscc` defines: its version. */
   readonly legacy?: string;
   readonly collections?: Readonly<Record<string, { readonly members: string; readonly policy?: string }>>;
 }
@@ -68,7 +68,7 @@ interface Setup {
   /** Organisations whose peer is in the channel. */
   readonly peers?: readonly number[];
   readonly chaincodes: Readonly<Record<string, Chaincode>>;
-  /** Those that each peer has installed, with the sequence. By default the defined ones. */
+  /** The chaincodes that an organisation's peer has installed, with their sequences. By default, all defined chaincodes. */
   readonly installed?: (organization: number) => Readonly<Record<string, number>>;
 }
 
@@ -118,7 +118,7 @@ function interestIn(...calls: Calls): peer.ChaincodeInterest {
   return interest;
 }
 
-/** Each layout as the organisations that have to sign: `0+6`. */
+/** Prints each layout as the organisations that must sign, such as `0+6`. */
 function printed(plan: EndorsementPlan): readonly string[] {
   const signers = plan.layouts.map((layout) =>
     Array.from(layout, ([group, count]) => {
@@ -136,7 +136,7 @@ async function layouts(setup: Setup, ...calls: Calls): Promise<readonly string[]
   return printed(await analyzerOf(setup).plan(CHANNEL, interestIn(...calls)));
 }
 
-describe('peers for an endorsement', () => {
+describe('planning an endorsement', () => {
   const peers = [0, 6, 11, 12];
 
   it('lists the combinations for which there are peers', async () => {
@@ -147,7 +147,7 @@ describe('peers for an endorsement', () => {
     ]);
   });
 
-  it('needs as many peers as signatures', async () => {
+  it('requires a separate peer for each signature', async () => {
     const chaincodes = { cc: { policy: 'OR(AND(3,6),AND(11,11))' } };
     await expect(layouts({ peers, chaincodes }, ['cc'])).rejects.toMatchObject({
       code: 'no_peers',
@@ -155,7 +155,7 @@ describe('peers for an endorsement', () => {
     });
   });
 
-  it('names groups, their peers and the chaincode as the answer needs them', async () => {
+  it("returns the chaincode's name, the groups and their peers", async () => {
     const plan = await analyzerOf({ peers, chaincodes: { cc: { policy: 'OR(12,AND(0,6))' } } }).plan(
       CHANNEL,
       interestIn(['cc']),
@@ -175,7 +175,7 @@ describe('peers for an endorsement', () => {
     ]);
   });
 
-  it('takes peers at another sequence for an upgrade in progress, and peers without the chaincode not', async () => {
+  it('reports an upgrade in progress if peers have another sequence, but not if they lack the chaincode', async () => {
     const chaincodes = { cc: { policy: 'OR(AND(0,6),12)', sequence: 2 } };
     const isUpgrade = (installed: Record<string, number>): Promise<unknown> =>
       layouts({ peers, chaincodes, installed: () => installed }, ['cc']).catch(
@@ -184,7 +184,7 @@ describe('peers for an endorsement', () => {
     expect([await isUpgrade({ cc: 1 }), await isUpgrade({ cc: 3 }), await isUpgrade({})]).toEqual([true, true, false]);
   });
 
-  it('tells when the chaincode is missing, or installed at another sequence', async () => {
+  it('reports a chaincode that is missing or installed at another sequence', async () => {
     const chaincodes = { cc: { policy: 'OR(AND(0,6),12)', sequence: 2 } };
     const refused = {
       code: 'not_installed',
@@ -227,7 +227,7 @@ describe('peers for an endorsement', () => {
     );
   });
 
-  it('satisfies the policy of a collection, with that of the chaincode for public writes', async () => {
+  it("satisfies a collection's policy, and also the chaincode's policy if there are public writes", async () => {
     const collections = { secret: { members: 'OR(0,6,12)', policy: 'AND(6,12)' } };
     const chaincodes = { cc: { policy: 'OR(AND(0,6),12)', collections } };
     expect(await layouts({ peers, chaincodes }, ['cc'], ['cc', { collections: ['secret'] }])).toEqual(['6+12']);
@@ -238,7 +238,7 @@ describe('peers for an endorsement', () => {
     expect(await layouts({ peers, chaincodes: strict }, ['cc', { collections: ['secret'] }])).toEqual(['6+12']);
   });
 
-  it('lets peers endorse private data that they write without reading', async () => {
+  it('lets non-members of a collection endorse a transaction that only writes to it', async () => {
     const chaincodes = { cc: { policy: 'OR(0,6)', collections: { secret: { members: 'OR(0)', policy: 'AND(0,6)' } } } };
     const collections = ['secret'];
     await expect(layouts({ peers, chaincodes }, ['cc', { collections }])).rejects.toMatchObject({ code: 'no_peers' });
@@ -250,14 +250,14 @@ describe('peers for an endorsement', () => {
     expect(await layouts({ chaincodes }, ['cc', { collections: ['_implicit_org_Org12MSP'] }])).toEqual(['12']);
   });
 
-  it('satisfies the policies of keys too', async () => {
+  it('also satisfies key-level policies', async () => {
     const chaincodes = { cc: { policy: 'OR(AND(0,2),AND(6,10))' } };
     expect(await layouts({ chaincodes }, ['cc', { keyPolicies: ['OR(10)'] }])).toEqual(['6+10']);
     expect(await layouts({ chaincodes }, ['cc', { keyPolicies: ['OR(12)'] }])).toEqual(['0+2+12', '6+10+12']);
     expect(await layouts({ chaincodes }, ['cc', { keyPolicies: ['OR(2)', 'OR(6)'] }])).toEqual(['0+2+6', '2+6+10']);
   });
 
-  it('disregards the policy of the chaincode where others count', async () => {
+  it("disregards the chaincode's policy on request if key-level or collection policies apply", async () => {
     const collections = { secret: { members: 'OR(0,2)', policy: 'AND(0,2)' } };
     const chaincodes = { cc: { policy: 'OR(AND(0,2),AND(6,10))', collections } };
     const disregard = true;
@@ -268,7 +268,7 @@ describe('peers for an endorsement', () => {
     );
   });
 
-  it('takes policies of the channel, and that of _lifecycle', async () => {
+  it('resolves references to channel policies, and the policy of _lifecycle', async () => {
     const peersOf = [0, 2, 3, 4, 6, 9];
     const chaincodes = { cc: { policy: policyReference('/Channel/Application/Endorsement') } };
     const majority = await layouts({ peers: peersOf, chaincodes }, ['cc']);
@@ -304,7 +304,7 @@ const envelope = (rule: common.SignaturePolicy, principals = [rolePrincipal('Org
 
 const repeated = (count: number): readonly common.SignaturePolicy[] => Array.from({ length: count }, () => signedBy(0));
 
-describe('policies of keys, which clients send', () => {
+describe('key-level policies that clients send', () => {
   const analyzer = analyzerOf({ chaincodes: { cc: { policy: 'OR(0,2)' } } });
   const refusal = async (...policies: readonly common.SignaturePolicyEnvelope[]): Promise<string> => {
     const interest = interestIn(['cc']);
@@ -315,7 +315,7 @@ describe('policies of keys, which clients send', () => {
     );
   };
 
-  it('are refused if nobody can satisfy them', async () => {
+  it('refuses a policy that nobody can satisfy', async () => {
     expect(await refusal(envelope(signedBy(1)))).toBe('bad_policy');
     expect(await refusal(envelope(new common.SignaturePolicy()))).toBe('bad_policy');
     expect(await refusal(new common.SignaturePolicyEnvelope())).toBe('bad_policy');
@@ -326,7 +326,7 @@ describe('policies of keys, which clients send', () => {
     expect(await refusal(envelope(nOutOf(-1, repeated(1))))).toBe('no_peers');
   });
 
-  it('are refused if they are too large, and otherwise do not hold up the peer', async () => {
+  it('refuses oversized policies, and evaluates large ones without blocking the peer', async () => {
     expect(await refusal(envelope(nOutOf(1, repeated(1000))))).toBe('too_complex');
     const deep = repeated(101).reduce((rule) => nOutOf(1, [rule]), signedBy(0));
     expect(await refusal(envelope(deep))).toBe('too_complex');
@@ -356,11 +356,11 @@ describe('peers that an interest authorises', () => {
       ({ mspId }) => mspId,
     );
 
-  it('are all peers of the channel without chaincodes', async () => {
+  it('returns all peers of the channel for an interest without chaincodes', async () => {
     expect(await authorized()).toHaveLength(NUMBERS.length);
   });
 
-  it('have all chaincodes, and the private data', async () => {
+  it('returns only peers that have all chaincodes and the private data', async () => {
     expect(await authorized(['cc1'], ['cc2'])).toEqual(['Org10MSP']);
     expect(await authorized(['cc1', { collections: ['secret'] }])).toEqual(['Org0MSP', 'Org12MSP']);
   });

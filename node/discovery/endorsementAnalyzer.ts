@@ -29,7 +29,7 @@ interface Call {
   readonly definition: ChaincodeDefinition | null;
 }
 
-/** Which peers, and how many, an invocation needs to satisfy all its endorsement policies (Fabric, discovery/endorsement). */
+/** Computes which peers, and how many, must endorse an invocation to satisfy all its policies (Fabric, discovery/endorsement). */
 export class EndorsementAnalyzer implements EndorsementPlanner {
   readonly #modules: EndorsementAnalyzerModules;
 
@@ -58,7 +58,7 @@ export class EndorsementAnalyzer implements EndorsementPlanner {
   }
 
   /**
-   * The peers of a channel that have all chaincodes of an interest, and the private data that it reads. All peers for an empty interest.
+   * Returns the peers that have all chaincodes of an interest, and may read its private data. An empty interest returns all peers.
    * @throws DiscoveryError `no_chaincode`, `no_collection`
    */
   async authorizedPeers(
@@ -104,7 +104,7 @@ export class EndorsementAnalyzer implements EndorsementPlanner {
   }
 }
 
-/** Peers announce the sequence of a definition as its version, unless it is from before the lifecycle of 2.0. */
+/** In gossip, a peer announces a definition's sequence number as its version, except for chaincode from before Fabric 2.0. */
 function announcedVersion({ legacy, version, sequence }: ChaincodeDefinition): string {
   return legacy === true ? version : String(sequence);
 }

@@ -14,9 +14,8 @@ import { interestIn, NO_COMBINATION, planEndorsement, planForTransientData } fro
 import { readProposedTransaction } from './proposedTransaction.ts';
 
 /**
- * Collects the endorsements that a proposal needs, and assembles the transaction for the client to sign. The client may name the
- * organisations that have to endorse. Otherwise one peer endorses first, of this organisation if possible, and its response tells which
- * policies apply.
+ * Collects the endorsements that a proposal needs, and assembles the transaction for the client to sign. The client may name the endorsing
+ * organisations. Otherwise one peer endorses first, preferably of this organisation, and its response shows which policies apply.
  * @throws RpcError
  */
 export async function endorse(
@@ -62,7 +61,7 @@ export async function endorse(
   }
 }
 
-/** One endorsement of each. The client is responsible for the endorsement policy. @throws RpcError */
+/** Plans one endorsement from each named organisation. The client is responsible for the endorsement policy. @throws RpcError */
 function ofOrganizations(
   organizations: readonly string[],
   channel: PeerChannel,
@@ -77,7 +76,7 @@ function ofOrganizations(
   return new EndorsementCollector([new Map(organizations.map((one) => [one, 1]))], groups);
 }
 
-/** Has one peer endorse, and plans the others by its response. @throws RpcError */
+/** Gets a first endorsement, and uses its response to plan the remaining endorsements. @throws RpcError */
 async function afterFirst(
   channel: PeerChannel,
   session: EndorsementSession,
@@ -91,7 +90,7 @@ async function afterFirst(
     if (response === null || endorsement === undefined) {
       continue;
     }
-    // Only the failures that follow explain why the endorsements do not suffice.
+    // Discard the failures so far. Only later failures can explain why there are too few endorsements.
     session.takeFailures();
     const told = response.getInterest();
     const interest = told === undefined || told.getChaincodesList().length === 0 ? interestIn(chaincode) : told;
@@ -105,7 +104,7 @@ async function afterFirst(
   throw gatewayError('ABORTED', message, session.takeFailures());
 }
 
-/** Peers of this organisation, or else those of one group that the policy needs. @throws RpcError */
+/** Candidates for the first endorsement: this organisation's peers, or else one group that the policy needs. @throws RpcError */
 async function firstCandidates(
   channel: PeerChannel,
   { proposal }: EndorsementSession,

@@ -8,7 +8,7 @@ import { NodeConnections } from './nodeConnections.ts';
 describe("the gateway's connections", () => {
   afterEach(() => void vi.useRealTimers());
 
-  it('serve two channels that list different TLS roots for the same peer, with one connection each', async () => {
+  it('uses a separate connection for each of two channels that list different TLS roots for one peer', async () => {
     const [current, next] = [tlsMaterial(), tlsMaterial()];
     const tls = {
       certificate: Buffer.from(current.server.cert),
@@ -37,7 +37,7 @@ describe("the gateway's connections", () => {
     }
   });
 
-  it('close one whose TLS roots no channel lists any more, after its calls have had time to end', () => {
+  it('closes a connection whose TLS roots no channel lists any more, after a grace period for its calls', () => {
     vi.useFakeTimers();
     const closed: string[] = [];
     let listed = 'first';

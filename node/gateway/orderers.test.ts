@@ -31,7 +31,7 @@ async function* answers(condition: Condition, signal: AbortSignal): AsyncGenerat
   yield response.serializeBinary();
 }
 
-/** A gateway before three orderers, of which the first is in this condition, and is drawn first. */
+/** Creates a gateway with three orderers. The orderer that it tries first is in the given condition. */
 function gatewayWith(condition: Condition) {
   const state = { condition, calls: 0, accepted: 0 };
   const connect = ({ address }: { readonly address: string }): GrpcClient =>
@@ -80,7 +80,7 @@ describe('a gateway with three Raft orderers', () => {
     expect(state).toMatchObject({ calls: 1, accepted: 1 });
   });
 
-  it('lets only one transaction in 30 seconds wait for a frozen one, and uses it again when it answers', async () => {
+  it('lets only one transaction in 30 seconds wait for a frozen orderer, and uses the orderer again when it responds', async () => {
     const { state, submitEachSecond } = gatewayWith('frozen');
     await submitEachSecond(20);
     expect(state).toMatchObject({ calls: 1, accepted: 19 });

@@ -65,7 +65,7 @@ describe('a proposal during a chaincode upgrade', () => {
 });
 
 describe('the combinations of endorsers', () => {
-  it('start with those that need the fewest further calls', async () => {
+  it('prefers the combinations that need the fewest further calls', async () => {
     const modules = modulesOf([
       { a: 1, b: 1, c: 1 },
       { b: 1, c: 1 },
@@ -75,7 +75,7 @@ describe('the combinations of endorsers', () => {
     expect((await plan(modules)).at(-1)).toBe('a+b+c');
   });
 
-  it('leave out those whose peers cannot be called', async () => {
+  it('leaves out combinations with unreachable peers', async () => {
     const layouts = [{ a: 1 }, { b: 1, c: 1 }];
     expect(await plan(modulesOf(layouts, { gone: ['a'] }))).toEqual(['b+c']);
     await expect(plan(modulesOf(layouts, { gone: ['a', 'b'] }))).rejects.toMatchObject({
@@ -93,14 +93,14 @@ describe('a proposal with transient data', () => {
   const interest = new peer.ChaincodeInterest();
   interest.setChaincodesList([call]);
 
-  it('goes to members of its collections only', async () => {
+  it('sends transient data only to members of the collections', async () => {
     const asked: boolean[] = [];
     const modules = modulesOf([{ a: 1 }], { refuses: (one) => asked.push(isGuarded(one)) === 0 });
     await planForTransientData(channel, interest, endorser('a'), modules);
     expect(asked).toEqual([true]);
   });
 
-  it('is refused where others would have to endorse', async () => {
+  it('refuses the proposal if non-members of a collection would have to endorse it', async () => {
     const outsiders = planForTransientData(
       channel,
       interest,

@@ -10,7 +10,7 @@ import type { Layout } from './endorsementCollector.ts';
 import type { GatewayEndorser } from './endorsers.ts';
 import type { GatewayModules } from './gatewayModules.ts';
 
-/** The combinations of endorsers that satisfy the policies of a proposal, the preferred one first. */
+/** The combinations of endorsers that satisfy a proposal's policies, in order of preference. */
 export interface RankedPlan {
   readonly layouts: readonly Layout[];
   readonly groups: ReadonlyMap<EndorserGroup, readonly GatewayEndorser[]>;
@@ -31,8 +31,8 @@ export function interestIn(chaincode: string): peer.ChaincodeInterest {
 }
 
 /**
- * Prefers combinations with an endorser that has endorsed already, and then those with fewer endorsers.
- * @throws RpcError FAILED_PRECONDITION if no peers that can be called satisfy the policies
+ * Plans the endorsements. It prefers combinations that include the `first` endorser, and then combinations with fewer endorsers.
+ * @throws RpcError FAILED_PRECONDITION if the reachable peers cannot satisfy the policies
  */
 export async function planEndorsement(
   channel: PeerChannel,
@@ -62,7 +62,7 @@ export async function planEndorsement(
     const includesFirst = layout.keys().some((group) => groups.get(group)?.some(({ pkiId }) => pkiId === first?.pkiId));
     return includesFirst ? size - 1 : size;
   };
-  // Equal ones take turns, so that the load is spread.
+  // Shuffle first, so that combinations of equal cost share the load.
   const inTurns = shuffled(layouts, Math.random);
   return { layouts: inTurns.toSorted((one, other) => costOf(one) - costOf(other)), groups };
 }

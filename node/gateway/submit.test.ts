@@ -13,7 +13,7 @@ const refuse: BroadcastAnswer = { isAccepted: false, status: 503, message: 'no l
 const ordered: BroadcastAnswer = { isAccepted: true, alreadyOrdered: 'request already processed' };
 const log = { debug() {}, info() {}, warn() {}, error() {} };
 
-/** Submits to a BFT channel whose orderers answer like this. */
+/** Submits a transaction to a BFT channel whose orderers give these answers. */
 function submitBft(answers: readonly Promise<BroadcastAnswer>[], signal = new AbortController().signal) {
   const orderers = answers.map(
     (answer, index): GatewayOrderer => ({
@@ -42,7 +42,7 @@ const answers = (...all: readonly BroadcastAnswer[]) => all.map((one) => Promise
 const never = new Promise<BroadcastAnswer>(() => {});
 
 describe('submitting to BFT orderers', () => {
-  it('takes as many orderers as two quorums need to share a correct one', () => {
+  it('sizes a quorum so that any two quorums share an honest orderer', () => {
     expect([1, 4, 5, 6, 7, 10].map(bftQuorum)).toEqual([1, 3, 4, 4, 5, 7]);
   });
 
@@ -59,17 +59,17 @@ describe('submitting to BFT orderers', () => {
     });
   });
 
-  it('succeeds if a block has overtaken the calls to all orderers but one', async () => {
+  it('succeeds if the transaction is already in a block when it reaches all but one orderer', async () => {
     await expect(submitBft(answers(ordered, ordered, ordered, accept))).resolves.toBeDefined();
   });
 
-  it('fails as Go does for a transaction that was ordered before, and says so first', async () => {
+  it("fails like Go's gateway for a transaction that was ordered before, and gives that reason first", async () => {
     const error = await submitBft(answers(refuse, ordered, ordered, ordered)).catch((one: unknown) => one);
     expect(error).toMatchObject({ status: 'UNAVAILABLE', message: expect.stringMatching(/^insufficient number/) });
     expect(Buffer.from((error as RpcError).statusDetails!).toString()).toMatch(/already processed.*no leader/s);
   });
 
-  it('ends with the call', async () => {
+  it('stops waiting when the call is cancelled', async () => {
     const call = new AbortController();
     const submitted = submitBft([never, never], call.signal);
     call.abort(new Error('too late'));

@@ -29,7 +29,7 @@ export type GossipChain = Pick<Chain, 'channelId' | 'height' | 'bundle' | 'block
 
 /** Private data that travels with the blocks of a state transfer. */
 export interface TransferredPrivateData {
-  /** Each a serialised `gossip.PvtDataPayload`. Only what the peer is eligible for. */
+  /** Returns serialised `gossip.PvtDataPayload` messages, with only the private data that the peer is eligible for. */
   forPeer(peer: ConnectedPeer, channelId: string, block: BlockView): Promise<readonly Uint8Array[]>;
   read(payloads: readonly Uint8Array[]): ReceivedBlock['privateData'];
 }
@@ -55,7 +55,7 @@ export interface ChannelGossipModules
   readonly onEvent: (event: GossipEvent) => void;
 }
 
-/** All that gossip does for one channel of this peer: members, blocks, state transfer and the organisation's leader. */
+/** The gossip of one channel on this peer: membership, block dissemination, state transfer and leader election. */
 export class ChannelGossip {
   readonly gossip: GossipChannel;
   readonly blocks: GossipBlocks;
@@ -65,9 +65,9 @@ export class ChannelGossip {
   readonly #election: LeaderElection | null;
   readonly #background: Background;
   readonly #stallWatch: StallWatch;
-  /** What other peers were told, as JSON; null before the first time. */
+  /** The chaincodes last announced to other peers, as JSON; null before the first announcement. */
   #chaincodes: string | null = null;
-  /** Readings run one after the other, so that the last one counts. Never rejects. */
+  /** Announcements run one after another, so that an older list never overwrites a newer one. Never rejects. */
   #announcing: Promise<void> = Promise.resolve();
   #leads = false;
   #members = new Map<PkiId, Party>();
@@ -189,13 +189,13 @@ export class ChannelGossip {
     this.#announcing = this.#announcing.then(() => this.#announceChaincodes());
   }
 
-  /** This peer receives nothing from the orderers. Returns whether it has given up leading. */
+  /** Called when this peer receives no blocks from the orderers. Returns whether it has resigned as leader. */
   yield(): boolean {
     this.#election?.yield();
     return this.#election !== null;
   }
 
-  /** @param received from a peer whose organisation is in the channel */
+  /** @param received a message from a peer whose organisation is in the channel */
   async handle(received: SignedGossip): Promise<void> {
     const { kind } = received.message.content;
     if (kind === 'stateRequest' || kind === 'stateResponse') {
@@ -237,7 +237,7 @@ export class ChannelGossip {
     return party;
   }
 
-  /** A block after a configuration block can only be checked when that one is in the ledger. */
+  /** Returns why a block is invalid, or null. It may follow an uncommitted configuration, so a failed check is repeated in its turn. */
   async #whyNotBlock(block: BlockView): Promise<string | null> {
     const { crypto, chain } = this.#modules;
     const reason = await crypto.whyNotBlock(chain.channelId, block);
@@ -256,7 +256,7 @@ export class ChannelGossip {
     return (this.#modules.chain.bundle.application?.organizations ?? []).map(({ mspId }) => mspId);
   }
 
-  /** Never rejects. If the chaincodes cannot be read, the last ones stay in force until the next attempt. */
+  /** Never rejects. If the chaincodes cannot be read, the previous announcement stays in force until the next attempt. */
   async #announceChaincodes(): Promise<void> {
     const { chaincodes, chain, clock, onProblem } = this.#modules;
     const { signal } = this.#background;

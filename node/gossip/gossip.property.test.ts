@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '#test/kit/gossip/simulation.ts';
 
-/** What may happen to a network. `peer` counts from the first organisation's first one. */
+/** A random event in the network. `peer` is an index into all peers, starting with the first organisation's. */
 type Step =
   | { readonly kind: 'order'; readonly blocks: number }
   | { readonly kind: 'stop' | 'start'; readonly peer: number }
@@ -45,7 +45,7 @@ function haveOneLeader(network: Simulation): boolean {
   return ['Org1', 'Org2'].every((mspId) => network.of(mspId).filter(({ leads }) => leads).length === 1);
 }
 
-describe('whatever happens to peers and connections', () => {
+describe('random failures of peers and connections', () => {
   test('every peer gets every block once and in order, and in the end each organisation has one leader', async () => {
     await fc.assert(
       fc.asyncProperty(
@@ -67,7 +67,7 @@ describe('whatever happens to peers and connections', () => {
           }
           network.orderer.order();
           await network.clock.until(() => network.isComplete && haveOneLeader(network), 300_000, 500);
-          // It stays like that.
+          // The leaders must also remain stable.
           await network.clock.run(20_000);
           expect(haveOneLeader(network)).toBe(true);
           expect(network.peers.flatMap(({ chain }) => chain.faults)).toEqual([]);

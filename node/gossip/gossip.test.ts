@@ -30,7 +30,7 @@ describe('a network of two organisations', () => {
     network.stop();
   });
 
-  test('a slow peer gets later what was too far ahead of its ledger, also without state transfer', async () => {
+  test('a slow peer later gets the blocks that arrived too early for it, even without state transfer', async () => {
     const state = { ...GO_SETTINGS.state, enabled: false };
     const network = await Simulation.start({ peers: [3], settings: { state, blocks: 60 } });
     const follower = network.peers.find(({ leads }) => !leads) as SimulatedPeer;
@@ -57,7 +57,7 @@ describe('a network of two organisations', () => {
 });
 
 describe('peers of other organisations', () => {
-  test('stay unknown to a peer without an external endpoint, which sends them nothing', async () => {
+  test("a peer without an external endpoint neither learns of nor contacts other organisations' peers", async () => {
     const address = 'peer1.Org1:7051';
     const network = new Simulation({ peers: [2, 1], settingsOf: { [address]: { externalEndpoint: '' } } });
     const [anchor, hidden, foreign] = network.peers as [SimulatedPeer, SimulatedPeer, SimulatedPeer];
@@ -70,7 +70,7 @@ describe('peers of other organisations', () => {
     network.stop();
   });
 
-  test('are found through an anchor peer with an IPv6 address, and anchor peers without host or port are skipped', async () => {
+  test('finds other organisations through an IPv6 anchor peer, and skips anchor peers without host or port', async () => {
     const address = '[2001:db8::1]:7051';
     const own = { endpoint: address, externalEndpoint: address, bootstrap: [] };
     const network = new Simulation({ peers: [1, 1], settingsOf: { 'peer0.Org2:7051': own } });
@@ -90,13 +90,13 @@ describe('peers of other organisations', () => {
   });
 });
 
-/** The versions that each peer knows of each peer. */
+/** Returns the chaincode versions that each peer has learnt about every other peer. */
 function versions({ peers }: Simulation): readonly string[] {
   return peers.flatMap(({ gossip }) => gossip.channelPeers(CHANNEL).map((one) => one.chaincodes[0]?.version ?? ''));
 }
 
 describe('a new chaincode definition', () => {
-  test('is known to all peers without waiting for the next state info', async () => {
+  test('announces the definition to all peers without waiting for the next state info', async () => {
     const network = await Simulation.start({ peers: [2, 2] }, 21_000);
     for (const peer of network.peers) {
       peer.chaincodes = async () => [{ name: 'basic', version: '2' }];
@@ -107,7 +107,7 @@ describe('a new chaincode definition', () => {
     network.stop();
   });
 
-  test('is not replaced by the one before it, which took longer to read', async () => {
+  test('does not overwrite the definition with an older one that took longer to read', async () => {
     const network = await Simulation.start({ peers: [1] }, 1000);
     const [peer] = network.peers as [SimulatedPeer];
     const slow = Promise.withResolvers<void>();
@@ -123,7 +123,7 @@ describe('a new chaincode definition', () => {
     network.stop();
   });
 
-  test('is read again after a failure', async () => {
+  test('reads the definition again after a failure', async () => {
     const network = await Simulation.start({ peers: [1] }, 1000);
     const [peer] = network.peers as [SimulatedPeer];
     peer.chaincodes = () => Promise.reject(new Error('disk error'));
@@ -153,7 +153,7 @@ describe('a follower without state transfer', () => {
     return { height: follower.chain.height, problems: [...new Set([...leader.problems, ...follower.problems])] };
   }
 
-  test('says that it is too far behind, and what to change, if no peer keeps the blocks that it needs', async () => {
+  test('reports that it is too far behind, with the remedy, if no peer still has the blocks that it needs', async () => {
     expect(await followerAfter(15)).toEqual({
       height: 1,
       problems: [expect.stringMatching(/too far behind.*peer\.gossip\.state\.enabled.*"height":1,"othersHeight":16/)],

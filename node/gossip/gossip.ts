@@ -28,18 +28,18 @@ export interface GossipModules {
   readonly clock: Clock;
   readonly random: Random;
   readonly tracer: Tracer;
-  /** Learns which peers respond, and whether this one is stuck. */
+  /** Is notified when other peers respond or fail to, and when this peer falls behind. */
   readonly problems?: NonNullable<ChannelGossipModules['problems']>;
   readonly metrics: ConnectionCounters & ChannelGossipModules['metrics'];
   readonly chaincodes: ChannelGossipModules['chaincodes'];
   readonly privateData: ChannelGossipModules['privateData'];
   readonly onEvent: ChannelGossipModules['onEvent'];
-  /** Something that an operator may want to know, such as a peer that cannot be reached. */
+  /** Reports a problem that an operator may want to know about, such as an unreachable peer. */
   readonly onProblem: (what: string, detail: Readonly<Record<string, unknown>>) => void;
 }
 
 /**
- * This peer's part in the gossip between peers: who is there, and for each channel who leads, which blocks there are and who has them. It is
+ * This peer's gossip service. It tracks which peers are alive, and for each channel elects a leader and exchanges blocks. It is
  * wire-compatible with Go's peers.
  */
 export class Gossip implements KnownPeers, GossipMessenger {
@@ -54,7 +54,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
   readonly #privateData = new Map<string, Set<(received: ReceivedGossip) => void>>();
   /** Addresses of anchor peers, by channel. */
   readonly #anchors = new Map<string, ReadonlySet<string>>();
-  /** A member is a new object with each of its messages. */
+  /** A cache for `#known`. Each alive message creates a new member object, so entries never become stale. */
   readonly #knownMembers = new WeakMap<NetworkMember, GossipPeer>();
   #own: GossipPeer;
 
@@ -159,14 +159,14 @@ export class Gossip implements KnownPeers, GossipMessenger {
     this.#connections.stop();
   }
 
-  /** Serves a connection that another peer has opened. Resolves with its end. */
+  /** Serves a connection that another peer has opened. Resolves when the connection ends. */
   accept(link: GossipLink): Promise<void> {
     return this.#connections.accept(link);
   }
 
   /**
-   * Takes part in a channel. Call it again if the channel was opened anew.
-   * @param orderers source of blocks for the time when this peer leads
+   * Joins the gossip of a channel. Call it again if the channel was reopened.
+   * @param orderers the source of blocks while this peer is its organisation's leader
    */
   join(chain: GossipChain, orderers: BlockSource): BlockSource {
     this.#channels.get(chain.channelId)?.stop();
@@ -192,7 +192,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
     return channel.blocks;
   }
 
-  /** An elected leader gives way if it receives no blocks. Returns false for a static one, which goes on trying. */
+  /** Makes an elected leader resign because it receives no blocks. Returns false for a static leader, which keeps trying. */
   yield(channelId: string): boolean {
     return this.#channels.get(channelId)?.yield() ?? false;
   }
@@ -237,7 +237,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
     return () => listeners.delete(listener);
   }
 
-  /** Messages that are out of place are dropped, as Go's peers do. */
+  /** Dispatches a message. Like Go's peers, it drops messages with a wrong tag or from an unknown sender. */
   async #handle(received: SignedGossip): Promise<void> {
     const { message, sender } = received;
     const { content } = message;
@@ -284,7 +284,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
     return this.#modules.crypto.mayRead(message.channel, { identity: sender.identity, ...sender.proof });
   }
 
-  /** Messages about a peer's state do not name the channel to those that are not in it. */
+  /** Finds a message's channel. State info messages carry only a MAC of the channel's name, to hide the name from non-members. */
   #channelOf({ message, sender }: SignedGossip): ChannelGossip | null {
     const { content } = message;
     if (content.kind !== 'stateInfo' && content.kind !== 'stateInfoRequest') {
@@ -297,7 +297,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
     return found?.[1] ?? null;
   }
 
-  /** Members of ours are told to everybody, those of another organisation to that one and to those of ours that it can reach. */
+  /** Forwards an alive message. Another organisation's message goes only to that organisation and to our externally reachable peers. */
   #spreadAlive(message: AliveMessage, from: PkiId | null): void {
     const { random, crypto } = this.#modules;
     const { pkiId, endpoint } = message.content;
@@ -322,7 +322,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
     });
   }
 
-  /** The gateway asks with each call, so that the message is encoded only once. Null without an identity. */
+  /** Converts a member, or returns null if its identity is unknown. The result is cached, because the gateway asks on every call. */
   #known(member: NetworkMember): GossipPeer | null {
     const { pkiId, mspId, endpoint, internalEndpoint, message } = member;
     const identity = this.#identities.get(pkiId)?.bytes;
@@ -339,7 +339,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
 
   #forget(pkiId: PkiId): void {
     this.#identityPuller.forget(pkiId);
-    // It stays known for a while, and one that the configuration names for ever, in case that it comes back.
+    // In case the peer comes back, it stays in the list of dead members for a while, or for ever if the configuration names it.
     this.#members.presumeDead(pkiId);
     this.#connections.close(pkiId);
   }
@@ -354,7 +354,7 @@ export class Gossip implements KnownPeers, GossipMessenger {
         }
         const endpoint = joinHostPort(host, port);
         anchors.add(endpoint);
-        // Other organisations can do nothing with a peer that they cannot reach.
+        // Contact another organisation's anchor peer only if this peer has an external endpoint at which it can be reached.
         const isNew = this.#anchors.get(channelId)?.has(endpoint) !== true;
         if (isNew && (mspId === own || this.#settings.externalEndpoint !== '')) {
           void this.#members.connect(endpoint, mspId === own ? own : null);

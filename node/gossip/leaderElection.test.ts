@@ -4,7 +4,7 @@ import { VirtualClock } from '#test/kit/gossip/virtualClock.ts';
 import { LeaderElection } from './leaderElection.ts';
 import type { PkiId } from './message/gossipMessage.ts';
 
-/** Candidates that hear each other at once, unless they are apart. */
+/** Candidates that receive each other's messages at once, unless they are partitioned. */
 class Candidates {
   readonly clock = new VirtualClock();
   readonly all = new Map<PkiId, LeaderElection>();
@@ -44,15 +44,15 @@ class Candidates {
   }
 }
 
-describe('the leader of an organisation', () => {
+describe('leader election', () => {
   let peers: Candidates;
   beforeEach(() => {
     peers = new Candidates();
   });
 
-  test('is the peer with the lowest ID, once no more members appear and all have proposed themselves', async () => {
+  test('elects the peer with the lowest ID, once the membership is stable and all peers have proposed themselves', async () => {
     ['cc', 'aa', 'bb'].forEach((pkiId) => peers.add(pkiId));
-    // Two samples of the members, then the time for proposals.
+    // Wait for two samples of the membership, and then for the proposals.
     await peers.clock.run(5900);
     expect([...peers.leaders]).toEqual([]);
     await peers.clock.run(1200);
@@ -61,7 +61,7 @@ describe('the leader of an organisation', () => {
     expect([...peers.leaders]).toEqual(['aa']);
   });
 
-  test('stays when a peer with a lower ID joins', async () => {
+  test('keeps the leader when a peer with a lower ID joins', async () => {
     peers.add('bb');
     await peers.clock.run(20_000);
     peers.add('aa');
@@ -69,16 +69,16 @@ describe('the leader of an organisation', () => {
     expect([...peers.leaders]).toEqual(['bb']);
   });
 
-  test('is replaced when it is silent', async () => {
+  test('replaces a silent leader', async () => {
     ['aa', 'bb', 'cc'].forEach((pkiId) => peers.add(pkiId));
     await peers.clock.run(20_000);
     peers.remove('aa');
-    // Up to twice the threshold, and the time for proposals.
+    // Wait for up to twice the leader-alive threshold, and then for the proposals.
     await peers.clock.run(26_000);
     expect([...peers.leaders]).toEqual(['bb']);
   });
 
-  test('gives way to one with a lower ID when a partition ends', async () => {
+  test('makes the leader with the higher ID resign when a partition ends', async () => {
     ['aa', 'bb', 'cc'].forEach((pkiId) => peers.add(pkiId));
     peers.apart = 'aa';
     await peers.clock.run(40_000);
@@ -88,7 +88,7 @@ describe('the leader of an organisation', () => {
     expect([...peers.leaders]).toEqual(['aa']);
   });
 
-  test('that yields leaves the others six times the threshold to lead', async () => {
+  test('keeps a leader that has resigned out of elections for six times the leader-alive threshold', async () => {
     const first = peers.add('aa');
     await peers.clock.run(20_000);
     first.yield();
@@ -104,7 +104,7 @@ describe('the leader of an organisation', () => {
     expect([...peers.leaders]).toEqual(['bb']);
   });
 
-  test('does not answer each of many declarations', async () => {
+  test('does not answer every declaration of a rival leader', async () => {
     const leader = peers.add('aa');
     await peers.clock.run(20_000);
     peers.add('bb').stop();
@@ -117,7 +117,7 @@ describe('the leader of an organisation', () => {
     expect(peers.published).toBeLessThan(8);
   });
 
-  test('is not chosen by peers that are not members', async () => {
+  test('ignores proposals and declarations of peers that are not members', async () => {
     const only = peers.add('bb');
     await peers.clock.run(3000);
     only.heard({ kind: 'leadership', pkiId: 'aa', timestamp: { incarnation: 1n, sequence: 1n }, isDeclaration: false });
@@ -126,7 +126,7 @@ describe('the leader of an organisation', () => {
     expect(only.leads).toBe(true);
   });
 
-  test('does nothing after its end', async () => {
+  test('does nothing after it is stopped', async () => {
     const only = peers.add('aa');
     await peers.clock.run(20_000);
     only.stop();

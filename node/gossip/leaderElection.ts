@@ -5,7 +5,7 @@ export interface ElectionOptions {
   /** The longest time to wait for members at the start. */
   readonly startupGraceMs: number;
   readonly membershipSampleMs: number;
-  /** A leader that is silent for so long is replaced. */
+  /** A leader that is silent for this long is replaced. */
   readonly leaderAliveMs: number;
   /** How long to wait for other candidates. */
   readonly electionMs: number;
@@ -14,19 +14,19 @@ export interface ElectionOptions {
 export interface ElectionModules {
   readonly clock: Clock;
   readonly self: PkiId;
-  /** Peers of the own organisation in the channel. */
+  /** The other peers of this peer's organisation in the channel. */
   readonly peers: () => readonly PkiId[];
   /** Must not reject. */
   readonly publish: (message: ContentOf<'leadership'>) => Promise<void>;
   readonly onChange: (leads: boolean) => void;
 }
 
-/** A leader that has yielded stands again after so many times `leaderAliveMs`. */
+/** A leader that has resigned stays out of elections for this multiple of `leaderAliveMs`. */
 const YIELDS_FOR = 6;
 
 /**
- * Elects the peer of an organisation that takes a channel's blocks from the orderers (Fabric, gossip/election). Without a leader, peers
- * propose themselves, and the one with the lowest PKI-ID declares itself. If two lead, as after a partition, the higher ID gives way.
+ * Elects the peer that pulls a channel's blocks from the orderers for its organisation (Fabric, gossip/election). Without a leader, peers
+ * propose themselves, and the lowest PKI-ID wins. If two peers lead, as after a partition, the peer with the higher ID resigns.
  */
 export class LeaderElection {
   readonly #options: ElectionOptions;
@@ -66,7 +66,7 @@ export class LeaderElection {
       }
       if (this.#leads) {
         await this.#tell(true);
-        // Another leader is answered soon, but not each time that it speaks.
+        // Answer a rival leader soon, but pause first, so that two leaders do not flood each other with declarations.
         const quietMs = this.#options.leaderAliveMs / 10;
         await sleep(quietMs, signal, this.#modules.clock);
         await this.#wait(this.#options.leaderAliveMs / 2 - quietMs);
@@ -82,7 +82,7 @@ export class LeaderElection {
     this.#ending.abort();
   }
 
-  /** Gives up leading, since this peer receives no blocks, until another peer leads or some time has passed. */
+  /** Resigns because this peer receives no blocks. It stays out of elections until another peer leads or some time has passed. */
   yield(): void {
     if (this.#leads) {
       this.#yieldsUntil = this.#modules.clock.now() + YIELDS_FOR * this.#options.leaderAliveMs;
@@ -91,7 +91,7 @@ export class LeaderElection {
     }
   }
 
-  /** @param message of a peer of the own organisation, newer than its last one */
+  /** @param message from a peer of the same organisation, and newer than that peer's previous message */
   heard({ pkiId, isDeclaration }: ContentOf<'leadership'>): void {
     if (!this.#modules.peers().includes(pkiId)) {
       return;
@@ -138,7 +138,7 @@ export class LeaderElection {
     }
   }
 
-  /** A declaration of another peer ends the wait. */
+  /** Waits for `ms`, or until another peer declares itself leader. */
   async #wait(ms: number): Promise<void> {
     const interrupt = new AbortController();
     this.#interrupt = interrupt;

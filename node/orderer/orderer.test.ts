@@ -61,7 +61,7 @@ describe('an orderer', () => {
     expect(theirs.consenterIds.length).toBeGreaterThan(0);
   });
 
-  it('cuts a block when the time is up', async () => {
+  it('cuts a block when the batch timeout expires', async () => {
     await orderer.registrar.join('mychannel', network.genesis({ maxMessageCount: 1000, batchTimeout: '30ms' }));
     const sent = transactions(3);
     await broadcast(orderer, sent);
@@ -69,7 +69,7 @@ describe('an orderer', () => {
     expect(txIdsOf(await allBlocks(orderer))).toEqual(sent.map(idOf));
   });
 
-  it('goes on with the chain after a restart', async () => {
+  it('continues the chain after a restart', async () => {
     await orderer.registrar.join('mychannel', network.genesis());
     const sent = transactions(30);
     await broadcast(orderer, sent.slice(0, 15));
@@ -86,7 +86,7 @@ describe('an orderer', () => {
     }
   });
 
-  it('takes a new configuration in a block of its own, and goes by it from then on', async () => {
+  it('puts a new configuration into a block of its own, and applies it from then on', async () => {
     await orderer.registrar.join('mychannel', network.genesis({ maxMessageCount: 10, batchTimeout: '1h' }));
     const chain = chainOf(orderer);
     const before = chain.bundle;
@@ -105,7 +105,7 @@ describe('an orderer', () => {
     const config = blocks[2] as BlockView;
     expect(config.envelopes[0]?.channelHeader).toMatchObject({ typeName: 'CONFIG', txId: '', channel: 'mychannel' });
     expect(Buffer.compare(config.envelopes[0]?.configUpdate?.bytes as Uint8Array, update)).toBe(0);
-    // A peer takes it.
+    // A peer accepts the new configuration.
     await expect(before.apply(configEnvelopeOf(config.envelopes[0] as EnvelopeView))).resolves.toMatchObject({
       sequence: 1,
     });

@@ -33,13 +33,13 @@ export interface OrdererOptions {
   readonly snapshotFolder: string | null;
   /** Time without a leader after which a consenter checks whether it was removed. */
   readonly evictionSuspicionMs: number;
-  /** Null: each channel's own interval. */
+  /** Overrides the Raft tick interval of all channels. With null, each channel uses its configured interval. */
   readonly tickIntervalOverrideMs: number | null;
   readonly replicationPolicy: ReplicationPolicy;
   /** PEM of the TLS server's certificate, by which this orderer finds itself among a channel's consenters; null without TLS. */
   readonly serverCertificate: ServerCertificate;
   readonly pending: PendingDurability;
-  /** Of each channel that orders by ID. */
+  /** Limits for the stored payloads of each channel that orders by ID. */
   readonly payloads: PayloadLimits;
   readonly blocks: Partial<BlockStoreOptions>;
   readonly broadcast: BroadcastOptions;
@@ -72,10 +72,10 @@ export const ORDERER_DEFAULTS = {
 
 export interface OrdererModules {
   readonly signer: Signer;
-  /** Default: nothing is recorded. */
+  /** By default, the orderer writes no trace records. */
   readonly tracer?: Tracer;
   readonly registry?: Registry;
-  /** Reaches the other orderers. The caller serves its services, and closes it after the orderer. Default: one without TLS. */
+  /** Connects to the other orderers. The caller serves its gRPC services, and closes it after the orderer. The default has no TLS. */
   readonly cluster?: Cluster;
   /** Log messages for the operator. */
   readonly warn?: (message: string, error: unknown) => void;
@@ -88,11 +88,11 @@ export interface OrdererModules {
   readonly now?: () => Date;
   /** Log messages about elections, snapshots and membership. */
   readonly raftLog?: ChainLog;
-  /** Reaches Kafka. Without it, the orderer does not have that consensus type. */
+  /** Connects to a Kafka partition. Without it, the orderer does not support Kafka. */
   readonly openPartition?: OpenPartition;
   readonly kafkaLog?: ChainLog;
   readonly bftLog?: ChainLog;
-  /** Default: every request that passes its checks. */
+  /** Decides which requests a BFT consenter accepts. By default, it accepts every valid request. */
   readonly bftIntake?: BftIntake;
   /** Timers of the consenters, which tests replace. */
   readonly timers?: Clock;
@@ -153,7 +153,7 @@ export class Orderer {
     if (hasGoIndex(all.folder)) {
       const { replaceGoOrderer } = await import('./replacement/replaceGoOrderer.ts');
       await replaceGoOrderer(
-        // Our snapshots are with the log only if `Consensus.SnapDir` has its default.
+        // `snapshotFolder` is null if `Consensus.SnapDir` has its default value, and Go's snapshots are then in the default folder.
         { ...all, walFolder: all.pendingFolder, goSnapshotFolder: all.snapshotFolder ?? SNAP_DIR },
         { consensusTypes: byName, identity: signer.identity, info },
       );
@@ -196,8 +196,8 @@ export class Orderer {
   }
 
   /**
-   * Hands leaderships over, stops the channels and closes the files. Stop the gRPC server afterwards, because a hand-over needs the other
-   * consenters' answers. Calling it again is not an error.
+   * Transfers leadership, stops the channels and closes the files. Stop the gRPC server only afterwards, because a leadership transfer
+   * needs the other consenters' responses. Calling it again is not an error.
    */
   close(): Promise<void> {
     return (this.#closed ??= this.#close());

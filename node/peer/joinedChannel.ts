@@ -24,7 +24,7 @@ import type { PeerChannel } from './peerChannel.ts';
 import { PeerChannelError } from './peerChannelError.ts';
 import { SnapshotRequests } from './snapshotRequests.ts';
 
-/** The block or its source is at fault, so the peer gets the block from another source. */
+/** With these errors, the block or its source is at fault, so the peer fetches the block from another source. */
 const BAD_BLOCK: ReadonlySet<CommitErrorCode> = new Set<CommitErrorCode>([
   'malformed_block',
   'no_metadata',
@@ -43,7 +43,7 @@ export interface JoinedChannelOptions extends Omit<PeerLedgerOptions, 'folder'> 
   readonly pipeline?: BlockPipelineOptions;
   /** Whether the peer answers rich queries itself if its state database does not. */
   readonly richQueries?: boolean;
-  /** Default 20,000, as in Fabric. */
+  /** For how many blocks the transient store keeps uncommitted private data. Default 20,000, as in Fabric. */
   readonly transientRetention?: number;
   /** How private data of a block is fetched from other peers. Default: for up to 60 seconds, as in Fabric. */
   readonly privateDataPull?: GatherOptions;
@@ -51,9 +51,9 @@ export interface JoinedChannelOptions extends Omit<PeerLedgerOptions, 'folder'> 
 
 export interface JoinedChannelModules {
   readonly tracer: Tracer;
-  /** In addition to Fabric's own, by the names that chaincode definitions use. */
+  /** Validation plugins in addition to Fabric's built-in one, keyed by the names that chaincode definitions use. */
   readonly validationPlugins?: ValidationPlugins;
-  /** Private data of other peers. Default: none. */
+  /** Fetches private data from other peers. By default, the peer fetches none. */
   readonly privateDataSource?: (channelId: string) => PrivateDataSource;
   /** A block is about to be committed without private data that this peer is eligible for. */
   readonly onMissingPrivateData?: (channelId: string, incomplete: IncompleteBlock) => void;
@@ -194,7 +194,7 @@ export class JoinedChannel implements PeerChannel {
     return this.#failure;
   }
 
-  /** Sets `failure`, for a channel that is being replaced. It answers requests until its successor is open. */
+  /** Sets `failure` on a channel that is being replaced. The channel keeps answering requests until its replacement is open. */
   setFailure(reason: string): void {
     this.#failure = reason;
   }
@@ -272,7 +272,7 @@ export class JoinedChannel implements PeerChannel {
       const feed = new BlockFeed(source.blocks(walk.signal));
       try {
         while (await feed.ready()) {
-          // Commit listeners report the blocks.
+          // The loop only drives the pipeline. The commit listeners report the blocks.
           for await (const _ of this.#running.run(feed.run())) {
           }
         }

@@ -17,7 +17,7 @@ afterEach(() => {
 });
 
 describe('a channel that is joined by its genesis block', () => {
-  it.each(VERSIONS)('%s: takes the whole recorded chain, and goes on after a restart', async (version) => {
+  it.each(VERSIONS)('%s: commits the whole recorded chain, and resumes after a restart', async (version) => {
     const chain = recordedChain(version);
     const half = Math.floor(chain.blocks.length / 2);
     const commits: CommittedBlock[] = [];
@@ -43,7 +43,7 @@ describe('a channel that is joined by its genesis block', () => {
     expect(peer.failures).toEqual([]);
   });
 
-  it('answers for it: blocks, transactions, state', async () => {
+  it("serves the channel's blocks, transactions and state", async () => {
     const { blocks, channel: channelId } = recordedChain('v3.1.5');
     await using peer = await joinedPeer(blocks.slice(0, 20));
     const channel = await peer.channels.join(genesisOf(blocks));
@@ -64,7 +64,7 @@ describe('a channel that is joined by its genesis block', () => {
     expect(peer.channels.chain(channelId)).toBe(channel);
   });
 
-  it('is not joined twice, nor by something other than a genesis block', async () => {
+  it('refuses to join a channel twice, or with a block that is not a genesis block', async () => {
     const { blocks } = recordedChain('v2.5.9');
     await using peer = await joinedPeer([]);
     const [one, other] = await Promise.allSettled([
@@ -90,7 +90,7 @@ describe('a channel that is joined by its genesis block', () => {
     expect(peer.channels.list()).toEqual(['mychannel']);
   });
 
-  it('leaves nothing of a join that failed, or was cut short by a crash', async () => {
+  it('leaves no files behind after a join that failed or crashed', async () => {
     const { blocks } = recordedChain('v2.5.9');
     const genesis = genesisOf(blocks);
     await using peer = await joinedPeer(blocks);
@@ -102,7 +102,7 @@ describe('a channel that is joined by its genesis block', () => {
 
     await peer.channels.join(genesis);
     await reached(peer.channels.channel('mychannel'), 3);
-    // As if the process had ended before the ledger was whole.
+    // Simulate a crash while the ledger was being created.
     await mkdir(join(ledgers, 'ftlUnderConstruction'), { recursive: true });
     await writeFile(join(ledgers, 'ftlUnderConstruction', 'mychannel'), '');
     const again = await peer.restart();
@@ -112,8 +112,8 @@ describe('a channel that is joined by its genesis block', () => {
   });
 });
 
-describe('a chain whose blocks are not right', () => {
-  it('asks for another one, and goes on', async () => {
+describe('a source that delivers an invalid block', () => {
+  it('requests the block again, and continues', async () => {
     const { blocks, channel } = recordedChain('v3.1.5');
     await using peer = await joinedPeer(blocks.slice(0, 3));
     const joined = await peer.channels.join(genesisOf(blocks));
@@ -133,15 +133,15 @@ describe('a chain whose blocks are not right', () => {
   });
 });
 
-describe('a disk that takes nothing', () => {
+describe('a full disk', () => {
   const full = Object.assign(new Error('ENOSPC: no space left on device, write'), { code: 'ENOSPC' });
-  /** As LevelDB says it. */
+  /** This is LevelDB's error message for a full disk. */
   const failing = new Error('IO error: 000006.log: No space left on device');
 
   it.each([
     ['block files', () => vi.spyOn(BlockStore.prototype, 'append').mockRejectedValue(full), full.message],
     ['state', () => vi.spyOn(LevelStateDatabase.prototype, 'apply').mockRejectedValue(failing), failing.message],
-  ])('stops a channel (%s) until there is room', async (_what, fill, reason) => {
+  ])('stops a channel (%s) until disk space is free', async (_what, fill, reason) => {
     const { blocks, channel } = recordedChain('v3.1.5');
     await using peer = await joinedPeer(blocks.slice(0, 5), { retryMs: 5 });
     const joined = await peer.channels.join(genesisOf(blocks));
@@ -179,7 +179,7 @@ it('a channel whose state is lost reports the cause and the progress of the rebu
 });
 
 describe('a channel that cannot be opened at the start, as the disk is full', () => {
-  it('is opened when there is room', async () => {
+  it('opens the channel once disk space is free', async () => {
     const { blocks, channel } = recordedChain('v3.1.5');
     await using peer = await joinedPeer(blocks.slice(0, 5), { retryMs: 5 });
     await reached(await peer.channels.join(genesisOf(blocks)), 4);

@@ -19,7 +19,7 @@ const trace = (traceId: string, fields: Partial<TraceSummary> = {}): TraceSummar
   ...fields,
 });
 
-/** Names of the events, each with its trace or block. */
+/** Subscribes, and returns a function that lists the events, each with its trace or block. */
 function listening(subject: Partial<Subject>) {
   const audience = new Audience({ traces: true, blocks: true, conditions: {}, ...subject }, store);
   let revision = 0;

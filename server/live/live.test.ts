@@ -35,7 +35,7 @@ async function listen(server: TestServer, headers: Record<string, string> = {}, 
   return reader;
 }
 
-/** One that looks for changes as often, and tells of each look before the store does, and of how many traces were found. */
+/** Starts a server that polls every `pollMs`. It calls `onLook` before each poll, and `onFound` with the number of traces found. */
 async function looking(
   pollMs: number,
   onLook: () => void,
@@ -57,7 +57,7 @@ async function looking(
 
 const txId = (number: number): string => number.toString(16).padStart(64, '0');
 
-/** Reads on until the trace comes; the IDs of all traces that came. */
+/** Reads events until the wanted trace arrives, and returns the IDs of all traces received. */
 async function until(reader: EventReader, wanted: string): Promise<string[]> {
   const seen: string[] = [];
   for (;;) {
@@ -75,7 +75,7 @@ async function until(reader: EventReader, wanted: string): Promise<string[]> {
   }
 }
 
-/** A number from the server's own metrics. */
+/** Reads a value from the server's own metrics. */
 async function metric(server: TestServer, name: string): Promise<number> {
   const text = await (await server.get('/metrics')).text();
   const line = text.split('\n').find((one) => one.startsWith(`${name} `) || one.startsWith(`${name}{`));
@@ -126,7 +126,7 @@ describe('GET /api/v1/live', () => {
     await vi.waitUntil(() => looks >= 2, { timeout: 10_000 });
     await reader.close();
     while ((await metric(server, 'ftl_server_live_listeners')) > 0) {}
-    // The timer set when the last listener left fires before this one, of the same process: then there is no other.
+    // The poll that was scheduled when the last listener left fires before this timer. No further poll may follow it.
     await new Promise((resolve) => setTimeout(resolve, 50));
     const after = looks;
     await new Promise((resolve) => setTimeout(resolve, 50));
@@ -148,7 +148,7 @@ describe('GET /api/v1/live', () => {
     for (const number of [2, 3, 4]) {
       await server.add(endorsed(txId(number), CHANNEL, '31'));
     }
-    // A browser that reconnects asks for the address that it began with.
+    // A browser reconnects with its original URL, so the header must take precedence over `after`.
     const second = await listen(server, { 'Last-Event-ID': seenUpTo }, '?after=0');
     expect(await until(second, txId(4))).toEqual([txId(2), txId(3), txId(4)]);
     await server.add(endorsed(txId(5), CHANNEL, '32'));
@@ -332,7 +332,7 @@ describe('change notices', () => {
 
 describe('a slow reader', () => {
   it('bounds the buffer of a slow reader, then skips to the latest revision with a gap event', async () => {
-    // Changes of half a megabyte each, so that the buffers of the operating system are soon full.
+    // Each change has half a megabyte, so that the operating system's buffers fill quickly.
     const weight = 512 * 1024;
     let revision = 1;
     const changed = { ...SUMMARY_EXAMPLE, participants: ['x'.repeat(weight)] };
@@ -356,10 +356,10 @@ describe('a slow reader', () => {
     const changes = 60;
     for (; revision <= changes; ) {
       revision += 1;
-      // The fast one gets every change all the same.
+      // The fast reader still gets every change.
       expect(await until(fast, txId(revision))).toEqual([txId(revision)]);
     }
-    // Now the slow one reads: what was under way, then the gap, then the next change.
+    // Now the slow reader reads. It gets the buffered events, then the gap event, then the next change.
     const text = readAll(slow);
     await text.until('event: gap\ndata: ');
     expect(text.length()).toBeLessThan((changes * weight) / 2);
@@ -372,7 +372,7 @@ describe('a slow reader', () => {
   });
 });
 
-/** Asks for the stream and then reads nothing. */
+/** Requests the stream, and then never reads from the socket. */
 async function slowSocket(port: number): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const socket = connect({ port, host: '127.0.0.1' }, () => {
@@ -384,7 +384,7 @@ async function slowSocket(port: number): Promise<Socket> {
   });
 }
 
-/** Searches what comes; `until` gives what came before the words. */
+/** Collects the socket's data. `until` waits for a text, and returns everything received before it. */
 function readAll(socket: Socket): { length(): number; until(words: string): Promise<string> } {
   let text = '';
   let length = 0;

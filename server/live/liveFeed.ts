@@ -26,21 +26,22 @@ interface FeedModules {
 export interface LiveRequest {
   readonly events: readonly LiveEvent[];
   readonly conditions: TraceConditions;
-  /** Revision that the caller has seen; null starts with what comes from now on. */
+  /** The last revision that the client has seen. With null, the client gets only new changes. */
   readonly after: number | null;
-  /** The store that contains what the listener may see. Absent if that is everything. */
+  /** The store as a limited account sees it. Absent if the listener may see everything. */
   readonly visible?: VisibleStore;
 }
 
 /**
- * What changes, told to all who listen. Listeners that ask for the same are an audience: of each batch of changes it is decided and written
- * once what goes to it. A listener that resumes reads by itself what it missed and then joins the others.
+ * Sends the store's changes to all open event streams. Listeners with the same filter and visibility form an audience, so each batch is
+ * filtered and serialised once for all of them. A listener that resumes first reads the changes that it missed, and then joins its
+ * audience.
  */
 export class LiveFeed {
   readonly #options: LiveOptions;
   readonly #modules: FeedModules;
   readonly #listeners = new Set<LiveListener>();
-  /** By what they ask for. */
+  /** Keyed by the events, filter and visibility that their listeners share. */
   readonly #audiences = new Map<string, Audience>();
   readonly #notices: Notices;
   readonly #follower: ChangeFollower;
@@ -54,7 +55,7 @@ export class LiveFeed {
     this.#notices = new Notices(options.noticeMs, modules.looks);
     this.#follower = {
       everyMs: options.pollMs,
-      receive: (changes) => this.#tell(changes),
+      receive: (changes) => this.#broadcast(changes),
       restart: (revision) => {
         for (const { listeners } of this.#audiences.values()) {
           for (const listener of listeners) {
@@ -73,8 +74,7 @@ export class LiveFeed {
   }
 
   /**
-   * Opens a stream on this response and returns once the listener has all it missed.
-   *
+   * Opens an event stream on this response, and returns once the listener has received the changes that it missed.
    * @throws ApiProblem `too_many_listeners`, `shutting_down`; StoreError if the store cannot be read, before anything is written
    */
   async join(response: Response, { events, conditions, after, visible }: LiveRequest): Promise<void> {
@@ -109,10 +109,10 @@ export class LiveFeed {
     if (!subject.traces && !subject.blocks) {
       return;
     }
-    const audience = this.#seat(listener, subject, response);
+    const audience = this.#addToAudience(listener, subject, response);
     this.#modules.changes.follow(this.#follower, newest);
     if (listener.revision > newest) {
-      // The store was recreated, or never assigned this number, so what the caller knows may be wrong.
+      // The store was recreated, or never had this revision, so the client's data may be wrong.
       listener.skipTo(newest, 'unknown_revision');
     } else {
       await this.#catchUp(listener, audience, after === 0 ? 'nothing' : 'anything');
@@ -125,7 +125,7 @@ export class LiveFeed {
     response.status(200).set({
       'Content-Type': 'text/event-stream; charset=utf-8',
       'Cache-Control': 'no-store, no-transform',
-      // Reverse proxies must not gather events before they pass them on.
+      // Tells reverse proxies not to buffer the events.
       'X-Accel-Buffering': 'no',
     });
     response.flushHeaders();
@@ -145,7 +145,7 @@ export class LiveFeed {
     return listener;
   }
 
-  #seat(listener: LiveListener, subject: Subject, response: Response): Audience {
+  #addToAudience(listener: LiveListener, subject: Subject, response: Response): Audience {
     const { visible, ...others } = subject;
     const conditions = Object.entries(subject.conditions).toSorted(([a], [b]) => (a < b ? -1 : 1));
     const key = JSON.stringify([others, conditions, visible?.visibility]);
@@ -164,7 +164,7 @@ export class LiveFeed {
     return audience;
   }
 
-  /** Sends what came between the listener's revision and the shared one, at the pace of its reader. */
+  /** Sends the changes between the listener's revision and the feed's revision, as fast as the client reads them. */
   async #catchUp(listener: LiveListener, audience: Audience, known: Known): Promise<void> {
     const { store, changes: shared } = this.#modules;
     let sent = 0;
@@ -184,13 +184,13 @@ export class LiveFeed {
         await listener.drained();
       }
     } catch (error) {
-      // Headers are out: the caller comes back by itself and resumes from the last ID it saw.
+      // The headers are already sent, so just end the stream. The client reconnects and resumes from its last event ID.
       this.#readFailed(error, true);
       listener.end();
     }
   }
 
-  async #tell(changes: Changes): Promise<void> {
+  async #broadcast(changes: Changes): Promise<void> {
     const { metrics, changes: shared } = this.#modules;
     metrics.liveEvents.inc({ event: 'trace' }, changes.traces.length);
     metrics.liveEvents.inc({ event: 'block' }, changes.blocks.length);
@@ -221,7 +221,7 @@ export class LiveFeed {
     }
   }
 
-  /** Ends every stream; browsers come back by themselves when the server does. */
+  /** Ends every stream. Browsers reconnect by themselves when the server is back. */
   close(): void {
     this.#isClosed = true;
     this.#notices.close();

@@ -4,22 +4,22 @@ import { BackfillFilter } from '#trace/history/backfillFilter.ts';
 import type { Changes } from '#trace/reader.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
-/** Who wants to know what changes. */
+/** A subscriber to the store's changes. */
 export interface ChangeFollower {
-  /** Milliseconds within which it wants to know. */
+  /** The longest interval between two polls that this subscriber accepts, in milliseconds. */
   readonly everyMs: number;
   /** The next batch waits until this has resolved. */
   receive(changes: Changes): void | Promise<void>;
-  /** Another store has taken the place of the one before; what comes continues at this revision. */
+  /** Called when the store was replaced. Later changes follow this revision. */
   restart(revision: number): void;
-  /** The store cannot be read; it is tried again. `isFirst`: of this outage. */
+  /** Called when a poll fails. Polling continues. `isFirst` is true for the first failure of an outage. */
   fail(error: unknown, isFirst: boolean): void;
 }
 
-/** Milliseconds between two comparisons of revisions: a store may be replaced without any error. */
+/** How often to check that the store's revision has not gone back, because a store can be replaced without any error. */
 const COMPARE_MS = 1000;
 
-/** The one loop that asks the store what has changed, for all who follow it, and only while somebody does. It leaves out a backfill. */
+/** Polls the store for changes on behalf of all subscribers, and only while there are any. It leaves out backfilled transactions. */
 export class StoreChanges {
   readonly #store: TraceStore;
   readonly #batch: number;
@@ -33,28 +33,27 @@ export class StoreChanges {
   #isFailing = false;
   #comparedAt = -Infinity;
 
-  /** @param batch traces asked of the store at one time */
+  /** @param batch the maximum number of traces to read in one request */
   constructor(store: TraceStore, batch: number) {
     this.#store = store;
     this.#batch = batch;
     this.#backfill = new BackfillFilter(store, Date.now, { withCopies: true });
   }
 
-  /** Up to where the store has been read. */
+  /** The revision up to which changes have been read. */
   get revision(): number {
     return this.#revision;
   }
 
   /**
-   * Tells this one all that changes from now on. Whoever follows already is not told twice.
-   *
-   * @param newest the store's revision
-   * @returns the revision after which changes are told
+   * Subscribes a follower to all changes from now on. Subscribing the same follower again has no effect.
+   * @param newest the store's current revision
+   * @returns the revision after which the follower receives changes
    */
   follow(follower: ChangeFollower, newest: number): number {
     this.#followers.add(follower);
     if (this.#isRunning) {
-      // It may want to know sooner than those before.
+      // End the current pause, because the new follower may need a shorter interval.
       this.#wake.abort();
       this.#wake = new AbortController();
     } else {
@@ -76,12 +75,12 @@ export class StoreChanges {
 
   async #run(): Promise<void> {
     const { signal } = this.#stop;
-    const goesOn = () => this.#followers.size > 0 && !signal.aborted;
-    while (goesOn()) {
+    const shouldRun = () => this.#followers.size > 0 && !signal.aborted;
+    while (shouldRun()) {
       const pause = Math.min(...Array.from(this.#followers, ({ everyMs }) => everyMs));
       await sleep(pause, AbortSignal.any([signal, this.#wake.signal]));
       try {
-        while (goesOn() && (await this.#look())) {
+        while (shouldRun() && (await this.#poll())) {
           await setImmediate();
         }
         this.#isFailing = false;
@@ -96,10 +95,10 @@ export class StoreChanges {
     this.#isRunning = false;
   }
 
-  /** One look at the store; true if there is more at once. */
-  async #look(): Promise<boolean> {
+  /** Reads one batch of changes and passes it on. Returns true if more changes are waiting. */
+  async #poll(): Promise<boolean> {
     if (this.#isFailing || Date.now() - this.#comparedAt >= COMPARE_MS) {
-      await this.#compare();
+      await this.#detectReplacedStore();
     }
     const { isFull, ...news } = await this.#backfill.news(this.#revision, this.#batch);
     if (news.revision <= this.#revision) {
@@ -110,8 +109,8 @@ export class StoreChanges {
     return isFull;
   }
 
-  /** A store whose revisions are behind is not the one that the followers know. */
-  async #compare(): Promise<void> {
+  /** Detects a replaced store, whose revision is lower than the last revision that was read. */
+  async #detectReplacedStore(): Promise<void> {
     const newest = await this.#store.revision();
     this.#comparedAt = Date.now();
     if (newest >= this.#revision) {

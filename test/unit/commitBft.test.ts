@@ -17,7 +17,7 @@ const more = makeOrganization('OtherMSP', 'orderer');
 /** Four consenters tolerate one that lies: three must sign. */
 const consenters = [orderers.node, orderers.other, orderers.client, org.node];
 
-/** A channel that consents by BFT, as SmartBFT orderers configure it. */
+/** The configuration of a BFT channel, as SmartBFT orderers use it. */
 function bftConfig(): Config {
   const config = channelConfig([org], orderers);
   const root = config.channelGroup as ConfigGroup;
@@ -59,7 +59,7 @@ function bftConfig(): Config {
   return { ...config, channelGroup: { ...root, values, groups: new Map([...root.groups, ['Orderer', bftOrderer]]) } };
 }
 
-/** Signed in the short form: consenters are named by number. */
+/** Builds a block whose signatures name the consenters by ID instead of by certificate. */
 function block(signatures: readonly { readonly id: number; readonly signer: Signer }[]): BlockView {
   const parts = { number: 7, previousHash: new Uint8Array(32).fill(1), dataHash: new Uint8Array(32).fill(2) };
   const metadata = new common.Metadata();
@@ -90,7 +90,7 @@ describe('a block of a channel with BFT consensus', () => {
     ['all four', by(1, 2, 3, 4)],
     ['three of four', by(1, 2, 4)],
     ['three of four, and one whom nobody knows', [...by(1, 2, 3), { id: 9, signer: more.node }]],
-  ])('is taken with the signatures of %s', async (_who, signatures) => {
+  ])('accepts a block with the signatures of %s', async (_who, signatures) => {
     await expect(verifyBlockSignatures(block(signatures), bundle)).resolves.toMatchObject({ satisfied: true });
   });
 
@@ -101,11 +101,11 @@ describe('a block of a channel with BFT consensus', () => {
     ['two, and a third by another key', [...by(1, 2), { id: 3, signer: more.node }]],
     ['two, and one under two numbers', [...by(1, 2), { id: 3, signer: orderers.node }]],
     ['two, and one whom nobody knows', [...by(1, 2), { id: 9, signer: more.node }]],
-  ])('is refused with the signatures of %s', async (_who, signatures) => {
+  ])('refuses a block with the signatures of %s', async (_who, signatures) => {
     await expect(verifyBlockSignatures(block(signatures), bundle)).rejects.toMatchObject({ code: 'block_signature' });
   });
 
-  it('numbers mean nothing without BFT', async () => {
+  it('refuses signatures that name consenters by ID on a channel without BFT', async () => {
     const plain = ChannelBundle.fromConfig('plain', channelConfig([org], orderers));
     await expect(verifyBlockSignatures(block(by(1, 2, 3, 4)), plain)).rejects.toMatchObject({
       code: 'block_signature',

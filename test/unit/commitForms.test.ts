@@ -13,7 +13,7 @@ function delimited(field: number, content: Uint8Array): Uint8Array {
   return Buffer.concat([Uint8Array.of((field << 3) | 2, ...length, rest), content]);
 }
 
-/** A good transaction whose payload is written anew, and signed as it is then. */
+/** A valid transaction whose payload is re-encoded by `write`, and then signed again. */
 function rewritten(write: (payload: common.Payload) => Uint8Array): Uint8Array {
   const envelope = common.Envelope.deserializeBinary(transaction([put('a')]));
   const payload = write(common.Payload.deserializeBinary(envelope.getPayload_asU8()));
@@ -27,7 +27,7 @@ const channelHeader = (payload: common.Payload): Uint8Array =>
 const signatureHeader = (payload: common.Payload): Uint8Array =>
   payload.getHeader()?.getSignatureHeader_asU8() as Uint8Array;
 
-/** A policy that asks, `levels` deep, for Org1's peer. */
+/** A policy that requires Org1's peer, nested `levels` deep. */
 function nestedPolicy(levels: number): Uint8Array {
   let rule: Uint8Array = Uint8Array.of(8, 0);
   for (let level = 0; level < levels; level++) {
@@ -37,8 +37,8 @@ function nestedPolicy(levels: number): Uint8Array {
   return delimited(1, Buffer.concat([delimited(2, rule), delimited(3, principal)]));
 }
 
-/** What a Go peer takes as well, though no marshaller writes it: whoever refuses it parts from the others. */
-describe('transactions in other forms than marshallers write', () => {
+/** Go peers accept these encodings although no marshaller writes them. A peer that refused them would fork. */
+describe('transactions in unusual protobuf encodings', () => {
   it.each<readonly [what: string, code: string, make: () => Uint8Array]>([
     [
       'a header in two parts',
@@ -114,7 +114,7 @@ describe('transactions in other forms than marshallers write', () => {
     expect(codesOf(block)).toEqual(['VALID', code, 'VALID']);
   });
 
-  it('write what came last', async () => {
+  it('uses the last value of a field that is repeated in a write', async () => {
     const set = ledger.rwset.TxReadWriteSet.deserializeBinary(readWriteSet([put('a')]));
     const [namespace] = set.getNsRwsetList();
     const write = Buffer.concat([
@@ -132,7 +132,7 @@ describe('transactions in other forms than marshallers write', () => {
     expect(Buffer.from((await state.get('basic', 'yes'))?.value ?? []).toString()).toBe('2');
   });
 
-  it('are decided about by policies of 500 levels', async () => {
+  it('evaluates a policy that is nested 500 levels deep', async () => {
     await using channel = await ownChannel({}, [{ name: 'basic', policy: nestedPolicy(500) }]);
     const block = await channel.block(
       transaction([put('a')], { endorsers: [org1.node] }),
@@ -141,7 +141,7 @@ describe('transactions in other forms than marshallers write', () => {
     expect(codesOf(block)).toEqual(['VALID', 'ENDORSEMENT_POLICY_FAILURE']);
   });
 
-  it('stop the channel where Go might read what this node does not', async () => {
+  it('stops the channel for a policy that is nested too deeply for this node, but that Go might accept', async () => {
     await using channel = await ownChannel({}, [{ name: 'basic', policy: nestedPolicy(3_000) }]);
     await expect(channel.block(transaction([put('a')]))).rejects.toMatchObject({ code: 'beyond_limits' });
     expect(channel.ledger.height).toBe(2);

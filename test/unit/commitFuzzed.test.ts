@@ -10,7 +10,7 @@ import { ProtoError } from '#fabric/protos/protoError.ts';
 import { commitAll, hex, recordedChain, stateOf, type TestLedger, testLedger } from './commitBlocks.ts';
 import { CHANNEL, codesOf, define, MAJORITY, org1, org2, orderers, put, transaction } from './commitNetwork.ts';
 
-/** A change of some bytes: where (as a part of the whole), how. */
+/** A mutation of some bytes, with its position as a fraction of the length. */
 const mutation = fc.record({
   at: fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true }),
   kind: fc.constantFrom('flip', 'cut', 'insert', 'repeat', 'zero', 'length'),
@@ -34,12 +34,12 @@ function mutated(bytes: Uint8Array, { at, kind, byte, count }: Mutation): Uint8A
     case 'zero':
       return Buffer.concat([head, new Uint8Array(Math.min(count, tail.length)), tail.subarray(count)]);
     default:
-      // A length of 2 GB and more.
+      // Insert a length prefix of 2 GB or more.
       return Buffer.concat([head, Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0x0f), tail.subarray(1)]);
   }
 }
 
-/** Null for bytes that a decoder refuses, with the one error that it may throw. */
+/** Decodes a block. Returns null if the decoder refuses it with the only error that it may throw. */
 function decoded(bytes: Uint8Array): BlockView | null {
   try {
     return BlockView.fromBytes(bytes);
@@ -63,7 +63,7 @@ describe('mutated blocks of a real network', () => {
 
   // The next block changes the configuration, the one after holds ordinary transactions.
   it.each([height, height + 1, 0, height - 1])(
-    'end in a typed error, and leave the ledger as it was (block %i)',
+    'fails with a typed error, and leaves the ledger unchanged (block %i)',
     async (number) => {
       const before = [test.ledger.height, hex(test.ledger.commitHash), hex(test.ledger.blocks.lastHash)];
       const bytes = chain.blocks[number] as Uint8Array;
@@ -74,7 +74,7 @@ describe('mutated blocks of a real network', () => {
           if (view === null) {
             return;
           }
-          // What is beside header, data and signatures is not protected, and does not count: such a block is the same block.
+          // Only header, data and signatures are protected. Skip mutations of other parts, which leave the block valid.
           fc.pre(
             hex(view.hash) !== hex(original.hash) ||
               hex(view.computedDataHash) !== hex(original.computedDataHash) ||
@@ -93,8 +93,8 @@ describe('mutated blocks of a real network', () => {
   );
 });
 
-describe('mutated transactions that an orderer let pass', () => {
-  it('get an INVALID code, change nothing, and leave the others alone', async () => {
+describe('mutated transactions in a correctly signed block', () => {
+  it('marks a mutated transaction invalid, without changing the state or affecting other transactions', async () => {
     await using test = await testLedger({ channelId: CHANNEL });
     const maker = new BlockMaker(orderers.node);
     const setup = [
@@ -113,7 +113,7 @@ describe('mutated transactions that an orderer let pass', () => {
         const { payloadBytes, signature } = whole;
         const payload = mutations.reduce(mutated, payloadBytes);
         fc.pre(payload.length > 0 && Buffer.compare(payload, payloadBytes) !== 0);
-        // Once with the old signature, once with one over what came out: the checks behind the creator's are reached.
+        // Try the old signature and a fresh one, so that the checks after the creator's signature are reached too.
         const unsigned = envelopeOf(payload, signature);
         const signed = envelopeOf(payload, org1.client.signSync(payload));
         const [block] = await commitAll(test.pipeline, [
@@ -122,7 +122,7 @@ describe('mutated transactions that an orderer let pass', () => {
         const codes = codesOf(block as never);
         expect([codes[0], codes[3]]).toEqual(['VALID', 'VALID']);
         expect(codes[1]).not.toBe('VALID');
-        // Whoever signs may change a field that no rule speaks of: then it is another valid transaction. Else nothing is written.
+        // A signer may change a field that no rule checks, which gives another valid transaction. Otherwise nothing is written.
         const written = await test.ledger.state.get('basic', key);
         expect(codes[2] === 'VALID' || written === null).toBe(true);
       }),

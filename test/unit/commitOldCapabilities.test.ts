@@ -29,7 +29,7 @@ describe('crafted transactions under each application capability from none to V2
     committed = await commitAll(test.pipeline, blocks);
   });
 
-  it("get a Go peer's validation codes", () => {
+  it('gives the same validation codes as a Go peer', () => {
     const codes = titledCodes(committed.map(({ view }) => view));
     expect(codes).toEqual(titledCodes(ofGo));
     expect(codes).toEqual(
@@ -44,17 +44,17 @@ describe('crafted transactions under each application capability from none to V2
     );
   });
 
-  it("get a Go peer's commit hashes", () => {
+  it('gives the same commit hashes as a Go peer', () => {
     expect(committed.map(({ commitHash }) => hex(commitHash))).toEqual(ofGo.map(({ commitHash }) => hex(commitHash)));
   });
 
-  it('have a reason if they are invalid', () => {
+  it('gives a reason for each invalid transaction', () => {
     const transactions = committed.flatMap((block) => block.transactions);
     expect(transactions.filter(({ code, reason }) => (code === 0) !== (reason === null))).toEqual([]);
   });
 });
 
-/** Verifies a ledger whose blocks have no commit hashes from one on, as if a peer before Fabric 1.4.2 had stored them. */
+/** Verifies a ledger in which only the blocks below `hashedBelow` have commit hashes. Peers before Fabric 1.4.2 wrote none. */
 async function discrepanciesOf(blocks: BlockReader, hashedBelow = Infinity): Promise<readonly string[]> {
   const stored = (block: BlockView) =>
     block.number < hashedBelow ? block : block.withMetadata(block.metadata.slice(0, 4));
@@ -99,7 +99,7 @@ describe('the ledger of a network that was upgraded from Fabric 1.4.12', () => {
     expect((await collections.collectionBefore(2, 'old', 'brief'))?.blockToLive).toBe(2);
   });
 
-  it('is valid without any commit hash, but not if its hashes end', async () => {
+  it('accepts a ledger without any commit hashes, but not a ledger whose commit hashes stop', async () => {
     expect(await discrepanciesOf(blocks, 0)).toEqual([]);
     expect(await discrepanciesOf(blocks, 18)).toEqual(['commit_hash', 'commit_hash']);
   });

@@ -17,7 +17,7 @@ describe('the pipeline', () => {
     ['four blocks', {}, 4],
     ['as many blocks as it was told', { lookAhead: 2 }, 2],
     ['none without overlap', { overlap: false, lookAhead: 2 }, 0],
-  ])('looks at %s before the one that is being committed', async (_what, options, ahead) => {
+  ])('reads %s ahead of the block that is being committed', async (_what, options, ahead) => {
     await using channel = await ownChannel({ ...options, state: 'memory' });
     let taken = 0;
     function* source(): Generator<ReceivedBlock> {
@@ -34,7 +34,7 @@ describe('the pipeline', () => {
     expect(Math.max(...most)).toBe(ahead);
   });
 
-  it('commits blocks of one source at a time, and is at rest after somebody left early', async () => {
+  it('commits blocks from only one source at a time, and is idle after the caller stops early', async () => {
     await using channel = await ownChannel({ state: 'memory' });
     const blocks = Array.from({ length: 4 }, (_, at) => {
       return { view: BlockView.fromBytes(channel.maker.next([transaction([put(`k${at}`)])])) };
@@ -48,7 +48,7 @@ describe('the pipeline', () => {
     expect(codesOf(await channel.block(transaction([put('after')])))).toEqual(['VALID']);
   });
 
-  it('goes on with the configuration that the ledger holds', async () => {
+  it('resumes with the configuration that is in the ledger', async () => {
     await using channel = await ownChannel({ state: 'memory' });
     const again = await BlockPipeline.open({}, { ledger: channel.ledger });
     expect(again.bundle?.channelId).toBe(CHANNEL);
@@ -56,7 +56,7 @@ describe('the pipeline', () => {
     expect(codesOf(block!)).toEqual(['ENDORSEMENT_POLICY_FAILURE']);
   });
 
-  it('checks the first block after the genesis block as any other', async () => {
+  it('checks the first block after the genesis block like any other block', async () => {
     await using test = await testLedger({ channelId: CHANNEL });
     expect(test.pipeline.bundle).toBeNull();
     const maker = new BlockMaker(orderers.node);
@@ -73,7 +73,7 @@ describe('the pipeline', () => {
   });
 });
 
-/** The same with these capabilities in one of its groups; none for an empty list. */
+/** Returns the genesis block with these capabilities in one group. An empty list removes the capabilities. */
 function withCapabilities(group: 'Application' | null, names: readonly string[]): Config {
   const message = new common.Capabilities();
   for (const name of names) {
@@ -90,11 +90,11 @@ function withCapabilities(group: 'Application' | null, names: readonly string[])
   return { ...config, channelGroup: group === null ? changed(root) : { ...root, groups } };
 }
 
-describe('a channel that this node cannot be part of', () => {
+describe('a channel that this node does not support', () => {
   it.each([
     ['with a capability that is not known', withCapabilities(null, ['V2_0', 'V9_9']), /V9_9/],
     ['with one of its applications', withCapabilities('Application', ['V2_0', 'V9_9']), /V9_9/],
-  ])('is refused at its genesis block: %s', async (_what, of, message) => {
+  ])('refuses the genesis block: %s', async (_what, of, message) => {
     await using test = await testLedger({ channelId: CHANNEL });
     await expect(commitAll(test.pipeline, [genesis(of)])).rejects.toMatchObject({
       code: 'unsupported_capability',
@@ -103,7 +103,7 @@ describe('a channel that this node cannot be part of', () => {
     expect(test.ledger.height).toBe(0);
   });
 
-  it('is refused where its configuration cannot be used', async () => {
+  it('refuses a configuration that cannot be used', async () => {
     await using test = await testLedger({ channelId: CHANNEL });
     const empty = { ...config, channelGroup: null };
     await expect(commitAll(test.pipeline, [genesis(empty)])).rejects.toMatchObject({ code: 'config_rejected' });

@@ -13,7 +13,7 @@ import { privateWrites } from '../kit/peer/privateWrites.ts';
 import { commitAll, received, recordedChain, stateOf, testLedger } from './commitBlocks.ts';
 import { CHANNEL, codesOf, MAJORITY, ownChannel, put, transaction } from './commitNetwork.ts';
 
-/** What endorsers hand round of a private write. */
+/** The private write set that endorsers distribute for a key. */
 const handedRound = (key: string): Uint8Array => privateWrites({ [key]: `value of ${key}` });
 
 const rwset = handedRound('secret');
@@ -23,7 +23,7 @@ const definitions = [{ name: 'basic', policy: MAJORITY, collections: [{ name: 'f
 const data = [{ tx: 1, collections: [{ namespace: 'basic', collection: 'few', rwset }] }];
 
 describe('private data that comes with a block', () => {
-  it('is stored, goes into the state, and is there when the state has to be made anew', async () => {
+  it('stores private data, applies it to the state, and restores it when the state is rebuilt', async () => {
     await using channel = await ownChannel({ state: 'leveldb' }, definitions);
     const view = BlockView.fromBytes(channel.maker.next([transaction([put('a')]), transaction([writes])]));
     expect(codesOf(await channel.pipeline.commit({ view, privateData: data }))).toEqual(['VALID', 'VALID']);
@@ -37,12 +37,12 @@ describe('private data that comes with a block', () => {
     const before = await stateOf(channel.ledger);
     await channel.ledger.close();
 
-    // In memory nothing is there yet: all of it is made from blocks and private data.
+    // A state in memory starts empty, so it is rebuilt entirely from blocks and private data.
     await using again = await PeerLedger.open({ folder: channel.folder, channelId: CHANNEL, state: 'memory' });
     expect(await stateOf(again)).toEqual(before);
   });
 
-  it('with another hash than the block holds is refused, and the right data are taken after it', async () => {
+  it("refuses private data whose hash differs from the block's, and then accepts the right data", async () => {
     await using channel = await ownChannel({}, definitions);
     const view = BlockView.fromBytes(channel.maker.next([transaction([put('a')]), transaction([writes])]));
     const wrong = [{ tx: 1, collections: [{ namespace: 'basic', collection: 'few', rwset: handedRound('other') }] }];
@@ -52,7 +52,7 @@ describe('private data that comes with a block', () => {
     expect(codesOf(await channel.pipeline.commit({ view, privateData: data }))).toEqual(['VALID', 'VALID']);
   });
 
-  it('expires with its hash when its blocks are over', async () => {
+  it('expires private data and its hash after blockToLive blocks', async () => {
     const brief = [{ name: 'basic', policy: MAJORITY, collections: [{ name: 'few', blockToLive: 1 }] }];
     await using channel = await ownChannel({}, brief);
     const view = BlockView.fromBytes(channel.maker.next([transaction([put('a')]), transaction([writes])]));
@@ -73,7 +73,7 @@ describe('private data that comes with a block', () => {
     expect(await there()).toEqual([false, false]);
   });
 
-  it('expires as well where the state is one block behind when the ledger is opened again', async () => {
+  it('also expires private data if the state is one block behind when the ledger is reopened', async () => {
     const brief = [{ name: 'basic', policy: MAJORITY, collections: [{ name: 'few', blockToLive: 1 }] }];
     await using channel = await ownChannel({ state: 'leveldb' }, brief);
     const view = BlockView.fromBytes(channel.maker.next([transaction([put('a')]), transaction([writes])]));
@@ -95,7 +95,7 @@ describe('private data that comes with a block', () => {
     expect(await again.state.get(privateNamespace('basic', 'few'), 'secret')).toBeNull();
   });
 
-  it('is in a state that is made anew where its database was taken away', async () => {
+  it('restores private data when the state database was deleted', async () => {
     await using channel = await ownChannel({ state: 'leveldb' }, definitions);
     const view = BlockView.fromBytes(channel.maker.next([transaction([put('a')]), transaction([writes])]));
     await channel.pipeline.commit({ view, privateData: data });
@@ -107,7 +107,7 @@ describe('private data that comes with a block', () => {
     expect(await again.state.get(privateNamespace('basic', 'few'), 'secret')).not.toBeNull();
   });
 
-  it('that is not at hand is noted, where this peer should have it', async () => {
+  it('records private data as missing if this peer is eligible for it', async () => {
     await using channel = await ownChannel({}, definitions);
     await channel.ledger.close();
     await using member = await PeerLedger.open({ folder: channel.folder, channelId: CHANNEL });

@@ -12,23 +12,23 @@ const ways = [
 ] as const;
 
 describe.each(chains)('every block of the recorded network $name', (chain) => {
-  it.each(ways)('gets the codes and hashes that Go gave it ($state, overlap $overlap)', async (way) => {
+  it.each(ways)('gives the same codes and hashes as Go ($state, overlap $overlap)', async (way) => {
     await using test = await testLedger(way);
     const committed = await commitAll(test.pipeline, chain.blocks);
 
     const stored = chain.blocks.map((bytes) => BlockView.fromBytes(bytes));
     expect(committed.map(({ transactions }) => transactions.map(({ codeName }) => codeName))).toEqual(chain.codes);
     expect(committed.map((block) => hex(block.commitHash))).toEqual(stored.map((block) => hex(block.commitHash)));
-    // A block's hash is what the next one calls its previous hash.
+    // Each block's hash must equal the next block's previous hash.
     expect(committed.slice(0, -1).map((block) => hex(block.hash))).toEqual(
       stored.slice(1).map((block) => hex(block.previousHash)),
     );
-    // What is stored is byte for byte what the Go peer stored.
+    // The stored blocks must equal the Go peer's, byte for byte.
     expect(committed.map(({ view }) => hex(view.bytes))).toEqual(stored.map(({ bytes }) => hex(bytes)));
     expect(test.ledger.height).toBe(chain.blocks.length);
   });
 
-  it('tells why for each transaction that is not valid', async () => {
+  it('gives a reason for each invalid transaction', async () => {
     await using test = await testLedger();
     const committed = await commitAll(test.pipeline, chain.blocks);
 
@@ -37,10 +37,10 @@ describe.each(chains)('every block of the recorded network $name', (chain) => {
   });
 });
 
-describe('the state that the blocks leave', () => {
+describe('the state after all blocks', () => {
   const chain = recordedChain('v3.1.5');
 
-  it('is what the chaincode of the Go network listed', async () => {
+  it("equals the state that the Go network's chaincode listed", async () => {
     await using test = await testLedger();
     await commitAll(test.pipeline, chain.blocks);
 

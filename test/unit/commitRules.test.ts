@@ -61,7 +61,7 @@ function altered(envelope: Uint8Array, change: (message: common.Envelope) => voi
   return message.serializeBinary();
 }
 
-/** What a chaincode answered, without its name. */
+/** A chaincode action without the chaincode's name. */
 function nameless(): Uint8Array {
   const action = new peer.ChaincodeAction();
   action.setResults(readWriteSet([put('a')]));
@@ -71,7 +71,7 @@ function nameless(): Uint8Array {
 const NOTHING = new Uint8Array(0);
 const UNREADABLE = Uint8Array.of(255);
 
-/** Each rule, by the code that its breach gets; the reason names what is wrong. */
+/** One case for each rule, with the expected validation code and the text that the reason must contain. */
 const cases: readonly (readonly [what: string, code: string, reason: RegExp | null, make: () => Uint8Array])[] = [
   ['nothing wrong', 'VALID', null, () => transaction([put('a')])],
   [
@@ -322,14 +322,14 @@ describe('every check of a transaction', () => {
   afterAll(() => channel[Symbol.asyncDispose]());
 
   it.each(cases)('%s: %s', async (_what, code, reason, make) => {
-    // With a good one before and behind: one bad transaction leaves the others alone.
+    // Put valid transactions before and after it, to show that one invalid transaction does not affect the others.
     const block = await channel.block(transaction([put('before')]), make(), transaction([put('behind')]));
 
     expect(codesOf(block)).toEqual(['VALID', code, 'VALID']);
     expect(block.transactions[1]?.reason ?? 'valid').toMatch(reason ?? /^valid$/);
   });
 
-  it('all in one block get what each gets by itself', async () => {
+  it('gives each transaction the same code in a shared block as in a block of its own', async () => {
     const block = await channel.block(...cases.map(([, , , make]) => make()));
 
     expect(codesOf(block)).toEqual(cases.map(([, code]) => code));
@@ -338,7 +338,7 @@ describe('every check of a transaction', () => {
     }
   });
 
-  it('finds an ID that is in the ledger already, whatever became of it there', async () => {
+  it('detects an ID that is already in the ledger, whether or not that transaction was valid', async () => {
     const [good, bad] = [transaction([put('d')]), transaction([put('d')], { endorsers: [org1.node] })];
     await channel.block(good, bad);
     const again = await channel.block(good, bad, transaction([put('e')]));
@@ -346,7 +346,7 @@ describe('every check of a transaction', () => {
     expect(codesOf(again)).toEqual(['DUPLICATE_TXID', 'DUPLICATE_TXID', 'VALID']);
   });
 
-  it('lets the first valid one of several with one ID count', async () => {
+  it('accepts only the first valid transaction among several with the same ID', async () => {
     const nonce = Uint8Array.from({ length: 24 }, (_, index) => index);
     const refused = transaction([put('f')], { nonce, endorsers: [org1.node] });
     const first = transaction([put('f', 'first')], { nonce });
@@ -357,7 +357,7 @@ describe('every check of a transaction', () => {
     expect(Buffer.from((await channel.ledger.state.get('basic', 'f'))?.value ?? []).toString()).toBe('first');
   });
 
-  it('compares what was read, in block order', async () => {
+  it('checks read versions in the order of the block', async () => {
     const stale = { namespace: 'basic', reads: [{ key: 'g', version: null }], writes: [{ key: 'g', value: '1' }] };
     const block = await channel.block(transaction([stale]), transaction([stale]));
 
@@ -366,9 +366,9 @@ describe('every check of a transaction', () => {
 });
 
 describe.each([{ overlap: true }, { overlap: false }])(
-  'what depends on the block before (overlap $overlap)',
+  'checks that depend on the previous block (overlap $overlap)',
   (options) => {
-    it('a new definition counts from the next block on', async () => {
+    it('applies a new chaincode definition from the next block on', async () => {
       await using channel = await ownChannel(options);
       const [{ pipeline, maker }, mine] = [channel, { chaincode: 'later', endorsers: [org1.node, org2.node] }];
       const blocks = [
@@ -385,7 +385,7 @@ describe.each([{ overlap: true }, { overlap: false }])(
       expect(codes).toEqual([['INVALID_CHAINCODE', 'VALID'], ['VALID'], ['VALID'], ['VALID']]);
     });
 
-    it('a policy of a key counts from the next block on, and closes the key for the rest of its own', async () => {
+    it('applies a key-level policy from the next block on, and refuses later writes to the key in the same block', async () => {
       await using channel = await ownChannel(options, [{ name: 'basic', policy: EITHER }]);
       const { pipeline, maker } = channel;
       const one = { endorsers: [org1.node] };
@@ -413,7 +413,7 @@ describe.each([{ overlap: true }, { overlap: false }])(
       ]);
     });
 
-    it('whoever changes the policy of a key has to meet the one that it has', async () => {
+    it('requires a change of a key-level policy to satisfy the current policy', async () => {
       await using channel = await ownChannel(options, [
         { name: 'basic', policy: EITHER, collections: [{ name: 'open' }] },
       ]);
@@ -432,7 +432,7 @@ describe.each([{ overlap: true }, { overlap: false }])(
     });
 
     // Fabric, core/common/validation/statebased/v20.go: `SBEPChecked` and `CheckCCEPIfNoEPChecked`.
-    it('a policy of a key stands instead of that of the chaincode, for this key alone', async () => {
+    it("uses a key-level policy instead of the chaincode's policy, only for that key", async () => {
       await using channel = await ownChannel(options, [{ name: 'basic', policy: BOTH }]);
       const one = { endorsers: [org1.node] };
       const policies = [{ key: 'k', policy: signaturePolicyBytes("OR('Org1MSP.peer')") }];
@@ -449,7 +449,7 @@ describe.each([{ overlap: true }, { overlap: false }])(
       expect(codesOf(block)).toEqual(['VALID', refused, refused, 'VALID', refused]);
     });
 
-    it('a refused change of a key policy closes nothing', async () => {
+    it('allows later writes in the block if the change of a key-level policy was invalid', async () => {
       await using channel = await ownChannel(options, [{ name: 'basic', policy: BOTH }]);
       const setPolicy = {
         namespace: 'basic',
@@ -460,7 +460,7 @@ describe.each([{ overlap: true }, { overlap: false }])(
       expect(codesOf(block)).toEqual(['ENDORSEMENT_POLICY_FAILURE', 'VALID']);
     });
 
-    it('the same ID in two blocks in a row is found', async () => {
+    it('detects the same ID in two consecutive blocks', async () => {
       await using channel = await ownChannel(options);
       const twice = transaction([put('a')]);
       const blocks = [[twice], [twice]].map((data) => ({ view: view(channel.maker.next(data)) }));
@@ -477,7 +477,7 @@ describe.each([{ overlap: true }, { overlap: false }])(
 it.each([
   ['refers to nothing', policyReference('/Channel/Nothing'), /failed to retrieve policy/],
   ['is none', Uint8Array.of(255), /ApplicationPolicy/],
-])('a policy that %s is met by nobody', async (_what, policy, reason) => {
+])('never satisfies a policy that %s', async (_what, policy, reason) => {
   await using channel = await ownChannel({}, [{ name: 'basic', policy }]);
   const { transactions } = await channel.block(transaction([put('a')]));
   expect(transactions).toMatchObject([
@@ -491,7 +491,7 @@ describe('policies of collections', () => {
   const collections = [
     { name: 'open' },
     { name: 'second', policy: peer.ApplicationPolicy.deserializeBinary(policyOf("OR('Org2MSP.peer')")) },
-    // Of two with one name the first counts.
+    // If two collections have the same name, the first applies.
     { name: 'second' },
   ];
   const by1 = { endorsers: [org1.node] };
@@ -514,7 +514,7 @@ describe('policies of collections', () => {
 
 describe('a second chaincode that a transaction writes to', () => {
   const collections = [{ name: 'open' }];
-  it('is not asked where the transaction only reads there', async () => {
+  it("ignores the second chaincode's policy if the transaction only reads its keys", async () => {
     await using channel = await ownChannel({}, [
       { name: 'basic', policy: EITHER },
       { name: 'strict', policy: BOTH, collections },
@@ -525,7 +525,7 @@ describe('a second chaincode that a transaction writes to', () => {
     expect(codesOf(block)).toEqual(['VALID']);
   });
 
-  it('does not make up for the first', async () => {
+  it("still requires the first chaincode's policy", async () => {
     await using channel = await ownChannel({}, [
       { name: 'basic', policy: EITHER },
       { name: 'strict', policy: BOTH },
@@ -543,7 +543,7 @@ describe('a second chaincode that a transaction writes to', () => {
     ['the policy of a key', { policies: [{ key: 'k', policy: signaturePolicyBytes("OR('Org1MSP.peer')") }] }],
     ['private values', { collections: [{ name: 'open', keys: ['k'] }] }],
     ['metadata of private keys alone', { collections: [{ name: 'open', keys: [], metadataOf: ['k'] }] }],
-  ])('has its policy asked: %s', async (_what, writes) => {
+  ])("checks the second chaincode's policy: %s", async (_what, writes) => {
     await using channel = await ownChannel({}, [
       { name: 'basic', policy: EITHER },
       { name: 'strict', policy: BOTH, collections },
@@ -556,7 +556,7 @@ describe('a second chaincode that a transaction writes to', () => {
   });
 });
 
-/** Of a channel from before the lifecycle: it says nothing of endorsement. */
+/** The configuration of a channel from before Fabric 2.0's lifecycle, which has no endorsement policies. */
 function olderConfig(): Config {
   const silent = (group: ConfigGroup): ConfigGroup => ({
     ...group,
@@ -584,7 +584,7 @@ describe('a channel without policies for endorsement', () => {
   });
 });
 
-it('of two collections with one name the first counts', async () => {
+it('uses the first of two collections with the same name', async () => {
   const collections = [{ name: 'few', blockToLive: 3 }, { name: 'few', blockToLive: 9 }, { name: 'other' }];
   await using channel = await ownChannel({}, [{ name: 'basic', policy: MAJORITY, collections }]);
   const definition = await new ChaincodeDefinitions(channel.ledger.state).find('basic');
@@ -595,14 +595,14 @@ it('of two collections with one name the first counts', async () => {
   ]);
 });
 
-describe('what stops a channel', () => {
-  it('a validation plugin that this node does not have', async () => {
+describe('errors that stop a channel', () => {
+  it('stops for a validation plugin that this node does not have', async () => {
     await using channel = await ownChannel({}, [{ name: 'basic', policy: MAJORITY, plugin: 'mine' }]);
     await expect(channel.block(transaction([put('a')]))).rejects.toMatchObject({ code: 'unknown_plugin' });
     expect(channel.ledger.height).toBe(2);
   });
 
-  it('a key policy that cannot be read', async () => {
+  it('stops for a key-level policy that cannot be read', async () => {
     await using channel = await ownChannel();
     await channel.block(
       transaction([
@@ -617,7 +617,7 @@ describe('what stops a channel', () => {
     expect(channel.ledger.height).toBe(3);
   });
 
-  it('a configuration that the channel does not allow', async () => {
+  it('stops for a configuration that the channel does not allow', async () => {
     await using channel = await ownChannel();
     const config = await channel.ledger.configEnvelope();
     const forged = signedTransaction({

@@ -29,7 +29,7 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 const commitHashes = (list: readonly { readonly commitHash: Uint8Array | null }[]) =>
   list.map(({ commitHash }) => hex(commitHash));
 
-/** What a Go peer's snapshot after the last block says of its files. */
+/** The file hashes in the snapshot that a Go peer took after the last block. */
 async function lastSnapshot(): Promise<unknown> {
   return JSON.parse(await readFile(join(EXPIRY_CHAIN, 'snapshot-37.json'), 'utf8'));
 }
@@ -72,7 +72,7 @@ describe('a Go peer’s channel with private data that expires', () => {
     expect(wanted).toEqual([[], ['10:0', '31:0']]);
   });
 
-  it('goes on from a Go peer’s snapshot, where what was written before it expires as well', async () => {
+  it('resumes from a Go peer’s snapshot, and also expires private data that was written before the snapshot', async () => {
     const joined = join(folder, 'joined');
     await PeerLedger.join(joined, GO_SNAPSHOT);
     await using ledger = await PeerLedger.open({ folder: joined, channelId: EXPIRY_CHANNEL });

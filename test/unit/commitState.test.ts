@@ -26,7 +26,7 @@ import {
 const { kvrwset } = ledger.rwset;
 type OwnChannel = Awaited<ReturnType<typeof ownChannel>>;
 
-/** A read-write set of `basic` that looked through a range of keys, and what it says it found: block and position by key. */
+/** A read-write set of `basic` with a range query, and its recorded results: each key's block and position. */
 function rangeQuery(
   [start, end]: readonly [string, string],
   found: Readonly<Record<string, readonly [number, number]>>,
@@ -63,8 +63,8 @@ function results(namespace: string, set: ledger.rwset.kvrwset.KVRWSet): Uint8Arr
 
 const ask = (...query: Parameters<typeof rangeQuery>): Uint8Array => transaction([], { results: rangeQuery(...query) });
 
-describe('what was found when a range was looked through', () => {
-  it('must still be all that is there', async () => {
+describe('validating range queries', () => {
+  it('detects phantom reads', async () => {
     await using channel = await ownChannel();
     await channel.block(
       transaction([
@@ -82,7 +82,7 @@ describe('what was found when a range was looked through', () => {
       ask(['a', 'z'], { b: [2, 0] }),
       ask(['a', 'z'], { b: [2, 0], c: [2, 0], d: [2, 0] }),
       ask(['a', 'z'], { b: [2, 0], d: [1, 0] }),
-      // It stopped at b: what comes after that does not count.
+      // The query stopped at b, so later keys do not matter.
       ask(['a', 'b'], { b: [2, 0] }, false),
       ask(['e', 'z'], {}),
       transaction([{ namespace: 'basic', writes: [{ key: 'b', value: null }] }]),
@@ -110,7 +110,7 @@ describe('what was found when a range was looked through', () => {
   });
 });
 
-describe('endorsement policies that refer to the channel’s', () => {
+describe('endorsement policies that refer to a channel policy', () => {
   it.each([
     ['one that is not there', '/Channel/Application/Nowhere', 'ENDORSEMENT_POLICY_FAILURE'],
     ['one of a group that is not there', '/Channel/Nowhere/Endorsement', 'ENDORSEMENT_POLICY_FAILURE'],
@@ -129,7 +129,7 @@ async function currentConfig(channel: OwnChannel): Promise<Config> {
   return decodeConfigEnvelope((await channel.ledger.configEnvelope()) as Uint8Array).config as Config;
 }
 
-/** The same with another hash algorithm's name left alone and another batch size: what the orderers' administrators decide. */
+/** Returns the configuration with another batch size, a change that the orderers' administrators must sign. */
 function withBatchSize(config: Config, count: number): Config {
   const root = config.channelGroup as ConfigGroup;
   const section = root.groups.get('Orderer') as ConfigGroup;
@@ -142,7 +142,7 @@ function withBatchSize(config: Config, count: number): Config {
   return { ...config, channelGroup: { ...root, groups: new Map([...root.groups, ['Orderer', orderer]]) } };
 }
 
-/** The transaction that an orderer makes of an update that these signed. */
+/** The configuration transaction that an orderer creates from an update with these signers. */
 async function configTransaction(channel: OwnChannel, count: number, signers: readonly Signer[]): Promise<Uint8Array> {
   const before = await currentConfig(channel);
   const after = withBatchSize(before, count);
@@ -172,7 +172,7 @@ function asConfigTransaction(data: Uint8Array): Uint8Array {
 }
 
 describe('an update of the configuration', () => {
-  it('is taken when those signed who may decide', async () => {
+  it('accepts an update that the required administrators signed', async () => {
     await using channel = await ownChannel();
     const block = await channel.block(await configTransaction(channel, 7, [orderers.client]));
     expect(codesOf(block)).toEqual(['VALID']);
@@ -192,7 +192,7 @@ describe('an update of the configuration', () => {
     expect(encodeConfig(await currentConfig(channel))).toEqual(encodeConfig(before));
   });
 
-  it('stops the channel when it was meant for an earlier configuration', async () => {
+  it('stops the channel when the update was meant for an earlier configuration', async () => {
     await using channel = await ownChannel();
     const [first, second] = [
       await configTransaction(channel, 7, [orderers.client]),
@@ -202,13 +202,13 @@ describe('an update of the configuration', () => {
     await expect(channel.block(second)).rejects.toMatchObject({ code: 'config_rejected' });
   });
 
-  it('without any configuration is an invalid transaction', async () => {
+  it('marks a configuration transaction without a configuration as invalid', async () => {
     await using channel = await ownChannel();
     const block = await channel.block(asConfigTransaction(new Uint8Array(0)));
     expect(codesOf(block)).toEqual(['INVALID_CONFIG_TRANSACTION']);
   });
 
-  it('with something else than a configuration stops the channel', async () => {
+  it('stops the channel when a configuration transaction contains something else', async () => {
     await using channel = await ownChannel();
     const other = asConfigTransaction(Uint8Array.of(0x18, 1));
     await expect(channel.block(other)).rejects.toMatchObject({ code: 'config_rejected' });
@@ -219,7 +219,7 @@ function text(field: number, value: Uint8Array): Buffer {
   return Buffer.concat([Uint8Array.of((field << 3) | 2, value.length), value]);
 }
 
-/** What `lscc` kept of a chaincode, `ccprovider.ChaincodeData`. */
+/** A chaincode's definition as `lscc` stored it (`ccprovider.ChaincodeData`). */
 function legacyDefinition(name: string, policy: Uint8Array, plugin = 'vscc'): Uint8Array {
   return Buffer.concat([
     text(1, Buffer.from(name)),
@@ -232,7 +232,7 @@ function legacyDefinition(name: string, policy: Uint8Array, plugin = 'vscc'): Ui
   ]);
 }
 
-/** A channel that was upgraded: what its state held before stays. */
+/** Creates an upgraded channel whose state still has these entries from before the upgrade. */
 async function upgraded(entries: Readonly<Record<string, Uint8Array>>): Promise<OwnChannel> {
   const channel = await ownChannel();
   const updates = new StateUpdates();
@@ -248,18 +248,18 @@ describe('chaincodes that were defined before the lifecycle of 2.0', () => {
   const by1 = { chaincode: 'old', endorsers: [org1.node] };
   const by2 = { chaincode: 'old', endorsers: [org2.node] };
 
-  it('keep their policy', async () => {
+  it('validates such a chaincode with its old policy', async () => {
     await using channel = await upgraded({ old: legacyDefinition('old', or) });
     const block = await channel.block(
       transaction([put('a', 'v', 'old')], by1),
       transaction([put('b', 'v', 'old')], by2),
-      // Collections have none of their own.
+      // Collections of such chaincodes have no endorsement policy of their own.
       transaction([{ namespace: 'old', collections: [{ name: 'any', keys: ['k'] }] }], by1),
     );
     expect(codesOf(block)).toEqual(['VALID', 'ENDORSEMENT_POLICY_FAILURE', 'VALID']);
   });
 
-  it('are under the new one from the block after it', async () => {
+  it('applies a new lifecycle definition from the next block on', async () => {
     await using channel = await upgraded({ old: legacyDefinition('old', or) });
     await channel.block(define({ name: 'old', policy: MAJORITY }));
     const block = await channel.block(
@@ -283,14 +283,14 @@ describe('chaincodes that were defined before the lifecycle of 2.0', () => {
     ['cannot be read', Uint8Array.of(255), 'state_unreadable'],
     ['names a plugin that nobody has', legacyDefinition('old', or, 'mine'), 'unknown_plugin'],
     ['names something that is no text', legacyDefinition('old', or, 'vsc\u00ff'), 'state_unreadable'],
-  ])('stop the channel where the definition %s', async (_what, definition, code) => {
+  ])('stops the channel if the definition %s', async (_what, definition, code) => {
     await using channel = await upgraded({ old: definition });
     const used = channel.block(transaction([put('a', 'v', 'old')], by1));
     await expect(used).rejects.toMatchObject({ code });
     expect(channel.ledger.height).toBe(2);
   });
 
-  it('cannot be written any more, by whomever and however', async () => {
+  it('refuses every write to the lscc namespace', async () => {
     await using channel = await upgraded({ old: legacyDefinition('old', or) });
     const block = await channel.block(
       transaction([put('new', 'v', 'lscc')], { chaincode: 'lscc' }),
@@ -298,7 +298,7 @@ describe('chaincodes that were defined before the lifecycle of 2.0', () => {
       transaction([put('a'), { namespace: 'lscc', writes: [{ key: 'old', value: null }] }]),
       transaction([put('a'), { namespace: 'lscc', policies: [{ key: 'old', policy: or }] }]),
       transaction([put('a'), { namespace: 'lscc', collections: [{ name: 'c', keys: ['old'] }] }]),
-      // To read it is nobody's business but the reader's.
+      // Reading from `lscc` is still allowed.
       transaction([put('a'), { namespace: 'lscc', reads: [{ key: 'old', version: { block: 1, tx: 0 } }] }]),
     );
     const refused = 'INVALID_CHAINCODE';
@@ -320,7 +320,7 @@ describe('definitions that no Go peer would have written', () => {
     ['ValidationInfo', stateText('vscc')],
     ['Collections', Uint8Array.of(8, 1)],
     ['EndorsementInfo', Uint8Array.of(255)],
-  ])('stop the channel: %s', async (field, value) => {
+  ])('stops the channel: %s', async (field, value) => {
     await using channel = await ownChannel();
     const key = `namespaces/fields/odd/${field}`;
     const { namespace, writes = [] } = definitionWrites({ name: 'odd', policy: EITHER });
@@ -331,7 +331,7 @@ describe('definitions that no Go peer would have written', () => {
     expect(channel.ledger.height).toBe(3);
   });
 
-  it('keep what is not known of a collection’s policy, which nobody meets then', async () => {
+  it('treats a collection policy of an unknown type as unsatisfiable', async () => {
     const unknown = peer.ApplicationPolicy.deserializeBinary(new Uint8Array(0));
     await using channel = await ownChannel({}, [
       { name: 'basic', policy: MAJORITY, collections: [{ name: 'empty', policy: unknown }] },

@@ -7,7 +7,7 @@ import { type BlockParts, BlockView } from '#fabric/protos/blockView.ts';
 import { commitAll, hex, received, recordedChain, type TestLedger, testLedger } from './commitBlocks.ts';
 
 const chain = recordedChain('v3.1.5');
-/** Six transactions, and the ledger stands right before it. */
+/** The block to alter. It has six transactions, and the test ledger ends just before it. */
 const TARGET = 4;
 const original = BlockView.fromBytes(chain.blocks[TARGET] as Uint8Array);
 const others = [5, 6].map((number) => BlockView.fromBytes(chain.blocks[number] as Uint8Array));
@@ -30,7 +30,7 @@ const rebuilt = (parts: Partial<BlockParts>): Uint8Array => encodeBlock({ ...par
 
 const withData = (data: readonly Uint8Array[]): Uint8Array => rebuilt({ data });
 
-/** As whoever cannot sign for the orderers would do it: the header fits the data again, the signature no longer the header. */
+/** Alters a block as an attacker without the orderers' keys would. The data hash is updated, so the signature no longer matches. */
 const withDataAndHash = (data: readonly Uint8Array[]): Uint8Array => rebuilt({ data, dataHash: hashOf(data) });
 
 function partsOf({ number, previousHash, dataHash, data, metadata }: BlockView): BlockParts {
@@ -153,7 +153,7 @@ const alterations: readonly (readonly [what: string, code: string, bytes: () => 
   ['a block of another network', 'previous_hash', () => recordedChain('v2.5.9').blocks[TARGET] as Uint8Array],
 ];
 
-/** Puts a peer's identity where the orderer's was. */
+/** Replaces the orderer's identity in the signature with a peer's. */
 function signAsPeer(metadata: common.Metadata): void {
   const [signature] = metadata.getSignaturesList();
   const header = common.SignatureHeader.deserializeBinary(signature?.getSignatureHeader_asU8() as Uint8Array);
@@ -161,7 +161,7 @@ function signAsPeer(metadata: common.Metadata): void {
   signature?.setSignatureHeader(header.serializeBinary());
 }
 
-/** The same envelope, its first length with a needless byte. */
+/** Re-encodes the envelope with a redundant byte in its first length prefix. */
 function longerLength(bytes: Uint8Array): Uint8Array {
   let end = 1;
   while ((bytes[end] as number) >= 0x80) {
@@ -190,11 +190,11 @@ describe('an altered block is caught', () => {
     expect(failure).toBeInstanceOf(CommitError);
     expect(failure).toMatchObject({ code });
     expect((failure as Error).message.length).toBeGreaterThan(10);
-    // Nothing came of it.
+    // The ledger must be unchanged.
     expect([test.ledger.height, hex(test.ledger.commitHash)]).toEqual([TARGET, before]);
   });
 
-  it('while what a copy says of codes and commit hash counts for nothing', async () => {
+  it('ignores the validation codes and commit hash that a received block claims', async () => {
     const lied = rebuilt({
       metadata: original.metadata.map((one, index) => (index === 2 || index === 4 ? Uint8Array.of(1, 2, 3) : one)),
     });
@@ -204,9 +204,9 @@ describe('an altered block is caught', () => {
   });
 });
 
-describe('a run that meets a bad block', () => {
+describe('a run that encounters an invalid block', () => {
   it.each([true, false])(
-    'commits what comes before it, and goes on with the right one (overlap %s)',
+    'commits the earlier blocks, and resumes with the correct block (overlap %s)',
     async (overlap) => {
       await using test = await testLedger({ overlap });
       const bad = withDataAndHash(swapped);
@@ -228,7 +228,7 @@ describe('a run that meets a bad block', () => {
     },
   );
 
-  it('a chain that begins with anything but a configuration is none', async () => {
+  it('refuses a chain whose first block is not a configuration block', async () => {
     await using test = await testLedger();
     const first = encodeBlock({ ...partsOf(original), number: 0, previousHash: new Uint8Array(0) });
     await expect(test.pipeline.commit(received([first])[0] as never)).rejects.toMatchObject({

@@ -11,7 +11,7 @@ import { openExpiryChain } from './expiryChain.ts';
 
 let folder: string;
 let blocks: BlockReader;
-/** What the blocks make. */
+/** The state that results from the blocks. */
 const entries: VersionedEntry[] = [];
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'ftl-verified-'));
@@ -27,7 +27,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-/** The ledger's verification with such a state beside its blocks. */
+/** Verifies the ledger's blocks against the given state. */
 async function verified(state: readonly VersionedEntry[]) {
   await using stored = new MemoryStateDatabase();
   await stored.load(state, { block: 37, tx: 0 });
@@ -36,13 +36,13 @@ async function verified(state: readonly VersionedEntry[]) {
   return { keys, found: discrepancies.map((one) => (one.kind === 'state' ? `${one.key} ${one.detail}` : one.kind)) };
 }
 
-it('a state that the blocks make has nothing to tell', async () => {
+it('reports no discrepancies for a state that matches the blocks', async () => {
   const shared = entries.filter(({ namespace }) => !isPrivateNamespace(namespace));
   expect(shared.length).toBeGreaterThan(10);
   expect(await verified(entries)).toEqual({ keys: shared.length, found: [] });
 });
 
-/** The same blocks, as a peer would have stored them that came to other codes and another commit hash for one of them. */
+/** Returns the same blocks, but with different validation codes and a different commit hash in one block. */
 function differing(number: number): BlockReader {
   const stored = {
     channelId: blocks.channelId,
@@ -61,7 +61,7 @@ function differing(number: number): BlockReader {
   return stored as unknown as BlockReader;
 }
 
-it('a block is told apart whose codes or commit hash differ', async () => {
+it('reports a block whose validation codes or commit hash differ', async () => {
   await using scratch = new MemoryStateDatabase();
   const { discrepancies, keys, more } = await verifyLedger({ blocks: differing(7), scratch, state: null });
   const transactions = (await blocks.byNumber(7))!.envelopes.length;
@@ -70,7 +70,7 @@ it('a block is told apart whose codes or commit hash differ', async () => {
   expect(discrepancies.at(-1)).toMatchObject({ kind: 'commit_hash', block: 7, stored: '' });
 });
 
-it('of more than a hundred differences the rest is counted', async () => {
+it('lists the first hundred differences, and only counts the rest', async () => {
   const strange = Array.from({ length: 103 }, (_, n) =>
     Object.assign({}, entries[0]!, { namespace: 'zz', key: `${1000 + n}` }),
   );
@@ -98,7 +98,7 @@ it.each<[what: string, change: (entry: VersionedEntry) => readonly VersionedEntr
     /has version \d+:99,/,
   ],
   ['has other metadata', (one) => [{ ...one, metadata: FOREIGN }], /has different metadata than in the blocks$/],
-])('a state that %s is told apart', async (_what, change, told) => {
+])('reports a state that %s', async (_what, change, told) => {
   const at = entries.findIndex(({ namespace }) => namespace === 'cc');
   const { found } = await verified(entries.flatMap((one, index) => (index === at ? change(one) : [one])));
   expect(found.length).toBeGreaterThan(0);

@@ -9,14 +9,14 @@ import { fabricLog } from './fabricLog.ts';
 const logs = [...recordedLogs('fabric-v3.1.5'), ...recordedLogs('fabric-v2.5.9')];
 const OPTIONS = { fallbackName: 'node' };
 
-/** Lines of all kinds, in some order: what a decoder may meet when logs are merged, cut or rotated. */
+/** A mix of lines of all kinds, as a decoder may see them when logs are merged, cut or rotated. */
 const sample = logs.flatMap(({ lines }) => lines.filter((_, index) => index % 37 === 0 || index < 40));
 
-describe('a stream cut into two decoders', () => {
-  it('gives the same records as one, wherever it is cut', () => {
+describe('a decoder that resumes from a snapshot', () => {
+  it('gives the same records as an uninterrupted decoder, wherever the log is cut', () => {
     assert(
       property(constantFrom(...logs), integer({ min: 0, max: 1_000_000 }), ({ lines }, at) => {
-        // A part of the log around the cut: state reaches back by some lines, not by thousands.
+        // Decode only the lines around the cut, because the decoder's state depends on only a few earlier lines.
         const cut = at % (lines.length + 1);
         const from = at % 3 === 0 ? 0 : Math.max(0, cut - 600);
         const part = lines.slice(from, cut + 600);
@@ -34,7 +34,7 @@ describe('a stream cut into two decoders', () => {
     );
   });
 
-  it('does so within multi-line entries and between lines that tell one thing together', () => {
+  it('gives the same records if the cut is inside a multi-line entry or between related lines', () => {
     const { lines } = logs.find(
       ({ node, lines: [first] }) => node === 'peer0.org1' && first?.startsWith('{') !== true,
     )!;
@@ -58,7 +58,7 @@ describe('a stream cut into two decoders', () => {
     }
   });
 
-  it('goes on from a snapshot that an older version wrote', () => {
+  it('resumes from a snapshot that an older version wrote', () => {
     const invalid =
       '{"level":"warn","ts":1795220418.1,"name":"validation","caller":"x","msg":"Block [9] Transaction index [1] TxId [a] marked as invalid by state validator. Reason code [MVCC_READ_CONFLICT]"}';
     const state = {
@@ -83,14 +83,14 @@ describe('a stream cut into two decoders', () => {
     ]);
   });
 
-  it('takes a damaged snapshot for none', () => {
+  it('ignores a damaged snapshot', () => {
     for (const snapshot of [null, 1, 'x', [], { state: 1 }, { state: { subjects: 'x' } }, { open: { text: 1 } }]) {
       expect(decodeFabric([]).records).toEqual(decodeAll([], fabricLog.create(OPTIONS, snapshot)).records);
     }
   });
 });
 
-/** What is left of a record's time in console format. */
+/** Truncates a record's times to the precision of the console format. */
 function toMilliseconds(record: TraceRecord): TraceRecord {
   return { ...record, '@timestamp': `${record['@timestamp'].slice(0, 23)}000Z` };
 }
@@ -103,7 +103,7 @@ describe('the two formats', () => {
     ['2.2', false],
   ];
 
-  it.each(cases)('tell the same: JSON and console of %s (colour: %s)', (order, colour) => {
+  it.each(cases)('gives the same records for JSON and console logs of %s (colour: %s)', (order, colour) => {
     for (const { node, lines } of recordedLogs('fabric-v3.1.5')) {
       const json = decodeFabric(lines, node);
       const printed = lines.flatMap((line) => asConsole(line, order, colour).split('\n'));
@@ -125,7 +125,7 @@ function check(lines: readonly string[]): void {
 }
 
 describe('hostile and broken input', () => {
-  it('is never thrown at the caller, and never makes a record that does not fit the schema: cut lines', () => {
+  it('never throws, and never creates an invalid record, for truncated lines', () => {
     assert(
       property(
         constantFrom(...sample),
@@ -139,7 +139,7 @@ describe('hostile and broken input', () => {
     );
   });
 
-  it('… an ID that is shorter in characters than in UTF-16 units', () => {
+  it('handles an ID that has fewer characters than UTF-16 units', () => {
     const line =
       '2026-11-21 01:25:15.629 UTC 00c8 INFO [endorser] callChaincode -> finished chaincode: basic duration: 9ms channel=mychannel txID=';
     const prefixes = ['e\u{10000}', 'e\u{10000}a', 'e\u{10000}ab'].map((id) => {
@@ -149,7 +149,7 @@ describe('hostile and broken input', () => {
     expect(prefixes).toEqual([undefined, undefined, 'e\u{10000}ab']);
   });
 
-  it('… lines with a part replaced', () => {
+  it('never throws or creates an invalid record if a part of a line is replaced', () => {
     const junk = oneof(
       string(),
       string({ unit: 'binary' }),
@@ -170,7 +170,7 @@ describe('hostile and broken input', () => {
     );
   });
 
-  it('… JSON entries with values of other types', () => {
+  it('never throws or creates an invalid record if JSON values have the wrong types', () => {
     const loggers = [...new Set(sample.filter((line) => line.startsWith('{')))];
     assert(
       property(
@@ -191,7 +191,7 @@ describe('hostile and broken input', () => {
     );
   });
 
-  it('… bytes of any kind', () => {
+  it('never throws or creates an invalid record for arbitrary bytes', () => {
     assert(
       property(uint8Array({ maxLength: 300 }), (bytes) => {
         const text = Buffer.from(bytes).toString('latin1');

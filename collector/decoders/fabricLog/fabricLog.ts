@@ -80,7 +80,7 @@ class FabricLogDecoder implements StreamDecoder {
   #zone: string | undefined;
   /** The line of the last entry, because Go's crash messages have no timestamp. After a restart, only its timestamp is known. */
   #latest = '';
-  /** For the time in which `#latest` is only a timestamp. */
+  /** The log's UTC offset, for when `#latest` holds only a timestamp instead of a whole line. */
   #savedOffset: number | undefined;
   /** A recorded crash whose stack trace has not named a function of Fabric yet. */
   #crash: string | undefined;
@@ -139,7 +139,7 @@ class FabricLogDecoder implements StreamDecoder {
   flush(): Decoded {
     const closed = this.#close();
     return join(closed, {
-      records: this.#zoned([
+      records: this.#withZone([
         ...startRecords(this.#state),
         ...settleMismatches(this.#state, false),
         ...settleCalls(null, this.#state),
@@ -231,13 +231,13 @@ class FabricLogDecoder implements StreamDecoder {
   }
 
   #endedBursts(now: string): Decoded {
-    return this.#state.bursts.length === 0 ? NOTHING : { records: this.#zoned(settleBursts(this.#state, now)) };
+    return this.#state.bursts.length === 0 ? NOTHING : { records: this.#withZone(settleBursts(this.#state, now)) };
   }
 
   #decode(rule: Rule, entry: Entry): Decoded {
     if (rule === UNRECOGNISED) {
       const counted = unrecognised(entry, this.#state);
-      return { ...counted, records: this.#zoned(counted.records) };
+      return { ...counted, records: this.#withZone(counted.records) };
     }
     const outcome = rule.apply(entry, this.#state);
     if (outcome === undefined) {
@@ -258,10 +258,10 @@ class FabricLogDecoder implements StreamDecoder {
     }
     // A start record that was waiting for the node's name comes before its later records.
     const started = startRecords(this.#state);
-    return { records: this.#zoned([...started, ...records]), earlier: started.length };
+    return { records: this.#withZone([...started, ...records]), earlier: started.length };
   }
 
-  #zoned(records: readonly TraceRecord[]): readonly TraceRecord[] {
+  #withZone(records: readonly TraceRecord[]): readonly TraceRecord[] {
     const zone = this.#zone;
     return zone === undefined ? records : records.map((record) => ({ ...record, ftl: { ...record.ftl, zone } }));
   }
@@ -297,10 +297,10 @@ class FabricLogDecoder implements StreamDecoder {
     this.#latest = httpServerTime(text, latest, this.#savedOffset);
     const ended = this.#endedBursts(this.#latest);
     const record = acceptError(text, this.#latest, this.#state);
-    return join(ended, record === undefined ? NOTHING : { records: this.#zoned([record]) });
+    return join(ended, record === undefined ? NOTHING : { records: this.#withZone([record]) });
   }
 
-  /** The entry with which a peer starts is still open if an error follows it directly. */
+  /** Also tests the last line, because the entry "Starting peer" is not decoded yet if an error follows it directly. */
   get #isStarting(): boolean {
     return this.#state.isStarting || this.#latest.includes('Starting peer:');
   }
@@ -312,7 +312,7 @@ class FabricLogDecoder implements StreamDecoder {
     if (!Array.isArray(outcome)) {
       return before;
     }
-    const records = this.#zoned([...startRecords(this.#state), ...(outcome as readonly TraceRecord[])]);
+    const records = this.#withZone([...startRecords(this.#state), ...(outcome as readonly TraceRecord[])]);
     this.#crash = toRecords === lastWords && isRuntimeError(text) ? errorOf(text) : undefined;
     // The line is the same in each crash, so record IDs must not be based on it.
     return join(before, { records, earlier: records.length });

@@ -3,12 +3,12 @@ import { asConsole, keyOf, quote } from '#test/kit/logs/consoleFormat.ts';
 import { fieldCase } from '#test/kit/logs/fieldCases.ts';
 import { decodeFabric, recordedLogs } from '#test/kit/logs/recordedLogs.ts';
 
-/** Formats that `FABRIC_LOGGING_FORMAT` may ask for beside the defaults. */
+/** Tests the values of `FABRIC_LOGGING_FORMAT` other than the defaults. */
 
 const logs = recordedLogs('fabric-v3.1.5').filter(({ node }) => node === 'orderer1' || node === 'peer0.org3');
 const toMilliseconds = (time: string) => `${time.slice(0, 23)}000Z`;
 
-/** As zap's encoder writes an entry: the time first. */
+/** Converts a JSON entry to logfmt as zap's encoder writes it, with the time first. */
 function asLogfmt(line: string): string {
   if (!line.startsWith('{')) {
     return line;
@@ -20,13 +20,13 @@ function asLogfmt(line: string): string {
 }
 
 describe('logfmt', () => {
-  it('tells what JSON tells', () => {
+  it('gives the same records for logfmt as for JSON', () => {
     for (const { node, lines } of logs) {
       expect(decodeFabric(lines.map(asLogfmt), node)).toEqual(decodeFabric(lines, node));
     }
   });
 
-  it('is read with the level first, too', () => {
+  it('reads logfmt entries that begin with the level', () => {
     const { records, dead } = decodeFabric(fieldCase('logfmt/logfmt.log'));
     expect(dead).toEqual([]);
     expect(records.map((record) => [record['@timestamp'], record.ftl.point, record['log.level']])).toEqual([
@@ -35,14 +35,14 @@ describe('logfmt', () => {
     ]);
   });
 
-  it('buries an entry that is cut off', () => {
+  it('turns a truncated logfmt entry into a dead letter', () => {
     const [line] = fieldCase('logfmt/logfmt.log');
     expect(decodeFabric([line!.slice(0, line!.indexOf('ID='))]).dead).toMatchObject([{ code: 'bad_logfmt' }]);
   });
 });
 
 describe('a console format that leaves something out', () => {
-  it('tells the same without the number of the entry', () => {
+  it('gives the same records without entry numbers', () => {
     expect(decodeFabric(fieldCase('log-without-id/without-id.log'))).toEqual(
       decodeFabric(fieldCase('log-without-id/with-id.log')),
     );
@@ -55,7 +55,7 @@ describe('a console format that leaves something out', () => {
     ['number, level and zone', '$1 [$4] $5 -> '],
     ['number and level, with an ISO time', 'ISO [$4] $5 -> '],
     ['nothing, in another order', '$1 $3 $2 [$4] $5 -> '],
-  ])('leaves out %s', (_, head) => {
+  ])('reads a console format without %s', (_, head) => {
     for (const { node, lines } of logs) {
       const printed = lines.flatMap((line) => asConsole(line, '2.5', false).split('\n'));
       const changed = printed.map((line) => {
@@ -82,7 +82,7 @@ describe('time zones', () => {
     ['CST', 'CST', 8],
     ['EST', 'EST', -5],
     ['IST', 'IST', 5.5],
-  ])('by letters are kept beside the time as it was printed: %s', (file, zone, hours) => {
+  ])('stores a zone abbreviation beside the time as it was printed: %s', (file, zone, hours) => {
     const { records, dead } = decodeFabric(fieldCase(`zone-by-letters/peer0-nord-${file}.log`));
     expect(dead).toEqual([]);
     expect(records).toEqual(
@@ -94,11 +94,11 @@ describe('time zones', () => {
     );
   });
 
-  it('by number are applied', () => {
+  it('applies a numeric UTC offset', () => {
     expect(decodeFabric(fieldCase('zone-by-letters/peer0-nord-SaoPaulo.log')).records).toEqual(control);
   });
 
-  it('stand on what is told when the stream ends, after a restart of the collector too', () => {
+  it('keeps the time zone on records that are flushed at the end of the stream, also after a restart', () => {
     const line = '2025-05-16 02:22:40.834 EST 06e7 INFO [nodeCmd] serve -> Starting peer:';
     expect(decodeFabric([line, ' Version: 2.5.9']).records).toMatchObject([
       { ftl: { point: 'node.start', zone: 'EST' } },

@@ -92,7 +92,7 @@ function damage(store: MemoryObjects, key: string): void {
 }
 
 describe('the archiver of block files', () => {
-  it('uploads closed files, drops the oldest beyond the local size, and the ledger reads through', async () => {
+  it('uploads closed files, drops the oldest beyond the local size limit, and still serves their blocks', async () => {
     await using own = await generated();
     const first = readFileSync(join(own.files, 'blockfile_000000'));
     const localBytes = statSync(join(own.files, 'blockfile_000002')).size;
@@ -108,7 +108,7 @@ describe('the archiver of block files', () => {
     expect(hex(await Array.fromAsync(blocks.iterate(0)))).toEqual(hex(own.chain));
   });
 
-  it('drops nothing while the store is down, says so, and continues afterwards', async () => {
+  it('drops no file while the object store is down, reports that, and resumes afterwards', async () => {
     await using own = await generated();
     const { pass, health } = testArchiver(own.ledger, own.archive);
     own.store.isDown = true;
@@ -121,7 +121,7 @@ describe('the archiver of block files', () => {
     expect([await pass(), health.reason, own.local()]).toEqual([true, null, [3]]);
   });
 
-  it('before a drop uploads a lost object again, and keeps both the file and an object with other bytes', async () => {
+  it('uploads a lost object again before it drops the file, and keeps both if the object has other bytes', async () => {
     await using own = await generated();
     await testArchiver(own.ledger, own.archive, { localBytes: Infinity }).pass();
     const [changed = '', lost = ''] = own.store.objects.keys();
@@ -154,7 +154,7 @@ describe('the archiver of block files', () => {
     expect(health.reason).toContain(reason);
   });
 
-  it('keeps apart two chains of one channel name on one prefix', async () => {
+  it('separates two chains with the same channel name under one prefix', async () => {
     await using one = await generated();
     await using other = await generated(one.store, { envelopeBytes: 1001 });
     for (const { ledger, archive } of [one, other]) {
@@ -242,7 +242,7 @@ describe('a ledger with dropped block files', () => {
     expect(writes.map(({ height }) => height.block)).toEqual([4, 2]);
   });
 
-  it('keeps the blocks after the checkpoint of a state in memory on the disk', async () => {
+  it("keeps the blocks after an in-memory state's checkpoint on the local disk", async () => {
     const clock = new VirtualClock();
     await using own = await validated({ state: 'memory', checkpoints: { clock } });
     await own.commit(...puts('a', 'b'));
@@ -258,7 +258,7 @@ describe('a ledger with dropped block files', () => {
 });
 
 describe('the archiver of snapshots', () => {
-  it('drops all but the newest, and a download must match the trusted hash', async () => {
+  it('keeps only the newest snapshot locally, and checks a download against the trusted hash', async () => {
     await using own = await validated();
     const snapshots = join(own.folder, 'snapshots');
     const older = await own.ledger.snapshot(snapshotFolder(snapshots, CHANNEL, 1));

@@ -8,13 +8,13 @@ import { until } from '#test/kit/until.ts';
 
 const becomes = (node: ClusterNode, role: string): Promise<void> => until(() => node.role === role);
 
-/** Signatures differ between orderers, because each signs for itself. */
+/** Orderers are compared by block hash, because each orderer adds its own signature to a block. */
 async function hashesOf({ orderer }: ClusterNode): Promise<string[]> {
   return (await allBlocks(orderer)).map(({ hash }) => Buffer.from(hash).toString('hex'));
 }
 
 /**
- * What every consensus of several orderers keeps to. It assumes nothing about leaders or about how messages are batched.
+ * The tests that every consensus type with several orderers must pass. They assume nothing about leaders or batching.
  * @param setup its `size` must tolerate the loss of one orderer
  */
 export function clusterCompliance(name: string, setup: ClusterSetup): void {
@@ -59,7 +59,7 @@ export function clusterCompliance(name: string, setup: ClusterSetup): void {
     });
     afterEach(() => cluster.close());
 
-    it('orders what any of them accepts once, in the same blocks everywhere, and applies a configuration everywhere', async () => {
+    it('orders each message once and into the same blocks on all orderers, and applies a configuration on all', async () => {
       await Promise.all(founders.map((node) => send(node, 12)));
       await cluster.reconfigure(founders, { maxMessageCount: 3 }, last);
       await send(first);
@@ -69,13 +69,13 @@ export function clusterCompliance(name: string, setup: ClusterSetup): void {
       );
     });
 
-    it('loses nothing that it accepted while each orderer in turn fails and returns', async () => {
+    it('loses no accepted message while each orderer in turn fails and restarts', async () => {
       for (const node of founders) {
         const others = without(node);
         await Promise.all(founders.map((one) => send(one)));
         await node.kill();
         const own = accepted;
-        // What only the failed orderer has must wait for its return.
+        // Messages that only the failed orderer holds cannot be ordered until it restarts.
         accepted = [];
         await send(others[0] as ClusterNode);
         await agreed(others);
@@ -98,7 +98,7 @@ export function clusterCompliance(name: string, setup: ClusterSetup): void {
       await until(() => last.chain.unavailable === null);
     });
 
-    it('takes in an orderer that joins with the configuration block that adds it', async () => {
+    it('adds an orderer that joins with the configuration block that names it', async () => {
       await send(first);
       const added = await cluster.add();
       const block = await cluster.reconfigure(cluster.nodes);
@@ -124,7 +124,7 @@ export function clusterCompliance(name: string, setup: ClusterSetup): void {
       expect(new Set(await agreed())).toEqual(new Set(accepted));
     });
 
-    it('turns an orderer that was removed while it was down into a follower, which it stays after a restart', async () => {
+    it('turns an orderer that was removed while it was down into a follower, also after a restart', async () => {
       await send(first);
       await agreed();
       await last.kill();

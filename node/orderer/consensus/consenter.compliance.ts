@@ -7,14 +7,14 @@ import { allBlocks, blockOf, chainOf, orderedUpTo, txIdsOf } from '#test/kit/ord
 import { temporaryFolder } from '#test/kit/temporaryFolder.ts';
 import type { Consenter } from './consenter.ts';
 
-/** An orderer with the consensus in question, over a folder that may hold what an earlier one left. */
+/** Opens an orderer with the consensus type under test. The folder may hold the files of an earlier run. */
 export type OpenOrderer = (folder: string, network: OrdererNetwork) => Promise<Orderer>;
 
 function idsOf(envelopes: readonly EnvelopeView[]): string[] {
   return envelopes.map(({ channelHeader }) => channelHeader.txId);
 }
 
-/** What every consenter keeps to. */
+/** The tests that every consenter must pass. */
 export function consenterCompliance(name: string, open: OpenOrderer, channel: TestChannelOptions = {}): void {
   describe(`${name}: a consenter`, () => {
     const network = new OrdererNetwork();
@@ -41,7 +41,7 @@ export function consenterCompliance(name: string, open: OpenOrderer, channel: Te
       folder.remove();
     });
 
-    it('puts every message into one block, in the order in which they were handed over', async () => {
+    it('puts every message into exactly one block, in the order of submission', async () => {
       const sent = messages(95);
       await orderAll(sent);
       await blockOf(orderer, 10);
@@ -50,14 +50,14 @@ export function consenterCompliance(name: string, open: OpenOrderer, channel: Te
       expect(blocks.slice(1, 10).map(({ data }) => data.length)).toEqual(Array.from({ length: 9 }, () => 10));
     });
 
-    it('puts a message that waits for others into a block when the time is up', async () => {
+    it('cuts a block with a single message when the batch timeout expires', async () => {
       const sent = messages(1);
       await orderAll(sent);
       await blockOf(orderer, 1);
       expect(await ordered()).toEqual(idsOf(sent));
     });
 
-    it('gives a configuration a block of its own, behind what came before it', async () => {
+    it('puts a configuration into a block of its own, after the earlier messages', async () => {
       const chain = chainOf(orderer);
       const update = await network.update(chain.bundle, { ...channel, maxMessageCount: 3 });
       const config = await chain.processor.processConfigUpdate(EnvelopeView.fromBytes(update));
@@ -70,13 +70,13 @@ export function consenterCompliance(name: string, open: OpenOrderer, channel: Te
       expect(chain.bundle.sequence).toBe(1);
     });
 
-    it('is well and ready while it runs', async () => {
+    it('is healthy and ready while it runs', async () => {
       expect(consenter().failure).toBeNull();
       await expect(consenter().waitReady()).resolves.toBeUndefined();
       expect(consenter().status).toEqual({ relation: 'consenter', status: 'active' });
     });
 
-    it('accepts nothing once it is halted, and says so', async () => {
+    it('refuses messages with an error after it is halted', async () => {
       const halted = consenter();
       await halted.halt();
       await halted.halt();
@@ -88,7 +88,7 @@ export function consenterCompliance(name: string, open: OpenOrderer, channel: Te
       }
     });
 
-    it('loses and doubles nothing that it accepted over restarts', async () => {
+    it('neither loses nor duplicates accepted messages across restarts', async () => {
       const all: EnvelopeView[] = [];
       for (let round = 0; round < 4; round++) {
         const sent = messages(7 + round * 8);

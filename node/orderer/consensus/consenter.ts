@@ -3,7 +3,7 @@ import type { BlockView } from '#fabric/protos/blockView.ts';
 import type { EnvelopeView } from '#fabric/protos/envelopeView.ts';
 import type { ConfigCheck, ProcessedMessage } from '../messageProcessor.ts';
 
-/** Whether the orderer stops, or only gives up this channel. Default `shutdown`. */
+/** Whether the whole orderer stops, or only this channel is removed. Default `shutdown`. */
 export type StopReason = 'shutdown' | 'removal';
 
 /** The orderer's role in a channel's consensus (Fabric, `orderer/common/types`). */
@@ -37,23 +37,23 @@ export interface Consenter {
    */
   readonly unavailable: string | null;
   /**
-   * Why the consenter has stopped or needs an operator, with the way out; null while it is healthy. It ends Deliver streams too, and shows in
-   * the log, in `/healthz` and as participation status `failed`. Call `ConsenterSupport.statusChanged` when it changes.
+   * Why the consenter has stopped or needs an operator, with the remedy; null while it is healthy. A failure ends Deliver streams, and
+   * appears in the log, in `/healthz` and as participation status `failed`. Call `ConsenterSupport.statusChanged` when it changes.
    */
   readonly failure: string | null;
   readonly status: ConsenterStatus;
   /**
-   * Whether the consensus part of a configuration of the same consensus type may follow the one in force, given the running state.
+   * Checks that the consensus settings of `next` may replace the current settings, given the running state. The consensus type is the same.
    * @throws OrdererError `config_rejected`
    */
   validateTransition(next: ChannelBundle): void;
   start(): void;
   /**
-   * The first step of a graceful stop, while the node's services still run: a leader hands its leadership over. It resolves within a bounded
-   * time and never rejects. `halt` follows. As in Fabric, the removal of a channel starts no election: it may be removed everywhere.
+   * The first step of a graceful stop, while the node's services still run: a leader transfers its leadership. It resolves in bounded time
+   * and never rejects. `halt` follows. As in Fabric, removing a channel starts no election, because all orderers may be removing it.
    */
   handOver(reason?: StopReason): Promise<void>;
-  /** Accepts no more messages, orders or keeps those that were accepted, and stops. Calling it again is not an error. */
+  /** Stops accepting messages, orders or saves the accepted messages, and stops. Calling it again is not an error. */
   halt(): Promise<void>;
 }
 
@@ -73,14 +73,14 @@ export interface ConsenterSupport {
   block(number: number): Promise<BlockView | null>;
   /** The configuration in a block, for example before it is written; null for other blocks. @throws OrdererError `config_rejected` */
   bundleOf(block: BlockView): ChannelBundle | null;
-  /** Checks a message again that was checked under an older configuration. @throws OrdererError */
+  /** Revalidates a message that was checked under an older configuration. @throws OrdererError */
   processNormal(envelope: EnvelopeView): Promise<number>;
   /** @throws OrdererError */
   processConfig(envelope: EnvelopeView, check?: ConfigCheck): Promise<ProcessedMessage>;
-  /** Creates an unsigned block after the last one that was created, or after `lastBlock` if that is later. Its `bytes` are Go's. */
+  /** Creates an unsigned block after the last created block, or after `lastBlock` if that is later. It is encoded exactly as in Go. */
   createBlock(envelopes: readonly EnvelopeView[]): BlockView;
   /**
-   * The same for one configuration, which follows the one in force.
+   * Like `createBlock`, but for a single configuration envelope, which must be the successor of the current configuration.
    * @throws OrdererError `config_rejected` if no block was created
    */
   createConfigBlock(envelope: EnvelopeView): Promise<BlockView>;
@@ -94,7 +94,7 @@ export interface ConsenterSupport {
    * orderer cannot use; errors of the disk
    */
   writeBlock(block: BlockView, consenterMetadata: Uint8Array): Promise<boolean>;
-  /** The same for a block that a quorum of consenters has signed, which is appended as it is. */
+  /** Like `writeBlock`, but for a block that a quorum of consenters has already signed. The block is appended unchanged. */
   appendSigned(block: BlockView): Promise<boolean>;
   /** Makes all blocks survive a power failure. */
   flush(): Promise<void>;
@@ -106,11 +106,11 @@ export interface ConsenterSupport {
    */
   pullBlocks(last: number, signal: AbortSignal, onBlock?: (block: BlockView) => void | Promise<void>): Promise<void>;
   /**
-   * The same for the blocks that an orderer has now, without retries. The whole ledger survives a power failure when it resolves.
-   * @param addresses are asked too, if their TLS certificates are from an ordering organisation of the configuration in force
+   * Like `pullBlocks`, but pulls whichever blocks another orderer has now, without retries. The whole ledger is synced when it resolves.
+   * @param addresses further orderers to ask, if their TLS certificates are from an ordering organisation of the current configuration
    */
   pullAvailable(signal: AbortSignal, onBlock: (block: BlockView) => void, addresses: readonly string[]): Promise<void>;
-  /** The same where orderers may lie: up to the highest block that is signed, or that enough of them claim to have. */
+  /** Like `pullAvailable`, for orderers that may lie. Pulls up to the highest block that is signed or that enough orderers report. */
   pullAttested(signal: AbortSignal, onBlock: (block: BlockView) => void): Promise<void>;
   /**
    * Asks the other orderers once for the configuration block of the longest chain, and verifies its signatures under the configuration in
@@ -120,8 +120,8 @@ export interface ConsenterSupport {
    */
   pullLastConfig(signal: AbortSignal): Promise<BlockView | null>;
   /**
-   * Reports that a configuration has removed this orderer or changed the consensus type, and that the consenter has done its last duty. Returns
-   * at once. The channel then calls `halt` and follows the other orderers. If the configuration names the orderer, now or later, it opens a new consenter.
+   * Reports that a configuration has removed this orderer or changed the consensus type, and that the consenter has finished. The channel
+   * then calls `halt` and follows the other orderers. It opens a new consenter as soon as a configuration names this orderer.
    */
   evicted(): void;
   /** Reports that the consenter's `failure` or `status` may have changed, for the log and the participation metrics. */
@@ -136,9 +136,9 @@ export interface ConsensusType {
   readonly isMigrationTarget?: boolean;
   /** True if no channel may migrate from this type to another. */
   readonly isFinal?: boolean;
-  /** The failure of a consenter that a channel no longer recognises, if it is not known by its TLS certificate. */
+  /** The message for a consenter whose certificate the channel no longer lists. Set it if consenters are not identified by TLS. */
   readonly wrongCertificate?: string;
-  /** What a migration to this type must keep to, beyond a valid configuration. @throws OrdererError `config_rejected` */
+  /** Checks the extra rules for a migration to this consensus type. @throws OrdererError `config_rejected` */
   readonly validateMigration?: (current: ChannelBundle, next: ChannelBundle) => void;
   /**
    * Whether a configuration makes this orderer one of the channel's consenters.
@@ -146,9 +146,9 @@ export interface ConsensusType {
    */
   isMember(bundle: ChannelBundle): boolean;
   /**
-   * Opens the consenter of a channel that this orderer is a member of. Above height 1, a consenter without files of its own joins a running
-   * cluster.
-   * @throws any error, whose message names the cause and the way out. Only this channel stops
+   * Opens the consenter of a channel that this orderer is a member of. If the height is above 1 and the consenter has no files yet, it
+   * joins a running cluster.
+   * @throws any error, whose message names the cause and the remedy. Only this channel stops
    */
   open(support: ConsenterSupport): Promise<Consenter>;
   /** Deletes all data of a channel except the blocks. Calling it again is not an error. */

@@ -38,7 +38,7 @@ const keysOf = async (events: CloseableAsyncIterable<ChaincodeEvent>, count: num
 };
 
 describe('the commit status', () => {
-  it('comes with the block, and at once for those who ask later', async () => {
+  it('returns the status when the block is committed, and at once to later requests', async () => {
     const letThrough = bed.holdBlocks();
     const commit = await bed.contract().submitAsync('put', { arguments: ['a', '1'] });
     const [first, second] = [commit.getStatus(), commit.getStatus()];
@@ -51,7 +51,7 @@ describe('the commit status', () => {
     expect(await commit.getStatus()).toEqual(await first);
   });
 
-  it('tells of a conflict', async () => {
+  it('reports a read conflict', async () => {
     const letThrough = bed.holdBlocks();
     const commits = await Promise.all(
       ['1', '2'].map((value) => bed.contract().submitAsync('put', { arguments: ['b', value] })),
@@ -62,7 +62,7 @@ describe('the commit status', () => {
     expect(new Set(codes)).toEqual(new Set([0, 11]));
   });
 
-  it('is only for members of the channel, and for complete requests', async () => {
+  it('refuses non-members of the channel and incomplete requests', async () => {
     const ask = async (change: (request: gateway.CommitStatusRequest) => void, signer = org1.client) => {
       const request = new gateway.CommitStatusRequest();
       request.setChannelId(CHANNEL);
@@ -89,7 +89,7 @@ describe('the commit status', () => {
 });
 
 describe('chaincode events', () => {
-  it('come from a block on, after a transaction, or after a checkpoint', async () => {
+  it('delivers events from a block on, after a transaction, or after a checkpoint', async () => {
     const submitted = [];
     for (const key of ['c', 'd', 'e']) {
       const commit = await bed.contract().submitAsync('put', { arguments: [key] });
@@ -118,7 +118,7 @@ describe('chaincode events', () => {
     expect((await silent).code).toBe(status.CANCELLED);
   });
 
-  it('start nowhere else, and are only for members of the channel', async () => {
+  it('refuses non-members of the channel and invalid start positions', async () => {
     const foreign = await bed.gateway(stranger.client).getNetwork(CHANNEL).getChaincodeEvents('basic');
     expect((await failure(keysOf(foreign, 1))).code).toBe(status.PERMISSION_DENIED);
 

@@ -65,7 +65,7 @@ it('records a transaction from the client to the commit status', async () => {
   }
 });
 
-it('waits for an endorser no longer than configured', async () => {
+it('waits for an endorser no longer than the configured timeout', async () => {
   const bed = await start({ endorsementTimeoutMs: 100 });
   bed.network.install('basic', async ({ invocation: { signal } }) => {
     await once(signal, 'abort');

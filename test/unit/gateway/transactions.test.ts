@@ -42,7 +42,7 @@ describe('a transaction', () => {
     expect(text(await contract.evaluateTransaction('get', 'a'))).toBe('1');
   });
 
-  it('takes another endorser, or another combination, where one fails', async () => {
+  it('uses another endorser or another combination when an endorser fails', async () => {
     const dead = gone();
     const deadTwo = gone(org2.other);
     bed.peers = [bed.own, dead, bed.other, deadTwo];
@@ -58,7 +58,7 @@ describe('a transaction', () => {
     expect(bed.logged.some(({ message }) => message === 'endorsement failed')).toBe(true);
   });
 
-  it('tells which endorsers failed, and how', async () => {
+  it('reports which endorsers failed, and why', async () => {
     const dead = gone(org2.other);
     bed.plan = planOf({ one: [bed.own], two: [dead] }, { one: 1, two: 1 });
     const error = await failure<EndorseError>(bed.contract().submitTransaction('put', 'c'));
@@ -70,7 +70,7 @@ describe('a transaction', () => {
     ]);
   });
 
-  it("tells the chaincode's error", async () => {
+  it("returns the chaincode's error", async () => {
     bed.network.install('basic', async () => responseOf(500, '', 'no such asset'));
     const details = [{ address: bed.address, mspId: 'Org1MSP', message: 'chaincode response 500, no such asset' }];
     const endorsed = await failure(bed.contract().submitTransaction('put', 'c'));
@@ -83,7 +83,7 @@ describe('a transaction', () => {
     );
   });
 
-  it('fails where the results differ, and says where', async () => {
+  it("fails when the endorsers' results differ, and names the difference", async () => {
     bed.network.install('basic', basic, (stub) => basic({ ...stub, args: ['put', 'd', 'other'] }));
     const error = await failure(bed.contract().submitTransaction('put', 'd', 'one'));
     expect(error.details).toEqual([
@@ -131,7 +131,7 @@ describe('a transaction', () => {
     expect(error.message).toContain('no combination of peers can be derived which satisfy the endorsement policy');
   });
 
-  it('of a stranger is refused by the endorser', async () => {
+  it('is refused by the endorser if the client is not a member of the channel', async () => {
     const error = await failure(bed.contract(stranger.client).evaluateTransaction('get'));
     expect(error.code).toBe(status.FAILED_PRECONDITION);
     expect(error.details).toMatchObject([{ mspId: 'Org1MSP', message: expect.stringContaining('access denied') }]);
@@ -139,7 +139,7 @@ describe('a transaction', () => {
 });
 
 describe('a query', () => {
-  it('runs on the highest ledger of the own organisation, and then on the others', async () => {
+  it("runs on the organisation's peer with the highest ledger, and falls back to other peers", async () => {
     const ran: string[] = [];
     const telling = (name: string) => async () => {
       ran.push(name);
@@ -156,7 +156,7 @@ describe('a query', () => {
     expect(ran).toEqual(['own', 'other', 'other']);
   });
 
-  it('fails where nobody can run it', async () => {
+  it('fails if no peer can run the query', async () => {
     bed.peers = [{ ...bed.own, chaincodes: [] }];
     const none = await failure(bed.contract().evaluateTransaction('get'));
     expect(none.message).toContain('no peers available to evaluate chaincode basic in channel trade');
@@ -171,7 +171,7 @@ describe('a query', () => {
 });
 
 describe('submitting', () => {
-  it('takes another orderer where one fails, and tells all failures where none accepts', async () => {
+  it('tries another orderer when one fails, and reports all failures if none accepts', async () => {
     const failed = { isAccepted: false, status: null, message: 'down' } as const;
     bed.orderers.set('orderer1:7050', () => failed);
     bed.orderers.set('orderer2:7050', () => ({ ...failed, status: 503, message: 'no leader' }));
@@ -187,7 +187,7 @@ describe('submitting', () => {
     ]);
   });
 
-  it('asks for a transaction that the client signed', async () => {
+  it('refuses a transaction that the client has not signed', async () => {
     const unsigned = new gateway.SubmitRequest();
     unsigned.setChannelId('trade');
     const call = (): Promise<Uint8Array> => bed.raw('Submit', unsigned.serializeBinary());
@@ -203,7 +203,7 @@ describe('submitting', () => {
     });
   });
 
-  it('ends with the first orderer that finds the transaction invalid', async () => {
+  it('stops at the first orderer that rejects the transaction as invalid', async () => {
     const refusal = { isAccepted: false, status: 403, message: 'not you' } as const;
     bed.orderers.set('orderer0:7050', () => refusal);
     bed.orderers.set('orderer1:7050', () => refusal);

@@ -8,7 +8,7 @@ function heights({ peers }: Network): readonly number[] {
   return peers.map((peer) => peer.channels.channel(CHANNEL)?.height ?? 0);
 }
 
-/** Where a peer has got a block from first, by its records, which it writes a moment later: the address of an orderer or peer. */
+/** Returns the address of the orderer or peer that first sent a block to this peer. It waits for the peer's trace records. */
 async function source(network: Network, name: string, block: number): Promise<string> {
   let found: Readonly<Record<string, unknown>> | undefined;
   await until(() => {
@@ -32,7 +32,7 @@ describe('an organisation with an elected leader', () => {
   it('gets each block from the orderer once, and passes it on; another peer takes over when the leader is gone', async () => {
     await using network = await GossipingPeers.start([3]);
     let height = 1;
-    /** Orders blocks until one of these peers alone takes them from the orderer. For a while after a change, several may lead. */
+    /** Orders blocks until exactly one of these peers pulls them from the orderer. Just after a change, several peers may lead. */
     const leaderOf = async (names: readonly string[]): Promise<string> => {
       for (;;) {
         await network.order(1);

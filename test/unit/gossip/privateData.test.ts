@@ -23,7 +23,7 @@ describe('private data of one peer', () => {
   ])('%s, over a real connection', async (_, others) => {
     const policy = { [`${POLICY}_REQUIREDPEERCOUNT`]: others, [`${POLICY}_MAXPEERCOUNT`]: others };
     await using network = await GossipingPeers.start([2], { ...ELECTED, ...policy });
-    // It does not endorse before it knows the other one.
+    // The peer cannot endorse until it has discovered the other peer.
     await until(() =>
       network.approve(FIRST, 'bonds').then(
         () => true,

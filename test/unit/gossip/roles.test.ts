@@ -52,7 +52,7 @@ describe('a committer and two endorsers', { timeout: 120_000 }, () => {
     expect(hashes).toEqual(names.map(() => Buffer.from(channelOf(FULL).ledger.commitHash!)));
   }
 
-  it('share codes, commit hash and private data, and record the way of the block', async () => {
+  it("all peers share codes, commit hash and private data, and record the block's path", async () => {
     await network.approve(FIRST, 'bonds');
     await orderFor(1, FIRST, SECOND);
     expect(await approvalAt(SECOND, 'bonds')).not.toBeNull();
@@ -75,14 +75,14 @@ describe('a committer and two endorsers', { timeout: 120_000 }, () => {
       ]);
   });
 
-  it('refuse a proposal for chaincode at the committer, which still answers for _lifecycle', async () => {
+  it('the committer refuses chaincode proposals, but still answers for _lifecycle', async () => {
     const { client, admin } = network.client(COMMITTER);
     const proposal = createProposal({ channelId: CHANNEL, chaincode: 'bonds', args: ['get'] }, admin);
     await expect(evaluate(client, await signProposal(proposal, admin))).rejects.toThrow('this peer is a committer');
     expect((await definitionsAt(COMMITTER)).size).toBe(0);
   });
 
-  it('give neither blocks nor the height to another organisation', async () => {
+  it('the committer gives neither blocks nor its height to another organisation', async () => {
     const request = await seekEnvelope({ channelId: CHANNEL, from: 1 }, network.client(FULL).admin);
     const firstResponse = async (path: string): Promise<Uint8Array> => {
       const stream = network.client(COMMITTER).client.stream(path);
@@ -93,7 +93,7 @@ describe('a committer and two endorsers', { timeout: 120_000 }, () => {
     await expect(firstResponse(HEIGHT_PATH)).rejects.toThrow('serves only its own organisation');
   });
 
-  it('accept nothing that another identity signed than the configured one', async () => {
+  it('an endorser accepts only blocks that the configured committer signed', async () => {
     await network.stopPeer(SECOND);
     await orderFor(1, FIRST);
     await expect(
@@ -108,7 +108,7 @@ describe('a committer and two endorsers', { timeout: 120_000 }, () => {
     expect(channelOf(SECOND).height).toBe(channelOf(COMMITTER).height - 1);
   });
 
-  it('continue from a snapshot of the committer', async () => {
+  it('an endorser starts from a snapshot of the committer', async () => {
     const snapshot = join(network.folder.path, 'snapshot');
     await channelOf(COMMITTER).ledger.snapshot(snapshot);
     await network.stopPeer(SECOND);
@@ -119,7 +119,7 @@ describe('a committer and two endorsers', { timeout: 120_000 }, () => {
     expect(channelOf(SECOND).firstBlock).toBe(channelOf(SECOND).height - 3);
   });
 
-  it('reconcile private data that the committer lacks with the endorser that has it', async () => {
+  it('the committer fetches missing private data from the endorser that has it', async () => {
     await network.stopPeer(COMMITTER);
     await network.startPeer(COMMITTER, { CORE_PEER_GOSSIP_PVTDATA_PULLRETRYTHRESHOLD: '0s' });
     await network.approve(FIRST, 'shares');
@@ -135,7 +135,7 @@ describe('a committer and two endorsers', { timeout: 120_000 }, () => {
     expect(await approvalAt(SECOND, 'shares')).toEqual(await approvalAt(FIRST, 'shares'));
   });
 
-  it('refuse proposals but tell their height while the committer is down, and resume with it', async () => {
+  it('an endorser refuses proposals but reports its height while the committer is down, and resumes when it is back', async () => {
     await network.stopPeer(SECOND);
     await network.stopPeer(COMMITTER);
     await network.startPeer(SECOND, IMPATIENT);

@@ -34,7 +34,7 @@ export interface RaftConsensusOptions {
   /** Delay before a failed write is retried, in milliseconds. */
   readonly retryMs: number;
   readonly evictionSuspicionMs: number;
-  /** Null: each channel's own interval. */
+  /** Overrides the tick interval of all channels. With null, each channel uses its configured interval. */
   readonly tickIntervalOverrideMs: number | null;
 }
 
@@ -88,7 +88,7 @@ export class RaftConsensus implements ConsensusType {
     const { id } = membership.members.find((one) => certificates.isServerOf(one)) as ClusterMember;
     const log = logOfChannel(this.#modules.log, channelId, id);
     const folders = raftFolders(this.#options, channelId);
-    // The block of a migration has no metadata of a consenter, like a genesis block.
+    // Like a genesis block, the block that migrates a channel to Raft has no consenter metadata.
     const isFirst = lastBlock.number === 0 || (isConfigBlock(lastBlock) && support.consenterMetadata.length === 0);
     const ledger = {
       lastBlock,

@@ -141,7 +141,7 @@ describe('the only Raft consenter of a channel', () => {
     expect(await orderedUpTo(orderer, sent[0] as string)).toEqual(sent);
   });
 
-  it('stops at an unexpected error, says so, and orders the message after a restart', async () => {
+  it('stops and reports an unexpected error, and orders the message after a restart', async () => {
     await start({});
     vi.spyOn(RaftNode.prototype, 'propose').mockImplementation(() => {
       throw new TypeError('a bug');

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LiveStream } from './liveStream.ts';
 
-/** A stream that the test feeds. */
+/** A fake `EventSource` whose events the test sends. */
 class Source extends EventTarget {
   static readonly CLOSED = 2;
   static open: Source[] = [];
@@ -38,7 +38,7 @@ const NOTICES = 'events=nodes&events=alerts&events=metrics&events=statistics&eve
 const ALL = `events=trace&${NOTICES}`;
 const urls = () => Source.open.map(({ url }) => url);
 
-test('all parts of a page share one stream, which ends with the last of them', () => {
+test('all components share one stream, which closes when the last component unsubscribes', () => {
   const stream = new LiveStream();
   const heard: string[] = [];
   const stop = stream.listen((notice) => heard.push(notice));
@@ -63,7 +63,7 @@ test('all parts of a page share one stream, which ends with the last of them', (
   expect([urls(), stream.connection]).toEqual([[], 'off']);
 });
 
-test('a page that nobody sees has none, and resumes where it was', () => {
+test('a hidden page closes its stream, and resumes from the last event when it is visible again', () => {
   const stream = new LiveStream();
   const heard: string[] = [];
   stream.listen((notice) => heard.push(notice));
@@ -76,7 +76,7 @@ test('a page that nobody sees has none, and resumes where it was', () => {
   expect(heard).toEqual(['nodes', 'all']);
 });
 
-test('a stream that the server refuses is tried again', () => {
+test('retries a stream that the server refuses', () => {
   const stream = new LiveStream();
   stream.listen(() => undefined);
   const [refused] = Source.open;

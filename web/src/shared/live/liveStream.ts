@@ -20,7 +20,7 @@ export interface TraceFollower {
 /** Called with the kind of API responses that may have changed; `all` after an interruption. */
 export type NoticeListener = (notice: LiveNotice | 'all') => void;
 
-/** Milliseconds after which a rejected stream is retried. The browser itself reconnects a broken one. */
+/** Milliseconds to wait before reopening a stream that the server refused. The browser reconnects broken streams by itself. */
 const RETRY_MS = 10_000;
 
 /**
@@ -30,7 +30,7 @@ const RETRY_MS = 10_000;
 export class LiveStream {
   readonly #listeners = new Set<NoticeListener>();
   readonly #watchers = new Set<() => void>();
-  /** Only the last one is active, because a page shows either one list or one trace. */
+  /** Only the last follower is active, because a page shows either one list or one trace. */
   readonly #followers: TraceFollower[] = [];
   #source: EventSource | null = null;
   #url: string | null = null;
@@ -78,7 +78,7 @@ export class LiveStream {
     this.#isVisible = isVisible;
     this.#connect();
     if (isVisible) {
-      this.#tell('all');
+      this.#notify('all');
     }
   }
 
@@ -88,7 +88,7 @@ export class LiveStream {
     const isUsed = traces !== undefined || this.#listeners.size > 0;
     const isNeeded = this.#isVisible && isUsed;
     if (!isUsed) {
-      // The next page may be that of another network, whose IDs are different.
+      // The next page may belong to another network, which has different event IDs.
       this.#lastId = '';
     }
     const events = traces === undefined ? NOTICES : (['trace', ...NOTICES] as const);
@@ -107,14 +107,14 @@ export class LiveStream {
     const resumed = this.#lastId === '' ? url : `${url}&after=${this.#lastId}`;
     const source = new EventSource(resumed);
     this.#source = source;
-    this.#set('connecting');
-    source.addEventListener('open', () => this.#set('open'));
+    this.#setConnection('connecting');
+    source.addEventListener('open', () => this.#setConnection('open'));
     source.addEventListener('error', () => {
-      this.#set('connecting');
+      this.#setConnection('connecting');
       if (source.readyState !== EventSource.CLOSED) {
         return;
       }
-      // The browser does not tell why the server refused it.
+      // The browser does not say why the server refused the stream, so check whether the session has expired.
       checkSession();
       this.#retry = window.setTimeout(() => this.#open(url), RETRY_MS);
     });
@@ -127,12 +127,12 @@ export class LiveStream {
     source.addEventListener('gap', (event: MessageEvent<string>) => {
       this.#lastId = event.lastEventId;
       this.#followers.at(-1)?.onGap();
-      this.#tell('all');
+      this.#notify('all');
     });
     for (const notice of NOTICES) {
       source.addEventListener(notice, (event: MessageEvent<string>) => {
         this.#lastId = event.lastEventId;
-        this.#tell(notice);
+        this.#notify(notice);
       });
     }
   }
@@ -141,16 +141,16 @@ export class LiveStream {
     window.clearTimeout(this.#retry);
     this.#source?.close();
     this.#source = null;
-    this.#set('off');
+    this.#setConnection('off');
   }
 
-  #tell(notice: LiveNotice | 'all'): void {
+  #notify(notice: LiveNotice | 'all'): void {
     for (const listener of this.#listeners) {
       listener(notice);
     }
   }
 
-  #set(connection: LiveConnection): void {
+  #setConnection(connection: LiveConnection): void {
     this.#connection = connection;
     for (const changed of this.#watchers) {
       changed();
