@@ -7,7 +7,7 @@ export function joinHostPort(host: string, port: number): string {
   return host.includes(':') && !host.startsWith('[') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** Replaces the host of a listen address if it stands for all hosts. */
+/** Replaces the host of a listen address if it is a wildcard such as `0.0.0.0`. */
 export function withHost(address: string, host: string): string {
   const own = hostOf(address);
   return own === '' || own === '0.0.0.0' || own === '[::]' ? `${host}${address.slice(own.length)}` : address;

@@ -1,4 +1,4 @@
-/** The first number for which a condition holds that stays true from there on; `to + 1` if there is none. */
+/** Binary search for the first number that meets a monotonic condition. Returns `to + 1` if there is none. */
 export async function bisect(from: number, to: number, holds: (number: number) => Promise<boolean>): Promise<number> {
   let [low, high] = [from, to + 1];
   while (low < high) {

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 
-/** For joining parts, because a new buffer costs as much as the hashing of a few kilobytes. */
+/** A reused buffer for joining the parts, because allocating a buffer costs as much as hashing a few kilobytes. */
 const scratch = new Uint8Array(16 * 1024);
 
 /** The digest of the parts one after the other. Text is hashed as UTF-8. */

@@ -23,7 +23,7 @@ function zoneOf(name: string): Zone {
   return zone;
 }
 
-/** The name as the database spells it, or null if there is no such zone. */
+/** Returns the zone's canonical spelling in the time zone database, or null if there is no such zone. */
 export function timeZoneNamed(name: string): string | null {
   try {
     return new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone;
@@ -36,8 +36,8 @@ export function timeZoneNamed(name: string): string | null {
 const CLEAR = /^(?:GMT|UCT|[CEMW]ET|[HJ]ST|[CE]AT)$/i;
 
 /**
- * What a name means that people often take for another zone: `CST` is Chicago, `BST` Dhaka, `EST` has no summer time, and `Etc/GMT+8` is
- * behind UTC. Null for other names.
+ * Explains a time zone name that people often misread: `CST` is Chicago, `BST` is Dhaka, `EST` has no summer time, and `Etc/GMT+8` is
+ * behind UTC. Returns null for other names.
  */
 export function surprisingZone(name: string): string | null {
   if (/^Etc\/GMT[+-][1-9]/i.test(name)) {

@@ -1,10 +1,10 @@
-/** `://peer0:9443/users/ann@org1` has no password. A slash after digits is part of one if they are no usual port, or if a port follows the `@`. */
+/** A port and path that are not a password, as in `://peer0:9443/users/ann@org1`: a usual port, and no second port after the `@`. */
 const PORT_AND_PATH = String.raw`(?:80|443|\d{4,5})/(?![^\s"]{0,500}@[\w.-]{1,255}:\d)`;
 
 /** For collected text, which should stay readable. Also finds a password whose signs are not percent-encoded. The first group is what precedes it. */
 export const URL_PASSWORD = new RegExp(String.raw`(://[^\s:/@"[]{0,200}:)(?!${PORT_AND_PATH})[^\s"]{1,500}(?=@)`, 'g');
 
-/** For a message that quotes a value as it was given. Masks all that might be a password, also if it reads as a port and a path. */
+/** Masks anything that might be a password, even if it looks like a port and a path. For messages that quote the user's input. */
 export const withoutUrlPassword = (value: string): string => value.replace(/(:\/\/[^:/[]*:).+(?=@)/s, '$1***');
 
 /**

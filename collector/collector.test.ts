@@ -175,7 +175,7 @@ describe('importAll', () => {
 
   it('recognises a debug log with binary bytes, and a log in a container runtime’s JSON format', async () => {
     mkdirSync(rig.path('logs'));
-    // As a 3.1 peer printed it: gossip shows its digests as they are.
+    // A 3.1 peer logged this line. Gossip prints its digests as raw bytes.
     const digest = Buffer.from('9f0954a2453a2cb78fbc7522928d0c0069668f8403672ed463f814c8daca74', 'hex');
     const debug = '2026-11-21 03:33:49.627 UTC 005b DEBU [gossip.pull] Add -> Added <';
     const commit =

@@ -143,7 +143,7 @@ async function startSources(options: CollectorOptions, modules: ModulesWithSumma
   const heartbeat = new HeartbeatWriter({
     id,
     since: modules.followedSince ?? clock(),
-    // Shippers do not tell how far they have read.
+    // Log shippers do not report how far they have read.
     readUntil: () => earliestRead(sources, clock()),
     clock,
     write(beat) {

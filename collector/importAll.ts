@@ -33,7 +33,7 @@ export async function importAll(options: ImportOptions, modules: CollectorModule
   // Update the summaries once at the end, because the records of a trace come from several files.
   const summaries = { wake: () => {}, idle: true };
   const giveUpMs = options.giveUpMs ?? IMPORT_GIVE_UP_MS;
-  // Nobody waits for the newest blocks of an import.
+  // An import reads oldest first, because nobody is waiting for its newest blocks.
   const history = { ...options.history, longBlocks: Infinity };
   const context = createContext({ ...options, history }, { ...modules, summaries }, () => [], {
     giveUpMs,

@@ -30,7 +30,7 @@ describe('parseNodes', () => {
 });
 
 describe('nodeRecords', () => {
-  it('tells each address once, with an ID that hangs on the content alone', () => {
+  it('creates one record for each address, with an ID that depends only on its content', () => {
     const nodes = parseNodes([
       { ...peer, addresses: ['peer0:7051', '10.0.0.5:7051'] },
       { ...peer, name: 'peer1' },

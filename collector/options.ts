@@ -37,7 +37,7 @@ export interface CommonOptions {
     /** Number of files to keep (5). */
     readonly keep?: number;
   };
-  /** Where the lines of logs are kept. Without it, they are not. */
+  /** Where raw logs are kept. If this is not set, they are not kept. */
   readonly lines?: LinesOptions;
   /** Whether to verify the numbers, hashes and seals in FTL's records (default: true). */
   readonly checkRecords?: boolean;

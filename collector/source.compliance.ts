@@ -10,7 +10,7 @@ export interface SourceFeed {
 }
 
 /**
- * What every `Source` does in a running collector.
+ * The tests that every `Source` must pass in a running collector.
  * @param connect sets `rig.options` or `rig.modules` so that the collector has this source
  */
 export function sourceCompliance(name: string, connect: (rig: CollectorRig) => SourceFeed | Promise<SourceFeed>): void {

@@ -23,7 +23,7 @@ sourceCompliance('standard input', async (rig) => {
   let accepted: Promise<Socket[]>;
   rig.options = { logs: ['-'] };
   rig.modules = {
-    // Each start has a pipe of its own.
+    // Each start of the collector gets a new pipe.
     get stdin() {
       accepted = once(server, 'connection');
       return connect((server.address() as AddressInfo).port, '127.0.0.1');
@@ -37,7 +37,7 @@ sourceCompliance('the Beats input', (rig) => {
   return {
     async offer(_from, to) {
       const client = await LumberjackClient.connect({ port: rig.collector.status().beats!.port });
-      // From the first line, like a Filebeat that has missed an acknowledgement.
+      // Send again from the first line, like a Filebeat that has missed an acknowledgement.
       await client.send(events(0, to));
       client.cut();
     },

@@ -9,22 +9,22 @@ import type { UnmatchedPattern } from './sources/unmatched.ts';
 export interface Source {
   /** `blocks` also for a source of both logs and blocks. */
   readonly carries: 'logs' | 'blocks' | 'spans';
-  /** What it reads, if the options do not tell. It keeps apart the heartbeats of collectors on one host. */
+  /** Identifies what the source reads, if its options do not. It separates the heartbeats of collectors on one host. */
   readonly scope?: string;
   /** Discovers its input, also what appears later, and resumes from the stored positions. After the start, it retries what fails. */
   start(): Promise<void> | void;
   /** Resolves when it adds no more records. Also called if its start failed. */
   stop(): Promise<void>;
-  /** What is configured and does not exist yet. */
+  /** Returns the configured patterns that match nothing yet. */
   unmatched?(): Promise<UnmatchedPattern[]>;
-  /** What it has discovered; null until its first search has ended. */
+  /** Returns the nodes that the source has discovered; null until its first search has ended. */
   inventories?(): readonly Inventory[] | null;
   /** Looks for new input now, ahead of its interval. */
   readAll?(): void;
-  /** Only for input that has an end. */
+  /** Resolves at the end of the input. Set only for finite input. */
   readonly ended?: Promise<void>;
 
-  /** Whether all input that it knows of has been read. */
+  /** Whether the source has read all input that it has found. */
   readonly caughtUp: boolean;
   /** How far it is behind. Entries with a `file` also become metrics. */
   lags?(): Iterable<FileLag | Omit<FileLag, 'file'>>;
@@ -36,7 +36,7 @@ export interface Source {
   readonly hasLiveBlocks?: boolean;
 }
 
-/** The earliest time of the sources; `otherwise` if none can tell. */
+/** The earliest `readUntil` of the sources; `otherwise` if no source has one. */
 export function earliestRead(sources: readonly Pick<Source, 'readUntil'>[], otherwise: number | null): number | null {
   const times = sources.map((source) => source.readUntil).filter((time) => time !== undefined);
   return times.length === 0 ? otherwise : times.every((time) => time !== null) ? Math.min(...times) : null;

@@ -42,7 +42,7 @@ test('an import outlasts a store that is busy while it summarises', async () => 
   expect(outcomes).toEqual([]);
 });
 
-test('summarising goes on for longer than its patience while fewer and fewer traces remain', async () => {
+test('summarising continues beyond the timeout while the number of remaining traces keeps falling', async () => {
   const outcomes = [3, ...failures(10), 2, ...failures(10), 1, ...failures(10), 0];
   const start = performance.now();
   expect(await summarise(outcomes)).toBeNull();

@@ -22,7 +22,7 @@ export async function summariseAll(
   let failing: { attempts: number; readonly until: number } | undefined;
   const refresh: RecordStore['refresh'] = async (how) => {
     const result = await store.refresh(how);
-    // After a failure, a store may begin again with the same traces. That is no progress.
+    // After a failure, a store may start again with the same traces, so only a new minimum counts as progress.
     if (result.remaining < fewest) {
       [fewest, failing] = [result.remaining, undefined];
     }

@@ -16,11 +16,11 @@ export interface Contents {
   readonly endorsers: string | null;
   /** A hash of their summary. */
   readonly readWriteSets: string | null;
-  /** Of a configuration update. */
+  /** The author of a configuration update; null for other transactions. */
   readonly author: string | null;
 }
 
-/** What the bytes of a transaction say, whether or not its signatures are valid. */
+/** The decoded content of a transaction, whether or not its signatures are valid. */
 export interface BlockTransaction {
   readonly txId: string;
   /** The client's timestamp in microseconds; null if it set none. */
@@ -51,7 +51,7 @@ export function blockTransaction(block: BlockView, index: number): BlockTransact
   };
 }
 
-/** Those that were not left out. None of block 0, which only defines the channel and belongs to no period. */
+/** Returns a block's transactions, except those left out. Block 0 gives none, because it defines the channel and has no period. */
 export function transactionsOf(block: BlockView): readonly BlockTransaction[] {
   return block.number === 0
     ? []

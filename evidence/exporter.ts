@@ -15,10 +15,10 @@ import type { HsmKey, HsmKeyOptions } from '#fabric/hsm/hsmKey.ts';
 import { EvidenceError } from './evidenceError.ts';
 import { fileProblem } from './fileProblem.ts';
 
-/** Who signs an evidence file. */
+/** The identity that signs an evidence file. */
 export interface Exporter {
   readonly publicKey: KeyObject;
-  /** PEM; null if nobody has certified the key. */
+  /** The exporter's certificate as PEM; null if the key has none. */
   readonly certificate: string | null;
   sign(content: Uint8Array): Buffer | Promise<Buffer>;
 }

@@ -21,14 +21,14 @@ const MIB = 1024 * 1024;
 export const LIMITS = {
   transactions: 10_000,
   parts: 50_000,
-  /** Of one channel, including those of the blocks in the file. */
+  /** The maximum number of headers per channel, including the headers of the blocks in the file. */
   headers: 150_000,
-  /** With the name of one node. Each seal is tried with each. */
+  /** The maximum number of certificates with one node's name, because each seal is tried with each certificate. */
   nodeCertificates: 16,
   manifestBytes: 24 * MIB,
   blockBytes: 128 * MIB,
   configurationBytes: 16 * MIB,
-  /** What the signatures of one block or one transaction cover together. Each check needs its own copy. */
+  /** The maximum total size that the signatures of one block or transaction cover, because each check copies those bytes. */
   signedBytes: 48 * MIB,
   lineBytes: 8 * MIB,
   /** A certificate, a key or a signature. */
@@ -50,7 +50,7 @@ const Path = z
   .regex(/^(?!.*\.\.)[A-Za-z0-9][\w.-]*(\/[A-Za-z0-9_][\w.-]*)*$/, 'must be a path inside the file');
 
 export const PART_KINDS = [
-  /** For people. */
+  /** An explanation for people. */
   'readme',
   /** A `common.Block` as the source stored it, or without the transactions in `omitted`. */
   'block',
@@ -58,7 +58,7 @@ export const PART_KINDS = [
   'headers',
   /** Consecutive records of one node's stream, as the node wrote them. */
   'records',
-  /** What FTL read from logs and blocks. */
+  /** The records that FTL derived from logs and blocks. */
   'derived_records',
   /** FTL's traces. */
   'traces',
@@ -72,11 +72,11 @@ export const Part = z.object({
   bytes: z.int().min(0),
   sha256: Sha256,
   channel: Name.optional(),
-  /** Of a block. */
+  /** The block's number, if the part is a block. */
   number: BlockNumber.optional(),
   /** Positions of transactions that were left out of the block. */
   omitted: Positions.optional(),
-  /** Of records: the node's name and MSP ID, its stream, and the chain value before the first line. */
+  /** If the part has records: the node's name and MSP ID, its stream, and the chain value before the first line. */
   node: Name.optional(),
   msp: Name.optional(),
   stream: Name.optional(),
@@ -136,7 +136,7 @@ export const Manifest = z.object({
 });
 export type Manifest = z.infer<typeof Manifest>;
 
-/** A name as part of a path in the file. Channel and node names come from outside. */
+/** Makes a name safe for use in a path, because channel and node names are untrusted. */
 export function pathPart(name: string): string {
   const safe = name.replaceAll(/[^\w.-]/g, '_').replaceAll(/\.{2,}/g, '_');
   return /^[A-Za-z0-9_]/.test(safe) ? safe.slice(0, 100) : `_${safe.slice(0, 100)}`;

@@ -5,7 +5,7 @@ const MAX_CONTAINERS = 200_000;
 const MAX_STRINGS = 800_000;
 /** Most of them are the positions of transactions that were left out of blocks. */
 const MAX_VALUES = 3_000_000;
-/** What is parsed is then compared by recursion. */
+/** Limits the nesting, because parsed values are later compared recursively. */
 const MAX_DEPTH = 64;
 
 /** Whether JSON has few enough values and levels to be parsed, which its size alone does not show. */

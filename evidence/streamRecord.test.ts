@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { TraceRecord } from '#trace/record/record.ts';
 import { chainedFields } from './streamRecord.ts';
 
-it('takes a record for a signature only if its point is seal', () => {
+it('treats a record as a signature only if its point is seal', () => {
   const seal = { seq: 0, chain: 'a'.repeat(64), signature: 'AA==' };
   const sealOf = (point: TraceRecord['ftl']['point']) =>
     chainedFields({

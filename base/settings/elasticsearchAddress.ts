@@ -21,7 +21,7 @@ const HOW =
 export function parseAddress(url: string, errorOf: (message: string) => Error): ElasticsearchAddress {
   const unusable = (what: string): Error => errorOf(`${what}: ${HOW}.`);
   const rest = url.replace(/^elasticsearch:/i, '');
-  // Not by the parser, which takes a password such as `12/x` for a port and a prefix.
+  // Do not use the URL parser here, because it reads a password such as `12/x` as a port and a path.
   if (/^(?!cloud:).*@/i.test(rest)) {
     throw errorOf(
       'The store URL holds credentials, and URLs are shown in logs and lists of processes: set FTL_ELASTICSEARCH_USER and FTL_ELASTICSEARCH_PASSWORD, or FTL_ELASTICSEARCH_API_KEY.',

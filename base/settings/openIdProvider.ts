@@ -47,6 +47,6 @@ export interface RightsRule {
   readonly networks: Limit<string | null>;
   /** The right to see the contents of transactions. Defaults to false. */
   readonly contents?: boolean | undefined;
-  /** The same for raw logs. */
+  /** Whether the rule grants the right to read raw logs. */
   readonly rawLogs?: boolean | undefined;
 }

@@ -5,7 +5,7 @@ const QUOTES = /^["'“”‘’「」]+|["'“”‘’「」]+$/g;
 /** Brackets around a whole list. Those of an IPv6 address are part of it. */
 const BRACKETED = /^(?!\[[\da-f]*:[\da-f]*:[\da-f:.]*\]$)[[［【]([^[［【]*)[\]］】]$/i;
 
-/** Replaces full-width signs and letters by those of ASCII, and removes the invisible characters that come with pasted text. */
+/** Replaces full-width characters with their ASCII forms, and removes invisible characters from pasted text. */
 export const halfWidth = (text: string): string =>
   text
     .replaceAll(/[！-～\u00a0\u3000]/g, (sign) => sign.normalize('NFKC'))
@@ -22,5 +22,5 @@ export const splitList = (text: string): string[] =>
     .map(withoutQuotes)
     .filter((entry) => entry !== '');
 
-/** For entries that have neither spaces nor full-width signs, such as addresses. Spaces separate them too, as on a command line. */
+/** Splits a list whose entries cannot contain spaces, such as addresses. Spaces count as separators, as on a command line. */
 export const splitWords = (text: string): string[] => splitList(halfWidth(text).trim().replaceAll(/\s+/g, ','));

@@ -11,7 +11,7 @@ test.each([
 });
 
 test.each(['', '5044', ':5044', 'host', 'host:', 'host:70000', 'http://host:1', '::1:5044', 'host:1/x'])(
-  '"%s" is none',
+  '"%s" is not a valid address',
   (text) => {
     expect(() => parseBeatsAddress(text)).toThrow(expect.objectContaining({ code: 'bad_beats_address' }));
   },

@@ -46,7 +46,7 @@ describe('a window', () => {
     expect(rig.store.sequence).toEqual(range(0, 3));
   });
 
-  it('of lines that say nothing is acknowledged as well', async () => {
+  it('acknowledges a window even if its lines give no records', async () => {
     const client = await rig.connected();
     await client.send([filebeatEvent({ message: 'nothing of interest', offset: 0, path: LOG })]);
     expect(rig.store.records.size).toBe(0);
@@ -79,7 +79,7 @@ describe('a window', () => {
     expect(client.acks).toEqual([10]);
   });
 
-  it('that the store refuses is acknowledged when it no longer does', async () => {
+  it('acknowledges a window only after the failing store has accepted it', async () => {
     const client = await rig.connected();
     let refusals = 3;
     rig.store.before = () => {
@@ -139,7 +139,7 @@ describe('while the store is slow', () => {
 });
 
 describe('stopping', () => {
-  it('acknowledges what came, also of a window that is not whole, and closes', async () => {
+  it('acknowledges the received events, even of an incomplete window, and closes', async () => {
     const client = await rig.connected();
     const gate = Promise.withResolvers<void>();
     rig.store.before = () => gate.promise;
@@ -155,7 +155,7 @@ describe('stopping', () => {
     expect(rig.store.records.size).toBe(10);
   });
 
-  it('gives up on a store that is down when told so, and acknowledges nothing', async () => {
+  it('stops waiting for a failing store when aborted, and acknowledges nothing', async () => {
     const store = new MemoryRecords();
     store.before = () => {
       throw new Error('down');

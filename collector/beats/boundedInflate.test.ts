@@ -20,7 +20,7 @@ async function inflate(pieces: readonly Buffer[], maxBytes = 1e9): Promise<Buffe
 }
 
 describe('BoundedInflate', () => {
-  it('gives back what was compressed, in whatever pieces it comes', async () => {
+  it('returns the original bytes, however the compressed input is split', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.nat(300_000),
@@ -38,7 +38,7 @@ describe('BoundedInflate', () => {
     );
   });
 
-  it('stops a frame that becomes too much long before all of it is there', async () => {
+  it('stops inflating an oversized frame long before it is complete', async () => {
     const bomb = deflateSync(Buffer.alloc(64 * 1024 * 1024));
     expect(bomb.length).toBeLessThan(100_000);
     const engine = new BoundedInflate(1024 * 1024);
@@ -53,7 +53,7 @@ describe('BoundedInflate', () => {
     expect(taken).toBe(1024 * 1024);
   });
 
-  it('tells whoever is taking when it is closed', async () => {
+  it('notifies the waiting reader when it is closed', async () => {
     const engine = new BoundedInflate(1e9);
     const work = async () => {
       for await (const chunk of engine.take(deflateSync(randomBytes(3_000_000)), true)) {

@@ -15,7 +15,7 @@ beforeEach(() => {
 afterEach(() => rig.remove());
 
 const TIME = '2026-01-01T00:00:00.123456789Z';
-/** Where Docker cuts a line. */
+/** The length at which Docker splits a line. */
 const PIECE = 16 * 1024;
 
 /** Lines of one of our nodes: short, long, and one with what JSON escapes. */
@@ -29,20 +29,20 @@ function pieces(line: string): string[] {
   return Array.from({ length: Math.ceil(line.length / PIECE) }, (_, n) => line.slice(n * PIECE, (n + 1) * PIECE));
 }
 
-/** As the json-file driver writes a line; `end` is what the program ended it with. */
+/** Wraps a line as Docker's json-file driver does. `end` is the line ending that the program wrote. */
 function docker(line: string, end = '\n'): string {
   return pieces(`${line}${end}`)
     .map((log) => `${JSON.stringify({ log, stream: 'stdout', time: TIME })}\n`)
     .join('');
 }
 
-/** As containerd and CRI-O do. */
+/** Wraps a line as containerd and CRI-O do. */
 function cri(line: string): string {
   const parts = pieces(line);
   return parts.map((part, n) => `${TIME} stdout ${n === parts.length - 1 ? 'F' : 'P'} ${part}\n`).join('');
 }
 
-/** As Filebeat ships a line of a container. */
+/** Builds the event that Filebeat ships for a container's line. */
 function shipped(message: string, offset: number): object {
   const path = '/var/lib/docker/containers/0a1b/0a1b-json.log';
   return { ...filebeatEvent({ message, offset, path }), stream: 'stdout' };
@@ -56,7 +56,7 @@ async function idsOf(name: string, content: string): Promise<string[]> {
   return [...store.records.keys()];
 }
 
-it('a line of a container is one record, whoever takes it out of its wrapper', async () => {
+it("a container's line gives the same record whether Filebeat or FTL unwraps it", async () => {
   const expected = await idsOf('peer.txt', `${lines.join('\n')}\n`);
   expect(expected).toHaveLength(lines.length);
   const ways = {

@@ -23,7 +23,7 @@ async function refused(reason: string): Promise<number> {
   return metric?.values.find(({ labels }) => labels['reason'] === reason)?.value ?? 0;
 }
 
-describe('what is not the protocol', () => {
+describe('input that violates the protocol', () => {
   const bomb = deflateSync(Buffer.alloc(10_000_000));
   it.each([
     ['nonsense', Buffer.from('\0\0\0\0\0\0'), 'bad_frame'],
@@ -93,7 +93,7 @@ describe('what is not the protocol', () => {
     expect(await refused('idle')).toBe(2);
   });
 
-  it('is many senders that begin long events and do not go on: the last is turned away, short events are taken', async () => {
+  it('refuses the last of many senders that stall in long events, but still accepts short events', async () => {
     await rig.listen({ maxHeldBytes: 5 * 1024 * 1024 });
     const whole = lumberjack.json('x'.repeat(4 * 1024 * 1024), 1);
     const half = Buffer.concat([lumberjack.window(1), whole.subarray(0, 3 * 1024 * 1024)]);
@@ -106,7 +106,7 @@ describe('what is not the protocol', () => {
     expect(await refused('too_large')).toBe(1);
     const third = await rig.connect();
     await third.send(events(0, 10));
-    // What is let go of is free for others.
+    // Closing these connections frees their memory for other senders.
     for (const one of [first, second]) {
       one.cut();
     }
@@ -185,7 +185,7 @@ describe('over TLS', () => {
     expect(await refused('bad_frame')).toBe(1);
   });
 
-  it('can not be had with a certificate that is none', async () => {
+  it('refuses to start with an invalid certificate', async () => {
     const starting = startCollector(
       { logs: [], beats: { ...PLAIN, tls: { cert: 'none', key: 'none' } } },
       { store: new MemoryRecords(), registry: new Registry(), logger: pino({ level: 'silent' }) },

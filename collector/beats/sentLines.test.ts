@@ -19,7 +19,7 @@ describe('SentLines', () => {
     expect(restored.snapshot()).toBe(sent.snapshot());
   });
 
-  it('tells lines apart by file, place and content', () => {
+  it('distinguishes lines by file, offset and content', () => {
     expect(new Set([markOf('', 1, 'a'), markOf('', 2, 'a'), markOf('', 1, 'b'), markOf('1:2', 1, 'a')]).size).toBe(4);
   });
 
@@ -40,7 +40,7 @@ describe('SentLines', () => {
     expect(slow.has(mark(967))).toBe(false);
   });
 
-  it('takes any text for a checkpoint', () => {
+  it('accepts any text as a checkpoint without throwing', () => {
     for (const text of ['', '!', 'AAAA', 'A'.repeat(100_000)]) {
       expect(Buffer.from(new SentLines(text).snapshot(), 'base64').length).toBeLessThanOrEqual(4096 * 6);
     }

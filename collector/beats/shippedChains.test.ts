@@ -5,7 +5,7 @@ import { chainedLines, eventsOf } from '#test/kit/collector/chainedLines.ts';
 import { BeatsRig } from '#test/kit/collector/beatsRig.ts';
 import { range } from '#test/kit/collector/collectorRig.ts';
 
-/** As Filebeat ships them with a JSON parser: the fields at the top, their order another each time. */
+/** Converts events as Filebeat's JSON parser does: the record's fields move to the top level, in a varying order. */
 function takenApart(events: readonly object[]): object[] {
   return events.map((event) => {
     const { message, ...rest } = event as { message: string };
@@ -28,7 +28,7 @@ function checks(): { stage: string | undefined; check: StreamCheck | undefined }
 }
 
 describe('chains of records that are shipped', () => {
-  it('hold, though their parts come over several connections and are sent again', async () => {
+  it('verifies chains whose parts arrive over several connections and are sent again', async () => {
     await rig.listen({ orderMs: 1e6 });
     const events = eventsOf(chainedLines(600));
     const clients = [await rig.connect(), await rig.connect(), await rig.connect()];
@@ -72,7 +72,7 @@ describe('chains of records that are shipped', () => {
     expect([...rig.store.records.values()].map(({ record }) => record.ftl.unchecked)).toEqual([reason, reason]);
   });
 
-  it('that the sender has taken apart are checked by their numbers', async () => {
+  it('checks only the sequence numbers of records that the sender has parsed', async () => {
     const client = await rig.connected();
     const events = takenApart(eventsOf(chainedLines(40)));
     await client.send(events);

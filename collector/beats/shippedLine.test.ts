@@ -35,7 +35,7 @@ function fileOf(more: object): string {
 }
 
 describe('a line of a file', () => {
-  it('is told by host, path and offset', () => {
+  it('identifies a line by host, path and offset', () => {
     expect(read({ ...FILEBEAT, message: 'line three' })).toEqual({
       host: 'host1',
       path: '/var/log/fabric/peer.log',
@@ -62,7 +62,7 @@ describe('a line of a file', () => {
     });
   });
 
-  it('may tell which file it was (filestream of Filebeat 8)', () => {
+  it("reads the file's identity from Filebeat 8's filestream events", () => {
     expect(fileOf({ device_id: '64769', inode: '12' })).toBe('["64769","12"]');
     expect(fileOf({ fingerprint: 'c5f1', inode: '12' })).toBe('c5f1');
   });
@@ -83,7 +83,7 @@ describe('a line of a file', () => {
     expect(read({ ...event, kubernetes: { pod: { name: 'org1-peer0-0' } } }).name).toBe('org1-peer0-0@host1');
   });
 
-  it('that comes of no file belongs to its container or node', () => {
+  it('assigns a line without a file to its container or node', () => {
     const journal = { ...FILEBEAT, log: undefined, input: { type: 'journald' }, message: 'x' };
     expect(read({ ...journal, container: { name: 'peer0' } })).toMatchObject({ path: 'peer0', offset: undefined });
     expect(read({ ...journal, 'service.node.name': 'peer1' })).toMatchObject({ path: 'peer1', name: 'events@host1' });
@@ -107,13 +107,13 @@ describe('a record that the sender has taken apart', () => {
     expect(decodeRecord(text).records).toEqual([RECORD]);
   });
 
-  it('is found under `json` as well, and nested', () => {
+  it('finds a parsed record under `json`, also with nested fields', () => {
     expect(JSON.parse(read({ ...FILEBEAT, json: RECORD }).text)).toEqual(RECORD);
     const nested = { ...FILEBEAT, ...RECORD, 'service.node.name': undefined, service: { node: { name: 'peer0' } } };
     expect(decodeRecord(read(nested).text).records).toEqual([RECORD]);
   });
 
-  it('gives the same text whatever order its members come in, so that its ID stays the same', () => {
+  it("rebuilds the same text for any order of fields, so that the record's ID stays the same", () => {
     const shuffled = (value: unknown, seed: number): unknown => {
       if (typeof value !== 'object' || value === null) {
         return value;
@@ -162,7 +162,7 @@ describe("events of Logstash's lumberjack output", () => {
   });
 });
 
-describe('what is no event', () => {
+describe('input that is not an event', () => {
   it.each([
     ['no JSON', '{', 'bad_json'],
     ['no object', '[1]', 'bad_event'],

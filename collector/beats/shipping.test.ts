@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 afterEach(() => rig.remove());
 
-/** Without what an import alone knows: that a file has come to its end. */
+/** Returns the record IDs, without the end-of-file records that only an import creates. */
 function idsOf(store: MemoryRecords): string[] {
   return [...store.records.values()].filter(({ record }) => record.ftl.stage !== 'read').map(({ id }) => id);
 }
@@ -129,7 +129,7 @@ describe('shipped lines', () => {
     const line =
       '{"level":"info","ts":1767225600.25,"name":"comm.grpc.server","caller":"a.go:1","msg":"unary call completed","grpc.service":"protos.Endorser","grpc.method":"ProcessProposal","grpc.peer_address":"10.0.0.1:1","grpc.code":"OK","grpc.call_duration":0.01}';
     const stock = gunzipSync(readFileSync(new URL('../../localnet/recording/logs/peer0.org1.log.gz', import.meta.url)));
-    // Its beginning would tell who it is.
+    // Skip the beginning of the log, which would reveal the node's name.
     const lines = stock.toString('utf8').split('\n').slice(2000, 4000);
     const all = filebeatEvents(Buffer.from(`${[line, ...lines].join('\n')}\n`), LOG);
     await client.send(all.map((event) => Object.assign(event, { service: { node: { name: 'peer9.org1' } } })));

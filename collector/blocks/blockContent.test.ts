@@ -34,12 +34,12 @@ describe('a block', () => {
     expect(idsOf(bytes)).toEqual(idsOf(block));
   });
 
-  it('with a configuration is read from JSON too, whose maps have lost their order', () => {
+  it('reads a configuration block from JSON, whose maps have lost their order', () => {
     expect(configs('config_block.json')).toEqual(configs('config_block.pb'));
     expect(configs('config_block.json')).toHaveLength(1);
   });
 
-  it('of a system channel that creates a channel is read from JSON too', () => {
+  it("reads a system channel's block that creates a channel from JSON", () => {
     const records = decodeBlock(gunzipSync(readFileSync(vectorPath('user-files', 'system-channel_1.json.gz')))).map(
       ({ record }) => record.ftl,
     );
@@ -83,7 +83,7 @@ describe('validation codes', () => {
     expect(codes('config_block.pb')).toEqual([undefined]);
   });
 
-  it("come with the commit hash and the creator in a peer's copy", () => {
+  it("reads the commit hash and the creator from a peer's copy of a block", () => {
     const records = decodeBlock(block).map(({ record }) => record.ftl);
     expect(records.find(({ point }) => point === 'block.header')?.commit_hash).toBe(
       'd99033738fb05905e9459b12a914f5ee982612b9ccd0916676f61f46989bc2ac',
@@ -92,7 +92,7 @@ describe('validation codes', () => {
   });
 });
 
-/** The same values with the keys of every object the other way round, without blanks. */
+/** Returns the same JSON with the keys of every object in reverse order, and without spaces. */
 function reordered(text: string): string {
   const turned = (value: unknown): unknown => {
     if (Array.isArray(value)) {

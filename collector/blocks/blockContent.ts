@@ -116,7 +116,7 @@ type Envelope = BlockView['envelopes'][number];
 
 export const isConfiguration = (of: Envelope): boolean => typeNameOf(of) === 'CONFIG';
 
-/** Of its own channel, or in a system channel that of a new one. */
+/** Whether a block holds only configurations: its channel's own or, in a system channel, that of a new channel. */
 export const holdsConfigurations = ({ envelopes }: BlockView): boolean =>
   envelopes.every((one) => isConfiguration(one) || typeNameOf(one) === 'ORDERER_TRANSACTION');
 

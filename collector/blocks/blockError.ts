@@ -25,7 +25,7 @@ export class BlockError extends CodedError<BlockErrorCode> {
   override readonly name = 'BlockError';
 }
 
-/** For a block that is read out of turn. An invalid one becomes a dead letter only in its turn. */
+/** Decodes a block that is read ahead of its turn. If it is invalid, it becomes a dead letter only when its turn comes. */
 export function recordsOrNone(decode: () => StoredRecord[]): StoredRecord[] {
   try {
     return decode();

@@ -78,7 +78,7 @@ describe('block files', () => {
     expect([await blockFileKind(plain), await blockFileKind(zipped)]).toEqual(['block', 'block']);
   });
 
-  it('are told from other files', async () => {
+  it('distinguishes block files from other files', async () => {
     expect(await blockFileKind(await write('empty', new Uint8Array(0)))).toBeNull();
     expect(await blockFileKind(await write('log.gz', gzipSync(Buffer.from('a line\n'))))).toBeNull();
     expect(await blockFileKind(await write('torn.gz', Uint8Array.of(0x1f, 0x8b, 9, 9)))).toBeNull();
@@ -93,7 +93,7 @@ describe('block files', () => {
     expect(await failure(readBlockFile(large, { maxBytes: 1024 }))).toBe('BlockError too_large');
   });
 
-  it('that cannot be read say why', async () => {
+  it('gives the reason why a block file cannot be read', async () => {
     const torn = await write('torn.pb.gz', gzipSync(realBlock(67)).subarray(0, 500));
     expect(await failure(readBlockFile(torn))).toBe('BlockError torn_gzip');
     expect(await blockFileKind(torn)).toBe('block');

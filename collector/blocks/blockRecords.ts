@@ -145,7 +145,7 @@ class Writer {
       }
       const place = { channel: this.#channel, txId, block: this.#block.number, txIndex };
       return {
-        // With other masks it is another record, which replaces the earlier one.
+        // The ID depends on the masks, so that changed masks give a new record, which replaces the earlier one.
         id: this.#idOf(CONTENTS_POINT, `${txIndex}\0${settings.fingerprint}`),
         record: contentsRecord({ ...place, chaincode, msp: sender?.msp, time: time ?? this.#time, ...contents }),
       };
@@ -198,7 +198,7 @@ class Writer {
     for (const signer of update?.signers ?? []) {
       this.#holder(signer);
     }
-    // One copy of the fields, because this is done for every transaction.
+    // Copy the fields only once, because this runs for every transaction.
     const ftl: FtlFields = { version: RECORD_VERSION, point: 'block.tx', channel: this.#channel, ...fields };
     if (update !== null) {
       ftl.config_update = update;

@@ -26,7 +26,7 @@ describe("orderers' signatures", () => {
     expect(stateOf(new BlockSource().decode(realBlock(37)))).toBe('not_checked');
   });
 
-  it('that do not fit are a finding of the transactions', () => {
+  it("reports invalid block signatures as a finding of the block's transactions", () => {
     const source = new BlockSource();
     source.decode(realBlock(0));
     const records = source.decode(changedBlock(realBlock(37), { data: (data) => data.toReversed() }));
@@ -129,7 +129,7 @@ const lastState = (...blocks: BlockView[]) => {
 };
 
 describe('the configuration in force', async () => {
-  // Each has its own orderer CA, so the configuration of another one replaces the orderers.
+  // Each network has its own orderer CA, so adopting the other network's configuration replaces the orderers.
   const [first, second] = [new OrdererNetwork(), new OrdererNetwork()];
   const genesis = first.genesis();
   const one = await signedAfter(genesis, first);

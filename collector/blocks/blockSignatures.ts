@@ -63,7 +63,7 @@ export class ChannelBundles {
 
   #keep(added: Known): void {
     const same = this.#known.find(({ channel, number }) => channel === added.channel && number === added.number);
-    // One that was verified wins over one of another chain that was taken on trust.
+    // A verified configuration replaces an unverified configuration of another chain.
     if (
       same === undefined ||
       (same.hash !== added.hash && same.replaces === undefined && added.replaces !== undefined)

@@ -11,7 +11,7 @@ const ofPoint = (records: readonly StoredRecord[], point: string) =>
 const transactionsOf = (records: readonly StoredRecord[]) => ofPoint(records, 'block.tx').map(({ ftl }) => ftl);
 const ids = (records: readonly StoredRecord[]) => records.map(({ id }) => id).toSorted();
 
-/** What records say of a block, in the words of `validation.json`. */
+/** Describes a block's records in the format of `validation.json`. */
 function describeRecords(records: readonly StoredRecord[]) {
   const [header] = ofPoint(records, 'block.header');
   return {
@@ -121,7 +121,7 @@ describe('records of real blocks', () => {
     ]);
   });
 
-  it('of a configuration update name the orderer that wrapped it and the client that asked for it', () => {
+  it('names the orderer that wrapped a configuration update and the client that requested it', () => {
     const [record] = transactionsOf(decodeBlock(realBlock(67)));
     expect([record?.tx_id, record?.tx_type, record?.sender?.id, record?.sender?.kind]).toEqual([
       'block:67:0',
@@ -134,7 +134,7 @@ describe('records of real blocks', () => {
 });
 
 describe('facts of the network', () => {
-  it('tell the configuration from each configuration block on', () => {
+  it('records the configuration of each configuration block', () => {
     const told = [0, 67].map((number) => ofPoint(decodeBlock(realBlock(number)), 'channel.config')[0]?.ftl);
     expect(told.map((ftl) => [ftl?.channel, ftl?.block?.number, ftl?.config?.sequence])).toEqual([
       ['mychannel', 0, 0],
@@ -180,7 +180,7 @@ describe('facts of the network', () => {
     });
   });
 
-  it('tell each chaincode definition that became valid', () => {
+  it('records each chaincode definition that became valid', () => {
     const definitions = vendoredBlocks('v3.1.5').blocks.flatMap(({ bytes }) =>
       ofPoint(decodeBlock(bytes), 'chaincode.definition').map(({ ftl }) => [ftl.block?.number, ftl.definition]),
     );
@@ -237,7 +237,7 @@ const txIds = (records: readonly StoredRecord[]) =>
   ids(records.filter(({ record }) => record.ftl.point === 'block.tx'));
 
 describe('record IDs', () => {
-  it('are the same whoever decodes, in whatever order', () => {
+  it('gives the same records for any decoder and any order of blocks', () => {
     const { blocks } = vendoredBlocks('v3.1.5');
     const source = new BlockSource();
     const once = blocks.flatMap(({ bytes }) => source.decode(bytes));
@@ -297,7 +297,7 @@ describe('transactions that are not what they should be', () => {
     expect(found?.error).toMatch(/^protos\.ChaincodeActionPayload: /);
   });
 
-  it('get a name of their own where theirs is too long, and no time where theirs is none', () => {
+  it('replaces a name that is too long, and leaves out an invalid time', () => {
     const records = decodeBlock(
       changedBlock(realBlock(37), {
         data: ([first, second]) => [
@@ -325,7 +325,7 @@ const failure = (bytes: Uint8Array, options = {}) => {
   }
 };
 
-describe('bytes that are no intact block', () => {
+describe('bytes that are not an intact block', () => {
   it('give no record but a reason', () => {
     const block = realBlock(37);
     expect(failure(new Uint8Array(0))).toBe('not_a_block');
@@ -345,7 +345,7 @@ describe('bytes that are no intact block', () => {
     expect(failure(renamed)).toBe('no_channel');
   });
 
-  it('may lack their channel, which the caller can tell', () => {
+  it("uses the caller's channel for a block that does not name one", () => {
     const nameless = changedBlock(realBlock(37), { data: () => [Uint8Array.of(1)] });
     expect(failure(nameless)).toBe('no_channel');
     expect(decodeBlock(nameless, { channel: 'other' }).map(({ record }) => record.ftl.channel)).toEqual(
@@ -379,7 +379,7 @@ describe('blocks of BFT consensus', () => {
     expect(signersBy(source)).toEqual([
       expect.objectContaining({ id: 'OrdererMSP/orderer3.example.com', kind: 'orderer' }),
     ]);
-    // Without the configuration the number is all there is; it is the same record nevertheless.
+    // Without the configuration, only the consenter's number is known. The record's ID is still the same.
     expect(signersBy(new BlockSource())).toEqual([{ kind: 'orderer', consenter: 2 }]);
     expect(new BlockSource().decode(signed)[0]?.id).toBe(source.decode(signed)[0]?.id);
   });

@@ -12,10 +12,10 @@ export interface BlockOptions {
   readonly channel?: string;
   /** Maximum size of a block (128 MiB). */
   readonly maxBytes?: number;
-  /** Without it, no contents are read. */
+  /** If this is not set, no contents are read. */
   readonly contents?: ContentsOptions;
   readonly maskObserver?: MaskObserver;
-  /** For blocks whose other records have been stored before. */
+  /** Creates only the contents records, for blocks whose other records are already stored. */
   readonly onlyContents?: boolean;
 }
 

@@ -4,7 +4,7 @@ import type { CertificateView } from '#fabric/protos/serializedIdentity.ts';
 import { CERTIFICATE_ROLES, type CertificateRole, type SeenCertificate } from '#trace/record/recordedNetwork.ts';
 import { printable } from './printable.ts';
 
-/** Where a block contains a certificate. */
+/** The place in a block at which a certificate was found. */
 export interface CertificatePlace {
   readonly msp: string;
   /** The role if the certificate itself has none. */

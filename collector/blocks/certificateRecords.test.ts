@@ -137,7 +137,7 @@ describe('a revocation list in a configuration', () => {
     expect(revoked).toMatchObject([
       {
         identity: 'Org1MSP/User2@org1.example.com',
-        // As in the peers' logs.
+        // The serial number is in decimal here, as in the peers' logs.
         serial: 183510323084538488604514967080565822871n.toString(16),
         revoked: { channel: 'trade', block: 107 },
       },

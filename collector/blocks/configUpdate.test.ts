@@ -28,8 +28,8 @@ async function ordered(edit: (root: Tree) => void): Promise<EnvelopeView> {
   return EnvelopeView.fromBytes(envelope.serializeBinary());
 }
 
-describe('what an update of the configuration changed', () => {
-  it('is told of a recorded one, with who signed it', () => {
+describe('the changes of a configuration update', () => {
+  it('lists the changes and the signers of a recorded update', () => {
     const [, transaction] = new BlockSource().decode(realBlock(67));
     expect(transaction?.record.ftl).toMatchObject({
       creator: { id: 'Org2MSP/Admin@org2.example.com' },
@@ -48,7 +48,7 @@ describe('what an update of the configuration changed', () => {
     expect(new BlockSource().decode(realBlock(0))[1]?.record.ftl.config_update).toBeUndefined();
   });
 
-  it('is told with old and new values where the configuration before is known', async () => {
+  it('gives old and new values if the previous configuration is known', async () => {
     const envelope = await ordered(({ groups }) => {
       groups.Orderer.values.BatchTimeout.value.timeout = '750ms';
       groups.Application.policies.Endorsement.policy.value.rule = 'ANY';

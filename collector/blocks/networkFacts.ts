@@ -17,7 +17,7 @@ const ENDORSEMENT = '/Channel/Application/Endorsement';
 /** Keeps the record of a configuration small. Of longer lists, the last entries are kept. */
 const MAX_REVOKED = 2000;
 
-/** Of collections, and of the names in a certificate. */
+/** The maximum number of collections, or of names in a certificate, that a record lists. */
 const MAX_LISTED = 100;
 
 const addressOf = (host: string, port: number): string => `${host.includes(':') ? `[${host}]` : host}:${port}`;
@@ -99,13 +99,13 @@ function consenterOf(consenter: ConsenterView, node: number): Consenter {
   };
 }
 
-/** As in Go, the common name does not count. */
+/** Whether a certificate is valid for a host. As in Go, the common name is ignored. */
 function isValidFor({ x509 }: CertificateView, host: string): boolean {
   try {
     const options = { subject: 'never', partialWildcards: false } as const;
     return (isIP(host) === 0 ? x509.checkHost(host.replace(/\.$/, ''), options) : x509.checkIP(host)) !== undefined;
   } catch {
-    // Not a host name.
+    // `host` is not a valid host name.
     return false;
   }
 }

@@ -92,7 +92,7 @@ describe('readWriteSummary', () => {
     });
   });
 
-  it('stops at 100 keys and says so', () => {
+  it('lists at most 100 keys, and marks the list as truncated', () => {
     expect([many(100)?.writes.length, many(100)?.truncated]).toEqual([100, undefined]);
     expect([many(101)?.writes.length, many(101)?.truncated]).toEqual([100, true]);
   });

@@ -2,7 +2,7 @@ import type { FoundNode } from '#trace/checkpoints/inventory.ts';
 
 /** A node or a service in a container. Ports and paths are those inside it. */
 export interface ContainerNode extends Pick<FoundNode, 'kind' | 'name' | 'msp'> {
-  /** Of its enrolment certificate, if that can be read. */
+  /** The common name of the node's enrolment certificate, if that can be read. */
   readonly commonName?: string | undefined;
   readonly fingerprint?: string | undefined;
   /** At which other nodes reach it. */
@@ -17,7 +17,7 @@ export interface ContainerNode extends Pick<FoundNode, 'kind' | 'name' | 'msp'> 
     readonly hasTls: boolean;
     readonly hasMetrics: boolean;
   };
-  /** Only peers, because the blocks of orderers have no validation codes. */
+  /** Set only for peers, because the blocks of orderers have no validation codes. */
   readonly ledger?: PeerLedger;
 }
 

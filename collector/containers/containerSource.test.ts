@@ -176,7 +176,7 @@ it('records the certificate of each orderer, and stops naming the first by a nam
   await expect.poll(recorded).toEqual([...fingerprints]);
 });
 
-it('keeps a read mark for each engine, which stands still while the engine is unreachable', async () => {
+it('keeps a read mark for each engine, which does not advance while the engine is unreachable', async () => {
   const platform = connect(rig);
   let now = Date.UTC(2026, 1, 1);
   rig.modules = { platform, clock: () => now };

@@ -58,7 +58,7 @@ export class ContainerSource implements Source {
   }
 
   async start(): Promise<void> {
-    // For `scope`. The watch tries again, and reports the failure.
+    // Connect now so that `scope` is known. If this fails, the watch retries and reports the failure.
     await this.#connect().catch(() => undefined);
     this.#running = this.#watch();
   }
@@ -103,8 +103,8 @@ export class ContainerSource implements Source {
   }
 
   /**
-   * It stands still while the platform delivers no log at all, so that the silence is not taken for that of the nodes. If it delivers some,
-   * records tell which nodes are unobserved.
+   * The time up to which logs have been read. It does not advance while the platform delivers no log at all, so that this is not mistaken
+   * for silent nodes. If the platform delivers some logs, records mark the other nodes as unobserved.
    */
   get readUntil(): number | null | undefined {
     if (this.#isWatching && !this.#isUpdating && !this.#machines.values().some(({ isInDoubt }) => isInDoubt)) {
@@ -119,7 +119,7 @@ export class ContainerSource implements Source {
     return isUnused ? undefined : this.#lastRead;
   }
 
-  /** Platforms do not tell how many bytes are left. */
+  /** Container platforms do not report how many bytes are left, so the lag is given only as a time. */
   lags(): Omit<FileLag, 'file'>[] {
     const now = this.#modules.clock();
     const startedAt = this.#context?.startedAt ?? now;
@@ -141,7 +141,7 @@ export class ContainerSource implements Source {
     const isEmpty = this.#nodeLogs.length === 0;
     const problem = this.#failure.text ?? (isEmpty ? TEXTS[this.#kind]({ name }) : undefined);
     const withBlocks = this.#blocks?.describer() ?? ((_node, found) => found);
-    // Of two containers of one node, the running or the newer one counts.
+    // If a node has two containers, use the running container, or else the newer one.
     const nodes = this.#all
       .toSorted((a, b) => Number(a.isRunning) - Number(b.isRunning) || startOf(a) - startOf(b))
       .flatMap((one) => one.nodes.map((node) => withBlocks(node, one.found(node, this.#outageOf(one.container)))));

@@ -23,7 +23,7 @@ export class Failure {
     this.text = problemOf(error);
     this.count++;
     this.#modules.metrics.sourceErrors.inc();
-    // Not the error itself: those of HTTP clients carry requests and responses.
+    // Log only the error's text, because errors of HTTP clients contain whole requests and responses.
     this.#modules.logger.debug({ reason: textOfError(error) }, 'failed to read from containers, retrying');
   }
 

@@ -89,7 +89,7 @@ export class FollowedContainer {
     return this.#sink === null || this.log.caughtUp;
   }
 
-  /** False while its log may still tell what its settings did not. */
+  /** False while the container's log may still reveal an identity that its settings did not. */
   get isIdentified(): boolean {
     return (
       this.nodes.every((node) => !isFabricNode(node) || this.writers.identityOf(node).msp !== null) ||
@@ -197,7 +197,7 @@ export class FollowedContainer {
     }
   }
 
-  /** The lines of a service are only kept. Null if nobody keeps them. */
+  /** A service's lines are kept as raw logs, but not decoded. Returns null if raw logs are off. */
   #serviceSink(kind: 'ca' | 'couchdb' | 'chaincode', snapshot: unknown): LogSink | null {
     const { pipeline } = this.#context;
     const chaincode = packageIdOf(this.container)?.split(':')[0];

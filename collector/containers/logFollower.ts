@@ -93,7 +93,7 @@ export class LogFollower {
   /** @param awaySince see `Machine.awaySince` */
   noteMachine(awaySince: number | null): void {
     if (this.#isAway && awaySince === null) {
-      // The open request may be dead, and only a new one tells when the log has been read.
+      // The open request may be dead, so start a new request to learn when the log has been read to its end.
       this.#leaveEnd();
       this.failure.clear();
       this.#requestedAt = this.#context.clock();

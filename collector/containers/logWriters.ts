@@ -7,7 +7,7 @@ import { identityRecord } from '../nodesFile.ts';
 import { contentId } from '../pipeline/recordId.ts';
 import type { ContainerNode } from './containerNode.ts';
 
-/** What the nodes call themselves in the log, by the names that their settings gave them. */
+/** Maps each node's name from its settings to the identity that it uses in its log. */
 export const Writers = z.array(
   z.tuple([z.string(), z.object({ name: z.string(), msp: z.string().optional(), fingerprint: z.string().optional() })]),
 );
@@ -51,7 +51,7 @@ export class LogWriters {
     return { id: msp === null ? name : identityId(msp, label), name, msp, kind: node.kind };
   }
 
-  /** Returns a record with what the container knows of the writer, if that is new. */
+  /** Returns a record that adds the container's facts about the log's writer, if they are new. */
   note(record: TraceRecord): StoredRecord | undefined {
     const name = record['service.node.name'];
     const node =

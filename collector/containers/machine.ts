@@ -6,9 +6,9 @@ import { Failure } from './failure.ts';
 import type { Container } from './platform.ts';
 import { TEXTS } from './texts.ts';
 
-/** In units of `pollMs`. */
+/** The interval between pings, as a multiple of `pollMs`. */
 const PING_POLLS = 8;
-/** A busy machine answers within this time. It is well below that after which a collector counts as stopped. */
+/** Even a busy machine answers within this time. It is well below the time after which a collector counts as stopped. */
 const GIVE_UP_MS = 12_000;
 
 /** The engine or kubelet that serves some containers. One that hangs leaves their logs open and silent, so it is pinged. */
@@ -36,7 +36,7 @@ export class Machine {
     return this.#failure.text;
   }
 
-  /** One slow or failed ping may be a busy moment. */
+  /** True after a single slow or failed ping, which may only mean that the machine was busy. */
   get isInDoubt(): boolean {
     return this.#failure.count === 1;
   }

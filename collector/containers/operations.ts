@@ -11,7 +11,7 @@ export interface Operations {
   readonly lack?: Text;
 }
 
-/** Where FTL reaches the operations service of a node. */
+/** Finds the address at which FTL can reach a node's operations service. */
 export async function findOperations(
   platform: Platform,
   container: Container,

@@ -4,7 +4,7 @@ import type { Text } from '#trace/texts/text.ts';
 export interface Container {
   /** Changes when the container or its pod is created again. */
   readonly id: string;
-  /** As the platform's own commands show it: `NAME` or `POD/CONTAINER`. */
+  /** The name that the platform's own commands show: `NAME` or `POD/CONTAINER`. */
   readonly name: string;
   /** Stays when it is created again: its name in Docker, its owner and name in Kubernetes. */
   readonly workload: string;
@@ -28,7 +28,7 @@ export interface Container {
 /** One process of a container. Times are milliseconds since 1970. */
 export interface Run {
   readonly startedAt: number;
-  /** When the platform was told to stop it, as by a rollout, a drain or `docker stop`. */
+  /** When the platform was asked to stop the container, for example by a rollout, a drain or `docker stop`. */
   readonly stopRequestedAt?: number;
   /** Null while it runs. */
   readonly exit: {
@@ -47,7 +47,7 @@ export interface LogLine {
 }
 
 export interface LogRequest {
-  /** The `time` of a line; null for the oldest that is kept. That line comes again if it is still kept, and earlier ones may. */
+  /** The `time` of the line to start at, or null for the oldest line. That line is returned again, and earlier lines may be too. */
   readonly since: string | null;
   /** The log of `previousRun`. */
   readonly previous?: true;
@@ -82,7 +82,7 @@ export interface Platform {
   readonly hasLogPerRun: boolean;
   /** Whether its addresses lead through its API, so that they fail when that does. */
   readonly forwardsPorts?: boolean;
-  /** What it has to do without, such as a right, each with its remedy. */
+  /** Limitations of the platform, such as a missing right, each with its remedy. */
   readonly problems?: readonly Text[];
   /** All containers, first and after each change, including each exit. It ends with the connection. */
   watch(signal: AbortSignal): AsyncIterable<readonly Container[]>;
@@ -98,7 +98,7 @@ export interface Platform {
     port: number,
   ): { readonly to: string; readonly problem: Text | undefined } | undefined;
   usage(container: Container): Promise<Usage | null>;
-  /** Where a mounted path is on FTL's own machine; null if it cannot be read there. */
+  /** Returns the local path of a mounted path, or null if FTL cannot read it on its own machine. */
   localPath?(container: Container, path: string): Promise<string | null>;
   /** Null if the path does not exist. */
   stat?(container: Container, path: string): Promise<{ readonly size: number; readonly changedAt: number } | null>;

@@ -79,7 +79,7 @@ const operationsOf = ({ text, isOn }: NodeSettings, defaultPort: number) => ({
 const portOf = (address: string | undefined, fallback: number): number =>
   Number(/:(\d+)$/.exec(address ?? '')?.[1] ?? fallback);
 
-/** In Kubernetes, the container itself is just called `peer`. */
+/** Returns the name of the container's workload, because in Kubernetes the container itself is just called `peer`. */
 const ownerOf = ({ workload }: Container): string => workload.split('/').at(-2) ?? workload;
 
 async function certificateIn(

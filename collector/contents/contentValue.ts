@@ -6,7 +6,7 @@ import type { ContentValue } from '#trace/record/contents.ts';
 const BINARY = /[^\P{Cc}\t\n\r]/u;
 const OPENS_JSON = /^\s*[[{]/;
 
-/** Tells JSON, text and other bytes apart, and keeps at most `limit` bytes. */
+/** Classifies a value as JSON, text or binary, and keeps at most `limit` bytes of it. */
 export function contentValue(value: Uint8Array, limit: number): ContentValue {
   const size = value.length;
   const bytes = Buffer.from(value.buffer, value.byteOffset, Math.min(size, limit));

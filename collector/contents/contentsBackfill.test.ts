@@ -55,7 +55,7 @@ test.each([
   write();
   await collect();
   expect(stored()).toEqual([]);
-  // As retention does.
+  // Delete the records, as retention would.
   store.records.clear();
   await collect({ contents });
   expect(stored()).toEqual(expected);

@@ -39,7 +39,7 @@ export class ContentsBackfill {
     this.#modules = modules;
   }
 
-  /** Must end before the sources start, so that no block is stored with settings that the marks do not know of. */
+  /** Must finish before the sources start, so that no block is stored with settings that the checkpoints do not record. */
   async start(): Promise<void> {
     const { contents, deliver = [], blocks = [], profile = [] } = this.#options;
     const ofProfiles =

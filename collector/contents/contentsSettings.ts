@@ -4,7 +4,7 @@ import { comparable } from './masking.ts';
 
 /** Whose contents are collected, and how. */
 export interface ContentsOptions {
-  /** Names. `*` stands for all except the system chaincodes. */
+  /** The names of the chaincodes. `*` means all except the system chaincodes. */
   readonly chaincodes: readonly string[];
   /** `PATH` for all chaincodes, or `CHAINCODE:PATH`. */
   readonly masks?: readonly string[];

@@ -2,12 +2,12 @@ import { halfWidth, SEPARATOR } from '#base/settings/typedList.ts';
 import type { ContentValue } from '#trace/record/contents.ts';
 import { type JsonScalar, MASK, scalarsOf } from '#trace/contents/flatten.ts';
 
-/** Shorter values, and these words, are so common that masking their copies would tell what is masked. */
+/** Shorter values, and these literals, are so common that masking their copies would reveal the masked value. */
 const MIN_COPY_BYTES = 3;
 const LITERALS: ReadonlySet<string> = new Set(['true', 'false', 'null']);
 /** A shorter number is found inside too many others, so only an equal one counts as its copy. */
 const MIN_SOUGHT_DIGITS = 6;
-/** With more masked values, every text counts as a copy, because the time of the search grows with both numbers. */
+/** With more masked values than this, every text is treated as a copy, because searching for them all would take too long. */
 const MAX_SOUGHT = 256;
 
 /**
@@ -19,7 +19,7 @@ export class Masking {
   readonly #paths: readonly string[];
   readonly #quoted: readonly string[];
   readonly #scalars = new Map<ContentValue, readonly JsonScalar[]>();
-  /** In lower case, because searches ignore case. */
+  /** The masked values, in lower case because searches ignore case. */
   readonly #secrets = new Set<string>();
   readonly #sought: readonly string[];
   readonly #shown: Set<string>;

@@ -93,7 +93,7 @@ describe('values of a transaction', () => {
     [Uint8Array.of(0), { form: 'bytes', text: '00', size: 1 }],
     [Uint8Array.of(0xff, 0x41), { form: 'bytes', text: 'ff41', size: 2 }],
     [null, null],
-  ])('are told apart by form: %j', (value, expected) => expect(written(value)).toEqual(expected));
+  ])('classifies a value by its form: %j', (value, expected) => expect(written(value)).toEqual(expected));
 
   it('are cut between characters, and keep their size', () => {
     expect(written('张三李四', { maxValueBytes: 7 })).toEqual({ form: 'text', text: '张三', size: 12, cut: true });
@@ -179,7 +179,7 @@ describe('masks', () => {
     expect(written(`${'{"a":'.repeat(30)}{"Owner":"Zoe"}${'}'.repeat(30)}`, { masks })?.text).not.toContain('Zoe');
   });
 
-  it('of another chaincode change nothing', () => {
+  it('ignores the masks of another chaincode', () => {
     expect(written('{"Owner":"Zoe"}', { masks: ['coins:Owner'] })?.text).toBe('{"Owner":"Zoe"}');
   });
 });

@@ -33,7 +33,7 @@ export function transactionContents(
     }
     const involved = [chaincode, ...namespaces.map(({ namespace }) => namespace)];
     const paths = settings.maskedPaths(involved);
-    // Masks need whole JSON, so they come before the cut.
+    // Masks need the complete JSON, so values are masked before they are truncated.
     const contents = read(isOwn ? action : null, written, paths.length > 0 ? MAX_TOTAL_BYTES : settings.maxValueBytes);
     if (paths.length === 0) {
       settings.noteMatches(involved, () => false);
@@ -61,7 +61,7 @@ function read(call: TransactionActionView | null, written: readonly NamespaceVie
   };
   const contents: RecordedContents = { writes: [] };
   let omitted = 0;
-  // Writes come first, because they are what the ledger keeps.
+  // Writes get the size budget first, because they are what the ledger keeps.
   for (const { namespace, writes } of written) {
     for (const { key, isDelete, value } of writes) {
       if (contents.writes.length < MAX_WRITES) {

@@ -8,7 +8,7 @@ const [orderer, peer] = recordedLogs('fabric-v2.5.9');
 const OPTIONS = { fallbackName: 'file' };
 const bare = (lines: readonly string[]) => decodeAll(lines, createStreamDecoder('auto', OPTIONS));
 
-/** As Docker's json-file driver writes it: at most 16 kB a piece; here fewer, so that many lines are in pieces. */
+/** Wraps lines as Docker's json-file driver does. Docker splits at 16 kB, but a smaller size makes many lines split here. */
 function docker(lines: readonly string[], size = 100): string[] {
   return lines.flatMap((line) => {
     const text = `${line}\n`;
@@ -82,7 +82,7 @@ describe('lines in a container runtime’s wrapper', () => {
     },
   );
 
-  it('does not take a dump’s own bars for a container', () => {
+  it("does not mistake the bars in a dump for a container's prefix", () => {
     const lines = [
       '2026-11-21 01:24:48.082 UTC 0001 INFO [nodeCmd] serve -> Starting peer:',
       'note  | text',
@@ -91,7 +91,7 @@ describe('lines in a container runtime’s wrapper', () => {
     expect(bare(lines).records[0]?.ftl.node_version).toBe('2.5.9');
   });
 
-  it('buries a broken wrapper', () => {
+  it('turns a line with a broken wrapper into a dead letter', () => {
     expect(bare(['{"log":"2026-11-21 01:24:48.082 UTC 0001 INFO [a] b -> c\\n","stream":"std']).dead).toMatchObject([
       { code: 'bad_json' },
     ]);

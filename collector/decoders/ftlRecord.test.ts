@@ -61,7 +61,7 @@ const full: TraceRecord = {
   },
 };
 
-/** What the schema alone makes of a line. */
+/** Parses a line with the schema alone, as the reference for the fast decoder. */
 function bySchema(line: string): unknown {
   const parsed = TraceRecord.safeParse(JSON.parse(line));
   return parsed.success ? { records: [parsed.data] } : 'dead';
@@ -91,7 +91,7 @@ describe('our own records', () => {
     expect(decodeRecord(JSON.stringify(more))).toEqual({ records: [more] });
   });
 
-  it('have nested ECS fields made dotted', () => {
+  it('converts nested ECS fields to dotted names', () => {
     const nested = {
       '@timestamp': full['@timestamp'],
       log: { level: 'info', logger: 'endorser', file: { path: '/x' } },
@@ -155,18 +155,18 @@ describe('our own records', () => {
     [{ ...full, log: { level: 7 }, 'log.level': undefined }, /^log\.level: /],
     [{ '@timestamp': full['@timestamp'] }, /^ftl: /],
     [[1], /^not a JSON object/],
-  ])('are buried with path and reason: %#', (value, reason) => {
+  ])("turns an invalid record into a dead letter with the field's path and the reason: %#", (value, reason) => {
     const { records, dead } = decodeRecord(JSON.stringify(value));
     expect(records).toEqual([]);
     expect(dead).toEqual({ code: 'bad_record', reason: expect.stringMatching(reason) as string });
   });
 
-  it('are buried if they are no JSON or too long', () => {
+  it('turns invalid JSON and overlong lines into dead letters', () => {
     expect(decodeRecord('{"ftl":{').dead?.code).toBe('bad_json');
     expect(decodeRecord(`{"ftl":"${'x'.repeat(4_000_001)}"}`).dead?.code).toBe('too_long');
   });
 
-  it('are told by their ftl field', () => {
+  it('recognises records by their ftl field', () => {
     expect(ftlRecord.accepts(JSON.stringify(full))).toBe(true);
     expect(ftlRecord.accepts(' { "ftl":{}}')).toBe(false);
     expect(ftlRecord.accepts('{ "ftl":{}}')).toBe(true);
@@ -286,7 +286,7 @@ describe('the fast check', () => {
     );
   });
 
-  it('says what the schema says of records that are made up', () => {
+  it('agrees with the schema on generated records', () => {
     const made = object(
       {
         '@timestamp': constantFrom('2026-11-21T00:20:18Z', '2026-11-21', 1),

@@ -4,7 +4,7 @@ import { consoleHead, locateConsole, withoutColour } from './fabricLog/consoleLi
 const IN_TEXT = ` ${LOG_MARK.key}=${LOG_MARK.value}`;
 const IN_JSON = `,"${LOG_MARK.key}":"${LOG_MARK.value}"}`;
 const AS_WORD = new RegExp(`\\b${LOG_MARK.value}\\b`);
-/** As JSON, possibly escaped by a wrapper, or on a terminal. */
+/** Matches FTL's default log formats: JSON, which a wrapper may have escaped, and the text format for terminals. */
 const DEFAULT_FORMAT =
   /\{\\*"level\\*":\d\d,\\*"time\\*":\\*"[\d:.TZ-]+\\*",\\*"logger\\*":|(?<![\dT])\d\d:\d\d:\d\dZ (?:debug|info |warn |error) \[/;
 

@@ -9,7 +9,7 @@ const json = recordedLogs('fabric-v3.1.5')[0]!.lines.slice(0, 200);
 
 /** The fast look: it spares nearly all lines the slow one, and must say what that would say. */
 describe('a line is known at first sight', () => {
-  it('in every form that a node writes by default', () => {
+  it('recognises every default format of a node', () => {
     const printed = (['2.2', '2.5'] as const).flatMap((order) =>
       [true, false].flatMap((colour) => json.map((line) => asConsole(line, order, colour).split('\n', 1)[0]!)),
     );
@@ -43,7 +43,7 @@ describe('a line is known at first sight', () => {
     expect(plainKind(line)).toBe(kind);
   });
 
-  it('by every sign of its time', () => {
+  it('checks every character of the timestamp', () => {
     for (const at of [0, 4, 7, 10, 13, 16, 18, 19, 23]) {
       const line = `${ENTRY.slice(0, at)}x${ENTRY.slice(at + 1)}`;
       expect([line, plainKind(line)]).toEqual([line, undefined]);

@@ -6,7 +6,7 @@ const MEMBER = '"txs":';
 const MIN_LENGTH = 600;
 /** A list is looked up by its start, which has the first transaction ID. */
 const KEY_LENGTH = 80;
-/** Stands for the list while the rest of the line is parsed. No input can know it. */
+/** Replaces the list while the rest of the line is parsed. It is random, so that no input can contain it on purpose. */
 const PLACEHOLDER = randomInt(2 ** 40, 2 ** 47);
 
 interface List {

@@ -234,7 +234,7 @@ describe('the blocks of a peer', () => {
     await second.untilCaughtUp();
     await second.stop();
     expect(headers()).toEqual([0, 1, 2, 3, 4, 5]);
-    // Two blocks, of each a header and a transaction, and what they say of who is who.
+    // The last four records are from two blocks, each with a header and a transaction.
     const added = [...store.records.values()].slice(-4).map(({ record }) => record.ftl.block?.number);
     expect(new Set(added)).toEqual(new Set([4, 5]));
     expect(store.batches.slice(batches).reduce((sum, size) => sum + size, 0)).toBeLessThan(10);

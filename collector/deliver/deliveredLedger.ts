@@ -18,7 +18,7 @@ export function deliveredLedger(connection: BlockConnection, about: Omit<Ledger,
         isEmpty = false;
         yield block;
       }
-      // A peer that joined from a snapshot does not tell where its blocks begin.
+      // A peer that joined from a snapshot does not report its first block, so search for it.
       const has = async (number: number) => (await Array.fromAsync(range(number, number, true))).length > 0;
       if (isEmpty && first < last && (await has(last))) {
         yield* range(await bisect(first + 1, last - 1, has), last);

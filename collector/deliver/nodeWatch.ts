@@ -31,17 +31,17 @@ export class NodeWatch {
   /** By channel. */
   readonly peers = new Map<string, readonly ChannelPeer[]>();
   hasAsked: boolean;
-  /** Why the node did not tell its channels. */
+  /** Why the node did not return its list of channels. */
   fault: DeliverFault | null = null;
   readonly #options: Options;
   readonly #modules: Modules;
   readonly #stop = new AbortController();
-  /** When the node refused to tell the peers of a channel, or, under null, its channels. */
+  /** When the node last refused to list a channel's peers. The key null is for the list of channels. */
   readonly #refusedAt = new Map<string | null, number>();
   #channels: readonly string[] | null;
   /** It stays open, because Go's peer logs each connection that ends. */
   #connection: BlockConnection | undefined;
-  /** As discovery tells it. The target may have another one, behind an ingress or a forwarded port. */
+  /** The node's address according to discovery. The target's address may differ, behind an ingress or a forwarded port. */
   #ownAddress: string | undefined;
   #isStarted = false;
   /** Since the last answer. */
@@ -66,7 +66,7 @@ export class NodeWatch {
     this.#stop.abort();
   }
 
-  /** The node's own answer, or else what the other nodes tell of it. */
+  /** Returns the node's channels from its own answer, or else from the other nodes' discovery results. */
   channels(all: readonly NodeWatch[]): readonly string[] {
     if (this.#channels !== null || this.fault?.code !== 'no_access') {
       return this.#channels ?? [];
@@ -131,7 +131,7 @@ export class NodeWatch {
     for (const channel of this.peers.keys().filter((one) => !channels.includes(one))) {
       this.peers.delete(channel);
     }
-    // A peer's own identity is usually not among the writers, whom discovery serves.
+    // Discovery serves only a channel's writers, and a peer's own identity is usually not a writer.
     if (service === 'orderer' || (typeof msp !== 'string' && IdentityView.fromBytes(msp.identity).role === 'peer')) {
       return;
     }

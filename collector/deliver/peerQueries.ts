@@ -24,7 +24,7 @@ export interface ChannelPeer {
   readonly isUnsigned: boolean;
 }
 
-/** Only members of the peer's organisation may ask. @throws ClientError */
+/** Lists a peer's channels. Only members of the peer's organisation may ask. @throws ClientError */
 export async function askChannels(
   client: GrpcClient,
   signer: Signer,
@@ -57,7 +57,7 @@ export async function channelsInMetrics(operations: string, signal: AbortSignal)
   }
 }
 
-/** Only writers of the channel may ask. Null if the peer refuses. @throws RpcError, ProtoError */
+/** Lists a channel's peers. Only writers of the channel may ask. Null if the peer refuses. @throws RpcError, ProtoError */
 export async function askPeers(
   client: GrpcClient,
   signer: Signer,

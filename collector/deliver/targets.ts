@@ -19,13 +19,13 @@ export interface Endpoint {
     | {
         readonly name: string;
         readonly msp: string | null;
-        /** The name may differ from that in its certificate, which discovery tells. */
+        /** True if the name may differ from the name in the node's certificate, which discovery reveals. */
         readonly isAlias?: boolean;
       }
     | undefined;
   /** URL of its operations service. Its metrics name its channels if the identity may not ask for them. */
   readonly operations?: string | undefined;
-  /** The channels that are read if the node does not tell its own. */
+  /** The channels to read if the node does not list its own. */
   readonly expectedChannels?: readonly string[] | undefined;
 }
 
@@ -34,7 +34,7 @@ export interface DeliverTarget extends Endpoint, Pick<ListedTarget, 'service' | 
   /** An MSP folder, or the identity itself. */
   readonly msp: string | Signer;
   readonly clientCertificate?: { readonly certificate: Material; readonly key: Material } | undefined;
-  /** Without them, the node and its fallbacks are asked. Each channel is read from one of those that have it. */
+  /** If this is not set, FTL asks the node and its fallbacks, and reads each channel from one node that has it. */
   readonly channels?: readonly string[] | undefined;
   readonly fallbacks?: readonly Endpoint[] | undefined;
 }

@@ -78,7 +78,7 @@ class DockerPlatform implements Platform {
       const maySkip = fileTime === null ? () => false : skipDetector(fileTime, engineTime(requestedAt));
       for await (const chunk of response === null ? [] : gathered(response)) {
         const lines = decoder.push(chunk);
-        // Only this request still has the lines of a removed container.
+        // If the container was removed, its lines are available only from this open request.
         const [arrivedAt, exists] = [engineTime(Date.now()), this.#states.inspectionOf(id) !== undefined];
         const end = lines.findIndex((line) => isRepeat(line) || (exists && maySkip(line, arrivedAt)));
         const fresh = end === -1 ? lines : lines.slice(0, end);
@@ -185,7 +185,7 @@ class DockerPlatform implements Platform {
         const { name, type, size } = entry.header;
         const chunks = (entry as AsyncIterable<Buffer>)[Symbol.asyncIterator]();
         if (type === 'file') {
-          // Without `return`, a reader that stops early does not destroy the archive.
+          // The iterator has no `return`, so that a reader that stops early does not destroy the archive.
           const content = { [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }) };
           yield { path: name.split('/').slice(1).join('/'), size, content };
         }

@@ -2,7 +2,7 @@ import type { Container, Run } from '../containers/platform.ts';
 
 type Ports = Readonly<Record<string, readonly { readonly HostIp: string; readonly HostPort: string }[] | null>> | null;
 
-/** What FTL reads of `GET /containers/ID/json`. */
+/** The fields of `GET /containers/ID/json` that FTL reads. */
 export interface Inspection {
   readonly Id: string;
   readonly Name: string;

@@ -17,7 +17,7 @@ interface OpenLine {
 /** Turns the answer of `GET /containers/ID/logs?timestamps=true` into whole lines. */
 export class LogDecoder {
   readonly #isTerminal: boolean;
-  /** By stream. Only the first part keeps its timestamp. */
+  /** The incomplete line of each stream. Only a line's first part keeps its timestamp. */
   readonly #open = new Map<number, OpenLine>();
   #rest: Buffer = Buffer.alloc(0);
   #stamp = '';

@@ -1,7 +1,7 @@
 import { isLoopback, joinHostPort } from '#base/address.ts';
 import type { Inspection } from './inspection.ts';
 
-/** From where FTL looks at the containers. */
+/** FTL's position in the network relative to the containers, which decides the addresses that it can reach. */
 export interface Vantage {
   /** Undefined for a socket. */
   readonly engineHost: string | undefined;

@@ -3,7 +3,7 @@ import type { Inspection } from './inspection.ts';
 
 /** No node of Fabric writes its log faster, also at level debug. */
 const MAX_BYTES_PER_MS = 10_000;
-/** What the driver `local` uses without `max-size`. Without that option, `json-file` never rotates. */
+/** The file size of the driver `local` if `max-size` is not set. Without that option, `json-file` never rotates. */
 const LOCAL_SIZE = '20m';
 const UNITS = ['', 'k', 'm', 'g'];
 

@@ -1,6 +1,6 @@
 import type { Usage } from '../containers/platform.ts';
 
-/** What FTL reads of `GET /containers/ID/stats`. */
+/** The fields of `GET /containers/ID/stats` that FTL reads. */
 export interface Stats {
   readonly read: string;
   readonly cpu_stats?: {

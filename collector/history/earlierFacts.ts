@@ -28,9 +28,9 @@ export function definitionBlocks(records: readonly StoredRecord[]): Set<number> 
 
 const RULES: ReadonlySet<string> = new Set(['channel.config', 'chaincode.definition']);
 
-/** What transactions of later blocks are judged by. */
+/** Whether a record holds a configuration or definition against which later transactions are judged. */
 export const isRule = ({ record }: StoredRecord): boolean => RULES.has(record.ftl.point);
 
-/** What is stored of a block that is only read for the sake of later ones. A decoder does not repeat these. */
+/** Whether to store a record of a block that is read only as context for later blocks. A decoder emits these records only once. */
 export const isFact = (one: StoredRecord): boolean =>
   isRule(one) || isSighting(one) || one.record.ftl.point === 'chaincode.approval';

@@ -21,7 +21,7 @@ interface Job {
   readonly replaced: AbortController;
   readonly signal: AbortSignal;
   failures: number;
-  /** By `performance.now`. */
+  /** The time of the next attempt, from `performance.now`. */
   retryAt: number;
 }
 
@@ -93,7 +93,7 @@ export class History {
     return { past, passed };
   }
 
-  /** For an import, which has no past to fill in: fetches the definitions that its blocks have named, and notes what it has read. */
+  /** Ends an import, which has no backfill: fetches the definitions that its blocks refer to, and records which blocks it has read. */
   async finish(runs: readonly ImportedRun[]): Promise<void> {
     for (const { backfill } of this.#jobs.values()) {
       do {

@@ -6,11 +6,11 @@ export interface HistoryOptions {
   /** A ledger is read newest first if more blocks and more transactions than these are unread. */
   readonly longBlocks: number;
   readonly longTransactions: number;
-  /** So many of the newest transactions come first, and so many earlier ones are stored at a time. */
+  /** How many of the newest transactions are read first, and how many earlier transactions are then stored at a time. */
   readonly sliceTransactions: number;
   /** Earlier blocks in memory. A container's file is copied from its start for each such batch. */
   readonly batchBytes: number;
-  /** Earlier blocks wait while more transactions wait for their summaries. They must be done well before FTL counts as behind. */
+  /** The backfill pauses while more transactions than this wait for summaries. It is low enough that FTL does not fall behind. */
   readonly maxBacklog: number;
 }
 

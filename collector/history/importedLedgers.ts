@@ -5,7 +5,7 @@ export interface ImportedLedgerFile {
   readonly past: OpenedLedger['past'];
   /** The offset of the last block that is left out: -1 if none is, and `Infinity` if the whole file is. */
   readonly after: number;
-  /** For the report of the import. */
+  /** Notes for the import's report. */
   readonly notes: readonly string[];
 }
 
@@ -16,7 +16,7 @@ export async function openImportedLedgers(
 ): Promise<Map<string, ImportedLedgerFile>> {
   const files = new Map<string, ImportedLedgerFile>();
   for (const [folder, own] of ledgersAmong(history.isPartial ? paths : [])) {
-    // Each import has a mark of its own, because it does not undo what an earlier one has read.
+    // Each import has its own checkpoint, so that it does not overwrite what an earlier import has read.
     const ledger = await FileLedger.open(`${folder}, imported at ${new Date().toISOString()}`, own);
     if (ledger !== null) {
       const { past, passed } = await history.open(ledger, { last: undefined });

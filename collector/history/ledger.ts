@@ -5,7 +5,7 @@ import { decodeTransaction } from '../blocks/transactionRecord.ts';
 
 /** The blocks of a channel at one source, by their numbers. */
 export interface Ledger {
-  /** Tells it from other copies of the channel, also after a restart. */
+  /** Distinguishes this ledger from other copies of the channel, also after a restart. */
   readonly name: string;
   readonly channel: string;
   /** The metric that counts its blocks. */
@@ -13,7 +13,7 @@ export interface Ledger {
   readonly first: number;
   /** When it was opened. */
   readonly newest: number;
-  /** Those of the range that it has, in their order. Rejects if it cannot tell now. */
+  /** Yields the blocks of the range that the ledger has, in order. Rejects if the ledger cannot be read now. */
   blocks(from: number, to: number, signal: AbortSignal): AsyncIterable<BlockView>;
 }
 
@@ -66,7 +66,7 @@ export class LedgerReader {
     return (await this.read(number, number))[0];
   }
 
-  /** What a decoder must have seen to continue after a block: the genesis block, the configuration in force, and that block. */
+  /** Returns the blocks that a decoder needs to continue after a block: the genesis block, its configuration, and the block itself. */
   async contextOf(block: BlockView): Promise<BlockView[]> {
     const earlier: BlockView[] = [];
     for (const number of new Set([0, configurationNumber(block)])) {

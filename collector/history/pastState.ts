@@ -5,7 +5,7 @@ import { HistoryMark, UnreadRange } from '#trace/checkpoints/history.ts';
 import { seamTime, timeOf } from './ledger.ts';
 
 const Range = UnreadRange.extend({
-  /** Of block `to`, when the block after it was checked against it. */
+  /** The hash of block `to`, once the next block has been checked against it. */
   hash: z.string().optional(),
   /** The block at which reading it began. */
   segment: z.int().optional(),

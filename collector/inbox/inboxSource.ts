@@ -98,7 +98,7 @@ export class InboxSource implements Source {
       await sleep(pause, signal);
     }
     if (failures === 0) {
-      // Without it, the next reader waits until the lease has expired.
+      // Release the lease, or the next reader would have to wait until it expires.
       await inbox.release().catch((error: unknown) => logger.debug({ err: error }, 'failed to release the inbox'));
     }
   }
@@ -120,7 +120,7 @@ export class InboxSource implements Source {
         const found = streams.of(line);
         const stream = found instanceof Promise ? await found : found;
         touched.add(stream);
-        // The inbox has one order, so no earlier line can come by another way.
+        // The inbox is strictly ordered, so there is no need to wait for earlier lines.
         stream.take({ line, window, peer: this.#sender }, false);
       }
       window.received++;

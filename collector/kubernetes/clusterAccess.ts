@@ -81,7 +81,7 @@ export class ClusterAccess extends KubeConfig {
     const user = this.#user;
     const given = await this.plugin?.credentials();
     const named = user.tokenFile ?? user['token-file'];
-    // As in kubectl, a token beside the file stands in for a missing one.
+    // As in kubectl, an inline token is used if the token file does not exist.
     const tokenFile = user.token === undefined || existsSync(named ?? '') ? named : undefined;
     return {
       name: this.currentContext,
@@ -140,7 +140,7 @@ function impersonationHeaders(user: UserEntry): OutgoingHttpHeaders {
   );
 }
 
-/** What a plugin with `provideClusterInfo` is told. */
+/** The cluster information that a credential plugin gets with `provideClusterInfo`. */
 function clusterInfo({ extensions, ...entry }: ClusterEntry, { caData }: Cluster): object {
   const config = extensions?.find(({ name }) => name === 'client.authentication.k8s.io/exec')?.extension;
   return { ...entry, 'certificate-authority': undefined, 'certificate-authority-data': caData, config };

@@ -123,7 +123,7 @@ export class CredentialPlugin {
         const reason = { quote: installHint?.trim() ?? textOfError(error) };
         throw new SourceProblem(KUBERNETES_TEXTS.noPlugin({ command, reason }));
       });
-      // Not the event `close`, because a browser that the plugin has opened may keep its standard error open.
+      // Wait for `exit` instead of `close`, because a browser that the plugin has opened may keep its standard error open.
       const [printed, [status]] = await Promise.all([text(child.stdout!), once(child, 'exit')]);
       if (status !== 0) {
         await Promise.race([once(child, 'close'), sleep(100)]);

@@ -54,7 +54,7 @@ export class ForwardedPort {
 
   async #listen(): Promise<string> {
     const { signal } = this.#closed;
-    // Without an upgrade, the API server checks the right and answers 400. A trial connection would be an error in the node's log.
+    // Test the right with a plain request, which the API server answers with 400. A real connection would log an error on the node.
     await this.#api
       .read({ verb: 'get', resource: RESOURCE, path: `/pods/${this.#pod}/portforward`, signal })
       .catch((error: unknown) => {

@@ -52,7 +52,7 @@ export async function* podLog(
   };
   let silenceMs = silence.idleMs;
   const body = api.stream({ ...RIGHT, path: `/pods/${pod}/log`, query, signal }, () => silenceMs);
-  // Half a line of a running process comes again, whole, with the next request.
+  // Drop the incomplete last line of a running process, because the next request returns it whole.
   for await (const texts of streamLines(body, (rest) => previous === true || hasExited || !/^\d/.test(rest))) {
     const parsed = texts.map(parseLogLine);
     const lines = parsed.filter((line) => line !== null);

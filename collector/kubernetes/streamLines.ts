@@ -3,7 +3,7 @@ import { LineSplitter } from '../sources/lineSplitter.ts';
 /** Above the size of an object in etcd, and of a log file before the kubelet rotates it. */
 const MAX_LINE_BYTES = 16 * 1024 * 1024;
 
-/** The whole lines of each chunk. What follows the last line break is a line only if the body is complete and `isWhole` says so. */
+/** Yields the complete lines of each chunk. Text after the last line break counts only if the body is complete and `isWhole` agrees. */
 export async function* streamLines(
   body: AsyncGenerator<Buffer, boolean>,
   isWhole: (rest: string) => boolean = () => false,

@@ -7,7 +7,7 @@ import { opensKey, type Secrets, withoutKeyPart } from './secrets.ts';
 /** Lengths are in characters. */
 const MAX_LINE = 16_384;
 const MAX_CHUNK = 120_000;
-/** Of the lines before the first time of a log. They are part of the checkpoint. */
+/** Limits the lines that are held until a log's first timestamp, because they are part of the checkpoint. */
 const MAX_UNTIMED = 4096;
 /** Enough for RSA with 8,192 bits. */
 const MAX_KEY_LINES = 110;
@@ -79,13 +79,13 @@ export class KeptLog {
     }
   }
 
-  /** Must be called before lines that may have come before. */
+  /** Must be called before lines that may already have been read. */
   newFile(): void {
     this.#pass = newPass();
     this.#open.clear();
   }
 
-  /** For the checkpoint of the log. */
+  /** Returns the state to save in the log's checkpoint. */
   snapshot(): unknown {
     return { ...this.#state, untimed: [...this.#state.untimed] };
   }

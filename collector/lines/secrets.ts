@@ -22,7 +22,7 @@ const VALUE = String.raw`(?:${QUOTED}|(?:(?:Basic|Bearer|Token|ApiKey|Negotiate)
 /** The first group of each stays. */
 const RULES: readonly RegExp[] = [
   /(-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----)(?:(?!-----END).)+/g,
-  // The same in Base64, as in Microfab's identities and in Kubernetes' Secrets: PKCS #8, EC and RSA.
+  // Private keys in Base64, as in Microfab's identities and in Kubernetes' Secrets: PKCS #8, EC and RSA.
   /()LS0tLS1CRUdJTiB(?:QUklWQVRF|FQyBQUklW|SU0EgUFJJ)[\w+/=-]+/g,
   // A line of YAML or of an environment, whose value may contain spaces.
   new RegExp(String.raw`(^\s*(?:- |export )?[\w.-]{0,100}${NAME} ?[:=] ?)\S.*`, 'gi'),
@@ -77,6 +77,6 @@ export class Secrets {
 /** Whether a private key begins in this line and continues in the next ones. */
 export const opensKey = (text: string): boolean => /-----BEGIN [A-Z ]{0,30}PRIVATE KEY-----(?!.*-----END)/.test(text);
 
-/** For the lines of a private key. They have a prefix if a peer passes on a chaincode's output. */
+/** Removes key material from a line of a private key. Such a line has a prefix if a peer relays a chaincode's output. */
 export const withoutKeyPart = (text: string): string =>
   text.replaceAll(/[A-Za-z\d+/=]{40,}|(?<=^|\s|"msg":")[A-Za-z\d+/=]+(?=(?:"\}|\s*-----END.*)?\s*$)/g, REMOVED);

@@ -6,7 +6,7 @@ import type { KeyValue } from './definitions.ts';
 export type Attributes = NonNullable<RecordedSpan['attributes']>;
 
 export interface AttributeOptions {
-  /** Names of attributes that are not stored. `*` stands for any characters. */
+  /** Names of attributes that are not stored. `*` matches any characters. */
   readonly omittedAttributes: readonly string[];
   /** Maximum number of attributes in a list, of events and of links. */
   readonly maxCount: number;

@@ -60,7 +60,7 @@ message RetryInfo { Duration retry_delay = 1; }
 message Duration { int64 seconds = 1; }
 `;
 
-/** Every field can be missing, and is null if a JSON request says so. */
+/** Every field can be missing, and can be null in a JSON request. */
 type Sent<T> = { readonly [K in keyof T]?: T[K] | null };
 
 /** A 64-bit integer. */

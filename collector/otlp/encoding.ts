@@ -17,7 +17,7 @@ const ExportResponse = root.lookupType('ExportServiceResponse');
 const RpcStatus = root.lookupType('RpcStatus');
 const RetryInfo = root.lookupType('RetryInfo');
 
-/** What the sender of an accepted request should know. */
+/** Tells the sender of an accepted request how many items were rejected, and why. */
 export interface PartialSuccess {
   readonly of: keyof typeof REJECTED_FIELDS;
   /** Number of spans or log records that are not stored. */

@@ -116,7 +116,7 @@ describe('an acknowledgement', () => {
     spans = await recordSpans(order);
   });
 
-  it('comes when the store has the spans, also while FTL stops', async () => {
+  it('responds only when the store has the spans, also while FTL stops', async () => {
     const gate = Promise.withResolvers<void>();
     const writing = Promise.withResolvers<void>();
     await rig.start(
@@ -146,7 +146,7 @@ describe('an acknowledgement', () => {
     expect((await rig.store.info()).records).toBe(2);
   });
 
-  it('that takes too long makes the application send the spans again, and they are stored once', async () => {
+  it('a slow response makes the application send the spans again, and they are stored once', async () => {
     let isDown = true;
     await rig.start(
       { answerMs: 50 },

@@ -41,7 +41,7 @@ export class GrpcExchange implements Exchange {
     this.#response.end(Buffer.concat([prefix, message]));
   }
 
-  /** Without a message, the status is in the headers. */
+  /** A response without a message carries its gRPC status in the headers. */
   refuse(error: OtlpError): void {
     this.#setHeaders();
     this.#response.setHeader('grpc-status', String(error.grpcStatus));

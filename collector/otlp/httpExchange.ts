@@ -39,7 +39,7 @@ export class HttpExchange implements Exchange {
   }
 
   refuse(error: OtlpError): void {
-    // People who try it with a browser or curl can read JSON.
+    // Default to JSON, so that people who try the port with a browser or curl can read the error.
     const encoding = this.#sentEncoding() ?? 'json';
     if (error.isRetryable) {
       this.#response.setHeader('retry-after', String(RETRY_SECONDS));

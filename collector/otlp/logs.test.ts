@@ -73,7 +73,7 @@ async function expectRecordsOfFiles(): Promise<void> {
   );
 }
 
-/** With the library of OpenTelemetry's exporters. Resolves with the status code and the response. */
+/** Calls FTL with the gRPC library that OpenTelemetry's exporters use. Resolves with the status code and the response. */
 async function callGrpc(message: Uint8Array, token?: string) {
   const client = new Client(rig.address, credentials.createInsecure());
   const metadata = new Metadata();
@@ -257,7 +257,7 @@ test.each([
     });
     expect(await post(Buffer.from(JSON.stringify({ resourceLogs })), { 'content-type': 'application/json' })).toBe(200);
   }
-  // Without IDs, which depend on trailing spaces.
+  // Compare the records without their IDs, which depend on trailing spaces.
   const [read, expected] = [await stored(), [...fromFiles.records.values()]].map(
     (all) => new Set(all.map(({ record }) => record)),
   );

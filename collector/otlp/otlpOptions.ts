@@ -22,11 +22,11 @@ export interface OtlpOptions {
   readonly listen: readonly OtlpListen[];
   /** Senders must send `Authorization: Bearer TOKEN`. Null: they need no token. */
   readonly token: string | null;
-  /** Only senders with this token add the logs of nodes. They may send spans too. Null: see `isLocalOnly`. */
+  /** The token that senders of nodes' logs need. It also allows spans. If it is null, `isLocalOnly` decides. */
   readonly logsToken: string | null;
   /** Origins of pages whose browsers may send spans; `*` for all. */
   readonly allowedOrigins: readonly string[];
-  /** Names of attributes that are not stored. `*` stands for any characters. */
+  /** Names of attributes that are not stored. `*` matches any characters. */
   readonly omittedAttributes: readonly string[];
   /** Maximum size of a request in bytes, before and after decompression (16 MiB). */
   readonly maxRequestBytes: number;

@@ -16,13 +16,13 @@ const REASONS = {
     'no line of a Fabric node in their log so far. If it is the log of a node, add the attribute service.node.name. Otherwise, do not send it to FTL',
 };
 
-/** What one request contains of one log. */
+/** The lines of one log within one request. */
 export interface LogPart {
   readonly origin: LogOrigin;
   readonly lines: string[];
-  /** Number of log records that the lines came in. */
+  /** The number of log records that contained the lines. */
   records: number;
-  /** When the sender read the first line. It tells equal lines from a repeated request. */
+  /** When the sender read the first line. This distinguishes identical new lines from a repeated request. */
   readonly observed: unknown;
 }
 

@@ -53,7 +53,7 @@ export class RequestRecords {
     }
   }
 
-  /** What to answer if not all spans are stored; otherwise null. */
+  /** The partial success to report if some spans were rejected; otherwise null. */
   get partialSuccess(): PartialSuccess | null {
     return partialSuccessOf('spans', this.rejected, REASONS);
   }

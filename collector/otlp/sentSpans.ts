@@ -112,7 +112,7 @@ function* itemsInJson<T>(kind: Kind, body: Buffer, limited: Limit): Generator<Wi
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-/** In JSON, null stands for a missing value. */
+/** In JSON, null means a missing value. */
 function objectIn(value: unknown): JsonObject {
   if (typeof (value ?? {}) !== 'object' || Array.isArray(value)) {
     throw new TypeError('an object was expected');

@@ -1,9 +1,9 @@
-/** What OTLP transports. FTL reads traces and logs. */
+/** The kinds of data that OTLP transports. FTL reads traces and logs. */
 export type Signal = 'traces' | 'metrics' | 'logs' | 'profiles';
 
 const service = (name: string): string => `/opentelemetry.proto.collector.${name}/Export`;
 
-/** By the path of OTLP/HTTP, and by the method of OTLP/gRPC. */
+/** The signal of each OTLP/HTTP path and each OTLP/gRPC method. */
 export const SIGNALS: ReadonlyMap<string, Signal> = new Map([
   ['/v1/traces', 'traces'],
   ['/v1/metrics', 'metrics'],

@@ -93,7 +93,7 @@ it.each<[string, (tracer: Tracer) => void]>([
       span.end();
     },
   ],
-])('a span with %s is shortened and says so', async (_, record) => {
+])('a span with %s is shortened and marked as such', async (_, record) => {
   const [{ span } = {}] = await recorded(record);
   expect(span?.truncated).toBe(true);
   const text = JSON.stringify(span);

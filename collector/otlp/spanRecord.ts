@@ -17,7 +17,7 @@ export type SpanFault = 'trace_id' | 'span_id' | 'start_time';
 
 /** Maximum number of characters in the attributes and events of a span. */
 const SPAN_CHARACTERS = 65_536;
-/** Each span is stored with the attributes of its resource. */
+/** The size limit for a resource's attributes. It is small, because they are stored with every span. */
 const RESOURCE_CHARACTERS = 4096;
 
 export function resourceOf(resource: SentResource, reader: AttributeReader): SpanResource {
@@ -123,7 +123,7 @@ function timeOf(time: Int64 | null | undefined): bigint | null {
   return nanoseconds === 0n ? null : nanoseconds;
 }
 
-/** In UTC with microseconds. */
+/** Formats a time in UTC, with microseconds. */
 function timestamp(nanoseconds: bigint): string {
   const microseconds = nanoseconds / 1000n;
   const iso = new Date(Number(microseconds / 1000n)).toISOString();

@@ -75,7 +75,7 @@ describe('Batcher', () => {
     expect(batcher.room()).toBeUndefined();
   });
 
-  it('does not let a record wait for others longer than told', async () => {
+  it('seals a batch when its first record has waited for the configured time', async () => {
     const batcher = new Batcher({ maxRecords: 1000, maxDelayMs: 1, maxQueued: 1 });
     feed(batcher, new Stream('a'), 1);
     expect((await batcher.take())?.records).toHaveLength(1);
@@ -89,7 +89,7 @@ describe('Batcher', () => {
     expect(await batcher.take()).toEqual({ records: [], checkpoints: new Map([['a', '42']]) });
   });
 
-  it('says that nothing came in time, and still gives what comes later', async () => {
+  it('times out without a batch, and still returns a batch that arrives later', async () => {
     const batcher = new Batcher({ maxRecords: 1, maxDelayMs: 1, maxQueued: 1 });
     expect(await batcher.take(1)).toBeUndefined();
     feed(batcher, new Stream('a'), 1);
@@ -120,7 +120,7 @@ describe('Batcher', () => {
     expect(await batcher.written()).toBe(true);
   });
 
-  it('wakes a taker that waits for a batch as soon as somebody waits for it to be stored', async () => {
+  it('wakes the waiting writer as soon as a sender waits for its records to be stored', async () => {
     const batcher = new Batcher({ maxRecords: 100, maxDelayMs: 1e6, maxQueued: 1 });
     const taken = batcher.take();
     feed(batcher, new Stream('a'), 2);

@@ -45,7 +45,7 @@ export class Batcher {
   readonly #queue: Batch[] = [];
   #timer: NodeJS.Timeout | undefined;
   #timerDelay = 0;
-  /** By `performance.now`. */
+  /** When the batcher was last under load, from `performance.now`. */
   #loadedAt = -Infinity;
   /** Whether the open batch is due, but the queue was full. */
   #overdue = false;

@@ -42,7 +42,7 @@ function pieces(line: string): Buffer[] {
   return range(0, Math.ceil(bytes.length / PIECE)).map((part) => bytes.subarray(part * PIECE, (part + 1) * PIECE));
 }
 
-/** As containerd and CRI-O write it: the bytes as they are. */
+/** Splits a line as containerd and CRI-O do, which keep the bytes unchanged. */
 function cri(line: string): Buffer {
   const all = pieces(line);
   return Buffer.concat(
@@ -54,7 +54,7 @@ function cri(line: string): Buffer {
   );
 }
 
-/** As Docker's json-file driver does: a byte that is no whole character becomes U+FFFD, each for itself. */
+/** Splits a line as Docker's json-file driver does, which replaces each byte of a split character with U+FFFD. */
 function docker(line: string): Buffer {
   const wrapped = pieces(`${line}\n`).map((piece) => {
     const head = piece.findIndex((byte) => (byte & 0xc0) !== 0x80);

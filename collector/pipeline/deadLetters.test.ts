@@ -30,7 +30,7 @@ const entry = (line: string) => ({
 });
 
 describe('DeadLetters', () => {
-  it('tells time, origin, code, reason and the line', async () => {
+  it('writes the time, origin, code, reason and line', async () => {
     const path = join(folder, 'new', 'dead.ndjson');
     const { letters: dead } = letters(path);
     dead.add(entry('{"a":\u0000\ud800'));
@@ -60,7 +60,7 @@ describe('DeadLetters', () => {
     expect(readFileSync(path, 'utf8')).toContain('line 39');
   });
 
-  it('counts what it can not write, and goes on', async () => {
+  it('counts dead letters that it cannot write, and continues', async () => {
     const path = join(folder, 'occupied', 'dead.ndjson');
     writeFileSync(join(folder, 'occupied'), 'a file where a folder should be');
     const { letters: dead, registry } = letters(path);

@@ -29,7 +29,7 @@ export class InventoryWriter {
     this.#timer = setInterval(() => this.tick(), EVERY_MS).unref();
   }
 
-  /** Clears the checkpoints, because nobody keeps them up to date, and forwarded ports end with the collector. */
+  /** Clears the checkpoints, because they would become stale, and forwarded ports close when the collector stops. */
   stop(): void {
     clearInterval(this.#timer);
     this.#save([]);

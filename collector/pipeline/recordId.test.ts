@@ -8,7 +8,7 @@ function expected(name: string, line: Buffer, index: number): string {
 }
 
 describe('RecordIds', () => {
-  it('hashes name, raw line and index, whatever came before', () => {
+  it('hashes name, raw line and index, independently of earlier lines', () => {
     const ids = new RecordIds();
     const names = ['peer0', '', 'orderer1.example.com', 'peer0', 'ü'.repeat(5000), 'peer0'];
     const lines = ['{"a":1}', '', 'x'.repeat(10_000), 'y'.repeat(3_000_000), '\u00ff', 'z'];

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { unreadMarkKey } from '#trace/checkpoints/unreadMarks.ts';
 import { UnreadMarker } from './unreadMarker.ts';
 
-/** What is written at each second, given for how many seconds a file has been ahead. */
+/** Returns the mark that is written at each second, given the collector's lag in seconds at that time. */
 function written(lags: readonly number[], { oldBlocksUntil = 0, earlier = '', isRelief = false } = {}): unknown[] {
   let second = 0;
   let value: unknown;

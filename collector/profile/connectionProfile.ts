@@ -17,7 +17,7 @@ export interface ProfilePeer {
 }
 
 export interface ConnectionProfile {
-  /** The client's own comes first, and those without peers last. */
+  /** The organisations' MSP IDs. The client's own organisation comes first, and organisations without peers last. */
   readonly mspIds: readonly string[];
   /** Whether it says which organisation is the client's. */
   readonly hasClient: boolean;
@@ -29,7 +29,7 @@ const PEER_URL = /^(?:(grpcs?):\/\/)?(\[[\da-f:.]+\]|[\w.-]+)(?::(\d{1,5}))?\/?$
 const TLS_NAMES = ['ssl-target-name-override', 'grpc.ssl_target_name_override', 'hostnameOverride'];
 const AUTHORITY = 'grpc.default_authority';
 
-/** Each SDK has a dialect of its own, so all that FTL does not need is ignored. @throws SourceProblem */
+/** Parses a connection profile. Each SDK has its own dialect, so fields that FTL does not need are ignored. @throws SourceProblem */
 export function parseProfile(document: unknown, locate: Locate): ConnectionProfile {
   const own = textAt(document, 'client', 'organization')?.toLowerCase();
   const organizations = entriesOf(at(document, 'organizations'))

@@ -6,7 +6,7 @@ import { encodePem } from '#fabric/crypto/pem.ts';
 import { SourceProblem } from '../sourceProblem.ts';
 import { PROFILE_TEXTS } from './texts.ts';
 
-// These files contain keys. No error may quote them, as those of parsers and of `readText` do.
+// These files contain private keys, so errors must not quote them, as the errors of parsers and of `readText` would.
 
 const MAX_BYTES = 4 * 1024 * 1024;
 const PEM = /-----BEGIN ([A-Z ]+)-----([^-]+)-----END \1-----/g;
@@ -72,7 +72,7 @@ export function pemBlocks(value: unknown): string[] {
     });
 }
 
-/** Returns the problem instead of throwing it, so that the rest can go on. */
+/** Returns a SourceProblem instead of throwing it, so that the caller can continue with other items. */
 export function attempt<T>(read: () => T): T | SourceProblem {
   try {
     return read();

@@ -18,7 +18,7 @@ export interface WalletIdentity {
 /** Reaches `peerOrganizations/ORG/users/USER/msp`. */
 const MAX_DEPTH = 5;
 const MAX_ENTRIES = 5000;
-/** Nodes' keys need an option of their own, and those of TLS and CAs are no identities. */
+/** Folders to skip. Nodes' keys need their own option, and TLS and CA keys are not identities. */
 const SKIPPED = /^(\..*|node_modules|peers|orderers|tls|ca|tlsca|fabric-ca)$/;
 const DOCUMENT = /^[^.]+$|\.(id|json|ya?ml)$/i;
 

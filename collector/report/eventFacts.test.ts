@@ -18,13 +18,13 @@ function sentences(...told: readonly Told[]): string[] {
 const refused = (second: number, error: string): Told => [second, 'request_refused', 'began', { error }];
 const lost = (channel: string): object => ({ channel, error: 'EOF' });
 
-it('tells different reasons apart, but not different numbers', () => {
+it('groups reasons that differ only in numbers, and separates other reasons', () => {
   expect(
     sentences(refused(10, 'payload is 12 bytes'), refused(11, 'permission denied'), refused(12, 'payload is 13 bytes')),
   ).toEqual(['2 times from 20:10Z to 20:12Z: payload is 13 bytes', 'at 20:11Z: permission denied']);
 });
 
-it('tells of so many reasons, and counts the rest', () => {
+it('lists a limited number of reasons, and counts the rest', () => {
   const words = 'a b c d e f g h i j k l'
     .split(' ')
     .map((error, at): Told => [10 + at, 'request_refused', 'began', { error }]);

@@ -18,7 +18,7 @@ export class LastLine {
     }
   }
 
-  /** Milliseconds since 1970; null if the lines do not tell. */
+  /** The time of the last line in milliseconds since 1970; null if the lines do not show it. */
   time(): number | null {
     const shift = Date.parse(this.#known?.time ?? '') - printedTime(this.#known?.line ?? '');
     const zone = Math.round(shift / ZONE_STEP_MS) * ZONE_STEP_MS;
@@ -27,7 +27,7 @@ export class LastLine {
   }
 }
 
-/** As if it were in UTC. Only a time at the start of a line counts, because messages quote others, such as that of an expiry. */
+/** Reads a line's time as if it were UTC. Only a time at the start counts, because messages quote other times, such as expiries. */
 function printedTime(line: string): number {
   const start = line.slice(0, 200);
   const seconds = /^\{[^{]*?"ts":(\d+\.?\d*)/.exec(start)?.[1];

@@ -13,7 +13,7 @@ interface Group {
   readonly from: string;
   readonly to: string;
   readonly count: number;
-  /** Of the last line. */
+  /** The message of the group's last line. */
   readonly message: string;
 }
 

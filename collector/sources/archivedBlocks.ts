@@ -4,7 +4,7 @@ import { hasLedgerFileName } from './ledgerFolders.ts';
 
 /** Blocks that an FTL peer has moved from its ledger folder to object storage. The collector has no credentials for that. */
 export interface ArchivedBlocks {
-  /** Of the channel. */
+  /** The channel's folder. */
   readonly folder: string;
   readonly reason: string;
 }

@@ -91,7 +91,7 @@ export class BlockFiles implements Source {
     return !this.#settled && this.#looks < 2;
   }
 
-  /** For how long it has been reading the files that it found in one look; 0 between looks. Bytes are not counted. */
+  /** The lag is the time spent on the files of the current scan, and 0 between scans. Bytes are not counted. */
   lags(): Omit<FileLag, 'file'>[] {
     return [{ bytes: 0, seconds: this.#readingSince === null ? 0 : (performance.now() - this.#readingSince) / 1000 }];
   }

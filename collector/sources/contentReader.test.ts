@@ -31,7 +31,7 @@ async function read(compression: Compression, bytes: Buffer, skip = 0): Promise<
 }
 
 describe.each([
-  // What a torn file loses: nothing but the last bytes, or a whole block of the format.
+  // The last value is how much a truncated file may lose: only its last bytes, or a whole compression block.
   ['gzip', gzipSync, 16],
   ['zstd', zstdCompressSync, 128 * 1024],
 ] as const)('UnpackingReader of %s', (compression, pack, block) => {
@@ -48,12 +48,15 @@ describe.each([
     expect((await read(compression, packed, 100_001)).content).toBe(text.slice(100_001));
   });
 
-  it.each([0.3, 0.9])('gives all that a file torn at %d of its length holds, then says so', async (share) => {
-    const { content, error } = await read(compression, packed.subarray(0, packed.length * share));
-    expect(content.length).toBeGreaterThan(text.length * share * 0.8 - block);
-    expect(text.startsWith(content)).toBe(true);
-    expect(error).toMatchObject({ code: `torn_${compression}`, message: expect.stringContaining('content.gz') });
-  });
+  it.each([0.3, 0.9])(
+    'returns all data of a file that is truncated at %d of its length, and then reports the truncation',
+    async (share) => {
+      const { content, error } = await read(compression, packed.subarray(0, packed.length * share));
+      expect(content.length).toBeGreaterThan(text.length * share * 0.8 - block);
+      expect(text.startsWith(content)).toBe(true);
+      expect(error).toMatchObject({ code: `torn_${compression}`, message: expect.stringContaining('content.gz') });
+    },
+  );
 
   it('loses no more than a block when only the last bytes are missing', async () => {
     const { content, error } = await read(compression, packed.subarray(0, -4));

@@ -38,7 +38,7 @@ export async function endOfLastLine(look: FileInfo): Promise<number> {
 /** Returns the offset of the last line end in `bytes`, which start at `start` in the file; -1 if there is none. */
 function lastLineEnd(bytes: Buffer, lineEnd: Buffer, start: number): number {
   let at = bytes.lastIndexOf(lineEnd);
-  // The same bytes may belong to two different characters.
+  // A match at an odd offset spans two different characters, so keep searching.
   while (at > 0 && (start + at) % lineEnd.length !== 0) {
     at = bytes.lastIndexOf(lineEnd, at - 1);
   }

@@ -47,7 +47,7 @@ export function sameContent(mark: FileMark, head: Buffer): boolean {
   return mark.head > 0 && head.length >= mark.head && hashHead(head.subarray(0, mark.head)) === mark.hash;
 }
 
-/** A writer that keeps its offset after a truncation leaves zeros, by which its files cannot be told apart. */
+/** A writer that keeps its offset after a truncation leaves zeros at the start, which cannot identify a file. */
 export function isHole(head: Buffer): boolean {
   return head.length === HEAD_BYTES && head.every((byte) => byte === 0);
 }

@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 afterEach(() => rig.remove());
 
-/** As a file is followed alone, and as one of thousands. */
+/** The tests run with the file kept open, as for a few logs, and with it closed when idle, as for thousands. */
 const WAYS = [
   { name: 'kept open', openFiles: 2000 },
   { name: 'closed at each rest', openFiles: 0 },
@@ -95,7 +95,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(3)).toEqual([0, 1, 2]);
   });
 
-  it('gives a partial last line only when its end has come', async () => {
+  it('reads an incomplete last line only once it is complete', async () => {
     const line = ownLine(1);
     writeFileSync(log(), ownLine(0) + line.slice(0, 50));
     await rig.start();
@@ -120,7 +120,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(await rig.metric('ftl_collector_lines_total')).toBe(2);
   });
 
-  it('begins at its end when told so, but not in the middle of a line', async () => {
+  it('starts at the end of the file on request, but not in the middle of a line', async () => {
     writeFileSync(log(), ownLines(0, 5) + ownLine(5).slice(0, 20));
     await rig.start({ start: 'end' });
     await rig.collector.untilCaughtUp();
@@ -137,7 +137,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(1)).toEqual([5]);
   });
 
-  it('in UTF-16 is read on from the middle of a character', async () => {
+  it('resumes a UTF-16 file in the middle of a character', async () => {
     const whole = Buffer.concat([utf16(`\ufeff${ownLine(0)}`), utf16(ownLine(1)), utf16(ownLine(2))]);
     const middle = 2 + 2 * ownLine(0).length + 101;
     writeFileSync(log(), whole.subarray(0, middle));
@@ -153,7 +153,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(await rig.metric('ftl_collector_dead_letters_total')).toBe(0);
   });
 
-  it('in UTF-16 begins at its end when told so', async () => {
+  it('starts at the end of a UTF-16 file on request', async () => {
     writeFileSync(
       log(),
       Buffer.concat([bigEndian(`\ufeff${ownLines(0, 400)}`), bigEndian(ownLine(400)).subarray(0, 33)]),
@@ -164,7 +164,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(2)).toEqual([400, 401]);
   });
 
-  it('with a byte-order mark gives the records of the same file without', async () => {
+  it('gives the same records with and without a byte-order mark', async () => {
     writeFileSync(log(), ownLines(0, 3));
     await rig.start();
     await rig.untilSequence(3);
@@ -177,7 +177,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(rig.store.sequence).toEqual([0, 1, 2]);
   });
 
-  it('whose writer goes on at the old offset after a truncation is read behind the hole, with a warning', async () => {
+  it('skips the hole, with a warning, if the writer keeps its old offset after a truncation', async () => {
     const warned = warnings();
     writeFileSync(log(), ownLines(0, 30));
     await rig.start();
@@ -188,7 +188,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(warned).toContainEqual(expect.stringContaining('its writer does not append'));
   });
 
-  it('may hold lines of megabytes; one beyond the limit is a dead letter and reading goes on', async () => {
+  it('reads lines of several megabytes, turns a line above the limit into a dead letter, and continues', async () => {
     const limit = 2 * 1024 * 1024;
     const deadLetters = { path: rig.path('dead.ndjson') };
     writeFileSync(log(), ownLine(0) + ownLine(1, limit - 1000) + ownLine(2, limit + 5) + ownLine(3));
@@ -204,7 +204,7 @@ describe.each(WAYS)('a followed file, $name', ({ openFiles }) => {
     expect(letter.line).toHaveLength(64 * 1024);
   });
 
-  it('may hold bytes that are no text', async () => {
+  it('tolerates binary data in a log', async () => {
     const bad = Buffer.concat([Buffer.from('{"ftl":'), Buffer.from([0xff, 0xfe, 0x00, 0xc3, 0x28]), Buffer.from('\n')]);
     const umlaut = Buffer.from(ownLine(1).replace('"message":""', '"message":"Zürich"'));
     writeFileSync(log(), Buffer.concat([Buffer.from(ownLine(0)), bad, umlaut]));
@@ -229,12 +229,12 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     rig.options = { openFiles };
   });
 
-  it('by renaming: the old file is read to its end, then the new one', async () => {
+  it('after a rename, reads the old file to its end and then the new file', async () => {
     writeFileSync(log(), ownLines(0, 5));
     await rig.start();
     await rig.untilSequence(5);
     renameSync(log(), rig.path('peer0.log.1'));
-    // The writer goes on with the file that it has open.
+    // The writer keeps appending to the renamed file, which it still has open.
     appendFileSync(rig.path('peer0.log.1'), ownLines(5, 8));
     writeFileSync(log(), '');
     appendFileSync(rig.path('peer0.log.1'), ownLines(8, 10));
@@ -267,7 +267,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     await rig.start({ pollMs: 3_600_000 });
     await rig.untilSequence(5);
     renameSync(log(), rig.path('peer0.log.2'));
-    // Less than a line. Its time is that of a truncation which came just after the search for rotated files.
+    // Write less than a line, with the time of a truncation just after the search for rotated files.
     writeAt(log(), ownLine(9).slice(0, 10), 300);
     await rig.collector.untilCaughtUp();
     await rig.stop();
@@ -281,7 +281,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
   it.each([
     ['renaming', renameSync],
     ['copying and truncating', copyFileSync],
-  ])('by %s, after the file was found and before its first read', async (_how, rotate) => {
+  ])('handles a rotation by %s between finding the file and first reading it', async (_how, rotate) => {
     writeAt(rig.path('peer0.log.2'), ownLines(100, 105), 100);
     writeAt(log(), ownLines(0, 5), 200);
     await rig.start();
@@ -305,7 +305,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(rig.store.sequence).toEqual(range(0, 12));
   });
 
-  it('of an empty log into compressed files does not hold up the next lines', async () => {
+  it('does not delay new lines when an empty log is rotated into compressed files', async () => {
     writeAt(log(), ownLines(0, 5), 100);
     await rig.start();
     await rig.untilSequence(5);
@@ -336,7 +336,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(rig.collector.status().deadLetters).toBe(1);
   });
 
-  it('that puts a number before the extension is warned of, because such a name may be that of a node', async () => {
+  it("warns of a rotation that puts a number before the extension, because such a name may be a node's", async () => {
     const warned = warnings();
     for (const [n, name] of ['peer0.log', 'peer0.1.log', 'orderer.1.log'].entries()) {
       writeFileSync(rig.path(name), ownLine(n));
@@ -384,7 +384,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(await rig.metric('ftl_collector_missed_files_total')).toBe(0);
   });
 
-  it('by copying and truncating: what was not read in time is read from the copy', async () => {
+  it('after copytruncate, reads the unread lines from the copy', async () => {
     writeFileSync(log(), ownLines(0, 5));
     await rig.start({ pollMs: 200 });
     await rig.untilSequence(5);
@@ -395,7 +395,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(30)).toEqual(range(0, 30));
   });
 
-  it('by copying and truncating while the collector is down', async () => {
+  it('handles copytruncate while the collector is down', async () => {
     writeFileSync(log(), ownLines(0, 5));
     await rig.start();
     await rig.untilSequence(5);
@@ -412,7 +412,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(32)).toEqual(range(0, 32));
   });
 
-  it('by truncating alone loses nothing that was read', async () => {
+  it('keeps the lines that were read before a plain truncation', async () => {
     writeFileSync(log(), ownLines(0, 5));
     await rig.start();
     await rig.untilSequence(5);
@@ -422,7 +422,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(await rig.metric('ftl_collector_rotations_total')).toBe(1);
   });
 
-  it('that reuses the inode is noticed by content', async () => {
+  it('detects a new file with the same inode by its content', async () => {
     writeFileSync(log(), ownLines(0, 3));
     await rig.start();
     await rig.untilSequence(3);
@@ -452,7 +452,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(await rig.metric('ftl_collector_lines_total')).toBe(0);
   });
 
-  it('before the first start: rotated files that the pattern matches come first, oldest first', async () => {
+  it('at the first start, reads the rotated files that the pattern matches first, oldest first', async () => {
     writeFileSync(rig.path('peer0.log.3.zst'), zstdCompressSync(ownLines(0, 1)));
     writeFileSync(rig.path('peer0.log.2.gz'), Buffer.concat([gzipSync(ownLines(1, 3)), gzipSync(ownLines(3, 5))]));
     writeFileSync(rig.path('peer0.log.1'), ownLines(5, 8));
@@ -461,7 +461,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
     expect(await rig.untilSequence(10)).toEqual(range(0, 10));
   });
 
-  it('leaves rotated files alone that nobody asked for', async () => {
+  it('at the first start, ignores rotated files that the pattern does not match', async () => {
     writeFileSync(rig.path('peer0.log.1'), ownLines(0, 5));
     writeFileSync(log(), ownLines(5, 8));
     await rig.start();
@@ -489,7 +489,7 @@ describe.each(WAYS)('rotation, $name', ({ openFiles }) => {
       rmSync(path);
       await until(() => !followed().includes(path));
     }
-    // One that comes back goes on where it was.
+    // A file that reappears is resumed at its earlier position.
     writeFileSync(rig.path('peer0-1.log'), ownLines(3, 6) + ownLines(6, 8));
     expect(await rig.untilSequence(8)).toEqual(range(0, 8));
     expect(followed()).toEqual([rig.path('peer0-1.log')]);
@@ -523,7 +523,7 @@ describe.each(WAYS)('compressed files, $name', ({ openFiles }) => {
     expect(letters[0].reason).toContain(rig.path('peer0.log.gz'));
   });
 
-  it('of kinds that are not read are named with the command that unpacks them, once', async () => {
+  it('reports an unsupported compressed file once, with the command that unpacks it', async () => {
     const deadLetters = { path: rig.path('dead.ndjson') };
     const path = rig.path('peer0.log.1.xz');
     writeFileSync(path, Buffer.from('fd377a585a0000ff12d941020021011c0a0a0a', 'hex'));

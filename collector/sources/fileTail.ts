@@ -124,7 +124,7 @@ export class FileTail implements Source {
     return this.#discovered && this.#scheduler.isIdle;
   }
 
-  /** Reads all streams now. `caughtUp` only knows of the changes that the last check has seen. */
+  /** Reads all streams now. `caughtUp` reflects only the changes that the last check has seen. */
   readAll(): void {
     this.#scheduler.wakeAll();
   }

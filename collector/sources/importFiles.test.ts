@@ -26,8 +26,8 @@ async function imported(...paths: string[]): Promise<ImportResult & { readonly i
   return { ...result, ids: [...store.records.keys()].toSorted() };
 }
 
-describe('what an import says of each file', () => {
-  it('tells who wrote a log, when, at which level, and what it yields', async () => {
+describe("the import's report on each file", () => {
+  it("reports a log's node, time range, level and number of records", async () => {
     const { reports } = await imported(CONTROL);
     expect(reports).toMatchObject([{ file: CONTROL, isRead: true, form: 'log' }]);
     expect(reports[0]?.summary).toBe(
@@ -36,12 +36,12 @@ describe('what an import says of each file', () => {
     );
   });
 
-  it('tells what stood around the lines', async () => {
+  it('reports the wrapper around the lines', async () => {
     const { reports } = await imported(`${CASES}timestamps-flag/docker-logs-t.txt`);
     expect(reports[0]?.summary).toContain('format: `docker logs --timestamps`');
   });
 
-  it('tells that blocks of an orderer hold no outcome, and what to do', async () => {
+  it("reports that an orderer's blocks have no validation codes, with the remedy", async () => {
     const { blockReports } = await imported(`${CASES}blocks/from-orderer`);
     expect(blockReports).toHaveLength(1);
     expect(blockReports[0]).toMatch(
@@ -50,7 +50,7 @@ describe('what an import says of each file', () => {
     expect((await imported(`${CASES}blocks/from-peer`)).blockReports[0]).toMatch(/ of cargo, with validation codes$/);
   });
 
-  it('tells why a log gives nothing', async () => {
+  it('reports why a log gives no records', async () => {
     const warnings = '2026-11-21 01:24:48.082 UTC 0042 WARN [peer.orderers] connectTo -> whatever\n'.repeat(3);
     writeFileSync(rig.path('warnings.log'), warnings);
     writeFileSync(

@@ -201,7 +201,7 @@ describe('a ledger folder with block files in object storage', () => {
     write(`${CHANNEL}blockfile_00000${file}.archived`, JSON.stringify({ format: 1, first, last, size, ...rest }));
   };
 
-  it('is imported as far as it is on the disk, with an error that names the other blocks', async () => {
+  it('imports the blocks that are on the disk, with an error that names the other blocks', async () => {
     describeFile(0, 0, 0, 1);
     describeFile(1, 1, 2, 1);
     describeFile(2, 3, 3, 1);

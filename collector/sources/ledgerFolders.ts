@@ -4,7 +4,7 @@ import { basename, dirname, join, sep } from 'node:path';
 /** The files in the data folder of a peer or orderer. Only its ledger files are of use. */
 
 const LEDGER_FILE = /^blockfile_\d{6,}(?:\.gz|\.zst)?$/;
-/** What an FTL peer with object storage keeps beside its ledger files. */
+/** The files that an FTL peer with object storage keeps beside its block files. */
 const ARCHIVE_FILE = /^blockfile_\d{6,}\.(?:archived(?:\.new)?|partial)$/;
 const LEVEL_DB = /^(?:\d{6,}\.(?:log|ldb|sst|tmp)|LOG(?:\.old)?|LOCK|CURRENT(?:\.bak|\.\d+)?|MANIFEST-\d+)$/;
 /** The path from the data folder (`peer.fileSystemPath`, `FileLedger.Location`) to the folder of a channel. */

@@ -5,7 +5,7 @@ import { LineSplitter } from './lineSplitter.ts';
 interface Seen {
   readonly text: string;
   readonly offset: number;
-  /** Where the splitter says the next line begins, asked while the line is handled. */
+  /** The offset of the next line, as the splitter reports it while this line is handled. */
   readonly next: number;
 }
 
@@ -54,7 +54,7 @@ describe('LineSplitter', () => {
     );
   });
 
-  it('gives up lines beyond the limit, whatever the chunks, and goes on behind them', () => {
+  it('skips lines above the limit, however the input is chunked, and continues after them', () => {
     fc.assert(
       fc.property(
         fc.array(fc.nat({ max: 60 }), { maxLength: 12 }),

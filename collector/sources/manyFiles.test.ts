@@ -35,7 +35,7 @@ describe('many followed files', () => {
     expect(await rig.metric('ftl_collector_lines_total')).toBe(1201);
   });
 
-  it('leave their checkpoints alone while nothing comes', async () => {
+  it('does not write the checkpoints of idle files', async () => {
     writeLogs(20);
     await rig.start({ openFiles: 3 });
     await rig.untilSequence(20);

@@ -114,7 +114,7 @@ export class ReadHistory {
   }
 }
 
-/** A compressed file that is empty or damaged has no first bytes, so its size stands in for them. */
+/** Identifies a finished file. An empty or damaged compressed file has no first bytes, so its size is used instead. */
 function doneKey({ head, size }: ReadFile): string {
   return `${head.length}:${head.length > 0 ? hashHead(head) : size}`;
 }

@@ -2,7 +2,7 @@ import { basename, dirname, join } from 'node:path';
 
 /** Suffixes of rotated files: `.1`, `.old`, `-20261121`, `.2026-11-21T10-20-30.123`. */
 const APPENDED = /^(.+?)(?:\.(?:\d{1,5}|old)|[.\-_]\d{4}-?\d\d-?\d\d[\dT:_.Z+-]*)$/;
-/** The same before the extension, as lumberjack and logrotate's `extension` option write it: `peer0-2026-11-21T10-20-30.log`. */
+/** A date before the extension, as lumberjack and logrotate's `extension` option write it: `peer0-2026-11-21T10-20-30.log`. */
 const INSERTED = /^(.+?)[.\-_]\d{4}-?\d\d-?\d\d[\dT:_.Z+-]*(\.[A-Za-z]\w*)$/;
 /** Names without an extension are not changed, because `node.1` may be the name of a node. */
 const HAS_EXTENSION = /.\.[A-Za-z]\w*$/;
@@ -44,7 +44,7 @@ export function groupByStream<T extends { readonly path: string }>(files: readon
   );
 }
 
-/** `peer.log` for `peer.1.log`, and any other path as it is. */
+/** Returns `peer.log` for `peer.1.log`, and any other path unchanged. */
 export function withoutNumber(path: string): string {
   return path.replace(NUMBERED, '$1$2');
 }

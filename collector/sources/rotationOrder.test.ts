@@ -15,7 +15,7 @@ describe('rotated files', () => {
     { times: 'all equal', mtimes: [7, 7, 7] },
     { times: 'of a copy, one after the other', mtimes: [9, 8, 7] },
     { times: 'of no order', mtimes: [2, 1, 2] },
-  ])('with numbers are read from the highest on, their times being $times', ({ mtimes }) => {
+  ])('reads numbered files from the highest number down, when their times are $times', ({ mtimes }) => {
     const [c, b, a] = mtimes as [number, number, number];
     expect(order(file('peer.log.1', a), file('peer.log.10.gz', c), file('peer.log.2', b))).toEqual([
       'peer.log.10.gz',
@@ -28,11 +28,11 @@ describe('rotated files', () => {
     ['peer.log-20261120', 'peer.log-20261121.gz', 'peer.log-20261122'],
     ['peer.log.2026-11-21T10:20:30', 'peer.log.2026-11-21T11:00:00', 'peer.log.2026-11-22T01:00:00'],
     ['peer-2026-11-21T10-20-30.123.log', 'peer-2026-11-21T10-20-31.000.log', 'peer-2026-12-01T00-00-00.000.log'],
-  ])('with dates are read in the order of these: %s', (...names) => {
+  ])('reads dated files in the order of their dates: %s', (...names) => {
     expect(order(...names.toReversed().map((name, index) => file(name, index)))).toEqual(names);
   });
 
-  it('that are counted upwards are read by their times, if their first lines confirm these', () => {
+  it('reads files whose numbers count upwards by modification time, if their first lines confirm that order', () => {
     const [one, two] = [file('peer.log.1', 10, line(1)), file('peer.log.2', 20, line(2))];
     expect(order(two, one)).toEqual(['peer.log.1', 'peer.log.2']);
     const copied = [file('peer.log.1', 10, line(2)), file('peer.log.2', 20, line(1))] as const;

@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 afterEach(() => rig.remove());
 
-/** Who wrote which file, by what the import says of them; and the records' IDs. */
+/** Imports the files, and returns the node that the report names for each file, and the records' IDs. */
 async function imported(files: Readonly<Record<string, readonly string[]>>) {
   for (const [name, lines] of Object.entries(files)) {
     writeFileSync(rig.path(name), `${lines.join('\n')}\n`);
@@ -36,7 +36,7 @@ async function imported(files: Readonly<Record<string, readonly string[]>>) {
   return { writers: Object.fromEntries(writers) as Record<string, string>, ids: [...store.records.keys()].toSorted() };
 }
 
-/** A log of which nothing says who wrote it. */
+/** A log that does not reveal which node wrote it. */
 const commits = (from: number, to: number, wait = 2) =>
   range(from, to).map((block) => {
     const time = new Date(Date.UTC(2026, 10, 21) + block * 1000 + wait).toISOString().replace('T', ' ').slice(0, -1);
@@ -45,7 +45,7 @@ const commits = (from: number, to: number, wait = 2) =>
   });
 
 describe('pieces of one log that overlap', () => {
-  it('are of the node that one of them names, in whatever order they come', async () => {
+  it('assigns all parts of a log to the node that one part names, in any order', async () => {
     const [monday, tuesday] = [PEER.slice(0, -20), PEER.slice(-40)];
     const expected = { 'monday.log': 'peer0.org1.example.com', 'tuesday.log': 'peer0.org1.example.com' };
     expect((await imported({ 'monday.log': monday, 'tuesday.log': tuesday })).writers).toEqual(expected);
@@ -113,7 +113,7 @@ describe('logs of several nodes', () => {
   });
 });
 
-it('takes the configured name for a piece of that log', async () => {
+it('uses the configured name for a part of that log', async () => {
   mkdirSync(rig.path('logs'));
   writeFileSync(rig.path('logs/one.log'), commits(0, 20).join('\n'));
   writeFileSync(rig.path('logs/two.log'), commits(10, 30).join('\n'));

@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => rig.remove());
 
-/** What the dead letters say of a file that is followed as a log. */
+/** Follows a file as a log, and returns the resulting dead letters. */
 async function toldOf(source: string): Promise<readonly { code: string; reason: string }[]> {
   copyFileSync(CASES + source, rig.path('given.log'));
   await rig.start({ deadLetters: { path: rig.path('dead.ndjson') } });
@@ -21,7 +21,7 @@ async function toldOf(source: string): Promise<readonly { code: string; reason: 
   return letters.map((line) => JSON.parse(line) as { code: string; reason: string });
 }
 
-describe('a file that is followed and is no log', () => {
+describe('a followed file that is not a log', () => {
   it.each([
     ['blocks/genesis.block', /^a block, not a log. Pass it with --blocks/],
     ['files-given-in-the-wrong-place/connection-nordfracht.json', /^a connection profile/],

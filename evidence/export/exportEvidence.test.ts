@@ -32,7 +32,7 @@ describe('an export', () => {
   const txId = BlockView.fromBytes(realBlock(37)).envelopes[0]?.channelHeader.txId as string;
   const subject = { kind: 'transaction', channel: 'mychannel', txId } as const;
 
-  it('without transactions of others does not contain them, and does not claim what it cannot prove', async () => {
+  it("leaves out other people's transactions on request, and does not claim what it cannot prove", async () => {
     await using recorded = await recordedEvidence('v3.1.5', folder.path);
     const { path } = await recorded.write('alone.zip', { subject, withoutOthers: true });
     const { result, statements } = await verifyEvidence(path);
@@ -48,7 +48,7 @@ describe('an export', () => {
     expect(block.data.length).toBe(BlockView.fromBytes(realBlock(37)).data.length);
   });
 
-  it('of a key has its versions and failed attempts, names its gaps, and is wrong for another key', async () => {
+  it("exports a key's versions, failed attempts and gaps, and fails verification for another key", async () => {
     await using recorded = await recordedEvidence('v3.1.5', folder.path);
     const [failed] = (await recorded.store.traces({ code: 'MVCC_READ_CONFLICT' })).items;
     const { namespace, key, txId: winner } = (await recorded.store.trace(failed!))!.conflictingWrites![0]!;
@@ -72,7 +72,7 @@ describe('an export', () => {
     });
   });
 
-  it('without blocks says so', async () => {
+  it('reports that the blocks are missing if it has none', async () => {
     await using recorded = await recordedEvidence('v3.1.5', folder.path);
     Object.assign(recorded.blocks, { block: () => Promise.resolve(null) });
     const { path, manifest } = await recorded.write('blockless.zip', { subject });
@@ -84,7 +84,7 @@ describe('an export', () => {
     ]);
   });
 
-  it('of too many transactions, or of none, writes no file', async () => {
+  it('writes no file for too many transactions or for none', async () => {
     await using recorded = await recordedEvidence('v3.1.5', folder.path);
     const few = recorded.write('many.zip', { subject: { kind: 'period' }, mostTransactions: 10 });
     await expect(few).rejects.toMatchObject({ code: 'too_large' });

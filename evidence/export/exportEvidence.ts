@@ -177,7 +177,7 @@ class Export {
     await this.#segments.write(this.#writer, this.#certificates);
   }
 
-  /** What FTL read from logs and blocks, and records of nodes whose stream is not in the file. */
+  /** Yields the unsigned records: those from logs and blocks, and those of nodes whose stream is not in the file. */
   async *#otherRecords(keys: readonly TraceKey[]): AsyncGenerator<string, void> {
     // Records about a block belong to all its transactions. A store that shows only a part shows other fields for each.
     const isSame = (this.#options.visibility ?? null) === null;

@@ -1,7 +1,7 @@
 import type { Completeness } from '#trace/history/completeness.ts';
 import type { Missing, Subject } from '../format.ts';
 
-/** What a file may lack because its period begins before the store is complete. The history of a key names its own gaps. */
+/** Lists what a file may lack because its period begins before the store is complete. A key's history reports its own gaps. */
 export function unreadPast(subject: Subject, completeness: Completeness | null): Missing[] {
   if (completeness === null || subject.kind === 'transaction' || subject.kind === 'key') {
     return [];

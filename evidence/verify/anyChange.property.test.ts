@@ -78,7 +78,7 @@ async function periodOfGoFabric(): Promise<string> {
   return (await recorded.write('period.zip', { subject: { kind: 'period', channel: 'mychannel', from, to } })).path;
 }
 
-/** With the shortest part of records, to save time. */
+/** Uses the shortest part with records, to save time. */
 async function transactionOfOwnNodes(): Promise<string> {
   const evidence = new EvidenceFiles(await EvidenceFiles.read(evidenceVector('transaction-1.zip')));
   evidence.removeParts(

@@ -22,7 +22,7 @@ export interface ExporterAuthority {
 export const authorityName = ({ msp, name, fingerprint }: ExporterAuthority): string =>
   `The CA ${name ?? fingerprint}${msp === null ? '' : ` of ${msp}`}`;
 
-/** A configuration whose CAs may say who a signer is. */
+/** A configuration whose CAs may vouch for a signer's identity. */
 export interface VouchingConfiguration {
   readonly bundle: ChannelBundle;
   readonly restOn: RestOn;

@@ -106,7 +106,7 @@ export class FileCertificates {
     }
   }
 
-  /** Only now is it known which of the channel's configurations count. */
+  /** Only at the end of a channel is it known which of its configurations are valid. */
   finishChannel(proof: ChannelProof): void {
     for (const [certificate, all] of this.#nodes) {
       const findings = all.splice(0).filter(({ configuration }) => proof.identifiesSigners(configuration));

@@ -54,7 +54,7 @@ it("refuses a node's and an exporter's certificate whose key cannot be decoded",
   const { raw, publicKey } = new X509Certificate(evidence.text(path));
   const key = publicKey.export({ type: 'spki', format: 'der' });
   const end = raw.indexOf(key) + key.length;
-  // Not a point of the curve.
+  // Zero the key's last 32 bytes, so that it is not a point on the curve.
   const pem = new X509Certificate(Buffer.from(raw).fill(0, end - 32, end)).toString();
   evidence.edit(path, () => pem);
   evidence.manifest.exporter.certificate = pem;

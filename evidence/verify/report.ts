@@ -9,7 +9,7 @@ export type ProofStatus = (typeof PROOF_STATUSES)[number];
 
 export interface Statement {
   readonly verdict: ProofStatus;
-  /** For scripts. docs/reference/formats.md lists all. */
+  /** A stable code for scripts. docs/reference/formats.md lists all codes. */
   readonly code: string;
   readonly text: string;
 }
@@ -18,7 +18,7 @@ export interface Statement {
 const MAX_PER_CODE = 50;
 const MAX_TEXT = 2000;
 
-/** What several transactions have in common. */
+/** A statement that applies to several transactions. */
 interface Group {
   readonly verdict: ProofStatus;
   readonly code: string;
@@ -69,7 +69,7 @@ export class Report {
     return statuses.has('failed') ? 'wrong' : statuses.has('missing') ? 'incomplete' : 'correct';
   }
 
-  /** Sorted by status. Of a wrong file, only what is wrong and who signed it, so that nobody quotes a proof from a forgery. */
+  /** The statements, sorted by status. A wrong file gets only its failures and its signer, so that nobody quotes a forgery's proofs. */
   get statements(): readonly Statement[] {
     const groups = [...this.#groups.values()].map(
       ({ verdict, code, one, many, count }): Statement => ({

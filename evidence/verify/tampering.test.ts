@@ -113,7 +113,7 @@ describe('a change after the export', () => {
   });
 });
 
-describe('a forgery by the exporter, who signs it', () => {
+describe('a forgery that the exporter has signed', () => {
   const changes: [string, string, (evidence: EvidenceFiles) => void][] = [
     ['arguments of a transaction', 'data_hash', (one) => one.editBlock(CONFLICT, changeArguments)],
     [
@@ -390,7 +390,7 @@ describe('a forgery by the exporter, who signs it', () => {
     expect(result.result).toBe('wrong');
   });
 
-  it('of a validation code is not seen, so the file says that codes prove nothing', async () => {
+  it('cannot detect a forged validation code, so the result says that codes prove nothing', async () => {
     const evidence = new EvidenceFiles(files);
     evidence.editBlock(CONFLICT, (block) => {
       const [signatures, lastConfig, filter, ...rest] = block.getMetadata()?.getMetadataList_asU8() ?? [];
@@ -484,7 +484,7 @@ describe('a file that is not an evidence file', () => {
     await expect(verifyEvidence(join(folder.path, path))).rejects.toMatchObject(refused);
   });
 
-  it('of a later version is refused', async () => {
+  it('refuses a file of a later format version', async () => {
     const evidence = new EvidenceFiles(files);
     Object.assign(evidence.manifest, { version: 2 });
     evidence.sign(recorded.exporter);

@@ -17,7 +17,7 @@ const write = (name: string, content: string | Uint8Array): string => {
   return path;
 };
 
-describe('what users trust', () => {
+describe('the blocks and certificates that users trust', () => {
   const [one, other] = [authority('ca.one'), authority('ca.other')];
 
   it('is read from CA certificates, MSP folders and configuration blocks', () => {

@@ -11,7 +11,7 @@ import { ProtoError } from '#fabric/protos/protoError.ts';
 import { EvidenceError } from '../evidenceError.ts';
 import { fileProblem } from '../fileProblem.ts';
 
-/** What the user got from the organisations themselves. */
+/** The blocks and CA certificates that the user got directly from the organisations. */
 export interface Trust {
   /** CA certificates. */
   readonly certificates: readonly Certificate[];
@@ -47,7 +47,7 @@ export function readTrust(paths: readonly string[]): Trust {
         throw cause;
       }
       const problem = fileProblem(path, cause);
-      // Files of any other kind fail as blocks, and where decoding ended tells nobody anything.
+      // Any other kind of file fails to decode as a block, and the position of that failure would not help the user.
       const reason = cause instanceof ProtoError ? '' : `: ${(cause as Error).message}`;
       throw new EvidenceError(
         'bad_trust',

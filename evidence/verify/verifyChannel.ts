@@ -26,7 +26,7 @@ export interface ChannelModules {
   readonly certificates: FileCertificates;
 }
 
-/** What a trace is compared with. */
+/** A transaction from the blocks, with which a trace is compared. */
 export interface KnownTransaction {
   /** The hash of the block that the manifest names; null if the file has no header of it. */
   readonly blockHash: string | null;

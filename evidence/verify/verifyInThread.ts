@@ -14,7 +14,7 @@ export type VerifyMessage =
   | { readonly code: EvidenceErrorCode; readonly message: string };
 
 const HEAP = { maxOldGenerationSizeMb: 176, maxYoungGenerationSizeMb: 8 };
-/** Of the whole process. It leaves room for what the thread allocates between two checks. */
+/** The memory limit for the whole process. It leaves room for what the thread allocates between two checks. */
 const MAX_RESIDENT_BYTES = 420_000_000;
 const CHECK_INTERVAL_MS = 5;
 

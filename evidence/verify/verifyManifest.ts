@@ -68,7 +68,7 @@ function verifyParts(parts: readonly Part[], names: readonly string[], report: R
   }
 }
 
-/** People who unpack the file go by the path, so a block must not be listed as a kind of file that nothing checks. */
+/** People who unpack the file rely on the paths, so a block must not be listed as a kind of file that nothing checks. */
 function hasItsPath({ path, kind, channel, number, node = '', stream = '' }: Part): boolean {
   switch (kind) {
     case 'block':

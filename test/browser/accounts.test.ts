@@ -159,7 +159,7 @@ test('a reader of Org2 signs in with OpenID Connect, sees only what Org2 may, an
     await page.getByText('All figures cover only what you may see: Org2MSP.').waitFor();
   }
 
-  // What the page offers to operators alone.
+  // Try a request that the page offers only to operators.
   const data = { subject: { type: 'identity', id: 'Org2MSP/User1@org2.example.com' } };
   const answer = await page.request.post(`${url}/api/v1/follow-ups`, { data });
   expect(answer.status()).toBe(403);

@@ -46,7 +46,7 @@ test.for([
 });
 
 test('prints a weakened policy on the first page of a report', async () => {
-  // What remains of A4 between margins of 15 mm, in CSS pixels.
+  // The width of A4 between margins of 15 mm, in CSS pixels.
   await using opened = await openPage(browser, ftl.url, { viewport: { width: 680, height: 1000 } });
   const { page } = opened;
   await page.emulateMedia({ media: 'print' });

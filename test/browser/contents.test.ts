@@ -38,29 +38,26 @@ const cellsOf = (panel: Locator, field: string) =>
 test.for([
   { locale: 'en-GB', did: 'What it did', changed: 'Changed item22', would: 'What it would have done' },
   { locale: 'zh-CN', did: '交易做了什么', changed: '更改了 item22', would: '交易本来会做什么' },
-])(
-  'what did this transaction change? Pasting its ID answers it in $locale',
-  async ({ locale, did, changed, would }) => {
-    await using watched = await openPage(browser, url, { locale });
-    const { page, complaints } = watched;
-    await page.goto(url);
-    await page.locator('.find-box input').fill(TRANSFER);
-    await page.keyboard.press('Enter');
-    await page.locator(`a[title="${TRANSFER}"]`).click();
+])("pasting a transaction's ID shows what it changed, in $locale", async ({ locale, did, changed, would }) => {
+  await using watched = await openPage(browser, url, { locale });
+  const { page, complaints } = watched;
+  await page.goto(url);
+  await page.locator('.find-box input').fill(TRANSFER);
+  await page.keyboard.press('Enter');
+  await page.locator(`a[title="${TRANSFER}"]`).click();
 
-    const panel = page.getByRole('region', { name: did });
-    await panel.getByText(changed).waitFor();
-    expect(await cellsOf(panel, 'Owner')).toEqual(['Ann', 'Zoe']);
-    expect(await panel.getByRole('listitem').allInnerTexts()).toEqual(['item22', 'Zoe']);
-    const { y = 0, height = Infinity } = (await panel.boundingBox()) ?? {};
-    expect(y + height).toBeLessThan(page.viewportSize()?.height ?? 0);
-    expect(await accessibilityProblems(page)).toEqual([]);
+  const panel = page.getByRole('region', { name: did });
+  await panel.getByText(changed).waitFor();
+  expect(await cellsOf(panel, 'Owner')).toEqual(['Ann', 'Zoe']);
+  expect(await panel.getByRole('listitem').allInnerTexts()).toEqual(['item22', 'Zoe']);
+  const { y = 0, height = Infinity } = (await panel.boundingBox()) ?? {};
+  expect(y + height).toBeLessThan(page.viewportSize()?.height ?? 0);
+  expect(await accessibilityProblems(page)).toEqual([]);
 
-    await page.goto(`${url}/trace/${CONFLICT}`);
-    await page.getByRole('region', { name: would }).getByRole('table').waitFor();
-    expect(complaints).toEqual([]);
-  },
-);
+  await page.goto(`${url}/trace/${CONFLICT}`);
+  await page.getByRole('region', { name: would }).getByRole('table').waitFor();
+  expect(complaints).toEqual([]);
+});
 
 test('ftl trace prints what the transaction changed', async () => {
   const { stdout } = await runFtl(['trace', TRANSFER, ...store]);

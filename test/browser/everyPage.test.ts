@@ -79,7 +79,7 @@ let example: Example;
 beforeAll(async () => {
   const imports = [inRepository('localnet/recording')];
   [ftl, browser] = await Promise.all([startFtl({ imports }), launchChromium()]);
-  // Those with problems have the longest texts.
+  // Transactions with problems have the longest texts.
   const answer = await fetch(`${ftl.url}/api/v1/traces?code=MVCC_READ_CONFLICT&limit=2`);
   const { items } = (await answer.json()) as { readonly items: readonly { readonly txId: string }[] };
   const incidents = (await (await fetch(`${ftl.url}/api/v1/incidents`)).json()) as { items: { id: string }[] };
@@ -130,7 +130,7 @@ test.concurrent.for([
           .catch(() => problems.push(`${path} is wider than ${width} px`));
       }
       problems.push(...(await accessibilityProblems(page)).map((problem) => `${path}: ${problem}`));
-      // With a positive number, an element would come before the link that skips the menu.
+      // An element with a positive tabindex would come before the link that skips the menu.
       const early = page.locator('[tabindex]:not([tabindex="0"], [tabindex="-1"])').first();
       await early.waitFor({ state: 'detached', timeout: 20_000 }).catch(() => problems.push(`${path}: tab order`));
     }
@@ -141,7 +141,7 @@ test.concurrent.for([
   },
 );
 
-/** These pages need nothing of the server. */
+/** These pages do not need the server. */
 const WITHOUT_SERVER = new Set(['/trace-file', '/runbooks/:name', '/sign-in', '*']);
 
 /** Opens all pages, several at a time, because they mostly wait. In the short form, each of the three tests opens another third. */

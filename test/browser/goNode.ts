@@ -3,11 +3,11 @@ import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type RecordedNode, serveRecorded } from '#test/kit/monitoring/operationsBodies.ts';
 
-/** For tests: the operations service of a Go node over HTTP: the recorded metrics, which grow with each scrape, and its health as the test wants it. */
+/** A fake operations service of a Go node. It serves recorded metrics that grow with each scrape, and the health that the test sets. */
 export class GoNode implements AsyncDisposable {
   /** Host and port. */
   readonly address: string;
-  /** What its health check says has failed. */
+  /** The components that its health check reports as failed. */
   failed: readonly { readonly component: string; readonly reason: string }[] = [];
   readonly #stack: AsyncDisposableStack;
 

@@ -97,7 +97,7 @@ test('changes a log specification temporarily and restores it', async () => {
   await page.locator(`[data-log-spec="${before}"]`).waitFor();
   await page.getByText(/Debug logging is expensive/).waitFor();
 
-  // What the node does not take, it says so itself, and nothing changes.
+  // The node refuses an invalid specification with its own message, and nothing changes.
   await page.getByRole('textbox', { name: 'Log specification' }).fill('gossip=loud');
   await page.keyboard.press('Enter');
   await page.locator('.log-spec [role="alert"]').getByText(/loud/).waitFor();
@@ -129,7 +129,7 @@ test('shows a killed peer as unreachable in the graph, on its page and in the no
     .poll(() => picture.getAttribute('aria-label'))
     .toMatch(/Health: .*peer0\.org1 healthy.*peer0\.org2 unreachable/);
 
-  // By the name in a sentence, without selecting the sentence.
+  // Click the node's name within a sentence, without selecting the sentence.
   await page.locator('.sentences').getByRole('link', { name: 'peer0.org2' }).first().click();
   await page.waitForURL((url) => url.pathname === `/nodes/${PEER2}`);
   await page.locator('.page-head [data-health="unreachable"]').waitFor();

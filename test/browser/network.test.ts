@@ -50,7 +50,7 @@ beforeAll(async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ftl-targets-'));
   stack.defer(() => rmSync(folder, { recursive: true, force: true }));
   const operations = join(folder, 'targets.json');
-  // Nothing listens at the last one's address, and no record tells of it.
+  // Nothing listens at the last node's address, and no record mentions that node.
   const nobody = { address: '127.0.0.1:1' };
   writeFileSync(
     operations,
@@ -79,7 +79,7 @@ async function drawnWithEveryNode(): Promise<void> {
   }, STRANGER);
 }
 
-/** With every node and call. */
+/** Opens the graph with every node and call shown. */
 async function open(query = '', options: BrowserContextOptions = {}): Promise<void> {
   opened = await openPage(browser, ftl.url, options);
   ({ page } = opened);
@@ -125,7 +125,7 @@ async function callsByApi({ from, to }: { from: number; to: number }): Promise<C
   return callsOf(edges, participantsOf([], edges));
 }
 
-/** What the graph holds of lines that are not quiet, as the API tells it of the time shown. */
+/** Waits until the graph's active lines match the API's calls for the time range shown. */
 async function drawsWhatTheApiTells(): Promise<void> {
   await expect
     .poll(async () => {
@@ -245,7 +245,7 @@ describe('time', () => {
     await page.getByText('whole time range shown').waitFor();
     const before = (await graph()).nodes.length;
 
-    // By keyboard: 56 of 60 steps are left out at the start.
+    // Use the keyboard to move the start forward by 56 of 60 steps.
     const from = page.getByRole('slider', { name: 'Shown from' });
     await from.focus();
     for (let step = 1; step <= 56; step++) {
@@ -255,11 +255,11 @@ describe('time', () => {
     await page.waitForURL((url) => url.searchParams.has('from'));
     await expect.poll(shownTime).toEqual({ from: whole.from + 56 * 15_000, to: whole.to });
     await drawsWhatTheApiTells();
-    // Who is quiet now stands where it stood.
+    // Nodes without calls in this range stay in the graph.
     expect((await graph()).nodes).toHaveLength(before);
     expect((await graph()).nodes.some(({ quiet }) => quiet === true)).toBe(true);
 
-    // From where everything is at the end, play starts where something happened first.
+    // If the slider is at the end, playback starts at the first activity.
     await page.getByRole('button', { name: 'back to latest' }).click();
     await page.getByText('whole time range shown').waitFor();
     // The page notes each step itself, because a slow test would miss some.

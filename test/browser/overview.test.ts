@@ -30,7 +30,7 @@ afterAll(async () => {
   await ftl?.stop();
 });
 
-/** Each block has a transfer, and an asset that is created. The first creation fails, and with a delay of ordering every other one. */
+/** Each block transfers one asset and creates another. The first creation fails, and so does every second one if ordering is delayed. */
 function dayOf(first: number, begin: number, delayMs: number): StoredRecord[] {
   return Array.from({ length: BLOCKS }, (_, n) => {
     const number = first + n;

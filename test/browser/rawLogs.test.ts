@@ -12,7 +12,7 @@ import { openPage } from './watchedPage.ts';
 const TRANSFER = '71695a8e';
 const MARKUP = '<img src=x> printed';
 
-test('what did the nodes log around this transaction? Its page shows the lines, until a mask is set', async () => {
+test("a transaction's page shows the nodes' log lines around it, until a mask is set", async () => {
   const folder = temporaryFolder();
   onTestFinished(folder.remove);
   const store = ['--store', `sqlite:${join(folder.path, 'ftl.db')}`];

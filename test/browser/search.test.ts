@@ -69,7 +69,7 @@ test('finds the transactions that Org2 started in the last hour in three clicks'
   // Every column is in sight.
   const last = await page.getByRole('columnheader', { name: 'findings' }).boundingBox();
   expect((last?.x ?? 0) + (last?.width ?? Infinity)).toBeLessThanOrEqual(1280);
-  // The same window at a zoom of 200 %.
+  // This size equals the same window at a zoom of 200 %.
   await page.setViewportSize({ width: 640, height: 400 });
   await page.waitForFunction('document.documentElement.scrollWidth <= 640');
   expect(opened.complaints).toEqual([]);
@@ -134,7 +134,7 @@ test('opens the transaction of a pasted log line, and suggests blocks and known 
   expect(page.url()).toContain(items[0]?.txId);
 });
 
-test('a pasted error shows its cause, its remedy and its transaction, and an unknown one says so', async () => {
+test('a pasted error shows its cause, its remedy and its transaction, and an unknown error is reported as unknown', async () => {
   const { items } = await search('limit=1&state=invalid');
   const txId = items[0]?.txId ?? '';
   const box = page.getByLabel('Transaction ID, or words and filters');
@@ -158,7 +158,7 @@ test('Back returns to the place in the list', async () => {
   await rows.hover();
   await page.mouse.wheel(0, 1500);
   await page.waitForFunction(`document.querySelector('.ant-table-tbody-virtual-holder').scrollTop >= 1000`);
-  // Only rows in sight are in the page.
+  // The page renders only the visible rows.
   await rows.locator('a[href^="/trace/"]').nth(8).click();
   await page.locator('.trace-page h1').waitFor();
   const txId = new URL(page.url()).pathname.split('/').at(-1);

@@ -22,7 +22,7 @@ export async function openPage(
   // Without a GPU, an animated placeholder takes a third of a core.
   const reducedMotion = 'reduce';
   const context = await browser.newContext({ viewport, reducedMotion, timezoneId: 'UTC', locale: 'en-GB', ...options });
-  // As long as `expect.poll` waits.
+  // Use the same timeout as `expect.poll`.
   context.setDefaultTimeout(60_000);
   const page = await context.newPage();
   page.on('console', (message) => {

@@ -48,7 +48,7 @@ export const org2 = ownOrganization('Org2MSP');
 const orderers = makeOrganization('OrdererMSP', 'orderer');
 const POLICY = signaturePolicyAsApplicationPolicy(signaturePolicyBytes("OR('Org1MSP.peer')"));
 
-/** What came back for a proposal. */
+/** The response to a proposal. */
 export interface Answer {
   readonly status: number;
   readonly message: string;
@@ -65,14 +65,14 @@ export interface BedOptions {
   readonly containers?: { readonly settings: ContainerSettings; readonly removeMs: number };
 }
 
-/** A peer of Org1 whose chaincode really runs, with two channels and blocks made by hand. */
+/** A peer of Org1 that runs real chaincode, with two channels whose blocks the test creates. */
 export class ChaincodeBed implements AsyncDisposable {
   readonly peer: TestPeer;
   readonly runtime: ChaincodeRuntime;
   readonly packages: DiskPackageStore;
   readonly folder: string;
   readonly lines: string[];
-  /** Where chaincode connects to. */
+  /** The address to which chaincode connects. */
   readonly address: string;
   readonly #definitions: TestDefinitions;
   readonly #makers = new Map<string, BlockMaker>();

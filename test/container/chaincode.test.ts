@@ -52,7 +52,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
   }, LONG_MS);
   afterAll(() => engine?.[Symbol.asyncDispose](), LONG_MS);
 
-  it('builds Node chaincode once, runs it over TLS within its limits, tells its crash and removes it at the stop', async () => {
+  it('builds Node chaincode once, runs it over TLS within its limits, reports its crash, and removes it when the peer stops', async () => {
     const metrics = new Registry();
     const recorded: unknown[] = [];
     const tracer = {
@@ -101,10 +101,10 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     expect(await engine.containers()).toEqual([]);
   });
 
-  it("calls the scripts of Java's image, and tells an exit before the registration with the last output", async () => {
+  it('calls the scripts of the Java image, and reports an exit before registration with the last output', async () => {
     await using bed = await startBed({ 'vm.docker.attachStdout': 'true' });
     const packageId = await install(bed, 'java', { 'notes.jar': '' });
-    // As a Go peer leaves it.
+    // Create a container like the one that a Go peer leaves behind.
     const name = `--name=dev-Peer0-${packageId.replace(':', '-')}`;
     await engine.podman.run('create', name, '--network=none', settingsWith().images.java, 'sh');
     const output = `java /root/chaincode-java/chaincode/notes.jar --peerAddress ${bed.address}`;
@@ -123,7 +123,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     );
   });
 
-  it('tells a failed build with its output, and leaves no container', async () => {
+  it('reports a failed build with its output, and leaves no container', async () => {
     await using bed = await startBed();
     await install(bed, 'java', { 'README.md': '' });
     const message = await failureOf(bed);
@@ -169,7 +169,7 @@ describe('chaincode in containers', { ...needs('containers'), timeout: LONG_MS }
     expect(message).toMatch(/options: .*--disable-sigusr1/);
   });
 
-  it("runs beside another peer's container of the same name, and tells its exit after a restart of the engine", async () => {
+  it("runs beside another peer's container of the same name, and reports its exit after a restart of the engine", async () => {
     const source = { label: 'every_1', type: 'node', path: CONTRACT };
     await using first = await startBed();
     await using second = await startBed();

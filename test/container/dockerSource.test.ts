@@ -56,7 +56,7 @@ describe("Podman's API", { ...needs('containers'), timeout: PATIENT.timeout }, (
   }, PATIENT.timeout);
   afterAll(() => stack.disposeAsync(), PATIENT.timeout);
 
-  describe('as a platform', () => {
+  describe('as a container platform', () => {
     dockerPlatformCompliance(() => ({ engine: podman, folder, environment: environment() }));
   });
 

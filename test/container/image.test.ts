@@ -15,7 +15,7 @@ import { list, read } from '../unit/elk/elkFiles.ts';
 const CHECKOUT = fileURLToPath(new URL('../..', import.meta.url));
 const BASE = 'localhost/node-base';
 const IMAGE = 'localhost/fabric-ftl';
-/** As Compose and Kubernetes run it. Without a network, FTL can listen on all addresses, and requests come from inside. */
+/** The restrictions of Compose and Kubernetes. The container has no network, so FTL may listen on all addresses. */
 const CONFINED = [
   '--read-only',
   '--read-only-tmpfs=false',

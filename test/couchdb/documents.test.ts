@@ -14,7 +14,7 @@ afterAll(() => client.close());
 
 const deep = (levels: number): string => `{"a": ${'['.repeat(levels - 1)}${']'.repeat(levels - 1)}}`;
 
-// Each character stands for one byte.
+// Each character represents one byte.
 it.each([
   ['sorts names by their bytes', '{ "b":1, "10":2, "9":{"z":[],"a":{}} }', '{"10":2,"9":{"a":{},"z":[]},"b":1}'],
   ['keeps the last of two equal names', '{"a":{"x":1},"\\u0061":{"y":2}}', '{"a":{"y":2}}'],

@@ -20,7 +20,7 @@ let databases = 0;
 
 afterAll(() => client.close());
 
-/** The same values and indexes in CouchDB and in the peer. */
+/** Loads the same values and indexes into CouchDB and into the peer's own query engine. */
 async function bothWith(state: readonly (readonly [string, string])[], indexes: readonly object[]) {
   const place = { client, database: `${client.settings.databasePrefix}${databases++}`, namespace };
   const values = new Map(state);
@@ -54,7 +54,7 @@ async function pagesOf(find: RichQueries['find'], query: object | string, pageSi
     for (let bookmark = '', isFull = true; isFull; ) {
       const page = await find({ namespace, query: text, pageSize, bookmark });
       const found = page.matches.map(({ key, value, version }) => [key, Buffer.from(value).toString(), version.tx]);
-      // Of an impossible range CouchDB names any index.
+      // For an empty range, CouchDB names an arbitrary index, so the index is not compared.
       pages.push({ found, index: found.length === 0 ? null : page.index });
       ({ bookmark } = page);
       isFull = found.length === pageSize;

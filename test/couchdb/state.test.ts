@@ -54,22 +54,25 @@ describe('values', () => {
   it.each([
     [64 * 2 ** 20, '{"b": 2, "a": 1}'],
     [0, '{"a":1,"b":2}'],
-  ])('come back as written only if they were read before, with a cache of %i bytes', async (cacheBytes, known) => {
-    await using state = await openCouchState(ADDRESS, { cacheBytes });
-    await write(state, 1, { cc: { read: 'x', unread: 'x', deleted: 'x', large: 'x' } });
-    await state.getVersions([{ namespace: 'cc', key: 'unread' }]);
-    await Promise.all(['read', 'deleted', 'large', 'absent'].map((key) => read(state, key)));
-    await write(state, 2, { cc: { deleted: null } });
-    const [written, rewritten] = ['{"b": 2, "a": 1}', '{"a":1,"b":2}'];
-    const large = written + ' '.repeat(70_000);
-    await write(state, 3, { cc: { read: written, unread: written, deleted: written, absent: written, large } });
-    const keys = ['read', 'unread', 'deleted', 'absent', 'large'];
-    expect(await Promise.all(keys.map((key) => read(state, key)))).toEqual([
-      known,
-      ...keys.slice(1).map(() => rewritten),
-    ]);
-    expect(await ranged(state)).toContain(`read=${rewritten}`);
-  });
+  ])(
+    'returns values byte for byte as written only if they were read before, with a cache of %i bytes',
+    async (cacheBytes, known) => {
+      await using state = await openCouchState(ADDRESS, { cacheBytes });
+      await write(state, 1, { cc: { read: 'x', unread: 'x', deleted: 'x', large: 'x' } });
+      await state.getVersions([{ namespace: 'cc', key: 'unread' }]);
+      await Promise.all(['read', 'deleted', 'large', 'absent'].map((key) => read(state, key)));
+      await write(state, 2, { cc: { deleted: null } });
+      const [written, rewritten] = ['{"b": 2, "a": 1}', '{"a":1,"b":2}'];
+      const large = written + ' '.repeat(70_000);
+      await write(state, 3, { cc: { read: written, unread: written, deleted: written, absent: written, large } });
+      const keys = ['read', 'unread', 'deleted', 'absent', 'large'];
+      expect(await Promise.all(keys.map((key) => read(state, key)))).toEqual([
+        known,
+        ...keys.slice(1).map(() => rewritten),
+      ]);
+      expect(await ranged(state)).toContain(`read=${rewritten}`);
+    },
+  );
 
   it('are refused in a simulation with the words of Go, and the last page names the end of its range', async () => {
     await using state = await openCouchState(ADDRESS);
@@ -121,7 +124,7 @@ describe('a commit', () => {
     expect(paths.map((path) => path.split('/').at(-1))).toEqual(['_all_docs', '_bulk_docs', 'statedb_savepoint']);
   });
 
-  it('that is cut off between two bulk writes is completed when the database is opened again', async () => {
+  it('completes a commit that was interrupted between two bulk writes when the database is reopened', async () => {
     await using own = await rig({ maxBatchUpdateSize: 1 });
     const before = await own.open(0);
     await write(before, 0, { cc: { a: '0', b: '0' }, other: { a: '0' } });
@@ -155,7 +158,7 @@ describe('a commit', () => {
 });
 
 describe('a database', () => {
-  it('fails for good if CouchDB comes back with an older state', async () => {
+  it('fails permanently if CouchDB restarts with an older state', async () => {
     await using own = await rig({ cacheBytes: 0 });
     const state = await own.open(0);
     await write(state, 7, { cc: { a: '7' } });

@@ -67,7 +67,7 @@ async function contentOf(store: string): Promise<{ records: number; traces: Trac
   }
 }
 
-/** As soon as somebody listens. */
+/** Connects as soon as the port is open. */
 async function connected(port: number): Promise<LumberjackClient> {
   for (;;) {
     const client = await LumberjackClient.connect({ port, tls: TRUSTED }).catch(() => null);
@@ -116,7 +116,7 @@ describe('logs that are shipped with the Beats protocol', () => {
       };
       let earlier = 0;
       const onAcknowledged = (acknowledged: number) => {
-        // What was acknowledged last has left, the next windows are on their way.
+        // Kill the collector just after an acknowledgement, while the next windows are in flight.
         if (kills.length === 0 || earlier + acknowledged < kills[0]!) {
           return;
         }
@@ -130,7 +130,7 @@ describe('logs that are shipped with the Beats protocol', () => {
       }
       await restarting;
       expect(kills).toEqual([]);
-      // What came last, sent once more, shows that the collector is there again.
+      // Send the last events again, to make sure that the collector is back.
       const last = await connected(port);
       await last.send(events.slice(-10));
       last.cut();
@@ -154,7 +154,7 @@ describe('logs that are shipped with the Beats protocol', () => {
       await client?.gone;
       expect(client?.acks ?? []).toEqual([]);
     }
-    // It still listens, to those who have one.
+    // It still accepts senders that have a certificate.
     await first.send(filebeatEvents(Buffer.from('another line\n'), '/l'));
     first.cut();
     const { status, stderr } = await collector.stop();

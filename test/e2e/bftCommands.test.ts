@@ -14,7 +14,7 @@ import { temporaryFolder } from '../kit/temporaryFolder.ts';
 
 const ORDERER = { port: 0, adminPort: 0, operationsPort: 0 };
 const PEER = 'peer0.org1.example.com';
-/** With the default heartbeat timeout, an idle leader that restarts remains the leader. Only one that is heard counts as a censor. */
+/** With the default heartbeat timeout, an idle leader stays leader across a restart. Only a responsive leader counts as a censor. */
 const BFT = {
   leaderHeartbeatCount: 200,
   requestForwardTimeout: '1s',

@@ -15,7 +15,7 @@ const log = join(folder, 'node.log');
 writeFileSync(log, 'this is no record\n');
 const ARGUMENTS = ['collect', '--store', `sqlite:${join(folder, 'ftl.db')}`, '--logs', log];
 
-it('a collector without a page tells how it does, in what the rules ask for', async () => {
+it('a collector without a server exports the metrics that the alert rules need', async () => {
   const child = spawnFtl([...ARGUMENTS, '--metrics', '127.0.0.1:0']);
   const over = finished(child);
   try {

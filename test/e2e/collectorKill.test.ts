@@ -28,7 +28,7 @@ import { runs } from '#test/kit/setup/testRuns.ts';
 import { vectorPath } from '../kit/setup/vectorPath.ts';
 
 const CHILD = fileURLToPath(new URL('collectorChild.ts', import.meta.url));
-/** In all; `FTL_TEST_KILLS=200` for the record. */
+/** The total number of kills. Set `FTL_TEST_KILLS=200` for a thorough run. */
 const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? runs(18));
 const ROUNDS = Math.max(110, KILLS * 6);
 const ROTATIONS = 11;
@@ -97,7 +97,7 @@ class Collector {
 
 type Rotation = 'rename' | 'compress' | 'copytruncate';
 
-/** Somebody's logger and logrotate: appends pieces that end anywhere, rotates now and then. Keeps the whole text beside. */
+/** Simulates a logger with logrotate. It appends chunks that end anywhere, rotates now and then, and remembers the whole text. */
 class Writer {
   readonly #path: string;
   readonly #text: Buffer;
@@ -114,7 +114,7 @@ class Writer {
     writeFileSync(whole, text);
   }
 
-  /** Writes until the given share of all is there; a rotation only between two lines, as loggers do it. */
+  /** Writes up to the given share of the text. Like a real logger, it rotates only between two lines. */
   write(share: number): void {
     const end = Math.floor(this.#text.length * share);
     appendFileSync(this.#path, this.#text.subarray(this.#position, end));
@@ -163,7 +163,7 @@ function stock(name: string): Buffer {
   return gunzipSync(readFileSync(vectorPath(name)));
 }
 
-/** What a collector that nobody kills makes of the same lines, never rotated. */
+/** Returns the records of an uninterrupted collector for the same lines, without rotation. */
 async function uninterrupted(logs: string): Promise<MemoryRecords> {
   const store = new MemoryRecords();
   const collector = await startCollector(

@@ -13,16 +13,16 @@ import { authority, issue, revocationList } from '#test/kit/organization/authori
 import type { BlockView } from '#fabric/protos/blockView.ts';
 import { CHANNEL, type Endorsed, type LiveNetwork, signerOf } from '#test/kit/processes/liveNetwork.ts';
 
-/** A transaction that was sent, and what its client was told. */
+/** A transaction that was sent, and the result that its client got. */
 export interface Sent {
   readonly txId: string;
-  /** TxValidationCode's name; else status and words of who refused it; empty where nobody was asked to order it. */
+  /** The validation code's name, or the status and message of a refusal. Empty if the transaction was never submitted. */
   readonly told: string;
 }
 
 const HOUR_MS = 60 * 60 * 1000;
 
-/** The kinds of transactions that clients send, well or badly, by name. Each is sent once; those with an order among them in this one. */
+/** The kinds of valid and faulty transactions that clients send, by name. Each is sent once, in this order. */
 export const SENDERS = {
   async 'a transaction as it should be'(network) {
     return ordered(network, await network.endorse(['put', 'good', 'value']));
@@ -53,7 +53,7 @@ export const SENDERS = {
     const [one, other] = (await Promise.all(
       both.map((endorsed) => ordered(network, endorsed, network.connections.broadcaster)),
     )) as [Sent, Sent];
-    // Which of the two comes first is open: the one that did is valid.
+    // Either transaction may be ordered first and be valid, so return the other.
     return one.told === 'VALID' ? other : one;
   },
   async 'asked for a range to which another added'(network) {
@@ -257,7 +257,7 @@ function textOf(error: unknown): string {
   throw error;
 }
 
-/** Somebody whose certificate comes from an authority that says that it is the organisation's. */
+/** Returns a signer whose certificate comes from a CA that only pretends to be the organisation's. */
 function strangerOf(mspId: string, unit: string): Signer {
   return signerOf(mspId, issue(authority('ca.nowhere'), { name: 'stranger', units: [unit] }));
 }
@@ -270,9 +270,9 @@ function expired(network: LiveNetwork): Signer {
 
 interface Revocation {
   readonly lost: Signer;
-  /** What the client had endorsed before. */
+  /** The transaction that the client got endorsed before the change. */
   readonly endorsed: Endorsed;
-  /** With the configuration. */
+  /** The block with the new configuration. */
   readonly block: BlockView;
 }
 
@@ -303,7 +303,7 @@ async function revoke(network: LiveNetwork): Promise<Revocation> {
   const admin = network.connections.signer(org1, 'Admin');
   const signatures = [await signConfigUpdate(configUpdate, admin)];
   await network.order(await configUpdateEnvelope(CHANNEL, { configUpdate, signatures }, admin));
-  // It is a block of its own; what comes after it in the same stream of blocks is decided by it.
+  // The configuration gets its own block, and applies to the transactions after it.
   await network.submit(['put', 'after', 'revocation']);
   const blocks = await network.blocks();
   const block = blocks.findLast(({ envelopes }) => envelopes[0]?.channelHeader.type === common.HeaderType.CONFIG);

@@ -59,7 +59,7 @@ describe('an application with the unmodified SDK', () => {
   });
 
   it('endorses, submits and gets the commit status with offline signing', async () => {
-    // As a client without the key has it: bytes go out, signatures come back.
+    // Sign offline, as a client without the key does: it hands out bytes and gets signatures back.
     const offline = connect({ client, identity: signing(live.client).identity, hash: hash.none });
     const sign = (message: Uint8Array): Promise<Uint8Array> => live.client.sign(message);
     const unsigned = offline

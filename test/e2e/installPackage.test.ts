@@ -12,12 +12,12 @@ import { type PackageRegistry, startPackageRegistry } from '../kit/processes/pac
 import { spawnServing } from '../kit/processes/servingFtl.ts';
 
 const CHECKOUT = fileURLToPath(new URL('../..', import.meta.url));
-/** What a clone has not. */
+/** The files that a fresh clone does not have. */
 const NOT_CLONED = new Set(
   ['node_modules', 'dist', '.git', '.cache', 'ftl-data', 'coverage'].map((name) => join(CHECKOUT, name)),
 );
 
-/** The default network, with ports that nobody else takes between two starts. */
+/** The default network, with ports that no other process can take between two starts. */
 const LAYOUT = `organizations:
   - { name: Orderer, domain: example.com, orderers: [{ name: orderer, port: 0, adminPort: 0, operationsPort: 0 }] }
   - { name: Org1, peers: [{ port: 0, chaincodePort: 0, operationsPort: 0 }] }
@@ -38,7 +38,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** What somebody does who has just installed FTL: starts it, looks at the page, ends it. Every test file fails that leaves a process. */
+/** Does what a new user does: starts FTL, opens the page, and stops it. A process that is left behind fails the test file. */
 async function showTraces(command: string, sample: keyof typeof CHAINCODES): Promise<Finished> {
   const cwd = join(folder, 'data');
   mkdirSync(cwd);
@@ -147,7 +147,7 @@ if (IS_LONG) {
   test('shows traces and provides type declarations after an install from a git URL', PATIENCE, async () => {
     const sources = join(folder, 'sources');
     cpSync(CHECKOUT, sources, { recursive: true, filter: (path) => !NOT_CLONED.has(path) });
-    // The registry packs anew what was installed: other bytes.
+    // The test registry repacks the installed packages, so their checksums differ.
     const lock = join(sources, 'package-lock.json');
     writeFileSync(lock, readFileSync(lock, 'utf8').replaceAll(/\n *"integrity": "[^"]*",?/g, ''));
     const project = await installFromGit(sources);

@@ -29,7 +29,7 @@ beforeAll(async () => {
 
 afterAll(() => bed?.[Symbol.asyncDispose]());
 
-it('launches the Java chaincode that Maven has built, over TLS, and tells its exit', async () => {
+it('launches the Java chaincode that Maven has built, over TLS, and reports its exit', async () => {
   bed.runBy('every', built);
   await bed.submit('put', ['built', 'by Maven ✓']);
   expect(await bed.invoke('get', ['built'])).toMatchObject({ message: '', payload: 'by Maven ✓' });

@@ -1,4 +1,4 @@
-/** For tests: imports the blocks of a folder into a ledger until it is done or killed; tells each block that is in. */
+/** A child process that imports a folder's blocks into a ledger until it is done or killed. It prints each committed block. */
 import { importBlocks } from '#app/cli/ledger/importBlocks.ts';
 
 const [ledger, blocks, state, overlap] = process.argv.slice(2) as [string, string, 'leveldb' | 'memory', string];

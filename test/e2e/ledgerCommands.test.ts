@@ -28,7 +28,7 @@ const lines = (text: string): unknown[] =>
     .filter((line) => line !== '')
     .map((line) => JSON.parse(line) as unknown);
 
-/** What every file below a folder holds. */
+/** Returns a hash of the contents of all files below a folder. */
 async function fingerprint(folder: string): Promise<string> {
   const digest = createHash('sha256');
   for (const name of (await readdir(folder, { recursive: true })).toSorted()) {
@@ -40,7 +40,7 @@ async function fingerprint(folder: string): Promise<string> {
   return digest.digest('hex');
 }
 
-/** As orderers keep blocks. */
+/** Removes a block's validation codes, as in an orderer's copy. */
 function withoutCodes(bytes: Uint8Array): Uint8Array {
   const block = common.Block.deserializeBinary(bytes);
   const metadata = block.getMetadata()?.getMetadataList_asU8() ?? [];
@@ -223,7 +223,7 @@ describe('ftl ledger', () => {
     await cp(join(ledger, 'chains/chains'), join(folder, 'chains/chains'), { recursive: true });
     const file = join(folder, 'chains/chains/mychannel/blockfile_000000');
     const bytes = await readFile(file);
-    // The codes of block 44, one valid and one duplicate, stand before its empty metadata and its commit hash.
+    // Find the codes of block 44, one valid and one duplicate, which precede its empty metadata and its commit hash.
     const at = bytes.indexOf(Buffer.of(2, 0, 9, 0, 0x22, 0x0a, 0x20));
     expect(at).toBeGreaterThan(0);
     bytes[at + 2] = 0;

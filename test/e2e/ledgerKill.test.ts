@@ -15,7 +15,7 @@ import { EXPIRY_CHANNEL, expiryBlocks } from '../unit/expiryChain.ts';
 const KILLS = Number(process.env['FTL_TEST_KILLS'] ?? 4 * runs(3));
 const CHILD = resolve(import.meta.dirname, 'ledgerChild.ts');
 
-/** What an import is to lead to. */
+/** The expected result of an import. */
 interface Imported {
   readonly channel: string;
   /** Folder with a file a block. */
@@ -100,7 +100,7 @@ describe.each([
       for (let complete = false; !complete; ) {
         const kill = kills < KILLS / 4 ? { blocks: Math.floor(Math.random() * 12), after: Math.random() * 12 } : null;
         const { told, killed } = await runImport(folder, chain, [state, overlap], kill);
-        // What was told before the kill was right.
+        // Every block that was reported before the kill must be correct.
         for (const line of told) {
           const [number, hash] = line.split(' ');
           expect(hash).toBe(chain.hashes[Number(number)]);

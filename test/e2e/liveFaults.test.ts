@@ -24,7 +24,7 @@ const PEER1 = 'peer0.org1.example.com';
 const PEER2 = 'peer0.org2.example.com';
 const MAX_MESSAGE = 1024 * 1024;
 const WAIT_MS = 30_000;
-/** Of `common.BlockMetadataIndex`. */
+/** Indices from `common.BlockMetadataIndex`. */
 const TRANSACTIONS_FILTER = 2;
 const COMMIT_HASH = 4;
 const GRPC_HEADERS = { ':method': 'POST', 'content-type': 'application/grpc', te: 'trailers' };
@@ -32,7 +32,7 @@ const GRPC_HEADERS = { ':method': 'POST', 'content-type': 'application/grpc', te
 let network: LiveNetwork;
 let steady: SteadyClient;
 let clients = 0;
-/** Of all steady clients. */
+/** The transactions that were acknowledged to any of the steady clients. */
 const acknowledged: string[] = [];
 
 beforeAll(async () => {
@@ -74,11 +74,11 @@ async function exchange(client: GrpcClient, path: string, kind: 'unary' | 'strea
     return;
   }
   const stream = client.stream(path, options);
-  // What ends the call is told to whoever reads.
+  // Ignore send errors, because the reader of the stream gets the error that ends the call.
   stream.send(bytes).catch(() => {});
   stream.end();
   for await (const _ of stream) {
-    // Answers as they come.
+    // Discard the responses.
   }
 }
 
@@ -102,7 +102,7 @@ describe('malformed requests', () => {
       const send = (bytes: Uint8Array): Promise<string> => statusOf(() => exchange(client, path, kind, bytes));
       expect(await send(Buffer.from('no message'))).toBe('INTERNAL');
       expect(await send(new Uint8Array(3 * MAX_MESSAGE))).toBe('RESOURCE_EXHAUSTED');
-      // Nothing at all is a message, and an answer or an error tells what it lacks.
+      // Zero bytes are a valid empty message, so the handler runs and reports what is missing.
       expect(await send(new Uint8Array(0))).toBe(kind === 'unary' ? 'UNKNOWN' : 'OK');
       for (let round = 0; round < 10; round++) {
         expect(await send(randomBytes(300))).toMatch(/^(?:INTERNAL|UNKNOWN|OK)$/);
@@ -266,7 +266,7 @@ describe('a peer whose disk is full', () => {
     const { pid, data, log } = folder.node(PEER2);
     await stopProcess(pid, WAIT_MS);
     const { size } = statSync(join(data, 'ledgersData/chains/chains', CHANNEL, 'blockfile_000000'));
-    // A limit on the size of files stands for a full disk; sh counts in 512 bytes.
+    // A file size limit simulates a full disk. sh counts it in units of 512 bytes.
     const limited = `ulimit -f ${Math.ceil((size + 500_000) / 512)}; exec "$0" "$@"`;
     await startProcess(peerProcess(folder, node, { program: 'sh', args: ['-c', limited, FTL.program, ...FTL.args] }));
     await Promise.all([0, 1, 2, 3].map((number) => steadily(large(number))));
@@ -328,7 +328,7 @@ describe('the ledgers after all faults', () => {
   });
 });
 
-/** As the steady client's. */
+/** Submits a transaction as the steady client does. */
 async function steadily(args: readonly string[]): Promise<void> {
   const { proposal, answers } = await network.propose(network.request(args, { chaincode: STEADY }), {
     endorsers: [network.peers[0]],

@@ -14,7 +14,7 @@ import { type Kind, type Sent, SENDERS } from './faultyTransactions.ts';
 
 type Recording = 'fabric-v3.1.5' | 'field-two-channels';
 
-/** What became of a transaction, and what its trace says of it. */
+/** A transaction's outcome, and what its trace reports. */
 interface Shape {
   readonly code: string | null;
   /** Codes of its copies. */
@@ -23,10 +23,10 @@ interface Shape {
   readonly findings: readonly string[];
 }
 
-/** By then a transaction would be in a block: a little more than `trace/assemble/settling.ts` waits. */
+/** A transaction must be in a block by this time, which is a little longer than `trace/assemble/settling.ts` waits. */
 const SETTLED_MS = 5500;
 
-/** Nobody was asked to order it. */
+/** The client got no result, because it never submitted the transaction. */
 const NOTHING = /^$/;
 
 /** Kinds that Go networks were recorded with: the recording's step, the outcome by which its transactions of this kind are known. */
@@ -66,7 +66,7 @@ const RECORDED: readonly {
     recording: 'fabric-v3.1.5',
     step: 'endorsement-policy-failure',
     outcome: ['ENDORSEMENT_POLICY_FAILURE'],
-    // To a Go peer these are one kind: whoever's signature does not hold, or holds for something else, has not endorsed.
+    // A Go peer treats these cases alike: an endorsement with an invalid or unrelated signature does not count.
     kinds: {
       'endorsed by one organisation': /^ENDORSEMENT_POLICY_FAILURE$/,
       'endorsed twice by one organisation': /^ENDORSEMENT_POLICY_FAILURE$/,
@@ -153,7 +153,7 @@ const UNRECORDED: Partial<Readonly<Record<Kind, readonly [RegExp, Shape]>>> = {
   ],
 };
 
-/** That depend on how fast a machine is, and nothing else. */
+/** These findings depend only on the machine's speed. */
 const OF_TIME = new Set(['slow_stage', 'clock_skew']);
 
 function shapeOf({ code, duplicates, findings }: Trace): Shape {
@@ -182,7 +182,7 @@ async function recordedShapes(recording: Recording, step: string, outcome: reado
   return [...new Map(shapes.map((shape) => [JSON.stringify(shape), shape])).values()];
 }
 
-/** Of what was never ordered, a log shows the ID's beginning only. */
+/** For a transaction that was never ordered, the log has only a prefix of the ID. */
 function stepOf({ txId, txIdPrefix }: Trace, steps: ReadonlyMap<string, string>): string | undefined {
   if (txIdPrefix === undefined) {
     return steps.get(txId);

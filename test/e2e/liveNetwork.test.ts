@@ -16,7 +16,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The default network, with ports that nobody else takes between two starts. */
+/** The default network, with ports that no other process can take between two starts. */
 const LAYOUT = `organizations:
   - { name: Orderer, domain: example.com, orderers: [{ name: orderer, port: 0, adminPort: 0, operationsPort: 0 }] }
   - { name: Org1, peers: &peers [{ port: 0, chaincodePort: 0, operationsPort: 0 }, { port: 0, chaincodePort: 0, operationsPort: 0 }] }

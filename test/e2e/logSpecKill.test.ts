@@ -63,7 +63,7 @@ interface Entry {
   readonly restores: string;
   readonly until: number;
 }
-/** What is written down, by file. */
+/** Returns the saved log specifications, by file. */
 function writtenDown(): [string, Entry][] {
   const kept = join(folder, 'log-specs');
   return readdirSync(kept)
@@ -81,7 +81,7 @@ describe('log specifications after FTL was killed', () => {
     expect((await first.end('SIGKILL')).signal).toBe('SIGKILL');
     expect(specs()).toEqual(['gossip=debug:info', 'gossip=debug:info']);
 
-    // As if more than ten minutes had gone by.
+    // Pretend that more than ten minutes have passed.
     const [file, entry] = writtenDown().find(([, { id }]) => id === 'Org1MSP/peer0')!;
     writeFileSync(file, JSON.stringify({ ...entry, until: Date.now() - 1 }));
     const next = await startFtl();

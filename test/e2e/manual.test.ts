@@ -79,7 +79,7 @@ afterAll(async () => {
 
 const at = (path: string) => join(template, path);
 
-/** What a reader has: logs and blocks of a network, a store, a copy of a ledger, the addresses of the nodes. */
+/** Creates the files that the manual assumes: a network's logs and blocks, a store, a copy of a ledger, and the nodes' addresses. */
 function fillTemplate(store: string): void {
   for (const path of ['etc/ftl', 'var/lib/ftl', 'var/fabric', 'var/hyperledger/production', 'var/log/fabric', 'logs']) {
     mkdirSync(at(path), { recursive: true });
@@ -126,7 +126,7 @@ function fillTemplate(store: string): void {
   }
 }
 
-/** What the first command said that failed; null where all succeed. */
+/** Runs a page's commands. Returns the output of the first command that fails, or null if all succeed. */
 async function failureOf(page: string, folder: string): Promise<string | null> {
   const shell = new ManualShell({ folder, url: (await ftl?.url) ?? '' });
   let before = '';
@@ -135,7 +135,7 @@ async function failureOf(page: string, folder: string): Promise<string | null> {
   }
   for (const { language, text, line } of codeBlocks(page)) {
     const [, file] = /^# ([a-z]+\.yaml)\n/.exec(text) ?? [];
-    // Addresses in the manual are of nobody whom a test may call.
+    // Skip these two files, because tests must not contact the example addresses in them.
     if (file !== undefined && !['peers.yaml', 'targets.yaml'].includes(file)) {
       writeFileSync(join(folder, file), shell.adapt(text));
     }

@@ -27,7 +27,7 @@ type Spec = z.output<typeof Schemas.LogSpecState>;
 type Alerts = z.output<typeof Schemas.AlertList>;
 
 const PEER = { msp: 'Org1MSP', name: 'peer0.org1.example.com' };
-/** Nobody asks it for endorsements. */
+/** This peer gets no proposals. */
 const OTHER = { msp: 'Org2MSP', name: 'peer0.org2.example.com' };
 const ORDERER = { msp: 'OrdererMSP', name: 'orderer.example.com' };
 type Named = typeof PEER;
@@ -37,7 +37,7 @@ const TURN_MS = 250;
 /** More than the minute that heights are measured against. */
 const PATIENCE_MS = 300_000;
 const MAX_AGE_MS = 80_000;
-/** What a peer and an orderer tell when clients are busy. */
+/** The panels that a peer and an orderer fill under load. */
 const PEER_PANELS = ['cpu', 'memory', 'height', 'commit', 'endorse', 'transactions', 'gossipBuffer', 'gossipOverflow'];
 const ORDERER_PANELS = ['cpu', 'memory', 'height', 'enqueue', 'broadcasts', 'blockWrite'];
 
@@ -102,14 +102,14 @@ describe('the nodes of a live network', () => {
   let scraping: Served;
   /** `ftl serve` at an address that others reach too; with Prometheus and Alertmanager. */
   let asking: Served;
-  /** As FTL without Prometheus, but in a hurry. */
+  /** An FTL that scrapes the nodes itself, at a shortened interval. */
   let own: { readonly url: string };
   let prometheus: RunningPrometheus;
   let targets: string;
-  /** What the first change was answered. */
+  /** The response to the first change of a log specification. */
   let minute: Response;
 
-  /** What the node itself says that it logs. */
+  /** Asks the node directly for its log specification. */
   async function logSpecOf({ name }: Named): Promise<string> {
     const groups = JSON.parse(readFileSync(targets, 'utf8')) as { targets: [string]; labels: { node: string } }[];
     const address = groups.find(({ labels }) => labels.node === name)?.targets[0];
@@ -125,7 +125,7 @@ describe('the nodes of a live network', () => {
     const shared = ['--store', `sqlite:${join(store, 'ftl.db')}`, '--operations', targets];
     scraping = await run(['start', '--logs', folder.records, '--nodes', folder.nodes, ...shared]);
     stack.defer(() => end(scraping));
-    // For a minute: it is over when the rest has been looked at.
+    // Change it for one minute, so that the change has expired when the other tests are done.
     minute = await put(at(scraping, ORDERER, 'logspec'), 'orderer.common.broadcast=debug:info', 1);
     const client = new SteadyClient(network, { prefix: 'watched-' });
     stack.defer(() => client.stop());
@@ -229,9 +229,9 @@ describe('the nodes of a live network', () => {
       400,
       { code: 'log_spec_refused', detail: expect.stringContaining("'gossip=loud'") },
     ]);
-    // At an address that others reach everybody may look, and nobody may change.
+    // On an address that other machines can reach, everybody may read, but nobody may change anything.
     expect(await get<State>(`${asking.url}/api/v1/monitoring`)).toMatchObject({ mayChange: false });
-    // It knows of the other's change by the folder that they share.
+    // This server learns of the other server's change through their shared folder.
     expect(await get<Spec>(at(asking, PEER, 'logspec'))).toEqual(state);
     const forbidden = await put(at(asking, PEER, 'logspec'), 'debug', 10);
     expect([forbidden.status, await forbidden.json()]).toMatchObject([403, { code: 'forbidden' }]);
@@ -304,7 +304,7 @@ describe('the nodes of a live network', () => {
       health: 'unreachable',
       problem: `${OTHER.name} is unreachable: connection refused`,
     });
-    // What was read of it before is still there.
+    // The node's earlier metrics are still available.
     expect(filledOf(await get<Metrics>(at(scraping, OTHER, 'metrics')))).toContain('height');
     const isTold = (alerts: Alerts): boolean => alerts.source === 'alertmanager' && fires(alerts, OTHER);
     await until(() => alertsAt(asking, `?node=${idOf(OTHER)}`), isTold);

@@ -65,7 +65,7 @@ describe('ftl network', () => {
     expect(created).toMatchObject({ status: 0, stdout: expect.stringContaining('4 peers, 3 orderers') });
   });
 
-  it('status of a network that is not up says so, by its exit status too', async () => {
+  it('status reports a network that is not running, also by its exit status', async () => {
     const { status, stdout } = await runFtl(['network', 'status', '--dir', dir, '--json']);
     expect(status).toBe(1);
     const { nodes } = JSON.parse(stdout);
@@ -131,7 +131,7 @@ chaincodes:
     );
   }
 
-  it('comes up with every chaincode on its channels, and takes a next version from its own network.yaml', async () => {
+  it('starts with every chaincode on its channels, and deploys a new version from its own network.yaml', async () => {
     const file = join(folder, 'odd.yaml');
     writeFileSync(file, layout);
     expect(await runFtl(['network', 'up', '--dir', bank, '--layout', file])).toMatchObject({ status: 0, stderr: '' });

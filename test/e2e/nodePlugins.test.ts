@@ -35,7 +35,7 @@ const base = mkdtempSync(join(tmpdir(), 'ftl-plugins-'));
 const folder = new NetworkFolder(join(base, 'network'));
 let connections: NetworkConnections;
 
-/** As the page says it, letter by letter: the files beside each peer's `core.yaml`, and what that names them by. */
+/** Follows the manual literally: writes the plugin files beside each peer's `core.yaml`, and adds the settings that name them. */
 function followThePage(host: string): void {
   const page = readFileSync(PAGE, 'utf8');
   const { folder: path } = folder.node(host);

@@ -56,7 +56,7 @@ test("npm's scripts are refused alike", () => {
   expect(startedBy('26.0.0', ...script).stdout).toBe('ran\n');
 });
 
-test('what is missing beside the program is said in one sentence', () => {
+test('reports a missing file beside the program in one sentence', () => {
   const { status, stderr } = startedBy('26.0.0', join(alone, 'bin/ftl.js'), 'start');
   expect(status).toBe(1);
   expect(stderr).toMatch(/^This ftl was installed from its sources without being built.*--ignore-scripts=false`\.\n$/);
@@ -88,7 +88,7 @@ test.each([
   ['a signal to npm alone, which ends its shell', 'SIGTERM', true],
 ] as const)('it stops after %s', needs('posix'), async (name, signal, isOfNpm) => {
   const args = pretending('20.1.0', installation(name, WORKS), 'start');
-  // As npm runs a script; `wait` keeps the shell from becoming the process itself.
+  // Run it through a shell, as npm does. `wait` keeps the shell from replacing itself with the process.
   const [program, ...before] = isOfNpm ? ['sh', '-c', '"$@" & wait', 'sh', process.execPath] : [process.execPath];
   const child = spawn(program, [...before, ...args], {
     env: { ...process.env, npm_lifecycle_event: isOfNpm ? 'start' : '' },
@@ -98,7 +98,7 @@ test.each([
   child.stdout.setEncoding('utf8').on('data', (text: string) => (said += text));
   await once(child.stdout, 'data');
   child.kill(signal);
-  // When nobody can write to it any more.
+  // Standard output closes only when all processes that share it have ended.
   await once(child.stdout, 'close');
   expect(said).toBe('works\nstopped\n');
 });

@@ -35,7 +35,7 @@ import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { NodeProcess } from '../kit/processes/nodeProcess.ts';
 
 const CHANNEL = 'mychannel';
-/** Org2 is to come into the channel later; what the channel will know of it, another genesis block has. */
+/** Org2 joins the channel later. Its definition is taken from another channel's genesis block. */
 const LAYOUT = `organizations:
   - { name: Ordering, domain: order.net, orderers: [{ name: orderer, port: 0, adminPort: 0, operationsPort: 0 }] }
   - { name: Org1, peers: &peers [{ port: 0, chaincodePort: 0, operationsPort: 0 }] }
@@ -70,7 +70,7 @@ afterAll(async () => {
   rmSync(path, { recursive: true, force: true });
 });
 
-/** Both ask each client for a certificate of an organisation that they know. */
+/** The orderer and the peer both require a client certificate from an organisation that they know. */
 function ordererEnvironment(): Record<string, string> {
   return {
     FABRIC_CFG_PATH: folder.node(ordererNode.host).folder,
@@ -113,7 +113,7 @@ async function startPeer(): Promise<NodeProcess> {
 const rollback = () =>
   runFtl(['peer', 'node', 'rollback', '--channelID', CHANNEL, '-b', '2'], { environment: peerEnvironment() });
 
-/** A connection of an organisation's administrator, who shows the TLS certificate. */
+/** Connects as an organisation's administrator, with a TLS client certificate. */
 function connectionOf(
   organization: OrganizationLayout | null,
   to: OrganizationLayout,
@@ -150,7 +150,7 @@ function askPeer(method: string): Promise<Uint8Array> {
   return withPeer(org1, (client) => client.unary(method, new Uint8Array(0)));
 }
 
-/** Of a health check: whether the connection is taken at all. */
+/** Sends a health check, to test whether the node accepts the connection at all. */
 async function reaches(client: GrpcClient): Promise<string> {
   try {
     return Buffer.from(await client.unary('/grpc.health.v1.Health/Check', new Uint8Array(0))).toString('hex');
@@ -197,7 +197,7 @@ async function invitation(): Promise<Uint8Array> {
   return configUpdateEnvelope(CHANNEL, { configUpdate, signatures }, admin);
 }
 
-/** As `osnadmin channel remove` asks for it. */
+/** Sends the request of `osnadmin channel remove`. */
 async function deleteChannel({ host, port, tlsRoots, clientCertificate, clientKey }: ParticipationAddress) {
   const outgoing = requestHttps({
     host,
@@ -250,7 +250,7 @@ describe('an orderer process and a peer process with mutual TLS', () => {
     const participation = connections.participation(ordering, ordererNode);
     await joinOrderer(participation, genesis);
     expect(await ordererChannels(participation)).toEqual([CHANNEL]);
-    // The peer's organisation came with the channel.
+    // The orderer has learnt the peer's organisation from the channel's configuration.
     expect(await withOrderer(org1, reaches)).toBe(SERVING);
     const admin = connections.signer(org1, 'Admin');
     await withPeer(org1, (client) => joinChannel(client, genesis, admin));
@@ -273,7 +273,7 @@ describe('an orderer process and a peer process with mutual TLS', () => {
         return (await Array.fromAsync(blocks)).map(({ number }) => number);
       });
     expect(await delivered(true)).toEqual([0, 1]);
-    // With mutual TLS a request is good for the connection of its own client only.
+    // With mutual TLS, a request is valid only on the connection of the client that signed it.
     await expect(delivered(false)).rejects.toMatchObject({ code: 'status' });
   });
 
@@ -299,7 +299,7 @@ describe('an orderer process and a peer process with mutual TLS', () => {
     }
     [orderer, peer] = await Promise.all([startOrderer(), startPeer()]);
     expect(await height()).toBe(3);
-    // From the ledgers, not from the configuration files.
+    // The nodes now get their trusted CAs from the ledgers, not from their configuration files.
     expect(await withOrderer(org2, reaches)).toBe(SERVING);
     expect(await withPeer(org2, reaches)).toBe(SERVING);
     await order();
@@ -351,7 +351,7 @@ describe('an orderer process and a peer process with mutual TLS', () => {
       ],
       [{ CORE_PEER_TLS_CERT_FILE: join(path, 'none.pem') }, /peer.tls.cert.file: cannot read .*none.pem/],
       [{ CORE_PEER_MSPCONFIGPATH: join(path, 'none') }, /none/],
-      // Where there can be no folder at all.
+      // These paths cannot be created as folders.
       [{ CORE_PEER_FILESYSTEMPATH: join(certificate, 'ledgers') }, /EEXIST|ENOTDIR/],
       [{ CORE_PEER_FILESYSTEMPATH: '/proc/none/ledgers' }, /mkdir '\/proc/],
       [{ CORE_PEER_KEEPALIVE_INTERVAL: 'soon' }, /peer.keepalive.interval is "soon", which is not a valid duration/],
@@ -457,7 +457,7 @@ describe('an orderer process and a peer process with mutual TLS', () => {
       });
       writer.close();
     });
-    // What the peer has, it keeps.
+    // The peer keeps the blocks that it already has.
     await expect.poll(height).toBe(5);
   });
 

@@ -27,7 +27,7 @@ import { SteadyClient } from '../kit/processes/steadyClient.ts';
 import { tlsMaterial } from '../kit/organization/tlsMaterial.ts';
 import { SENDERS } from './faultyTransactions.ts';
 
-/** Of Org2: nobody asks it for endorsements in the meantime. */
+/** A peer of Org2 that gets no proposals during the test. */
 const PEER = 'peer0.org2.example.com';
 const SILENT = { debug() {}, info() {}, warn() {}, error() {} };
 
@@ -36,9 +36,9 @@ const GO_ONLY: Readonly<Record<string, string>> = {
   'FTL: peers: Goroutines (Go peers)': 'a matter of Go',
   'FTL: orderers: Queued cluster messages': 'the orderer is alone',
 };
-/** Both peers endorse, so that nobody else needs the private data, and what is missing is looked for once a minute. */
+/** These metrics stay empty: both peers endorse, so no private data is sent, and reconciliation runs only once a minute. */
 const SELDOM = /gossip_privdata_(?:send|reconciliation)_duration/;
-/** What neither a live network nor recorded nodes tell, and why; Fabric's reference has it. */
+/** Metrics that neither a live network nor the recorded nodes export, with the reason for each. */
 const NOWHERE: Readonly<Record<string, string>> = {
   ftl_network_up: 'FTL exports it only for networks with a name',
   ftl_otlp_export_failing: 'FTL exports it only with otlpExport',
@@ -88,7 +88,7 @@ describe('a real Prometheus and Alertmanager', () => {
     await fetch(`${ftl.url}/api/v1/traces`);
     const asked = PANELS.filter(({ panel, expr }) => GO_ONLY[panel] === undefined && !SELDOM.test(expr));
     expect(await unanswered(prometheus, asked)).toEqual([]);
-    // Whoever is on the list must be there for its reason.
+    // Check that each exception is still needed.
     for (const one of PANELS.filter(({ panel }) => GO_ONLY[panel] !== undefined)) {
       expect(await answers(prometheus, one.expr), one.panel).toBe(false);
     }
@@ -167,7 +167,7 @@ describe('a real Prometheus and Alertmanager', () => {
     }
   });
 
-  it('a peer that is stopped is told of, and that it is back', async () => {
+  it('alerts when a peer is stopped, and resolves the alert when it is back', async () => {
     const isDown = ({ labels }: ToldAlert): boolean => labels['alertname'] === 'FtlPeerDown' && labels['node'] === PEER;
     process.kill(await network.pidOf(PEER), 'SIGTERM');
     const fired = await webhook.alert((alert) => isDown(alert) && alert.status === 'firing');
@@ -182,7 +182,7 @@ describe('a real Prometheus and Alertmanager', () => {
     expect(others).toEqual([]);
   });
 
-  it('a peer that hangs under load is named with its channel as behind, until it goes on', async () => {
+  it('reports a peer that hangs under load as behind, with its channel, until it resumes', async () => {
     const isBehind = ({ labels }: ToldAlert): boolean =>
       labels['alertname'] === 'FtlPeerBehind' && labels['node'] === PEER && labels['channel'] === 'mychannel';
     expect(await caughtUp(prometheus)).toBe(true);
@@ -204,7 +204,7 @@ describe('a real Prometheus and Alertmanager', () => {
 });
 
 describe('a real Prometheus on Go’s nodes', () => {
-  it('fills from what recorded Go nodes told all panels but those about FTL', async () => {
+  it("fills all panels except FTL's own from the metrics of recorded Go nodes", async () => {
     await using stack = new AsyncDisposableStack();
     const peer = stack.use(await serveRecorded('peer'));
     const orderer = stack.use(await serveRecorded('orderer'));

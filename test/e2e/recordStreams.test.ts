@@ -105,7 +105,7 @@ describe('a collector that is killed repeatedly while nodes write and rotate', (
     });
     collector ??= spawnFtl(args);
     const done = finished(collector);
-    // Seals come on top.
+    // The store also gets seal records, so the count is a minimum.
     await until(async () => (await recordsIn(database)) >= count);
     await pause(500);
     collector.kill('SIGTERM');
@@ -135,7 +135,7 @@ describe('a collector that is killed repeatedly while nodes write and rotate', (
     // Nothing is a finding as long as the transactions may be under way.
     const found = ['traces', '--store', `sqlite:${database}`, '--finding', 'records_missing'];
     await expect.poll(async () => (await runFtl(found)).stdout).toContain('records_missing');
-    // Import of the same again tells nothing new.
+    // Importing the same logs again finds no new breaks.
     await runFtl(['import', '--quiet', '--store', `sqlite:${database}`, logs]);
     expect(await breaksOf(database)).toEqual(breaks);
   });
@@ -143,9 +143,9 @@ describe('a collector that is killed repeatedly while nodes write and rotate', (
 
 const ageOf = (name: string) => Number(/\.(\d+)$/.exec(name)?.[1] ?? 0);
 
-/** Whoever alters a file takes care that it does not show. */
+/** Edits a file as a forger would, keeping its modification time. */
 function edit(path: string, change: (lines: readonly string[]) => readonly string[]): void {
-  // As numbers: a Date ends with the millisecond, in which several of the files may have been written.
+  // Use the times as numbers, because a Date has only milliseconds, and several files may be written within one.
   const { atimeMs, mtimeMs } = statSync(path);
   const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
   writeFileSync(path, `${change(lines).join('\n')}\n`);

@@ -5,11 +5,11 @@ import { evidencePage } from '../truth/evidencePage.ts';
 import { recordingFolder, traceRecording } from '../truth/measure.ts';
 import { readTruth, RECORDINGS } from '../truth/truth.ts';
 
-/** What info-level logs plus blocks must find to the last one. */
+/** The facts that info-level logs and blocks must show for every transaction. */
 const ALWAYS = ['outcome', 'block', 'creator', 'endorsers', 'commits'] as const;
 
 test.each(RECORDINGS)(
-  '%s: logs as recorded + blocks tell every fact and every hand-over, and nothing that is not so',
+  '%s: the recorded logs and blocks show every fact and every call, and nothing false',
   async (recording) => {
     const { traces } = await traceRecording(recordingFolder(recording), { logs: 'all', blocks: true });
     const report = compareWithTruth(readTruth(recording), traces);
@@ -19,7 +19,7 @@ test.each(RECORDINGS)(
 );
 
 test.each(RECORDINGS)(
-  '%s: info-level logs + blocks tell every outcome, block, creator, endorser and commit',
+  '%s: info-level logs and blocks show every outcome, block, creator, endorser and commit',
   async (recording) => {
     const { traces } = await traceRecording(recordingFolder(recording), { logs: 'info', blocks: true });
     const report = compareWithTruth(readTruth(recording), traces);
@@ -31,7 +31,7 @@ test.each(RECORDINGS)(
   },
 );
 
-test('fabric-v3.1.5: who led when', async () => {
+test('fabric-v3.1.5: reports each leader and its term', async () => {
   const { leaders } = await traceRecording(recordingFolder('fabric-v3.1.5'), { logs: 'info', blocks: true });
   const truth = readTruth('fabric-v3.1.5');
   const ids = (kind: 'gossip' | 'consensus') =>

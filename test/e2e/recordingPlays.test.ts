@@ -12,7 +12,7 @@ test('start --recording plays the recorded network as if it ran now', async () =
     const first = await newest();
     const age = Date.now() - Date.parse(first[0]?.startedAt ?? '');
     expect(age).toBeLessThan(60_000);
-    // It goes on: more turn up, and blocks bring their outcome.
+    // Playback continues: more transactions appear, and blocks add their outcomes.
     await expect.poll(async () => (await newest()).length).toBeGreaterThan(first.length);
     const outcomes = async () =>
       (await newest()).filter((trace) => trace.code === 'VALID' && trace.creator !== null).length;

@@ -177,7 +177,7 @@ describe('renewed TLS certificates', () => {
     await Promise.all(peers.map((peer) => peer.stop()));
   });
 
-  it("are used at once by a consenter with the same key, while FTL's Deliver client goes on and renews its own", async () => {
+  it("a consenter uses a renewed certificate with the same key at once, while FTL's Deliver client continues and renews its own", async () => {
     const { ordering } = nodes;
     const orderer = ordering.orderers[0] as OrdererLayout;
     const { msp, tls: files } = pathsOf(ordering).user('Admin');
@@ -218,7 +218,7 @@ describe('renewed TLS certificates', () => {
     expect(keyPair.read()?.certificate).toEqual(pem);
   });
 
-  it('with a new key wait for the configuration, and the consenter then counts for the quorum without a restart', async () => {
+  it('a certificate with a new key waits for the configuration, and the consenter then rejoins the quorum without a restart', async () => {
     const { ordering } = nodes;
     const [first, second, renewed] = ordering.orderers as [OrdererLayout, OrdererLayout, OrdererLayout];
     const before = await shownAt(ordering, renewed.port);

@@ -17,7 +17,7 @@ import { temporaryFolder } from '../kit/temporaryFolder.ts';
 const CHAINCODE = join(import.meta.dirname, '../kit/replay/chaincode');
 const LEDGER = vectorPath('replay', 'leveldb.blockfile.gz');
 const folder = temporaryFolder();
-// As root, chaincode runs as another user.
+// When the tests run as root, chaincode runs as another user, who must be able to enter the folder.
 chmodSync(folder.path, 0o755);
 afterAll(folder.remove);
 const environment = { XDG_CACHE_HOME: join(folder.path, 'cache') };

@@ -21,7 +21,7 @@ let ftl: ServingFtl;
 
 beforeAll(() => {
   mkdirSync(join(folder, 'logs'));
-  // All but its end, which comes later.
+  // Write all but the last 200 lines, which are appended later.
   writeFileSync(log, lines.slice(0, -200).join('\n'));
   ftl = spawnServing(['start', '--logs', log, '--store', `sqlite:${store}`]);
 });

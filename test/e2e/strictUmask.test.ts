@@ -23,7 +23,7 @@ it(
       await runFtl(['network', 'down', '--dir', network]);
       folder.remove();
     });
-    // As root, chaincode runs as another user.
+    // When the tests run as root, chaincode runs as another user, who must be able to enter the folder.
     chmodSync(folder.path, 0o755);
     writeFileSync(join(folder.path, 'layout.yaml'), LAYOUT);
 

@@ -62,7 +62,7 @@ function isOfOrg3({ peer }: Commit): boolean {
   return peer.startsWith('Org3MSP/');
 }
 
-/** The same, as soon as it is so; a test that waits in vain ends by its own limit. */
+/** Waits until the traces meet a condition, and returns them. The test's own timeout ends the wait. */
 async function tracesWhen(so: (all: readonly Trace[]) => boolean): Promise<readonly Trace[]> {
   for (;;) {
     const all = await traces();

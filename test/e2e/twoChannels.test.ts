@@ -63,7 +63,7 @@ const byId = (a: { txId: string }, b: { txId: string }) => (a.txId < b.txId ? -1
 describe.each(CHANNELS)('channel %s', (channel) => {
   const blocks = scenario.blocks.filter((block) => block.channel === channel);
 
-  test('each transaction’s outcome, place, creator, endorsers and commits', () => {
+  test('reports each transaction’s outcome, position, creator, endorsers and commits', () => {
     const seen = new Set<string>();
     const truth = blocks.flatMap(({ number, commits, transactions }) =>
       transactions.flatMap(({ txId, code, index, creator = null, endorsers = [] }) => {
@@ -81,7 +81,7 @@ describe.each(CHANNELS)('channel %s', (channel) => {
         code: trace.code,
         block: trace.block?.number,
         index: trace.block?.index,
-        // Who signed a configuration is no client of the scenario.
+        // The signer of a configuration is not one of the scenario's clients.
         creator: trace.type === 'CONFIG' ? null : trace.creator,
         endorsers: trace.endorsers.toSorted(),
         // The console writes milliseconds.
@@ -113,7 +113,7 @@ describe.each(CHANNELS)('channel %s', (channel) => {
   });
 });
 
-test('what clients saw is what the traces say', () => {
+test('the traces match what the clients saw', () => {
   for (const sent of scenario.transactions) {
     const { code, block } = traceOf(sent);
     expect({ txId: sent.txId, code: code ?? 'NOT_ORDERED' }).toEqual({ txId: sent.txId, code: sent.observed });
@@ -135,7 +135,7 @@ test('the gateway that was asked, and an orderer for what it submitted', () => {
   }
 });
 
-test('every participant is named by MSP and certificate, nobody twice', () => {
+test('every participant is named by MSP and certificate, and none appears twice', () => {
   const nodes = new Set(Object.values(scenario.nodes));
   const named = new Set(
     measured.traces.flatMap(({ participants }) =>
@@ -150,7 +150,7 @@ test('every participant is named by MSP and certificate, nobody twice', () => {
   ).toEqual(['claims.2024 ClearingMSP/sort2.clearing.test', 'loans ClearingMSP/sort2.clearing.test']);
 });
 
-test('each block’s way is known but for the first, which peers are given', () => {
+test('each block’s path is known, except for the genesis block, with which peers join', () => {
   for (const { txId, block, edges } of measured.traces) {
     const unknown = edges.filter(({ point, from }) => point === 'commit' && from === null);
     expect({ txId, unknown: unknown.length > 0 }).toEqual({ txId, unknown: block?.number === 0 });

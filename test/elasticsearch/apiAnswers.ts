@@ -11,7 +11,7 @@ interface Listed {
   readonly next: string | null;
 }
 
-/** What the API says of a store: every list in every order, every trace with its records, every block, all else there is. */
+/** Collects everything that the API returns for a store: every list in every order, every trace with its records, and every block. */
 export async function apiAnswers(store: TraceStore): Promise<ApiAnswers> {
   while ((await store.refresh()).remaining > 0) {}
   const server = await startServer({ port: 0, version: '0.0.0' }, { store, logger: pino({ level: 'silent' }) });

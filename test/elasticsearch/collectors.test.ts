@@ -76,7 +76,7 @@ test('gives the same API responses as SQLite when two collectors each import hal
   try {
     await importInto(one, [...logs, blocks]);
     const [left, right] = [await place.open(), await place.open()];
-    // Block after block from both sides, so that the records of one trace come from both at the same time.
+    // Import from both collectors at once, so that the records of one trace arrive from both at the same time.
     await Promise.all([
       importInto(left, [...logs.filter((_, n) => n % 2 === 0), blocks]),
       importInto(

@@ -85,7 +85,7 @@ describe('the connection to a cluster', () => {
       if (++requests === 1 || requests > 4) {
         return false;
       }
-      // As a node that is restarting.
+      // Drop the connection, like a node that is restarting.
       request.socket.destroy();
       return true;
     });

@@ -5,14 +5,14 @@ import type { TraceSummary } from '#trace/trace.ts';
 
 export interface Contents {
   readonly records: number;
-  /** Of all records, sorted by ID. */
+  /** A hash of all records, sorted by ID. */
   readonly hash: string;
   readonly traces: number;
-  /** Of all summaries in one order. */
+  /** A hash of all summaries, in a fixed order. */
   readonly summaries: string;
 }
 
-/** All that a store holds, as numbers and hashes that two stores with the same in them agree on. A record that is there twice counts twice. */
+/** Describes a store's whole content as counts and hashes, so that two stores can be compared. A duplicate record counts twice. */
 export async function contentsOf(store: TraceStore): Promise<Contents> {
   while ((await store.refresh()).remaining > 0) {}
   const lines: string[] = [];

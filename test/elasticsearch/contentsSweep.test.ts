@@ -8,7 +8,7 @@ import { newPlace } from './freshStore.ts';
 const SEARCHING = ['searchTraces', 'previewRule', 'listRules', 'getContents', 'listUnusual'];
 const isSearching = ({ operation }: Call) => IS_LONG || SEARCHING.includes(operation);
 
-test('tells nothing about contents through a search, a count or a rule, without the right or outside the organisation', async () => {
+test('reveals no contents through a search, a count or a rule, without the right or outside the organisation', async () => {
   await using servers = await sweptServers(() => newPlace().open());
   const told = differing(await servers.sweep('holder', isSearching)).map(({ call }) => call.operation);
   expect(told).toEqual(expect.arrayContaining(SEARCHING));

@@ -18,7 +18,7 @@ let node: ElasticsearchNode;
 beforeAll(async () => {
   node = await ElasticsearchNode.start({
     settings: {
-      // Hardly anything may wait for its turn: whoever writes at the same time as others is refused with 429.
+      // With such a small queue, concurrent writes are refused with 429.
       'thread_pool.write.size': 1,
       'thread_pool.write.queue_size': 1,
       // How often the disk is looked at; more often is not allowed.
@@ -33,7 +33,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Of the disk that must be free: any has as much, and none. */
+/** Watermarks of free disk space: every disk has the first, and no disk has the second. */
 const ROOMY = '1b';
 const FULL = '900tb';
 
@@ -136,7 +136,7 @@ test('fails with disk_full on a full disk, and resumes without loss when space i
 test('completes concurrent imports when the cluster rejects writes with 429', async () => {
   const logs = writeOwnLogs(join(folder, 'busy'), 6000);
   const store = await openStore(`elasticsearch:${node.url}/busy`);
-  // The same from all sides: what one has written, another one knows.
+  // Write from several stores at once. Each must see what the others have written.
   await Promise.all(
     Array.from({ length: 4 }, async () => {
       const own = await openStore(`elasticsearch:${node.url}/busy`);

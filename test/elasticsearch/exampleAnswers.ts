@@ -4,7 +4,7 @@ import { newPlace } from './freshStore.ts';
 
 let answers: unknown;
 
-/** What an undisturbed store says of the example records. It is read once per test file. */
+/** The answers of an undisturbed store for the example records. They are read once per test file. */
 export async function exampleAnswers(): Promise<unknown> {
   if (answers === undefined) {
     const place = newPlace();

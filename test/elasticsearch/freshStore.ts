@@ -7,7 +7,7 @@ import type { HandleOptions } from '#store/conformance/storeUnderTest.ts';
 import { openStore } from '#store/openStore.ts';
 import type { TraceStore } from '#store/traceStore.ts';
 
-/** An empty place in a cluster for one store: index names with a prefix that nobody else has. */
+/** An empty place in a cluster for one store, which is a unique index prefix. */
 export interface StorePlace {
   readonly url: string;
   readonly prefix: string;
@@ -45,7 +45,7 @@ export function storePlace(clusterUrl: string): StorePlace {
       return store;
     },
     async destroy() {
-      // By a second call, the prefix may belong to another place.
+      // On a second call, the prefix may already belong to another place.
       if (isDestroyed) {
         return;
       }
@@ -66,7 +66,7 @@ afterEach(async () => {
   }
 });
 
-/** In the suite's own cluster, for one test. */
+/** Creates a place for one test in the suite's shared cluster. */
 export function newPlace(): StorePlace {
   const place = storePlace(inject('elasticsearchUrl'));
   places.push(place);
@@ -100,7 +100,7 @@ async function indicesOf(connection: Connection): Promise<string[]> {
   return Object.keys(await connection.run((client) => client.indices.get(query)));
 }
 
-/** By name, because a cluster may refuse to delete by a pattern. */
+/** Deletes indices by name, because a cluster may refuse to delete by a pattern. */
 async function removeIndices(connection: Connection, names: string[]): Promise<void> {
   if (names.length > 0) {
     await connection.run((client) => client.indices.delete({ index: names }));

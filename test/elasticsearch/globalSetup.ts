@@ -4,12 +4,12 @@ import { elasticsearchPlace } from '../kit/elasticsearch/elasticsearchDistributi
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** Of the cluster that the whole run shares; each test file takes an index prefix of its own. */
+    /** The URL of the cluster that the whole run shares. Each test file uses its own index prefix. */
     readonly elasticsearchUrl: string;
   }
 }
 
-/** One cluster for the whole run: that of ELASTICSEARCH_URL, else a node started now. */
+/** Provides one cluster for the whole run: the one at ELASTICSEARCH_URL, or else a newly started node. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const place = elasticsearchPlace();
   if ('notThere' in place) {

@@ -76,7 +76,7 @@ interface Letter {
   readonly line: string;
 }
 
-/** Imports records as a node's log; the dead letters that come of it. */
+/** Imports records as a node's log, and returns the resulting dead letters. */
 async function imported(store: TraceStore, records: readonly object[]): Promise<Letter[]> {
   const path = join(folder, 'peer0.log');
   const letters = join(folder, 'dead-letters.ndjson');
@@ -115,7 +115,7 @@ it('splits requests that a proxy rejects with 413, and makes an oversized record
 });
 
 it('makes dead letters of records that the mapping rejects, and stores the rest', async () => {
-  // Somebody has a mapping of their own for a field that every document keeps.
+  // Simulate a user's own mapping for a field that every document has.
   const mappings = { properties: { service: { properties: { type: { type: 'long' } } } } };
   const custom = `_component_template/${place.prefix}-custom`;
   await askCluster('PUT', custom, { template: { mappings } });

@@ -36,7 +36,7 @@ export async function importInto(store: TraceStore, paths: readonly string[]): P
   }
 }
 
-/** What must be in a store that has these logs: as an undisturbed import into a file finds it. */
+/** Returns the expected content of a store with these logs, from an undisturbed import into SQLite. */
 export async function expectedContents(paths: readonly string[]): Promise<Contents> {
   const store = await openStore('sqlite::memory:');
   try {

@@ -19,7 +19,7 @@ it('reads all indices behind an alias as one store, without duplicates', async (
   const place = newPlace();
   const records = exampleRecords();
   const parts = [0, 1, 2].map((part) => records.filter((_, n) => n % 3 === part));
-  // The first part comes again in the last index, for the first time when its traces have records in all of them.
+  // The first part is appended again to the last index, at a point when its traces have records in all indices.
   for (const part of [...parts, parts[0] ?? [], records]) {
     const connection = new Connection(parseElasticsearchUrl(place.url));
     const store = await openElasticsearchStore(connection, { rollover: { maxDocuments: 1 } });
@@ -54,7 +54,7 @@ it('summarises records that another client wrote to the records index', async ()
   expect(await readEverything(store)).toEqual(await exampleAnswers());
 });
 
-/** As Logstash's output does. */
+/** Writes records directly into the index, as Logstash's output does. */
 async function put(place: StorePlace, records: readonly StoredRecord[]): Promise<void> {
   const connection = new Connection(parseElasticsearchUrl(place.url));
   const operations = records.flatMap(({ id, record }) => [{ create: { _id: id } }, record]);

@@ -16,7 +16,7 @@ import { ElasticsearchNode } from '../kit/elasticsearch/elasticsearch.ts';
 import { runFtl } from '../kit/processes/ftlProcess.ts';
 import { T0, TX_ID } from '../kit/trace/exampleNetwork.ts';
 
-/** Without API keys, which the minimal distribution lacks an analyser for. */
+/** The test uses no API keys, because the minimal distribution lacks an analyser that they need. */
 const PASSWORD = 'open sesame, please';
 const folder = mkdtempSync(join(tmpdir(), 'ftl-secured-'));
 let node: ElasticsearchNode;
@@ -177,7 +177,7 @@ test.for(['reader', 'observer'])(
     const store = await open();
     await refreshAll(store);
     await store.append([], mark(60, true));
-    // Stands for the index's refresh interval, after which a role that may not refresh sees the read position.
+    // Refresh in place of the index's refresh interval, which a role that may not refresh would have to wait for.
     await writer.run((client) => client.indices.refresh({ index: state }));
     expect(await list()).toMatchObject({ ...found, stderr: expect.stringContaining('may be out of date') as string });
   },

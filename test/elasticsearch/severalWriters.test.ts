@@ -11,7 +11,7 @@ import { IS_LONG, sampled } from '../kit/setup/testRuns.ts';
 import { exampleAnswers } from './exampleAnswers.ts';
 import { newPlace } from './freshStore.ts';
 
-/** What one writer does: appends so many of its records, then refreshes so many (0: not at all). */
+/** One step of a writer: how many of its records it appends, and how many traces it then refreshes. */
 type Step = readonly [records: number, refresh: number];
 
 async function write(store: TraceStore, records: readonly StoredRecord[], steps: readonly Step[]): Promise<void> {
@@ -42,7 +42,7 @@ it("ends with the same summaries for any interleaving of three collectors' appen
           plans.map(async (plan, n) => ({
             store: await place.open(),
             plan,
-            // Some records come to two collectors.
+            // Some records go to two collectors.
             records: shuffled.filter((_, index) => owners[index] === n || index % 7 === n),
           })),
         );
@@ -55,7 +55,7 @@ it("ends with the same summaries for any interleaving of three collectors' appen
   );
 });
 
-/** A process that stands still before one of its requests, until it is let go on; or of which only that request is slow. */
+/** A connection that freezes before one of its requests until it is released, or that delays only that request. */
 class Freezing extends Connection {
   #before = Infinity;
   #isSlow = false;
@@ -141,12 +141,12 @@ it('does not take over from a collector that is slow but alive', async () => {
   const connection = new Freezing(parseElasticsearchUrl(place.url));
   const slow = await openElasticsearchStore(connection);
   await slow.append(records);
-  // By then it has the lease and reads what is new.
+  // After eight requests, the slow writer holds the lease and is reading the new records.
   const waiting = connection.slowAfter(8);
   const refreshing = slow.refresh();
   await waiting;
   const other = await place.open();
-  // Each waits half a second; after five without a sign of life the other would take over.
+  // Each call waits half a second. Without renewals of the lease, the other writer would take over after five seconds.
   for (let n = 0; n < 14; n++) {
     expect(await other.refresh()).toMatchObject({ refreshed: 0 });
   }

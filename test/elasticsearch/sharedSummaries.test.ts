@@ -44,7 +44,7 @@ async function differencesFromSqlite(store: TraceStore, follower: ChangesFollowe
   ];
 }
 
-/** Opens a store whose process stands still from its first write of summaries until `wake`, and so does not renew its leases. */
+/** Opens a store that freezes from its first write of summaries until `wake`, and so does not renew its leases. */
 async function pausing(place: StorePlace, clock = Date.now) {
   const connection = new Connection(parseElasticsearchUrl(place.url));
   const store = await openElasticsearchStore(connection, { clock });

@@ -9,7 +9,7 @@ import { newPlace } from './freshStore.ts';
 const folder = temporaryFolder();
 afterAll(folder.remove);
 
-test('a store in Elasticsearch remembers that sign-in was on, until FTL is told to forget it', async () => {
+test('a store in Elasticsearch remembers that sign-in was on, until FTL is started with --forget-sign-in', async () => {
   const place = newPlace();
   const serve = async (access: Partial<AccessOptions>): Promise<number> => {
     const options = { port: 0, version: '1', access: { file: join(folder.path, 'accounts.db'), ...access } };

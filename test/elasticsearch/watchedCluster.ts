@@ -8,7 +8,7 @@ export interface WatchedCluster {
   readonly url: string;
   /** Calls once when the cluster has answered as many more bulk requests, before the last answer is passed on. */
   afterBulks(count: number, call: () => void): void;
-  /** From now on bulk requests are answered as by a cluster whose disk is full. */
+  /** From now on, answers bulk requests like a cluster whose disk is full. */
   fill(): void;
   close(): void;
 }

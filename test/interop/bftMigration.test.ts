@@ -83,7 +83,7 @@ describe.each(bft.cases)(
           await replaceLeader();
         }
         const [leader, view] = [await currentLeader(), await orderers.view(OURS_1)];
-        // Not the first, which was frozen. After a complaint that nobody shares, a Go orderer forwards nothing until the next view.
+        // Do not pick the first, which was frozen. After a complaint that nobody shares, a Go orderer forwards nothing until the next view.
         const follower = FOUNDERS.findLast((host) => MAKERS[host] !== MAKERS[leader]) as string;
         await orderers.orders(leader, await orderers.submit([follower]));
         expect(await orderers.view(leader)).toBe(view);

@@ -14,7 +14,7 @@ import { until } from './until.ts';
 const CONTRACT = fileURLToPath(new URL('../chaincode/contract', import.meta.url));
 const [OURS, GO] = ['peer0.org1.example.com', 'peer1.org1.example.com'] as const;
 const ORDERERS = ordererHosts(4);
-/** Of four, of which one may lie. */
+/** The quorum of four consenters, of which one may lie. */
 const QUORUM = 3;
 
 const bft = await bftReleases();

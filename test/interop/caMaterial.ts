@@ -82,7 +82,7 @@ async function withFtl(ca: Ca, { name, type, tls, attribute }: CaMember, paths: 
   }
 }
 
-/** With the steps that Fabric's deployment guide leaves to the operator, and a re-enrolment, which leaves two keys. */
+/** Enrols a member with Go's client, following Fabric's deployment guide. It also re-enrols, which leaves two keys. */
 async function withGo(ca: Ca, { name, type, tls, attribute }: CaMember, paths: MemberPaths): Promise<void> {
   const user = { name, secret: 'secret' };
   const go = (args: readonly string[], as?: typeof user) => ca.server.go([...args, '--caname', ca.name], as);

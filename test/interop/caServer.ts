@@ -49,7 +49,7 @@ export class CaServer implements AsyncDisposable {
     return server;
   }
 
-  /** Of the default CA, which also issues the server's TLS certificate. */
+  /** The certificate of the default CA, which also issues the server's TLS certificate. */
   get certificate(): string {
     return join(this.home, 'ca-cert.pem');
   }

@@ -10,7 +10,7 @@ export interface ChainInfo {
   readonly previousBlockHash?: string;
 }
 
-/** For `osnadmin channel`. */
+/** The arguments of `osnadmin channel` that join the channel. */
 export function joinArguments({ folder }: InteropNetwork): readonly string[] {
   return ['join', '--channelID', CHANNEL, '--config-block', folder.genesisBlock(CHANNEL)];
 }
@@ -55,7 +55,7 @@ export interface Deployment {
   readonly definition?: readonly string[];
 }
 
-/** Package made by Go of a folder of Node chaincode. @returns file and package ID */
+/** Packages a folder of Node chaincode with Go's `peer` command. @returns the file and the package ID */
 export async function packageNode(
   network: InteropNetwork,
   folder: string,

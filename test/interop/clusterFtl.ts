@@ -11,7 +11,7 @@ export interface ClusterFtl extends AsyncDisposable {
   readonly url: string;
   /** The output of `ftl status` on its store. */
   readonly status: () => Promise<string>;
-  /** What it has written to its terminal or log. */
+  /** Returns what FTL has written to its terminal or log. */
   readonly printed: () => Promise<string>;
 }
 

@@ -19,7 +19,7 @@ import type { GoTools } from './goTools.ts';
 export const BUILDER = '/opt/hyperledger/ccaas_builder';
 const PATH = 'PATH=/usr/local/bin:/bin';
 
-/** Stand-ins for Fabric's images, which need a registry: the programs of FABRIC_BIN on busybox. */
+/** Builds substitutes for Fabric's images, which would need a registry: the programs of FABRIC_BIN on busybox. */
 export async function importFabricImages(cluster: RealCluster, tools: GoTools): Promise<void> {
   const root = baseWith(cluster, {
     peer: tools.path('peer'),
@@ -33,7 +33,7 @@ export async function importFabricImages(cluster: RealCluster, tools: GoTools): 
   rmSync(root, { recursive: true });
 }
 
-/** What `deploy/Dockerfile` makes of `dist/`, on busybox, as `fabric-ftl:TAG`. It also has the sample chaincode. */
+/** Builds the image `fabric-ftl:TAG` from `dist/`, like `deploy/Dockerfile` but on busybox. It includes the sample chaincode. */
 export async function importFtlImage(cluster: RealCluster, tag: string): Promise<void> {
   const root = baseWith(cluster, { node: process.execPath });
   cpSync(join(CHECKOUT, 'dist'), join(root, 'app'), { recursive: true });

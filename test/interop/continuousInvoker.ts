@@ -10,7 +10,7 @@ export class ContinuousInvoker implements AsyncDisposable {
   readonly #stopping = new AbortController();
   readonly #running: Promise<void>;
 
-  /** @param hosts who endorse @param args of the transaction of that number */
+  /** @param hosts the endorsing peers @param args returns the arguments of the nth transaction */
   constructor(
     network: InteropNetwork,
     hosts: readonly string[],

@@ -31,7 +31,7 @@ const VALUES = generatedValues(Number(process.env['TEST_RUNS'] ?? 60));
 /** A `common.SignaturePolicyEnvelope` that needs no signature. */
 const ANYBODY = '12021200';
 
-/** Of a value's reserved fields, Go names a random one. The payload of a refusal repeats that message. */
+/** If a value has several reserved fields, Go names a random one. The payload of a refusal repeats that message. */
 const comparable = ({ response, payload }: ProposalAnswer) => ({
   status: response.status,
   message: response.message.replace(/field \[.*\] is/s, 'field is'),
@@ -80,7 +80,7 @@ describe.each(await GoTools.all())('a peer beside a Go peer, both on CouchDB ($r
   });
   afterAll(() => stack.disposeAsync());
 
-  /** Both peers must answer the same. */
+  /** Sends a proposal to both peers, and checks that their responses are equal. */
   async function propose(args: readonly string[]) {
     const proposal = createProposal({ channelId: CHANNEL, chaincode: NAME, args }, user());
     const signed = await signProposal(proposal, user());

@@ -71,7 +71,7 @@ describe.each(cases)(
   { ...needs('containers', 'FABRIC_SAMPLES'), timeout: LONG_MS },
   (_, tools) => {
     const stack = new AsyncDisposableStack();
-    /** One reads the volumes, the other has only the API. */
+    /** Two servers. One reads the volumes, and the other has only the engine's API. */
     const servers: { readonly name: string; readonly ftl: ServingFtl; readonly url: string }[] = [];
     let engine: DockerEngine;
     let network: DockerTestNetwork;
@@ -169,7 +169,7 @@ describe.each(cases)(
 const incidentsAt = async (url: string) =>
   IncidentList.parse(await (await fetch(`${url}/api/v1/incidents`)).json()).items;
 
-/** What the traces must say, by transaction ID. */
+/** The expected traces, by transaction ID. */
 type Expected = Record<string, object>;
 
 /** Two valid transactions and a read conflict, as the client saw them. */

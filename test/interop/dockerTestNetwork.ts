@@ -27,7 +27,7 @@ const chaincodeOf = (org: Org) => `peer0org${org}_basic_ccaas`;
 const STEP_MS = 300_000;
 const HOST_IMAGE = 'host';
 
-/** What the official image's `orderer.yaml` adds to the variables. */
+/** The settings that the official image's `orderer.yaml` has in addition to the environment variables. */
 const ORDERER_YAML = {
   // Variables apply only to the sections that the file has.
   General: { TLS: { Enabled: false }, Cluster: { SendBufferSize: 100 } },
@@ -124,7 +124,7 @@ export class DockerTestNetwork implements Disposable {
     return this.peer(org, 'chaincode', 'query', ...callOf(args));
   }
 
-  /** With new keys each time. */
+  /** Starts the network with new keys, and deploys the sample chaincode. */
   async upWithSample(): Promise<void> {
     await this.script('network.sh', 'up');
     for (const org of ORGS) {
@@ -189,7 +189,7 @@ export class DockerTestNetwork implements Disposable {
     return retried(() => this.contract(channel).submitTransaction('Wait', 'probe', '0'));
   }
 
-  /** As User1 of Org1. */
+  /** Returns the sample contract for User1 of Org1. */
   contract(channel: string): Contract {
     return this.#connection!.gateway.getNetwork(channel).getContract('basic');
   }

@@ -136,7 +136,7 @@ describe.each(cases)("FTL's orderer in a channel that a Go orderer started (%s)"
     for (let round = 0; round < 2; round++) {
       await update(addOurs);
       await reaches(OURS, 'consenter active');
-      // Of two consenters, both must take part.
+      // With two consenters, both are needed for a quorum.
       await orderTransaction(OURS);
       await update((config) => consentersOf(config).pop());
       await orderTransaction();

@@ -17,7 +17,7 @@ const SIGNATURE = Buffer.from('signature');
 
 const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
 
-/** What an application learns: the result, or the error with its details. */
+/** Returns what an application sees: the result, or the error with its details. */
 async function outcomeOf(call: Promise<unknown>): Promise<unknown> {
   try {
     const result = await call;
@@ -31,7 +31,7 @@ async function outcomeOf(call: Promise<unknown>): Promise<unknown> {
   }
 }
 
-/** Each as an application does it. Addresses differ between the two gateways, and so do the organisations: `own` and `other`. */
+/** The calls that an application makes. The two gateways have different addresses and organisations, hence `own` and `other`. */
 const CALLS: Readonly<
   Record<string, (contract: Contract, gateway: Gateway, own: string, other: string) => Promise<unknown>>
 > = {
@@ -95,7 +95,7 @@ describe.each(await GoTools.all())('the gateways of FTL and Go ($release)', (too
   });
   afterAll(() => stack.disposeAsync());
 
-  it('tell applications the same', async () => {
+  it('both gateways give applications the same results', async () => {
     const outcomes = await Promise.all(
       ([PEER1, PEER2] as const).map(async (host) => {
         const gateway = connectGateway(network, host, stack);

@@ -55,7 +55,7 @@ describe.each(bft.cases)('four Go BFT orderers monitored by Prometheus (%s)', bf
     const other = ORDERERS.find((host) => host !== leader);
     await network.stopNode(leader!);
     await webhook.alert(isDown(leader!));
-    // As long as no block is written nobody says that it leads now.
+    // While no block is written, no orderer reports itself as the leader.
     expect(await prometheus.query('max(consensus_BFT_is_leader) == 0')).toHaveLength(1);
     expect(await prometheus.query('ALERTS{alertname="FtlOrdererWithoutLeader"}')).toEqual([]);
 

@@ -11,7 +11,7 @@ type OrderingOptions = Pick<InteropOptions, 'bft' | 'raft'>;
 
 const HOST = '127.0.0.1';
 
-/** A network's identities and genesis blocks, made anew by cryptogen and configtxgen in the place of ours. */
+/** Replaces a network's identities and genesis blocks with ones from cryptogen and configtxgen. */
 export async function remakeWithGo(
   tools: GoTools,
   folder: NetworkFolder,
@@ -64,7 +64,7 @@ function organizationSpec({ name, domain, users, peers, orderers }: Organization
 interface Consensus {
   /** Capability of the channel that it needs. */
   readonly capability: string;
-  /** Of the section `Orderer`. */
+  /** The keys of the section `Orderer`. */
   readonly keys: object;
 }
 

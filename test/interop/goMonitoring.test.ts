@@ -31,7 +31,7 @@ const [PEER1, SPARE1, PEER2, SPARE2] = [
 const PEERS = [PEER1, SPARE1, PEER2, SPARE2] as const;
 const BOTH = [PEER1, PEER2] as const;
 
-/** Peers gossip: each organisation elects its leader, who takes blocks from the orderers for all; quicker than Fabric's defaults. */
+/** Each organisation elects a leader, which pulls blocks for its peers. The intervals are shorter than Fabric's defaults. */
 const GOSSIPING = {
   CORE_PEER_GOSSIP_USELEADERELECTION: 'true',
   CORE_PEER_GOSSIP_ORGLEADER: 'false',
@@ -49,14 +49,14 @@ const GOSSIPING = {
   CORE_CHAINCODE_EXECUTETIMEOUT: '3s',
 };
 
-/** What panels ask for and these nodes do not tell of, and why. */
+/** Metrics that the panels query but these nodes do not export, with the reason for each. */
 const UNTOLD: Readonly<Record<string, string>> = {
   gossip_comm_overflow_count: 'told from the first message on that found no room in the queue of a connection',
   consensus_BFT_is_leader: 'the channel is ordered by Raft',
   consensus_BFT_cluster_size: 'the channel is ordered by Raft',
 };
 
-/** Alerts that `makeDo` gives reason for; all others would be false while every node is there. */
+/** The alerts that `makeDo` provokes. Any other alert would be false while all nodes run. */
 const BROUGHT_ABOUT = ['FtlChaincodeTimeouts', 'FtlChaincodeDoesNotStart', 'FtlEndorsementsFail', 'FtlConflicts'];
 
 const named =
@@ -96,7 +96,7 @@ describe.each(cases)("a Go network monitored by Prometheus with the project's co
     const asked = PANELS.filter((one) => !isOfFtl(one));
     expect(asked.length).toBeGreaterThan(60);
     expect(await unanswered(prometheus, asked)).toEqual([]);
-    // A sum is there with half of what it sums up: each metric by itself.
+    // Check each metric separately, because a sum has a value even if half of its terms are missing.
     const names = new Set(asked.flatMap(({ expr }) => selectorsOf(expr)).map(({ name }) => name));
     const told = [...names].filter((name) => UNTOLD[name] === undefined);
     expect(
@@ -105,7 +105,7 @@ describe.each(cases)("a Go network monitored by Prometheus with the project's co
         told.map((name) => ({ panel: name, expr: `count(${name})` })),
       ),
     ).toEqual([]);
-    // Whoever is on the list must be asked for, and be there for its reason.
+    // Check that each exception is still queried and still needed.
     for (const name of Object.keys(UNTOLD)) {
       expect(names).toContain(name);
       expect(await answers(prometheus, `count(${name})`), name).toBe(false);
@@ -172,7 +172,7 @@ describe.each(cases)("a Go network monitored by Prometheus with the project's co
       network.resumeNode(SPARE1);
     }
     await webhook.alert((alert) => isBehind(alert) && alert.status === 'resolved', before);
-    // Together with those that fire, Alertmanager tells of those that did.
+    // Alertmanager sends resolved alerts together with the firing ones, so keep only the firing alerts.
     const blamed = webhook.told.slice(before).filter((alert) => isBehind(alert) && alert.status === 'firing');
     expect(new Set(blamed.map(({ labels }) => labels['node']))).toEqual(new Set([SPARE1]));
   });
@@ -192,7 +192,7 @@ describe.each(cases)("a Go network monitored by Prometheus with the project's co
   });
 });
 
-/** A chaincode that runs, and one at whose address nobody listens; both with a collection of private data. */
+/** Deploys a running chaincode and an unreachable chaincode, both with a private data collection. */
 async function deployAssets(network: InteropNetwork, stack: AsyncDisposableStack): Promise<void> {
   const collections = network.file('collections.json');
   const collection = { name: 'assetDetails', policy: "OR('Org1MSP.member', 'Org2MSP.member')" };
@@ -208,7 +208,7 @@ async function deployAssets(network: InteropNetwork, stack: AsyncDisposableStack
   }
 }
 
-/** What happens to a network now and then: a change of its configuration, private data, conflicts, refusals, chaincode that is slow or cannot be reached. */
+/** Provokes typical events: a configuration update, private data, conflicts, refusals, and slow or unreachable chaincode. */
 async function makeDo(network: InteropNetwork): Promise<void> {
   const update = await makeUpdate(network, network.peerOf(PEER1), (config) => {
     batchSize(config)['max_message_count'] = 5;
@@ -226,7 +226,7 @@ async function makeDo(network: InteropNetwork): Promise<void> {
   }
 }
 
-/** On a busy machine, the first racer can commit before the others are endorsed. They are then refused, which is no conflict. */
+/** Retries until a conflict occurs. On a busy machine, the first transaction can commit before the others are endorsed. */
 async function causeConflict(network: InteropNetwork): Promise<void> {
   for (let round = 0; round < 10; round++) {
     const racers = Array.from({ length: 4 }, (_, index) =>

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
 
-/** What Go's peer has no default for, of what a network's `core.yaml` leaves out. */
+/** Settings that a network's `core.yaml` leaves out, and for which Go's peer has no default. */
 const WITHOUT_DEFAULT = {
   peer: {
     gossip: {

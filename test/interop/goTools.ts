@@ -31,7 +31,7 @@ export class GoTools {
     this.release = release;
   }
 
-  /** Of each folder in FABRIC_BIN, which are separated as in PATH. @throws Error where a program is not there */
+  /** Returns the tools of each folder in FABRIC_BIN, which are separated as in PATH. @throws Error if a program is missing */
   static async all(): Promise<readonly GoTools[]> {
     const folders = (process.env['FABRIC_BIN'] ?? '').split(delimiter).filter((folder) => folder !== '');
     return Promise.all(folders.map((folder) => GoTools.in(folder)));

@@ -74,7 +74,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
       });
     });
 
-    it('elect another leader when theirs ends, whoever made it', async () => {
+    it('elect a new leader when the leader stops, whether it is a Go peer or an FTL peer', async () => {
       await using network = await InteropNetwork.start(tools, {
         material: 'ours',
         organizations: { Org1: 4, Org2: 1 },
@@ -106,7 +106,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
   },
 );
 
-/** By their metrics. */
+/** Returns the peers whose metrics say that they lead. */
 async function leaders(network: InteropNetwork, hosts: readonly string[]): Promise<readonly string[]> {
   const peers = network.organization('Org1').peers.filter(({ host }) => hosts.includes(host));
   const found = await Promise.all(

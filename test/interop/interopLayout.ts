@@ -4,15 +4,15 @@ import type { Layout } from '#localnet/layout.ts';
 import type { NetworkFolder } from '#localnet/networkFolder.ts';
 import type { Environment } from './goTools.ts';
 
-/** By whom something is made, or run. */
+/** Whether FTL's or Go Fabric's programs create or run something. */
 export type Maker = 'ours' | 'go';
 
 export interface InteropOptions {
-  /** Of identities and genesis blocks. */
+  /** Whose tools create the identities and genesis blocks. */
   readonly material: Maker;
   /** Replaces the identities before configtxgen makes the genesis blocks. Needs `material: 'ours'`. */
   readonly identities?: (folder: NetworkFolder, layout: Layout) => Promise<void>;
-  /** Of nodes, by full name; ours unless named. */
+  /** Whose program runs each node, by full name. The default is FTL's. */
   readonly nodes?: Readonly<Record<string, Maker>>;
   /** Nodes that are not started, because only their identities are needed. */
   readonly unused?: readonly string[];
@@ -20,21 +20,21 @@ export interface InteropOptions {
   readonly organizations: Readonly<Record<string, number | readonly string[]>>;
   /** Default 1. */
   readonly orderers?: number;
-  /** With `true`, the genesis block is configtxgen's. With options as in a layout it is ours, which can have leader rotation. */
+  /** With `true`, configtxgen creates the genesis block. With options, FTL creates it, which allows leader rotation. */
   readonly bft?: boolean | Partial<BftOptions>;
   /** Only the first orderers are consenters at the start, with `EtcdRaft.Options` of `configtx.yaml`. The genesis block is configtxgen's. */
   readonly raft?: { readonly consenters: number; readonly options: object; readonly orderById?: boolean };
-  /** As in a layout. */
+  /** The batch settings, as in a network layout. */
   readonly batch?: { readonly timeout: string; readonly maxMessageCount: number };
   /** Orders the channel on Kafka. */
   readonly brokers?: readonly string[];
   /** Settings of an orderer beyond its `orderer.yaml`, as variables of its environment. */
   readonly ordererSettings?: (host: string) => Environment;
-  /** Whether all nodes want to know who calls, by TLS certificates. */
+  /** Whether all nodes require TLS client certificates. */
   readonly mutualTls?: boolean;
   /** Settings of a peer beyond its `core.yaml`, as variables of its environment. */
   readonly peers?: (host: string) => Environment;
-  /** Of `mychannel`, from its beginning; default: all with peers. */
+  /** The organisations in the genesis block of `mychannel`. By default, all organisations with peers. */
   readonly members?: readonly string[];
 }
 
@@ -46,7 +46,7 @@ export function ordererHosts(count: number): readonly string[] {
   return Array.from({ length: count }, (_, index) => `orderer${count === 1 ? '' : index}.${DOMAIN}`);
 }
 
-/** For `ftl network create`. */
+/** Returns the layout file for `ftl network create`. */
 export function layoutText({ organizations, members, brokers, bft, batch, orderers = 1 }: InteropOptions): string {
   const peer = { port: 0, chaincodePort: 0, operationsPort: 0 };
   return stringify(

@@ -47,7 +47,7 @@ export class InteropNetwork implements AsyncDisposable {
       try {
         return await InteropNetwork.#startOnce(tools, options);
       } catch (error) {
-        // Between choosing a port and listening there, another program may have come by.
+        // Retry, because another program may have taken a port between choosing it and listening on it.
         if (tries === 3 || !(error instanceof Error) || !/address already in use/.test(error.message)) {
           throw error;
         }
@@ -57,7 +57,7 @@ export class InteropNetwork implements AsyncDisposable {
 
   static async #startOnce(tools: GoTools, options: InteropOptions): Promise<InteropNetwork> {
     const temporary = mkdtempSync(join(tmpdir(), 'ftl-interop-'));
-    // Where peers run as root, their chaincode runs as somebody else, who has to pass through here.
+    // If peers run as root, their chaincode runs as another user, who must be able to enter this folder.
     chmodSync(temporary, 0o755);
     const folder = new NetworkFolder(join(temporary, 'network'));
     const layout = await createNetwork(folder.path, layoutText(options));
@@ -72,7 +72,7 @@ export class InteropNetwork implements AsyncDisposable {
           await remakeGenesis(tools, folder, layout);
         }
       }
-      // Each is waited for, so that none is started when the others have been ended.
+      // Wait for all starts, even after a failure, so that no node starts after the others have been stopped.
       const used = network.hosts.filter((host) => options.unused?.includes(host) !== true);
       const starts = await Promise.allSettled(used.map((host) => network.startNode(host)));
       const failed = starts.find((start) => start.status === 'rejected');
@@ -163,7 +163,7 @@ export class InteropNetwork implements AsyncDisposable {
     this.#processes.delete(host);
   }
 
-  /** Its process stands still, with all connections open, until it may go on. */
+  /** Freezes a node's process, with all its connections open, until it is resumed. */
   pauseNode(host: string): void {
     this.#processes.get(host)?.kill('SIGSTOP');
   }
@@ -176,7 +176,7 @@ export class InteropNetwork implements AsyncDisposable {
     return this.#processes.get(host)?.pid ?? null;
   }
 
-  /** What a node printed. */
+  /** Returns a node's output. */
   log(host: string): string {
     return readFileSync(this.folder.node(host).log, 'utf8');
   }
@@ -201,7 +201,7 @@ export class InteropNetwork implements AsyncDisposable {
     return this.ordering.orderers[0] as OrdererLayout;
   }
 
-  /** For commands that speak with the orderer. */
+  /** The flags for commands that contact the orderer. */
   get ordererFlags(): readonly string[] {
     return this.flagsOf(this.orderer);
   }
@@ -216,7 +216,7 @@ export class InteropNetwork implements AsyncDisposable {
     return [...server, '--clientauth', '--certfile', certificate, '--keyfile', key];
   }
 
-  /** For commands that speak with several peers. */
+  /** The flags for commands that contact several peers. */
   peerFlags(...hosts: readonly string[]): readonly string[] {
     return hosts.flatMap((host) => {
       const [organization, peer] = this.#peer(host);
@@ -225,7 +225,7 @@ export class InteropNetwork implements AsyncDisposable {
     });
   }
 
-  /** For `peer snapshot`, which has flags of its own. */
+  /** The flags for `peer snapshot`, which names them differently. */
   peerFlag(host: string): readonly string[] {
     const [organization, peer] = this.#peer(host);
     const { tlsCaCertificate } = this.folder.organization(organization);
@@ -246,7 +246,7 @@ export class InteropNetwork implements AsyncDisposable {
     return { ...result, answer: json === -1 ? null : JSON.parse(result.stdout.slice(json)) };
   }
 
-  /** The `peer` command at a peer, as somebody of its organisation. */
+  /** Returns the `peer` command for a peer, acting as a user of its organisation. */
   peerOf(host: string, user = 'Admin'): PeerCommand {
     const [organization] = this.#peer(host);
     return new PeerCommand(this.tools, {
@@ -274,7 +274,7 @@ export class InteropNetwork implements AsyncDisposable {
     };
   }
 
-  /** The `peer` command as an administrator of the ordering service, who has no peer. */
+  /** Returns the `peer` command acting as an administrator of the ordering service, which has no peer. */
   get ordererAdmin(): PeerCommand {
     const [first] = this.layout.organizations.flatMap(({ peers }) => peers) as [PeerLayout];
     return new PeerCommand(this.tools, {

@@ -221,14 +221,14 @@ export abstract class LoadedOrderers implements AsyncDisposable {
     return proposal.txId;
   }
 
-  /** What all orderers must have in common in a block, beside its header and data. */
+  /** Returns the metadata that must be equal in all orderers' copies of a block, besides its header and data. */
   protected abstract consensusMetadata(block: BlockView): readonly Uint8Array[];
 
   async #send(hosts: readonly string[], pauseMs: number): Promise<void> {
     while (!this.#stopping.signal.aborted) {
       const members = hosts.filter((host) => this.members.includes(host));
       if (!this.#isPaused && members.length > 0) {
-        // Without SUCCESS, nothing was promised.
+        // Ignore failures, because an orderer promises nothing without SUCCESS.
         await this.submit(members).catch(() => {});
       }
       await delay(pauseMs);

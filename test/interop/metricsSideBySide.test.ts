@@ -27,7 +27,7 @@ const DIFFERENT: readonly (readonly [series: RegExp, why: string])[] = [
   [/^consensus_etcdraft_data_persist_duration/, 'Go also counts the rounds of Raft that write nothing'],
   [/^endorser_proposal_validation_failures/, 'Go has no counter before the first'],
 ];
-/** Whoever made the network asked the orderer whether it is there, as often as it took. */
+/** These counts vary, because the set-up polled the orderer until it was ready. */
 const AS_OFTEN_AS_IT_TOOK = /^(?:grpc_comm_conn_|(?:deliver_|grpc_server_stream_).*)/;
 const FAILED_WRITE = /^chaincode_shim_requests_completed.*chaincode="assets".*success="false",type="PUT_STATE"/;
 
@@ -40,7 +40,7 @@ describe.each(cases)('After the same has happened to them (%s)', (_, tools) => {
     told = { ours: await lifeOf(tools, 'ours'), go: await lifeOf(tools, 'go') };
   }, 240_000);
 
-  it.each(KINDS)('the %s of ours tells the series that Go’s tells, with their labels, buckets and counts', (kind) => {
+  it.each(KINDS)('FTL’s %s exports the same series as Go’s, with the same labels, buckets and counts', (kind) => {
     const [ours, go] = [told.ours[kind], told.go[kind]];
     expect(go.size).toBeGreaterThan(200);
     const differing = [...new Set([...ours.keys(), ...go.keys()])].filter(
@@ -52,7 +52,7 @@ describe.each(cases)('After the same has happened to them (%s)', (_, tools) => {
     ).toEqual({});
   });
 
-  it('whoever is said to be different is', () => {
+  it('every series that is listed as different really differs', () => {
     const differing = KINDS.flatMap((kind) =>
       [...new Set([...told.ours[kind].keys(), ...told.go[kind].keys()])].filter(
         (series) => told.ours[kind].get(series) !== told.go[kind].get(series),
@@ -106,11 +106,11 @@ async function scrape(network: InteropNetwork, kind: (typeof KINDS)[number]): Pr
   return seriesOf(await response.text());
 }
 
-/** What goes well, what fails at each step, and what is asked of both. */
+/** Runs successful transactions, a failure at each step, and queries to both nodes. */
 async function live(network: InteropNetwork): Promise<void> {
   const peer = network.peerOf(PEER);
   await invoke(network, [PEER], 'assets', ['CreateAsset', 'bus', 'ann', '10']);
-  // FTL's peer ends the stream of a chaincode that answers nobody for so long, and then hears of no late write.
+  // FTL's peer ends the stream of a chaincode that is silent for this long, and would then miss the late write.
   const proposals = async () => (await scrape(network, 'peer')).get('endorser_proposals_received{}');
   const before = await proposals();
   const readMeanwhile = async (): Promise<void> => {
@@ -141,14 +141,14 @@ async function live(network: InteropNetwork): Promise<void> {
   const update = await makeUpdate(network, peer, (config) => {
     batchSize(config)['max_message_count'] = 5;
   });
-  // Not signed by the orderer's organisation.
+  // This update fails, because the orderer's organisation has not signed it.
   await peer.fails('channel', 'update', '-f', update, '-c', CHANNEL, ...from);
   const { height } = await chainInfo(peer);
   await network.ordererAdmin.run('channel', 'update', '-f', update, '-c', CHANNEL, ...from);
   await until('the update is committed', async () => (await chainInfo(peer)).height === height + 1);
 }
 
-/** By name and labels, without the hashes of packages. Of histograms the count and the bounds; how long something took is chance. */
+/** Returns the series by name and labels, without package hashes. Histograms keep only count and bounds, because durations vary. */
 function seriesOf(text: string): Map<string, string> {
   const found = new Map<string, string>();
   for (const line of text.split('\n')) {

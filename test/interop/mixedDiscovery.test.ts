@@ -29,7 +29,7 @@ interface Descriptor {
 const byEndpoint = (peers: readonly ListedPeer[]): readonly ListedPeer[] =>
   peers.toSorted((one, other) => (one.Endpoint < other.Endpoint ? -1 : 1));
 
-/** With organisations for groups, whose names mean nothing. */
+/** Returns the layouts with organisations in place of group names, which are arbitrary. */
 function layoutsOf({ EndorsersByGroups: groups, Layouts }: Descriptor): readonly object[] {
   return Layouts.map(({ quantities_by_group: quantities }) =>
     Object.fromEntries(

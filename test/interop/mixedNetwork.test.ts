@@ -105,7 +105,7 @@ describe.each(cases)(
     });
 
     it('invalidates conflicting transactions and key-level policy violations on FTL and Go peers', async () => {
-      // One of those that are in a block together counts.
+      // Of the racing transactions in one block, only one is valid.
       const racing = Array.from({ length: 6 }, (_, index) =>
         network
           .peerOf(PEER1)
@@ -264,7 +264,7 @@ async function level(network: InteropNetwork): Promise<number> {
   return height;
 }
 
-/** What `ftl collect` makes of a peer's Deliver service, up to a block. */
+/** Returns what `ftl collect` stores from a peer's Deliver service, up to a block. */
 async function collected(network: InteropNetwork, host: string, last: number) {
   const isIt = (one: PeerLayout): boolean => one.host === host;
   const organization = network.layout.organizations.find(({ peers }) => peers.some(isIt)) as OrganizationLayout;

@@ -18,7 +18,7 @@ const PEERS = [0, 1, 2, 3].map((number) => `peer${number}.org1.example.com`);
 const [OURS1, GO1, OURS2, GO2] = PEERS as [string, string, string, string];
 const MAKERS: Readonly<Record<string, Maker>> = { [OURS1]: 'ours', [GO1]: 'go', [OURS2]: 'ours', [GO2]: 'go' };
 
-/** What `ftl doctor --logging-spec` recommends for calls between nodes. */
+/** The logging settings that `ftl doctor --logging-spec` recommends for tracing calls between nodes. */
 const GO_LOGS: Environment = {
   FABRIC_LOGGING_FORMAT: 'json',
   FABRIC_LOGGING_SPEC:
@@ -122,7 +122,7 @@ interface ImportedTraces {
   one(txId: string): Promise<Trace>;
 }
 
-/** Of the Go peers' logs and our peers' records, imported together. */
+/** Imports the Go peers' logs and FTL's peers' records together, and returns the traces. */
 async function importedTraces(network: InteropNetwork): Promise<ImportedTraces> {
   const files = PEERS.map((host) => {
     const { log, records } = network.folder.node(host);

@@ -11,37 +11,40 @@ const cases = (await GoTools.all()).flatMap((tools) =>
   (['ours', 'go'] as const).map((orderer) => [tools.release, orderer, tools] as const),
 );
 
-describe.each(cases)('Where every node asks for a TLS certificate (%s, orderer: %s)', (_, orderer, tools) => {
-  let network: InteropNetwork;
+describe.each(cases)(
+  'a network in which every node requires a TLS client certificate (%s, orderer: %s)',
+  (_, orderer, tools) => {
+    let network: InteropNetwork;
 
-  beforeAll(async () => {
-    network = await InteropNetwork.start(tools, {
-      material: 'ours',
-      nodes: { [GO]: 'go', 'orderer.example.com': orderer },
-      organizations: { Org1: 2 },
-      mutualTls: true,
+    beforeAll(async () => {
+      network = await InteropNetwork.start(tools, {
+        material: 'ours',
+        nodes: { [GO]: 'go', 'orderer.example.com': orderer },
+        organizations: { Org1: 2 },
+        mutualTls: true,
+      });
+      await joinOrderer(network);
+      await joinPeers(network, OURS, GO);
     });
-    await joinOrderer(network);
-    await joinPeers(network, OURS, GO);
-  });
-  afterAll(() => network?.[Symbol.asyncDispose]());
+    afterAll(() => network?.[Symbol.asyncDispose]());
 
-  it('commands with one deploy, invoke and query; peers of both makers follow', async () => {
-    await deploy(network, { ...(await packageNode(network, CONTRACT, 'every_1')), name: 'every', hosts: [OURS] });
-    await invoke(network, [OURS], 'every', ['put', 'colour', 'blue']);
-    expect(await query(network, OURS, 'every', ['get', 'colour'])).toBe('blue');
-    const info = await chainInfo(network.peerOf(OURS));
-    await reaches(network.peerOf(GO), info.height);
-    expect(await chainInfo(network.peerOf(GO))).toEqual(info);
-  });
-
-  it('commands without one get nothing', async () => {
-    const { status } = await network.peerOf(OURS).attempt(['channel', 'list'], {
-      CORE_PEER_TLS_CLIENTAUTHREQUIRED: 'false',
+    it('commands with one deploy, invoke and query; peers of both makers follow', async () => {
+      await deploy(network, { ...(await packageNode(network, CONTRACT, 'every_1')), name: 'every', hosts: [OURS] });
+      await invoke(network, [OURS], 'every', ['put', 'colour', 'blue']);
+      expect(await query(network, OURS, 'every', ['get', 'colour'])).toBe('blue');
+      const info = await chainInfo(network.peerOf(OURS));
+      await reaches(network.peerOf(GO), info.height);
+      expect(await chainInfo(network.peerOf(GO))).toEqual(info);
     });
-    expect(status).toBe(1);
-    const args = ['channel', 'fetch', 'newest', network.file('none.block'), '-c', 'mychannel'];
-    const fetched = await network.peerOf(OURS).attempt([...args, ...network.ordererFlags.slice(0, 5)]);
-    expect(fetched.status).toBe(1);
-  });
-});
+
+    it('commands without one get nothing', async () => {
+      const { status } = await network.peerOf(OURS).attempt(['channel', 'list'], {
+        CORE_PEER_TLS_CLIENTAUTHREQUIRED: 'false',
+      });
+      expect(status).toBe(1);
+      const args = ['channel', 'fetch', 'newest', network.file('none.block'), '-c', 'mychannel'];
+      const fetched = await network.peerOf(OURS).attempt([...args, ...network.ordererFlags.slice(0, 5)]);
+      expect(fetched.status).toBe(1);
+    });
+  },
+);

@@ -27,7 +27,7 @@ describe.each(cases)("FTL's operations service beside Go's (%s)", (_, tools) => 
     return { status: response.status, text: await response.text() };
   };
 
-  it('health and version are told in the same form', async () => {
+  it('health and version responses have the same form', async () => {
     for (const [path, keys] of [
       ['/healthz', ['status', 'time']],
       ['/version', ['Version']],
@@ -47,7 +47,7 @@ describe.each(cases)("FTL's operations service beside Go's (%s)", (_, tools) => 
     );
     const common = [...(ours ?? [])].filter(([name]) => go?.has(name));
     expect(common.length).toBeGreaterThan(20);
-    // What has no sample yet shows no labels.
+    // A metric without samples has no labels to compare.
     const labelled = ([name, { labels }]: (typeof common)[number]): boolean =>
       labels !== '' && go?.get(name)?.labels !== '';
     expect(common.map(([name, { kind }]) => [name, kind])).toEqual(common.map(([name]) => [name, go?.get(name)?.kind]));

@@ -70,7 +70,7 @@ const MALFORMED = [
   '',
 ] as const;
 
-/** What a client that is not wanted sees depends on how far it had come. */
+/** The error that a refused client sees depends on how far its handshake had progressed. */
 const CUT_OFF = /ECONNRESET|EPIPE|socket hang up|alert|disconnected/;
 
 interface Answer {

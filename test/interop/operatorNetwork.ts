@@ -26,7 +26,7 @@ const organizationOf = (node: Release) => node.split('-')[0] as Organization;
 export const mspOf = (node: Release): string => ORGANIZATIONS[organizationOf(node)];
 const kindOf = (organization: Organization) => (organization === 'ord' ? 'orderer' : 'peer');
 const STEP_MS = 300_000;
-/** Without a request, a pod fails its probes on a busy machine. */
+/** Without a CPU request, a pod fails its probes on a busy machine. */
 const RESOURCES = { requests: { cpu: '150m' } };
 
 /**
@@ -192,7 +192,7 @@ export class OperatorNetwork implements Disposable {
     throw new Error('no orderer is the leader');
   }
 
-  /** Frees a cluster that goes on running. */
+  /** Removes the network from a cluster that keeps running. */
   async down(): Promise<void> {
     await this.kubectl('delete', 'namespace', this.namespace, '--ignore-not-found', '--wait=false');
   }

@@ -139,7 +139,7 @@ function smallerBatches(by: (network: InteropNetwork) => PeerCommand, channel = 
   );
 }
 
-/** Without what differs from network to network. */
+/** Returns a command's result without the details that differ between networks. */
 function said({ status, stdout, stderr }: CommandResult): { readonly status: number; readonly said: string } {
   const text = `${stdout}${stderr}`
     .replaceAll(/127\.0\.0\.1:\d+/g, 'ADDRESS')

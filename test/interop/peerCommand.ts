@@ -1,6 +1,6 @@
 import type { CommandResult, Environment, GoTools } from './goTools.ts';
 
-/** Go's `peer` command, as somebody. */
+/** Runs Go's `peer` command with a given identity. */
 export class PeerCommand {
   readonly #tools: GoTools;
   readonly #environment: Environment;

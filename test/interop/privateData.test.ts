@@ -99,7 +99,7 @@ async function setDetails(network: InteropNetwork, endorser: string, chaincode: 
   });
 }
 
-/** What each peer has; null for none. */
+/** Returns each peer's private details; null for a peer that has none. */
 function detailsAt(network: InteropNetwork, chaincode: string): Promise<readonly (string | null)[]> {
   return Promise.all(PEERS.map((host) => query(network, host, chaincode, ['ReadDetails', 'car']).catch(() => null)));
 }

@@ -74,7 +74,7 @@ describe.each(cases.map((one) => [one.title, one] as const))(
     });
     afterAll(() => stack.disposeAsync());
 
-    // The peers go on following during the other tests.
+    // The peers keep pulling blocks during the later tests.
     it('delivers to peers of both kinds from each orderer', async () => {
       await joinPeers(network, ...Object.keys(PEERS));
       for (const host of orderers.members) {

@@ -50,7 +50,7 @@ describe.each(releases)('a single consenter without a log of ours (%s)', { timeo
     await orderers.ordersForAll(3);
     expect(network.log(FOUNDER)).toContain('holds the write-ahead log of a Go orderer');
 
-    // Each gets the snapshot that the conversion made, whose block it has pulled already.
+    // Each new orderer gets the snapshot from the conversion, whose block it has already pulled.
     for (const added of [SECOND, THIRD]) {
       await orderers.update(FOUNDER, consenterChange(orderers.consenter(added), true));
       await orderers.join(added, (await orderers.configBlock(FOUNDER)).bytes);

@@ -33,7 +33,7 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
 }, () => {
   const stack = new AsyncDisposableStack();
   const run = randomUUID().slice(0, 6);
-  /** What the traces must say, by transaction ID. */
+  /** The expected traces, by transaction ID. */
   const committed: Record<string, object> = {};
   /** The IDs that the nodes got at the start, for each FTL. */
   const ids = new Map<ClusterFtl, Record<Release, string>>();
@@ -55,7 +55,7 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
 
   const untilWorking = () => until('a transaction succeeds', () => transact().then(() => true), 300_000, 2000);
 
-  /** A client goes on meanwhile. It tries again after a failure, because a stopped orderer can take a transaction with it. */
+  /** Runs a step while a client submits transactions. The client retries, because a stopped orderer can lose a transaction. */
   async function underLoad(step: () => Promise<unknown>): Promise<void> {
     const ended = step().then(() => true);
     do {
@@ -63,7 +63,7 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
     } while (!(await Promise.race([ended, sleep(2000, false)])));
   }
 
-  /** The incidents that were open at a time or later. The blind spots of FTL are no faults of the network. */
+  /** Returns the incidents that were open at or after a time, without FTL's blind spots, which are not faults of the network. */
   async function faultsSince(ftl: ClusterFtl, since: Date) {
     const releaseOf = (id: string) => NODES.find((node) => ids.get(ftl)?.[node] === id) ?? id;
     return (
@@ -142,7 +142,7 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
   }, 2 * LONG_MS);
   afterAll(() => stack.disposeAsync(), LONG_MS);
 
-  it('tells six nodes with two common names apart, and traces their transactions', async () => {
+  it('distinguishes six nodes with two common names, and traces their transactions', async () => {
     await expectInOrder();
     for (const ftl of ftls) {
       expect(await faultsSince(ftl, new Date(0)), ftl.name).toEqual([]);
@@ -163,7 +163,7 @@ describe("a real cluster with bevel-operator-fabric's charts, from outside and f
     }
   });
 
-  it('does not take a rollout for a crash', async () => {
+  it('does not mistake a rollout for a crash', async () => {
     const since = new Date();
     await underLoad(async () => {
       await network.kubectl('rollout', 'restart', `deployment/${SPARE_PEER}`, `deployment/${SPARE_ORDERER}`);

@@ -7,7 +7,7 @@ import { InteropNetwork } from './interopNetwork.ts';
 import { serveChaincode } from './serviceChaincode.ts';
 
 const CONTRACT = fileURLToPath(new URL('../chaincode/contract', import.meta.url));
-/** One organisation's own, so that they differ in nothing but their maker. */
+/** The first two peers are in one organisation, so that they differ only in their implementation. */
 const [OURS, GO, OTHER] = ['peer0.org1.example.com', 'peer1.org1.example.com', 'peer0.org2.example.com'] as const;
 
 const cases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
@@ -102,7 +102,7 @@ describe.each(cases)("FTL's peer refuses in Go's words (%s)", (_, tools) => {
     }
   });
 
-  it('who has no part in the application', async () => {
+  it('an identity that is not a member of the application', async () => {
     const { mspId } = network.ordering;
     const stranger = {
       CORE_PEER_LOCALMSPID: mspId,
@@ -157,7 +157,7 @@ function fetchNewest(channel: string, network: InteropNetwork): readonly string[
   return ['channel', 'fetch', 'newest', network.file('none.block'), '-c', channel];
 }
 
-/** Without what differs from call to call. */
+/** Returns a message without the details that differ from call to call. */
 function saidIn(text: string): string {
   return text
     .replaceAll(/127\.0\.0\.1:\d+/g, 'ADDRESS')

@@ -32,7 +32,7 @@ async function ordersAccepted(orderers: LoadedOrderers, from: ReadonlyMap<string
   });
 }
 
-/** Starts Go on the folders that ours has taken over, after a kill and after a graceful stop, and then ours, which finds Go's new index. */
+/** Checks that Go's orderer refuses the folders that FTL has taken over, after a kill and after a graceful stop, and that FTL restarts. */
 async function expectGoLockedOut(network: InteropNetwork, host: string, inLog: RegExp): Promise<void> {
   await expect(network.replaceNode(host, 'go', 'SIGKILL')).rejects.toThrow('Error opening leveldb');
   await replaceOrderer(network, host);
@@ -67,7 +67,7 @@ describe.each(releases)("replacing Go's Raft orderers (%s)", { timeout: 900_000 
 
     const leader = await orderers.leader();
     for (const host of [leader, ...orderers.members.filter((one) => one !== leader)]) {
-      // What Go has only in memory ends with its process, whatever starts next.
+      // Pause the load, because transactions that Go's orderer holds only in memory are lost when it stops.
       await orderers.withoutLoad(async () => {
         await ordersAccepted(orderers, promised);
         await network.stopNode(host);

@@ -3,7 +3,7 @@ import { CHANNEL, type InteropOptions, ordererHosts } from './interopLayout.ts';
 import { InteropNetwork } from './interopNetwork.ts';
 import { until } from './until.ts';
 
-/** With a snapshot every few blocks. */
+/** Raft options that take a snapshot every few blocks. */
 export const QUICK_RAFT = {
   TickInterval: '100ms',
   ElectionTick: 20,
@@ -12,7 +12,7 @@ export const QUICK_RAFT = {
   SnapshotIntervalSize: '100 KB',
 };
 
-/** That many orderers and one peer, all Go's. */
+/** Starts `count` Go orderers and one Go peer. */
 export function startGoOrderers(
   tools: GoTools,
   count: number,

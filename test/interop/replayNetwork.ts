@@ -75,7 +75,7 @@ export interface Committed extends Omit<Endorsed, 'envelope'> {
 
 /** Go's orderer and one Go peer for each organisation, which write a ledger to replay. */
 export class ReplayNetwork implements AsyncDisposable {
-  /** In the order of their commits. */
+  /** The transactions, in the order of their commits. */
   readonly committed: Committed[] = [];
   readonly #stack = new AsyncDisposableStack();
   readonly #network: InteropNetwork;
@@ -113,7 +113,7 @@ export class ReplayNetwork implements AsyncDisposable {
     return this.#stack.disposeAsync();
   }
 
-  /** One endorsement satisfies its policy. @param collections a `--collections-config` */
+  /** Deploys a chaincode whose policy needs one endorsement. @param collections a `--collections-config` */
   async deploy(
     name: string,
     service: Service,

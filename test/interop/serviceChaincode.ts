@@ -23,7 +23,7 @@ export async function serveChaincode(
   return made;
 }
 
-/** The sample chaincode, which runs, and one at whose address nobody listens. */
+/** Deploys the sample chaincode, and a chaincode at whose address nothing listens. */
 export async function assetsAndNobody(
   network: InteropNetwork,
   stack: AsyncDisposableStack,

@@ -9,7 +9,7 @@ import { until } from './until.ts';
 
 const [OURS, GO] = ['peer0.org1.example.com', 'peer1.org1.example.com'] as const;
 const PREFIXES: Readonly<Record<string, string>> = { [OURS]: 'ours', [GO]: 'go' };
-/** What each must have told when it has joined a channel and was asked about it, which is asked of the peer and not in the channel. */
+/** The metrics that each node must have sent after it has joined a channel and answered a query about it. */
 const TOLD = [
   `ledger.blockchain_height.${CHANNEL}|g`,
   `ledger.blockstorage_commit_time.${CHANNEL}|ms`,
@@ -27,7 +27,7 @@ const TOLD = [
 
 const cases = (await GoTools.all()).map((tools) => [tools.release, tools] as const);
 
-describe.each(cases)('What nodes send to a StatsD server (%s)', (_, tools) => {
+describe.each(cases)('the metrics that nodes send to a StatsD server (%s)', (_, tools) => {
   let network: InteropNetwork;
   let socket: Socket;
   const lines: string[] = [];

@@ -102,7 +102,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
       expect([status, stderr]).toEqual([1, expect.stringContaining('another peer is running in')]);
     });
 
-    // In turns, so that the peers of each maker use the orderers of each.
+    // The nodes are replaced in turn, so that each kind of peer works with each kind of orderer.
     describe.each([
       [PEERS[0], ORDERERS[0] as string, 'SIGTERM'],
       [PEERS[1], ORDERERS[1] as string, 'SIGKILL'],
@@ -114,7 +114,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
       });
 
       it('replaces the orderer', async () => {
-        // What Go has only in memory ends with its process, whatever starts next.
+        // Pause the load, because transactions that Go's orderer holds only in memory are lost when it stops.
         await load.withoutLoad(async () => {
           await network.stopNode(orderer, signal);
           await raftLeader(
@@ -144,7 +144,7 @@ describe.each(releases.map((tools) => [tools.release, tools] as const))(
       [ALONE, 'SIGTERM'],
     ] as const)("lets Go's peer resume on %s after a %s", async (host, signal) => {
       await replace(host, 'go', signal);
-      // Only then may the next peer go back, because Go gets this data from FTL's peers.
+      // Wait for the private data before the next peer returns to Go, because Go's peer gets it from FTL's peers.
       await expect.poll(() => missingAt(host), { interval: 1000 }).toEqual([]);
     });
 

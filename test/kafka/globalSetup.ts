@@ -10,7 +10,7 @@ declare module 'vitest' {
   }
 }
 
-/** One broker for the whole run: that of KAFKA_BROKER, else one started now. */
+/** Provides one broker for the whole run: the one at KAFKA_BROKER, or else a newly started broker. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const address = process.env['KAFKA_BROKER'] ?? '';
   const broker = address === '' ? await KafkaBroker.start({ secured: true, sessionMs: 60_000 }) : null;

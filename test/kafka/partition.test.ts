@@ -152,7 +152,7 @@ describe('a partition on a real broker', () => {
     expect(await outcome(partition.describe(true))).toMatch(/^refused: .*lower Kafka.Topic.ReplicationFactor$/);
   });
 
-  it('tells an expired offset from one beyond the end', async () => {
+  it('distinguishes an expired offset from an offset beyond the end', async () => {
     const { topic, partition } = await created();
     await partition.produce(values('a', 'b', 'c'));
     await deleteRecordsBefore(broker, topic, 2);
@@ -162,7 +162,7 @@ describe('a partition on a real broker', () => {
     expect(await read(partition, 2)).toEqual(['2 c']);
   });
 
-  it('neither reads from nor confirms a write to a topic that was created anew, until it is described', async () => {
+  it('neither reads from nor confirms a write to a recreated topic until it has described the topic again', async () => {
     const { topic, partition } = await created();
     const before = await partition.describe(false);
     await partition.produce(values('old'));

@@ -148,7 +148,7 @@ it('reads only the contents of earlier blocks again when contents are switched o
 
 async function tracesOf(store: TraceStore) {
   const { items } = await store.traces({ limit: 200 });
-  // Only a collector that follows the logs can tell that a transaction without a block is over.
+  // Compare only transactions in blocks, because only a collector that follows the logs can settle the others.
   return Promise.all(items.filter(({ block }) => block !== null).map((key) => store.trace(key)));
 }
 const nodeIdsOf = async (store: TraceStore) => (await store.nodes()).map(({ id }) => id).toSorted();

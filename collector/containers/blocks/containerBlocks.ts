@@ -18,7 +18,7 @@ interface PeerBlocks {
   readonly peer: FollowedPeer;
   readonly files: PeerFiles;
   hasLooked: boolean;
-  /** Only while its files cannot be read. `basis` changes with what the target was made from. */
+  /** Set only while the peer's files cannot be read. `basis` changes when the inputs of `target` change. */
   pull?: { readonly basis: string; readonly target?: DeliverTarget; readonly lack?: Text } | undefined;
 }
 
@@ -125,7 +125,7 @@ export class ContainerBlocks {
       this.#isLooking = true;
       const isThorough = this.#round++ % Math.max(MIN_ROUNDS, this.#peers.size) === 0;
       const peers = [...this.#peers.values()];
-      // One after the other, so that a channel's blocks are decoded in their order.
+      // Read the peers one after another, so that each channel's blocks are decoded in order.
       for (const one of peers.values().filter(() => !signal.aborted)) {
         await one.files.look(isThorough, signal);
         one.pull = one.files.isUnreadable && one.peer.host.isRunning ? await this.#pullOf(one, isThorough) : undefined;
@@ -141,7 +141,7 @@ export class ContainerBlocks {
     }
   }
 
-  /** A target that fails is made again, because the wallet or the certificates may have been replaced. */
+  /** A failing target is rebuilt, because the wallet or the certificates may have been replaced. */
   async #pullOf({ peer, pull }: PeerBlocks, mayRetry: boolean): Promise<PeerBlocks['pull']> {
     const basis = `${peer.host.container.run?.startedAt} ${peer.host.writers.identityOf(peer.node).id}`;
     const fails = () =>
@@ -157,7 +157,7 @@ export class ContainerBlocks {
   }
 }
 
-/** The peers of an organisation stand in for each other, so each channel is pulled from one of them. */
+/** Makes an organisation's peers fallbacks of each other, so that each channel is pulled from only one of them. */
 function byOrganization(targets: readonly DeliverTarget[]): DeliverTarget[] {
   const sorted = targets.toSorted((a, b) => compareText(targetName(a), targetName(b)));
   return Array.from(Map.groupBy(sorted, ({ mspId }) => mspId).values(), ([first, ...fallbacks]) => ({

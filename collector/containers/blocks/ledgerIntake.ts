@@ -116,7 +116,7 @@ export class LedgerIntake {
     try {
       return isStored ? await keptContents(result.records, options, this.#context) : result.records;
     } catch (error) {
-      // The next attempt must not take the block for a copy.
+      // Forget the block, so that the next attempt does not skip it as a duplicate.
       this.#seen.delete(content);
       throw error;
     }

@@ -10,7 +10,7 @@ const LEDGER_FILE = /^([^/\\]+)[/\\]blockfile_(\d+)$/;
 const BYTES_PER_MS = { useful: 8000, redundant: 500 };
 const MAX_FAILURES = 3;
 
-/** Reads the ledger of a peer from its files: on this machine if they are there, or else through the platform. */
+/** Reads a peer's ledger files, directly if they are on this machine, and otherwise through the container platform. */
 export class PeerFiles {
   readonly failure: Failure;
   readonly #peer: FollowedPeer;

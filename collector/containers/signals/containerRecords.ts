@@ -13,7 +13,7 @@ export interface Subject extends Pick<ContainerEvent, 'node' | 'role'> {
 
 const MAX_MESSAGE = 500;
 
-/** @param moment tells it from the other such events of the workload, if its time may be reported differently later */
+/** @param moment distinguishes this event from similar events of the workload, if the platform may later report another time */
 export function containerRecord(
   at: number,
   container: ContainerEvent,

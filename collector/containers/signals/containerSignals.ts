@@ -18,7 +18,7 @@ import { Periods } from './periods.ts';
 import { Pressures, runOf } from './pressures.ts';
 
 export interface RecognisedContainer extends Pick<FoundNode, 'id' | 'kind'>, Pick<Subject, 'container' | 'blindSince'> {
-  /** Of CouchDB and chaincode: the ID of the peer that it serves, if known. */
+  /** For CouchDB and chaincode containers: the ID of the peer that they serve, if known. */
   readonly peer?: string | null | undefined;
 }
 
@@ -145,7 +145,7 @@ export class ContainerSignals {
     }
   }
 
-  /** One container that fails or hangs must not cost the samples of the others. */
+  /** Samples one container with a timeout, so that a failing or hanging container does not block the other samples. */
   async #usage(container: Container): Promise<Usage | null> {
     const timeout = Promise.withResolvers<null>();
     const timer = setTimeout(() => timeout.resolve(null), TIMEOUT_MS).unref();

@@ -4,7 +4,7 @@ import { decodeFabric } from '#test/kit/logs/recordedLogs.ts';
 
 const deadOf = (lines: readonly string[]) => decodeFabric(lines).dead.map(({ code }) => code);
 
-describe('what is no entry, or a broken one', () => {
+describe('lines that are not entries, and broken entries', () => {
   it('lets continuation lines, other output and lines of no interest pass in silence', () => {
     expect(
       decodeFabric([
@@ -20,7 +20,7 @@ describe('what is no entry, or a broken one', () => {
     ).toEqual({ records: [], dead: [] });
   });
 
-  it('buries an entry that is cut off or has another shape', () => {
+  it('turns a truncated or malformed entry into a dead letter', () => {
     const [line] = entries('kvledger', [['[c] Committed block [1] with 1 transaction(s) in 1ms () commitHash=[]']]);
     expect(deadOf([line!.slice(0, -20)])).toEqual(['bad_json']);
     expect(deadOf([line!.replace('"ts":1795220418', '"ts":"soon"')])).toEqual(['bad_time']);
@@ -36,7 +36,7 @@ describe('what is no entry, or a broken one', () => {
     ).toEqual(['bad_time']);
   });
 
-  it('buries a line that is too long to parse, if it would have been of interest', () => {
+  it('turns an overlong line into a dead letter only if a rule would have matched it', () => {
     const long = 'x'.repeat(1_100_000);
     expect(deadOf(entries('endorser', [[`finished chaincode: ${long}`]]))).toEqual(['too_long']);
     expect(deadOf([`2026-11-21 01:24:48.082 UTC 0001 INFO [endorser] x -> finished chaincode: ${long}`])).toEqual([
@@ -75,7 +75,7 @@ describe('what is no entry, or a broken one', () => {
     expect(versions).toEqual(['v2.5.9', undefined]);
   });
 
-  it('buries an entry together with the one before it', () => {
+  it('reports a broken entry and a broken previous entry in one dead letter', () => {
     const head = '2026-11-21 01:24:48.082 UTC 0001 INFO [nodeCmd]';
     expect(decodeFabric([`${head} serve -> Peer config with combined core.yaml settings`, `${head} ser`]).dead).toEqual(
       [
@@ -125,7 +125,7 @@ describe('a hostile line', () => {
     ['gateway', `Sending transaction to orderer ${times('a=b=')}`],
   ];
 
-  it.each(messages)('of %s costs no more than its length', (logger, message) => {
+  it.each(messages)('decodes a line of %s in linear time', (logger, message) => {
     // No clock is asked: a pattern that takes the square of the length would run into the test's own limit.
     const first = '{"level":"info","ts":1,"name":"orderer.x","msg":""}';
     const json = JSON.stringify({ level: 'info', ts: 1, name: logger, caller: 'x', msg: message });

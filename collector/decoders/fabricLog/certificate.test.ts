@@ -11,7 +11,7 @@ const alive = (pkiId: string, pem = PEM) =>
 const identityIn = (text: string) => aliveMembers(text, 0)[0]?.identity();
 
 describe('a member that gossip shows', () => {
-  it('is who its certificate names, with the line feed at its end or without', () => {
+  it('identifies a node by its certificate, with or without a final line feed', () => {
     for (const pem of [PEM, `${PEM}\n`]) {
       const pki_id = pkiIdOf(pem);
       expect(identityIn(alive(pki_id))).toEqual({
@@ -25,7 +25,7 @@ describe('a member that gossip shows', () => {
     }
   });
 
-  it('is nobody with a certificate that is another’s, cut off or none', () => {
+  it('identifies nobody from a certificate that is somebody else’s, truncated or invalid', () => {
     const broken = PEM.replace('MII', 'MIX');
     const cut = PEM.slice(0, -10);
     for (const [pkiId, pem] of [

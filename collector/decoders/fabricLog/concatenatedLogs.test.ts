@@ -13,7 +13,7 @@ const other = logOf('fabric-v2.5.9', 'peer1.org1');
 const json = logOf('fabric-v3.1.5', 'peer0.org1');
 const cut = other.slice(-150);
 
-/** What each line tells and under which name; `every`: after so many lines the collector starts again. */
+/** Lists each line's records with their node's name. The decoder restarts from its snapshot after every `every` lines. */
 function told(lines: readonly string[], every = Infinity): string[] {
   const found: string[] = [];
   const take = ({ records, parts, line }: Decoded, raw: string): void => {
@@ -42,7 +42,7 @@ function told(lines: readonly string[], every = Infinity): string[] {
 const renamed = (lines: readonly string[], name: string) => lines.map((line) => line.replace(/^.*?: /, `${name}: `));
 const namesIn = (lines: readonly string[]) => [...new Set(told(lines).map((line) => line.split(': ', 1)[0]))];
 
-/** The same log on a node whose clock was set back in the middle. */
+/** Returns the log as it would be if the node's clock had been set back partway through. */
 function setBack(lines: readonly string[], seconds: number): string[] {
   const from = lines.length * 0.7;
   return lines.map((line, at) => {
@@ -63,7 +63,7 @@ function setBack(lines: readonly string[], seconds: number): string[] {
 
 describe('a second log within a stream', () => {
   it.each([Infinity, 1, 7, 60])(
-    'is of another node, whose name it may not tell; the collector starts again after %d lines',
+    'attributes a second log to another node, even without its name, if the collector restarts after %d lines',
     (every) => {
       expect(told([...one, ...cut], every)).toEqual([...told(one), ...renamed(told(cut), 'unknown node 2 in file')]);
     },
@@ -88,9 +88,9 @@ describe('a second log within a stream', () => {
   });
 });
 
-describe('one log is told from two', () => {
-  it.each([3, 20, 3600])('where its clock was set back by %d seconds', (seconds) => {
-    // A block that follows tells; without one, a jump of some seconds could be another node's log.
+describe('a single log is not mistaken for two', () => {
+  it.each([3, 20, 3600])('stays one log if its clock was set back by %d seconds', (seconds) => {
+    // End at a block, which is the evidence. Without a block, a jump of a few seconds could be another node's log.
     const untilBlock = json.slice(0, json.findLastIndex((line) => line.includes('Committed block')) + 1);
     for (const lines of [one, one.slice(-150), untilBlock.slice(-3000)]) {
       const names = namesIn(lines);
@@ -98,16 +98,16 @@ describe('one log is told from two', () => {
     }
   });
 
-  it('where a part of it comes again', () => {
+  it('stays one log if a part of it is repeated', () => {
     const all = told(cut);
     expect([...new Set(told([...cut.slice(0, 120), ...cut.slice(60)]))]).toEqual([...new Set(all)]);
   });
 
-  it('where its newer part stands first', () => {
+  it('stays one log if its newer part comes first', () => {
     expect(namesIn([...cut.slice(70), ...cut.slice(0, 70)])).toEqual(['file']);
   });
 
-  it('where lines are out of order', () => {
+  it('stays one log if lines are out of order', () => {
     const lines = cut.map((line, at) => cut[at % 10 === 3 ? at + 1 : at % 10 === 4 ? at - 1 : at] ?? line);
     expect(namesIn(lines)).toEqual(['file']);
   });

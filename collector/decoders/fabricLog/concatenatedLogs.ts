@@ -21,7 +21,7 @@ const NOTHING: Decoded = Object.freeze({ records: Object.freeze([]) });
 
 /** Maximum disorder of lines within a log. */
 const MIN_JUMP_MS = 2000;
-/** Without a block as evidence, smaller jumps are treated as disorder. */
+/** Without a block as evidence, a smaller jump in time only means that lines are out of order. */
 const SURE_JUMP_MS = 5000;
 const MAX_LINES = 20_000;
 const MAX_LENGTH = 4_000_000;

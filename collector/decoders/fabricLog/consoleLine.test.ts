@@ -34,7 +34,7 @@ const usual = {
   isFatal: false,
 };
 
-/** By the defaults of FABRIC_LOGGING_FORMAT in common/flogging/global.go, 2.2 and 2.5, with parts left out. */
+/** The lines follow the defaults of FABRIC_LOGGING_FORMAT in common/flogging/global.go (2.2 and 2.5), with parts left out. */
 describe('a line of the console', () => {
   it.each<readonly [line: string, entry: ReturnType<typeof readEntry>]>([
     [`${HEAD} UTC 0001 INFO${REST}`, usual],

@@ -49,7 +49,7 @@ describe('a format of one’s own', () => {
     '%{time}\t%{level}\t%{module}\t%{message}',
     '%{time},%{level},%{module},%{message}',
     'time=%{time} severity=%{level} logger=%{module} %{message}',
-  ])('tells what JSON tells: %s', (format) => {
+  ])('gives the same records as JSON: %s', (format) => {
     expect(told(entries.flatMap((line) => printed(format, line)))).toEqual(told(entries));
   });
 
@@ -95,7 +95,7 @@ describe('a format of one’s own', () => {
     ['%{module} %{message}', 'the time with its date'],
     ['%{time} %{message}', 'the name of the logger'],
     ['%{message}', 'the name of the logger'],
-  ])('that leaves out what is needed is told: %s', (format, missing) => {
+  ])('reports a format that lacks a required part: %s', (format, missing) => {
     const { records, dead } = decode(entries.flatMap((line) => printed(format, line)));
     expect(records).toEqual([]);
     expect(dead.find(({ code }) => code === 'bad_format')?.reason).toContain(missing);
@@ -119,7 +119,7 @@ describe('a line in the format of another one', () => {
     [`21 Nov 2026 01:24:48,082 endorser - ${CALL}`, '1 Dec 2026 11:04:08 a - x', '2026-12-01 11:04:08 [a] -> x'],
     [`${TIME} endorser ${CALL}`, 'goroutine 1 [running]:', undefined],
     [`${TIME} endorser ${CALL}`, 'a 2026-12-22 11:04:08 x', undefined],
-  ])('is told as by default: %s', (sample, line, expected) => {
+  ])('gives the same records as the default format: %s', (sample, line, expected) => {
     const format = CustomFormat.learn(sample);
     expect(format instanceof CustomFormat && format.rewrite(line)).toBe(expected);
   });

@@ -36,7 +36,7 @@ describe('lines quoted by hand-worked traces', () => {
   it.each(goldens)('$file', ({ golden }) => {
     const quoted = golden.edges
       .flatMap(({ evidence }) => evidence ?? [])
-      // It names the proposal; the record stands at the time of the arrival before it.
+      // This line names the proposal, but its record has the time of the earlier arrival, so it is not compared.
       .filter(({ message }) => message !== 'signature is valid');
     expect(quoted.length).toBeGreaterThan(0);
     const missing = quoted.filter(

@@ -5,7 +5,7 @@ const ENTRY =
   '{"level":"info","ts":1795224288.0824716,"name":"endorser","caller":"a/b.go:1","msg":"done","n":7,"ok":true,"x":null}';
 
 describe('an entry in JSON', () => {
-  it('is found by string search, wherever its members stand', () => {
+  it('finds logger and message by string search, in any order of fields', () => {
     expect(looksLikeJson(ENTRY)).toBe(true);
     expect(looksLikeJson(` ${ENTRY}`)).toBe(false);
     expect(locateJson(ENTRY)).toEqual({ logger: 'endorser', at: ENTRY.indexOf('done') });
@@ -25,7 +25,7 @@ describe('an entry in JSON', () => {
     ]);
   });
 
-  it('tells its members as text, and none that it does not have', () => {
+  it('returns its fields as text, and undefined for missing fields', () => {
     const entry = parseJson(ENTRY);
     expect(entry).toMatchObject({
       level: 'info',
@@ -59,7 +59,7 @@ describe('an entry in JSON', () => {
     ['{}', 'bad_time', 'invalid timestamp in "ts": undefined'],
     [`{"ts":"${'x'.repeat(200)}"}`, 'bad_time', `: ${'x'.repeat(200)}`],
     [`{"ts":"${'x'.repeat(201)}"}`, 'bad_time', `: ${'x'.repeat(200)}…`],
-  ])('is buried where it is none, or has no time: %s', (line, code, reason) => {
+  ])('turns invalid JSON or an entry without a time into a dead letter: %s', (line, code, reason) => {
     const dead = parseJson(line);
     expect(dead).toMatchObject({ code });
     expect('reason' in dead && (dead.reason.endsWith(reason) || dead.reason.includes('JSON'))).toBe(true);

@@ -10,7 +10,7 @@ import { type NumberedHead, numberedHead } from './consoleLine.ts';
  * In a log that was filtered, or merged from several nodes, the numbers prove nothing, and all lines count.
  */
 
-/** `source` is the node that the line names, if it is not the one in whose log it stands. */
+/** `source` is set if the line names a different node than the node whose log contains it. */
 const Line = z.object({ text: z.string(), source: z.string().optional() });
 export type Line = z.infer<typeof Line>;
 
@@ -228,7 +228,7 @@ class HeldLines {
   /** The entry with this number in the run of `quoting`. */
   find(number: number, from: number, quoting: NumberedHead): number | undefined {
     const all = this.#positions(number).filter((at) => at >= from);
-    // Of several, the node's own entry is the one that the next number follows.
+    // If several lines have this number, the real entry is the one that the next number follows.
     const near = this.#candidates(number, quoting).filter((at) => at >= from && !this.#continuesOther(at, from));
     const successor = this.#candidates(number + 1, quoting).at(-1) ?? Infinity;
     const last = near.findLast((at) => at < successor) ?? near.at(-1);

@@ -5,7 +5,7 @@ import { isFatalLogfmt, locateLogfmt, looksLikeLogfmt, parseLogfmt } from './log
 
 const fields = (message: string) => Object.fromEntries(fieldsOf(message));
 
-/** As zap's logfmt encoder writes a value. */
+/** Quotes a value as zap's logfmt encoder does. */
 const quote = (value: string) => (/[\s="]/.test(value) ? JSON.stringify(value) : JSON.stringify(value).slice(1, -1));
 
 describe('fields of a console line', () => {
@@ -40,7 +40,7 @@ describe('fields of a console line', () => {
     ['text "a=b c=d', 'text "a=b', { c: 'd' }],
     ['text a="b\\" c=d', 'text a="b\\"', { c: 'd' }],
     ['a=1 text', 'a=1 text', {}],
-    // Each of these is tried in vain.
+    // Each of these pairs costs the parser one failed attempt.
     [`${'a=b=c '.repeat(31)}d=e`, 'a=b=c '.repeat(31).trim(), { d: 'e' }],
     [`${'a=b=c '.repeat(32)}d=e`, `${'a=b=c '.repeat(32)}d=e`, {}],
   ])('splits the trailing fields from the message: %j', (line, message, expected) => {

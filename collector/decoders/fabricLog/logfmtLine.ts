@@ -19,7 +19,7 @@ export function looksLikeLogfmt(line: string): boolean {
 /** Finds the logger and the message by string search. Messages are escaped like JSON. */
 export function locateLogfmt(line: string): Located | undefined {
   const name = line.indexOf(NAME);
-  // Only the level and the timestamp are before the name.
+  // Only the level and the timestamp precede the logger's name, so it must be near the start.
   if (name === -1 || name > 80) {
     return undefined;
   }

@@ -6,7 +6,7 @@ const START = Date.parse('2026-11-21T00:20:00Z');
 const problem = { event: 'no_leader', channel: 'c' } as const;
 
 describe('a problem that a node logs again and again', () => {
-  /** Seconds and lines, each with what is told of it. */
+  /** Each case lists seconds and log lines, each followed by the event that is expected. */
   it.each([
     ['once a minute', '0 down began, 59.999 down, 60 down lasts, 119.999 down, 120 down lasts'],
     ['when it is over, once', '0 down began, 5 up ended, 6 up'],
@@ -20,7 +20,7 @@ describe('a problem that a node logs again and again', () => {
     ['anew in an older file after its end', '50 down began, 51 up ended, 45 down began'],
     ['not as over by an older line', '50 down began, 49.999 up, 50 up ended'],
     ['not as over if it never began', '0 up, 1 down began'],
-  ])('is told %s', (_, lines) => {
+  ])('reports a problem %s', (_, lines) => {
     const state = new FabricState({ fallbackName: 'node' });
     const told = lines.split(', ').map((text) => {
       const [seconds, line] = text.split(' ');

@@ -9,7 +9,7 @@ function range(first: number, last: number): number[] {
 
 const ids = (records: readonly TraceRecord[]) => new Set(records.map(({ ftl }) => ftl.tx_id));
 
-/** What the decoder makes of whole recorded networks, against what their scenario and blocks say happened. */
+/** Compares the decoder's records for whole recorded networks with their scenarios and blocks. */
 export function describeRecordings(logsOf: (name: Network) => readonly RecordedLog[]): void {
   const decoded = new Map<Network, Map<string, TraceRecord[]>>();
   const deadLetters: DeadLetter[] = [];
@@ -53,7 +53,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       }
     });
 
-    it('tells every commit at every peer', () => {
+    it('records every commit at every peer', () => {
       const blocks = recordedBlocks(name);
       for (const [, records] of nodes(name, 'peer')) {
         const commits = records.filter(({ ftl }) => ftl.point === 'gossip.commit');
@@ -87,7 +87,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       expect(reasons.filter((text) => !shape.test(text))).toEqual([]);
     });
 
-    it('tells every submission by a gateway, with its full ID', () => {
+    it('records every submission by a gateway, with its full ID', () => {
       const submitted = scenario(name).filter(
         ({ via, observed }) =>
           /^gateway \S+$/.test(via) && observed !== 'ENDORSEMENT_FAILED' && observed !== 'NOT_ORDERED',
@@ -105,7 +105,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       expect(missing).toEqual([]);
     });
 
-    it('tells every endorsement that failed at a gateway', () => {
+    it('records every endorsement that failed at a gateway', () => {
       const failed = scenario(name).filter(({ observed }) => observed === 'ENDORSEMENT_FAILED');
       expect(failed.length).toBeGreaterThan(2);
       const results = all(name, 'endorse.result').filter(({ ftl }) => ftl.status === 500);
@@ -113,7 +113,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       expect(results.filter(({ ftl }) => ftl.error?.startsWith('chaincode response 500, ') !== true)).toEqual([]);
     });
 
-    it('tells every run of a chaincode for a transaction of the blocks', () => {
+    it('records every chaincode execution for a transaction in the blocks', () => {
       const prefixes = new Set(all(name, 'chaincode.invoke').map(({ ftl }) => ftl.tx_id_prefix));
       const missing = recordedBlocks(name)
         .flatMap(({ transactions }) => transactions)
@@ -151,7 +151,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       }
     });
 
-    it('tells that each peer pulls for itself, from where', () => {
+    it('records that each peer pulls blocks itself, and from which orderer', () => {
       expect(all('fabric-v2.5.9', 'leader.gossip', 'static')).toHaveLength(4);
       for (const { ftl } of all('fabric-v2.5.9', 'deliver.subscribe')) {
         expect(ftl).toMatchObject({
@@ -171,7 +171,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
   describe('fabric-v3.1.5, debug, JSON', () => {
     const name = 'fabric-v3.1.5';
 
-    it('tells every broadcast of a chaincode transaction and its answer', () => {
+    it('records every broadcast of a chaincode transaction, and its response', () => {
       const ordered = recordedBlocks(name)
         .flatMap(({ transactions }) => transactions)
         .filter(({ type }) => type === 'ENDORSER_TRANSACTION')
@@ -198,7 +198,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
         expect(indexed.map(({ ftl }) => [ftl.block?.number, ftl.txs?.map(({ id }) => id)])).toEqual(expected);
         expect(indexed.filter(({ ftl }) => ftl.block?.hash?.length !== 64)).toEqual([]);
       }
-      // One leader made each block.
+      // Each block was created by exactly one leader.
       expect(
         all(name, 'order.block', 'created')
           .map(({ ftl }) => ftl.block?.number)
@@ -206,7 +206,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       ).toEqual(expected.map(([number]) => number));
     });
 
-    it('tells when and how blocks reached each peer: from an orderer, by gossip or by state transfer', () => {
+    it('records when and how blocks reached each peer: from an orderer, by gossip or by state transfer', () => {
       const blocks = range(1, 81);
       const missing = nodes(name, 'peer').map(([, records]) => {
         const arrivals = records.filter(
@@ -220,7 +220,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       expect(missing).toEqual([[], [], [], [], []]);
     });
 
-    it('tells a whole state transfer, its last block too', () => {
+    it('records a whole state transfer, including its last block', () => {
       const requested = all(name, 'gossip.transfer', 'requested').map(({ ftl }) => ftl.block);
       expect(requested).toEqual([
         { number: 57, last: 61 },
@@ -233,7 +233,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       expect(received).toEqual(asked.flat());
     });
 
-    it('tells who led whom and when', () => {
+    it('records each leader with its followers and its time', () => {
       const elected = all(name, 'leader.gossip', 'elected').map((record) => record['service.node.name']);
       expect(new Set(elected)).toEqual(
         new Set([
@@ -269,7 +269,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       expect(names.has('peer0.org2.example.com')).toBe(true);
     });
 
-    it('tells who a peer met by its certificate', () => {
+    it('identifies the peers that a peer has contacted by their certificates', () => {
       const facts = all(name, 'node.identity').map(({ ftl }) => ftl.sender);
       for (const [id, address] of [
         ['Org1MSP/peer0.org1.example.com', 'localhost:7051'],
@@ -290,7 +290,7 @@ export function describeRecordings(logsOf: (name: Network) => readonly RecordedL
       }
     });
 
-    it('tells a submission that failed', () => {
+    it('records a submission that failed', () => {
       const failed = all(name, 'gateway.submit', 'failed');
       expect(failed).toHaveLength(3);
       for (const { ftl } of failed) {

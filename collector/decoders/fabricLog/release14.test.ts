@@ -3,7 +3,7 @@ import { fieldCase } from '#test/kit/logs/fieldCases.ts';
 import { recordedLogs } from '#test/kit/logs/recordedLogs.ts';
 import { isFabric14 } from './release14.ts';
 
-it('tells logs of Fabric 1.4 from those that are read', () => {
+it('distinguishes logs of Fabric 1.4 from supported releases', () => {
   for (const file of ['plain-1.4.log', 'vscode-output.txt']) {
     expect(fieldCase(`vscode-fabric-1.4/${file}`).filter(isFabric14).length).toBeGreaterThan(5);
   }

@@ -4,7 +4,7 @@ import { FabricState } from './state.ts';
 import { EMPTY, type Snapshot } from './stateSnapshot.ts';
 
 const time = '2026-11-21T00:20:18.000000Z';
-/** What holds for the next process of the node, too. */
+/** The state that survives a restart of the node. */
 const lasting = {
   name: 'peer0',
   kind: 'peer',
@@ -49,7 +49,7 @@ const full: Snapshot = {
 const stateOf = (snapshot?: unknown, self?: PartialIdentity) =>
   new FabricState({ fallbackName: 'file', ...(self === undefined ? {} : { self }) }, snapshot);
 
-describe('what earlier lines said', () => {
+describe('the state from earlier lines', () => {
   it('is saved whole', () => {
     expect(stateOf(full).snapshot()).toStrictEqual(full);
     expect(stateOf().snapshot()).toStrictEqual(EMPTY);
@@ -129,7 +129,7 @@ describe('the node', () => {
     expect(state.self()).toEqual({ name: 'file', kind });
   });
 
-  it('is none in particular until the log tells', () => {
+  it('has only the name of its file until the log identifies it', () => {
     expect(stateOf().self()).toStrictEqual({ name: 'file' });
   });
 });

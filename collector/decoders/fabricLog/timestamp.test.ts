@@ -11,7 +11,7 @@ describe('epoch time', () => {
     expect(fromEpoch('1795220418.123456789')).toBe('2026-11-21T00:20:18.123456Z');
   });
 
-  it('tells milli-, micro- and nanoseconds by their size', () => {
+  it('distinguishes milli-, micro- and nanoseconds by their magnitude', () => {
     for (const text of ['1795220418588', '1795220418588000', '1795220418588000000']) {
       expect(fromEpoch(text)).toBe('2026-11-21T00:20:18.588000Z');
     }
@@ -40,7 +40,7 @@ describe('epoch time', () => {
     );
   });
 
-  it('refuses what is no time', () => {
+  it('refuses values that are not times', () => {
     for (const text of ['', 'x', '-1', '1.2.3', 'NaN', 'Infinity', '1e400', '99999999999999999999']) {
       expect(fromEpoch(text)).toBeUndefined();
     }

@@ -21,12 +21,12 @@ async function written(count: number, more: Partial<RecordWriterOptions> = {}, w
   const path = join(folder, 'records.ndjson');
   const writer = RecordWriter.open(
     { serviceType: 'fabric-peer', destination: { kind: 'file', path }, ...more },
-    // On a busy machine, a signature from the thread pool comes so late that seals are skipped.
+    // Sign inline, because on a busy machine a signature from the thread pool comes so late that seals are skipped.
     { signer: Object.assign(Object.create(who) as typeof who, { sign: (data: Uint8Array) => who.signInline(data) }) },
   );
   for (let index = 0; index < count; index++) {
     writer.write({ point: 'tx.seen', channel: 'mychannel', tx_id: `tx${index} é` });
-    // Seals are made beside the records.
+    // Seals are written asynchronously, so wait for them.
     if (more.seal !== undefined && index % 5 === 4) {
       await writer.flush();
     }
@@ -37,7 +37,7 @@ async function written(count: number, more: Partial<RecordWriterOptions> = {}, w
 
 const linesOf = (path: string) => readFileSync(path, 'utf8').trimEnd().split('\n');
 
-/** What is told of lines, as `stage from-to fault`. `null` among them: another file begins. */
+/** Returns the findings for these lines, as `stage from-to fault`. A `null` line starts a new file. */
 function found(lines: readonly (string | null)[], decoder = decoderOf()): string[] {
   return lines.flatMap((line) => {
     if (line === null) {
@@ -86,7 +86,7 @@ describe('a stream that is as its node wrote it', () => {
     }
   });
 
-  it('tells once who its node is, where the start of the node was not seen', async () => {
+  it("records the node's identity once if the node's start was not seen", async () => {
     const lines = await written(30, { seal: { everyRecords: 5 } });
     const identities = (decoder: ReturnType<typeof decoderOf>, some: readonly string[]) =>
       some.flatMap((line) => decoder.line(line).records).filter(({ ftl }) => ftl.point === 'node.identity');
@@ -106,7 +106,7 @@ describe('a stream that is as its node wrote it', () => {
     expect(identities(resumed, lines.slice(-8))).toEqual([]);
   });
 
-  it('gives none when the collector is started anew after any line', async () => {
+  it('reports no problem when the collector restarts after any line', async () => {
     await written(12, { seal: { everyRecords: 5 } });
     const lines = await written(12, { seal: { everyRecords: 5 } });
     for (let cut = 0; cut <= lines.length; cut++) {
@@ -116,7 +116,7 @@ describe('a stream that is as its node wrote it', () => {
     }
   });
 
-  it('gives none when lines come twice', async () => {
+  it('reports no problem when lines are repeated', async () => {
     const lines = await written(40);
     expect(found([...lines, null, ...lines])).toEqual(['read 0-39']);
     expect(found([...lines.slice(0, 30), null, ...lines])).toEqual(['read 0-29']);
@@ -135,7 +135,7 @@ describe('a stream that is as its node wrote it', () => {
     expect(found(lines)).toEqual([]);
   });
 
-  it('tells at the end what could be read', async () => {
+  it('reports at the end which records were read', async () => {
     const lines = await written(10);
     const decoder = decoderOf();
     expect(found(lines, decoder)).toEqual([]);
@@ -164,7 +164,7 @@ describe('a line that was altered', () => {
     expect(found(lines.with(7, rewritten))).toEqual(['altered 7-7 hash', 'altered 8-8 hash']);
   });
 
-  it('is told of once with those beside it', async () => {
+  it('reports adjacent altered records in one finding', async () => {
     const lines = await written(2500);
     expect(found([...lines.slice(0, 10), ...lines.slice(10, 2400).map(altered), ...lines.slice(2400)])).toEqual([
       'altered 10-10 hash',
@@ -176,7 +176,7 @@ describe('a line that was altered', () => {
     ]);
   });
 
-  it('gives the same record whoever sees it', async () => {
+  it('gives the same record in every collector', async () => {
     const lines = await written(20);
     const broken = lines.with(7, altered(lines[7] as string));
     expect(checks(broken)).toEqual(checks(broken.slice(3)));
@@ -247,7 +247,7 @@ describe('lines that are missing', () => {
     expect(found(lines.toSpliced(10, 10))).toEqual(['missing 0-9']);
   });
 
-  it('are missing no more when they come late, in another file', async () => {
+  it('no longer reports records as missing when they arrive late in another file', async () => {
     const lines = await written(40);
     expect(found([...lines.slice(0, 10), null, ...lines.slice(20), null, ...lines.slice(10, 20), null])).toEqual([
       'read 0-9',
@@ -259,12 +259,12 @@ describe('lines that are missing', () => {
     expect(told(decoder.flush().records)).toEqual(['read 10-14']);
   });
 
-  it('are told of as dropped where the node had no room', async () => {
+  it('reports records as dropped if the node could not write them', async () => {
     const { lines, kept } = await withDropped();
     expect(found(lines)).toEqual([`missing ${kept}-99 told`]);
   });
 
-  it('are told of as dropped where lines were written anew, and only as many as the node tells', async () => {
+  it('reports missing records as dropped even if a shipper rewrote the lines, but only as many as the node counted', async () => {
     const { lines, kept } = await withDropped();
     const anew = lines.map((line) => JSON.stringify(JSON.parse(line), null, 1).replaceAll('\n', ''));
     expect(found(anew)).toEqual([`missing ${kept}-99 told`]);
@@ -303,7 +303,7 @@ async function withDropped(): Promise<{ readonly lines: readonly string[]; reado
 }
 
 describe('a seal', () => {
-  it('that does not hold is found', async () => {
+  it('detects an invalid seal', async () => {
     const lines = await sealed();
     const at = lines.findLastIndex(isSeal);
     expect(at).toBeGreaterThan(10);
@@ -315,9 +315,9 @@ describe('a seal', () => {
     expect(found(lines.with(at, forged))).toEqual([`altered ${at}-${at} hash`, `altered ${at}-${at} seal`]);
   });
 
-  it('shows a stream whose hashes were made anew', async () => {
+  it('detects a stream whose hashes were recomputed', async () => {
     const lines = await sealed();
-    // Whoever can write the files makes the chain fit, but cannot sign it.
+    // Someone who can write the files can recompute the chain, but cannot sign it.
     const { RecordChain } = await import('#trace/record/recordChain.ts');
     const { 'service.node.name': node, ftl } = JSON.parse(lines[0] as string) as TraceRecord;
     const chain = new RecordChain(node as string, ftl['stream'] as string);
@@ -333,7 +333,7 @@ describe('a seal', () => {
     expect(new Set(seen.map((check) => check.split(' ')[2]))).toEqual(new Set(['seal']));
   });
 
-  it("of another node's certificate does not count", async () => {
+  it("ignores a seal with another node's certificate", async () => {
     const lines = await sealed();
     rmSync(join(folder, 'records.ndjson'));
     const foreign = (await written(30, { seal: { everyRecords: 5 } }, other)).find(isSeal) as string;

@@ -21,8 +21,8 @@ const CHANGES: Readonly<Record<string, (line: ChainedLine) => Partial<ChainedLin
 };
 
 /**
- * What is told of lines by their numbers, each with a change to it; `5-9` are several. `file`: another one begins; `read`: it ends; `end 5`:
- * the node says so; `stray`: a line without a number.
+ * Returns the findings for a list of steps. A step is a line's number or a range such as `5-9`, with an optional change. `file` starts a
+ * new file, `read` ends it, `end 5` is the node's own end marker, and `stray` is a line without a number.
  */
 function told(steps: string): string[] {
   const found: string[] = [];
@@ -76,7 +76,7 @@ describe('a stream', () => {
     ['0-4, 5 damaged, 6-9', ''],
     ['0-4, 5 rewritten, 6-7', 'altered 5-5 hash; altered 6-6 hash'],
     ['0-4 rewritten, 5-9 rewritten', ''],
-    // A line that is lost between two others may be told by the second.
+    // If a line between two others is lost, the second line may report it.
     ['0-4 rewritten, 8 dropped', 'missing 5-7 told'],
     ['0-4 rewritten, 9 dropped', 'missing 5-8'],
     ['0-4, 8 damaged', 'missing 5-7'],
@@ -106,7 +106,7 @@ describe('a stream', () => {
     ['0-9, file, 0 altered', 'read 0-9; altered 0-0 inserted'],
     ['0-9, file, 2, 3 altered, 4', 'read 0-9; altered 3-3 inserted'],
     ['0-9, file, 3 rewritten', 'read 0-9'],
-    // Within one file, a line that was missing comes too late.
+    // Within one file, a missing line that appears later counts as moved.
     ['0-4, 8, 6', 'missing 5-7; altered 6-6 order'],
     ['0-4, 8, 3-8', 'missing 5-7'],
   ])('in several files, %s: %s', (steps, expected) => {
@@ -136,7 +136,7 @@ describe('a stream', () => {
     ]);
   });
 
-  it('tells the earlier time first, whatever the lines say', () => {
+  it("reports the earlier time first, even if the lines' times are reversed", () => {
     const times: string[][] = [];
     const follower = StreamFollower.begin(owner, 's', LINES[3]!, 0, (_owner, _stage, { since, until }) => {
       times.push([since, until]);

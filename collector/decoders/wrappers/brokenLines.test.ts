@@ -10,13 +10,13 @@ const json = recorded[0]!.slice(0, 300);
 const plain = json.map((line) => asConsole(line, '2.5', false).replace(/\n[^]*/, ''));
 const logs = { json, console: plain, 'behind a name': plain.map((line) => `peer0.org1  | ${line}`) };
 
-/** As a window of that many columns shows it; `trims` if blanks at a line's end are lost in the copy. */
+/** Wraps a line like a terminal of this width. With `trims`, trailing spaces are lost, as in a copy. */
 function columns(line: string, width: number, trims: boolean): string[] {
   const pieces = line.match(new RegExp(`.{1,${width}}`, 'g')) ?? [];
   return trims ? pieces.map((piece) => piece.trimEnd()) : pieces;
 }
 
-/** As a mail program breaks it. */
+/** Wraps a line between words, as a mail program does. */
 function words(line: string, width: number): string[] {
   const pieces = [''];
   for (const word of line.split(' ')) {
@@ -34,20 +34,20 @@ const entry = (length: number) => '2026-11-21 01:24:48.082 UTC 0001 INFO [a] b -
 const at80 = (lines: readonly string[]) => lines.flatMap((line) => columns(line, 80, false)).join('\n');
 
 describe('a log whose lines were broken', () => {
-  it.each(Object.entries(logs))('at the width of a window comes out as it was written: %s', (_kind, lines) => {
+  it.each(Object.entries(logs))("restores a line that was wrapped at the terminal's width: %s", (_kind, lines) => {
     for (const width of [72, 80, 100, 120, 132]) {
       const broken = lines.flatMap((line) => columns(line, width, false));
       expect(unbrokenLines(broken.join('\n'), isKnownLine)).toEqual(lines);
     }
   });
 
-  it('comes out whole where the copy lost the blanks at its lines’ ends', () => {
+  it('restores a wrapped line even if the copy lost its trailing spaces', () => {
     const lines = plain.filter((line) => !/ {2}| $/.test(line));
     const broken = lines.flatMap((line) => columns(line, 100, true));
     expect(unbrokenLines(broken.join('\r\n'), isKnownLine)).toEqual(lines);
   });
 
-  it('by a mail program comes out as it was written', () => {
+  it('restores a line that a mail program has wrapped', () => {
     const lines = plain
       .map((line) => line.replaceAll(/ +/g, ' ').trimEnd())
       .filter((line) => words(line, 78).every((part) => part.length <= 78));
@@ -59,7 +59,7 @@ describe('a log whose lines were broken', () => {
     ['as it is', '', ''],
     ['in an answer', '> ', ''],
     ['as flowed text', '', ' '],
-  ])('by a mail program that leaves long words whole comes out as it was written: %s', (_how, before, after) => {
+  ])('restores a line that a mail program has wrapped without breaking long words: %s', (_how, before, after) => {
     const peer = recordedLogs('fabric-v2.5.9').find(({ node }) => node === 'peer0.org1')!.lines;
     const lines = peer.slice(-80).map((line) => withoutColour(line).replaceAll(/ +/g, ' ').trimEnd());
     const broken = lines.flatMap((line) =>
@@ -90,7 +90,7 @@ describe('a log whose lines were broken', () => {
     expect(unbrokenLines(text, isKnownLine)).toEqual(isKnown ? lines : undefined);
   });
 
-  it('is told from one that stands as it was written, wherever that begins', () => {
+  it('does not mistake an unwrapped log for a wrapped one, wherever it begins', () => {
     const consoles = recordedLogs('fabric-v2.5.9').map(({ lines }) => lines);
     for (const lines of [...recorded, ...consoles]) {
       for (let from = 0; from < lines.length; from += Math.ceil(lines.length / 20)) {

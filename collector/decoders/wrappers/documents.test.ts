@@ -23,7 +23,7 @@ describe('a document of many lines', () => {
     ['grafana-explore.json', 'JSON', 'nord-peer0-0'],
     ['get-log-events.json', 'JSON', 'file'],
     ['logs-insights-results.csv', 'CSV', 'file'],
-  ])('is read as the log that it was made of: %s', (file, form, name) => {
+  ])('reads a document like the log that it was exported from: %s', (file, form, name) => {
     const document = linesInDocument(textOf(`loki-cloudwatch/${file}`));
     expect(document?.form).toBe(form);
     expect(decode(document?.lines ?? [])).toEqual(decode(control, name));
@@ -121,8 +121,8 @@ describe('a document of many lines', () => {
   });
 });
 
-describe('what is no document', () => {
-  it('is a log as it stands', () => {
+describe('input that is not a document', () => {
+  it('leaves a plain log unchanged', () => {
     for (const { lines } of recordedLogs('fabric-v2.5.9')) {
       expect(linesInDocument(lines.join('\n'))).toBeUndefined();
     }
@@ -154,7 +154,7 @@ describe('what is no document', () => {
     expect(linesInDocument(JSON.stringify(nested(9)))).toBeUndefined();
   });
 
-  it('is several logs one after the other, whichever comes first', () => {
+  it('treats concatenated logs as plain logs, in any order', () => {
     const entries = control.map((line) => JSON.stringify({ message: line }));
     const earlier = entries.map((entry) => entry.replace('"2025', '"2024'));
     expect(linesInDocument([...entries, ...earlier].join('\n'))).toBeUndefined();

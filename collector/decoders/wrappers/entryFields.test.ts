@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { entryLine, parseObject } from './entryFields.ts';
 
-it("a record of FTL's own nodes stays as it is, whatever was added", () => {
+it("a record of FTL's own nodes is unchanged by the fields that a shipper added", () => {
   const record = { host: 'node7', '@timestamp': '2026-05-01T12:00:00.000000Z', ftl: { version: 1, point: 'tx.seen' } };
   expect(entryLine(record)).toBe(JSON.stringify(record));
   expect(entryLine({ ...record, '@timestamp': 5 })).toBeUndefined();

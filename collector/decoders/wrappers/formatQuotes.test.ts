@@ -55,7 +55,7 @@ describe('quotation marks around FABRIC_LOGGING_FORMAT', () => {
     ['"a","b"', undefined],
     ['"a";1', undefined],
     ["'a 'b' k=v'", undefined],
-  ])('are told from a string and from a row of a table: %s', (line, mark) => {
+  ])('distinguishes a quoted format from a string and from a table row: %s', (line, mark) => {
     expect(formatQuoteOf(line)).toBe(mark);
   });
 });

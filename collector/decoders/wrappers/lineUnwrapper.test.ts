@@ -8,7 +8,7 @@ const textOf = (unwrapper: LineUnwrapper, line: string) => unwrapper.open(line)?
 const inObjects = (depth: number): string =>
   depth === 0 ? ENTRY : JSON.stringify({ message: inObjects(depth - 1), n: depth });
 
-describe('what continues an entry', () => {
+describe('continuation lines', () => {
   it('is known at first sight behind an entry without a wrapper', () => {
     const unwrapper = new LineUnwrapper(isEntry);
     const lines = ['goroutine 1 [running]:', 'spec {', 'at 12:30:00', '"msg"'];
@@ -50,7 +50,7 @@ describe('an entry in others', () => {
     expect(textOf(new LineUnwrapper(isEntry), inObjects(5))).not.toBe(ENTRY);
   });
 
-  it('has the source that stands in a table with it', () => {
+  it('takes the source from the same row of a table', () => {
     const json = '{"level":"info","ts":1795220418.1,"name":"endorser","caller":"a.go:1","msg":"x"}';
     const line = `| Nov 21 01:24:48 node7 peer[1]: ${json} |`;
     expect(new LineUnwrapper(isEntry).open(line)).toEqual({ source: 'peer@node7', text: json });

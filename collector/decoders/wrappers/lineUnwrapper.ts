@@ -285,7 +285,7 @@ export class LineUnwrapper {
   /** `INFO | …` and `W: …` look like the prefix of a container or a file. */
   #inside(wrapper: Wrapper, text: string): Inside | undefined {
     const inside = wrapper.open(text, this.#knows);
-    // Only a prefix can be around an entry that FTL's mark ends. Anything else is a request's text within it.
+    // An entry that ends with FTL's mark can only be wrapped by a prefix. Any other wrapper is a request's text inside the entry.
     if (inside !== undefined && hasOwnMark(text) && !hasOwnMark(inside.text)) {
       return undefined;
     }

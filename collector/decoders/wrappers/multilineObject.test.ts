@@ -4,7 +4,7 @@ import { MultilineObject } from './multilineObject.ts';
 
 const ENTRY = '2026-11-21 01:24:48.082 UTC [endorser] x';
 
-/** As `jq` spreads it. */
+/** Formats a value over several lines, as `jq` does. */
 function linesOf(value: unknown): string[] {
   return JSON.stringify(value, null, 2).split('\n');
 }
@@ -36,7 +36,7 @@ describe('an object spread over several lines', () => {
     expect(objectsIn(linesOf({ 1: entries[0], 2: entries[1] })).slice(0, 2)).toEqual(entries);
   });
 
-  it('tells for each line whether it is within one', () => {
+  it('reports for each line whether it is inside an object', () => {
     const spread = new MultilineObject();
     expect(['x', '{', '"a": 1', 'a: 1', '"b": 2', '}'].map((line) => spread.take(line))).toEqual([
       false,
@@ -49,11 +49,11 @@ describe('an object spread over several lines', () => {
     expect(spread.isOpen).toBe(false);
   });
 
-  it('begins anew after one that was cut off', () => {
+  it('starts a new object after a truncated object', () => {
     expect(objectsIn(['{', '  "log": "lost",', ...linesOf({ log: ENTRY })])).toEqual([{ log: ENTRY }]);
   });
 
-  it('goes on from a snapshot at any line', () => {
+  it('resumes from a snapshot at any line', () => {
     const value = { kubernetes: { pod_name: 'p' }, log: ENTRY };
     const lines = linesOf(value);
     for (let at = 1; at < lines.length; at += 1) {
@@ -70,7 +70,7 @@ describe('an object spread over several lines', () => {
     expect(objectsIn(['{', `"log": "${'x'.repeat(most + 1)}"`, '}'])).toEqual([]);
   });
 
-  it('keeps little of what stands around many entries', () => {
+  it('keeps its memory small for a document with many entries', () => {
     const spread = new MultilineObject();
     const entries = Object.fromEntries(Array.from({ length: 2000 }, (_, n) => [`e${n}`, { _source: { log: `${n}` } }]));
     const lines = linesOf(entries).slice(0, -1);
@@ -79,7 +79,7 @@ describe('an object spread over several lines', () => {
     expect(spread.snapshot().length).toBeLessThan(1010);
   });
 
-  it('names the pod of an entry, wherever that stands', () => {
+  it("finds an entry's pod before or after the entry", () => {
     for (const value of [
       { kubernetes: { pod_name: 'peer0' }, log: ENTRY },
       { log: ENTRY, kubernetes: { pod_name: 'peer0' } },

@@ -4,7 +4,7 @@ import { Pieces } from './pieces.ts';
 const WHOLE = 'aé€😀 ü';
 const BYTES = Buffer.from(WHOLE);
 
-/** As a container runtime cuts a line: at a byte, whatever character it is in. */
+/** Splits a line at byte offsets, as a container runtime does, even inside a character. */
 const cutAt = (...places: readonly number[]) =>
   [0, ...places].map((from, index) => BYTES.subarray(from, places[index] ?? BYTES.length));
 

@@ -5,7 +5,7 @@ const consoleAt = (ms: number) =>
   `${new Date(1_795_220_418_000 + ms).toISOString().slice(0, 23).replace('T', ' ')} UTC 0001 INFO [endorser] f -> x`;
 const rows = (...times: readonly number[]) => times.map((ms) => ({ message: consoleAt(ms) }));
 const json = (ts: number) => ({ message: `{"level":"info","ts":${ts},"name":"endorser","msg":"x"}` });
-/** Lines of one time, whose column tells the order. */
+/** Builds rows with the same time, whose order only this column shows. */
 const columns = (name: string, ...values: readonly unknown[]) =>
   values.map((value) => ({ [name]: value, message: consoleAt(0) }));
 const range = (from: number, count: number, step: number) => Array.from({ length: count }, (_, at) => from + at * step);

@@ -5,7 +5,7 @@ import { WRAPPERS, wrapperNamed } from './table.ts';
 const isEntry = (text: string): boolean => text.startsWith('2026-11-21 01:24:48.082 UTC');
 const ENTRY = '2026-11-21 01:24:48.082 UTC [endorser] x';
 
-/** What the wrapper with these words in its name makes of a line: the text within, and its source. */
+/** Unwraps a line with the wrapper whose name contains `words`, and returns the inner text and its source. */
 function inside(words: string, line: string): string | undefined {
   const opened = WRAPPERS.find(({ name }) => name.includes(words))!.open(line, isEntry);
   return opened && [opened.text, ...(Object.hasOwn(opened, 'source') ? [opened.source] : [])].join(' @');

@@ -5,7 +5,7 @@ export interface Inside {
   readonly text: string;
   /** Source of the line: a container, a pod, a file, or `program@host`. */
   readonly source?: string;
-  /** Whether the source may as well be a part of a custom format, such as the name of a function. */
+  /** True if the source could also be part of a custom log format, such as a function name. */
   readonly isGuess?: true;
   /** For parts of long lines: the source of the parts, and whether more parts follow. */
   readonly piece?: { readonly of: string; readonly more: boolean };

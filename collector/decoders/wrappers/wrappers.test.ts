@@ -14,7 +14,7 @@ import { TERMINAL } from './terminal.ts';
 /** A record and the line that its ID hangs on; undefined where it hangs on the record alone. */
 type Told = readonly [record: TraceRecord, on: string | undefined];
 
-/** All that a log tells. `name` is what its node is called as long as the log does not say it. */
+/** Returns all records of a log. `name` is the node's name until the log reveals it. */
 function told(lines: readonly string[], name: string): Told[] {
   const decoder = createStreamDecoder('auto', { fallbackName: name });
   const all: Told[] = [];
@@ -54,15 +54,15 @@ const cases = WRAPPERS.flatMap((wrapper) => wrapper.examples.map((example) => ({
 
 const known = (text: string): boolean => text.startsWith('2026');
 
-/** What the wrapper calls the line's node: it stands in for the name that the log does not tell. */
+/** Returns the source that the wrapper names, which is the node's name until the log reveals it. */
 function nameBy({ wrapper, example }: (typeof cases)[number], otherwise: string): string {
   return wrapper.open(wrap(wrapper, example, '2026-11-21 01:24:48.082 UTC'), known)?.source ?? otherwise;
 }
 
-describe('a log in a wrapper tells what it tells by itself', () => {
+describe('a wrapped log gives the same records as the plain log', () => {
   it.each(cases.map((one) => [one.wrapper.name, one.example, one] as const))('%s: %s', (_name, example, one) => {
     for (const [kind, all] of Object.entries(logs)) {
-      // Each example of a wrapper gets the beginning of each log, and its first one the whole.
+      // To save time, only a wrapper's first example gets the whole log. The other examples get its beginning.
       const lines = IS_LONG || example === one.wrapper.examples[0] ? all : all.slice(0, 100);
       const wrapped = lines.map((line) => wrap(one.wrapper, example, line));
       expect({ kind, told: told(wrapped, 'file') }).toEqual({ kind, told: told(lines, nameBy(one, 'file')) });
@@ -83,7 +83,7 @@ const nameless = (all: readonly Told[]) =>
 describe('a log in two wrappers', () => {
   /** A row of a Markdown table has bars as `docker compose logs` does, and escaped HTML has other escapes' characters. */
   const nested = cases.filter(({ wrapper, example }) => wrapper.writing !== 'html' && !example.startsWith('|'));
-  it('tells what it tells by itself', () => {
+  it('gives the same records as the plain log', () => {
     assert(
       property(
         constantFrom(...nested),
@@ -93,15 +93,15 @@ describe('a log in two wrappers', () => {
         (outer, inner, kind, from) => {
           const all = logs[kind]!;
           const start = from % all.length;
-          // An entry first: what it continues stands before the cut.
+          // Start at an entry, because earlier lines continue an entry from before the cut.
           const lines = all.slice(start, start + 40);
           const first = lines.findIndex((line) => chooseDecoder(line) !== null);
           const some = first < 0 ? [] : lines.slice(first);
-          // Marks whose escape characters are spelled out can't be told from the node's own colours.
+          // Skip terminal marks with spelled-out escape characters, which look the same as the node's own colours.
           pre(outer.wrapper.writing !== 'colours' || inner.wrapper !== TERMINAL);
           // The end of a name's colour, followed by the node's own colour, looks like a match of `rg`.
           pre(outer.wrapper !== TERMINAL || !inner.example.endsWith('[0m…'));
-          // Nothing in it is escaped: where it stands in itself, the inner one's end is the outer one's, too.
+          // Skip Fluent Bit inside Fluent Bit. It escapes nothing, so the inner wrapper's end looks like the outer wrapper's end.
           pre(outer.wrapper !== FLUENT_BIT || inner.wrapper !== FLUENT_BIT);
           const wrapped = some.map((line) =>
             wrap(outer.wrapper, outer.example, wrap(inner.wrapper, inner.example, line)),
@@ -114,11 +114,11 @@ describe('a log in two wrappers', () => {
   });
 });
 
-describe('a line that only looks as if something stood around it', () => {
+describe('a line that only looks wrapped', () => {
   const entry =
     '2026-11-21 01:24:48.082 UTC 0001 INFO [endorser] callChaincode -> finished chaincode: a|b duration: 5ms channel=c txID=aaaa0001';
 
-  it('stays as it is', () => {
+  it('leaves the line unchanged', () => {
     const lines = [
       entry,
       'peer0 | not an entry',

@@ -29,7 +29,7 @@ export class Draws {
     return Math.sqrt(2 * this.#exponential()) * Math.cos(this.uniform(0, 2 * Math.PI));
   }
 
-  /** With mean 1 and variance 1 / `shape`, which is a whole number. */
+  /** Draws from a gamma distribution with mean 1 and variance 1 / `shape`, which must be a whole number. */
   gamma(shape: number): number {
     let sum = 0;
     for (let n = 0; n < shape; n++) {

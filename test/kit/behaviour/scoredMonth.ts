@@ -9,7 +9,7 @@ import { DAYS, generatedMonth, type Planted } from './generatedMonth.ts';
 /** The weeks of the month in which the rules can say anything. */
 export const JUDGED_WEEKS = (DAYS - THRESHOLDS.history.days) / 7;
 
-/** What the rules say about these transactions. */
+/** Returns the unusual behaviour that the rules find in these transactions. */
 export function observationsOf(acts: readonly Act[]): Observation[] {
   const histories = [...Map.groupBy(hoursOf(acts), ({ identity }) => identity).values()].map(inOrder);
   const around = surroundingsOf(histories);

@@ -34,16 +34,16 @@ export class BftInvariants {
   /** By sequence, the view by which a block had a quorum of signatures once the liars add theirs. A peer would accept it. */
   readonly #certified = new Map<number, number>();
 
-  /** By ID, the view of its latest view data. That is void if it votes in an earlier view afterwards. */
+  /** The view of each consenter's latest view data. Voting in an earlier view afterwards would break that promise. */
   readonly #promisedViews = new Map<number, number>();
   /** By `ID/sequence`, the digest of its last lock, until it votes for another proposal. */
   readonly #locks = new Map<string, string>();
   /** By digest, the honest consenters that have voted for it. */
   readonly #voters = new Map<string, Set<number>>();
-  /** As `ID/view`, who has got a new view message with the genuine view data of a quorum. */
+  /** The consenters, as `ID/view`, that got a new-view message with genuine view data of a quorum. */
   readonly #convinced = new Set<string>();
   readonly #seen = new WeakSet<Signature>();
-  /** What an honest consenter has said where it may say only one thing. */
+  /** The statements of honest consenters that they must never contradict. */
   readonly #statements = new Map<string, string>();
 
   constructor(genesis: BftConfig, liars: ReadonlySet<number>) {

@@ -108,7 +108,7 @@ export class BftSimulation {
     this.#restart();
   }
 
-  /** What happened, so that a test can show that the faults were real. */
+  /** Counts of what happened, so that a test can show that the faults really occurred. */
   get counts(): Readonly<Record<string, number>> {
     return { ...this.#counts, ...this.#network.counts };
   }

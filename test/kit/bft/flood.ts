@@ -58,6 +58,6 @@ export function floodMessage(signer: number, victim: BftStatus, last: Proposal, 
     () => ({ type: 'stateTransferRequest' }),
     () => ({ type: 'stateTransferResponse', viewNum: view, sequence: seq }),
   ])();
-  // What a node holds of a message can keep the received bytes alive.
+  // Decode from fresh bytes, because the parts of a message that a node keeps can keep the received buffer alive.
   return decodeMessage(new Uint8Array(encodeMessage(message)));
 }

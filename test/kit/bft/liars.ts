@@ -92,7 +92,7 @@ function replay({ dice, heard, members, send }: LiarContext): Liar {
 /** Two liars would echo each other's locks for ever. */
 const answered = new WeakSet<Message>();
 
-/** Tells each consenter something else: proposals, votes, what it has in flight, and how a view begins. */
+/** A liar that sends each consenter different proposals, votes, view data and new-view messages. */
 function equivocate({ id, dice, heard, members, send }: LiarContext): Liar {
   const support = dice.pick([0.3, 0.7, 1]);
   const withholdsCommits = dice.chance(0.3);

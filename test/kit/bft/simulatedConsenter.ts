@@ -20,7 +20,7 @@ export interface ConsenterSurroundings {
   readonly pull: (to: SimulatedConsenter) => readonly Decision[];
 }
 
-/** What a crash ends. */
+/** The state that a consenter loses in a crash. */
 interface Process {
   readonly node: BftMachine;
   /** Written, but not yet synced. */
@@ -100,7 +100,7 @@ export class SimulatedConsenter {
     return result === 'accepted' || result === 'exists';
   }
 
-  /** One round. The surroundings may crash it in each of their calls. */
+  /** Runs one round. The simulation may crash the consenter in any call that it makes. */
   work(): void {
     const process = this.#process;
     if (process === null) {

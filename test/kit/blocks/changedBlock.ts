@@ -11,7 +11,7 @@ export function realBlock(number: number, version: (typeof VERSIONS)[number] = '
   return found.bytes;
 }
 
-/** A block with its content changed, and the data hash made to fit again. */
+/** Returns a block with changed content and a matching data hash. */
 export function changedBlock(
   bytes: Uint8Array,
   change: { data?: (data: Uint8Array[]) => Uint8Array[]; metadata?: (metadata: Uint8Array[]) => Uint8Array[] },
@@ -46,7 +46,7 @@ export function changedHeader(envelope: Uint8Array, change: (header: common.Chan
   return message.serializeBinary();
 }
 
-/** What an orderer's copy of a block has: signatures, and nothing a peer adds. */
+/** Returns a block as an orderer stores it: with signatures, but without the metadata that a peer adds. */
 export const ordererCopy = (bytes: Uint8Array): Uint8Array =>
   changedBlock(bytes, {
     metadata: ([signatures]) => [signatures as Uint8Array, ...[1, 2, 3, 4].map(() => new Uint8Array(0))],

@@ -3,7 +3,7 @@ import { common } from '@hyperledger/fabric-protos';
 import { blockHeaderHash } from '#fabric/protos/blockHeader.ts';
 import { BlockView } from '#fabric/protos/blockView.ts';
 
-/** What a generated chain looks like. */
+/** The parameters of a generated chain. */
 export interface ChainShape {
   readonly transactions: number;
   /** Bytes of each envelope, about. */
@@ -40,7 +40,7 @@ export function generatedBlock(number: number, previousHash: Uint8Array, shape: 
   return BlockView.fromParts({ number, previousHash, dataHash: new Uint8Array(dataHash), data, metadata });
 }
 
-/** From block 0 on. */
+/** Generates a chain, starting with block 0. */
 export function generatedChain(blocks: number, shape: ChainShape): readonly BlockView[] {
   const chain: BlockView[] = [];
   let previousHash: Uint8Array = new Uint8Array(0);

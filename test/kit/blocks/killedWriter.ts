@@ -1,7 +1,7 @@
 import { LevelStateDatabase } from '#node/ledger/state/levelStateDatabase.ts';
 import { StateUpdates } from '#node/ledger/state/stateUpdates.ts';
 
-/** For a test that kills it: writes block after block, each of which sets every key to its number and drops one key of the last. */
+/** A child process for a test to kill. Each block that it writes sets every key to the block's number, and deletes one earlier key. */
 const [folder = '', keys = '0'] = process.argv.slice(2);
 const state = await LevelStateDatabase.open(folder);
 for (let block = ((await state.savepoint())?.block ?? -1) + 1; ; block++) {

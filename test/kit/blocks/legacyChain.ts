@@ -150,7 +150,7 @@ function withStage(config: Config, { channel, orderer, application }: Stage): Co
   return { ...config, channelGroup: { ...root, groups } };
 }
 
-/** The transaction that an orderer makes of an update that all organisations signed. */
+/** Builds the configuration transaction that an orderer creates from an update that all organisations signed. */
 async function updateTo(current: Config, wanted: Config, { channelId, org1, org2, orderers }: LegacyChainParts) {
   const configUpdate = encodeConfigUpdate(computeUpdate(channelId, current, wanted));
   const signatures = await Promise.all([org1, org2, orderers].map((one) => signConfigUpdate(configUpdate, one.client)));

@@ -20,7 +20,7 @@ export interface ChaincodeDataParts {
   readonly instantiationPolicy?: Uint8Array;
 }
 
-/** What `lscc` stores of a chaincode. */
+/** Encodes a chaincode's definition as `lscc` stores it. */
 export function chaincodeData(parts: ChaincodeDataParts): Uint8Array {
   const { name, version = '1.0', plugin = 'vscc', policy = BOTH, instantiationPolicy = ORG1 } = parts;
   const texts = new WireWriter().string(1, name).string(2, version).string(3, 'escc').string(4, plugin);
@@ -42,7 +42,7 @@ export interface LsccParts extends ChaincodeDataParts {
   /** Instead of the usual writes to `lscc`. */
   readonly writes?: NamespaceWrites['writes'];
   readonly reads?: NamespaceWrites['reads'];
-  /** What the chaincode's `Init` did. */
+  /** The writes of the chaincode's `Init`. */
   readonly init?: readonly NamespaceWrites[];
 }
 

@@ -33,7 +33,7 @@ export interface RecordedSet {
 
 export const VERSIONS = ['v3.1.5', 'v2.5.9'] as const;
 
-/** Of the 82 blocks of the first: each kind there is, the others are like them. */
+/** A selection of the 82 blocks with one block of each kind. The other blocks are similar. */
 const CHOSEN: Readonly<Record<(typeof VERSIONS)[number], readonly number[] | null>> = {
   // Configuration (0, 67), definitions (3, 48), MVCC conflict (37), policy failure (41), duplicate transaction ID (44, 45).
   'v3.1.5': [0, 1, 2, 3, 4, 5, 6, 37, 41, 44, 45, 46, 47, 48, 49, 50, 67, 68, 69],

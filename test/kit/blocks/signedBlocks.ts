@@ -117,7 +117,7 @@ export interface TransactionParts {
   readonly event?: Uint8Array;
   readonly proposalHash?: Uint8Array;
   readonly actions?: number;
-  /** The signature header that stands again in the action. */
+  /** The copy of the signature header inside the action. */
   readonly actionHeader?: Uint8Array;
   /** Instead of the serialised message that should be there. */
   readonly instead?: {

@@ -22,7 +22,7 @@ export interface ProposalParts {
   readonly time?: Date | null;
   readonly identity?: Uint8Array;
   readonly signature?: Uint8Array;
-  /** In the header, where it is not the one that the payload names; null: none. */
+  /** The chaincode named in the header, if it differs from the payload's. Null leaves it out. */
   readonly headerChaincode?: string | null;
 }
 
@@ -33,12 +33,12 @@ export interface TestProposal {
   readonly bytes: Uint8Array;
   readonly channelHeader: Uint8Array;
   readonly signatureHeader: Uint8Array;
-  /** Without the transient map. */
+  /** The proposal's payload without the transient map. */
   readonly payload: Uint8Array;
   readonly creator: Signer;
 }
 
-/** What a client's SDK makes and signs. */
+/** Builds and signs a proposal as a client's SDK does. */
 export function signedProposal(parts: ProposalParts): TestProposal {
   const { creator, chaincode, args = ['put'], transient = {} } = parts;
   const identity = parts.identity ?? creator.identity;
@@ -93,7 +93,7 @@ export function signProposal(proposal: Uint8Array, creator: Signer, signature?: 
   return signed.serializeBinary();
 }
 
-/** The transaction that a client makes of what endorsers answered; it does not compare the answers. */
+/** Assembles a transaction from the endorsers' responses as a client does, but without comparing them. */
 export function endorsedTransaction(proposal: TestProposal, responses: readonly peer.ProposalResponse[]): Uint8Array {
   const endorsed = new peer.ChaincodeEndorsedAction();
   endorsed.setProposalResponsePayload((responses[0] as peer.ProposalResponse).getPayload_asU8());

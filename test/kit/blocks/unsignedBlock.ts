@@ -1,7 +1,7 @@
 import { common, peer } from '@hyperledger/fabric-protos';
 import { BlockView } from '#fabric/protos/blockView.ts';
 
-/** What the one transaction of an envelope is to hold. */
+/** The content of an envelope's single transaction. */
 export type TestTransaction =
   | { readonly results: Uint8Array }
   | { readonly config: Uint8Array }

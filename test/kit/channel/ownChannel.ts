@@ -71,7 +71,7 @@ export class OwnChannel {
     return configUpdateEnvelope('mychannel', { configUpdate, signatures }, this.org1User);
   }
 
-  /** What an edit leads to, signed by all administrators unless said otherwise. */
+  /** Applies an edit to the configuration, signed by all administrators by default, and returns the new configuration. */
   async change(edit: (root: Tree) => void, signers?: readonly Signer[]): Promise<ChannelBundle> {
     const envelope = await this.envelope(this.updateTo(edit), signers);
     return this.bundle.apply(await this.bundle.validator.proposeConfigUpdate(envelope));
@@ -91,7 +91,7 @@ export function copy(json: Tree): Tree {
   return JSON.parse(JSON.stringify(json));
 }
 
-/** What some work throws; null where it does not. */
+/** Returns the error that a function throws, or null if it throws none. */
 export function thrownBy(work: () => unknown): unknown {
   try {
     work();

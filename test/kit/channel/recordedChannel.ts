@@ -33,7 +33,7 @@ export function vendoredChannel(version: (typeof VERSIONS)[number]): RecordedCha
   return channelOf(BlockView.fromBytes((genesis as NonNullable<typeof genesis>).bytes));
 }
 
-/** Every block with the configuration it was made under. */
+/** Yields every block with the configuration that applied to it. */
 export function* blocksWithChannel({
   blocks,
 }: RecordedSet): Generator<{ readonly block: BlockView; readonly channel: RecordedChannel }> {

@@ -5,7 +5,7 @@ import { Signer } from '#fabric/crypto/sign.ts';
 import { authority, issue } from '#test/kit/organization/authority.ts';
 import { parsePolicy } from '#fabric/policy/policyDsl.ts';
 
-/** An organisation with keys of its own, made on the spot. */
+/** An organisation with freshly generated keys. */
 export interface TestOrganization {
   readonly mspId: string;
   readonly config: Uint8Array;
@@ -109,7 +109,7 @@ function group(parts: Partial<ConfigGroup>): ConfigGroup {
   return { ...EMPTY_GROUP, modPolicy: 'Admins', ...parts };
 }
 
-/** What a channel of these organisations is configured as: as configtxgen would, all writers may order. */
+/** Builds the configuration of a channel with these organisations. As with configtxgen, all writers may submit transactions. */
 export function channelConfig(peers: readonly TestOrganization[], orderers: TestOrganization): Config {
   const organization = (one: TestOrganization, member: string): ConfigGroup =>
     group({

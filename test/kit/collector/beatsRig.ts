@@ -48,7 +48,7 @@ export class BeatsRig extends CollectorRig {
     return this.connect();
   }
 
-  /** Resolves when so many events have come and wait to be acknowledged. */
+  /** Resolves when this many events have arrived and wait to be acknowledged. */
   async untilWaiting(count: number): Promise<void> {
     await this.until(() => this.status.waiting === count);
   }
@@ -71,7 +71,7 @@ export function events(from: number, to: number, path = LOG): object[] {
   return filebeatEvents(Buffer.from(ownLines(0, to)), path).slice(from);
 }
 
-/** Lets other things happen for a while: for what must not come of them. */
+/** Runs the event loop for some turns, so that a test can check that nothing happens. */
 export async function turns(count: number): Promise<void> {
   for (let turn = 0; turn < count; turn++) {
     await new Promise((wake) => {

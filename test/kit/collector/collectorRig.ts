@@ -18,7 +18,7 @@ export class CollectorRig {
   readonly folder = mkdtempSync(join(tmpdir(), 'ftl-collector-'));
   readonly store = new MemoryRecords();
   registry = new Registry();
-  /** For each start, unless it says otherwise. */
+  /** The default options for each start. */
   options: Partial<CollectorOptions> = {};
   modules: Partial<CollectorModules> = {};
   #running: RunningCollector | undefined;
@@ -58,7 +58,7 @@ export class CollectorRig {
     }
   }
 
-  /** Waits for these sequence numbers, and shows which came instead if more did. */
+  /** Waits for `count` records, and returns the sequence numbers of all records that arrived. */
   async untilSequence(count: number): Promise<number[]> {
     await this.until(() => this.store.records.size >= count);
     await this.collector.untilCaughtUp();
@@ -76,7 +76,7 @@ export class CollectorRig {
   }
 }
 
-/** A record of our own as one line, told from others by its sequence number. `padding` makes it longer. */
+/** Returns the line of an FTL node's record with this sequence number. `padding` makes it longer. */
 export function ownLine(seq: number, padding = 0): string {
   return `${JSON.stringify({
     '@timestamp': new Date(Date.UTC(2026, 0, 1) + seq * 1000).toISOString(),

@@ -13,7 +13,7 @@ import { vectorPath } from '../setup/vectorPath.ts';
 import { CollectorRig, range } from './collectorRig.ts';
 import { MemoryPlatform } from './memoryPlatform.ts';
 
-/** With these limits, the recorded ledgers are long. */
+/** Limits so small that the recorded ledgers count as long. */
 export const SMALL_LIMITS = { longBlocks: 10, longTransactions: 10, sliceTransactions: 5, batchBytes: 150_000 };
 const IN_CONTAINER = '/var/hyperledger/production/ledgersData/chains/chains/trade';
 
@@ -40,7 +40,7 @@ export function oldestFirst(blocks: readonly BlockView[]): Record<string, string
 
 /** A collector of the channel `trade`, from ledger files in a folder or in a container. */
 export class HistoryRig extends CollectorRig implements AsyncDisposable {
-  /** What the store reports as waiting for summaries. */
+  /** The number of transactions that the store reports as waiting for summaries. */
   backlog = 0;
   backlogReads = 0;
   readonly #write: (name: string, bytes: Uint8Array) => void;

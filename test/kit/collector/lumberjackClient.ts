@@ -9,7 +9,7 @@ export interface LumberjackTarget {
   readonly tls?: ConnectionOptions;
 }
 
-/** What a sender of events (Filebeat's output.logstash) puts on the wire, to the byte as the protocol's pages say. */
+/** Encodes frames exactly as the lumberjack protocol specifies them for senders such as Filebeat. */
 export const lumberjack = {
   window: (count: number, version: '1' | '2' = '2') => Buffer.concat([Buffer.from(`${version}W`), uint32(count)]),
   json(event: object | string, sequence: number, version: '1' | '2' = '2'): Buffer {
@@ -83,7 +83,7 @@ export function filebeatEvents(content: Buffer, path: string, host?: string): ob
   return events;
 }
 
-/** One connection of a sender. Bytes go out as they are given; acknowledgements are kept in the order in which they came. */
+/** One connection of a sender. It sends bytes unchanged, and keeps the acknowledgements in order of arrival. */
 export class LumberjackClient {
   readonly acks: number[] = [];
   /** Whether the other side has ended or cut the connection. */

@@ -7,15 +7,15 @@ export interface ShipperOptions {
   /** Connections that take windows in turn, as Filebeat's `worker` does. */
   readonly workers: number;
   readonly windowSize: number;
-  /** Told after every acknowledgement how many events are acknowledged in all. */
+  /** Called after every acknowledgement with the total number of acknowledged events. */
   readonly onAcknowledged: (events: number) => void;
   /** Ends the retries with its reason. */
   readonly signal?: AbortSignal;
 }
 
 /**
- * Ships events as a Filebeat with several workers does: in windows, each sent again until it is acknowledged, whoever cuts the
- * connection and however often. The events of a file are in order here; on their way they need not stay so.
+ * Ships events like a Filebeat with several workers. It resends each window until it is acknowledged, however often the connection is cut.
+ * A file's events start in order, but may arrive out of order.
  */
 export async function ship(events: readonly object[], options: ShipperOptions): Promise<void> {
   const { windowSize } = options;

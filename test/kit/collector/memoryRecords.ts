@@ -35,7 +35,7 @@ export class MemoryRecords implements RecordStore {
     return Promise.resolve(new Map([...this.saved].filter(([key]) => key.startsWith(prefix))));
   }
 
-  /** `ftl.seq` of each record in the order in which they came. */
+  /** The `ftl.seq` of each record, in order of arrival. */
   get sequence(): number[] {
     return [...this.records.values()].map(({ record }) => record.ftl.seq ?? -1);
   }

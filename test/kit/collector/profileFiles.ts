@@ -13,7 +13,7 @@ export const walletEntry = (holder: Holder, mspId = 'Org1MSP') => ({
   version: 1,
 });
 
-/** In the shape of the test network's. */
+/** Builds a connection profile like that of the test network. */
 export const profileOf = (peers: Readonly<Record<string, object>>, organization: object = {}) => ({
   client: { organization: 'Org1' },
   organizations: { Org1: { mspid: 'Org1MSP', peers: Object.keys(peers), ...organization } },

@@ -30,7 +30,7 @@ exec npm install --no-package-lock --no-audit --no-fund --no-update-notifier --r
 chmod +x /chaincode/output/chaincode`),
 });
 
-/** Docker's API from a Podman of its own, with one image that stands in for all of Fabric's. */
+/** A private Podman that serves Docker's API, with one image as a substitute for all of Fabric's images. */
 export interface ChaincodeEngine extends AsyncDisposable {
   readonly podman: Podman;
   /** Keys of `core.yaml`. `$(DOCKER_NS)` is in the images' names. */

@@ -15,7 +15,7 @@ interface Subject {
   readonly environment: NodeJS.ProcessEnv;
 }
 
-/** What the platform must do with Docker and with Podman. Returns the means for further tests. */
+/** The tests that the platform must pass with Docker and with Podman. Returns helpers for further tests. */
 export function dockerPlatformCompliance(subject: () => Subject) {
   const abort = new AbortController();
   const { signal } = abort;

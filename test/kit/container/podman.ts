@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Finished, finished } from '../processes/ftlProcess.ts';
 import { requireProgram } from '../setup/needs.ts';
 
-/** Without systemd and a registry, and within the limits of a machine that is a container itself. */
+/** Podman's settings for a machine that has no systemd and no registry, and is itself a container. */
 const SETTINGS = `[containers]
 default_ulimits = ["nofile=4096:4096", "nproc=4096:4096"]
 http_proxy = false

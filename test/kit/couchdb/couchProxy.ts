@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 /** `refuse` cuts the connection before CouchDB gets the request, and `lose` after it has answered. */
 export type Fault = 'refuse' | 'lose' | 'hang' | null;
 
-/** For tests: stands before a CouchDB of the tests, and fails chosen requests. */
+/** A proxy in front of the tests' CouchDB that fails chosen requests. */
 export class CouchProxy implements Disposable {
   fault: (path: string) => Fault = () => null;
   /** Paths of all requests, decoded. */

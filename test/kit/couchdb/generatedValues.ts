@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 
-/** Each character stands for one byte. */
+/** Each character represents one byte. */
 const piece = fc.constantFrom(
   'a',
   'B',

@@ -24,7 +24,7 @@ function envelope(text: string): Uint8Array {
   return Buffer.concat([Buffer.from([0x0a, payload.length]), payload]);
 }
 
-/** What gossip knows, as told. */
+/** A fake of gossip's list of known peers, which the test fills. */
 export class FakePeers implements KnownPeers {
   readonly channels = new Map<string, readonly ChannelPeer[]>();
   /** Peers in no channel. */

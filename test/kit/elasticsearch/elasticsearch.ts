@@ -15,13 +15,13 @@ export interface ElasticsearchOptions {
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
   /** Further files in its configuration folder. */
   readonly files?: Readonly<Record<string, string>>;
-  /** 512 unless told. */
+  /** The heap size. Default 512. */
   readonly heapMiB?: number;
-  /** As it is run for work, with all of Java's compilers. Without, it is tuned to use little CPU in a short life. */
+  /** Runs it with all of Java's compilers, as in production. By default, it is tuned to use little CPU in a short run. */
   readonly optimising?: boolean;
 }
 
-/** `nobody`, by number: Elasticsearch refuses to run as root. */
+/** The user ID of `nobody`, because Elasticsearch refuses to run as root. */
 const NOBODY = 65_534;
 const LONGEST_START_MS = 180_000;
 const QUICK_SERVER = [
@@ -62,7 +62,7 @@ export class ElasticsearchNode {
     this.#options = options;
   }
 
-  /** Ready for work when it comes back. @throws Error with the end of its log where it does not start */
+  /** Starts a node, and resolves when it is ready. @throws Error with the end of its log if it does not start */
   static async start(options: ElasticsearchOptions = {}): Promise<ElasticsearchNode> {
     const place = startablePlace();
     if ('notThere' in place) {
@@ -84,7 +84,7 @@ export class ElasticsearchNode {
     return `${this.#isSecure ? 'https' : 'http'}://127.0.0.1:${this.#port}`;
   }
 
-  /** Of the configuration, where `files` are. */
+  /** The configuration folder, which contains `files`. */
   get configFolder(): string {
     return join(this.#folder, 'config');
   }
@@ -203,7 +203,7 @@ export class ElasticsearchNode {
       'path.logs': join(this.#folder, 'logs'),
       'xpack.security.enabled': false,
       ...(this.#isQuick && QUICK_SETTINGS),
-      // The disk of whoever runs the tests may be nearly full; a test that is about that sets its own.
+      // The test machine's disk may be nearly full. A test of the disk thresholds sets its own.
       'cluster.routing.allocation.disk.threshold_enabled': false,
       'action.destructive_requires_name': false,
       ...this.#options.settings,
@@ -228,7 +228,7 @@ export class ElasticsearchNode {
       return false;
     }
     this.#port = port;
-    // One that asks for credentials is as ready as one that answers.
+    // A node that responds with 401 is ready too.
     return [200, 401].includes(await statusOf(`${this.url}/_cluster/health?wait_for_status=yellow&timeout=30s`));
   }
 }
@@ -247,7 +247,7 @@ function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
   }
 }
 
-/** 0 where nobody answers. */
+/** Returns the HTTP status of a URL, or 0 if nothing responds. */
 function statusOf(url: string): Promise<number> {
   const { promise, resolve } = Promise.withResolvers<number>();
   const request = url.startsWith('https:') ? httpsRequest(url, { rejectUnauthorized: false }) : httpRequest(url);

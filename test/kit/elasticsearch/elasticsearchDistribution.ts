@@ -10,14 +10,14 @@ import { findProgram } from '../processes/program.ts';
 
 /** The genuine minimal distribution, as Maven Central has it. */
 export const ELASTICSEARCH_VERSION = '9.5.3';
-/** Of that version's archive. Pinned here because not every mirror has a checksum to compare with. */
+/** The checksum of that version's archive. It is pinned here, because not every mirror provides one. */
 const ARCHIVE_SHA256 = 'bec49f3b8d00e75c8d1cec85c35298635ec9fbd3ae80ef5aeb6bc05abdb3db2d';
 const ARTIFACT = `org.elasticsearch.distribution.integ-test-zip:elasticsearch:${ELASTICSEARCH_VERSION}:zip`;
 const LIMIT_MS = 600_000;
 
 const run = promisify(execFile);
 
-/** Where to get what the suite runs against, or why it cannot: a cluster's URL, or a JDK to start one with. */
+/** Where the suite gets its cluster: a URL, or a JDK to start a node with. Otherwise, the reason why it has none. */
 export type ElasticsearchPlace =
   | { readonly url: string }
   | { readonly javaHome: string }
@@ -32,7 +32,7 @@ export function elasticsearchPlace(): ElasticsearchPlace {
   return startablePlace();
 }
 
-/** As `elasticsearchPlace`, for tests that need a node of their own whatever ELASTICSEARCH_URL says. */
+/** Like `elasticsearchPlace`, for tests that need their own node even if ELASTICSEARCH_URL is set. */
 export function startablePlace(): { readonly javaHome: string } | { readonly notThere: string } {
   const javaHome = findJdk();
   if (javaHome === null) {
@@ -59,7 +59,7 @@ export function elasticsearchHome(javaHome: string): Promise<string> {
     }
     await run(join(javaHome, 'bin', 'jar'), ['--extract', '--file', zipIn(cache)], { cwd: work, timeout: LIMIT_MS });
     const unpacked = join(work, `elasticsearch-${ELASTICSEARCH_VERSION}`);
-    // `jar` keeps no permissions, and the server may run as another user than who unpacks.
+    // `jar` does not restore permissions, and the server may run as a different user than the one who unpacks it.
     for (const name of await readdir(join(unpacked, 'bin'))) {
       await chmod(join(unpacked, 'bin', name), 0o755);
     }

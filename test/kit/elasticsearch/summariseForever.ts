@@ -1,4 +1,4 @@
-/** Summarises the store of the first argument as `ftl serve` does, and tells its parent the totals after each call. */
+/** Summarises the store in the first argument as `ftl serve` does, and sends its parent the totals after each call. */
 import { pino } from 'pino';
 import { openStore } from '#store/openStore.ts';
 import { SummaryLoop } from '#store/summaryLoop.ts';

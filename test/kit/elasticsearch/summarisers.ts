@@ -14,7 +14,7 @@ export interface Totals {
 
 /** Processes that summarise one store. */
 export class Summarisers {
-  /** Of every process that has answered, also of those that were killed. */
+  /** The totals of every process that has reported, including killed processes. */
   readonly totals = new Map<ChildProcess, Totals>();
   readonly #url: string;
   readonly #running = new Set<ChildProcess>();

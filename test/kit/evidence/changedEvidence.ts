@@ -102,7 +102,7 @@ export class EvidenceFiles {
     return verifyEvidence(path, { trust });
   }
 
-  /** Lists the files as they are and signs the list, as an exporter does who forges evidence. */
+  /** Lists the files in their current state and signs the list, like an exporter who forges evidence. */
   sign(exporter: FileExporter): void {
     const { publicKey } = exporter;
     this.manifest.exporter.key = keyFingerprint(publicKey);

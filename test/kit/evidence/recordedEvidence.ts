@@ -81,7 +81,7 @@ export async function evidenceOfBlocks(
   };
 }
 
-/** What one of FTL's own nodes writes about a transaction, with its signature at the end. */
+/** Writes the records of one of FTL's own nodes about a transaction, followed by a seal. */
 async function nodeRecords(
   path: string,
   channel: string,

@@ -4,9 +4,9 @@ import { runInNewContext } from 'node:vm';
 setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as () => void;
 
-/** What this process still uses of its memory: objects and buffers. */
+/** Returns the memory that this process's live objects and buffers use. */
 export function liveBytes(): number {
-  // What the first one finds may keep other things.
+  // Collect twice, because the first collection may release objects that kept others alive.
   collect();
   collect();
   const { heapUsed, arrayBuffers } = process.memoryUsage();

@@ -8,7 +8,7 @@ export interface LinkConditions {
   readonly jitterMs: number;
   /** Share of messages that get lost, 0 to 1. */
   readonly loss: number;
-  /** What a peer can send; null: as much as it wants. */
+  /** A peer's bandwidth; null for no limit. */
   readonly bytesPerMs: number | null;
 }
 
@@ -94,7 +94,7 @@ export class MemoryLinks {
       certificates: null,
       messages: there,
       send: (envelope) => back.send(envelope),
-      // As the end of a gRPC call does, this lets arrive what was sent before.
+      // Like the end of a gRPC call, closing still delivers the messages that were sent before.
       close: () => {
         there.close();
         back.end(link.close);

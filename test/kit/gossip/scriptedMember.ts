@@ -20,7 +20,7 @@ const NOTHING = new Uint8Array(0);
 export class ScriptedMember {
   readonly identity: KnownIdentity;
   readonly address: string;
-  /** All that others have told it, without handshakes. */
+  /** All messages that it has received, except handshakes. */
   readonly received: GossipMessage[] = [];
   /** Called for each of them. */
   onMessage: (message: GossipMessage, respond: (bytes: Uint8Array) => void) => void = () => {};
@@ -77,7 +77,7 @@ export class ScriptedMember {
     });
   }
 
-  /** What it tells about itself in a channel. */
+  /** Returns its state info message for a channel. */
   stateInfo(channelId: string, properties: Partial<ChannelProperties> = {}): Uint8Array {
     const { pkiId } = this.identity;
     const content: GossipContent = {
@@ -101,7 +101,7 @@ export class ScriptedMember {
     return this.sign({ nonce: 0n, channel: channelId, tag: TAG.CHAN_AND_ORG, content }, signer);
   }
 
-  /** Becomes a member like others: connects, tells that it is alive and that it takes part in the channel. */
+  /** Joins like a real member: connects, and announces that it is alive and in the channel. */
   async join(address: string, channelId: string, properties: Partial<ChannelProperties> = {}): Promise<void> {
     await this.connect(address);
     this.send(address, this.alive());

@@ -1,6 +1,6 @@
 import type { Random } from '#node/gossip/random.ts';
 
-/** The same numbers for the same seed (mulberry32). */
+/** A random generator that gives the same numbers for the same seed (mulberry32). */
 export class SeededRandom implements Random {
   #state: number;
 

@@ -24,7 +24,7 @@ export class SimulatedPeer {
   readonly identity: KnownIdentity;
   readonly address: string;
   readonly chain: TestChain;
-  /** What an operator would read. */
+  /** The problems that an operator would see in the log. */
   readonly problems: string[] = [];
   readonly log: string[] = [];
   readonly counts = { sent: 0, received: 0, overflowed: 0 };
@@ -32,7 +32,7 @@ export class SimulatedPeer {
   tracer: Tracer = NO_TRACER;
   /** Reads the chaincodes that it can endorse with. */
   chaincodes = async (): Promise<readonly InstalledChaincode[]> => [{ name: 'basic', version: '1' }];
-  /** Of the current run. */
+  /** The gossip service of the current run, which a restart replaces. */
   gossip!: Gossip;
   orderers!: TestOrdererSource;
   /** Whether it leads, as its metrics say. */

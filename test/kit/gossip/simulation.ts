@@ -60,7 +60,7 @@ export class Simulation {
     return simulation;
   }
 
-  /** Those of one organisation. */
+  /** Returns the peers of one organisation. */
   of(mspId: string): readonly SimulatedPeer[] {
     return this.peers.filter(({ identity }) => identity.mspId === mspId);
   }

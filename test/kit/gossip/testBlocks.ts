@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { BlockView } from '#fabric/protos/blockView.ts';
 
-/** The next block of a channel, with what stands for the signature of its orderers. */
+/** Returns the next block of a channel, with a placeholder for the orderers' signature. */
 export function orderedBlock(channelId: string, previous: BlockView | null, data: Uint8Array): BlockView {
   const number = previous === null ? 0 : previous.number + 1;
   const previousHash = previous?.hash ?? new Uint8Array(0);

@@ -24,7 +24,7 @@ export interface TestTrust {
   readonly channels: Map<string, ReadonlySet<string>>;
   /** Identities by PKI-ID that are not accepted any more. */
   readonly revoked: Set<string>;
-  /** Those that only the channels have revoked, and that a local MSP or another channel still accepts. */
+  /** Identities that only the channels have revoked. A local MSP or another channel still accepts them. */
   readonly revokedInChannels: Set<string>;
   /** When identities expire, by PKI-ID. Those that are missing never do. */
   readonly expiry: Map<string, Date>;

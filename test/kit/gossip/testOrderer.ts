@@ -26,7 +26,7 @@ export class TestOrderer {
     return block;
   }
 
-  /** What a leading peer takes its blocks from. */
+  /** Returns the source from which a leading peer pulls its blocks. */
   source(chain: FedChain): TestOrdererSource {
     return new TestOrdererSource(this, chain, this.#changed);
   }

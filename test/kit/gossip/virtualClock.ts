@@ -31,12 +31,12 @@ export class VirtualClock implements Clock {
     return entry;
   }
 
-  /** Calls that were neither made nor cancelled yet. */
+  /** The number of timers that have neither fired nor been cancelled. */
   get pending(): number {
     return this.#entries.filter(({ run }) => run !== null).length;
   }
 
-  /** Lets this much time pass. Promises settle before time goes on. */
+  /** Advances the clock by `ms`. Pending promises settle before each step. */
   async run(ms: number): Promise<void> {
     const end = this.#now + ms;
     await settle();

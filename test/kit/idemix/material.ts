@@ -4,7 +4,7 @@ import { vectorPath } from '../setup/vectorPath.ts';
 
 export const MSP_ID = 'AnonMSP';
 
-/** An identity that Go made of a signer's configuration, and its signature over `MESSAGE`. */
+/** An identity that Go created from a signer's configuration, and its signature over `MESSAGE`. */
 export interface RecordedMember {
   readonly signerConfig: Uint8Array;
   /** A serialised `msp.SerializedIdemixIdentity`. */

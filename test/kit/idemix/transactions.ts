@@ -64,7 +64,7 @@ export const CREATORS: Readonly<Record<string, readonly [Signer, boolean]>> = {
   'no proof of non-revocation': [borrowedSigner(replaced(member.idBytes, '5.17', () => join())), false],
 };
 
-/** By the name of the chaincode that has it. */
+/** The endorsement policies, by chaincode name. */
 export const POLICIES = {
   two: "AND('AnonMSP.member', 'AnonMSP.member')",
   admin: "OR('AnonMSP.admin')",

@@ -26,9 +26,9 @@ export interface SecuredListeners {
 export interface KafkaBrokerOptions {
   /** Whether it also has the `secured` listeners. */
   readonly secured?: boolean;
-  /** With all of Java's compilers, for measurements. Otherwise it is tuned to use little CPU in a short life. */
+  /** Runs it with all of Java's compilers, for measurements. By default, it is tuned to use little CPU in a short run. */
   readonly optimising?: boolean;
-  /** Without a heartbeat for this long, it leads no partitions. A restart after a kill waits as long. Default: 4 seconds. */
+  /** After this long without a heartbeat, a broker loses its partitions. A restart after a kill waits as long. Default: 4 seconds. */
   readonly sessionMs?: number;
 }
 

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { Admin } from '@platformatic/kafka';
 import type { KafkaSettings } from '#node/settings/kafkaSettings.ts';
 
-/** For a broker of the tests, on a machine that may be busy. */
+/** Client settings with long timeouts, because the test machine may be busy. */
 export function brokerSettings(more: Partial<KafkaSettings> = {}): KafkaSettings {
   const timeouts = { dialTimeoutMs: 30_000, requestTimeoutMs: 30_000 };
   const topics = { createsTopics: true, replicationFactor: 1, adoptedTopicIds: [] };

@@ -5,7 +5,7 @@ import type { OpenPartition } from '#node/orderer/consensus/kafka/partition.ts';
 import { openOrderer } from '../orderer/openOrderer.ts';
 import { cuttable } from './kafkaChannel.ts';
 
-/** Both compliance suites. @param newTopic called for each test, which needs a topic of its own */
+/** Runs both compliance suites. @param newTopic called for each test, which needs its own topic */
 export function kafkaCompliance(
   name: string,
   kafkaBrokers: readonly string[],

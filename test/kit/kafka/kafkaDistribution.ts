@@ -6,9 +6,9 @@ import { cached, cacheFolder, mavenDependency } from '../processes/javaPrograms.
 import { findProgram } from '../processes/program.ts';
 
 export const KAFKA_VERSION = '4.2.0';
-/** Of all jars, in the order of their names. Pinned here because not every mirror has checksums to compare with. */
+/** The checksum of all jars, in the order of their names. It is pinned here, because not every mirror provides checksums. */
 const JARS_SHA256 = '331960e4f038d5b78a6bb4e420c3e4a381c96bd3c14cb49cd43147054ca50c6d';
-/** Without the second, the broker logs nothing. */
+/** The second artifact is needed for the broker to log anything. */
 const ARTIFACTS = [
   ['org.apache.kafka', 'kafka_2.13', KAFKA_VERSION],
   ['org.slf4j', 'slf4j-simple', '1.7.36'],

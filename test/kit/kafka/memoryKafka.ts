@@ -13,13 +13,13 @@ import { Waiters } from '#base/waiters.ts';
 
 export interface MemoryTopic {
   readonly topicId: string;
-  /** By offset, also those that have expired. */
+  /** The records by offset, including expired records. */
   readonly values: Uint8Array[];
   firstOffset: number;
   maxMessageBytes: number;
 }
 
-/** What a test does to the calls of one orderer. Each may throw a `PartitionError`, or delay the call. */
+/** Hooks with which a test disturbs one orderer's calls. Each may throw a `PartitionError`, or delay the call. */
 export interface PartitionFaults {
   readonly before?: (call: 'describe' | 'produce' | 'fetch') => void | Promise<void>;
   /** The values are written. */

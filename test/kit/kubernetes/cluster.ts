@@ -7,7 +7,7 @@ import { RunLog, StandInKubelet } from './standInKubelet.ts';
 const NODE = 'stand-in';
 const RBAC = 'rbac.authorization.k8s.io';
 
-/** A real API server, and nodes with stand-ins for their kubelets. */
+/** A real API server, and nodes with mock kubelets. */
 export class Cluster extends ControlPlane {
   readonly kubelet = new StandInKubelet(this.tls);
   /** By the name of the node. */
@@ -79,7 +79,7 @@ export class Namespace {
     return this.token();
   }
 
-  /** Of the service account `ftl`, as soon as its Role is in force. */
+  /** Returns a token of the service account `ftl`, once its Role is in force. */
   async token(): Promise<string> {
     await until(() => this.allows('list', 'pods'));
     const path = `${this.path}/serviceaccounts/ftl/token`;

@@ -69,7 +69,7 @@ export class ControlPlane implements AsyncDisposable {
     this.#running.delete(program);
   }
 
-  /** As the cluster's administrator. */
+  /** Sends a request as the cluster's administrator. */
   async send<Answer>(method: string, path: string, body?: object): Promise<Answer> {
     return JSON.parse(await this.#text(method, path, body)) as Answer;
   }

@@ -10,11 +10,11 @@ import { until } from '../until.ts';
 
 const RELAY = `const [, path, host, port] = process.argv;
 net.createServer((one) => stream.pipeline(one, net.connect(port, host), one, () => {})).listen(path, () => console.log());`;
-/** So that a program does not outlive the test. */
+/** Makes a program exit when its input closes, so that it does not outlive the test. */
 const END_WITH_INPUT = "process.stdin.resume().on('end', () => process.exit());";
 /** Stops the cluster when its input closes, however the test ends. */
 const RUN = '"$0" run "$1" </dev/null & cluster=$!; { cat; kill $cluster; } <&0 >/dev/null 2>&1 & wait $cluster';
-/** Where pods see the folder `volumes`. */
+/** The path at which pods see the folder `volumes`. */
 const HOST_VOLUMES = '/var/lib/volumes';
 
 /**
@@ -143,7 +143,7 @@ export class RealCluster implements AsyncDisposable {
     return file;
   }
 
-  /** Logs and forwarded ports stall until the result is disposed of. The pods go on. */
+  /** Stalls logs and forwarded ports until the result is disposed of. The pods keep running. */
   pauseKubelet(): Disposable {
     return this.pauseProcess(/^kubelet /);
   }

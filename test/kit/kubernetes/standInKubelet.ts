@@ -56,14 +56,14 @@ export class RunLog {
 
 /** Answers the API server's requests for logs and forwarded ports. It runs no container. */
 export class StandInKubelet implements Disposable {
-  /** By `NAMESPACE/POD/CONTAINER`, the latest run last. */
+  /** The logs of each `NAMESPACE/POD/CONTAINER`, with the latest run last. */
   readonly logs = new Map<string, RunLog[]>();
   /** Ports of 127.0.0.1, by `NAMESPACE/POD:PORT`. Any other port of a pod is closed. */
   readonly ports = new Map<string, number>();
   readonly #server: Server;
   readonly #sockets = new Set<Duplex>();
   readonly #relay = createRelay((socket) => this.#pass(socket));
-  /** What waits for the end of a pause. */
+  /** The callbacks that wait for the end of a pause; null while it is not paused. */
   #held: (() => void)[] | null = null;
 
   constructor({ keyPem: key, certificatePem: cert }: Issued) {
@@ -81,7 +81,7 @@ export class StandInKubelet implements Disposable {
     return (this.#relay.address() as AddressInfo).port;
   }
 
-  /** As after SIGSTOP: connections are accepted and stay open, and no byte moves. */
+  /** Behaves like a stopped process: connections are accepted and stay open, but no data is sent. */
   pause(): void {
     this.#held ??= [];
   }

@@ -25,10 +25,10 @@ export function asConsole(line: string, order: ConsoleOrder, colour: boolean): s
   return `${head}${entry.msg}${fields.join('')}`;
 }
 
-/** As zap's logfmt encoder writes a key: without what would end it. */
+/** Encodes a key as zap's logfmt encoder does, which drops the characters that would end it. */
 export const keyOf = (key: string): string => key.replaceAll(/[\s="]/g, '');
 
-/** As zap's logfmt encoder writes a value. */
+/** Quotes a value as zap's logfmt encoder does. */
 export function quote(value: string): string {
   return /[\s="]/.test(value) ? JSON.stringify(value) : JSON.stringify(value).slice(1, -1);
 }

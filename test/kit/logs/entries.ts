@@ -23,7 +23,7 @@ export function entries(
   );
 }
 
-/** What the lines' records say, without what all records of stock logs share. A dead letter stands among them. */
+/** Decodes lines, and returns their records without the fields that all such records share. Dead letters are included. */
 export function ftlOf(lines: readonly string[]): Partial<FtlFields>[] {
   const { records, dead } = decodeFabric(lines);
   if (dead.length > 0) {
@@ -35,7 +35,7 @@ export function ftlOf(lines: readonly string[]): Partial<FtlFields>[] {
     .map(({ ftl: { version: _version, source: _source, ...rest } }) => rest);
 }
 
-/** What the lines say, in JSON and as each console format prints them. */
+/** Decodes lines as JSON and in each console format, and returns their records. */
 export function ftlOfAllFormats(lines: readonly string[]): Partial<FtlFields>[] {
   const said = ftlOf(lines);
   for (const order of ['2.2', '2.5'] as const) {

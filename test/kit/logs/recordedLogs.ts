@@ -50,7 +50,7 @@ export interface RecordedBlock {
   }[];
 }
 
-/** What the blocks hold, in order. */
+/** Returns the expected content of the blocks, in order. */
 export function recordedBlocks(network: Network): RecordedBlock[] {
   const parsed = JSON.parse(readFileSync(vectorPath(network, 'validation.json'), 'utf8')) as {
     blocks: RecordedBlock[];

@@ -13,7 +13,7 @@ export const PASSWORD = 'password of the tests';
 
 export interface SecuredCluster {
   readonly url: string;
-  /** The same cluster for Logstash. */
+  /** The cluster's URL in the form that Logstash needs. */
   readonly urlWithRoot: string;
   stop(): Promise<void>;
 }

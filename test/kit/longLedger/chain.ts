@@ -48,11 +48,11 @@ export class Chain {
 const counted = (items: readonly Buffer[]) => join(varint(items.length), ...items.map(prefixed));
 const repeated = (items: readonly Buffer[]) => join(...items.map((item) => field(1, item)));
 
-/** As a Go peer stores it in a block file. */
+/** Encodes a block as a Go peer stores it in a block file. */
 export const storedBlock = ({ number, dataHash, previousHash, envelopes, metadata }: Block): Buffer =>
   prefixed(join(varint(number), prefixed(dataHash), prefixed(previousHash), counted(envelopes), counted(metadata)));
 
-/** As `peer channel fetch` writes it. */
+/** Encodes a block as `peer channel fetch` writes it. */
 export const fetchedBlock = ({ number, dataHash, previousHash, envelopes, metadata }: Block): Buffer =>
   join(
     field(1, numberField(1, number), field(2, previousHash), field(3, dataHash)),

@@ -7,10 +7,10 @@ const CHANNEL_HEADER = [1, 1, 1];
 const CREATOR = [1, 1, 2, 1];
 const ACTION = [1, 2, 1, 2];
 const LAST_UPDATE = [1, 2, 2];
-// From the ChannelHeader.
+// Paths of field numbers, starting at the ChannelHeader.
 const TIMESTAMP = [3];
 const TX_ID = [5];
-// From the ChaincodeActionPayload.
+// Paths of field numbers, starting at the ChaincodeActionPayload.
 const INPUT = [1, 1, 1, 3];
 const PROPOSAL_HASH = [2, 1, 1];
 const RESULTS = [2, 1, 2, 1];

@@ -98,7 +98,7 @@ function misconfigured(): StoredRecord[] {
 /** Gives an episode a time, nodes and a channel of its own, so that it does not explain another one, and marks what its nodes log. */
 function marked(records: readonly StoredRecord[], n: number, channel = `${MARKERS.channel}${n}`): StoredRecord[] {
   const isOpen = channel === OPEN_CHANNEL;
-  // Whoever sees only the open channel sees these peers too.
+  // Join the peers to the open channel, so that an account that sees only that channel sees them too.
   const joined = [...PEERS, ...ORDERERS].map((node) =>
     stored(T0 - 30e6, node, {
       channel: `${OPEN_CHANNEL}${n}`,
@@ -149,7 +149,7 @@ function withStranger(records: readonly StoredRecord[]): StoredRecord[] {
   });
 }
 
-/** A peer and an orderer report each kind of event without a channel. Only the other party, or their words, tell whom it is about. */
+/** A peer and an orderer report each kind of event without a channel. Only the other party or the message shows whom it concerns. */
 function aboutOthers(): StoredRecord[] {
   const scenario = new Scenario().blocks(0, 20);
   const about: Partial<Fields>[] = [

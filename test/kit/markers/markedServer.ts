@@ -27,7 +27,7 @@ export interface Answer {
   readonly text: string;
 }
 
-/** Serves the marked network. The clocks stand still until the server is disposed, so that no search gives up early. */
+/** Serves the marked network. The clocks are frozen until the server is disposed, so that no search stops early. */
 export async function markedServer({ records, endsAt }: ReturnType<typeof markedNetwork>) {
   await using stack = new AsyncDisposableStack();
   vi.useFakeTimers({ toFake: ['Date', 'performance'], now: endsAt });

@@ -44,7 +44,7 @@ interface Outcome {
   readonly delay?: number | null;
 }
 
-/** One transaction after the other, each in a block of its own. */
+/** A scenario of consecutive transactions, each in its own block. */
 export class Transactions extends Scenario {
   second = 0;
   block = 100;
@@ -210,7 +210,7 @@ export function everyFinding(by: Starter): StoredRecord[] {
   all.after(0.005, P01, { point: 'chaincode.invoke', source: 'log', tx_id_prefix: prefix });
   all.next(by, 20, prefix.padEnd(64, 'a')).commit();
   next().commit({ delay: null }).report(all.second, P12, 'disk_full', 'no space left on device');
-  // Only its words tell which channel this line is about.
+  // Only the message shows which channel this line is about.
   all.add(all.second, P12, {
     point: 'node.event',
     event: 'panic',

@@ -1,14 +1,14 @@
-/** Words that stand in everything which some account must not see. */
+/** Marker words that occur in every value that some account must not see, so that a test can search responses for leaks. */
 export const MARKERS = {
-  /** In the name of each channel but `OPEN_CHANNEL`. */
+  /** Occurs in the name of every channel except `OPEN_CHANNEL`. */
   channel: 'markedchannel',
   /** The chaincode of these channels. */
   chaincode: 'markedchaincode',
-  /** In what any node logs about one of these channels. */
+  /** Occurs in every log line about one of these channels. */
   channelLog: 'markedline',
-  /** In what the peers of Org2 log. */
+  /** Occurs in the log lines of Org2's peers. */
   nodeLog: 'markedlog',
-  /** Of the transactions that Org2 started. */
+  /** These occur in the transactions that Org2 started. */
   client: 'markedclient',
   function: 'markedfunction',
   key: 'markedkey',
@@ -16,18 +16,18 @@ export const MARKERS = {
   query: 'markedquery',
   span: 'markedspan',
   value: 'markedvalue',
-  /** What the transactions of Org1 wrote. */
+  /** Occurs in the values that Org1's transactions wrote. */
   org1Value: 'markedwritten',
 } as const;
 export type Marker = keyof typeof MARKERS;
 
 /** Words in the names of an organisation that is on no open channel. */
 export const STRANGER_MARKERS = {
-  /** In its MSP ID. */
+  /** Occurs in the organisation's MSP ID. */
   organization: 'markedorg',
-  /** In the names of its peers. */
+  /** Occurs in the names of the organisation's peers. */
   peer: 'markedpeer',
-  /** In their addresses. */
+  /** Occurs in the addresses of the organisation's peers. */
   address: 'markedhost',
 } as const;
 

@@ -2,14 +2,14 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-/** As Alertmanager tells it. */
+/** An alert as Alertmanager sends it. */
 export interface ToldAlert {
   readonly status: 'firing' | 'resolved';
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
 }
 
-/** Whom Alertmanager tells. */
+/** A webhook that receives Alertmanager's notifications. */
 export class AlertWebhook implements AsyncDisposable {
   readonly url: string;
   readonly #server: Server;
@@ -38,12 +38,12 @@ export class AlertWebhook implements AsyncDisposable {
     return new AlertWebhook(server);
   }
 
-  /** All that was told so far. */
+  /** All alerts received so far. */
   get told(): readonly ToldAlert[] {
     return this.#told;
   }
 
-  /** Resolves with the first such alert that is told, counted from the one after `from`. */
+  /** Resolves with the first matching alert, ignoring the first `from` alerts received. */
   async alert(fits: (alert: ToldAlert) => boolean, from = 0): Promise<ToldAlert> {
     const { promise, resolve } = Promise.withResolvers<ToldAlert>();
     const look = (): void => {

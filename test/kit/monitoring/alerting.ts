@@ -1,7 +1,7 @@
 import { AlertWebhook } from './alertWebhook.ts';
 import { type PrometheusOptions, RunningAlertmanager, RunningPrometheus } from './prometheus.ts';
 
-/** Prometheus with the project's rules, its Alertmanager, and whom that tells. */
+/** Prometheus with the project's rules, its Alertmanager, and a webhook that receives the alerts. */
 export class Alerting implements AsyncDisposable {
   readonly prometheus: RunningPrometheus;
   readonly alertmanager: RunningAlertmanager;

@@ -8,7 +8,7 @@ const TURN_MS = 500;
 const PATIENCE_MS = 90_000;
 const HOUR_MS = 3_600_000;
 
-/** What a panel asks Prometheus, or FTL's API. */
+/** A panel's query to Prometheus or to FTL's API. */
 interface Target {
   readonly expr?: string;
   readonly url?: string;
@@ -28,14 +28,14 @@ export interface Dashboard {
   };
 }
 
-/** What a panel asks. */
+/** A panel's PromQL expression. */
 export interface Expression {
   /** Title of the dashboard, then of the panel. */
   readonly panel: string;
   readonly expr: string;
 }
 
-/** What a table asks FTL's API. */
+/** A table's query to FTL's API. */
 export interface TableQuery extends Required<Omit<Target, 'expr'>> {
   /** Title of the dashboard, then of the panel. */
   readonly panel: string;
@@ -67,7 +67,7 @@ function substituted(expr: string): string {
   return expr.replaceAll(/\$(?:node|channel|chaincode)\b/g, '.*').replaceAll('$__rate_interval', '20s');
 }
 
-/** Whether it asks for what only FTL and its nodes tell. */
+/** Whether an expression uses metrics that only FTL and its nodes export. */
 export function isOfFtl({ expr }: Expression): boolean {
   return /\bftl_|job="ftl"|nodejs_/.test(expr);
 }
@@ -99,14 +99,14 @@ export async function unanswered(
   return open;
 }
 
-/** Waits until all nodes answer and no peer lacks blocks or is told of as behind: of an alert Alertmanager tells again only when it was over. */
+/** Waits until all nodes respond and no peer is behind, because Alertmanager sends an alert again only after it was resolved. */
 export async function caughtUp(prometheus: RunningPrometheus): Promise<boolean> {
   const expr =
     '(max(node_channel:ledger_blockchain_height:behind) == 0 and count(up == 1) == count(up)) unless on () ALERTS{alertname="FtlPeerBehind"}';
   return (await unanswered(prometheus, [{ panel: 'all peers', expr }])).length === 0;
 }
 
-/** What Grafana's plugin makes of the API's answer, for the last hour. @throws Error where it is none */
+/** Returns the rows that Grafana's plugin would extract from the API's response for the last hour. @throws Error if it has none */
 export async function rowsOf(
   ftl: string,
   { panel, url, root_selector, columns }: TableQuery,

@@ -4,15 +4,15 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 const BODIES = new URL('../../vectors/operations/', import.meta.url);
-/** Of what was counted, a hundredth more with each scrape. */
+/** Counters grow by this fraction of their recorded value with each scrape. */
 const GROWTH = 0.01;
 
-/** What a Go node's operations service answered at `/metrics`, as far as panels and rules ask for it. */
+/** A recorded `/metrics` response of a Go node, reduced to the metrics that panels and rules use. */
 export function recordedBody(kind: 'peer' | 'orderer'): string {
   return readFileSync(new URL(`go-${kind}.prom`, BODIES), 'utf8');
 }
 
-/** Families of metrics that a body tells, by their `# TYPE` lines. */
+/** Returns the metric families in a response, from their `# TYPE` lines. */
 export function familiesOf(body: string): readonly string[] {
   return [...body.matchAll(/^# TYPE (\S+) /gm)].map(([, name]) => name!);
 }
@@ -22,7 +22,7 @@ export interface RecordedNode extends AsyncDisposable {
   readonly address: string;
 }
 
-/** Answers scrapes as the recorded Go node did, and goes on as it had: counters and histograms grow with each scrape. */
+/** Serves the metrics of a recorded Go node. Counters and histograms grow with each scrape. */
 export async function serveRecorded(kind: 'peer' | 'orderer'): Promise<RecordedNode> {
   const body = recordedBody(kind);
   let scrapes = 0;

@@ -8,7 +8,7 @@ import type { TlsMaterial } from '../organization/tlsMaterial.ts';
 export interface OperationsService extends AsyncDisposable {
   readonly url: URL;
   readonly operations: NodeOperations;
-  /** What it logs now, and may be told by others than through `/logspec`. */
+  /** The node's current log levels. A test can change them without going through `/logspec`. */
   readonly levels: LoggerLevels;
 }
 

@@ -14,7 +14,7 @@ const READY_MS = 30_000;
 const TURN_MS = 100;
 /** Scrapes and evaluations of the tests' own Prometheus: a node on a busy machine has as long to answer. */
 const INTERVAL = '2s';
-/** Of all times of the project's rules: a minute is three seconds. */
+/** All durations in the project's rules are divided by this, so a minute becomes three seconds. */
 const DIVISOR = 20;
 const SECONDS = { s: 1, m: 60, h: 3600, d: 86_400 } as const;
 
@@ -28,10 +28,7 @@ export interface Target {
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/**
- * The project's rules with all times divided: what they wait for, look back at and are patient with. What is compared with what stays
- * as it is.
- */
+/** Returns the project's rules with all durations divided by `divisor`. Their thresholds stay the same. */
 function quickRules(divisor: number): string {
   const quick = (text: string): string =>
     text
@@ -114,9 +111,9 @@ export interface PrometheusOptions {
   /** YAML; default: the project's, of which a minute is three seconds. */
   readonly rules?: string;
   readonly alertmanager?: string;
-  /** Where the nodes' operations services have TLS. */
+  /** Set if the nodes' operations services use TLS. */
   readonly tls?: Pick<TlsMaterial, 'ca' | 'client'>;
-  /** What it knows already, as OpenMetrics with a time (in seconds) at each sample. */
+  /** Earlier samples to load, as OpenMetrics with a time in seconds on each sample. */
   readonly past?: string;
 }
 
@@ -124,7 +121,7 @@ interface Configuration {
   readonly scrape_configs: readonly { readonly job_name: string }[];
 }
 
-/** The project's configuration, but for how often it asks, where FTL is, and whom it tells; with what it has as comments where that is asked for. */
+/** The project's configuration with the test's scrape interval, addresses and Alertmanager. Optional parts are uncommented as needed. */
 function configOf({ jobs: { ftl = [] }, alertmanager, tls }: PrometheusOptions): object {
   const text = readFileSync(`${GRAFANA}prometheus/prometheus.yml`, 'utf8');
   const [nodes = '', others = ''] = text.split(/(?=^ {2}- job_name: ftl$)/m);
@@ -190,7 +187,7 @@ export class RunningPrometheus extends Server {
     return result.map(({ metric, value: [, value] }) => ({ metric, value: Number(value) }));
   }
 
-  /** Trace IDs that came with the samples of a metric. */
+  /** Returns the exemplars of a metric, which hold trace IDs. */
   async exemplars(selector: string): Promise<readonly Readonly<Record<string, string>>[]> {
     const now = Date.now() / 1000;
     const found = await this.ask<{ exemplars: { labels: Record<string, string> }[] }[]>(
@@ -200,7 +197,7 @@ export class RunningPrometheus extends Server {
   }
 }
 
-/** A real Alertmanager with the example's routes, whose receivers are all one webhook and which tells at once. */
+/** A real Alertmanager with the example's routes. It sends every alert to one webhook without delay. */
 export class RunningAlertmanager extends Server {
   static async start(webhook: string, { incidentsInhibit = false } = {}): Promise<RunningAlertmanager> {
     const folder = mkdtempSync(join(tmpdir(), 'ftl-alertmanager-'));

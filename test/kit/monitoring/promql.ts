@@ -7,7 +7,7 @@ export interface Selector {
 const KEYWORDS = new Set(['and', 'or', 'unless', 'offset', 'bool', 'inf', 'nan']);
 /** Which labels count; no metric is in there. */
 const GROUPING = /\b(?:by|without|on|ignoring|group_left|group_right)\s*\([^)]*\)/g;
-/** A unit or an exponent is no name. */
+/** Matches numbers, so that a unit or an exponent is not mistaken for a name. */
 const NUMBERS = /\b\d+(?:\.\d+)?(?:e[+-]?\d+|ms|[smhdwy])?\b/g;
 /** Quoted text; a name with the bracket that follows it; a range; matchers without a name. */
 const PARTS = /"(?:[^"\\]|\\.)*"|([a-zA-Z_:][a-zA-Z0-9_:]*)\s*(\(|\{(?:[^}"]|"(?:[^"\\]|\\.)*")*\})?|\[[^\]]*\]|\{/g;

@@ -85,7 +85,7 @@ export class PushWorld {
     this.set(id, { to: this.time() });
   }
 
-  /** As for a server on another machine. */
+  /** Deletes the reserve, which a server on another machine would not have. */
   loseReserve(): void {
     rmSync(join(this.#folder, 'receiver'));
   }

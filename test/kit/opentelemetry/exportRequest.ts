@@ -60,7 +60,7 @@ const attributesOf = (pairs: KeyValues = []): Attributes =>
 const hexOf = (base64 = ''): string => Buffer.from(base64, 'base64').toString('hex');
 const microsOf = (nanos: string): number => Number(BigInt(nanos) / 1000n);
 
-/** What protobufjs makes of the request. Fields with default values are absent. */
+/** The request as protobufjs decodes it. Fields with default values are absent. */
 interface Decoded {
   readonly resourceSpans?: readonly {
     readonly resource: { readonly attributes?: KeyValues };

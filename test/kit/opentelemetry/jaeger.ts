@@ -34,7 +34,7 @@ export interface ShownSpan {
 
 /** A real Jaeger on free ports of this machine, which stores in memory. */
 export class RunningJaeger implements AsyncDisposable {
-  /** Where it accepts OTLP over HTTP. */
+  /** The address at which Jaeger accepts OTLP over HTTP. */
   readonly otlp: string;
   readonly #query: string;
   readonly #process: ChildProcess;
@@ -107,7 +107,7 @@ export class RunningJaeger implements AsyncDisposable {
   }
 }
 
-/** Jaeger does not tell which ports it got, so they are chosen before. */
+/** Jaeger does not report which ports it got, so they are chosen in advance. */
 async function freeAddresses(count: number): Promise<string[]> {
   const servers = await Promise.all(
     Array.from({ length: count }, async () => {

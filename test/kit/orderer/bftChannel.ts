@@ -53,7 +53,7 @@ export function bftMetadata(changes: TestBftOptions): Uint8Array {
   return options.serializeBinary();
 }
 
-/** With the channel capability V3_0. */
+/** Returns the configuration with the channel capability V3_0. */
 export function withV3(config: Config): Config {
   const root = config.channelGroup as ConfigGroup;
   const capabilities = new common.Capabilities();
@@ -64,7 +64,7 @@ export function withV3(config: Config): Config {
   return { ...config, channelGroup: { ...root, values } };
 }
 
-/** With these consenters, and the block validation policy that asks for a quorum of them. */
+/** Returns the configuration with these consenters, and a block validation policy that requires a quorum of them. */
 export function withBftConsenters(config: Config, consenters: readonly TestBftConsenter[]): Config {
   const root = config.channelGroup as ConfigGroup;
   const section = root.groups.get('Orderer') as ConfigGroup;

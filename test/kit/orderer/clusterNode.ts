@@ -15,7 +15,7 @@ import { NO_TRACER } from '#node/tracing/tracer.ts';
 import { chainOf, openOrderer } from './openOrderer.ts';
 import type { OrdererNetwork, TestConsenter } from './ordererNetwork.ts';
 
-/** What differs from the defaults in the orderers of a cluster. */
+/** The non-default settings of a cluster's orderers. */
 export interface NodeSetup {
   readonly options?: Partial<OrdererOptions>;
   /** Called at each start of a node. */
@@ -80,7 +80,7 @@ export class ClusterNode {
     return this.#running.orderer;
   }
 
-  /** Of `mychannel`. */
+  /** The orderer's chain for `mychannel`. */
   get chain(): OrderingChain {
     return chainOf(this.orderer);
   }
@@ -91,7 +91,7 @@ export class ClusterNode {
     return `${consensusRelation} ${status}`;
   }
 
-  /** As a channel's configuration lists it. With BFT, `orderer0` has the ID 1. */
+  /** This orderer as a channel's configuration lists it. With BFT, `orderer0` has the ID 1. */
   get consenter(): TestConsenter {
     return { ...this.tls, signer: this.signer, id: Number(/\d+$/u.exec(this.name)?.[0] ?? 0) + 1 };
   }

@@ -71,7 +71,7 @@ describe('broadcast', () => {
     expect(answers.map(({ tx_id }) => tx_id)).toEqual(['t2']);
   });
 
-  it('tells a refusal of the node where the arrival is not written (info level)', () => {
+  it("records a refusal as a node event if the request's arrival is not logged (info level)", () => {
     const event = { point: 'node.event', channel: 'c', stage: 'began', sender: { name: 'node', kind: 'orderer' } };
     expect(ftlOf(refused('because of error: bad'))).toEqual([
       { ...event, event: 'request_refused', error: 'bad (called from 1.1.1.1:1)' },
@@ -84,7 +84,7 @@ describe('broadcast', () => {
     ]);
   });
 
-  it('tells of a channel that the orderer does not have', () => {
+  it('records a request for a channel that the orderer does not have', () => {
     const line =
       '[channel: c2] Could not get message processor for serving 1.1.1.1:1: channel creation request not allowed';
     expect(ftlOf(entries('orderer.common.broadcast', [[line]]))).toMatchObject([
@@ -92,7 +92,7 @@ describe('broadcast', () => {
     ]);
   });
 
-  it('tells each reason of refusals that follow one another', () => {
+  it('records the reason of each of several consecutive refusals', () => {
     const reasons = ['payload is 12 bytes', 'permission denied', 'payload is 13 bytes'];
     expect(ftlOf(reasons.flatMap((reason) => refused(`because of error: ${reason}`)))).toMatchObject([
       { event: 'request_refused', error: 'payload is 12 bytes (called from 1.1.1.1:1)' },

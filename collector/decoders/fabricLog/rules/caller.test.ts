@@ -24,7 +24,7 @@ const callers = (lines: readonly string[]) =>
   ftlOf(lines).flatMap(({ point, tx_id_prefix: id, sender }) => (point === 'tx.seen' ? [[id, sender]] : []));
 const client = { address: '1.1.1.1:1', kind: 'client' };
 
-describe('who had asked for an endorsement', () => {
+describe('the caller of an endorsement', () => {
   it('is the client itself where a call has neither a deadline nor a certificate', () => {
     expect(ftlOfAllFormats([...ran('aaaa0001'), ...ended('ProcessProposal', 0.012)])[1]).toEqual({
       point: 'tx.seen',
@@ -43,7 +43,7 @@ describe('who had asked for an endorsement', () => {
     expect(callers([...ran('aaaa0001'), ...call])).toEqual([['aaaa0001', { address: '1.1.1.1:1', name: 'p0.one' }]]);
   });
 
-  it('is not told where it may have been somebody else', () => {
+  it('names no caller if it is ambiguous', () => {
     for (const lines of [
       // A gateway peer without TLS has a deadline alone.
       [...ran('aaaa0001'), ...ended('ProcessProposal', 0.012, { 'grpc.request_deadline': 1795220463.5 })],

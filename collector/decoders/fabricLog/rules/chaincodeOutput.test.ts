@@ -16,7 +16,7 @@ const refusals = (lines: readonly string[]) =>
   ftlOf(lines).flatMap(({ point, error }) => (point === 'endorse.response' ? [error] : []));
 
 describe("a chaincode's output", () => {
-  it('tells why the endorser refused, whichever line comes first', () => {
+  it('records why the endorser refused, whichever line comes first', () => {
     const refused = { point: 'endorse.response', channel: 'c', tx_id_prefix: 'aaaa0001', chaincode: 'cc', status: 500 };
     const error = 'Error: no crate7';
     for (const lines of [
@@ -27,13 +27,13 @@ describe("a chaincode's output", () => {
     }
   });
 
-  it('tells it once where the endorser tells it, too', () => {
+  it('records the reason only once if the endorser logs it too', () => {
     const output = said(answer('Error: no crate7', 'ERROR'));
     expect(refusals([...output, ...finished, ...failed])).toEqual(['Error: no crate7']);
     expect(refusals([...finished, ...failed, ...output])).toHaveLength(1);
   });
 
-  it('of chaincode that another one called is no refusal: that one may have gone on', () => {
+  it('does not treat the error of a called chaincode as a refusal, because its caller may have continued', () => {
     expect(ftlOf([...said(answer('Error: none'), 'other_1'), ...finished])).toMatchObject([
       { point: 'chaincode.invoke', error: 'Error: none' },
     ]);

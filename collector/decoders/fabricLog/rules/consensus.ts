@@ -116,7 +116,7 @@ function seat(entry: Entry, state: FabricState, channel: string, node: number | 
   return [makeRecord(entry, state, 'node.identity', { channel, sender: state.self(), ...consensusOf(node) })];
 }
 
-/** Only a follower that has not heard from its leader asks for pre-votes. One that is handed the leadership does not. */
+/** Only a follower that has not heard from its leader asks for pre-votes. A leadership transfer skips them. */
 function electionTimeout(entry: Entry, state: FabricState): Outcome {
   state.timedOut.set(entry.field('channel') ?? '', true);
   return undefined;

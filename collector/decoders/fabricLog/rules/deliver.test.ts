@@ -4,7 +4,7 @@ import { entries, ftlOf } from '#test/kit/logs/entries.ts';
 const self = { name: 'node', kind: 'peer' };
 
 describe('delivery', () => {
-  it('2.x tells the arrival of a block in other words', () => {
+  it("reads the wording with which Fabric 2.x logs a block's arrival", () => {
     const lines = [
       ...entries('peer.blocksprovider', [
         ['Pulling next blocks from ordering service', { channel: 'c', 'orderer-address': 'o:1', nextBlock: 5 }],
@@ -46,7 +46,7 @@ describe('delivery', () => {
     ]);
   });
 
-  it('takes no event stream of a client for a delivery between nodes', () => {
+  it("does not mistake a client's event stream for a delivery between nodes", () => {
     const line = entries('common.deliver', [['[channel: c] Delivering block [5] for (0xc000) for 1.1.1.1:1']]);
     const asPeer = entries('nodeCmd', [['Deployed system chaincodes']]);
     const asOrderer = entries('orderer.common.server', [['Beginning to serve requests']]);

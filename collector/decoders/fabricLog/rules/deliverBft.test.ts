@@ -37,7 +37,7 @@ describe('a peer of BFT channels', () => {
     expect([...pieces.flat(), ...last]).toEqual(decodeAll(lines, fabricLog.create({ fallbackName: 'node' })).records);
   });
 
-  it('starts anew after a restart', () => {
+  it('resets its state after a restart', () => {
     expect(subscriptions(recorded('farm1')).slice(0, 5)).toEqual([
       'supply 127.2.0.1:7050 from 1',
       'pay 127.2.0.2:7050 from 1',
@@ -58,7 +58,7 @@ const connected = (address: string) =>
   entries('BlockReceiver', [['BlockReceiver starting', { 'orderer-address': address }]]);
 
 describe('several channels that connect at once', () => {
-  it('are told apart by whose turn the orderer is', () => {
+  it('distinguishes block and header streams by which orderer is in turn', () => {
     const lines = [
       ...sources('a', 'o1:1', 'o2:1'),
       ...sources('b', 'o1:1', 'o3:1'),
@@ -77,7 +77,7 @@ describe('several channels that connect at once', () => {
     ]);
   });
 
-  it('are not guessed at if the log begins too late to tell', () => {
+  it('does not guess the kind of a stream if the log begins too late', () => {
     expect(subscriptions([...failed('a'), ...failed('b'), ...connected('o3:1')])).toEqual([]);
     expect(subscriptions([...failed('a'), ...connected('o3:1')])).toEqual(['a o3:1 from ?']);
   });

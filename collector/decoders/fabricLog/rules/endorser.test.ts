@@ -24,7 +24,7 @@ const times = (lines: readonly string[]) =>
   decodeFabric(lines).records.map((record) => record['@timestamp'].slice(17, 26));
 
 describe('endorser', () => {
-  it('pairs a proposal with its address only where there is no doubt', () => {
+  it("pairs a proposal with its sender's address only if that is unambiguous", () => {
     expect(
       addresses(
         entries('endorser', [
@@ -74,7 +74,7 @@ describe('endorser', () => {
     ).toEqual(['1.1.1.1:1', '1.1.1.1:1']);
   });
 
-  it('tells a repeated transaction by its ID', () => {
+  it('recognises a repeated transaction by its ID', () => {
     const id = 'ab'.repeat(32);
     const error = `duplicate transaction found [${id}]`;
     const line = ['Failed to preProcess proposal', { error: `${error}. Creator [0a07]` }] as const;
@@ -83,11 +83,11 @@ describe('endorser', () => {
     ]);
   });
 
-  it('lets a refused proposal go, whether a line says so or not', () => {
+  it('forgets a refused proposal, whether or not the refusal is logged', () => {
     const unpacked = [['request from 1.1.1.1:1'], ['Failed to unpack proposal', { error: 'bad' }]] as const;
     const next = [['request from 2.2.2.2:2'], known('aaaa0002'), accepted('aaaa0002')] as const;
     expect(addresses(entries('endorser', [...unpacked, ...next]))).toEqual(['2.2.2.2:2']);
-    // Refused by its creator or by something later: nobody is named until all that wait are too old to be meant.
+    // After an early or late refusal, no sender is named until all waiting proposals have expired.
     const refused = [
       ['request from 1.1.1.1:1'],
       ['Failed to preProcess proposal', { error: 'error validating proposal: access denied' }],
@@ -115,7 +115,7 @@ describe('endorser', () => {
     ]);
   });
 
-  it('tells the time of the arrival where it is certain', () => {
+  it('records the time of arrival only if it is certain', () => {
     const one = entries('endorser', [['request from 1.1.1.1:1'], known('aaaa0001'), accepted('aaaa0001')]);
     expect(times(one)).toEqual(['18.000000']);
     const two = entries('endorser', [
@@ -127,7 +127,7 @@ describe('endorser', () => {
     expect(times(two)).toEqual(['18.003000']);
   });
 
-  it('tells a refusal by the chaincode, and nothing of calls outside any channel', () => {
+  it('records a refusal by the chaincode, and ignores calls without a channel', () => {
     const lines = entries('endorser', [
       ['chaincode error 404', { channel: 'c', txID: 'aaaa0001' }],
       ['finished chaincode: cscc duration: 46ms', { channel: '', txID: 'aaaa0001' }],

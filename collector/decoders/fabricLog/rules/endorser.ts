@@ -194,7 +194,7 @@ function response(entry: Entry, state: FabricState, status: number, chaincode?: 
     channel,
     tx_id_prefix: prefix,
     ...(chaincode === undefined ? {} : { chaincode }),
-    // A chaincode that fails may not have come to its writes.
+    // A chaincode that fails may not have reached its writes, so only a successful call can be read-only.
     ...(status === 200 && isReadOnly !== undefined && { read_only: isReadOnly }),
     status,
     receiver: state.self(),

@@ -6,7 +6,7 @@ import { decodeFabric } from '#test/kit/logs/recordedLogs.ts';
 
 const self = { name: 'node', kind: 'peer' };
 
-/** What the log of that name says of its writer. */
+/** Returns the identities that a log file of this name reveals about its writer. */
 const identitiesIn = (file: string) =>
   decodeFabric(fieldCase('private-data-missing/peer1-kaiser.log'), file)
     .records.map(({ ftl }) => ftl)
@@ -34,7 +34,7 @@ describe('gateway', () => {
     ]);
   });
 
-  it('tells that the endorser is the writer itself, where both ran the transaction and bear one name', () => {
+  it("identifies the endorser as the log's own node if both ran the transaction and have the same name", () => {
     expect(identitiesIn('peer1-kaiser')).toMatchObject([
       { sender: { name: 'peer1-kaiser', msp: 'KaiserMSP', address: 'peer1.kaiser.example:7051' } },
     ]);
@@ -118,7 +118,7 @@ describe('gateway', () => {
     ]);
   });
 
-  it('tells how a submission failed', () => {
+  it('records how a submission failed', () => {
     const lines = entries('gateway', [
       [
         'Unsuccessful response sending transaction to orderer',
@@ -158,7 +158,7 @@ describe('gateway', () => {
     ]);
   });
 
-  it('tells a query that failed', () => {
+  it('records a query that failed', () => {
     const about = { chaincode: 'cc', channel: 'c', txID: ID, endorserAddress: 'p:1', endorserMspid: 'Org1MSP' };
     expect(
       ftlOf(

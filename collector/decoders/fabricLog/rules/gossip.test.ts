@@ -20,7 +20,7 @@ const answer = (nonce: number, items: number) =>
 const leaders = (told: readonly string[]) => ftlOf(told).map(({ stage, channel }) => [stage, channel]);
 
 describe('gossip', () => {
-  it('tells a leader of an organisation that steps back', () => {
+  it("records that an organisation's leader resigns", () => {
     const lines = entries('gossip.service', [
       ['Elected as a leader, starting delivery service for channel c'],
       ['Renounced leadership, stopping delivery service for channel c'],
@@ -33,7 +33,7 @@ describe('gossip', () => {
     ]);
   });
 
-  it('tells a static leader in the words of each release', () => {
+  it('recognises a static leader in the wording of each release', () => {
     const words =
       'This peer will retrieve blocks from ordering service and disseminate to other peers in the organization';
     const lines = entries('deliveryClient', [
@@ -51,7 +51,7 @@ describe('gossip', () => {
   });
 
   it.each(['gossip.comm', 'gossip.gossip'])(
-    'knows a peer by the certificate in its message, whoever logs it: %s',
+    'identifies a peer by the certificate in its message, whichever node logs it: %s',
     (logger) => {
       const pem = Buffer.from(issue(authority('ca.org1'), { name: 'peer9.org1', units: ['peer'] }).pem).toString();
       const pkiId = createHash('sha256').update('Org1MSP').update(pem).digest('hex');
@@ -67,7 +67,7 @@ describe('gossip', () => {
     expect(ftlOf(entries('gossip.comm', [[message]]))).toEqual([]);
   });
 
-  it('tells which blocks were pulled by digest, if all came that were asked for', () => {
+  it('records which blocks were pulled by digest, if all requested blocks arrived', () => {
     const lines = [
       ...request(7, '62 64 63 66'),
       ...request(8, '70 71'),

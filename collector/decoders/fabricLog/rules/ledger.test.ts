@@ -28,7 +28,7 @@ const endorsersTold = (order: readonly ['vscc' | 'committer.txvalidator', [strin
   );
 
 describe('a read that was out of date', () => {
-  it('is told with the transaction that had written the key since', () => {
+  it('records a read conflict with the transaction that changed the key', () => {
     const lines = entries('validation', [
       [
         'Transaction invalidation due to version mismatch, readset version does not match committed version',
@@ -58,7 +58,7 @@ describe('a read that was out of date', () => {
     ]);
   });
 
-  it('is told in the words of 2.2 and 2.3, at debug', () => {
+  it('reads a conflict in the wording of 2.2 and 2.3, at debug level', () => {
     const lines = entries('validation', [
       [
         'Version mismatch for key [cc:k]. Committed version = [&version.Height{BlockNum:0x46, TxNum:0x1}], Version in readSet [&kvrwset.Version{BlockNum:0x42, TxNum:0x0, XXX_sizecache:0}]',
@@ -68,7 +68,7 @@ describe('a read that was out of date', () => {
     expect(conflicts(lines)).toEqual([{ namespace: 'cc', key: 'k', read: '66:0', committed: '70:1' }]);
   });
 
-  it('of a range names the key that came or went, where the log does', () => {
+  it('names the added or removed key of a phantom read if the log does', () => {
     const lines = entries('validation', [
       ['key name mismatch: Key in rwset = [b], key in query results = [a]'],
       [marked('PHANTOM_READ_CONFLICT')],
@@ -80,7 +80,7 @@ describe('a read that was out of date', () => {
     expect(conflicts(lines)).toEqual([{ key: 'a' }, { key: 'c' }, undefined]);
   });
 
-  it('is told by peers in the field', () => {
+  it('reads conflicts in the logs of production peers', () => {
     expect(conflictsOf('control/peer0-nord.log')).toEqual([
       { namespace: 'manifest', key: 'CONTAINER-7731', read: '40:0', same_block: true },
     ]);

@@ -42,7 +42,7 @@ export const ledgerRules: Readonly<Record<string, LoggerRules>> = {
 const COMMITTED =
   /^\[([^\]]+)\] Committed block \[(\d+)\] with (\d{1,9}) transaction\(s\) in (\d{1,12})ms .*?commitHash=\[([0-9a-f]*)\]/;
 
-/** Only the steps of a slow commit are worth their space. */
+/** The durations of the steps are stored only for slow commits, to save space. */
 const SLOW_COMMIT_MS = 500;
 const STEPS = /\(state_validation=(\d{1,9})ms block_and_pvtdata_commit=(\d{1,9})ms state_commit=(\d{1,9})ms\)/;
 
@@ -208,7 +208,7 @@ function phantom(entry: Entry, state: FabricState): Outcome {
 function noteReason(state: FabricState, words: string, read: Record<keyof ReadConflict, unknown>): void {
   const known = Object.entries(read).filter(([, value]) => value !== undefined && value !== '');
   const conflict = known.length === 0 ? {} : { conflict: Object.fromEntries(known) as ReadConflict };
-  // Two successive reasons come from channels that validate in parallel, so the assignment is unknown.
+  // Two reasons in a row come from channels that validate in parallel, so neither can be assigned to a transaction.
   state.reason = state.reason === undefined ? { error: errorOf(words), ...conflict } : null;
 }
 

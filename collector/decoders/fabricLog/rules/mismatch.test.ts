@@ -44,16 +44,16 @@ describe("endorsers' results that differ", () => {
       endorsers,
       difference: { type: 'write value mismatch', namespace: 'cc', key: 'k', initial: 'a "b"', invoked: 'c' },
     });
-    // Those before it are done with.
+    // The earlier proposals have already finished.
     const before = [...ran('bbbb0001'), ...ended('ProcessProposal'), ...ran('bbbb0002'), ...ended('Evaluate')];
     expect(told([...before, ...ran('aaaa0001'), ...differ, ...ended('Endorse')])).toMatchObject(ofTransaction);
   });
 
-  it('are told of the gateway alone where the log leaves room for another proposal', () => {
+  it('reports differing endorsements only for the gateway if the log does not identify the proposal', () => {
     const error = 'write value mismatch in cc, key k (p0.one:7051 and p0.two:9051)';
     for (const lines of [
       [...ran('aaaa0001'), ...ran('aaaa0002'), ...differ, ...ended('Endorse')],
-      // What was open was another gateway's.
+      // The open proposal came from another gateway.
       [...ran('aaaa0001'), ...differ, ...ended('ProcessProposal'), ...ended('Endorse')],
       [...differ, ...ended('Endorse')],
       // Without an access log.
@@ -63,7 +63,7 @@ describe("endorsers' results that differ", () => {
     }
   });
 
-  it('are told for each part that differs', () => {
+  it('reports each part of the responses that differs', () => {
     const parts = entries('gateway.responsechecker', [
       [
         'Proposal response mismatch:',
@@ -94,7 +94,7 @@ describe("endorsers' results that differ", () => {
     ]);
   });
 
-  it('are told with key and both values in the field', () => {
+  it('reports the key and both values from a production log', () => {
     expect(told(fieldCase('responses-do-not-match/peer0-nordfracht.log'))).toMatchObject([
       {
         point: 'endorse.mismatch',

@@ -4,8 +4,8 @@ import { entries } from '#test/kit/logs/entries.ts';
 import { fabricLog } from '../fabricLog.ts';
 
 /**
- * What the rules make of lines in the words of Fabric's sources, and of the same lines without one of their words or fields. The file shows
- * it line by line; `vitest --update=all` writes it anew.
+ * Decodes lines as Fabric's sources word them, and the same lines with one word or field missing. A snapshot file has the result of each
+ * line, and `vitest --update=all` rewrites it.
  */
 const FOLDER = '../../../../test/vectors/log-lines/';
 
@@ -22,14 +22,14 @@ const logs = readFileSync(new URL(`${FOLDER}lines.jsonl`, import.meta.url), 'utf
   .map((text) => JSON.parse(text) as readonly Line[]);
 
 function entryOf({ name, msg, caller, ...fields }: Line): string {
-  // As a warning, each line that no rule matches would give a record.
+  // Use the level info, because as a warning, each line that no rule matches would give a record.
   return entries(name, [caller === undefined ? [msg, fields] : [msg, fields, caller]])[0]!.replace('"warn"', '"info"');
 }
 
 /** A member without a value would be lost in JSON. */
 const shown = (_key: string, value: unknown): unknown => (value === undefined ? 'no value' : value);
 
-/** Records, or the code of a dead letter; empty for a line that tells nothing. */
+/** Returns a line's records, or the code of its dead letter; empty if it gives neither. */
 function toldBy(line: Line, snapshot: unknown): string {
   const { records, dead } = fabricLog.create({ fallbackName: 'node' }, snapshot).line(entryOf(line));
   return dead?.code ?? records.map(({ ftl }) => JSON.stringify(ftl, shown)).join(' ');
@@ -64,7 +64,7 @@ function membersOf(told: string): Set<string> {
   return found;
 }
 
-/** What is told instead: nothing, the code of a dead letter, or the members that the records lack or have in addition. */
+/** Describes how a result differs from that of the complete line: empty, a dead letter's code, or missing and added fields. */
 function changeOf(whole: string, told: string): string {
   if (!told.startsWith('{') || !whole.startsWith('{')) {
     return told === whole ? '=' : told || 'nothing';
@@ -90,7 +90,7 @@ function withoutFields(line: Line, snapshot: unknown, whole: string): string {
     .join('');
 }
 
-/** What a checkpoint holds in another way than before the line. */
+/** Lists the parts of the checkpoint that the line has changed. */
 function changedState(before: unknown, after: unknown): string {
   const [old, state] = [before, after].map((one) => (one as { state: Record<string, unknown> }).state);
   const changed = Object.keys({ ...old, ...state }).filter(

@@ -52,7 +52,7 @@ export function lastWords(line: string, time: string, state: FabricState): Outco
     : crashed(line, time, state);
 }
 
-/** These words do not say what crashed, so only the stack trace tells a known defect from another. */
+/** These messages do not say what crashed, so only the stack trace can identify a known defect. */
 export const isRuntimeError = (line: string): boolean =>
   /^(?:panic: (?:runtime error|\w+ o[nf] closed channel)|fatal error: concurrent map)/.test(line);
 

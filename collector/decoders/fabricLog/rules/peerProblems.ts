@@ -13,7 +13,7 @@ export const peerProblemRules: Readonly<Record<string, LoggerRules>> = {
     rules: ['Cannot run peer because ', 'Fatal error when initializing '].map((starts) => ({
       starts,
       apply: (entry, state) => {
-        // Not the logger's `kind`, because other programs also have a logger of this name.
+        // Set the kind here and not for the whole logger, because other programs also have a logger of this name.
         state.learnKind('peer');
         return startFailed.apply(entry, state);
       },

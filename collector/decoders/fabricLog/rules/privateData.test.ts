@@ -15,7 +15,7 @@ const missing = (tx_id: string, block: number, tx_index: number, ...names: strin
 });
 
 describe('missing private data', () => {
-  it('is told for each transaction of the block, in the words of each release', () => {
+  it('records missing private data for each transaction of the block, in the wording of each release', () => {
     const other = 'b'.repeat(64);
     const keys = [
       `txID: ${ID}, seq: 0, namespace: cc, collection: two`,

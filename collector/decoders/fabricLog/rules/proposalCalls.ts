@@ -24,7 +24,7 @@ const MAX_OPEN = 128;
 /** Clients submit an endorsed transaction well within this time. */
 const UNPAIRED_MS = 5000;
 const MAX_UNPAIRED = 64;
-/** Stands for proposals that were forgotten because of `MAX_OPEN`. */
+/** A placeholder for the proposals that were evicted because of `MAX_OPEN`. */
 const FORGOTTEN: OpenProposal = { channel: '', id: '', time: 0 };
 
 /** Remembers a proposal that this peer has executed. The response goes to a client, or to the gateway of this peer or another one. */
@@ -219,7 +219,7 @@ function ambiguous(state: FabricState, call: UnpairedCall): TraceRecord[] {
   }
   const fields = { receiver: state.self(), stage: 'ambiguous', ...(error !== undefined && { error }) };
   return candidates.flatMap((proposal) => {
-    // One record for each proposal is enough, however many calls may be its own.
+    // Write one record for each proposal, even if several calls could belong to it.
     if (proposal.isLogged === true || proposal === FORGOTTEN) {
       return [];
     }

@@ -7,7 +7,7 @@ const PREFIX = ID.slice(0, 8);
 const about = { channel: 'c', txID: PREFIX };
 const frames = '\ngithub.com/x/chaincode.(*Handler).Execute\n\t/core/chaincode/handler.go:1275';
 
-/** Both lines of a call that failed, as 2.4 and newer write them; older releases have the first alone. */
+/** The two lines that 2.4 and newer log for a failed call. Older releases log only the first. */
 const failure = (cause: string, around = `failed to execute transaction ${ID}`) =>
   entries('endorser', [
     [`failed to invoke chaincode cc, error: ${cause}${frames}\n${around}${frames}`, about],
@@ -24,7 +24,7 @@ const late = (error: string) =>
 const reasonsOf = (path: string) => responses(fieldCase(path)).map(({ tx_id: id, error }) => [id, error]);
 
 describe('endorsements refused', () => {
-  it('are told once, with the cause and the full ID', () => {
+  it('records a refusal once, with the cause and the full ID', () => {
     expect(ftlOfAllFormats(failure('timeout expired while executing transaction'))).toEqual([
       { ...answer, tx_id: ID, error: 'timeout expired while executing transaction' },
     ]);
@@ -34,13 +34,13 @@ describe('endorsements refused', () => {
     ]);
   });
 
-  it('are told once by their ID, however the two lines word the cause', () => {
+  it('merges two lines with the same ID into one refusal, even if they word the cause differently', () => {
     const [first] = failure('exit status 1\nof the builder');
     const [, second] = failure('the builder failed');
     expect(responses([first!, second!])).toHaveLength(1);
   });
 
-  it('are told once by their cause, if the second line names no transaction', () => {
+  it('merges two lines with the same cause into one refusal if the second names no transaction', () => {
     const lines = failure('chaincode stream terminated', 'could not launch chaincode cc:1');
     expect(ftlOfAllFormats(lines)).toMatchObject([{ ...answer, tx_id_prefix: PREFIX }]);
   });
@@ -51,7 +51,7 @@ describe('endorsements refused', () => {
     expect(ftlOf([line!])).toMatchObject([{ tx_id_prefix: PREFIX }]);
   });
 
-  it('before the call are tied to the transaction that the text names, or told of the node', () => {
+  it('assigns an early refusal to the transaction that its text names, or else to the node', () => {
     const shared = `error in simulation: failed to distribute private collection, txID ${ID}, channel c: no peers`;
     expect(ftlOfAllFormats(late(shared))).toMatchObject([{ ...answer, tx_id: ID }]);
     const absent =
@@ -70,7 +70,7 @@ describe('endorsements refused', () => {
     expect(ftlOf(late('error in simulation: ledger is closed'))).toMatchObject([{ event: 'request_refused' }]);
   });
 
-  it('because of their creator name nobody as the creator', () => {
+  it('names no creator for a proposal that was refused because of its creator', () => {
     const identity = '(mspid=Org1MSP subject=CN=alice,OU=client issuer=CN=ca.org1 serialnumber=17)';
     const lines = entries('endorser', [
       ['creator is valid', { ...about, mspID: 'Org1MSP' }],
@@ -107,8 +107,8 @@ describe('endorsements refused', () => {
   });
 });
 
-describe('what the peer could not do for a chaincode', () => {
-  it('stands on its run, whatever the chaincode made of it', () => {
+describe("a chaincode's request that the peer could not serve", () => {
+  it("attaches the error to the chaincode's execution, however the chaincode handled it", () => {
     const lines = [
       ...entries('chaincode', [
         [
@@ -142,8 +142,8 @@ describe('what the peer could not do for a chaincode', () => {
   });
 });
 
-describe('from the field', () => {
-  it('chaincode that hangs, and one that dies, is told as such; the transaction after them is fine', () => {
+describe('lines from production logs', () => {
+  it('records a hanging and a crashed chaincode as such, and the next transaction as successful', () => {
     const expected = [
       [
         '3bb5700d886d7d8e09a9ccbe4b23befd8ca0daadb584c9c76020c85a16c6ec57',

@@ -18,8 +18,8 @@ const ended = (method: string, error: string, more: object = {}) =>
     ],
   ]);
 
-describe('a call of whose refusal only the access log tells', () => {
-  it('is told of the node, and is none of the proposals that chaincode ran for', () => {
+describe('a refused call that only the access log shows', () => {
+  it('records a node event, and does not match the call with a proposal that ran', () => {
     const refused = ended('ProcessProposal', 'proposal client identity expired');
     expect(ftlOfAllFormats([...ran, ...refused]).slice(1)).toMatchObject([
       {
@@ -48,7 +48,7 @@ describe('a call of whose refusal only the access log tells', () => {
     ]);
   });
 
-  it('tells an orderer whose certificate the channel configuration lacks, and what to do', () => {
+  it('reports an orderer whose certificate is not in the channel configuration, with the remedy', () => {
     const step = {
       'grpc.service': 'orderer.Cluster',
       'grpc.method': 'Step',
@@ -71,7 +71,7 @@ describe('a call of whose refusal only the access log tells', () => {
     'rpc error: code = Aborted desc = failed to endorse',
     'rpc error: code = Unknown desc = chaincode response 500, proposal client identity expired',
     'chaincode response 500, error=no orderer nodes available',
-  ])('is not one that another logger tells, or a chaincode: %s', (error) => {
+  ])('ignores a refusal that another logger or a chaincode reports: %s', (error) => {
     expect(ftlOf(ended('ProcessProposal', error))).toEqual([]);
   });
 });

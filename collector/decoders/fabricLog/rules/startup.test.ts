@@ -40,7 +40,7 @@ describe('the name of the node that wrote a log', () => {
     const { records } = decodeFabric([...start, ...config], 'file');
     expect(records.map(({ ftl }) => ftl)).toMatchObject([
       { point: 'node.start', node_version: '2.2.15', sender: { name: 'peer7.example.com', kind: 'peer' } },
-      // What it listens on everywhere is no address of its own.
+      // A wildcard listen address is not the node's own address.
       {
         point: 'node.identity',
         sender: { name: 'peer7.example.com', msp: 'Org7MSP', address: 'peer7.example.com:7051' },
@@ -71,7 +71,7 @@ describe('the name of the node that wrote a log', () => {
     expect(dead).toEqual([]);
     const pki_id = 'dcd0da87c3227769ab2ded23109403c982b50f55cc2edee38ece9e3db4e6932e';
     const address = 'peer0.insurer.test:7051';
-    // Its name comes last, so that what ties it to the certificate is told once more.
+    // The node's name is logged last, so the record that links it to the certificate is written again.
     const name = 'insurer@peer0.insurer.test:7051';
     expect(records.map(({ ftl }) => ftl)).toMatchObject([
       { point: 'node.start', node_version: '2.2.15', sender: { name: 'file' } },

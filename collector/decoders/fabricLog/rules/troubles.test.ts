@@ -4,7 +4,7 @@ import { fabricLog } from '../fabricLog.ts';
 
 type Line = readonly [message: string, fields?: Record<string, unknown>];
 
-/** What one line of a logger tells: kind, channel and other party. */
+/** Returns the node events of a logger's lines, each with its kind, channel and other party. */
 const told = (logger: string, ...lines: readonly Line[]) =>
   ftlOfAllFormats(entries(logger, lines))
     .filter(({ point }) => point === 'node.event')
@@ -15,7 +15,7 @@ const told = (logger: string, ...lines: readonly Line[]) =>
 const c = { channel: 'c' };
 const ORDERER = 'o1.one:7050';
 
-describe('a node tells of itself', () => {
+describe('the problems that a node logs about itself', () => {
   it.each<[logger: string, line: Line, expected: string]>([
     ['certmonitor', ['The server TLS certificate has expired'], 'certificate_expired began'],
     ['certmonitor', ['The enrollment certificate expires within 2 days and 3 hours'], 'certificate_expires began'],
@@ -153,7 +153,7 @@ describe('a node tells of itself', () => {
     expect(told(logger, line)).toEqual([expected]);
   });
 
-  it('nothing of who only looks whether its port is open, nor of signals after which it runs on', () => {
+  it('ignores port probes, and signals that do not stop the node', () => {
     expect(
       told('core.comm', ['Server TLS handshake failed in 1ms with error EOF', { 'remote address': '1.1.1.1:2' }]),
     ).toEqual([]);
@@ -204,7 +204,7 @@ describe('a node tells of itself', () => {
     expect(told(logger, began, ended)).toEqual([`${event} began c`, `${event} ended c`]);
   });
 
-  it('of a broken stream to a consenter once, so that the refusal of the next call is not hidden', () => {
+  it("reports a broken stream to a consenter only once, so that the next call's refusal is not hidden", () => {
     const lines: Line[] = [
       ['Failed sending to 3: EOF', c],
       ['Failed sending to 3: dial tcp 172.20.0.13:7050: connect: connection refused', c],
@@ -243,7 +243,7 @@ describe('a node tells of itself', () => {
     ]);
   });
 
-  it('that its state database answers again when a block is committed', () => {
+  it('reports that the state database has recovered when a block is committed', () => {
     const down = entries('couchdb', [['Attempt 1 of 4 returned error: refused. Retrying couchdb request in 125ms']]);
     const commit = entries('kvledger', [
       ['[c] Committed block [7] with 1 transaction(s) in 20ms (state_validation=0ms) commitHash=[aa]'],
@@ -267,11 +267,11 @@ describe('a process that ends', () => {
     '{"level":"panic","ts":1795220418,"name":"any.logger","caller":"a.go:1","msg":"out of luck"}',
     '{"level":"fatal","ts":1795220418,"name":"any.logger","caller":"a.go:1","msg":"out of luck\\nstack"}',
     'ts=1795220418 level=panic name=any.logger caller=a.go:1 msg="out of luck"',
-  ])('tells it by the level, whatever the logger: %s', (line) => {
+  ])('recognises a panic by its level, whatever the logger: %s', (line) => {
     expect(last(line)).toEqual([['panic', 'out of luck']]);
   });
 
-  it('tells a full disk and an expired certificate as such, too', () => {
+  it('also recognises a full disk and an expired certificate as the cause', () => {
     const text = 'Failed to setup local msp with config: signing identity expired 4486h ago';
     expect(last(`${at} [orderer.common.server] loadLocalMSP -> PANI 6e2 ${text}`)).toEqual([
       ['panic', text],
@@ -298,17 +298,17 @@ describe('a process that ends', () => {
     }
   });
 
-  it('is not told without a time', () => {
+  it('creates no record if no time is known', () => {
     expect(ftlOf(['panic: bad', '{"level":"info","ts":"soon","name":"x","msg":"y"}', 'panic: bad'])).toEqual([]);
   });
 
-  it('is not over by a start before it, of which the log tells late', () => {
+  it('does not end the event at an earlier start that is logged late', () => {
     const start = '2026-11-21 00:24:48.082 UTC 0001 INFO [orderer.common.server] Main -> Starting orderer:';
     const lines = [start, ' Version: v2.5.9', `${at} 0002 INFO [x] f -> y`, 'panic: bad'];
     expect(ftlOf(lines).flatMap(({ event, stage }) => (event === undefined ? [] : [stage]))).toEqual(['began']);
   });
 
-  it("is told once, also by Go's own words, and a restart does not end it", () => {
+  it("records the event once, also from Go's own message, and does not end it at a restart", () => {
     const lines = [
       `${at} 0001 INFO [x] f -> y`,
       'panic: runtime error: index out of range',

@@ -17,7 +17,7 @@ const MAX_GROUPS = 8;
 const REPORT_MS = 60_000;
 /** After this silence a group ends and frees its place. */
 const SILENCE_MS = 5 * 60_000;
-/** The group of the lines for which there is no place. */
+/** The group for lines that arrive after the limit of groups is reached. */
 const OTHERS = 'others';
 
 export function unrecognised(entry: Entry, state: FabricState): Decoded {
